@@ -16,22 +16,22 @@ double now_s() {
   return std::chrono::duration<double>(now).count();
 }
 
-double used_s(int whose) {
+double cpu_s(int who) {
   rusage used{};
-  getrusage(whose, &used);
+  getrusage(who, &used);
   const auto seconds = [](const timeval& time) {
     return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
   };
   return seconds(used.ru_utime) + seconds(used.ru_stime);
 }
 
-double used_by_us_s() {
-  return used_s(RUSAGE_SELF) + used_s(RUSAGE_CHILDREN);
+double own_cpu_s() {
+  return cpu_s(RUSAGE_SELF) + cpu_s(RUSAGE_CHILDREN);
 }
 
 /// The first line of /proc/stat has user, nice, system, idle, iowait, irq, softirq and steal, in
 /// ticks. All but idle and iowait is work, of us or somebody.
-double used_by_all_s() {
+double total_cpu_s() {
   std::ifstream stat("/proc/stat");
   std::string cpu;
   stat >> cpu;
@@ -46,11 +46,12 @@ double used_by_all_s() {
 
 }  // namespace
 
-BackgroundLoad::BackgroundLoad() : since_(now_s()), ours_(used_by_us_s()), all_(used_by_all_s()) {}
+BackgroundLoad::BackgroundLoad()
+    : start_s_(now_s()), own_cpu_s_(own_cpu_s()), total_cpu_s_(total_cpu_s()) {}
 
 double BackgroundLoad::cpus() const {
-  const double background = used_by_all_s() - all_ - (used_by_us_s() - ours_);
-  return std::max(background, 0.0) / (now_s() - since_);
+  const double background = total_cpu_s() - total_cpu_s_ - (own_cpu_s() - own_cpu_s_);
+  return std::max(background, 0.0) / (now_s() - start_s_);
 }
 
 double BackgroundLoad::cpu_count() {

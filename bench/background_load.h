@@ -15,9 +15,9 @@ class BackgroundLoad {
   static double cpu_count();
 
  private:
-  double since_;
-  double ours_;
-  double all_;
+  double start_s_;
+  double own_cpu_s_;
+  double total_cpu_s_;
 };
 
 }  // namespace octet::bench

@@ -10,13 +10,13 @@ namespace octet::bench {
 /// kernel and outside. It shows what a request costs, even if another program limits their rate.
 class CpuTime {
  public:
-  explicit CpuTime(pid_t process) : process_(process), before_(so_far()) {}
+  explicit CpuTime(pid_t process) : process_(process), before_(total()) {}
 
   /// Divides that time by a number of requests.
   double us_per_request(double requests) const;
 
  private:
-  std::chrono::nanoseconds so_far() const;
+  std::chrono::nanoseconds total() const;
 
   pid_t process_;
   std::chrono::nanoseconds before_;

@@ -9,7 +9,7 @@
 namespace octet::bench {
 namespace {
 
-constexpr std::string_view beginning = "<!DOCTYPE html>\n<!-- by ./lab bench";
+constexpr std::string_view page_prefix = "<!DOCTYPE html>\n<!-- by ./lab bench";
 
 constexpr const char* style =
     R"(body { font: 15px/1.45 system-ui, sans-serif;
@@ -30,23 +30,23 @@ std::string page_of(const std::string& title, const std::vector<std::string>& se
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n"
       "<title>{}</title>\n<style>\n{}</style>\n</head>\n"
       "<body>\n",
-      beginning, title, style);
+      page_prefix, title, style);
   for (const std::string& section : sections) page += "<section>\n" + section + "</section>\n";
   return page + "</body>\n</html>\n";
 }
 
 }  // namespace
 
-std::string figure(const std::string& title, const std::string& about, const std::string& svg) {
-  return fmt::format("<figure>\n<h2>{}</h2>\n<p>{}</p>\n{}</figure>\n", title, about, svg);
+std::string figure(const std::string& title, const std::string& caption, const std::string& svg) {
+  return fmt::format("<figure>\n<h2>{}</h2>\n<p>{}</p>\n{}</figure>\n", title, caption, svg);
 }
 
-void refuse_other_file(const std::filesystem::path& file) {
+void check_overwritable(const std::filesystem::path& file) {
   if (!std::filesystem::exists(file)) return;
-  std::string found(beginning.size(), '\0');
+  std::string found(page_prefix.size(), '\0');
   std::ifstream(file, std::ios::binary)
       .read(found.data(), static_cast<std::streamsize>(found.size()));
-  if (found != beginning) {
+  if (found != page_prefix) {
     throw std::runtime_error(file.string() +
                              " is there and is no such page; name another with --page");
   }

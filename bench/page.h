@@ -7,11 +7,11 @@
 namespace octet::bench {
 
 /// A drawing below its title and a sentence about it.
-std::string figure(const std::string& title, const std::string& about, const std::string& svg);
+std::string figure(const std::string& title, const std::string& caption, const std::string& svg);
 
 /// Throws std::runtime_error if the file exists and is not such a page, so that no other file is
 /// overwritten.
-void refuse_other_file(const std::filesystem::path& file);
+void check_overwritable(const std::filesystem::path& file);
 
 /// Writes a self-contained page with these sections. They are HTML, and may use the styles of
 /// bench/plot.h: <div class="plots"> puts figures side by side. Throws std::runtime_error, naming

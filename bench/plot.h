@@ -14,8 +14,8 @@ struct Series {
     double y = 0;
   };
   std::string name;
-  std::vector<Point> points;  // from left to right, at least one
-  bool is_bound = false;      // what nothing can go beyond: drawn as a dashed line without marks
+  std::vector<Point> points = {};  // from left to right, at least one
+  bool is_bound = false;  // what nothing can go beyond: drawn as a dashed line without marks
 };
 
 struct Axis {
@@ -27,7 +27,7 @@ struct Plot {
   std::string title;
   Axis x;
   Axis y;
-  std::vector<Series> series;
+  std::vector<Series> series = {};
 };
 
 /// A bar from 0 to a median, with a line from the minimum to the maximum.

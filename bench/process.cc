@@ -10,7 +10,7 @@ namespace octet::bench {
 
 std::string output_of(const std::vector<std::string>& command) {
   ChildProcess process(
-      {.command = command, .output = Launch::Output::pipe, .errors = Launch::Output::nowhere});
+      {.command = command, .output = Launch::Output::pipe, .errors = Launch::Output::discard});
   std::string output;
   while (const auto line = process.read_line()) output += *line + "\n";
   if (process.wait() == ExitStatus{}) return output;
@@ -18,16 +18,17 @@ std::string output_of(const std::vector<std::string>& command) {
   throw std::runtime_error(command[0] + " failed");
 }
 
-Scratch::Scratch(const std::filesystem::path& folder) : folder_(std::filesystem::absolute(folder)) {
+ScratchFolder::ScratchFolder(const std::filesystem::path& folder)
+    : folder_(std::filesystem::absolute(folder)) {
   std::filesystem::create_directories(folder_);
 }
 
-Scratch::~Scratch() {
+ScratchFolder::~ScratchFolder() {
   std::error_code ignored;
   std::filesystem::remove_all(folder_, ignored);
 }
 
-std::string Scratch::write(const std::string& name, const std::string& text) const {
+std::string ScratchFolder::write(const std::string& name, const std::string& text) const {
   std::ofstream(folder_ / name) << text;
   return folder_ / name;
 }

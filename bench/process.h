@@ -11,13 +11,13 @@ namespace octet::bench {
 std::string output_of(const std::vector<std::string>& command);
 
 /// A folder for files of a measurement. It is removed in the end.
-class Scratch {
+class ScratchFolder {
  public:
   /// Makes it.
-  explicit Scratch(const std::filesystem::path& folder);
-  ~Scratch();
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
+  explicit ScratchFolder(const std::filesystem::path& folder);
+  ~ScratchFolder();
+  ScratchFolder(const ScratchFolder&) = delete;
+  ScratchFolder& operator=(const ScratchFolder&) = delete;
 
   /// Writes a file and returns its path.
   std::string write(const std::string& name, const std::string& text) const;

@@ -24,7 +24,7 @@ int run_program(CLI::App& app, int argc, char** argv, const std::function<bool()
   }
 }
 
-void point_to_limits(const char* stage) {
+void print_analysis_link(const char* stage) {
   std::printf("What limits these figures, and what we have tried: %s/try-it.md\n", stage);
 }
 

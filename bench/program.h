@@ -12,6 +12,6 @@ namespace octet::bench {
 int run_program(CLI::App& app, int argc, char** argv, const std::function<bool()>& measure);
 
 /// Ends a table with the page that explains it. `stage` is the name of a folder.
-void point_to_limits(const char* stage);
+void print_analysis_link(const char* stage);
 
 }  // namespace octet::bench

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include <fmt/format.h>
 #include "runtime/check.h"
 
 namespace octet::bench {
@@ -27,6 +28,11 @@ Summary ratio(const std::vector<double>& ours, const std::vector<double>& theirs
   std::vector<double> ratios;
   for (std::size_t i = 0; i < ours.size(); ++i) ratios.push_back(ours[i] / theirs[i]);
   return summarise(ratios);
+}
+
+std::string as_text(const Summary& summary, int decimals, const char* unit) {
+  return fmt::format("{0:.{3}f}{4} ({1:.{3}f} to {2:.{3}f})", summary.median, summary.min,
+                     summary.max, decimals, unit);
 }
 
 std::string bar(double value, double full, std::size_t width) {

@@ -22,7 +22,7 @@ int run_tables(CLI::App& app, int argc, char** argv, const std::string& title,
   app.add_option("--page", page, "The file for the plots")->required();
 
   return run_program(app, argc, argv, [&] {
-    refuse_other_file(page);
+    check_overwritable(page);
     bool all_measured = true;
     std::vector<std::string> sections;
     for (const Table& table : tables) {

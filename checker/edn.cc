@@ -22,8 +22,8 @@ bool ends_a_word(char character) {
 
 bool FormReader::has_next() {
   for (std::size_t discard_count = 0;;) {
-    while (offset_ < all_.size() && is_space(all_[offset_])) ++offset_;
-    const std::string_view rest = all_.substr(offset_);
+    while (offset_ < input_.size() && is_space(input_[offset_])) ++offset_;
+    const std::string_view rest = input_.substr(offset_);
     if (rest.empty()) return false;
     if (rest.front() == ';') {
       line();
@@ -31,7 +31,7 @@ bool FormReader::has_next() {
       offset_ += 2;
       ++discard_count;
     } else if (rest.front() == '#' && !rest.starts_with("##")) {  // ##NaN is a number
-      while (offset_ < all_.size() && !ends_a_word(all_[offset_])) ++offset_;
+      while (offset_ < input_.size() && !ends_a_word(input_[offset_])) ++offset_;
     } else if (discard_count > 0) {
       form();
       --discard_count;
@@ -42,15 +42,15 @@ bool FormReader::has_next() {
 }
 
 bool FormReader::skip(char character) {
-  if (!has_next() || all_[offset_] != character) return false;
+  if (!has_next() || input_[offset_] != character) return false;
   ++offset_;
   return true;
 }
 
 std::string_view FormReader::line() {
   const std::size_t begin = offset_;
-  offset_ = std::min(all_.find('\n', offset_), all_.size());
-  return all_.substr(begin, offset_ - begin);
+  offset_ = std::min(input_.find('\n', offset_), input_.size());
+  return input_.substr(begin, offset_ - begin);
 }
 
 Form FormReader::next() {
@@ -59,9 +59,9 @@ Form FormReader::next() {
 }
 
 Form FormReader::next_long() {
-  if (!has_next() || all_[offset_] != '[') return next();
-  const std::size_t end = all_.find(']', offset_);
-  const std::string_view text = all_.substr(offset_ + 1, end - offset_ - 1);
+  if (!has_next() || input_[offset_] != '[') return next();
+  const std::size_t end = input_.find(']', offset_);
+  const std::string_view text = input_.substr(offset_ + 1, end - offset_ - 1);
   const auto has = [&](char character) { return text.find(character) != std::string_view::npos; };
   if (end == std::string_view::npos || has('[') || has('"') || has(';') || has('\\')) return next();
   offset_ = end + 1;
@@ -69,7 +69,7 @@ Form FormReader::next_long() {
 }
 
 Form FormReader::form() {
-  switch (all_[offset_]) {
+  switch (input_[offset_]) {
     case '"':
       return {Form::Kind::text, quoted()};
     case '{':
@@ -85,19 +85,19 @@ Form FormReader::form() {
 std::string_view FormReader::quoted() {
   const std::size_t begin = ++offset_;
   for (;; ++offset_) {
-    offset_ = all_.find('"', offset_);
+    offset_ = input_.find('"', offset_);
     if (offset_ == std::string_view::npos) throw ParseError("a text has no end");
     std::size_t backslashes = 0;
-    while (all_[offset_ - backslashes - 1] == '\\') ++backslashes;
-    if (backslashes % 2 == 0) return all_.substr(begin, offset_++ - begin);
+    while (input_[offset_ - backslashes - 1] == '\\') ++backslashes;
+    if (backslashes % 2 == 0) return input_.substr(begin, offset_++ - begin);
   }
 }
 
 std::string_view FormReader::in_brackets() {
   const std::size_t begin = offset_ + 1;
   std::size_t depth = 0;
-  while (offset_ < all_.size()) {
-    const char found = all_[offset_];
+  while (offset_ < input_.size()) {
+    const char found = input_[offset_];
     if (found == '"') {
       quoted();
       continue;
@@ -108,17 +108,17 @@ std::string_view FormReader::in_brackets() {
     if (!is_bracket(found)) continue;
     const bool opens = found == '(' || found == '[' || found == '{';
     depth = opens ? depth + 1 : depth - 1;
-    if (depth == 0) return all_.substr(begin, offset_ - 1 - begin);
+    if (depth == 0) return input_.substr(begin, offset_ - 1 - begin);
   }
   throw ParseError("a bracket has no end");
 }
 
 Form FormReader::word() {
   const std::size_t begin = offset_;
-  if (all_[offset_] == '\\') offset_ = std::min(offset_ + 2, all_.size());
-  while (offset_ < all_.size() && !ends_a_word(all_[offset_])) ++offset_;
+  if (input_[offset_] == '\\') offset_ = std::min(offset_ + 2, input_.size());
+  while (offset_ < input_.size() && !ends_a_word(input_[offset_])) ++offset_;
   if (offset_ == begin) throw ParseError("a bracket has no beginning");
-  std::string_view text = all_.substr(begin, offset_ - begin);
+  std::string_view text = input_.substr(begin, offset_ - begin);
   if (text == "nil") return {};
   if (text.front() == ':') text.remove_prefix(1);
   return {Form::Kind::word, text};

@@ -27,7 +27,7 @@ struct Form {
 /// #_, and tags such as #jepsen.history.Op.
 class FormReader {
  public:
-  explicit FormReader(std::string_view text) : all_(text) {}
+  explicit FormReader(std::string_view text) : input_(text) {}
 
   /// Whether another form follows. Requires that the last one was complete.
   bool has_next();
@@ -57,7 +57,7 @@ class FormReader {
   std::string_view in_brackets();
   Form word();
 
-  std::string_view all_;
+  std::string_view input_;
   std::size_t offset_ = 0;
 };
 

@@ -27,11 +27,11 @@ class Clock {
   }
 
   /// For graders: from now on, `virtual_time` is the time in nanoseconds.
-  static void follow(const std::atomic<std::int64_t>* virtual_time) noexcept {
+  static void use_virtual_time(const std::atomic<std::int64_t>* virtual_time) noexcept {
     virtual_time_ = virtual_time;
   }
 
-  static bool is_held() noexcept { return virtual_time_.load() != nullptr; }
+  static bool is_virtual() noexcept { return virtual_time_.load() != nullptr; }
 
  private:
   static inline std::atomic<const std::atomic<std::int64_t>*> virtual_time_ = nullptr;
@@ -42,7 +42,7 @@ class Clock {
 struct ClockWait {
   static Clock::duration to_wait_duration(Clock::duration left) {
     if (left <= Clock::duration::zero()) return Clock::duration::zero();
-    return Clock::is_held() ? std::chrono::hours(1) : left;
+    return Clock::is_virtual() ? std::chrono::hours(1) : left;
   }
   static Clock::duration to_wait_duration(Clock::time_point when) {
     return to_wait_duration(when - Clock::now());

@@ -18,9 +18,9 @@ inline void require(bool condition, std::string_view what) {
 /// Cuts the bytes into pieces and gives each to `feed`. The bytes themselves decide the sizes, so
 /// the fuzzer can choose them.
 template <class Feed>
-void feed_in_pieces(std::string_view bytes, std::size_t longest, Feed feed) {
+void feed_in_pieces(std::string_view bytes, std::size_t max_size, Feed feed) {
   while (!bytes.empty()) {
-    const std::size_t size = 1 + static_cast<unsigned char>(bytes.front()) % longest;
+    const std::size_t size = 1 + static_cast<unsigned char>(bytes.front()) % max_size;
     feed(bytes.substr(0, size));
     bytes.remove_prefix(std::min(size, bytes.size()));
   }

@@ -47,21 +47,21 @@ OuterList lift(InnerList&& content) {
 /// Turns what the inner node asked for into effects of the outer one, and returns what it emitted.
 template <class Inner, class Outer>
 std::vector<typename Inner::Output> forward(Context<Inner>& inner, Context<Outer>& outer) {
-  using Of = Effects<Inner>;
+  using InnerEffects = Effects<Inner>;
   constexpr const typename Outer::Record* outer_records = nullptr;
   const std::string self = owner<typename Inner::Record>(outer_records);
   std::vector<typename Inner::Output> emitted;
   const auto forward_one = [&]<class Effect>(Effect& effect) {
-    if constexpr (std::is_same_v<Effect, typename Of::Send>) {
+    if constexpr (std::is_same_v<Effect, typename InnerEffects::Send>) {
       outer.send(effect.to, lift<typename Outer::Message>(std::move(effect.message)));
-    } else if constexpr (std::is_same_v<Effect, typename Of::SetTimer>) {
+    } else if constexpr (std::is_same_v<Effect, typename InnerEffects::SetTimer>) {
       outer.set_timer(lift<typename Outer::Timer>(std::move(effect.timer)), effect.min, effect.max);
-    } else if constexpr (std::is_same_v<Effect, typename Of::CancelTimer>) {
+    } else if constexpr (std::is_same_v<Effect, typename InnerEffects::CancelTimer>) {
       outer.cancel_timer(lift<typename Outer::Timer>(std::move(effect.timer)));
-    } else if constexpr (std::is_same_v<Effect, typename Of::Persist>) {
+    } else if constexpr (std::is_same_v<Effect, typename InnerEffects::Persist>) {
       outer.effects().push_back(typename Effects<Outer>::Persist{
           lift<typename Outer::Record>(std::move(effect.record)), self + effect.owner});
-    } else if constexpr (std::is_same_v<Effect, typename Of::Compact>) {
+    } else if constexpr (std::is_same_v<Effect, typename InnerEffects::Compact>) {
       typename Effects<Outer>::Compact all{.records = {}, .owner = self + effect.owner};
       for (auto& record : effect.records) {
         all.records.push_back(lift<typename Outer::Record>(std::move(record)));

@@ -14,12 +14,12 @@ namespace octet {
 /// when nothing more can arrive, or when a line is longer than 32 MB.
 template <class Stream, class OnLine>
 asio::awaitable<void> each_line(Stream& stream, OnLine on_line) {
-  constexpr std::size_t longest = 32U << 20;  // bytes
+  constexpr std::size_t max_size = 32U << 20;  // bytes
   std::string text;
   asio::error_code end;
   while (true) {
     const std::size_t size =
-        co_await asio::async_read_until(stream, asio::dynamic_buffer(text, longest), '\n',
+        co_await asio::async_read_until(stream, asio::dynamic_buffer(text, max_size), '\n',
                                         asio::redirect_error(asio::use_awaitable, end));
     if (end) co_return;
     const std::string line = text.substr(0, size - 1);

@@ -25,14 +25,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How long something takes, in seconds.
-template <class Work>
-double seconds(Work work) {
-  const auto start = std::chrono::steady_clock::now();
-  work();
-  return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
-}
-
 struct Ball {
   std::uint64_t bounces = 0;
 };
@@ -81,7 +73,7 @@ void measure_messages(std::uint32_t players) {
   sim::World world(1);
   add_players(world, players);
   for (std::uint32_t id = 1; id <= players; ++id) world.input(id, Game::Input(Ball{id}));
-  const double took = seconds([&] {
+  const double took = seconds_of([&] {
     while (world.delivered() < messages) world.run_for(10ms);
   });
   fmt::print("  {:>5} nodes  {:>6.2f} million messages/s  {:>4.0f} ns an event\n", players,
@@ -89,11 +81,11 @@ void measure_messages(std::uint32_t players) {
              took * 1e9 / static_cast<double>(world.events()));
 }
 
-void measure_idleness() {
+void measure_idle_nodes() {
   constexpr auto time = 30 * 24h;
   sim::World world(1);
   add_players(world, 5);
-  const double took = seconds([&] { world.run_for(time); });
+  const double took = seconds_of([&] { world.run_for(time); });
   fmt::print("  5 idle nodes, a timer a second each: {:.0f} times real time\n\n",
              std::chrono::duration<double>(time).count() / took);
 }
@@ -101,7 +93,7 @@ void measure_idleness() {
 void measure_simulator() {
   fmt::print("simulator, one core; a message is encoded, carried and decoded\n");
   for (const std::uint32_t players : {5U, 10U, 50U, 100U, 500U, 1000U}) measure_messages(players);
-  measure_idleness();
+  measure_idle_nodes();
 }
 
 double peak_bytes() {
@@ -114,7 +106,7 @@ double peak_bytes() {
 void measure_election(std::uint32_t crashes, std::uint32_t last_term) {
   const double before = peak_bytes();
   model_checker::Result result;
-  const double took = seconds([&] {
+  const double took = seconds_of([&] {
     result = model_checker::explore(election::three_voters(crashes, last_term),
                                     {.max_states = 10'000'000});
   });
@@ -126,7 +118,7 @@ void measure_election(std::uint32_t crashes, std::uint32_t last_term) {
       (peak_bytes() - before) / states);
 }
 
-void measure_search() {
+void measure_model_checker() {
   fmt::print("model checker, one core; an election of three voters in two terms, to its end\n");
   measure_election(0, 2);
   measure_election(1, 2);
@@ -134,26 +126,26 @@ void measure_search() {
 }
 
 constexpr std::size_t record_bytes = 100;
-constexpr double long_enough = 1;  // seconds
+constexpr double measurement_s = 1;  // seconds
 constexpr int rounds = 5;
 
-struct Note {
+struct Entry {
   std::string text;
 };
 struct Ledger : ProtocolDefaults {
-  using Input = std::variant<Note>;
-  using Output = std::variant<Note>;
-  using Record = std::variant<Note>;
+  using Input = std::variant<Entry>;
+  using Output = std::variant<Entry>;
+  using Record = std::variant<Entry>;
 };
 
-/// Says that a note is kept when it is on the disk.
+/// Says that an entry is durable when it is on the disk.
 struct Persister {
   using Protocol = Ledger;
   struct View {};
   void start(std::span<const Protocol::Record>, Context<Ledger>&) {}
-  void on(const Note& note, Context<Ledger>& ctx) {
-    ctx.persist(note);
-    ctx.emit(Note{});
+  void on(const Entry& entry, Context<Ledger>& ctx) {
+    ctx.persist(entry);
+    ctx.emit(Entry{});
   }
   View view() const { return {}; }
   bool operator==(const Persister&) const = default;
@@ -161,30 +153,31 @@ struct Persister {
   void serialize(Archive&) {}
 };
 
-/// A node that is given the next note as soon as one is kept, so many at a time.
-double notes_per_second(const TemporaryFolder& folder, int at_a_time) {
+/// A node that is given the next entry as soon as one is durable, so many at a time.
+double records_per_second(const TemporaryFolder& folder, int concurrency) {
   asio::io_context io(1);
   tcp::Runner runner(
       io,
       {.id = 1, .protocol = "ledger", .listen = {asio::ip::address_v4::loopback(), 0}, .peers = {}},
       make_node(Persister()),
-      std::make_unique<FileDisk>(folder.path() / std::to_string(at_a_time), "ledger"));
-  const Bytes note = encode(Ledger::Input(Note{std::string(record_bytes, 'x')}));
-  int kept = 0;
-  int to_give = at_a_time;
+      std::make_unique<FileDisk>(folder.path() / std::to_string(concurrency), "ledger"));
+  const Bytes entry = encode(Ledger::Input(Entry{std::string(record_bytes, 'x')}));
+  int persisted = 0;
+  int to_submit = concurrency;
   runner.on_output = [&](const Bytes&) {
-    ++kept;
-    ++to_give;
+    ++persisted;
+    ++to_submit;
   };
   runner.start();
-  const double took = seconds([&] {
+  const double took = seconds_of([&] {
     const auto start = std::chrono::steady_clock::now();
-    while (std::chrono::steady_clock::now() - start < std::chrono::duration<double>(long_enough)) {
-      for (; to_give > 0; --to_give) runner.input(note);
+    while (std::chrono::steady_clock::now() - start <
+           std::chrono::duration<double>(measurement_s)) {
+      for (; to_submit > 0; --to_submit) runner.input(entry);
       io.run_one();
     }
   });
-  return kept / took;
+  return persisted / took;
 }
 
 /// Rounds alternate, so that a disk that is busy for a while slows both.
@@ -192,15 +185,15 @@ void measure_disk() {
   const TemporaryFolder folder(std::filesystem::current_path());  // /tmp may be no disk
   fmt::print("a node's disk, records of {} bytes, beside plain write and fdatasync\n",
              record_bytes);
-  for (const int at_a_time : {1, 16, 256}) {
+  for (const int concurrency : {1, 16, 256}) {
     std::vector<double> ours;
     std::vector<double> theirs;
     for (int round = 0; round < rounds; ++round) {
-      theirs.push_back(flushes_per_second(folder.path(), record_bytes, long_enough));
-      ours.push_back(notes_per_second(folder, at_a_time));
+      theirs.push_back(flushes_per_second(folder.path(), record_bytes, measurement_s));
+      ours.push_back(records_per_second(folder, concurrency));
     }
     fmt::print("  {:>3} at a time  {:>7.0f} records/s  {:>6.0f} flushes/s  ratio {:.2f}\n",
-               at_a_time, summarise(ours).median, summarise(theirs).median,
+               concurrency, summarise(ours).median, summarise(theirs).median,
                ratio(ours, theirs).median);
   }
 }
@@ -213,7 +206,7 @@ int main(int argc, char** argv) {
   CLI::App app("The simulator, the model checker and a node's disk.", "bench_runtime");
   return run_program(app, argc, argv, [] {
     measure_simulator();
-    measure_search();
+    measure_model_checker();
     measure_disk();
     return true;
   });

@@ -10,7 +10,6 @@
 #include <asio/ip/tcp.hpp>
 #include <asio/read.hpp>
 #include <asio/write.hpp>
-#include <fstream>
 #include <map>
 #include <stdexcept>
 #include <utility>
@@ -20,6 +19,7 @@
 #include "bench/process.h"
 #include "bench/program.h"
 #include "bench/samples.h"
+#include "graders/harness/net/proc.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
 #include "runtime/text_table.h"
@@ -31,7 +31,7 @@ constexpr int server_cpu = 0;
 constexpr int client_cpu = 1;
 constexpr std::array pipelines = {1, 16};
 constexpr std::array operations = {"SET", "GET"};
-constexpr std::size_t few_requests = 400'000;  // of one measurement without pipelining
+constexpr std::size_t unpipelined_requests = 400'000;  // of one measurement without pipelining
 constexpr std::size_t idle_connections = 10'000;
 
 struct Options {
@@ -40,27 +40,15 @@ struct Options {
 };
 
 /// Programs that this process starts from now on run on this CPU, if there is one.
-void use_cpu(int cpu) {
+void pin_to_cpu(int cpu) {
   cpu_set_t set;
   CPU_ZERO(&set);
   CPU_SET(static_cast<unsigned>(cpu), &set);
   sched_setaffinity(0, sizeof set, &set);
 }
 
-/// In bytes (VmRSS).
-std::size_t resident_memory(pid_t process) {
-  std::ifstream status("/proc/" + std::to_string(process) + "/status");
-  for (std::string word; status >> word;) {
-    if (word != "VmRSS:") continue;
-    std::size_t kibibytes = 0;
-    status >> kibibytes;
-    return kibibytes * 1024;
-  }
-  return 0;
-}
-
 /// A server under measurement.
-struct Subject {
+struct Server {
   std::uint16_t port = 0;
   pid_t process = 0;
 };
@@ -69,19 +57,19 @@ class Servers {
  public:
   explicit Servers(const std::string& program) {
     const std::vector<std::uint16_t> ports = free_ports(2);
-    use_cpu(server_cpu);
+    pin_to_cpu(server_cpu);
     redis =
         start(ports[0], {"redis-server", "--port", std::to_string(ports[0]), "--bind", "127.0.0.1",
                          "--save", "", "--appendonly", "no", "--maxclients", "20000"});
     ours = start(ports[1], {program, "--port", std::to_string(ports[1])});
-    use_cpu(client_cpu);
+    pin_to_cpu(client_cpu);
   }
 
-  Subject redis;
-  Subject ours;
+  Server redis;
+  Server ours;
 
  private:
-  Subject start(std::uint16_t port, const std::vector<std::string>& command) {
+  Server start(std::uint16_t port, const std::vector<std::string>& command) {
     processes_.start(command[0], command);
     processes_.wait_for(port);
     return {port, processes_.pid(command[0])};
@@ -91,17 +79,17 @@ class Servers {
 };
 
 /// What a server has achieved in each round.
-struct Speed {
+struct Samples {
   std::vector<double> per_second;
   std::vector<double> cpu_us;  // for each request
 };
 
 /// Takes the requests per second from the second line of: "test","rps",...
-void measure(const Subject& subject, const std::string& operation, int pipeline, Speed& speed) {
-  const std::size_t requests = pipeline == 1 ? few_requests : few_requests * 8;
-  const CpuTime used(subject.process);
+void measure(const Server& server, const std::string& operation, int pipeline, Samples& samples) {
+  const std::size_t requests = pipeline == 1 ? unpipelined_requests : unpipelined_requests * 8;
+  const CpuTime used(server.process);
   const std::string csv =
-      output_of({"redis-benchmark", "-h", "127.0.0.1", "-p", std::to_string(subject.port), "-t",
+      output_of({"redis-benchmark", "-h", "127.0.0.1", "-p", std::to_string(server.port), "-t",
                  operation, "-c", "50", "-n", std::to_string(requests), "-P",
                  std::to_string(pipeline), "-d", "64", "-r", "100000", "--csv"});
   const std::string start = "\"" + operation + "\",\"";
@@ -109,47 +97,46 @@ void measure(const Subject& subject, const std::string& operation, int pipeline,
   if (found == std::string::npos) {
     throw std::runtime_error("redis-benchmark printed no " + operation);
   }
-  speed.per_second.push_back(std::stod(csv.substr(found + start.size())));
-  speed.cpu_us.push_back(used.us_per_request(static_cast<double>(requests)));
+  samples.per_second.push_back(std::stod(csv.substr(found + start.size())));
+  samples.cpu_us.push_back(used.us_per_request(static_cast<double>(requests)));
 }
 
 using Case = std::pair<int, std::string>;  // pipeline, operation
 
-struct Measured {
-  Speed redis;
-  Speed ours;
+struct Comparison {
+  Samples redis;
+  Samples ours;
 };
 
 /// Requests per second, the CPU time for each, and how busy that keeps the server.
-std::string columns_of(const Speed& speed) {
-  const double per_second = summarise(speed.per_second).median;
-  const double cpu_us = summarise(speed.cpu_us).median;
+std::string columns_of(const Samples& samples) {
+  const double per_second = summarise(samples.per_second).median;
+  const double cpu_us = summarise(samples.cpu_us).median;
   return fmt::format("\t{:.0f}\t{:.2f}\t{:.0f} %", per_second, cpu_us, per_second * cpu_us / 1e4);
 }
 
-void print_throughput(const std::map<Case, Measured>& all) {
+void print_throughput(const std::map<Case, Comparison>& all) {
   fmt::print("\nµs is the CPU time of the server for one request.\n");
   TextTable table;
   table.add("\t{0}\t{1}\t{3}\t{4}\t{2}\t{3}\t{4}\t{5}\n", "50 clients, 64 bytes", "redis /s",
             "octet /s", "µs", "busy", "octet / redis, median (min to max)");
   for (const auto& [which, measured] : all) {
     const Summary times = ratio(measured.ours.per_second, measured.redis.per_second);
-    table.add("\t{}{}{}\t{:.2f} ({:.2f} to {:.2f})\t{}\n",
-              fmt::format("{}, pipeline of {}", which.second, which.first),
-              columns_of(measured.redis), columns_of(measured.ours), times.median, times.min,
-              times.max, bar(times.median, 2.0, 20));
+    table.add("\t{}{}{}\t{}\t{}\n", fmt::format("{}, pipeline of {}", which.second, which.first),
+              columns_of(measured.redis), columns_of(measured.ours), as_text(times),
+              bar(times.median, 2.0, 20));
   }
   table.print();
-  point_to_limits("stage1-sockets");
+  print_analysis_link("stage1-sockets");
 }
 
 void bench_throughput(const Options& options) {
   const Servers servers(options.server);
-  std::map<Case, Measured> all;
+  std::map<Case, Comparison> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int pipeline : pipelines) {
       for (const std::string operation : operations) {
-        Measured& measured = all[{pipeline, operation}];
+        Comparison& measured = all[{pipeline, operation}];
         measure(servers.redis, operation, pipeline, measured.redis);
         measure(servers.ours, operation, pipeline, measured.ours);
         fmt::print(stderr, "round {} of {}: {}, pipeline of {}: {:.2f}\n", round, options.rounds,
@@ -172,16 +159,16 @@ void expect_pong(asio::ip::tcp::socket& socket) {
 }
 
 /// Bytes of resident memory for each of many connections that have said PING once.
-double memory_per_connection(const Subject& subject) {
+double memory_per_connection(const Server& server) {
   asio::io_context io;
-  const std::size_t before = resident_memory(subject.process);
+  const std::size_t before = grading::bytes_of(server.process, "status", "VmRSS");
   std::vector<asio::ip::tcp::socket> idle;
   for (std::size_t i = 0; i < idle_connections; ++i) {
-    idle.emplace_back(io).connect({asio::ip::address_v4::loopback(), subject.port});
+    idle.emplace_back(io).connect({asio::ip::address_v4::loopback(), server.port});
     expect_pong(idle.back());
   }
   expect_pong(idle.front());
-  return static_cast<double>(resident_memory(subject.process) - before) /
+  return static_cast<double>(grading::bytes_of(server.process, "status", "VmRSS") - before) /
          static_cast<double>(idle_connections);
 }
 
@@ -189,10 +176,10 @@ void bench_memory(const Options& options) {
   const Servers servers(options.server);
   fmt::print("\n{} idle connections, all answered once: bytes of process memory each\n",
              idle_connections);
-  const double theirs = memory_per_connection(servers.redis);
-  const double our_own = memory_per_connection(servers.ours);
-  fmt::print("  redis {:.0f}   octet {:.0f}   octet / redis {:.2f}\n", theirs, our_own,
-             our_own / theirs);
+  const double redis_bytes = memory_per_connection(servers.redis);
+  const double octet_bytes = memory_per_connection(servers.ours);
+  fmt::print("  redis {:.0f}   octet {:.0f}   octet / redis {:.2f}\n", redis_bytes, octet_bytes,
+             octet_bytes / redis_bytes);
 }
 
 }  // namespace

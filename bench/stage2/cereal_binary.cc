@@ -23,7 +23,7 @@ void serialize(Archive& archive, Order& order) {
 
 namespace octet::bench {
 
-Encoding in_cereal_binary(const Order& order) {
+Encoding cereal_encoding(const Order& order) {
   return {"cereal, binary",
           [&order] {
             std::ostringstream out;

@@ -18,10 +18,10 @@ struct Encoding {
   std::function<bool(const std::string&)> decode;  // decodes into a new object; returns success
 };
 
-Encoding in_ours(const Order& order);
-Encoding in_protocol_buffers(const Order& order);
-Encoding in_cereal_binary(const Order& order);
-Encoding in_json(const Order& order);
+Encoding octet_encoding(const Order& order);
+Encoding protobuf_encoding(const Order& order);
+Encoding cereal_encoding(const Order& order);
+Encoding json_encoding(const Order& order);
 
 /// Computes the size of an order in Avro's binary encoding, by the rules of its specification
 /// (1.11, "Binary encoding"). Avro itself is not used.

@@ -35,7 +35,7 @@ Order from_json(const nlohmann::json& json) {
 
 }  // namespace
 
-Encoding in_json(const Order& order) {
+Encoding json_encoding(const Order& order) {
   return {"JSON (nlohmann)", [&order] { return to_json(order).dump(); },
           [id = order.id](const std::string& text) {
             return from_json(nlohmann::json::parse(text)).id == id;

@@ -15,7 +15,7 @@
 namespace octet::bench {
 namespace {
 
-constexpr double long_enough = 0.05;  // seconds for one measurement
+constexpr double measurement_s = 0.05;  // seconds for one measurement
 
 Order order_with(std::size_t items) {
   Order order{.id = 1'000'042,
@@ -33,13 +33,14 @@ Order order_with(std::size_t items) {
   return order;
 }
 
-/// Returns the nanoseconds of one call, on average over `long_enough`.
+/// Returns the nanoseconds of one call, on average over `measurement_s`.
 template <class Call>
 double nanoseconds(Call call) {
   using Clock = std::chrono::steady_clock;
   std::size_t calls = 0;
   std::chrono::duration<double> taken{};
-  for (const auto start = Clock::now(); taken.count() < long_enough; taken = Clock::now() - start) {
+  for (const auto start = Clock::now(); taken.count() < measurement_s;
+       taken = Clock::now() - start) {
     for (int i = 0; i < 16; ++i) call();
     calls += 16;
   }
@@ -55,16 +56,16 @@ struct Times {
 /// The encodings take turns, so that a busy machine slows all of them alike.
 std::vector<Times> measure(const std::vector<Encoding>& encodings, int rounds) {
   std::vector<Times> times(encodings.size());
-  std::size_t kept = 0;  // uses the results, so that the compiler keeps the calls
+  std::size_t sink = 0;  // uses the results, so that the compiler keeps the calls
   for (int round = 0; round < rounds; ++round) {
     for (std::size_t i = 0; i < encodings.size(); ++i) {
       const Encoding& encoding = encodings[i];
       const std::string bytes = encoding.encode();
-      times[i].encode.push_back(nanoseconds([&] { kept += encoding.encode().size(); }));
-      times[i].decode.push_back(nanoseconds([&] { kept += encoding.decode(bytes) ? 1 : 0; }));
+      times[i].encode.push_back(nanoseconds([&] { sink += encoding.encode().size(); }));
+      times[i].decode.push_back(nanoseconds([&] { sink += encoding.decode(bytes) ? 1 : 0; }));
     }
   }
-  if (kept == 0) throw std::runtime_error("nothing was encoded");
+  if (sink == 0) throw std::runtime_error("nothing was encoded");
   return times;
 }
 
@@ -74,25 +75,27 @@ void add_times(TextTable& table, const std::vector<double>& times,
 }
 
 void bench_order(const std::string& what, const Order& order, int rounds) {
-  const std::vector<Encoding> encodings = {in_protocol_buffers(order), in_ours(order),
-                                           in_cereal_binary(order), in_json(order)};
+  const std::vector<Encoding> encodings = {protobuf_encoding(order), octet_encoding(order),
+                                           cereal_encoding(order), json_encoding(order)};
   for (const Encoding& encoding : encodings) {
     if (!encoding.decode(encoding.encode())) throw std::runtime_error(encoding.name + " fails");
   }
   const std::vector<Times> times = measure(encodings, rounds);
-  const auto min = static_cast<double>(encodings[0].encode().size());
+  const auto baseline_bytes = static_cast<double>(encodings[0].encode().size());
   TextTable table;
   table.add("\n\t{}\t{}\t{}\t{}\t{}\t{}\t{}\n", what, "bytes", "ratio", "encode", "ratio", "decode",
             "ratio");
   for (std::size_t i = 0; i < encodings.size(); ++i) {
     const std::size_t size = encodings[i].encode().size();
-    table.add("\t{}\t{}\t{:.2f}", encodings[i].name, size, static_cast<double>(size) / min);
+    table.add("\t{}\t{}\t{:.2f}", encodings[i].name, size,
+              static_cast<double>(size) / baseline_bytes);
     add_times(table, times[i].encode, times[0].encode);
     add_times(table, times[i].decode, times[0].decode);
     table.add("\n");
   }
   const std::size_t avro = avro_size(order);
-  table.add("\t{}\t{}\t{:.2f}\n", "Avro, by its rules", avro, static_cast<double>(avro) / min);
+  table.add("\t{}\t{}\t{:.2f}\n", "Avro, by its rules", avro,
+            static_cast<double>(avro) / baseline_bytes);
   table.print();
 }
 

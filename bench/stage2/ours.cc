@@ -3,7 +3,7 @@
 
 namespace octet::bench {
 
-Encoding in_ours(const Order& order) {
+Encoding octet_encoding(const Order& order) {
   return {"octet fields", [&order] { return fields::encode<fields::FieldWriter>(order); },
           [](const std::string& bytes) {
             fields::FieldReader reader(bytes);

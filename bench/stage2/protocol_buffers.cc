@@ -5,7 +5,7 @@
 
 namespace octet::bench {
 
-Encoding in_protocol_buffers(const Order& order) {
+Encoding protobuf_encoding(const Order& order) {
   const auto message = std::make_shared<proto::Order>();
   message->set_id(order.id);
   if (order.note) message->set_note(*order.note);

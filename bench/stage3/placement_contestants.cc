@@ -16,13 +16,13 @@ namespace {
 
 using namespace octet::placement;
 
-constexpr std::uint32_t parts = 100;  // tokens or ranges per node
+constexpr std::uint32_t tokens_per_node = 100;  // tokens or ranges per node
 
 /// For placements with the same interface, and for the jump hash.
 template <class Placement>
-class Hashed final : public Contestant {
+class HashPartitioned final : public Candidate {
  public:
-  Hashed(Placement empty, std::uint32_t nodes) : placement_(std::move(empty)) {
+  HashPartitioned(Placement empty, std::uint32_t nodes) : placement_(std::move(empty)) {
     while (nodes_ < nodes) add_node();
   }
   void owners(std::span<const std::string> keys, std::span<NodeId> owners) const override {
@@ -30,8 +30,8 @@ class Hashed final : public Contestant {
   }
   void add_node() override { placement_.add({++nodes_}); }
   void remove_node() override {
-    const bool any_may_go = !std::same_as<Placement, JumpPlacement>;
-    placement_.remove(any_may_go ? (nodes_ + 1) / 2 : nodes_);
+    const bool can_remove_any = !std::same_as<Placement, JumpPlacement>;
+    placement_.remove(can_remove_any ? (nodes_ + 1) / 2 : nodes_);
   }
 
  private:
@@ -40,10 +40,11 @@ class Hashed final : public Contestant {
 };
 
 /// What a master does that knows how many keys each node has.
-class Ranged final : public Contestant {
+class RangePartitioned final : public Candidate {
  public:
-  Ranged(std::uint32_t nodes, const std::vector<std::string>& keys) : map_(1), nodes_(nodes) {
-    const std::size_t ranges = std::size_t{parts} * nodes;
+  RangePartitioned(std::uint32_t nodes, const std::vector<std::string>& keys)
+      : map_(1), nodes_(nodes) {
+    const std::size_t ranges = std::size_t{tokens_per_node} * nodes;
     for (std::size_t i = 1; i < ranges; ++i) {
       map_.split(keys[i * keys.size() / ranges], static_cast<std::uint32_t>(1 + i % nodes));
     }
@@ -56,11 +57,11 @@ class Ranged final : public Contestant {
   void add_node() override {
     auto held = ranges_by_owner();
     std::vector<std::string>& mine = held[++nodes_];
-    const std::size_t part = std::size_t{parts} * (nodes_ - 1) / nodes_;
+    const std::size_t part = std::size_t{tokens_per_node} * (nodes_ - 1) / nodes_;
     while (mine.size() < part) {
-      auto& max_load = std::ranges::max_element(held, {}, size)->second;
-      mine.push_back(std::move(max_load.back()));
-      max_load.pop_back();
+      auto& fullest = std::ranges::max_element(held, {}, size)->second;
+      mine.push_back(std::move(fullest.back()));
+      fullest.pop_back();
       map_.move(mine.back(), nodes_);
     }
   }
@@ -71,19 +72,19 @@ class Ranged final : public Contestant {
     auto held = ranges_by_owner();
     const auto orphans = held.extract(gone);
     for (const std::string& range : orphans.mapped()) {
-      const auto min = std::ranges::min_element(held, {}, size);
-      map_.move(range, min->first);
-      min->second.push_back(range);
+      const auto emptiest = std::ranges::min_element(held, {}, size);
+      map_.move(range, emptiest->first);
+      emptiest->second.push_back(range);
     }
   }
 
  private:
-  using Held = std::map<NodeId, std::vector<std::string>>;
+  using RangesByOwner = std::map<NodeId, std::vector<std::string>>;
 
-  static std::size_t size(const Held::value_type& held) { return held.second.size(); }
+  static std::size_t size(const RangesByOwner::value_type& held) { return held.second.size(); }
 
-  Held ranges_by_owner() const {
-    Held held;
+  RangesByOwner ranges_by_owner() const {
+    RangesByOwner held;
     for (Range& range : map_.ranges()) held[range.owner].push_back(std::move(range.begin));
     return held;
   }
@@ -95,7 +96,7 @@ class Ranged final : public Contestant {
 template <class Make>
 Placement hashed(std::string name, Make make) {
   return {std::move(name), [make](std::uint32_t nodes, const std::vector<std::string>&) {
-            return std::make_unique<Hashed<decltype(make())>>(make(), nodes);
+            return std::make_unique<HashPartitioned<decltype(make())>>(make(), nodes);
           }};
 }
 
@@ -103,11 +104,11 @@ Placement hashed(std::string name, Make make) {
 
 std::vector<Placement> placements() {
   return {hashed("modulo", [] { return ModuloPlacement(good_hash); }),
-          hashed("ring", [] { return HashRing(good_hash, parts); }),
+          hashed("ring", [] { return HashRing(good_hash, tokens_per_node); }),
           hashed("rendezvous", [] { return Rendezvous(good_hash); }),
           hashed("jump", [] { return JumpPlacement(good_hash); }),
           {"ranges", [](std::uint32_t nodes, const std::vector<std::string>& keys) {
-             return std::make_unique<Ranged>(nodes, keys);
+             return std::make_unique<RangePartitioned>(nodes, keys);
            }}};
 }
 

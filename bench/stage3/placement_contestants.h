@@ -12,9 +12,9 @@
 namespace octet::bench {
 
 /// A placement with a number of nodes.
-class Contestant {
+class Candidate {
  public:
-  virtual ~Contestant() = default;
+  virtual ~Candidate() = default;
   /// Writes the owner of each key.
   virtual void owners(std::span<const std::string> keys, std::span<NodeId> owners) const = 0;
   virtual void add_node() = 0;
@@ -25,8 +25,8 @@ class Contestant {
 struct Placement {
   std::string name;
   /// Has nodes 1 to `nodes`. Placements of ranges use the sorted keys.
-  std::function<std::unique_ptr<Contestant>(std::uint32_t nodes,
-                                            const std::vector<std::string>& keys)>
+  std::function<std::unique_ptr<Candidate>(std::uint32_t nodes,
+                                           const std::vector<std::string>& keys)>
       make;
 };
 

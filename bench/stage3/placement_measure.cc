@@ -7,19 +7,19 @@
 
 #include "bench/samples.h"
 #include "bench/stage3/placement_memory.h"
-#include "runtime/random.h"
+#include "graders/harness/random.h"
 
 namespace octet::bench {
 namespace {
 
-constexpr double long_enough_s = 0.05;  // of one round of lookups
+constexpr double measurement_s = 0.05;  // of one round of lookups
 constexpr std::size_t block = 256;      // keys between two looks at the clock
 
 using Owners = std::vector<NodeId>;
 
-Owners owners_of(const Contestant& contestant, const std::vector<std::string>& keys) {
+Owners owners_of(const Candidate& candidate, const std::vector<std::string>& keys) {
   Owners owners(keys.size());
-  contestant.owners(keys, owners);
+  candidate.owners(keys, owners);
   return owners;
 }
 
@@ -40,24 +40,15 @@ std::vector<double> loads(const Owners& owners, std::uint32_t nodes) {
   return loads;
 }
 
-/// The keys in random order, like real requests. Sorted keys would always be in the caches.
-std::vector<std::string> in_no_order(std::vector<std::string> keys) {
-  Random random(1, "lookups");
-  for (std::size_t left = keys.size(); left > 1; --left) {
-    std::swap(keys[left - 1], keys[random.below(left)]);
-  }
-  return keys;
-}
-
 /// CPU time, so that other programs on the machine do not count.
-double lookup_ns(const Contestant& contestant, const std::vector<std::string>& keys) {
+double lookup_ns(const Candidate& candidate, const std::vector<std::string>& keys) {
   Owners owners(block);
   std::size_t done = 0;
   double taken_s = 0;
-  for (const std::clock_t start = std::clock(); taken_s < long_enough_s;
+  for (const std::clock_t start = std::clock(); taken_s < measurement_s;
        taken_s = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC) {
     const std::size_t first = done % (keys.size() - block);
-    contestant.owners(std::span(keys).subspan(first, block), owners);
+    candidate.owners(std::span(keys).subspan(first, block), owners);
     done += block;
   }
   return taken_s * 1e9 / static_cast<double>(done);
@@ -69,21 +60,23 @@ PlacementResult measure_placement(const Placement& placement, std::uint32_t node
                                   const std::vector<std::string>& keys, int rounds) {
   PlacementResult result{.placement = placement.name, .nodes = nodes};
   const std::size_t before = bytes_in_use();
-  const auto contestant = placement.make(nodes, keys);
+  const auto candidate = placement.make(nodes, keys);
   result.bytes = static_cast<double>(bytes_in_use() - before);
 
-  const Owners owners = owners_of(*contestant, keys);
+  const Owners owners = owners_of(*candidate, keys);
   const std::vector<double> all = loads(owners, nodes);
   result.max_load = all.back();
-  result.max_of_99 = all[static_cast<std::size_t>(std::ceil(0.99 * nodes)) - 1];
+  result.p99_load = all[static_cast<std::size_t>(std::ceil(0.99 * nodes)) - 1];
 
-  const std::vector<std::string> mixed = in_no_order(keys);
+  std::vector<std::string> shuffled = keys;  // sorted keys would always be in the caches
+  Random random(1, "lookups");
+  grading::shuffle(shuffled, random);
   std::vector<double> times;
-  for (int round = 0; round < rounds; ++round) times.push_back(lookup_ns(*contestant, mixed));
+  for (int round = 0; round < rounds; ++round) times.push_back(lookup_ns(*candidate, shuffled));
   result.lookup_ns = summarise(times).median;
 
-  contestant->add_node();
-  result.moved_by_add = moved(owners, owners_of(*contestant, keys));
+  candidate->add_node();
+  result.moved_by_add = moved(owners, owners_of(*candidate, keys));
   const auto another = placement.make(nodes, keys);
   another->remove_node();
   result.moved_by_remove = moved(owners, owners_of(*another, keys));

@@ -14,8 +14,8 @@ using Results = std::vector<PlacementResult>;
 
 constexpr std::uint32_t sizes[] = {10, 100, 1'000};  // in nodes
 
-std::string drawn(const std::string& title, const Axis& y, double PlacementResult::* value,
-                  const Results& results) {
+std::string figure_of(const std::string& title, const Axis& y, double PlacementResult::* value,
+                      const Results& results) {
   Plot plot{title, {"nodes", true}, y, {}};
   for (const Placement& placement : placements()) {
     Series& line = plot.series.emplace_back(Series{placement.name, {}});
@@ -33,7 +33,7 @@ void print_placements(std::uint32_t nodes, const Results& results) {
   for (const PlacementResult& each : results) {
     if (each.nodes != nodes) continue;
     table.add("\t{}\t{:.2f}\t{:.2f}\t{}\t{}\t{:.0f} ns\t{:.1f} kB\n", each.placement, each.max_load,
-              each.max_of_99, as_percent(each.moved_by_add), as_percent(each.moved_by_remove),
+              each.p99_load, as_percent(each.moved_by_add), as_percent(each.moved_by_remove),
               each.lookup_ns, each.bytes / 1e3);
   }
   table.print();
@@ -66,11 +66,12 @@ std::string bench_placements(const Options& options) {
       "the same number of keys in each; a node that joins or leaves takes or gives whole ranges. "
       "Lookups are medians of {} rounds.</p>\n<div class=\"plots\">\n",
       options.keys, options.rounds);
-  return section + drawn("The fullest node", {"keys / mean"}, &PlacementResult::max_load, results) +
-         drawn("One node joins", {"share of keys that move", true}, &PlacementResult::moved_by_add,
-               results) +
-         drawn("A lookup", {"ns", true}, &PlacementResult::lookup_ns, results) +
-         drawn("Memory", {"bytes", true}, &PlacementResult::bytes, results) + "</div>\n";
+  return section +
+         figure_of("The fullest node", {"keys / mean"}, &PlacementResult::max_load, results) +
+         figure_of("One node joins", {"share of keys that move", true},
+                   &PlacementResult::moved_by_add, results) +
+         figure_of("A lookup", {"ns", true}, &PlacementResult::lookup_ns, results) +
+         figure_of("Memory", {"bytes", true}, &PlacementResult::bytes, results) + "</div>\n";
 }
 
 }  // namespace octet::bench

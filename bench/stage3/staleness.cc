@@ -21,7 +21,7 @@ using namespace std::chrono_literals;
 
 constexpr std::array<Duration, 9> read_after = {0ms, 1ms, 2ms, 5ms, 10ms, 20ms, 30ms, 40ms, 50ms};
 
-constexpr sim::NetworkOptions network_with_a_tail = {
+constexpr sim::NetworkOptions long_tail_network = {
     .min_latency = 1ms, .max_latency = 3ms, .long_delay = 10_percent, .max_delay = 40ms};
 
 double ms(Duration time) {
@@ -39,20 +39,20 @@ store::Config config_of(const Quorums& quorums) {
 class Trials {
  public:
   Trials(const Quorums& quorums, std::uint64_t seed)
-      : config_(config_of(quorums)), world_(seed, {.network = network_with_a_tail}) {
+      : config_(config_of(quorums)), world_(seed, {.network = long_tail_network}) {
     for (const NodeId node : config_.initial_map.owners) {
       world_.add(node, [config = config_] { return store::make_store_node(config); });
-      world_.listen<store::Output>(node, [this](const store::Output& end) { end_ = end; });
+      world_.listen<store::Output>(node, [this](const store::Output& end) { reply_ = end; });
     }
   }
 
   /// Whether a read misses a write that was acknowledged this long before.
-  bool misses(Duration after) {
+  bool is_read_stale(Duration after) {
     const std::string key = fmt::format("key {}", ++number_);
     const auto [writer, reader] = two_nodes();
-    ask<store::Stored>(writer, store::Put{.number = number_, .key = key, .value = "new"}, writes_);
+    call<store::Stored>(writer, store::Put{.number = number_, .key = key, .value = "new"}, writes_);
     world_.run_for(after);
-    const auto got = ask<store::Got>(reader, store::Get{.number = number_, .key = key}, reads_);
+    const auto got = call<store::Got>(reader, store::Get{.number = number_, .key = key}, reads_);
     world_.run_for(config_.request_timeout);  // late messages must not disturb the next trial
     return got.values.empty();
   }
@@ -69,24 +69,24 @@ class Trials {
     return {all[writer], all[(writer + step) % copies]};
   }
 
-  template <class End, class Request>
-  End ask(NodeId node, const Request& request, std::vector<double>& latencies_ms) {
+  template <class Reply, class Request>
+  Reply call(NodeId node, const Request& request, std::vector<double>& latencies_ms) {
     const Duration begin = world_.now();
-    end_.reset();
+    reply_.reset();
     world_.input(node, store::Input(request));
-    world_.run_until([&] { return end_.has_value(); }, 2 * config_.request_timeout);
+    world_.run_until([&] { return reply_.has_value(); }, 2 * config_.request_timeout);
     if (!world_.failure().empty()) throw std::runtime_error(world_.failure());
-    if (!end_ || !std::holds_alternative<End>(*end_)) {
+    if (!reply_ || !std::holds_alternative<Reply>(*reply_)) {
       throw std::runtime_error("a request of the simulated store fails, although no node does");
     }
     latencies_ms.push_back(ms(world_.now() - begin));
-    return std::get<End>(*end_);
+    return std::get<Reply>(*reply_);
   }
 
   const store::Config config_;
   sim::World world_;
   std::uint64_t number_ = 0;
-  std::optional<store::Output> end_;  // of the request in flight
+  std::optional<store::Output> reply_;  // of the request in flight
   std::vector<double> writes_;
   std::vector<double> reads_;
 };
@@ -105,7 +105,7 @@ Staleness simulate_staleness(const Quorums& quorums, std::size_t trials, std::ui
   for (const Duration after : read_after) {
     Trials all(quorums, mix(seed, std::to_string(after.count())));
     std::size_t missed = 0;
-    for (std::size_t i = 0; i < trials; ++i) missed += all.misses(after) ? 1 : 0;
+    for (std::size_t i = 0; i < trials; ++i) missed += all.is_read_stale(after) ? 1 : 0;
     result.points.push_back({after, static_cast<double>(missed) / static_cast<double>(trials)});
     writes_ms.insert(writes_ms.end(), all.writes_ms().begin(), all.writes_ms().end());
     reads_ms.insert(reads_ms.end(), all.reads_ms().begin(), all.reads_ms().end());

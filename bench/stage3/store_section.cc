@@ -36,7 +36,7 @@ std::string as_ms(double ms) {
 
 /// A logarithmic axis has no 0, so a line ends where no read misses a write.
 Series line_of(const Staleness& staleness) {
-  Series line{.name = as_text(staleness.quorums), .points = {}};
+  Series line{.name = as_text(staleness.quorums)};
   for (const auto& [after, missed] : staleness.points) {
     if (missed > 0) line.points.push_back({Milliseconds(after).count(), 100 * missed});
   }
@@ -46,8 +46,7 @@ Series line_of(const Staleness& staleness) {
 std::string missed(const StoreReport& report) {
   Plot plot{.title = "Reads that miss a write",
             .x = {.label = "ms after its acknowledgement"},
-            .y = {.label = "% of the reads", .is_logarithmic = true},
-            .series = {}};
+            .y = {.label = "% of the reads", .is_logarithmic = true}};
   std::string without;
   for (const Staleness& each : report.simulated) {
     Series line = line_of(each);
@@ -69,9 +68,9 @@ void add_measured(TextTable& table, const std::vector<StoreResult>& results) {
     table.add("\n\t{}", result.name);
     for (const auto kind : {&StoreResult::sets, &StoreResult::gets}) {
       const Rates& rates = result.*kind;
-      const Summary beside = ratio(rates.per_second, (results.at(0).*kind).per_second);
-      table.add("\t{:.0f}\t{}\t{:.2f} ({:.2f} to {:.2f})", summarise(rates.per_second).median,
-                as_ms(summarise(rates.p99_ms).median), beside.median, beside.min, beside.max);
+      const Summary relative = ratio(rates.per_second, (results.at(0).*kind).per_second);
+      table.add("\t{:.0f}\t{}\t{}", summarise(rates.per_second).median,
+                as_ms(summarise(rates.p99_ms).median), as_text(relative));
     }
   }
 }
@@ -88,7 +87,7 @@ void add_simulated(TextTable& table, const std::vector<Staleness>& all) {
   }
 }
 
-std::string about_the_processes(const MeasuredStores& measured, const Options& options) {
+std::string describe_setup(const MeasuredStores& measured, const Options& options) {
   const Summary flushes = summarise(measured.flushes_per_second);
   return fmt::format(
       "Three nodes, each with a copy of every key; {} clients at one of them, values of {} bytes.\n"
@@ -115,7 +114,7 @@ std::string bench_store(const Options& options) {
   report.measured = measure_stores(options, measured_settings);
 
   TextTable table;
-  table.add("{}\n\n", about_the_processes(report.measured, options));
+  table.add("{}\n\n", describe_setup(report.measured, options));
   add_measured(table, report.measured.results);
   table.add(
       "\n\nStale reads are simulated, with {} trials for each number: a key is written through one "

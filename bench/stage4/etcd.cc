@@ -66,7 +66,7 @@ class EtcdClient : public Client {
     in_flight_.emplace(id, std::move(call));
   }
 
-  std::optional<Answer> next(Clock::time_point until) override {
+  std::optional<Completion> next(Clock::time_point until) override {
     const auto left = std::chrono::duration_cast<std::chrono::system_clock::duration>(
         until - Clock::now());  // gRPC knows no other clock
     void* tag = nullptr;
@@ -76,8 +76,8 @@ class EtcdClient : public Client {
       return std::nullopt;
     }
     const auto call = std::move(in_flight_.extract(static_cast<Call*>(tag)->id).mapped());
-    if (call->status.ok()) return Answer{call->id, std::nullopt};
-    return Answer{call->id, call->status.error_message()};
+    if (call->status.ok()) return Completion{call->id, std::nullopt};
+    return Completion{call->id, call->status.error_message()};
   }
 
  private:
@@ -96,13 +96,13 @@ class EtcdClient : public Client {
 
 struct Member {
   std::string name;
-  std::uint16_t clients_port = 0;
-  std::uint16_t members_port = 0;
+  std::uint16_t client_port = 0;
+  std::uint16_t peer_port = 0;
 };
 
 /// A member's view of the cluster, or nothing if it does not answer.
 std::optional<etcdserverpb::StatusResponse> status(const Member& member) {
-  const auto stub = etcdserverpb::Maintenance::NewStub(grpc_channel(member.clients_port));
+  const auto stub = etcdserverpb::Maintenance::NewStub(grpc_channel(member.client_port));
   grpc::ClientContext context;
   context.set_deadline(std::chrono::system_clock::now() + 1s);
   etcdserverpb::StatusResponse response;
@@ -118,13 +118,13 @@ class Etcd : public Store {
       members_[i] = {fmt::format("m{}", i + 1), ports[2 * i], ports[2 * i + 1]};
     }
     for (const Member& member : members_) processes_.start(member.name, command_of(member));
-    for (const Member& member : members_) processes_.wait_for(member.clients_port);
+    for (const Member& member : members_) processes_.wait_for(member.client_port);
     find_leader();
   }
 
-  std::unique_ptr<Client> connect(Through through, int connections) override {
-    const std::size_t member = through == Through::leader ? leader_ : (leader_ + 1) % members;
-    return std::make_unique<EtcdClient>(members_[member].clients_port, connections);
+  std::unique_ptr<Client> connect(Target target, int connections) override {
+    const std::size_t member = target == Target::leader ? leader_ : (leader_ + 1) % members;
+    return std::make_unique<EtcdClient>(members_[member].client_port, connections);
   }
 
   void kill_leader() override { processes_.kill(members_[leader_].name); }
@@ -134,39 +134,39 @@ class Etcd : public Store {
   std::vector<std::string> command_of(const Member& member) const {
     std::string cluster;
     for (const Member& each : members_) {
-      cluster += (cluster.empty() ? "" : ",") + each.name + "=" + url(each.members_port);
+      cluster += (cluster.empty() ? "" : ",") + each.name + "=" + url(each.peer_port);
     }
     return {"etcd",
             "--name=" + member.name,
             "--data-dir=" + (folder_.path() / member.name).string(),
-            "--listen-client-urls=" + url(member.clients_port),
-            "--advertise-client-urls=" + url(member.clients_port),
-            "--listen-peer-urls=" + url(member.members_port),
-            "--initial-advertise-peer-urls=" + url(member.members_port),
+            "--listen-client-urls=" + url(member.client_port),
+            "--advertise-client-urls=" + url(member.client_port),
+            "--listen-peer-urls=" + url(member.peer_port),
+            "--initial-advertise-peer-urls=" + url(member.peer_port),
             "--initial-cluster=" + cluster,
             "--log-level=error"};
   }
 
   void find_leader() {
-    const auto give_up = Clock::now() + timeout;
+    const auto deadline = Clock::now() + timeout;
     while (!all_agree()) {
       check();
-      if (Clock::now() > give_up) throw std::runtime_error("its members agree on no leader");
+      if (Clock::now() > deadline) throw std::runtime_error("its members agree on no leader");
       std::this_thread::sleep_for(5ms);
     }
   }
 
   /// Whether all members agree on a leader. If so, sets leader_.
   bool all_agree() {
-    std::set<std::uint64_t> named;
+    std::set<std::uint64_t> leader_ids;
     std::optional<std::size_t> leads;
     for (std::size_t i = 0; i < members; ++i) {
-      const auto said = status(members_[i]);
-      if (!said || said->leader() == 0) return false;
-      named.insert(said->leader());
-      if (said->leader() == said->header().member_id()) leads = i;
+      const auto response = status(members_[i]);
+      if (!response || response->leader() == 0) return false;
+      leader_ids.insert(response->leader());
+      if (response->leader() == response->header().member_id()) leads = i;
     }
-    if (named.size() != 1 || !leads) return false;
+    if (leader_ids.size() != 1 || !leads) return false;
     leader_ = *leads;
     return true;
   }

@@ -17,13 +17,13 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto warm_up = 500ms;
-constexpr auto timeout = 30s;  // for an answer
-constexpr auto pace = 10ms;    // between two puts, whether the first has ended or not
+constexpr auto timeout = 30s;        // for an answer
+constexpr auto put_interval = 10ms;  // between two puts, whether the first has ended or not
 constexpr std::size_t puts_before_the_kill = 100;
 
-class Puts {
+class PutGenerator {
  public:
-  explicit Puts(Client& client) : client_(client) {}
+  explicit PutGenerator(Client& client) : client_(client) {}
 
   void send(std::size_t id) {
     client_.put(id, fmt::format("key:{:012}", random_.below(keys)), value_);
@@ -41,7 +41,7 @@ class ClosedLoop {
  public:
   ClosedLoop(Store& store, int clients, Seconds duration)
       : store_(store),
-        client_(store.connect(Store::Through::leader, std::min(clients, max_connections))),
+        client_(store.connect(Store::Target::leader, std::min(clients, max_connections))),
         sent_(static_cast<std::size_t>(clients)),
         begin_(Clock::now() + warm_up),
         end_(begin_ + std::chrono::duration_cast<Clock::duration>(duration)) {}
@@ -50,9 +50,9 @@ class ClosedLoop {
     for (std::size_t id = 0; id < sent_.size(); ++id) send(id);
     while (in_flight_ > 0) {
       stop_if_interrupted();
-      const auto answer = client_->next(end_ + timeout);
-      if (!answer) throw std::runtime_error("a put gets no answer");
-      take(*answer, Clock::now());
+      const auto completion = client_->next(end_ + timeout);
+      if (!completion) throw std::runtime_error("a put gets no answer");
+      on_completion(*completion, Clock::now());
     }
     store_.check();
     return result();
@@ -65,20 +65,20 @@ class ClosedLoop {
     ++in_flight_;
   }
 
-  void take(const Answer& answer, Clock::time_point now) {
+  void on_completion(const Completion& completion, Clock::time_point now) {
     --in_flight_;
-    if (answer.error) {
+    if (completion.error) {
       ++failed_;
-      last_error_ = *answer.error;
+      last_error_ = *completion.error;
       store_.check();
     } else {
-      succeeded(sent_[answer.id], now);
+      succeeded(sent_[completion.id], now);
     }
-    if (now < end_) send(answer.id);
+    if (now < end_) send(completion.id);
   }
 
   void succeeded(Clock::time_point sent, Clock::time_point now) {
-    if (now >= begin_ && now < end_) ++answered_;
+    if (now >= begin_ && now < end_) ++completed_;
     if (sent < begin_) return;
     latencies_ms_.push_back(std::chrono::duration<double, std::milli>(now - sent).count());
   }
@@ -86,7 +86,7 @@ class ClosedLoop {
   LoadResult result() {
     if (latencies_ms_.empty()) throw std::runtime_error("no put succeeds: " + last_error_);
     std::sort(latencies_ms_.begin(), latencies_ms_.end());
-    return {.puts_per_second = static_cast<double>(answered_) / Seconds(end_ - begin_).count(),
+    return {.puts_per_second = static_cast<double>(completed_) / Seconds(end_ - begin_).count(),
             .p50_ms = percentile(latencies_ms_, 0.5),
             .p99_ms = percentile(latencies_ms_, 0.99),
             .failed = failed_};
@@ -94,12 +94,12 @@ class ClosedLoop {
 
   Store& store_;
   std::unique_ptr<Client> client_;
-  Puts puts_{*client_};
+  PutGenerator puts_{*client_};
   std::vector<Clock::time_point> sent_;  // by id
   const Clock::time_point begin_;
   const Clock::time_point end_;
   std::size_t in_flight_ = 0;
-  std::size_t answered_ = 0;
+  std::size_t completed_ = 0;
   std::size_t failed_ = 0;
   std::string last_error_ = "none was sent";
   std::vector<double> latencies_ms_;
@@ -111,19 +111,19 @@ class OutageProbe {
  public:
   explicit OutageProbe(Client& client) : client_(client), puts_(client) {}
 
-  /// Runs until `wanted` puts with this id or a later one have succeeded.
-  void until_succeeded(std::size_t wanted, std::size_t first_id) {
-    const auto give_up = Clock::now() + timeout;
-    while (wanted > 0) {
+  /// Runs until `remaining` puts with this id or a later one have succeeded.
+  void until_succeeded(std::size_t remaining, std::size_t first_id) {
+    const auto deadline = Clock::now() + timeout;
+    while (remaining > 0) {
       stop_if_interrupted();
-      if (Clock::now() > give_up) throw std::runtime_error("no put succeeds: " + last_error_);
-      const auto answer = client_.next(next_at_);
-      if (!answer) {
+      if (Clock::now() > deadline) throw std::runtime_error("no put succeeds: " + last_error_);
+      const auto completion = client_.next(next_at_);
+      if (!completion) {
         send();
-      } else if (answer->error) {
-        last_error_ = *answer->error;
-      } else if (answer->id >= first_id) {
-        --wanted;
+      } else if (completion->error) {
+        last_error_ = *completion->error;
+      } else if (completion->id >= first_id) {
+        --remaining;
       }
     }
   }
@@ -133,11 +133,11 @@ class OutageProbe {
  private:
   void send() {
     puts_.send(next_id_++);
-    next_at_ = Clock::now() + pace;
+    next_at_ = Clock::now() + put_interval;
   }
 
   Client& client_;
-  Puts puts_;
+  PutGenerator puts_;
   std::size_t next_id_ = 0;
   Clock::time_point next_at_ = Clock::now();
   std::string last_error_ = "no answer comes";
@@ -150,7 +150,7 @@ LoadResult measure_load(Store& store, int clients, Seconds duration) {
 }
 
 Seconds measure_outage(Store& store) {
-  const auto client = store.connect(Store::Through::follower, 1);
+  const auto client = store.connect(Store::Target::follower, 1);
   OutageProbe probe(*client);
   probe.until_succeeded(puts_before_the_kill, 0);
   store.check();

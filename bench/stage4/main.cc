@@ -23,7 +23,7 @@ namespace octet::bench {
 namespace {
 
 constexpr std::size_t record_bytes = 100;  // about a put with its key
-constexpr double flushing_s = 0.5;
+constexpr double flush_probe_s = 0.5;
 
 struct Options {
   int rounds = 5;
@@ -35,19 +35,19 @@ struct Options {
 
 class Bench {
  public:
-  Bench(const Options& options, std::vector<Contestant> contestants)
-      : options_(options), contestants_(std::move(contestants)), folder_(options.folder) {
+  Bench(const Options& options, std::vector<Candidate> candidates)
+      : options_(options), candidates_(std::move(candidates)), folder_(options.folder) {
     refuse_tmpfs(folder_.path().parent_path());
-    for (const Contestant& contestant : contestants_) {
-      results_.push_back({.name = contestant.name, .loads = {}, .outages_s = {}});
+    for (const Candidate& candidate : candidates_) {
+      results_.push_back({.name = candidate.name, .loads = {}, .outages_s = {}});
     }
   }
 
   /// Measures, and prints the circumstances.
   std::vector<Results> run() {
     for (round_ = 1; round_ <= options_.rounds; ++round_) {
-      flushes_.push_back(flushes_per_second(folder_.path(), record_bytes, flushing_s));
-      say("the disk", fmt::format("{:.0f} flushes/s", flushes_.back()));
+      flushes_.push_back(flushes_per_second(folder_.path(), record_bytes, flush_probe_s));
+      log_progress("the disk", fmt::format("{:.0f} flushes/s", flushes_.back()));
       for (const int clients : options_.clients) load(clients);
       kill_leader();
     }
@@ -57,7 +57,7 @@ class Bench {
 
  private:
   void load(int clients) {
-    with_each([&](Store& store, Results& results) {
+    for_each_store([&](Store& store, Results& results) {
       const LoadResult load = measure_load(store, clients, Seconds(options_.seconds));
       results.add(clients, load);
       return fmt::format("{} at a time, {:.0f} puts/s, p99 {:.2f} ms", clients,
@@ -66,7 +66,7 @@ class Bench {
   }
 
   void kill_leader() {
-    with_each([](Store& store, Results& results) {
+    for_each_store([](Store& store, Results& results) {
       results.outages_s.push_back(measure_outage(store).count());
       return fmt::format("without its leader for {:.2f} s", results.outages_s.back());
     });
@@ -74,18 +74,18 @@ class Bench {
 
   /// Starts a new store for each measurement. No other store runs at the same time.
   template <class Measure>
-  void with_each(Measure measure) {
-    for (std::size_t i = 0; i < contestants_.size(); ++i) {
+  void for_each_store(Measure measure) {
+    for (std::size_t i = 0; i < candidates_.size(); ++i) {
       try {
-        const auto store = contestants_[i].start(folder_.path());
-        say(contestants_[i].name, measure(*store, results_[i]));
+        const auto store = candidates_[i].start(folder_.path());
+        log_progress(candidates_[i].name, measure(*store, results_[i]));
       } catch (const std::runtime_error& error) {
-        throw std::runtime_error(contestants_[i].name + ": " + error.what());
+        throw std::runtime_error(candidates_[i].name + ": " + error.what());
       }
     }
   }
 
-  void say(const std::string& who, const std::string& what) const {
+  void log_progress(const std::string& who, const std::string& what) const {
     stop_if_interrupted();
     fmt::print(stderr, "round {} of {}: {}: {}\n", round_, options_.rounds, who, what);
   }
@@ -104,15 +104,15 @@ class Bench {
   }
 
   const Options options_;
-  const std::vector<Contestant> contestants_;
+  const std::vector<Candidate> candidates_;
   const TemporaryFolder folder_;
-  std::vector<Results> results_;  // in the order of the contestants
+  std::vector<Results> results_;  // in the order of the candidates
   std::vector<double> flushes_;
   const BackgroundLoad background_;
   int round_ = 0;
 };
 
-Contestant octet_on(const std::string& name, const std::string& protocol, const Options& options) {
+Candidate octet_on(const std::string& name, const std::string& protocol, const Options& options) {
   return {name, [protocol, node = options.node](const std::filesystem::path& folder) {
             return start_octet(node, protocol, folder);
           }};
@@ -123,20 +123,20 @@ std::string measure_puts(Options options) {
   const auto results =
       Bench(options, {{"etcd", start_etcd}, octet_on("octet", "raft", options)}).run();
   print_tables(results);
-  point_to_limits("stage4-raft");
+  print_analysis_link("stage4-raft");
   return plots("The store and etcd", results);
 }
 
 std::string measure_protocols(Options options) {
   if (options.clients.empty()) options.clients = {1, 100};
-  std::vector<Contestant> contestants = {{"etcd", start_etcd}};
+  std::vector<Candidate> candidates = {{"etcd", start_etcd}};
   AllCosts costs;
   for (const std::string protocol : {"raft", "multi-paxos", "vr", "zab"}) {
     try {
       for (const int clients : options.clients) {
         costs[{protocol, clients}] = count_costs(consensus::demo::algorithms.at(protocol), clients);
       }
-      contestants.push_back(octet_on(protocol, protocol, options));
+      candidates.push_back(octet_on(protocol, protocol, options));
     } catch (const NotWritten&) {
       fmt::print("{} is not written yet, so the table leaves it out\n", protocol);
     } catch (const std::runtime_error& error) {
@@ -144,7 +144,7 @@ std::string measure_protocols(Options options) {
     }
   }
   if (costs.empty()) return "";
-  const auto results = Bench(options, contestants).run();
+  const auto results = Bench(options, candidates).run();
   print_protocols(results, costs);
   return plots("The store on each log", results);
 }

@@ -50,13 +50,13 @@ class OctetClient : public Client {
     runner_->input(encode(kv::ClientInput(kv::Call{last_number_, kv::Put{key, value}})));
   }
 
-  std::optional<Answer> next(Clock::time_point until) override {
-    while (answers_.empty()) {
+  std::optional<Completion> next(Clock::time_point until) override {
+    while (completions_.empty()) {
       if (io_.run_one_until(until) == 0) return std::nullopt;
     }
-    Answer answer = std::move(answers_.front());
-    answers_.pop_front();
-    return answer;
+    Completion completion = std::move(completions_.front());
+    completions_.pop_front();
+    return completion;
   }
 
  private:
@@ -64,16 +64,16 @@ class OctetClient : public Client {
     kv::ClientOutput output;
     decode(bytes, output);
     const auto number = std::visit([](const auto& end) { return end.number; }, output);
-    Answer answer{.id = ids_.extract(number).mapped(), .error = {}};
-    if (!std::holds_alternative<kv::Done>(output)) answer.error = "it is not done";
-    answers_.push_back(std::move(answer));
+    Completion completion{.id = ids_.extract(number).mapped(), .error = {}};
+    if (!std::holds_alternative<kv::Done>(output)) completion.error = "it is not done";
+    completions_.push_back(std::move(completion));
   }
 
   asio::io_context io_{1};
   std::unique_ptr<octet::tcp::Runner> runner_;
   std::uint64_t last_number_ = 0;
   std::map<std::uint64_t, std::size_t> ids_;  // of the calls in flight, by their numbers
-  std::deque<Answer> answers_;
+  std::deque<Completion> completions_;
 };
 
 class Octet : public Store {
@@ -91,8 +91,8 @@ class Octet : public Store {
     find_leader();
   }
 
-  std::unique_ptr<Client> connect(Through through, int) override {
-    const int first = through == Through::leader ? leader_ : leader_ % servers + 1;
+  std::unique_ptr<Client> connect(Target target, int) override {
+    const int first = target == Target::leader ? leader_ : leader_ % servers + 1;
     const int own = servers + ++clients_;
     return std::make_unique<OctetClient>(own, endpoints(), folder_.path(), first);
   }
@@ -110,12 +110,12 @@ class Octet : public Store {
   }
 
   void find_leader() {
-    const auto give_up = Clock::now() + timeout;
+    const auto deadline = Clock::now() + timeout;
     while (leader_ == 0) {
       check();
-      if (Clock::now() > give_up) throw std::runtime_error("none of its servers leads");
+      if (Clock::now() > deadline) throw std::runtime_error("none of its servers leads");
       for (int id = 1; id <= servers; ++id) {
-        if (is_leader(cluster::control_of(setup_, id))) leader_ = id;
+        if (is_leader(cluster::control_port_of(setup_, id))) leader_ = id;
       }
       std::this_thread::sleep_for(5ms);
     }

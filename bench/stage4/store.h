@@ -14,7 +14,7 @@ using Clock = std::chrono::steady_clock;
 using Seconds = std::chrono::duration<double>;
 
 /// The end of a put.
-struct Answer {
+struct Completion {
   std::size_t id = 0;                // the id that was passed to put()
   std::optional<std::string> error;  // none if the put is committed
 };
@@ -31,7 +31,7 @@ class Client {
   virtual void put(std::size_t id, const std::string& key, const std::string& value) = 0;
 
   /// Waits for the next put that ends, and returns nothing if none has ended by `until`.
-  virtual std::optional<Answer> next(Clock::time_point until) = 0;
+  virtual std::optional<Completion> next(Clock::time_point until) = 0;
 };
 
 /// A key-value store under measurement: three processes on this machine, which communicate over TCP
@@ -42,8 +42,8 @@ class Store {
   virtual ~Store() = default;
 
   /// Whether a client connects to the leader or to a follower.
-  enum class Through { leader, follower };
-  virtual std::unique_ptr<Client> connect(Through member, int connections) = 0;
+  enum class Target { leader, follower };
+  virtual std::unique_ptr<Client> connect(Target member, int connections) = 0;
 
   /// Kills the leader with SIGKILL. Clients that are connected to a follower stay connected.
   virtual void kill_leader() = 0;
@@ -53,7 +53,7 @@ class Store {
 };
 
 /// A kind of store that takes part. The caller adds its name to the messages of its exceptions.
-struct Contestant {
+struct Candidate {
   std::string name;
 
   /// Starts a new store with its data below the folder. Returns when all members know the leader.

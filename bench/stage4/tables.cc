@@ -11,50 +11,40 @@
 namespace octet::bench {
 namespace {
 
-/// "1098 (1041 to 1120)"
-std::string text(const Summary& summary, int decimals) {
-  return fmt::format("{:.{}f} ({:.{}f} to {:.{}f})", summary.median, decimals, summary.min,
-                     decimals, summary.max, decimals);
-}
-
 void add_row(TextTable& table, const std::string& first, const std::string& name,
              const std::string& a, const std::string& b, const std::string& c) {
   table.add("\t{}\t{}\t{}\t{}\t{}\n", first, name, a, b, c);
 }
 
-std::string beside(const Results& store, const Results& first) {
+std::string ratio_label(const Results& store, const Results& first) {
   return store.name + " / " + first.name;
-}
-
-std::string ratio_text(const std::vector<double>& of, const std::vector<double>& to) {
-  return text(ratio(of, to), 2);
 }
 
 void add_loads(TextTable& table, int clients, const std::vector<Results>& stores) {
   std::string label = count_of(clients, "client");
   for (const Results& store : stores) {
     const Results::Loads& loads = store.loads.at(clients);
-    add_row(table, label, store.name, text(summarise(loads.puts_per_second), 0),
-            text(summarise(loads.p50_ms), 2), text(summarise(loads.p99_ms), 2));
+    add_row(table, label, store.name, as_text(summarise(loads.puts_per_second), 0),
+            as_text(summarise(loads.p50_ms), 2), as_text(summarise(loads.p99_ms), 2));
     label.clear();
   }
   const Results::Loads& first = stores[0].loads.at(clients);
   for (std::size_t i = 1; i < stores.size(); ++i) {
     const Results::Loads& loads = stores[i].loads.at(clients);
-    add_row(table, "", beside(stores[i], stores[0]),
-            ratio_text(loads.puts_per_second, first.puts_per_second),
-            ratio_text(loads.p50_ms, first.p50_ms), ratio_text(loads.p99_ms, first.p99_ms));
+    add_row(table, "", ratio_label(stores[i], stores[0]),
+            as_text(ratio(loads.puts_per_second, first.puts_per_second)),
+            as_text(ratio(loads.p50_ms, first.p50_ms)), as_text(ratio(loads.p99_ms, first.p99_ms)));
   }
 }
 
 void add_outages(TextTable& table, const std::vector<Results>& stores) {
   table.add("\nafter kill -9 of the leader, until a later put through another member succeeds\n");
   for (const Results& store : stores) {
-    add_row(table, "", store.name, text(summarise(store.outages_s), 2) + " s", "", "");
+    add_row(table, "", store.name, as_text(summarise(store.outages_s), 2) + " s", "", "");
   }
   for (std::size_t i = 1; i < stores.size(); ++i) {
-    add_row(table, "", beside(stores[i], stores[0]),
-            ratio_text(stores[i].outages_s, stores[0].outages_s), "", "");
+    add_row(table, "", ratio_label(stores[i], stores[0]),
+            as_text(ratio(stores[i].outages_s, stores[0].outages_s)), "", "");
   }
 }
 
@@ -66,8 +56,8 @@ void print_failures(const std::vector<Results>& stores) {
 
 /// A row with a column for each store.
 template <class Cell>
-void add_across(TextTable& table, const std::string& label, const std::vector<Results>& stores,
-                Cell cell) {
+void add_comparison_row(TextTable& table, const std::string& label,
+                        const std::vector<Results>& stores, Cell cell) {
   table.add("\t{}", label);
   for (const Results& store : stores) table.add("\t{}", cell(store));
   table.add("\n");
@@ -76,14 +66,14 @@ void add_across(TextTable& table, const std::string& label, const std::vector<Re
 void add_protocols_with(TextTable& table, int clients, const std::vector<Results>& stores,
                         const AllCosts& costs) {
   const auto counted = [&](const char* label, double Costs::* what, int decimals) {
-    add_across(table, label, stores, [&](const Results& store) {
+    add_comparison_row(table, label, stores, [&](const Results& store) {
       const auto known = costs.find({store.name, clients});
       return known == costs.end() ? "" : fmt::format("{:.{}f}", known->second.*what, decimals);
     });
   };
   const auto measured = [&](const char* label, std::vector<double> Results::Loads::* what,
                             int decimals) {
-    add_across(table, label, stores, [&](const Results& store) {
+    add_comparison_row(table, label, stores, [&](const Results& store) {
       return fmt::format("{:.{}f}", summarise(store.loads.at(clients).*what).median, decimals);
     });
   };
@@ -95,7 +85,7 @@ void add_protocols_with(TextTable& table, int clients, const std::vector<Results
   measured("  p99, ms", &Results::Loads::p99_ms, 2);
   measured("  puts/s", &Results::Loads::puts_per_second, 0);
   const std::vector<double>& first = stores[0].loads.at(clients).puts_per_second;
-  add_across(table, "  puts/s beside " + stores[0].name, stores, [&](const Results& store) {
+  add_comparison_row(table, "  puts/s beside " + stores[0].name, stores, [&](const Results& store) {
     return fmt::format("{:.2f}", ratio(store.loads.at(clients).puts_per_second, first).median);
   });
 }
@@ -135,10 +125,10 @@ void print_protocols(const std::vector<Results>& stores, const AllCosts& costs) 
   fmt::print(
       "messages, bytes and flushes are those of all three servers, counted in the simulator\n\n");
   TextTable table;
-  add_across(table, "", stores, [](const Results& store) { return store.name; });
+  add_comparison_row(table, "", stores, [](const Results& store) { return store.name; });
   for (const auto& [clients, loads] : stores[0].loads)
     add_protocols_with(table, clients, stores, costs);
-  add_across(table, "kill -9 of the leader: outage, s", stores, [](const Results& store) {
+  add_comparison_row(table, "kill -9 of the leader: outage, s", stores, [](const Results& store) {
     return fmt::format("{:.2f}", summarise(store.outages_s).median);
   });
   table.print();

@@ -15,6 +15,7 @@
 #include <stdexcept>
 
 #include "bench/interrupt.h"
+#include "bench/samples.h"
 #include "runtime/descriptor.h"
 #include "runtime/lines.h"
 #include "runtime/tcp/spawn.h"
@@ -61,9 +62,9 @@ std::uint64_t messages_sent() {
 }  // namespace
 
 bool enter_network_namespace() {
-  const bool is_alone = unshare(CLONE_NEWNET) == 0 ||                // for root
-                        unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0;  // for others
-  return is_alone && start_loopback();
+  const bool is_isolated = unshare(CLONE_NEWNET) == 0 ||                // for root
+                           unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0;  // for others
+  return is_isolated && start_loopback();
 }
 
 Agents::Agents(System system, int count) : system_(std::move(system)), count_(count) {
@@ -71,7 +72,7 @@ Agents::Agents(System system, int count) : system_(std::move(system)), count_(co
     start(id);
     run_for(id == 1 ? 0.5 : 0.05);  // serf joins once, so the first member must be there
   }
-  wait_until([this] { return know_each_other(); }, "the members do not find each other");
+  wait_until([this] { return has_converged(); }, "the members do not find each other");
 }
 
 void Agents::start(int member) {
@@ -101,42 +102,43 @@ Detection Agents::kill() {
   reports_.clear();
   const Clock::time_point begin = Clock::now();
   members_.kill(std::to_string(count_));
-  wait_until([this] { return all_believe(Belief::failed, count_); },
+  wait_until([this] { return all_report(MemberStatus::failed, count_); },
              "not all members notice a crash");
-  const auto suspected = reports_.at({count_, Belief::suspect});
-  const auto failed = reports_.at({count_, Belief::failed});
-  std::erase_if(beliefs_, [this](const auto& each) { return each.first.first == count_; });
+  const auto suspected = reports_.at({count_, MemberStatus::suspect});
+  const auto failed = reports_.at({count_, MemberStatus::failed});
+  std::erase_if(statuses_, [this](const auto& each) { return each.first.first == count_; });
   start(count_);
-  wait_until([this] { return know_each_other(); }, "a restarted member does not return");
+  wait_until([this] { return has_converged(); }, "a restarted member does not return");
   return {.suspected = in_seconds(suspected.first - begin),
           .failed = in_seconds(failed.first - begin),
-          .known = in_seconds(failed.second - begin)};
+          .disseminated = in_seconds(failed.second - begin)};
 }
 
 void Agents::on_output(int by, const std::string& line) {
   const Clock::time_point now = Clock::now();
-  for (const auto& [belief, pattern] :
-       {std::pair(Belief::alive, &system_.alive), std::pair(Belief::suspect, &system_.suspect),
-        std::pair(Belief::failed, &system_.failed)}) {
+  for (const auto& [status, pattern] : {std::pair(MemberStatus::alive, &system_.alive),
+                                        std::pair(MemberStatus::suspect, &system_.suspect),
+                                        std::pair(MemberStatus::failed, &system_.failed)}) {
     std::smatch found;
     if (!std::regex_search(line, found, *pattern)) continue;
     const int about = std::stoi(found[1]);
-    if (belief != Belief::suspect) beliefs_[{by, about}] = belief;  // a suspect is still a member
-    reports_.try_emplace({about, belief}, now, now).first->second.second = now;
+    if (status != MemberStatus::suspect)
+      statuses_[{by, about}] = status;  // a suspect is still a member
+    reports_.try_emplace({about, status}, now, now).first->second.second = now;
   }
 }
 
-bool Agents::all_believe(Belief belief, int about) const {
+bool Agents::all_report(MemberStatus status, int about) const {
   for (int by = 1; by <= count_; ++by) {
-    const auto found = beliefs_.find({by, about});
-    if (by != about && (found == beliefs_.end() || found->second != belief)) return false;
+    const auto found = statuses_.find({by, about});
+    if (by != about && (found == statuses_.end() || found->second != status)) return false;
   }
   return true;
 }
 
-bool Agents::know_each_other() const {
+bool Agents::has_converged() const {
   for (int about = 1; about <= count_; ++about) {
-    if (!all_believe(Belief::alive, about)) return false;
+    if (!all_report(MemberStatus::alive, about)) return false;
   }
   return true;
 }
@@ -149,10 +151,11 @@ void Agents::run_for(double seconds) {
 }
 
 void Agents::wait_until(const std::function<bool()>& condition, const std::string& what) {
-  const Clock::time_point give_up = Clock::now() + timeout;
+  const Clock::time_point deadline = Clock::now() + timeout;
   while (!condition()) {
     stop_if_interrupted();
-    if (Clock::now() > give_up) throw std::runtime_error(fmt::format("{}: {}", system_.name, what));
+    if (Clock::now() > deadline)
+      throw std::runtime_error(fmt::format("{}: {}", system_.name, what));
     io_.run_one_for(20ms);
     if (io_.stopped()) io_.restart();
   }

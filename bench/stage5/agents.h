@@ -46,22 +46,22 @@ class Agents {
   Detection kill();
 
  private:
-  enum class Belief { alive, suspect, failed };
+  enum class MemberStatus { alive, suspect, failed };
 
   void start(int member);
   asio::awaitable<void> listen(int member);
   void on_output(int by, const std::string& line);
-  bool all_believe(Belief belief, int about) const;
-  bool know_each_other() const;
+  bool all_report(MemberStatus status, int about) const;
+  bool has_converged() const;
   void run_for(double seconds);
   void wait_until(const std::function<bool()>& condition, const std::string& what);
 
   System system_;
   int count_;
   asio::io_context io_{1};
-  std::map<std::pair<int, int>, Belief> beliefs_;  // by the believer and the other one
+  std::map<std::pair<int, int>, MemberStatus> statuses_;  // by the believer and the other one
   /// When somebody first reported this about a member, and when somebody last did.
-  std::map<std::pair<int, Belief>, std::pair<Clock::time_point, Clock::time_point>> reports_;
+  std::map<std::pair<int, MemberStatus>, std::pair<Clock::time_point, Clock::time_point>> reports_;
   Fleet members_;
 };
 

@@ -27,7 +27,7 @@ using Clock = std::chrono::steady_clock;
 
 const std::vector<std::string> services = {"zookeeper", "etcd", "octet"};
 
-constexpr double seconds_of_a_case = 2;
+constexpr double measurement_s = 2;
 
 /// Clients that work at the same time.
 struct Clients {
@@ -39,23 +39,23 @@ struct Clients {
 const std::vector<Clients> cases = {
     {"1", 1, false}, {"10", 10, false}, {"100", 100, false}, {"10, one lock", 10, true}};
 
-struct Speed {
+struct Samples {
   std::vector<double> per_second;  // locks that were taken and given back
   std::vector<double> p99_ms;      // of both together
 };
 
-using Fleet = std::map<std::string, std::unique_ptr<LockServers>>;
+using Clusters = std::map<std::string, std::unique_ptr<LockServers>>;
 
-Fleet start_all(const Stage5& options) {
-  Fleet all;
+Clusters start_all(const Stage5& options) {
+  Clusters all;
   for (const std::string& name : services) {
     all[name] = std::make_unique<LockServers>(name, options.locks, options.folder);
   }
   for (const auto& [name, servers] : all) {
-    const auto give_up = Clock::now() + 60s;
+    const auto deadline = Clock::now() + 60s;
     while (!servers->leader()) {
       stop_if_interrupted();
-      if (Clock::now() > give_up) throw std::runtime_error("no server of " + name + " leads");
+      if (Clock::now() > deadline) throw std::runtime_error("no server of " + name + " leads");
       std::this_thread::sleep_for(20ms);
     }
   }
@@ -63,8 +63,8 @@ Fleet start_all(const Stage5& options) {
 }
 
 /// Returns how many milliseconds each acquire and release took.
-std::vector<double> take_turns(LockService& service, const std::string& lock,
-                               Clock::time_point end) {
+std::vector<double> acquire_release_loop(LockService& service, const std::string& lock,
+                                         Clock::time_point end) {
   std::vector<double> all;
   while (Clock::now() < end) {
     const auto begin = Clock::now();
@@ -76,7 +76,7 @@ std::vector<double> take_turns(LockService& service, const std::string& lock,
 }
 
 void load(const std::string& service, const LockServers& servers, const Clients& clients,
-          double seconds, Speed& speed) {
+          double seconds, Samples& samples) {
   std::vector<std::unique_ptr<LockService>> sessions;
   for (int i = 0; i < clients.count; ++i) {
     sessions.push_back(locks::demo::connect(service, servers.ports(), 10s));
@@ -87,7 +87,7 @@ void load(const std::string& service, const LockServers& servers, const Clients&
   for (std::size_t i = 0; i < sessions.size(); ++i) {
     const std::string lock = clients.share_one_lock ? "one" : fmt::format("own-{}", i);
     running.push_back(std::async(std::launch::async, [&session = *sessions[i], lock, end] {
-      return take_turns(session, lock, end);
+      return acquire_release_loop(session, lock, end);
     }));
   }
   std::vector<double> all;
@@ -96,20 +96,20 @@ void load(const std::string& service, const LockServers& servers, const Clients&
     all.insert(all.end(), own.begin(), own.end());
   }
   std::ranges::sort(all);
-  speed.per_second.push_back(static_cast<double>(all.size()) / seconds);
-  speed.p99_ms.push_back(percentile(all, 0.99));
+  samples.per_second.push_back(static_cast<double>(all.size()) / seconds);
+  samples.p99_ms.push_back(percentile(all, 0.99));
 }
 
 /// Kills a client that has a lock, and returns how many seconds later another client gets it.
-double freed_after(const std::string& service, const LockServers& servers,
-                   const std::string& program) {
+double lock_recovery_s(const std::string& service, const LockServers& servers,
+                       const std::string& program) {
   std::vector<std::string> command = {program, "hold", "--service", service, "--servers"};
   for (const std::uint16_t port : servers.ports()) command.push_back(std::to_string(port));
   ChildProcess holder({.command = std::move(command), .output = Launch::Output::pipe});
   if (!holder.read_line()) throw std::runtime_error("a client of " + service + " gets no lock");
   const auto next = locks::demo::connect(service, servers.ports());
   auto taken = std::async(std::launch::async, [&] {
-    next->acquire(locks::demo::the_lock);
+    next->acquire(locks::demo::lock_name);
     return Clock::now();
   });
   const auto killed = Clock::now();
@@ -118,22 +118,21 @@ double freed_after(const std::string& service, const LockServers& servers,
 }
 
 void add_speed(TextTable& table, const std::string& clients, const std::string& service,
-               const Speed& own, const Speed& first) {
-  const Summary beside = ratio(own.per_second, first.per_second);
-  table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{:.2f} ({:.2f} to {:.2f})\n", clients, service,
-            summarise(own.per_second).median, summarise(own.p99_ms).median, beside.median,
-            beside.min, beside.max);
+               const Samples& own, const Samples& first) {
+  const Summary relative = ratio(own.per_second, first.per_second);
+  table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{}\n", clients, service, summarise(own.per_second).median,
+            summarise(own.p99_ms).median, as_text(relative));
 }
 
 }  // namespace
 
 std::string measure_locks(const Stage5& options) {
-  const Fleet fleet = start_all(options);
-  std::map<std::pair<Clients, std::string>, Speed> speeds;
+  const Clusters clusters = start_all(options);
+  std::map<std::pair<Clients, std::string>, Samples> speeds;
   std::map<std::string, std::vector<double>> freed_s;
-  Speed ignored;  // Java compiles what it has executed often
+  Samples ignored;  // Java compiles what it has executed often
   for (const std::string& service : services) {
-    load(service, *fleet.at(service), cases[1], seconds_of_a_case, ignored);
+    load(service, *clusters.at(service), cases[1], measurement_s, ignored);
   }
   for (int round = 1; round <= options.rounds; ++round) {
     for (const Clients& clients : cases) {
@@ -141,11 +140,11 @@ std::string measure_locks(const Stage5& options) {
         stop_if_interrupted();
         fmt::print(stderr, "round {} of {}, {}, clients: {}\n", round, options.rounds, service,
                    clients.label);
-        load(service, *fleet.at(service), clients, seconds_of_a_case, speeds[{clients, service}]);
+        load(service, *clusters.at(service), clients, measurement_s, speeds[{clients, service}]);
       }
     }
     for (const std::string& service : services) {
-      freed_s[service].push_back(freed_after(service, *fleet.at(service), options.locks));
+      freed_s[service].push_back(lock_recovery_s(service, *clusters.at(service), options.locks));
     }
   }
   TextTable table;
@@ -158,9 +157,7 @@ std::string measure_locks(const Stage5& options) {
   }
   table.add("\nuntil another client has the lock of a killed one, with a lease of 3 s\n");
   for (const std::string& service : services) {
-    const Summary seconds = summarise(freed_s[service]);
-    table.add("\t{}\t{:.1f} s ({:.1f} to {:.1f})\n", service, seconds.median, seconds.min,
-              seconds.max);
+    table.add("\t{}\t{}\n", service, as_text(summarise(freed_s[service]), 1, " s"));
   }
   table.print();
   return "";

@@ -29,7 +29,7 @@ System octet_members(const Stage5& options, const TemporaryFolder& folder, int c
   };
   return {.name = "octet",
           .command = [setup](int id) { return cluster::command_of(setup, id); },
-          .control = [setup](int id) { return cluster::control_of(setup, id); },
+          .control = [setup](int id) { return cluster::control_port_of(setup, id); },
           .alive = changed("alive"),
           .suspect = changed("suspect"),
           .failed = changed("failed")};
@@ -69,17 +69,13 @@ struct Result {
   }
 };
 
-Result measure(const System& system, int count, const Stage5& options, bool counts) {
+Result measure(const System& system, int count, const Stage5& options, bool counts_messages) {
   fmt::print(stderr, "{} members of {}\n", count, system.name);
   Agents agents(system, count);
   Result result{.system = system.name, .members = count, .messages = 0, .detections = {}};
   for (int round = 0; round < options.rounds; ++round) result.detections.push_back(agents.kill());
-  if (counts) result.messages = agents.messages(options.seconds);
+  if (counts_messages) result.messages = agents.messages(options.seconds);
   return result;
-}
-
-std::string to_string(const Summary& times) {
-  return fmt::format("{:.1f} s ({:.1f} to {:.1f})", times.median, times.min, times.max);
 }
 
 void print_table(const std::vector<Result>& results) {
@@ -90,8 +86,9 @@ void print_table(const std::vector<Result>& results) {
       "\tmembers\t\tfirst suspicion\tfailed for one\tfailed for all\teach sends\n");
   for (const Result& result : results) {
     table.add("\t{}\t{}\t{}\t{}\t{}\t{:.1f}/s\n", result.members, result.system,
-              to_string(result.of(&Detection::suspected)), to_string(result.of(&Detection::failed)),
-              to_string(result.of(&Detection::known)), result.messages);
+              as_text(result.of(&Detection::suspected), 1, " s"),
+              as_text(result.of(&Detection::failed), 1, " s"),
+              as_text(result.of(&Detection::disseminated), 1, " s"), result.messages);
   }
   table.print();
 }
@@ -100,9 +97,9 @@ void print_table(const std::vector<Result>& results) {
 std::string plot(const std::string& title, const std::string& unit, const std::string& about,
                  const std::vector<Result>& results,
                  const std::function<double(const Result&)>& value) {
-  Plot plot{.title = title, .x = {.label = "members"}, .y = {.label = unit}, .series = {}};
+  Plot plot{.title = title, .x = {.label = "members"}, .y = {.label = unit}};
   for (const char* const system : {"octet", "serf"}) {
-    Series line{.name = system, .points = {}};
+    Series line{.name = system};
     for (const Result& result : results) {
       if (result.system == system) {
         line.points.push_back({static_cast<double>(result.members), value(result)});
@@ -116,7 +113,8 @@ std::string plot(const std::string& title, const std::string& unit, const std::s
 std::string section(const std::vector<Result>& results) {
   return "<h1>SWIM beside serf</h1>\n<div class=\"plots\">\n" +
          plot("Until all know of a crash", "seconds", "Medians, with members as processes.",
-              results, [](const Result& result) { return result.of(&Detection::known).median; }) +
+              results,
+              [](const Result& result) { return result.of(&Detection::disseminated).median; }) +
          plot("Messages", "in a second", "What a member sends while nothing changes.", results,
               [](const Result& result) { return result.messages; }) +
          "</div>\n";
@@ -125,13 +123,15 @@ std::string section(const std::vector<Result>& results) {
 }  // namespace
 
 std::string compare_serf(const Stage5& options) {
-  const bool counts = enter_network_namespace();
-  if (!counts) fmt::print(stderr, "messages are not counted: this system allows no own network\n");
+  const bool counts_messages = enter_network_namespace();
+  if (!counts_messages)
+    fmt::print(stderr, "messages are not counted: this system allows no own network\n");
   std::vector<Result> results;
   for (const int count : {5, 20, 40}) {
     const TemporaryFolder folder(options.folder);
-    results.push_back(measure(octet_members(options, folder, count), count, options, counts));
-    results.push_back(measure(serf_members(count), count, options, counts));
+    results.push_back(
+        measure(octet_members(options, folder, count), count, options, counts_messages));
+    results.push_back(measure(serf_members(count), count, options, counts_messages));
   }
   print_table(results);
   return section(results);

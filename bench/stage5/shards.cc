@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "bench/interrupt.h"
+#include "bench/samples.h"
 #include "bench/stage5/table.h"
 #include "runtime/sim/work.h"
 #include "runtime/sim/world.h"
@@ -28,8 +29,8 @@ constexpr std::uint32_t shard_count = 64;
 constexpr Duration latency = 1ms;
 constexpr Milliseconds round_trip = 2 * latency;
 constexpr Duration flush_time = 500us;
-constexpr sim::NetworkOptions steady = {.min_latency = latency, .max_latency = latency};
-constexpr sim::NetworkOptions uneven = {.min_latency = 100us, .max_latency = 1900us};
+constexpr sim::NetworkOptions constant_latency = {.min_latency = latency, .max_latency = latency};
+constexpr sim::NetworkOptions jittered_latency = {.min_latency = 100us, .max_latency = 1900us};
 
 /// Groups 1 to `groups` own the shards in turn.
 shards::Config config_with(std::uint32_t groups) {
@@ -121,7 +122,7 @@ class ShardedStore {
     return world_.now() - begin;
   }
 
-  void await_arrival(const shards::Move& move) {
+  void await_migration(const shards::Move& move) {
     const auto serves = [&](NodeId id) {
       return world_.view<shards::View>(id).held[move.shard].serves;
     };
@@ -151,7 +152,7 @@ double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
   config.retry_interval = 1s;  // longer than any queue, so that nobody retries
   Random random(1, "keys");
   // A batch would wait for the flush of later requests, so capacity would depend on their timing.
-  ShardedStore store(config, steady, 0ms);
+  ShardedStore store(config, constant_latency, 0ms);
   for (int i = 0; i < 500; ++i) {
     store.add_busy_client(
         [&] { return put(random.below(100) < hot_percent ? 0 : random.below(1'000'000)); });
@@ -167,13 +168,13 @@ void print_throughput() {
       "time.\n"
       "\t\t\trandom keys\t\t20% of Puts to one key\n\tgroups\tPuts/s\tof proportional\tPuts/s\tof "
       "proportional\n");
-  std::map<std::uint64_t, double> of_one_group;
+  std::map<std::uint64_t, double> baseline;
   for (const std::uint32_t groups : {1U, 2U, 4U, 8U, 16U}) {
     table.add("\t{}", groups);
     for (const std::uint64_t hot_percent : {0U, 20U}) {
-      const double speed = puts_per_second(groups, hot_percent);
-      if (groups == 1) of_one_group[hot_percent] = speed;
-      table.add("\t{:.0f}\t{:.2f}", speed, speed / (groups * of_one_group[hot_percent]));
+      const double throughput = puts_per_second(groups, hot_percent);
+      if (groups == 1) baseline[hot_percent] = throughput;
+      table.add("\t{:.0f}\t{:.2f}", throughput, throughput / (groups * baseline[hot_percent]));
     }
     table.add("\n");
   }
@@ -195,7 +196,7 @@ void add_pauses(TextTable& table, const char* label, const sim::NetworkOptions& 
   for (std::uint32_t i = 0; i < moves; ++i) {
     const shards::Move move{Shard{0}, 2 - i % 2};
     store.call(admin, shards::Change(move));
-    store.await_arrival(move);
+    store.await_migration(move);
     store.run_for(250ms);
   }
   table.add("\t{}\t{}", label, moves);
@@ -213,7 +214,7 @@ struct Cost {
 
 /// The price of one call in an idle store, without the heartbeats that the store sends anyway.
 Cost cost_of(const shards::Operation& operation, Duration flush) {
-  ShardedStore store(config_with(4), steady, flush);
+  ShardedStore store(config_with(4), constant_latency, flush);
   auto& client = store.add_client();
   store.call(client, operation);  // the first call may have to find the leaders
   store.run_for(5s);
@@ -230,12 +231,12 @@ Cost cost_of(const shards::Operation& operation, Duration flush) {
 }
 
 /// With disks that take no time, a call waits only for messages. The rest is its wait for flushes.
-void add_price(TextTable& table, const char* label, const shards::Operation& operation) {
-  const Cost price = cost_of(operation, flush_time);
+void add_cost(TextTable& table, const char* label, const shards::Operation& operation) {
+  const Cost cost = cost_of(operation, flush_time);
   const Milliseconds on_the_network = cost_of(operation, 0ms).time;
-  table.add("\t{}\t{:.1f}\t{:.1f}\t{:.0f}\t{:.0f}\t{:.0f}\n", label, price.time.count(),
-            on_the_network / round_trip, (price.time - on_the_network) / flush_time, price.flushes,
-            price.messages);
+  table.add("\t{}\t{:.1f}\t{:.1f}\t{:.0f}\t{:.0f}\t{:.0f}\n", label, cost.time.count(),
+            on_the_network / round_trip, (cost.time - on_the_network) / flush_time, cost.flushes,
+            cost.messages);
 }
 
 shards::Transaction puts_into(std::initializer_list<std::uint32_t> shard_numbers) {
@@ -254,15 +255,16 @@ std::string measure_shards(const Stage5&) {
   fmt::print("\nThe longest Put (and that time in round trips)\n");
   TextTable table;
   table.add("\tlatency\tmoves\tbefore them\tshard stays\tshard moves\n");
-  add_pauses(table, "1 ms", steady, 30);
-  add_pauses(table, "0.1 to 1.9 ms", uneven, 150);  // enough to see a rare order of messages
+  add_pauses(table, "1 ms", constant_latency, 30);
+  add_pauses(table, "0.1 to 1.9 ms", jittered_latency,
+             150);  // enough to see a rare order of messages
 
   table.add("\n\tOne call in an idle store\tuntil the result\t\t\tin all\n");
   table.add("\t\tms\tround trips\tflushes\tflushes\tmessages\n");
-  add_price(table, "Put", put_into(Shard{0}));
-  add_price(table, "2 Puts in 1 group", puts_into({0, 4}));
-  add_price(table, "2 Puts in 2 groups", puts_into({0, 1}));
-  add_price(table, "4 Puts in 4 groups", puts_into({0, 1, 2, 3}));
+  add_cost(table, "Put", put_into(Shard{0}));
+  add_cost(table, "2 Puts in 1 group", puts_into({0, 4}));
+  add_cost(table, "2 Puts in 2 groups", puts_into({0, 1}));
+  add_cost(table, "4 Puts in 4 groups", puts_into({0, 1, 2, 3}));
   table.print();
   return {};
 }

@@ -15,7 +15,7 @@
 namespace octet::bench {
 namespace {
 
-constexpr double lost = 0.05;          // the share of messages while mistakes are counted
+constexpr double loss_rate = 0.05;     // the share of messages while mistakes are counted
 constexpr std::uint32_t crashes = 20;  // in each group
 
 /// What was measured in a group of one size. Detection has means.
@@ -23,7 +23,7 @@ struct Row {
   std::uint32_t members = 0;
   Detection detection = {};
   double load = 0;  // messages of a member in a second
-  SimulatedGroup::Mistakes mistakes = {};
+  SimulatedGroup::FalsePositives false_positives = {};
 };
 
 /// The expected number of periods until somebody probes a crashed member (§3.1 of the paper).
@@ -39,7 +39,7 @@ double dissemination_periods(double members) {
 /// How often a member is suspected by mistake in an hour. It is probed once in a period. Then the
 /// ping or its answer is lost, and so is one of the four messages through each of three relays.
 double suspicions_in_an_hour() {
-  const double arrives = 1 - lost;
+  const double arrives = 1 - loss_rate;
   return 3600 * (1 - std::pow(arrives, 2)) * std::pow(1 - std::pow(arrives, 4), 3);
 }
 
@@ -49,7 +49,8 @@ Detection mean(const std::vector<Detection>& all) {
     for (const Detection& each : all) sum += each.*time;
     return sum / static_cast<double>(all.size());
   };
-  return {mean_of(&Detection::suspected), mean_of(&Detection::failed), mean_of(&Detection::known)};
+  return {mean_of(&Detection::suspected), mean_of(&Detection::failed),
+          mean_of(&Detection::disseminated)};
 }
 
 Row measure(SimulatedGroup& group, std::uint32_t members) {
@@ -62,11 +63,11 @@ Row measure(SimulatedGroup& group, std::uint32_t members) {
     group.restart();
   }
   row.detection = mean(all);
-  row.mistakes = group.lose(lost, std::max(20U, 200'000 / members));
+  row.false_positives = group.run_with_loss(loss_rate, std::max(20U, 200'000 / members));
   return row;
 }
 
-void add_head(TextTable& table) {
+void add_header(TextTable& table) {
   table.add(
       "\nSWIM in the simulator. A period takes 1 s, and a suspected member has 5 s to refute. "
       "What\n"
@@ -82,16 +83,16 @@ void add_row(TextTable& table, const Row& row) {
   table.add(
       "\t{}\t{}\t{}\t{}\t{}\t{:.2f}\n", row.members,
       fmt::format("{:.1f} s ({:.1f})", detection.suspected, periods_until_probed(row.members)),
-      fmt::format("+{:.1f} s ({:.1f})", detection.known - detection.failed,
+      fmt::format("+{:.1f} s ({:.1f})", detection.disseminated - detection.failed,
                   dissemination_periods(row.members)),
       fmt::format("{:.1f} (2)", row.load),
-      fmt::format("{:.2f} ({:.2f})", row.mistakes.suspicions, suspicions_in_an_hour()),
-      row.mistakes.failures);
+      fmt::format("{:.2f} ({:.2f})", row.false_positives.suspicions, suspicions_in_an_hour()),
+      row.false_positives.failures);
 }
 
 std::string section(const std::vector<Row>& rows) {
   const auto line = [&](const std::string& name, double Detection::* time) {
-    Series series{.name = name, .points = {}};
+    Series series{.name = name};
     for (const Row& row : rows) {
       series.points.push_back({static_cast<double>(row.members), row.detection.*time});
     }
@@ -102,7 +103,7 @@ std::string section(const std::vector<Row>& rows) {
                   .y = {.label = "seconds"},
                   .series = {line("first suspicion", &Detection::suspected),
                              line("first: it failed", &Detection::failed),
-                             line("all know", &Detection::known)}};
+                             line("all know", &Detection::disseminated)}};
   return "<h1>SWIM in the simulator</h1>\n<div class=\"plots\">\n" +
          figure(plot.title, "A period takes a second, and a member has five to refute.",
                 svg(plot)) +
@@ -114,7 +115,7 @@ std::string section(const std::vector<Row>& rows) {
 std::string simulate_swim(const Stage5&) {
   std::vector<Row> rows;
   TextTable table;
-  add_head(table);
+  add_header(table);
   for (const std::uint32_t members : {5U, 10U, 100U, 1'000U}) {
     fmt::print(stderr, "{} members\n", members);
     SimulatedGroup group(members);

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "bench/interrupt.h"
+#include "bench/samples.h"
 
 namespace octet::bench {
 namespace {
@@ -25,13 +26,14 @@ SimulatedGroup::SimulatedGroup(std::uint32_t size)
     : size_(size), world_(1, {.keep_outputs = false}) {
   world_.drop([this](const sim::Envelope& message) {
     ++messages_;
-    const bool is_lost = lost_ > 0 && static_cast<double>(random_.below(1'000'000)) < lost_ * 1e6;
+    const bool is_lost =
+        loss_rate_ > 0 && static_cast<double>(random_.below(1'000'000)) < loss_rate_ * 1e6;
     return is_lost || (is_muted_ && message.from == seed);
   });
   for (std::uint32_t id = 1; id <= size_; ++id) {
     world_.add(id, [] { return membership::make_member({.seeds = {seed}}); });
   }
-  introduce();
+  bootstrap();
   for (std::uint32_t id = 1; id <= size_; ++id) {
     world_.listen<SwimOutput>(
         id, [this, id](const SwimOutput& output) { on_output(id, std::get<Changed>(output)); });
@@ -40,7 +42,7 @@ SimulatedGroup::SimulatedGroup(std::uint32_t size)
 
 /// The first member hears of all others. Long after that, they restart and ask it. So nobody learns
 /// anything new of anybody. Otherwise each message would list the whole group at first.
-void SimulatedGroup::introduce() {
+void SimulatedGroup::bootstrap() {
   is_muted_ = true;
   run(1);
   world_.run_for(10ms);  // the last messages arrive
@@ -80,25 +82,25 @@ std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
   for (std::uint32_t i = 0; i < count; ++i) crashed_.insert(2 + i * (size_ - 1) / count);
   for (const NodeId id : crashed_) world_.crash(id);
   const Duration begin = world_.now();
-  while (!all_know_the_crashed()) {
+  while (!all_crashes_detected()) {
     run(1);
     if (world_.now() > begin + 1h) throw std::runtime_error("a crashed member never fails");
   }
   std::vector<Detection> detections;
   for (const NodeId id : crashed_) {
-    const Reported& reported = reported_.at(id);
+    const Reports& reported = reported_.at(id);
     detections.push_back({.suspected = in_seconds(reported.suspected - begin),
                           .failed = in_seconds(reported.failed - begin),
-                          .known = in_seconds(reported.known - begin)});
+                          .disseminated = in_seconds(reported.disseminated - begin)});
   }
   return detections;
 }
 
-bool SimulatedGroup::all_know_the_crashed() const {
+bool SimulatedGroup::all_crashes_detected() const {
   return std::ranges::all_of(crashed_, [this](NodeId id) {
     const auto reported = reported_.find(id);
     return reported != reported_.end() &&
-           reported->second.believers.size() == size_ - crashed_.size();
+           reported->second.reporters.size() == size_ - crashed_.size();
   });
 }
 
@@ -109,28 +111,28 @@ void SimulatedGroup::restart() {
 }
 
 void SimulatedGroup::on_output(NodeId by, const Changed& change) {
-  Reported& reported = reported_[change.node];
+  Reports& reported = reported_[change.node];
   if (change.status == Status::suspect && reported.suspected == Duration::zero()) {
     reported.suspected = world_.now();
   }
   if (change.status != Status::failed) {
-    reported.believers.erase(by);
+    reported.reporters.erase(by);
     return;
   }
-  if (reported.believers.empty()) {
+  if (reported.reporters.empty()) {
     reported.failed = world_.now();
     ++failures_;
   }
-  reported.believers.insert(by);
-  reported.known = world_.now();
+  reported.reporters.insert(by);
+  reported.disseminated = world_.now();
 }
 
-SimulatedGroup::Mistakes SimulatedGroup::lose(double share, std::uint32_t periods) {
+SimulatedGroup::FalsePositives SimulatedGroup::run_with_loss(double share, std::uint32_t periods) {
   failures_ = 0;
   const std::uint64_t before = refutations();
-  lost_ = share;
+  loss_rate_ = share;
   run(periods);
-  lost_ = 0;
+  loss_rate_ = 0;
   const double hours = size_ * in_seconds(periods * period) / 3600;
   return {static_cast<double>(refutations() - before) / hours,
           static_cast<double>(failures_) / hours};

@@ -29,36 +29,36 @@ class SimulatedGroup {
   void restart();
 
   /// How often a live member is suspected, and how often it has failed for somebody, in an hour.
-  struct Mistakes {
+  struct FalsePositives {
     double suspicions = 0;
     double failures = 0;
   };
   /// Counts them while the network loses this share of all messages.
-  Mistakes lose(double share, std::uint32_t periods);
+  FalsePositives run_with_loss(double share, std::uint32_t periods);
 
  private:
-  void introduce();
+  void bootstrap();
   void settle();
   void run(std::uint32_t periods);
   void on_output(NodeId by, const membership::Changed& change);
-  bool all_know_the_crashed() const;
+  bool all_crashes_detected() const;
   std::uint64_t refutations() const;
 
   /// What the others have reported about a member.
-  struct Reported {
+  struct Reports {
     Duration suspected{};  // when somebody did so first
     Duration failed{};
-    Duration known{};            // when the last one reported its failure
-    std::set<NodeId> believers;  // for whom it has failed
+    Duration disseminated{};     // when the last one reported its failure
+    std::set<NodeId> reporters;  // for whom it has failed
   };
 
   std::uint32_t size_;
   Random random_{1, "lost messages"};
-  double lost_ = 0;        // the share of messages
+  double loss_rate_ = 0;   // the share of messages
   bool is_muted_ = false;  // nobody hears the first member
   std::uint64_t messages_ = 0;
   std::uint64_t failures_ = 0;
-  std::map<NodeId, Reported> reported_;
+  std::map<NodeId, Reports> reported_;
   std::set<NodeId> crashed_;
   sim::World world_;
 };

@@ -97,10 +97,10 @@ class Store {
   }
 
   void run_until(const std::function<bool()>& condition) {
-    const auto give_up = std::chrono::steady_clock::now() + 60s;
+    const auto deadline = std::chrono::steady_clock::now() + 60s;
     while (!condition()) {
       stop_if_interrupted();
-      if (std::chrono::steady_clock::now() > give_up) {
+      if (std::chrono::steady_clock::now() > deadline) {
         throw std::runtime_error("the store does not work; ./lab grade 5 --part 5c says why");
       }
       io_.run_one_for(100ms);
@@ -118,23 +118,18 @@ struct Result {
   Summary restart;       // in seconds
 };
 
-template <class Action>
-double seconds(Action action) {
-  const auto begin = std::chrono::steady_clock::now();
-  action();
-  return in_seconds(std::chrono::steady_clock::now() - begin);
-}
-
 Result measure(const Stage5& options, std::uint64_t snapshot_interval) {
   const TemporaryFolder folder(options.folder);
   Result result;
-  const double time = seconds([&] { Store(folder.path(), snapshot_interval).write_up_to(writes); });
+  const double time =
+      seconds_of([&] { Store(folder.path(), snapshot_interval).write_up_to(writes); });
   result.writes_per_second = writes / time;
   result.megabytes =
       static_cast<double>(std::filesystem::file_size(folder.path() / "records")) / 1e6;
   std::vector<double> restarts;
   for (int round = 0; round < options.rounds; ++round) {
-    restarts.push_back(seconds([&] { Store(folder.path(), snapshot_interval).recover(writes); }));
+    restarts.push_back(
+        seconds_of([&] { Store(folder.path(), snapshot_interval).recover(writes); }));
   }
   result.restart = summarise(restarts);
   return result;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <chrono>
 #include <filesystem>
 #include <string>
 
@@ -17,14 +16,10 @@ struct Stage5 {
 
 /// How a group notices that a member has crashed, in seconds since the crash.
 struct Detection {
-  double suspected = 0;  // somebody suspects the member
-  double failed = 0;     // for somebody, it has failed
-  double known = 0;      // for all others, it has failed
+  double suspected = 0;     // somebody suspects the member
+  double failed = 0;        // for somebody, it has failed
+  double disseminated = 0;  // for all others, it has failed
 };
-
-inline double in_seconds(std::chrono::nanoseconds time) {
-  return std::chrono::duration<double>(time).count();
-}
 
 // Each table has its own file, and a line in main.cc. bench/tables.h says what its function does.
 

@@ -61,10 +61,10 @@ class Brokers {
   }
 
   std::string servers() const { return fmt::format("127.0.0.1:{}", *setup_.serve); }
-  const Scratch& scratch() const { return scratch_; }
+  const ScratchFolder& scratch() const { return scratch_; }
 
  private:
-  Scratch scratch_;
+  ScratchFolder scratch_;
   cluster::Setup setup_;
   Fleet processes_;
 };

@@ -18,7 +18,7 @@ int main(int argc, char** argv) {
   app.add_option("--rounds", options.rounds, "How often each case is measured");
   return run_tables(app, argc, argv, "Stage 6, measured",
                     {{"wordcount", [&] { return compare_word_counts(options); }},
-                     {"growth", [&] { return measure_growth(options); }},
+                     {"growth", [&] { return measure_scaling(options); }},
                      {"scheduling", [&] { return simulate_schedulers(options); }},
                      {"log", [&] { return measure_log(options); }}});
 }

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "bench/interrupt.h"
+#include "bench/samples.h"
 #include "bench/stage6/table.h"
 #include "runtime/sim/world.h"
 #include "runtime/text_table.h"
@@ -17,7 +18,7 @@ using namespace mapreduce;
 
 constexpr NodeId coordinator = 0;
 constexpr Duration task_time = std::chrono::seconds(10);
-constexpr std::uint32_t slowness = 10;  // how many times longer a slow worker takes
+constexpr std::uint32_t straggler_factor = 10;  // how many times longer a slow worker takes
 
 /// A cluster in which every hundredth worker is slow, or none. Each worker has two map tasks and
 /// every tenth one a reduce task.
@@ -27,7 +28,7 @@ class SimulatedCluster {
       : workers_(workers), has_stragglers_(has_stragglers) {
     world_.add(coordinator, [] { return make_coordinator({.coordinator = coordinator}); });
     world_.listen<CoordinatorOutput>(coordinator,
-                                     [this](const CoordinatorOutput&) { is_over_ = true; });
+                                     [this](const CoordinatorOutput&) { is_done_ = true; });
     for (std::uint32_t id = 1; id <= workers; ++id) {
       world_.add(id, [] { return make_worker({.coordinator = coordinator}); });
       world_.listen<WorkerOutput>(id, [this, id](const WorkerOutput& output) {
@@ -39,7 +40,7 @@ class SimulatedCluster {
   void run_job() {
     const StartJob job{std::vector<std::set<NodeId>>(2 * workers_), workers_ / 10};
     world_.input(coordinator, CoordinatorInput(job));
-    if (world_.run_until([this] { return is_over_; }, 100 * task_time)) return;
+    if (world_.run_until([this] { return is_done_; }, 100 * task_time)) return;
     throw std::runtime_error("the simulated job does not end; try: ./lab grade 6 --part 6b");
   }
 
@@ -54,7 +55,7 @@ class SimulatedCluster {
   void execute(std::uint32_t worker) {
     ++attempts_;
     const bool is_slow = has_stragglers_ && worker % 100 == 10;
-    world_.at(world_.now() + task_time * (is_slow ? slowness : 1),
+    world_.at(world_.now() + task_time * (is_slow ? straggler_factor : 1),
               [this, worker] { world_.input(worker, WorkerInput(Executed{1})); });
   }
 
@@ -62,7 +63,7 @@ class SimulatedCluster {
   bool has_stragglers_;
   sim::World world_{1};
   std::uint32_t attempts_ = 0;
-  bool is_over_ = false;
+  bool is_done_ = false;
 };
 
 }  // namespace
@@ -72,7 +73,7 @@ std::string simulate_schedulers(const Stage6&) {
   table.add(
       "\nSimulated jobs: two map tasks for each worker, and a reduce task for every tenth one.\n"
       "Slow workers take {} times as long.\n\n\t{}\t{}\t{}\t{}\t{}\n",
-      slowness, "workers", "slow", "time / best plan", "attempts / task", "simulated in");
+      straggler_factor, "workers", "slow", "time / best plan", "attempts / task", "simulated in");
   for (const std::uint32_t workers : {10, 100, 1'000, 10'000}) {
     fmt::print(stderr, "{} workers\n", workers);
     for (const bool has_stragglers : {false, true}) {

@@ -11,14 +11,14 @@ namespace octet::bench {
 /// the first one.
 void write_text(const std::filesystem::path& file, std::uint64_t bytes);
 
-struct WordSums {
+struct WordTotals {
   std::uint64_t words = 0;
   std::uint64_t distinct = 0;
-  bool operator==(const WordSums&) const = default;
+  bool operator==(const WordTotals&) const = default;
 };
 
 /// Counts how often each word occurs, with a thread on each CPU, and keeps the counts in
 /// memory. This is the yardstick: one program for one task, tuned by hand.
-WordSums count_in_a_loop(const std::filesystem::path& file);
+WordTotals count_words_baseline(const std::filesystem::path& file);
 
 }  // namespace octet::bench

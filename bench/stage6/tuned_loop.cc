@@ -28,7 +28,7 @@ namespace {
 constexpr std::size_t block = 32;  // bytes that are looked at together
 
 /// A bit for each byte of a block: whether it belongs to a word.
-std::uint32_t letters(const char* bytes) {
+std::uint32_t word_mask(const char* bytes) {
 #ifdef __AVX2__
   const __m256i blank = _mm256_set1_epi8(' ');
   const __m256i text = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(bytes));
@@ -50,7 +50,7 @@ struct Key {
   bool operator==(const Key&) const = default;
 };
 
-constexpr std::uint64_t first_bytes(std::size_t count) {
+constexpr std::uint64_t low_bytes_mask(std::size_t count) {
   return count >= 8 ? ~std::uint64_t{0} : (std::uint64_t{1} << 8 * count) - 1;
 }
 
@@ -58,8 +58,8 @@ constexpr std::uint64_t first_bytes(std::size_t count) {
 Key key_of(const char* word, std::size_t length) {
   Key key;
   std::memcpy(&key, word, sizeof key);
-  key.begin &= first_bytes(length);
-  key.end &= length > 8 ? first_bytes(length - 8) : 0;
+  key.begin &= low_bytes_mask(length);
+  key.end &= length > 8 ? low_bytes_mask(length - 8) : 0;
   return key;
 }
 
@@ -75,14 +75,14 @@ class alignas(128) Counts {
       ++long_words_[std::string(word, length)];
       return;
     }
-    waiting_[waiting_count_] = key_of(word, length);
-    __builtin_prefetch(&slots_[index_of(waiting_[waiting_count_])], 1);
-    if (++waiting_count_ == waiting_.size()) count_waiting();
+    batch_[batch_size_] = key_of(word, length);
+    __builtin_prefetch(&slots_[index_of(batch_[batch_size_])], 1);
+    if (++batch_size_ == batch_.size()) flush_batch();
   }
 
-  void count_waiting() {
-    for (std::size_t i = 0; i < waiting_count_; ++i) add(waiting_[i], 1);
-    waiting_count_ = 0;
+  void flush_batch() {
+    for (std::size_t i = 0; i < batch_size_; ++i) add(batch_[i], 1);
+    batch_size_ = 0;
   }
 
   void merge(const Counts& other) {
@@ -93,7 +93,7 @@ class alignas(128) Counts {
     for (const auto& [word, count] : other.long_words_) long_words_[word] += count;
   }
 
-  WordSums sums() const { return {words_, used_ + long_words_.size()}; }
+  WordTotals totals() const { return {words_, used_ + long_words_.size()}; }
 
  private:
   struct alignas(32) Slot {
@@ -144,8 +144,8 @@ class alignas(128) Counts {
   Slots slots_;
   std::uint64_t words_ = 0;
   std::unordered_map<std::string, std::uint64_t> long_words_;
-  std::array<Key, 64> waiting_;
-  std::size_t waiting_count_ = 0;
+  std::array<Key, 64> batch_;
+  std::size_t batch_size_ = 0;
 };
 
 /// The text ends with a word or a blank, never within a word.
@@ -154,7 +154,7 @@ void count(std::string_view text, Counts& counts) {
   const char* word = nullptr;  // the begin of the current one
   std::uint32_t before = 0;    // whether the last byte belongs to a word
   for (const char* at = text.data(); at < end; at += block) {
-    std::uint32_t bits = letters(at);
+    std::uint32_t bits = word_mask(at);
     if (at + block > end) bits &= (std::uint32_t{1} << (end - at)) - 1;
     for (std::uint32_t edges = bits ^ (bits << 1 | before); edges != 0; edges &= edges - 1) {
       const char* const edge = at + std::countr_zero(edges);
@@ -168,7 +168,7 @@ void count(std::string_view text, Counts& counts) {
     before = bits >> (block - 1);
   }
   if (word != nullptr) counts.add(word, static_cast<std::size_t>(end - word));
-  counts.count_waiting();
+  counts.flush_batch();
 }
 
 /// The file as memory, with zero bytes behind it.
@@ -189,7 +189,7 @@ std::string_view map_file(const std::filesystem::path& path) {
 
 }  // namespace
 
-WordSums count_in_a_loop(const std::filesystem::path& file) {
+WordTotals count_words_baseline(const std::filesystem::path& file) {
   const std::string_view text = map_file(file);
   std::vector<Counts> counts(std::max(1U, std::thread::hardware_concurrency()));
   std::vector<std::thread> threads;
@@ -204,7 +204,7 @@ WordSums count_in_a_loop(const std::filesystem::path& file) {
   for (std::thread& thread : threads) thread.join();
   for (std::size_t i = 1; i < counts.size(); ++i) counts[0].merge(counts[i]);
   munmap(const_cast<char*>(text.data()), text.size() + block);
-  return counts[0].sums();
+  return counts[0].totals();
 }
 
 }  // namespace octet::bench

@@ -22,7 +22,7 @@ namespace octet::bench {
 namespace {
 
 /// Throws std::runtime_error if the disk under this folder has less room.
-void refuse_small_disk(const std::filesystem::path& folder, std::uint64_t bytes) {
+void require_disk_space(const std::filesystem::path& folder, std::uint64_t bytes) {
   const std::uint64_t free = std::filesystem::space(folder).available;
   if (free >= bytes) return;
   throw std::runtime_error(
@@ -37,7 +37,7 @@ void run_job(const Stage6& options, const std::filesystem::path& text,
              std::to_string(workers)});
 }
 
-struct Contestant {
+struct Candidate {
   std::string name;
   std::function<void()> count;
   int rounds;
@@ -45,15 +45,15 @@ struct Contestant {
 };
 
 /// Adds up the counts of all words.
-WordSums sums_in(const std::filesystem::path& results) {
-  WordSums sums;
+WordTotals totals_in(const std::filesystem::path& results) {
+  WordTotals totals;
   for (const auto& entry : std::filesystem::directory_iterator(results)) {
     if (!entry.path().filename().string().starts_with("out-")) continue;
     std::ifstream file(entry.path());
     std::string word;
-    for (std::uint64_t count = 0; file >> word >> count; ++sums.distinct) sums.words += count;
+    for (std::uint64_t count = 0; file >> word >> count; ++totals.distinct) totals.words += count;
   }
-  return sums;
+  return totals;
 }
 
 /// Runs a line of a shell, with the text as $1 and the folder for temporary files as $2.
@@ -64,15 +64,15 @@ std::function<void()> shell(const std::string& line, const std::filesystem::path
   };
 }
 
-void print(const std::vector<Contestant>& contestants, std::uint64_t bytes) {
+void print(const std::vector<Candidate>& candidates, std::uint64_t bytes) {
   TextTable table;
   table.add("\n\t\tseconds\tMB/s\ttime / loop, median (min to max)\n");
-  for (const Contestant& each : contestants) {
-    const std::vector<double>& loop = contestants.front().seconds;
-    const Summary beside = ratio(each.seconds, {loop.begin(), loop.begin() + each.rounds});
+  for (const Candidate& each : candidates) {
+    const std::vector<double>& loop = candidates.front().seconds;
+    const Summary relative = ratio(each.seconds, {loop.begin(), loop.begin() + each.rounds});
     const double seconds = summarise(each.seconds).median;
-    table.add("\t{}\t{:.2f}\t{:.0f}\t{:.2f} ({:.2f} to {:.2f})\n", each.name, seconds,
-              static_cast<double>(bytes) / 1e6 / seconds, beside.median, beside.min, beside.max);
+    table.add("\t{}\t{:.2f}\t{:.0f}\t{}\n", each.name, seconds,
+              static_cast<double>(bytes) / 1e6 / seconds, as_text(relative));
   }
   table.print();
 }
@@ -83,7 +83,7 @@ constexpr std::array<unsigned, 4> worker_counts = {1, 2, 4, 8};
 using Row = std::map<unsigned, double>;
 
 Row measure(const Stage6& options, std::uint64_t size) {
-  const Scratch scratch(options.folder / "bench-6");
+  const ScratchFolder scratch(options.folder / "bench-6");
   const std::filesystem::path text = scratch.path() + "/text";
   write_text(text, size);
   Row row;
@@ -104,10 +104,9 @@ Row measure(const Stage6& options, std::uint64_t size) {
 std::string section(const std::map<std::uint64_t, Row>& rows) {
   Plot plot{.title = "Word count of longer and longer texts",
             .x = {.label = "MB of text", .is_logarithmic = true},
-            .y = {.label = "seconds", .is_logarithmic = true},
-            .series = {}};
+            .y = {.label = "seconds", .is_logarithmic = true}};
   for (const unsigned workers : worker_counts) {
-    Series line{.name = fmt::format("{} workers", workers), .points = {}};
+    Series line{.name = fmt::format("{} workers", workers)};
     for (const auto& [size, row] : rows) {
       line.points.push_back({static_cast<double>(size >> 20), row.at(workers)});
     }
@@ -119,17 +118,17 @@ std::string section(const std::map<std::uint64_t, Row>& rows) {
 }  // namespace
 
 std::string compare_word_counts(const Stage6& options) {
-  const Scratch scratch(options.folder / "bench-6");
-  refuse_small_disk(scratch.path(), options.size * 5 / 2);
+  const ScratchFolder scratch(options.folder / "bench-6");
+  require_disk_space(scratch.path(), options.size * 5 / 2);
   const std::filesystem::path text = scratch.path() + "/text";
   const std::filesystem::path results = scratch.path() + "/counts";
   fmt::print(stderr, "writing {} MB of text\n", options.size >> 20);
   write_text(text, options.size);
 
   const unsigned cpus = std::max(1U, std::thread::hardware_concurrency());
-  WordSums expected;
-  std::vector<Contestant> contestants = {
-      {"a loop, tuned by hand", [&] { expected = count_in_a_loop(text); }, options.rounds},
+  WordTotals expected;
+  std::vector<Candidate> candidates = {
+      {"a loop, tuned by hand", [&] { expected = count_words_baseline(text); }, options.rounds},
       {fmt::format("octet, {} workers", cpus), [&] { run_job(options, text, results, cpus); },
        options.rounds},
       {"mawk",
@@ -140,25 +139,25 @@ std::string compare_word_counts(const Stage6& options) {
       {"tr | sort | uniq -c",
        shell("tr -s ' ' '\\n' < \"$1\" | sort -T \"$2\" | uniq -c > \"$2/uniq\"", text), 1}};
   for (int round = 1; round <= options.rounds; ++round) {
-    for (Contestant& each : contestants) {
+    for (Candidate& each : candidates) {
       if (round > each.rounds) continue;
       stop_if_interrupted();
       std::filesystem::remove_all(results);
       each.seconds.push_back(seconds_of(each.count));
       fmt::print(stderr, "round {}, {}: {:.2f} s\n", round, each.name, each.seconds.back());
-      if (std::filesystem::exists(results) && sums_in(results) != expected) {
+      if (std::filesystem::exists(results) && totals_in(results) != expected) {
         throw std::runtime_error("the job and the loop have counted different words");
       }
     }
   }
   fmt::print("\n{} million words, {} different ones, on {} CPUs\n", expected.words / 1'000'000,
              expected.distinct, cpus);
-  print(contestants, options.size);
+  print(candidates, options.size);
   return {};
 }
 
-std::string measure_growth(const Stage6& options) {
-  refuse_small_disk(options.folder, options.size * 3 / 2);
+std::string measure_scaling(const Stage6& options) {
+  require_disk_space(options.folder, options.size * 3 / 2);
   std::map<std::uint64_t, Row> rows;
   for (std::uint64_t size = 1 << 20; size <= options.size; size *= 8) {
     rows[size] = measure(options, size);

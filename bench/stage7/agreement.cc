@@ -35,12 +35,12 @@ constexpr std::array<std::size_t, 2> client_counts = {1, 100};
 struct System {
   std::string name;
   std::unique_ptr<Service> (*start)(const ServiceOptions&);
-  std::size_t per_faulty;  // replicas, and one more
+  std::size_t replicas_per_fault;  // replicas, and one more
 };
 const std::vector<System> systems = {
     {"raft", start_raft, 2}, {"pbft", start_pbft, 3}, {"hotstuff", start_hotstuff, 3}};
 
-struct Speed {
+struct Samples {
   std::vector<double> per_second;
   std::vector<double> p99_ms;
   std::vector<double> cpu_us;  // of all nodes, for each request
@@ -59,7 +59,7 @@ class ClosedLoop {
                                .io = io_,
                                .done = [this](std::size_t client) { finish(client); }})) {}
 
-  void run(double seconds, Speed& speed) {
+  void run(double seconds, Samples& samples) {
     send(0);
     run_until(Clock::now() + 30s, [this] { return finished_ > 0; });
     if (finished_ == 0) throw std::runtime_error("a request gets no result within 30 s");
@@ -74,14 +74,14 @@ class ClosedLoop {
     if (times_ms_.empty()) throw std::runtime_error("no request gets a result within 30 s");
     const std::chrono::duration<double> measured = Clock::now() - begin;
     std::ranges::sort(times_ms_);
-    speed.per_second.push_back(static_cast<double>(times_ms_.size()) / measured.count());
-    speed.p99_ms.push_back(percentile(times_ms_, 0.99));
-    speed.cpu_us.push_back(used.us_per_request(static_cast<double>(times_ms_.size())));
+    samples.per_second.push_back(static_cast<double>(times_ms_.size()) / measured.count());
+    samples.p99_ms.push_back(percentile(times_ms_, 0.99));
+    samples.cpu_us.push_back(used.us_per_request(static_cast<double>(times_ms_.size())));
   }
 
  private:
-  void run_until(Clock::time_point end, const std::function<bool()>& is_enough) {
-    while (Clock::now() < end && !is_enough()) {
+  void run_until(Clock::time_point end, const std::function<bool()>& is_done) {
+    while (Clock::now() < end && !is_done()) {
       stop_if_interrupted();
       service_->check();
       io_.run_one_until(std::min(end, Clock::now() + 100ms));
@@ -100,10 +100,10 @@ class ClosedLoop {
     send(client);
   }
 
-  Scratch scratch_;
+  ScratchFolder scratch_;
   asio::io_context io_{1};
   /// Without work, the io_context would not sleep, and this thread would keep a CPU busy.
-  asio::executor_work_guard<asio::io_context::executor_type> waits_{io_.get_executor()};
+  asio::executor_work_guard<asio::io_context::executor_type> work_guard_{io_.get_executor()};
   std::vector<Clock::time_point> sent_;
   std::vector<double> times_ms_;
   std::size_t finished_ = 0;
@@ -112,18 +112,18 @@ class ClosedLoop {
 
 using Case = std::pair<std::size_t, std::size_t>;  // an index of `systems`, and the clients
 
-void add_row(TextTable& table, std::size_t max_faulty, const std::map<Case, Speed>& speeds) {
+void add_row(TextTable& table, std::size_t max_faulty, const std::map<Case, Samples>& speeds) {
   for (std::size_t i = 0; i < systems.size(); ++i) {
     table.add("\t{}\t{} of {}", systems[i].name, max_faulty,
-              systems[i].per_faulty * max_faulty + 1);
+              systems[i].replicas_per_fault * max_faulty + 1);
     for (const std::size_t clients : client_counts) {
-      const Speed& speed = speeds.at({i, clients});
-      table.add("\t{:.0f}\t{:.1f}", summarise(speed.per_second).median,
-                summarise(speed.p99_ms).median);
+      const Samples& samples = speeds.at({i, clients});
+      table.add("\t{:.0f}\t{:.1f}", summarise(samples.per_second).median,
+                summarise(samples.p99_ms).median);
     }
-    const Summary beside = ratio(speeds.at({i, client_counts.back()}).per_second,
-                                 speeds.at({0, client_counts.back()}).per_second);
-    table.add("\t{:.2f}\t{:.0f}\n", beside.median,
+    const Summary relative = ratio(speeds.at({i, client_counts.back()}).per_second,
+                                   speeds.at({0, client_counts.back()}).per_second);
+    table.add("\t{:.2f}\t{:.0f}\n", relative.median,
               summarise(speeds.at({i, client_counts.back()}).cpu_us).median);
   }
 }
@@ -142,15 +142,15 @@ std::string compare_agreement(const Stage7& options) {
       "\t\t\t1 at a time\t\t100 at a time\n\t\tmay fail\trequests/s\tp99 ms\trequests/s\tp99 ms\t/ "
       "raft\tµs\n");
   for (const std::size_t max_faulty : faulty_counts) {
-    std::map<Case, Speed> speeds;
+    std::map<Case, Samples> speeds;
     for (int round = 1; round <= options.rounds; ++round) {
       for (const std::size_t clients : client_counts) {
         for (std::size_t i = 0; i < systems.size(); ++i) {
-          Speed& speed = speeds[{i, clients}];
-          ClosedLoop(systems[i], options, max_faulty, clients).run(options.seconds, speed);
+          Samples& samples = speeds[{i, clients}];
+          ClosedLoop(systems[i], options, max_faulty, clients).run(options.seconds, samples);
           fmt::print(stderr, "round {} of {}: {}, {} may fail, {} at a time: {:.0f} requests/s\n",
                      round, options.rounds, systems[i].name, max_faulty, clients,
-                     speed.per_second.back());
+                     samples.per_second.back());
         }
       }
     }
@@ -159,7 +159,7 @@ std::string compare_agreement(const Stage7& options) {
   table.print();
   fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} CPUs busy.\n", background.cpus(),
              BackgroundLoad::cpu_count());
-  point_to_limits("stage7-crdt-bft");
+  print_analysis_link("stage7-crdt-bft");
   return "";
 }
 

@@ -29,15 +29,15 @@ struct Mean {
 };
 
 Mean measure(std::uint32_t nodes, double gone) {
-  overlay::Overlay overlay({.nodes = nodes, .gone = gone, .seed = 1});
+  overlay::Overlay overlay({.nodes = nodes, .departed_share = gone, .seed = 1});
   Mean mean;
   for (int i = 0; i < lookups; ++i) {
     stop_if_interrupted();
-    const NodeId asks = overlay.any_node();
-    const overlay::Lookup lookup = overlay.look_up(asks, overlay.any_key());
+    const NodeId origin = overlay.random_node();
+    const overlay::Lookup lookup = overlay.look_up(origin, overlay.random_key());
     mean.hops += static_cast<double>(lookup.hops()) / lookups;
     mean.queries += static_cast<double>(lookup.queries.size()) / lookups;
-    mean.seconds += std::chrono::duration<double>(lookup.took).count() / lookups;
+    mean.seconds += std::chrono::duration<double>(lookup.duration).count() / lookups;
   }
   return mean;
 }
@@ -47,12 +47,9 @@ using Row = std::map<double, Mean>;  // by the share of nodes that have left
 /// A plot with a line for each share of nodes that have left.
 Plot plot_of(const std::map<std::uint32_t, Row>& rows, const std::string& title,
              const std::string& unit, double Mean::* value) {
-  Plot plot{.title = title,
-            .x = {.label = "nodes", .is_logarithmic = true},
-            .y = {.label = unit},
-            .series = {}};
+  Plot plot{.title = title, .x = {.label = "nodes", .is_logarithmic = true}, .y = {.label = unit}};
   for (const double gone : gone_shares) {
-    Series line{.name = fmt::format("{:.0f} % gone", 100 * gone), .points = {}};
+    Series line{.name = fmt::format("{:.0f} % gone", 100 * gone)};
     for (const auto& [nodes, row] : rows) line.points.push_back({1.0 * nodes, row.at(gone).*value});
     plot.series.push_back(std::move(line));
   }
@@ -61,7 +58,7 @@ Plot plot_of(const std::map<std::uint32_t, Row>& rows, const std::string& title,
 
 std::string section(const std::map<std::uint32_t, Row>& rows) {
   Plot hops = plot_of(rows, "Until the closest node is asked", "rounds", &Mean::hops);
-  Series bound{.name = "log2(n)", .points = {}, .is_bound = true};
+  Series bound{.name = "log2(n)", .is_bound = true};
   for (const auto& [nodes, row] : rows) bound.points.push_back({1.0 * nodes, std::log2(nodes)});
   hops.series.push_back(std::move(bound));
   const Plot time = plot_of(rows, "Until the lookup ends", "seconds", &Mean::seconds);

@@ -25,12 +25,12 @@ constexpr auto reply_timeout = std::chrono::seconds(10);
 using Nodes = std::map<NodeId, std::unique_ptr<AnyNode>>;
 
 /// A node over TCP, in a thread of its own.
-struct Machine {
-  Machine(const octet::tcp::RunnerOptions& options, std::unique_ptr<AnyNode> node,
-          const std::filesystem::path& folder)
+struct NodeThread {
+  NodeThread(const octet::tcp::RunnerOptions& options, std::unique_ptr<AnyNode> node,
+             const std::filesystem::path& folder)
       : runner(io, options, std::move(node), std::make_unique<FileDisk>(folder, options.protocol)) {
   }
-  ~Machine() { io.stop(); }
+  ~NodeThread() { io.stop(); }
 
   asio::io_context io{1};
   octet::tcp::Runner runner;
@@ -38,9 +38,9 @@ struct Machine {
 };
 
 /// A service whose nodes use each other over TCP.
-class Machines : public Service {
+class TcpService : public Service {
  public:
-  explicit Machines(const ServiceOptions& options) : options_(options) {}
+  explicit TcpService(const ServiceOptions& options) : options_(options) {}
 
   void check() override {
     for (auto& [id, machine] : machines_) {
@@ -64,7 +64,7 @@ class Machines : public Service {
       octet::tcp::RunnerOptions own{id, protocol, endpoints.at(id), endpoints};
       own.peers.erase(id);
       const auto folder = options_.folder / std::to_string(id.value);
-      Machine& machine = machines_.try_emplace(id, own, std::move(node), folder).first->second;
+      NodeThread& machine = machines_.try_emplace(id, own, std::move(node), folder).first->second;
       machine.runner.on_output = [this, on_output](const Bytes& bytes) {
         Output output;
         decode(bytes, output);
@@ -81,19 +81,19 @@ class Machines : public Service {
 
   template <class Input>
   void input(NodeId id, const Input& input) {
-    Machine& machine = machines_.at(id);
+    NodeThread& machine = machines_.at(id);
     asio::post(machine.io, [&machine, bytes = encode(input)] { machine.runner.input(bytes); });
   }
 
   const ServiceOptions options_;
 
  private:
-  std::map<NodeId, Machine> machines_;
+  std::map<NodeId, NodeThread> machines_;
 };
 
-class Pbft final : public Machines {
+class Pbft final : public TcpService {
  public:
-  explicit Pbft(const ServiceOptions& options) : Machines(options) {
+  explicit Pbft(const ServiceOptions& options) : TcpService(options) {
     const bank::Setup setup{.common = {.replicas = first_ids(3 * options.max_faulty + 1),
                                        .request_timeout = reply_timeout,
                                        .max_batch = options.clients},
@@ -109,16 +109,16 @@ class Pbft final : public Machines {
     });
   }
 
-  /// The branch gives the payment to the client that is free.
+  /// The gateway gives the payment to the client that is free.
   void send(std::size_t) override {
     input(bank::gateway, bank::GatewayInput(bank::Pay{{{"", "all", 1}}}));
   }
 };
 
-class HotStuff final : public Machines {
+class HotStuff final : public TcpService {
  public:
   explicit HotStuff(const ServiceOptions& options)
-      : Machines(options), replicas_(first_ids(3 * options.max_faulty + 1)) {
+      : TcpService(options), replicas_(first_ids(3 * options.max_faulty + 1)) {
     Nodes nodes;
     for (const auto& [id, keys] : make_keys(replicas_, Signing::ed25519, 1)) {
       nodes[id] = hotstuff::make_replica({.replicas = replicas_,
@@ -143,9 +143,9 @@ class HotStuff final : public Machines {
   std::map<std::string, std::size_t> committed_;  // by how many replicas
 };
 
-class Raft final : public Machines {
+class Raft final : public TcpService {
  public:
-  explicit Raft(const ServiceOptions& options) : Machines(options) {
+  explicit Raft(const ServiceOptions& options) : TcpService(options) {
     const std::vector<NodeId> servers = first_ids(2 * options.max_faulty + 1);
     Nodes nodes;
     for (const NodeId id : servers) {

@@ -59,7 +59,7 @@ void edit(crdt::AnyText& text, const EditingTrace& typing) {
   }
 }
 
-void measure_ours(const EditingTrace& typing, Costs& costs) {
+void measure_octet(const EditingTrace& typing, Costs& costs) {
   const std::size_t before = memory_in_use();
   const auto author = crdt::make_text(1);
   costs.edit_s.push_back(seconds([&] { edit(*author, typing); }));
@@ -90,8 +90,8 @@ std::pair<double, double> measure_changes(const EditingTrace& typing) {
   return {sending, receiving};
 }
 
-void measure_other(const Stage7& options, const std::string& library, const std::string& file,
-                   Costs& costs) {
+void measure_library(const Stage7& options, const std::string& library, const std::string& file,
+                     Costs& costs) {
   const auto result = nlohmann::json::parse(
       output_of({"node", "--expose-gc", options.others, options.libraries, library, file}));
   costs.edit_s.push_back(result.at("edit_s"));
@@ -102,10 +102,9 @@ void measure_other(const Stage7& options, const std::string& library, const std:
 
 void add_row(TextTable& table, const std::string& name, const Costs& costs,
              std::size_t characters) {
-  const Summary edits = summarise(costs.edit_s);
   table.add("\t{}\t{}\t{:.3f} s\t{:.0f} kB\t{:.0f}\n", name,
-            fmt::format("{:.3f} s ({:.3f} to {:.3f})", edits.median, edits.min, edits.max),
-            summarise(costs.restore_s).median, summarise(costs.backup_bytes).median / 1000,
+            as_text(summarise(costs.edit_s), 3, " s"), summarise(costs.restore_s).median,
+            summarise(costs.backup_bytes).median / 1000,
             summarise(costs.memory_bytes).median / static_cast<double>(characters));
 }
 
@@ -128,22 +127,22 @@ using Table = std::map<std::string, Costs>;
 
 /// Measures all libraries with this session.
 Table measure(const EditingTrace& typing, const Stage7& options) {
-  const Scratch scratch(options.folder / "bench-7-text");
+  const ScratchFolder scratch(options.folder / "bench-7-text");
   const auto file_for = [&](Unit unit) {
     return scratch.path() + (unit == Unit::utf16 ? "/utf16.json" : "/characters.json");
   };
   for (const Unit unit : {Unit::utf16, Unit::characters}) {
-    write(counted_in(unit, typing), file_for(unit));
+    write(convert_indices(unit, typing), file_for(unit));
   }
-  const EditingTrace ours = counted_in(Unit::bytes, typing);
+  const EditingTrace ours = convert_indices(Unit::bytes, typing);
   Table all;
   for (int round = 1; round <= options.rounds; ++round) {
-    measure_ours(ours, all["octet"]);
+    measure_octet(ours, all["octet"]);
     for (const auto& [name, library] : libraries) {
       if (!is_installed(library, options)) continue;
       stop_if_interrupted();
       fmt::print(stderr, "{}, round {} of {}: {}\n", typing.name, round, options.rounds, name);
-      measure_other(options, name, file_for(library.unit), all[name]);
+      measure_library(options, name, file_for(library.unit), all[name]);
     }
   }
   return all;
@@ -157,7 +156,7 @@ void print(const EditingTrace& typing, const Table& all) {
   table.add("\t\tall edits\trestore\tbackup\tbytes/char\n");
   for (const auto& [name, costs] : all) add_row(table, name, costs, characters);
   table.print();
-  const auto [sending, receiving] = measure_changes(counted_in(Unit::bytes, typing));
+  const auto [sending, receiving] = measure_changes(convert_indices(Unit::bytes, typing));
   fmt::print(
       "\nWith a message for each edit, octet needs {:.3f} s to write and {:.3f} s to read.\n",
       sending, receiving);
@@ -187,8 +186,8 @@ void print_ratios(const std::map<std::string, Table>& tables) {
 
 std::string compare_texts(const Stage7& options) {
   std::vector<EditingTrace> sessions;
-  for (const std::string& file : options.typing) sessions.push_back(recorded(file));
-  if (sessions.empty()) sessions.push_back(synthetic());
+  for (const std::string& file : options.typing) sessions.push_back(read_trace(file));
+  if (sessions.empty()) sessions.push_back(synthetic_trace());
   std::map<std::string, Table> tables;
   for (const EditingTrace& typing : sessions) {
     tables[typing.name] = measure(typing, options);

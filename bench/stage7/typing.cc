@@ -55,7 +55,7 @@ class Cursor {
 
 }  // namespace
 
-EditingTrace recorded(const std::filesystem::path& file) {
+EditingTrace read_trace(const std::filesystem::path& file) {
   const auto json = nlohmann::json::parse(output_of({"zcat", "-f", file}));
   EditingTrace typing{file.stem().stem(), {}, json.at("endContent")};
   for (const auto& transaction : json.at("txns")) {
@@ -66,7 +66,7 @@ EditingTrace recorded(const std::filesystem::path& file) {
   return typing;
 }
 
-EditingTrace synthetic() {
+EditingTrace synthetic_trace() {
   constexpr std::size_t inserted = 182'315;
   constexpr std::size_t deleted = 77'463;
   constexpr std::size_t longest_run = 40;
@@ -92,7 +92,7 @@ EditingTrace synthetic() {
   return typing;
 }
 
-EditingTrace counted_in(Unit unit, const EditingTrace& typing) {
+EditingTrace convert_indices(Unit unit, const EditingTrace& typing) {
   EditingTrace counted{typing.name, {}, typing.end};
   std::string text;
   Cursor begin(unit);

@@ -27,14 +27,14 @@ struct EditingTrace {
 };
 
 /// Reads a recorded session in the format of github.com/josephg/editing-traces, compressed or not.
-EditingTrace recorded(const std::filesystem::path& file);
+EditingTrace read_trace(const std::filesystem::path& file);
 
 /// Makes up a session that is as long as the most used recording: the paper that Martin Kleppmann
 /// and Alastair Beresford wrote, with 182,315 characters typed and 77,463 deleted.
-EditingTrace synthetic();
+EditingTrace synthetic_trace();
 
 /// A recorded or made-up session, with each index in this unit.
-EditingTrace counted_in(Unit unit, const EditingTrace& typing);
+EditingTrace convert_indices(Unit unit, const EditingTrace& typing);
 
 std::size_t count_characters(std::string_view text);
 

@@ -18,9 +18,9 @@
 namespace octet::bench {
 namespace {
 
-using Words = std::vector<std::string>;
+using Arguments = std::vector<std::string>;
 
-std::string nginx_config(const Scratch& scratch, const std::string& name, int workers,
+std::string nginx_config(const ScratchFolder& scratch, const std::string& name, int workers,
                          const std::string& http) {
   const std::string temporary = scratch.path() + "/" + name;
   std::filesystem::create_directories(temporary);
@@ -34,7 +34,7 @@ std::string nginx_config(const Scratch& scratch, const std::string& name, int wo
                   workers, temporary, http));
 }
 
-struct Figures {
+struct Samples {
   std::vector<double> requests;  // per second
   std::vector<double> p99;       // in milliseconds
   std::vector<double> cpu_us;    // of the balancer, for each request
@@ -48,30 +48,30 @@ double milliseconds(const std::string& text) {
   return text.ends_with("ms") ? value : 1000 * value;
 }
 
-void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Figures& figures) {
+void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Samples& figures) {
   const CpuTime used(balancer);
-  const std::string said =
+  const std::string output =
       output_of({"wrk", "-t1", fmt::format("-c{}", clients), fmt::format("-d{:.0f}s", seconds),
                  "--latency", fmt::format("http://127.0.0.1:{}/", port)});
   std::smatch found;
-  if (!std::regex_search(said, found, std::regex("Requests/sec: *([0-9.]+)"))) {
+  if (!std::regex_search(output, found, std::regex("Requests/sec: *([0-9.]+)"))) {
     throw std::runtime_error("wrk printed no result");
   }
   figures.requests.push_back(std::stod(found[1]));
-  if (std::regex_search(said, found, std::regex("([0-9]+) requests in"))) {
+  if (std::regex_search(output, found, std::regex("([0-9]+) requests in"))) {
     figures.cpu_us.push_back(used.us_per_request(std::stod(found[1])));
   }
-  if (std::regex_search(said, found, std::regex("99% +([0-9.]+[mu]?s)"))) {
+  if (std::regex_search(output, found, std::regex("99% +([0-9.]+[mu]?s)"))) {
     figures.p99.push_back(milliseconds(found[1]));
   }
-  if (std::regex_search(said, found, std::regex("Non-2xx or 3xx responses: ([0-9]+)"))) {
+  if (std::regex_search(output, found, std::regex("Non-2xx or 3xx responses: ([0-9]+)"))) {
     figures.errors += std::stoul(found[1]);
   }
 }
 
 using Ports = std::vector<std::uint16_t>;
 
-void start_servers(Fleet& fleet, const Scratch& scratch, const Ports& ports) {
+void start_servers(Fleet& fleet, const ScratchFolder& scratch, const Ports& ports) {
   std::string servers;
   for (const std::uint16_t port : ports) {
     servers += fmt::format(
@@ -84,7 +84,7 @@ void start_servers(Fleet& fleet, const Scratch& scratch, const Ports& ports) {
 
 // The commands of the balancers. Each listens at its port, and has these servers.
 
-Words nginx(const Scratch& scratch, std::uint16_t port, const Ports& ports) {
+Arguments nginx(const ScratchFolder& scratch, std::uint16_t port, const Ports& ports) {
   std::string upstream;
   for (const std::uint16_t server : ports) {
     upstream += fmt::format("server 127.0.0.1:{}; ", server);
@@ -97,7 +97,7 @@ Words nginx(const Scratch& scratch, std::uint16_t port, const Ports& ports) {
   return {"nginx", "-c", nginx_config(scratch, "balancer", 2, http)};
 }
 
-Words haproxy(const Scratch& scratch, std::uint16_t port, const Ports& ports) {
+Arguments haproxy(const ScratchFolder& scratch, std::uint16_t port, const Ports& ports) {
   std::string config = fmt::format(
       "global\n  maxconn 8000\n  nbthread 2\ndefaults\n  mode http\n  timeout connect 2s\n"
       "  timeout client 30s\n  timeout server 30s\n  http-reuse always\n"
@@ -110,8 +110,8 @@ Words haproxy(const Scratch& scratch, std::uint16_t port, const Ports& ports) {
   return {"haproxy", "-db", "-f", scratch.write("haproxy.cfg", config)};
 }
 
-Words ours(const std::string& program, std::uint16_t port, const Ports& ports) {
-  Words command = {program, "--threads", "2", "--port", std::to_string(port)};
+Arguments octet_balancer(const std::string& program, std::uint16_t port, const Ports& ports) {
+  Arguments command = {program, "--threads", "2", "--port", std::to_string(port)};
   for (const std::uint16_t server : ports) {
     command.insert(command.end(), {"--upstream", std::to_string(server)});
   }
@@ -121,7 +121,7 @@ Words ours(const std::string& program, std::uint16_t port, const Ports& ports) {
 }  // namespace
 
 std::string compare_balancers(const Stage8& options) {
-  const Scratch scratch(options.folder / "bench-8");
+  const ScratchFolder scratch(options.folder / "bench-8");
   Fleet fleet;
   const Ports servers = free_ports(3);
   start_servers(fleet, scratch, servers);
@@ -130,14 +130,14 @@ std::string compare_balancers(const Stage8& options) {
       {"haproxy", ports[0]}, {"nginx", ports[1]}, {"octet", ports[2]}};
   fleet.start("haproxy", haproxy(scratch, ports[0], servers));
   fleet.start("nginx", nginx(scratch, ports[1], servers));
-  fleet.start("octet", ours(options.balancer, ports[2], servers));
+  fleet.start("octet", octet_balancer(options.balancer, ports[2], servers));
   for (const std::uint16_t port : ports) fleet.wait_for(port);
-  std::map<std::pair<int, std::string>, Figures> all;
+  std::map<std::pair<int, std::string>, Samples> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int clients : options.clients) {
       for (const auto& [name, port] : balancers) {
         stop_if_interrupted();
-        Figures& figures = all[{clients, name}];
+        Samples& figures = all[{clients, name}];
         measure(fleet.pid(name), port, clients, options.seconds, figures);
         fmt::print(stderr, "round {} of {}, {} clients, {}: {:.0f} requests/s\n", round,
                    options.rounds, clients, name, figures.requests.back());
@@ -150,16 +150,15 @@ std::string compare_balancers(const Stage8& options) {
       "\tclients\t\trequests/s\tp99 ms\tµs\terrors\trequests / haproxy, median (min to max)\n");
   for (const int clients : options.clients) {
     for (const auto& [name, port] : balancers) {
-      const Figures& figures = all.at({clients, name});
-      const Summary beside = ratio(figures.requests, all.at({clients, "haproxy"}).requests);
-      table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{:.1f}\t{}\t{:.2f} ({:.2f} to {:.2f})\n", clients, name,
+      const Samples& figures = all.at({clients, name});
+      const Summary relative = ratio(figures.requests, all.at({clients, "haproxy"}).requests);
+      table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{:.1f}\t{}\t{}\n", clients, name,
                 summarise(figures.requests).median, summarise(figures.p99).median,
-                summarise(figures.cpu_us).median, figures.errors, beside.median, beside.min,
-                beside.max);
+                summarise(figures.cpu_us).median, figures.errors, as_text(relative));
     }
   }
   table.print();
-  point_to_limits("stage8-capstone");
+  print_analysis_link("stage8-capstone");
   return {};
 }
 

@@ -56,14 +56,14 @@ void refuse_second_service() {
 
 /// Sends requests until some have passed each server.
 void warm_up(std::uint16_t port) {
-  const Clock::time_point give_up = Clock::now() + timeout;
+  const Clock::time_point deadline = Clock::now() + timeout;
   const auto is_seen = [](const Load& load, const std::string& server) {
-    return std::ranges::any_of(load.sent(), [&](const Sent& sent) {
+    return std::ranges::any_of(load.sent(), [&](const RequestRecord& sent) {
       return !sent.has_failed() && sent.servers.find(server) != std::string::npos;
     });
   };
   for (bool is_ready = false; !is_ready;) {
-    if (Clock::now() > give_up) {
+    if (Clock::now() > deadline) {
       throw std::runtime_error("the service does not work; ./lab up 8 shows why");
     }
     asio::io_context io(1);
@@ -91,7 +91,8 @@ asio::awaitable<void> wait(Clock::duration time) {
   co_await timer.async_wait(asio::use_awaitable);
 }
 
-asio::awaitable<void> act(http::Client& dashboard, const char* action, const std::string& server) {
+asio::awaitable<void> post_action(http::Client& dashboard, const char* action,
+                                  const std::string& server) {
   fmt::print(stderr, "{} {}\n", action, server);
   const http::Request request{.method = "POST", .target = fmt::format("/{}/{}", action, server)};
   const auto response = co_await dashboard.ask(request, timeout);
@@ -101,42 +102,42 @@ asio::awaitable<void> act(http::Client& dashboard, const char* action, const std
 }
 
 /// Kills and restarts servers through the service's dashboard, and notes when.
-asio::awaitable<void> break_each(http::Client& dashboard, Clock::duration pause,
-                                 std::vector<Break>& breaks) {
+asio::awaitable<void> run_nemesis(http::Client& dashboard, Clock::duration pause,
+                                  std::vector<Crash>& crashes) {
   co_await wait(pause);
-  for (Break& next : breaks) {
+  for (Crash& next : crashes) {
     next.killed_at = Clock::now();
-    co_await act(dashboard, "kill", next.server);
+    co_await post_action(dashboard, "kill", next.server);
     co_await wait(pause);
     next.restarted_at = Clock::now();
-    co_await act(dashboard, "start", next.server);
+    co_await post_action(dashboard, "start", next.server);
     co_await wait(4 * pause);
   }
 }
 
 }  // namespace
 
-std::string break_servers(const Stage8& options) {
+std::string crash_servers(const Stage8& options) {
   refuse_second_service();
   const Service service(options);
   warm_up(service.port());
-  BreakingReport report{.per_second = per_second,
-                        .breaks = {{leader()}, {"gateway-2"}, {"backend-2"}, {"frontend-2"}}};
+  CrashReport report{.per_second = per_second,
+                     .crashes = {{leader()}, {"gateway-2"}, {"backend-2"}, {"frontend-2"}}};
   const auto pause =
       std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(options.seconds));
 
   asio::io_context io(1);
   Load load(io, service.port());
   http::Client dashboard(io, {asio::ip::address_v4::loopback(), service.dashboard()});
-  const Clock::duration length = pause * static_cast<int>(1 + 5 * report.breaks.size());
+  const Clock::duration length = pause * static_cast<int>(1 + 5 * report.crashes.size());
   report.begin = Clock::now();
   report.end = report.begin + length;
-  load.send_steadily(per_second, length);
-  asio::co_spawn(io, break_each(dashboard, pause, report.breaks), tcp::rethrow);
+  load.send_open_loop(per_second, length);
+  asio::co_spawn(io, run_nemesis(dashboard, pause, report.crashes), tcp::rethrow);
   io.run();
   report.sent = load.sent();
   print_tables(report);
-  return breaking_section(report);
+  return crash_section(report);
 }
 
 }  // namespace octet::bench

@@ -9,25 +9,25 @@
 namespace octet::bench {
 
 /// A server that was killed with SIGKILL and restarted.
-struct Break {
+struct Crash {
   std::string server;  // "backend-2"
   Clock::time_point killed_at = {};
   Clock::time_point restarted_at = {};
 };
 
 /// What happened to a steady load while servers were killed, one after the other.
-struct BreakingReport {
+struct CrashReport {
   int per_second = 0;            // requests
   Clock::time_point begin = {};  // of the load
   Clock::time_point end = {};    // no request was due later
-  std::vector<Break> breaks = {};
-  std::vector<Sent> sent = {};
+  std::vector<Crash> crashes = {};
+  std::vector<RequestRecord> sent = {};
 };
 
 /// Prints tables for a terminal.
-void print_tables(const BreakingReport& report);
+void print_tables(const CrashReport& report);
 
 /// A section of the page, with plots.
-std::string breaking_section(const BreakingReport& report);
+std::string crash_section(const CrashReport& report);
 
 }  // namespace octet::bench

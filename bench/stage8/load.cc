@@ -40,19 +40,20 @@ Load::Load(asio::io_context& io, std::uint16_t port)
     : io_(io), client_(io, {asio::ip::address_v4::loopback(), port}) {}
 
 void Load::send(std::size_t requests, std::size_t clients) {
-  for (std::size_t i = 0; i < clients; ++i) asio::co_spawn(io_, repeat(requests), tcp::rethrow);
+  for (std::size_t i = 0; i < clients; ++i)
+    asio::co_spawn(io_, closed_loop(requests), tcp::rethrow);
 }
 
-asio::awaitable<void> Load::repeat(std::size_t requests) {
+asio::awaitable<void> Load::closed_loop(std::size_t requests) {
   while (next_ < requests) co_await ask(++next_, Clock::now());
 }
 
-void Load::send_steadily(int per_second, Clock::duration duration) {
-  asio::co_spawn(io_, start_each(Clock::duration(1s) / per_second, Clock::now() + duration),
+void Load::send_open_loop(int per_second, Clock::duration duration) {
+  asio::co_spawn(io_, open_loop(Clock::duration(1s) / per_second, Clock::now() + duration),
                  tcp::rethrow);
 }
 
-asio::awaitable<void> Load::start_each(Clock::duration interval, Clock::time_point end) {
+asio::awaitable<void> Load::open_loop(Clock::duration interval, Clock::time_point end) {
   Timer pause(io_);
   for (Clock::time_point due = Clock::now(); due < end; due += interval) {
     pause.expires_at(due);
@@ -78,9 +79,9 @@ asio::awaitable<void> Load::ask(std::size_t number, Clock::time_point due) {
                    .bytes = response ? response->body.size() : 0});
 }
 
-void print_problems(const std::vector<Sent>& sent) {
+void print_problems(const std::vector<RequestRecord>& sent) {
   std::map<std::string, int> counts;
-  for (const Sent& each : sent) {
+  for (const RequestRecord& each : sent) {
     if (each.has_failed()) ++counts[(each.is_write ? "writes: " : "reads: ") + each.problem];
   }
   for (const auto& [problem, count] : counts) fmt::print("{:>6} {}\n", count, problem);

@@ -36,7 +36,7 @@ int main(int argc, char** argv) {
   return run_tables(app, argc, argv, "A service that stays up, measured",
                     {{"balancers", [&] { return compare_balancers(options); }},
                      {"tiers", [&] { return compare_tiers(for_tiers(options, app)); }},
-                     {"breaking", [&] { return break_servers(options); }},
+                     {"breaking", [&] { return crash_servers(options); }},
                      {"postgres", [&] { return compare_poolers(options); }},
                      {"analysis", [&] { return analyse_in_parallel(options); }}});
 }

@@ -30,7 +30,7 @@ constexpr std::uint16_t port = 18'140;  // of our balancer; 18,151 to 18,153 are
 constexpr std::uint16_t primary_port = port + 11;
 
 /// PgBouncer with its defaults, except that it lends a connection for one transaction only.
-std::vector<std::string> bouncer(const Scratch& scratch, std::uint16_t listens_at) {
+std::vector<std::string> bouncer(const ScratchFolder& scratch, std::uint16_t listens_at) {
   const std::string config = fmt::format(
       "[databases]\n* = host=127.0.0.1 port={} user=notes dbname=notes\n"
       "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\nauth_type = any\n"
@@ -69,12 +69,12 @@ class PostgresSystems {
   std::string pgbench(const System& system, const std::vector<std::string>& options) const;
 
   /// For scripts of pgbench.
-  const Scratch& scratch() const { return scratch_; }
+  const ScratchFolder& scratch() const { return scratch_; }
 
  private:
   void fill();
 
-  Scratch scratch_;
+  ScratchFolder scratch_;
   Fleet processes_;
   std::vector<System> all_;
 };
@@ -113,45 +113,45 @@ std::string PostgresSystems::pgbench(const System& system,
   launch.command.insert(launch.command.end(), options.begin(), options.end());
   launch.command.insert(launch.command.end(), {"--no-vacuum", "notes"});
   ChildProcess process(launch);
-  std::string said;
-  while (const auto line = process.read_line()) said += *line + "\n";
+  std::string output;
+  while (const auto line = process.read_line()) output += *line + "\n";
   process.wait();
   stop_if_interrupted();
-  return said;
+  return output;
 }
 
-struct Speeds {
+struct Throughput {
   std::vector<double> transactions;  // per second
   std::string refusal;               // of the server, if it does not take so many clients
 };
 
 void measure(const PostgresSystems& systems, const System& system, int clients, double seconds,
-             Speeds& speeds) {
-  const std::string said =
+             Throughput& speeds) {
+  const std::string output =
       systems.pgbench(system, {"--select-only", fmt::format("--client={}", clients),
                                fmt::format("--time={:.0f}", seconds)});
   std::smatch found;
-  if (std::regex_search(said, found, std::regex("FATAL: +(.*)"))) {
+  if (std::regex_search(output, found, std::regex("FATAL: +(.*)"))) {
     speeds.refusal = found[1];
-  } else if (std::regex_search(said, found, std::regex("tps = ([0-9.]+)"))) {
+  } else if (std::regex_search(output, found, std::regex("tps = ([0-9.]+)"))) {
     speeds.transactions.push_back(std::stod(found[1]));
   } else {
-    throw std::runtime_error("pgbench has failed: " + said);
+    throw std::runtime_error("pgbench has failed: " + output);
   }
 }
 
-void add_row(TextTable& table, int clients, const std::string& name, const Speeds& speeds,
-             const Speeds& bouncer) {
+void add_row(TextTable& table, int clients, const std::string& name, const Throughput& speeds,
+             const Throughput& bouncer) {
   if (!speeds.refusal.empty()) {
     table.add("\t{}\t{}\t{}\t{}\n", clients, name, "refused", speeds.refusal);
     return;
   }
-  const Summary beside = ratio(speeds.transactions, bouncer.transactions);
-  table.add("\t{}\t{}\t{:.0f}\t{:.2f} ({:.2f} to {:.2f})\n", clients, name,
-            summarise(speeds.transactions).median, beside.median, beside.min, beside.max);
+  const Summary relative = ratio(speeds.transactions, bouncer.transactions);
+  table.add("\t{}\t{}\t{:.0f}\t{}\n", clients, name, summarise(speeds.transactions).median,
+            as_text(relative));
 }
 
-constexpr int analysts = 500;  // clients
+constexpr int analysis_clients = 500;  // clients
 constexpr const char* analysis =
     "select aid % 10 as region, count(*), avg(aid), variance(aid) from pgbench_accounts "
     "group by region;\n";
@@ -165,13 +165,13 @@ struct Runs {
 void measure_analysis(const PostgresSystems& systems, const System& system, const std::string& file,
                       Runs& runs) {
   const auto begin = std::chrono::steady_clock::now();
-  const std::string said =
+  const std::string output =
       systems.pgbench(system, {"--connect", "--transactions=1", "--jobs=50", "--file=" + file,
-                               fmt::format("--client={}", analysts)});
+                               fmt::format("--client={}", analysis_clients)});
   const std::chrono::duration<double> time = std::chrono::steady_clock::now() - begin;
   std::smatch found;
-  if (!std::regex_search(said, found, std::regex("actually processed: ([0-9]+)"))) {
-    throw std::runtime_error("pgbench has failed: " + said);
+  if (!std::regex_search(output, found, std::regex("actually processed: ([0-9]+)"))) {
+    throw std::runtime_error("pgbench has failed: " + output);
   }
   runs.seconds.push_back(time.count());
   runs.answered.push_back(std::stod(found[1]));
@@ -181,7 +181,7 @@ void measure_analysis(const PostgresSystems& systems, const System& system, cons
 
 std::string compare_poolers(const Stage8& options) {
   const PostgresSystems systems(options.service);
-  std::map<std::pair<int, std::string>, Speeds> all;
+  std::map<std::pair<int, std::string>, Throughput> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int clients : options.clients) {
       for (const System& system : systems.all()) {
@@ -202,7 +202,7 @@ std::string compare_poolers(const Stage8& options) {
     }
   }
   table.print();
-  point_to_limits("stage8-capstone");
+  print_analysis_link("stage8-capstone");
   return {};
 }
 
@@ -216,16 +216,15 @@ std::string analyse_in_parallel(const Stage8& options) {
       measure_analysis(systems, system, file, all[system.name]);
     }
   }
-  fmt::print("\n{} clients, each with one statement that reads 100,000 rows\n", analysts);
+  fmt::print("\n{} clients, each with one statement that reads 100,000 rows\n", analysis_clients);
   TextTable table;
   table.add("\t\tanswered\trefused\tseconds\tbeside pgbouncer, median (min to max)\n");
   for (const System& system : systems.all()) {
     const Runs& runs = all[system.name];
     const double answered = summarise(runs.answered).median;
-    const Summary beside = ratio(runs.seconds, all["pgbouncer"].seconds);
-    table.add("\t{}\t{:.0f}\t{:.0f}\t{:.1f}\t{:.2f} ({:.2f} to {:.2f})\n", system.name, answered,
-              analysts - answered, summarise(runs.seconds).median, beside.median, beside.min,
-              beside.max);
+    const Summary relative = ratio(runs.seconds, all["pgbouncer"].seconds);
+    table.add("\t{}\t{:.0f}\t{:.0f}\t{:.1f}\t{}\n", system.name, answered,
+              analysis_clients - answered, summarise(runs.seconds).median, as_text(relative));
   }
   table.print();
   return {};

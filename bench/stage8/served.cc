@@ -7,10 +7,10 @@
 
 namespace octet::bench {
 
-Served served(std::span<const Sent> ended, double seconds) {
-  Served all;
+LoadStats served(std::span<const RequestRecord> ended, double seconds) {
+  LoadStats all;
   std::vector<double>& latencies = all.latencies_ms;
-  for (const Sent& sent : ended) {
+  for (const RequestRecord& sent : ended) {
     if (sent.has_failed()) {
       all.failed.push_back(sent);
       continue;

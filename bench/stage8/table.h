@@ -16,7 +16,7 @@ struct Stage8 {
   std::filesystem::path folder = ".";  // for temporary files, and a picture
   int rounds = 3;
   std::vector<int> clients = {50, 500};
-  double seconds = 4;  // of one measurement; for break_servers(), how long a server is down
+  double seconds = 4;  // of one measurement; for crash_servers(), how long a server is down
 };
 
 // Each table has a line in main.cc. bench/tables.h says what its function does.
@@ -30,7 +30,7 @@ std::string compare_balancers(const Stage8& options);
 std::string compare_tiers(const Stage8& options);
 
 /// What clients notice while servers of the service are killed and restarted.
-std::string break_servers(const Stage8& options);
+std::string crash_servers(const Stage8& options);
 
 /// Short reads on PostgreSQL: directly, through PgBouncer, and through the service's balancer.
 std::string compare_poolers(const Stage8& options);

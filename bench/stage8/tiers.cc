@@ -37,10 +37,10 @@ struct Process {
 
 /// The service of stage 8 with any number of servers in each tier. Several servers of a tier have a
 /// balancer, as in the service that `./lab up 8` starts. A single server has none.
-class Notebook {
+class Deployment {
  public:
   /// Starts the service with an empty database, and returns when it has a page full of notes.
-  Notebook(const Stage8& programs, const Setup& setup);
+  Deployment(const Stage8& programs, const Setup& setup);
 
   /// Where clients find it.
   std::uint16_t port() const { return port_; }
@@ -50,11 +50,11 @@ class Notebook {
 
  private:
   using Ports = std::vector<std::uint16_t>;
-  using Words = std::vector<std::string>;
+  using Arguments = std::vector<std::string>;
 
   Ports start_store(std::size_t servers);
   std::uint16_t start_tier(const std::string& role, const Ports& next);
-  void start(const std::string& name, const Words& command, std::uint16_t port);
+  void start(const std::string& name, const Arguments& command, std::uint16_t port);
   std::uint16_t new_port();
   void warm_up() const;
   void name_leader(std::size_t servers);
@@ -68,7 +68,7 @@ class Notebook {
   std::uint16_t port_ = 0;
 };
 
-Notebook::Notebook(const Stage8& programs, const Setup& setup)
+Deployment::Deployment(const Stage8& programs, const Setup& setup)
     : programs_(programs),
       service_time_ms_(setup.service_time_ms),
       data_(programs.folder),
@@ -81,20 +81,20 @@ Notebook::Notebook(const Stage8& programs, const Setup& setup)
 }
 
 /// Starts the servers of the store, and a gateway for each backend. Returns the gateways' ports.
-Notebook::Ports Notebook::start_store(std::size_t servers) {
-  Words nodes = {"--nodes"};
-  Words clients = {"--clients"};
+Deployment::Ports Deployment::start_store(std::size_t servers) {
+  Arguments nodes = {"--nodes"};
+  Arguments clients = {"--clients"};
   for (std::size_t i = 1; i <= servers; ++i) {
     nodes.push_back(fmt::format("{}={}", i, new_port()));
     clients.push_back(fmt::format("{}={}", 100 + i, new_port()));
   }
   const auto start_node = [&](const std::string& name, const std::string& program, std::size_t id,
-                              const Words& more) {
+                              const Arguments& more) {
     const std::uint16_t control = new_port();
-    Words command = {program, "--control", std::to_string(control)};
+    Arguments command = {program, "--control", std::to_string(control)};
     command.insert(command.end(), {"--id", std::to_string(id)});
     command.insert(command.end(), {"--data", data_.path() / std::to_string(id)});
-    for (const Words& words : {nodes, clients, more}) {
+    for (const Arguments& words : {nodes, clients, more}) {
       command.insert(command.end(), words.begin(), words.end());
     }
     start(name, command, control);
@@ -112,8 +112,8 @@ Notebook::Ports Notebook::start_store(std::size_t servers) {
 }
 
 /// Starts a server for each port of the next tier. Returns the port for the tier before it.
-std::uint16_t Notebook::start_tier(const std::string& role, const Ports& next) {
-  Words balancer = {programs_.balancer, "--algorithm", "least-connections"};
+std::uint16_t Deployment::start_tier(const std::string& role, const Ports& next) {
+  Arguments balancer = {programs_.balancer, "--algorithm", "least-connections"};
   std::uint16_t port = 0;
   for (std::size_t i = 0; i < next.size(); ++i) {
     port = new_port();
@@ -130,30 +130,30 @@ std::uint16_t Notebook::start_tier(const std::string& role, const Ports& next) {
   return port;
 }
 
-void Notebook::start(const std::string& name, const Words& command, std::uint16_t port) {
+void Deployment::start(const std::string& name, const Arguments& command, std::uint16_t port) {
   servers_.start(name, command);
   servers_.wait_for(port);
   processes_.push_back({name, servers_.pid(name), port});
 }
 
-std::uint16_t Notebook::new_port() {
+std::uint16_t Deployment::new_port() {
   const std::uint16_t port = free_.back();
   free_.pop_back();
   return port;
 }
 
-void Notebook::warm_up() const {
+void Deployment::warm_up() const {
   asio::io_context io(1);
   Load load(io, port_);
   load.send(100, 10);
   io.run();
-  if (std::ranges::all_of(load.sent(), &Sent::has_failed)) {
+  if (std::ranges::all_of(load.sent(), &RequestRecord::has_failed)) {
     throw std::runtime_error("the service does not work: " + load.sent()[0].problem);
   }
 }
 
 /// Names the servers of the store after their roles, because each run elects another one.
-void Notebook::name_leader(std::size_t servers) {
+void Deployment::name_leader(std::size_t servers) {
   const std::span store(processes_.data(), servers);
   const auto leader = std::ranges::find_if(store, is_leader, &Process::port);
   if (leader == store.end()) throw std::runtime_error("no server of the database leads");
@@ -163,7 +163,7 @@ void Notebook::name_leader(std::size_t servers) {
 }
 
 /// A thousand clients need more connections than some systems allow at first.
-void allow_connections() {
+void raise_descriptor_limit() {
   rlimit limit = {};
   getrlimit(RLIMIT_NOFILE, &limit);
   limit.rlim_cur = limit.rlim_max;
@@ -193,9 +193,9 @@ Run observe(asio::io_context& io, const Load& load, const std::vector<Process>& 
   Run run;
   for (std::size_t i = 0; i < processes.size(); ++i) {
     const std::size_t bytes = grading::bytes_of(processes[i].pid, "status", "VmRSS");
-    run.uses.push_back({.name = processes[i].name,
-                        .cpus = (cpu_seconds(processes[i]) - before[i]) / seconds,
-                        .megabytes = static_cast<double>(bytes) / 1e6});
+    run.usages.push_back({.name = processes[i].name,
+                          .cpus = (cpu_seconds(processes[i]) - before[i]) / seconds,
+                          .megabytes = static_cast<double>(bytes) / 1e6});
   }
   run.served = served(std::span(load.sent()).subspan(first), seconds);
   return run;
@@ -203,11 +203,11 @@ Run observe(asio::io_context& io, const Load& load, const std::vector<Process>& 
 
 /// Adds one run for each number of clients. More and more clients join the same service.
 void measure(const Stage8& options, Setup& setup) {
-  const Notebook notebook(options, setup);
-  std::vector<Process> processes = notebook.processes();
+  const Deployment deployment(options, setup);
+  std::vector<Process> processes = deployment.processes();
   processes.push_back({.name = "clients", .pid = getpid()});
   asio::io_context io(1);
-  Load load(io, notebook.port());
+  Load load(io, deployment.port());
   int joined = 0;
   for (const int clients : std::set(options.clients.begin(), options.clients.end())) {
     load.send(std::numeric_limits<std::size_t>::max(), static_cast<std::size_t>(clients - joined));
@@ -230,7 +230,7 @@ void write_picture(const std::filesystem::path& file, const std::string& picture
 }  // namespace
 
 std::string compare_tiers(const Stage8& options) {
-  allow_connections();
+  raise_descriptor_limit();
   const BackgroundLoad background;
   Setups setups = {{{service_time_ms, 1}, {service_time_ms, 3}, {0, 1}, {0, 3}}};
   for (int round = 1; round <= options.rounds; ++round) {

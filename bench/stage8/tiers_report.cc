@@ -25,11 +25,11 @@ Run median(const std::vector<Run>& rounds) {
   return slowest_first(rounds)[rounds.size() / 2];
 }
 
-Use total(const Run& run) {
-  Use all{.name = "all"};
-  for (const Use& use : run.uses) {
-    all.cpus += use.cpus;
-    all.megabytes += use.megabytes;
+ResourceUsage total(const Run& run) {
+  ResourceUsage all{.name = "all"};
+  for (const ResourceUsage& usage : run.usages) {
+    all.cpus += usage.cpus;
+    all.megabytes += usage.megabytes;
   }
   return all;
 }
@@ -43,7 +43,7 @@ void add_row(TextTable& table, const Setup& setup, int clients, const Setup& sin
   const Run run = median(rounds);
   const double gain = per_second(run) / per_second(median(single.runs.at(clients)));
   const bool is_single = &setup == &single;
-  std::vector<Sent> failed;
+  std::vector<RequestRecord> failed;
   for (const Run& round : rounds) {
     failed.insert(failed.end(), round.served.failed.begin(), round.served.failed.end());
   }
@@ -73,34 +73,36 @@ void print_speeds(const std::string& title, const Setup& single, const Setup& tr
 
 /// Empty if the run has no process of this name.
 std::string cell(const Run& run, const std::string& name) {
-  const auto found = std::ranges::find(run.uses, name, &Use::name);
-  if (found == run.uses.end() && name != "all") return "\t\t";
-  const Use use = name == "all" ? total(run) : *found;
-  return fmt::format("{:.0f}\t{:.0f}\t{:.0f}", 100 * use.cpus, 1e6 * use.cpus / per_second(run),
-                     use.megabytes);
+  const auto found = std::ranges::find(run.usages, name, &ResourceUsage::name);
+  if (found == run.usages.end() && name != "all") return "\t\t";
+  const ResourceUsage usage = name == "all" ? total(run) : *found;
+  return fmt::format("{:.0f}\t{:.0f}\t{:.0f}", 100 * usage.cpus, 1e6 * usage.cpus / per_second(run),
+                     usage.megabytes);
 }
 
 template <class Cell>
-void add_across(TextTable& table, const std::string& label, const Setups& setups, Cell text) {
+void add_comparison_row(TextTable& table, const std::string& label, const Setups& setups,
+                        Cell text) {
   table.add("\t{}", label);
   for (const Setup& setup : setups) table.add("\t{}", text(setup));
   table.add("\n");
 }
 
-void print_uses(const Setups& setups) {
+void print_usages(const Setups& setups) {
   const int clients = max_clients(setups);
   fmt::print(
       "\nEach process, with {} clients. 100 % is one CPU. µs is its CPU time, divided "
       "by all\nrequests of the service. MB is its resident memory.\n\n",
       clients);
   TextTable table;
-  add_across(table, "", setups, [](const Setup& setup) { return setup.name() + "\t\t"; });
-  add_across(table, "", setups, [](const Setup&) { return "CPU %\tµs\tMB"; });
-  std::vector<Use> rows = setups.back().runs.at(clients)[0].uses;
+  add_comparison_row(table, "", setups, [](const Setup& setup) { return setup.name() + "\t\t"; });
+  add_comparison_row(table, "", setups, [](const Setup&) { return "CPU %\tµs\tMB"; });
+  std::vector<ResourceUsage> rows = setups.back().runs.at(clients)[0].usages;
   rows.push_back({.name = "all"});
-  for (const Use& row : rows) {
-    add_across(table, row.name, setups,
-               [&](const Setup& setup) { return cell(median(setup.runs.at(clients)), row.name); });
+  for (const ResourceUsage& row : rows) {
+    add_comparison_row(table, row.name, setups, [&](const Setup& setup) {
+      return cell(median(setup.runs.at(clients)), row.name);
+    });
   }
   table.print();
 }
@@ -110,10 +112,9 @@ Plot by_clients(const Setups& setups, const std::string& title, const std::strin
                 double (*value)(const Run&)) {
   Plot plot{.title = title,
             .x = {.label = "clients", .is_logarithmic = true},
-            .y = {.label = unit, .is_logarithmic = true},
-            .series = {}};
+            .y = {.label = unit, .is_logarithmic = true}};
   for (const Setup& setup : setups) {
-    plot.series.push_back({.name = setup.name(), .points = {}});
+    plot.series.push_back({.name = setup.name()});
     for (const auto& [clients, rounds] : setup.runs) {
       plot.series.back().points.push_back({static_cast<double>(clients), value(median(rounds))});
     }
@@ -134,9 +135,9 @@ std::vector<Plot> plots(const Setups& setups) {
 std::string processes(const Setups& setups, std::size_t number) {
   const Run run = median(setups[number].runs.at(max_clients(setups)));
   std::vector<Bar> bars;
-  for (const Use& use : run.uses) {
-    bars.push_back({use.name, summarise({100 * use.cpus}),
-                    fmt::format("{:.0f} %, {:.0f} MB", 100 * use.cpus, use.megabytes)});
+  for (const ResourceUsage& usage : run.usages) {
+    bars.push_back({usage.name, summarise({100 * usage.cpus}),
+                    fmt::format("{:.0f} %, {:.0f} MB", 100 * usage.cpus, usage.megabytes)});
   }
   return figure("Each process: " + setups[number].name(),
                 fmt::format("Share of one CPU, and memory, with {} clients.", max_clients(setups)),
@@ -158,7 +159,7 @@ void print_tables(const Setups& setups) {
                            setups[0].service_time_ms),
                setups[0], setups[1]);
   print_speeds("Servers that compute: no service time", setups[2], setups[3]);
-  print_uses(setups);
+  print_usages(setups);
 }
 
 std::string tiers_section(const Setups& setups) {

@@ -11,7 +11,7 @@
 namespace octet::bench {
 
 /// What one process has needed during a run.
-struct Use {
+struct ResourceUsage {
   std::string name;
   double cpus = 0;       // that it kept busy, on average
   double megabytes = 0;  // resident, at the end
@@ -19,8 +19,8 @@ struct Use {
 
 /// One measurement of the service under load.
 struct Run {
-  Served served;
-  std::vector<Use> uses;  // from the database to the clients
+  LoadStats served;
+  std::vector<ResourceUsage> usages;  // from the database to the clients
 };
 
 /// One way to start the service, and its measurements.

@@ -30,21 +30,22 @@ struct Configuration {
 template <class Model, class Slots>
 class Configurations {
  public:
-  using One = Configuration<typename Model::State, Slots>;
+  using Config = Configuration<typename Model::State, Slots>;
 
   /// Returns false, and changes nothing, if another configuration covers this one.
-  bool add(One one) {
-    std::vector<std::size_t>& rivals = with_state_[one.state];
-    const auto at = [this](std::size_t position) -> One& { return all_[position]; };
-    if (std::ranges::any_of(rivals, [&](const One& rival) { return rival.covers(one); }, at)) {
+  bool add(Config one) {
+    std::vector<std::size_t>& same_state = with_state_[one.state];
+    const auto at = [this](std::size_t position) -> Config& { return all_[position]; };
+    if (std::ranges::any_of(
+            same_state, [&](const Config& rival) { return rival.covers(one); }, at)) {
       return false;
     }
-    const auto covered =
-        std::ranges::find_if(rivals, [&](const One& rival) { return one.covers(rival); }, at);
-    if (covered != rivals.end()) {
+    const auto covered = std::ranges::find_if(
+        same_state, [&](const Config& rival) { return one.covers(rival); }, at);
+    if (covered != same_state.end()) {
       at(*covered) = std::move(one);
     } else {
-      rivals.push_back(all_.size());
+      same_state.push_back(all_.size());
       all_.push_back(std::move(one));
     }
     return true;
@@ -59,7 +60,7 @@ class Configurations {
     std::size_t operator()(const typename Model::State& state) const { return Model::hash(state); }
   };
 
-  std::vector<One> all_;
+  std::vector<Config> all_;
   std::unordered_map<typename Model::State, std::vector<std::size_t>, Hash> with_state_;
 };
 
@@ -76,7 +77,7 @@ class Steps {
   std::uint32_t count() const { return static_cast<std::uint32_t>(all_.size()); }
 
   /// Forgets the lists that were added last.
-  void keep(std::uint32_t count) { all_.resize(count); }
+  void truncate(std::uint32_t count) { all_.resize(count); }
 
   /// The operations in their order. If one occurs twice, only the last time counts.
   std::vector<std::size_t> list(std::uint32_t number) const {

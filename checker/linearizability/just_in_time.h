@@ -20,7 +20,7 @@ concept SequentialModel = requires(const M& model, const typename M::State& stat
   { M::hash(state) } -> std::convertible_to<std::size_t>;
   /// False if operation i may as well take effect as late as possible, or never if its outcome is
   /// unknown, because no other operation needs it.
-  { model.helps(i) } -> std::same_as<bool>;
+  { model.enables_others(i) } -> std::same_as<bool>;
   /// Whether operation i may take effect in this state with its result, without changing the state.
   /// The search then lets it take effect at once, because later is never better.
   { model.changes_nothing(state, i) } -> std::same_as<bool>;
@@ -28,7 +28,7 @@ concept SequentialModel = requires(const M& model, const typename M::State& stat
   /// effect, if it changes nothing, or if a later operation could no longer get its result.
   { model.after(state, i, i) } -> std::same_as<std::optional<typename M::State>>;
   /// An equivalent state for the operations that return at this time or later.
-  { model.seen_from(state, i) } -> std::same_as<typename M::State>;
+  { model.canonicalize(state, i) } -> std::same_as<typename M::State>;
   /// Whether the state after operation i does not depend on the state before it.
   { model.overwrites(i) } -> std::same_as<bool>;
   /// Whether operation i can take effect in every state, and perhaps nobody sees its effect.
@@ -46,7 +46,7 @@ class JustInTime {
       : operations_(operations), model_(model), width_(width), budget_(budget) {}
 
   Linearizability run() {
-    configurations_.add(One());
+    configurations_.add(Config());
     for (const auto& [when, operation] : events()) {
       result_.visited += configurations_.size();
       const bool is_call = operations_[operation].called == when;
@@ -60,13 +60,13 @@ class JustInTime {
   bool is_incomplete() const { return is_incomplete_; }
 
  private:
-  using One = Configuration<typename M::State, Slots>;
+  using Config = Configuration<typename M::State, Slots>;
 
   std::vector<std::pair<std::size_t, std::size_t>> events() const {
     std::vector<std::pair<std::size_t, std::size_t>> events;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       const Operation& each = operations_[i];
-      if (!each.is_known() && !model_.helps(i)) continue;
+      if (!each.is_known() && !model_.enables_others(i)) continue;
       events.emplace_back(each.called, i);
       if (each.is_known()) events.emplace_back(each.returned, i);
     }
@@ -76,14 +76,14 @@ class JustInTime {
 
   bool call(std::size_t operation) {
     const std::size_t slot = used_.first_free();
-    if (slot == Slots::room) return give_up();
+    if (slot == Slots::capacity) return give_up();
     used_.insert(slot);
     in_slot_[slot] = operation;
     slot_of_[operation] = slot;
-    set(helpful_, slot, model_.helps(operation));
-    set(hideable_, slot, model_.may_be_overwritten(operation));
-    find_equal(slot);
-    for (One& each : configurations_) {
+    set(enabling_, slot, model_.enables_others(operation));
+    set(overwritable_, slot, model_.may_be_overwritten(operation));
+    order_equal_operations(slot);
+    for (Config& each : configurations_) {
       each.open.insert(slot);
       if (operations_[operation].is_known()) each.due.insert(slot);
       linearize_no_ops(each);
@@ -96,14 +96,15 @@ class JustInTime {
   }
 
   /// Of equal operations, the one that returns first should take effect first.
-  void find_equal(std::size_t slot) {
+  void order_equal_operations(std::size_t slot) {
     const Operation& one = operations_[in_slot_[slot]];
-    first_[slot] = Slots();
+    predecessors_[slot] = Slots();
     used_.for_each([&](std::size_t other) {
-      first_[other].erase(slot);
+      predecessors_[other].erase(slot);
       const Operation& rival = operations_[in_slot_[other]];
       if (other == slot || !are_equal(one, rival)) return;
-      rival.returned <= one.returned ? first_[slot].insert(other) : first_[other].insert(slot);
+      rival.returned <= one.returned ? predecessors_[slot].insert(other)
+                                     : predecessors_[other].insert(slot);
     });
   }
 
@@ -112,27 +113,27 @@ class JustInTime {
     const std::size_t slot = slot_of_[operation];
     Configurations<M, Slots> next;
     Configurations<M, Slots> known;
-    std::vector<One> todo;
-    const auto reach = [&](One one) {
+    std::vector<Config> todo;
+    const auto reach = [&](Config one) {
       const bool is_new = candidates(one, slot).contains(slot) && known.add(one);
       if (is_new) todo.push_back(one);
       if (one.due.contains(slot)) return is_new;
       one.open.erase(slot);
-      one.state = model_.seen_from(std::move(one.state), now + 1);
+      one.state = model_.canonicalize(std::move(one.state), now + 1);
       return next.add(std::move(one)) || is_new;
     };
-    for (const One& each : configurations_) reach(each);
+    for (const Config& each : configurations_) reach(each);
     for (std::size_t i = 0; i < todo.size(); ++i) {
       if (next.size() >= width_) {
         is_incomplete_ = true;
         break;
       }
       if (++result_.visited > budget_) return give_up();
-      const One from = todo[i];
+      const Config from = todo[i];
       candidates(from, slot).for_each([&](std::size_t other) {
         const std::uint32_t steps = steps_.count();
-        auto after = take(from, other, slot, now);
-        if (!after || !reach(std::move(*after))) steps_.keep(steps);
+        auto after = linearize(from, other, slot, now);
+        if (!after || !reach(std::move(*after))) steps_.truncate(steps);
       });
     }
     if (next.size() == 0) return explain(operation);
@@ -142,20 +143,20 @@ class JustInTime {
   }
 
   /// The operations that may take effect next. One that helps no other waits until it returns.
-  Slots candidates(const One& one, std::size_t returning) const {
-    Slots slots = one.open & helpful_;
+  Slots candidates(const Config& one, std::size_t returning) const {
+    Slots slots = one.open & enabling_;
     if (one.due.contains(returning)) slots.insert(returning);
     return slots;
   }
 
   /// Lets the operation in this slot take effect next, if it can.
-  std::optional<One> take(const One& from, std::size_t slot, std::size_t returning,
-                          std::size_t now) {
+  std::optional<Config> linearize(const Config& from, std::size_t slot, std::size_t returning,
+                                  std::size_t now) {
     const bool is_due = from.due.contains(slot);
-    if (first_[slot].meets(is_due ? from.due : from.open)) return std::nullopt;
+    if (predecessors_[slot].intersects(is_due ? from.due : from.open)) return std::nullopt;
     auto state = model_.after(from.state, in_slot_[slot], now);
     if (!state) return std::nullopt;
-    One after{from.open, from.due, std::move(*state), from.last_step};
+    Config after{from.open, from.due, std::move(*state), from.last_step};
     after.open.erase(slot);
     after.due.erase(slot);
     if (model_.overwrites(in_slot_[slot])) overwrite(after, returning);
@@ -166,19 +167,19 @@ class JustInTime {
 
   /// Other writes may have taken effect just before one that overwrites them. So they need not take
   /// effect any more. They still may, instead.
-  void overwrite(One& one, std::size_t returning) {
-    (one.due & hideable_).for_each([&](std::size_t slot) {
-      if (slot != returning) settle(one, slot);
+  void overwrite(Config& one, std::size_t returning) {
+    (one.due & overwritable_).for_each([&](std::size_t slot) {
+      if (slot != returning) mark_linearized(one, slot);
     });
   }
 
-  void linearize_no_ops(One& one) {
+  void linearize_no_ops(Config& one) {
     one.due.for_each([&](std::size_t slot) {
-      if (model_.changes_nothing(one.state, in_slot_[slot])) settle(one, slot);
+      if (model_.changes_nothing(one.state, in_slot_[slot])) mark_linearized(one, slot);
     });
   }
 
-  void settle(One& one, std::size_t slot) {
+  void mark_linearized(Config& one, std::size_t slot) {
     one.due.erase(slot);
     one.last_step = steps_.add(one.last_step, in_slot_[slot]);
   }
@@ -193,7 +194,7 @@ class JustInTime {
     result_.verdict = Linearizability::Verdict::no;
     result_.unexplained = operation;
     std::vector<typename M::State> reported;
-    for (const One& each : configurations_) {
+    for (const Config& each : configurations_) {
       if (reported.size() == max) break;
       if (std::ranges::find(reported, each.state) != reported.end()) continue;
       reported.push_back(each.state);
@@ -202,7 +203,7 @@ class JustInTime {
     return false;
   }
 
-  Explanation explanation(const One& one) const {
+  Explanation explanation(const Config& one) const {
     Explanation explanation{.order = steps_.list(one.last_step), .pending = {}};
     one.open.for_each([&](std::size_t slot) {
       const bool is_done =
@@ -218,10 +219,11 @@ class JustInTime {
   std::uint64_t budget_;
   bool is_incomplete_ = false;
   Slots used_;
-  Slots helpful_;   // the operations that may help others
-  Slots hideable_;  // the writes that may be overwritten unseen
-  std::vector<std::size_t> in_slot_ = std::vector<std::size_t>(Slots::room);
-  std::vector<Slots> first_ = std::vector<Slots>(Slots::room);  // equal ones that return first
+  Slots enabling_;      // the operations that may help others
+  Slots overwritable_;  // the writes that may be overwritten unseen
+  std::vector<std::size_t> in_slot_ = std::vector<std::size_t>(Slots::capacity);
+  std::vector<Slots> predecessors_ =
+      std::vector<Slots>(Slots::capacity);  // equal ones that return first
   std::vector<std::size_t> slot_of_ = std::vector<std::size_t>(operations_.size());
   Configurations<M, Slots> configurations_;
   Steps steps_;

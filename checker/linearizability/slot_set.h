@@ -11,30 +11,30 @@ namespace octet::checker {
 template <std::size_t words>
 class SlotSet {
  public:
-  static constexpr std::size_t room = 64 * words;
+  static constexpr std::size_t capacity = 64 * words;
 
   bool contains(std::size_t slot) const { return (words_[slot / 64] >> slot % 64 & 1) != 0; }
   void insert(std::size_t slot) { words_[slot / 64] |= std::uint64_t{1} << slot % 64; }
   void erase(std::size_t slot) { words_[slot / 64] &= ~(std::uint64_t{1} << slot % 64); }
 
-  /// The first slot that is not in the set; `room` if the set is full.
+  /// The first slot that is not in the set; `capacity` if the set is full.
   std::size_t first_free() const {
     for (std::size_t i = 0; i < words; ++i) {
       if (~words_[i] != 0) return i * 64 + static_cast<std::size_t>(std::countr_one(words_[i]));
     }
-    return room;
+    return capacity;
   }
 
-  template <class Take>
-  void for_each(const Take& take) const {
+  template <class Visit>
+  void for_each(const Visit& visit) const {
     for (std::size_t i = 0; i < words; ++i) {
       for (std::uint64_t word = words_[i]; word != 0; word &= word - 1) {
-        take(i * 64 + static_cast<std::size_t>(std::countr_zero(word)));
+        visit(i * 64 + static_cast<std::size_t>(std::countr_zero(word)));
       }
     }
   }
 
-  bool meets(const SlotSet& other) const {
+  bool intersects(const SlotSet& other) const {
     for (std::size_t i = 0; i < words; ++i) {
       if ((words_[i] & other.words_[i]) != 0) return true;
     }

@@ -40,7 +40,7 @@ bool Graph::has_cycle() const {
 }
 
 Graph::Path Graph::shortest_cycle() const {
-  constexpr std::uint64_t max_effort = 10'000'000;
+  constexpr std::uint64_t max_steps = 10'000'000;
   const std::vector<Node> component = components();
   Walk walk(*this);
   Path best;
@@ -58,7 +58,7 @@ Graph::Path Graph::shortest_cycle() const {
       best = walk.path_to(edge.from);
       best.push_back(last);
     }
-    if (!best.empty() && (length <= 2 || walk.effort() > max_effort)) break;
+    if (!best.empty() && (length <= 2 || walk.step_count() > max_steps)) break;
   }
   return best;
 }
@@ -112,7 +112,7 @@ const std::vector<Graph::Node>& Walk::from(Graph::Node start, Direction directio
     const Graph::Node node = waiting_.front();
     waiting_.pop_front();
     for (const std::uint32_t index : is_forward ? graph_.out(node) : graph_.in(node)) {
-      ++effort_;
+      ++step_count_;
       const Graph::Edge& edge = graph_.edges()[index];
       const Graph::Node next = is_forward ? edge.to : edge.from;
       const std::uint32_t length = distance(node) + edge.length;

@@ -66,7 +66,7 @@ class Walk {
   Graph::Path path_to(Graph::Node node) const;
 
   /// The number of edges that all walks have looked at.
-  std::uint64_t effort() const { return effort_; }
+  std::uint64_t step_count() const { return step_count_; }
 
  private:
   static constexpr std::uint32_t unreached = UINT32_MAX;
@@ -79,7 +79,7 @@ class Walk {
   std::vector<Mark> marks_;
   std::vector<Graph::Node> reached_;
   std::deque<Graph::Node> waiting_;
-  std::uint64_t effort_ = 0;
+  std::uint64_t step_count_ = 0;
 };
 
 }  // namespace octet::checker

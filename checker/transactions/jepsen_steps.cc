@@ -9,8 +9,9 @@
 namespace octet::checker {
 namespace {
 
-constexpr const char* no_step = "a step looks like [:append key 1], [:w key 1] or [:r key result]";
-constexpr const char* no_value = "a key or value must be a number, a string or a keyword";
+constexpr const char* invalid_step =
+    "a step looks like [:append key 1], [:w key 1] or [:r key result]";
+constexpr const char* invalid_value = "a key or value must be a number, a string or a keyword";
 
 std::optional<Step::Kind> kind_of(std::string_view name) {
   if (name == "r" || name == "read") return Step::Kind::read;
@@ -34,7 +35,7 @@ std::string plain_word(std::string_view word) {
 /// The same text for all spellings of a value. A string has no quotes and no escapes.
 std::string plain_text(const Form& form) {
   if (form.kind == Form::Kind::word) return plain_word(form.text);
-  if (form.kind != Form::Kind::text) throw ParseError(no_value);
+  if (form.kind != Form::Kind::text) throw ParseError(invalid_value);
   if (form.text.find('\\') == std::string_view::npos) return std::string(form.text);
   const auto text = nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, false);
   if (!text.is_string()) throw ParseError("a string may only have the escapes of JSON");
@@ -77,7 +78,7 @@ void StepReader::describe(Transactions& history) const {
   for (Transaction& transaction : history) {
     for (Step& step : transaction.steps) {
       const auto key = keys_.find(step.key);
-      step.is_of_register = key != keys_.end() && key->second.is_list == false;
+      step.is_register = key != keys_.end() && key->second.is_list == false;
       step.names = names;
     }
   }
@@ -85,13 +86,14 @@ void StepReader::describe(Transactions& history) const {
 
 Step StepReader::read_step(FormReader& forms) {
   const auto part = [&] {
-    if (forms.leave_list()) throw ParseError(no_step);
+    if (forms.leave_list()) throw ParseError(invalid_step);
     return forms.next();
   };
-  if (!forms.enter_list()) throw ParseError(forms.has_next() ? no_step : "the text ends too early");
+  if (!forms.enter_list())
+    throw ParseError(forms.has_next() ? invalid_step : "the text ends too early");
   const std::optional<Step::Kind> kind = kind_of(part().text);
   const Form name = part();
-  if (!kind) throw ParseError(no_step);
+  if (!kind) throw ParseError(invalid_step);
   Step step{*kind, key_of(name), {}};
   Key& key = keys_[step.key];
   if (key.kind == Form::Kind::nil) key.kind = name.kind;
@@ -101,9 +103,10 @@ Step StepReader::read_step(FormReader& forms) {
   }
   const bool reads = kind == Step::Kind::read;
   if (reads && forms.leave_list()) return step;  // a call may leave out the result
-  if (forms.leave_list()) throw ParseError(no_step);
+  if (forms.leave_list()) throw ParseError(invalid_step);
   const Form value = forms.next_long();
-  if (!forms.leave_list()) throw ParseError(forms.has_next() ? no_step : "the text ends too early");
+  if (!forms.leave_list())
+    throw ParseError(forms.has_next() ? invalid_step : "the text ends too early");
   if (reads && is_nil(value)) return step;
 
   const bool reads_list = reads && value.kind == Form::Kind::list;
@@ -143,7 +146,7 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
 std::uint64_t StepReader::value_of(const Form& form) {
   constexpr std::uint64_t first_named = 1ULL << 63;
   if (const auto integer = integer_of(form); integer >= 0) return *integer;
-  if (is_nil(form)) throw ParseError(no_value);
+  if (is_nil(form)) throw ParseError(invalid_value);
   const std::string text = quoted_text(form);
   if (const auto integer = integer_of({form.kind, text}); integer >= 0) return *integer;
   return numbers_.try_emplace(text, first_named + numbers_.size()).first->second;

@@ -13,13 +13,13 @@ namespace octet::checker {
 namespace {
 
 /// The claim that one chain of a key comes before another.
-struct Before {
+struct Precedence {
   const VersionOrder* key = nullptr;
   Chain earlier;
   Chain later;
 
   auto id() const { return std::tuple(key, earlier.first, later.first); }
-  Before reversed() const { return {key, later, earlier}; }
+  Precedence reversed() const { return {key, later, earlier}; }
 
   std::vector<Dependency> consequences() const {
     const Version& last = key->versions[earlier.last];
@@ -33,20 +33,20 @@ struct Before {
   }
 };
 
-/// A claim that the search supposes. Its name is the number of its first edge, so a later choice
-/// has a larger name.
+/// A claim that the search supposes. Its id is the number of its first edge, so a later choice
+/// has a larger id.
 struct Choice {
-  Before claim;
+  Precedence claim;
   std::uint32_t end = 0;  // behind its last edge
 };
 
 /// Why a claim is false. This holds until the search takes back a blamed choice.
 struct Refutation {
-  std::set<std::uint32_t> blamed;
+  std::set<std::uint32_t> conflict_set;
   std::multimap<int, Graph::Path, std::greater<>> cases;  // the mildest few, by their mildness
 
   void add(const Refutation& other) {
-    blamed.insert(other.blamed.begin(), other.blamed.end());
+    conflict_set.insert(other.conflict_set.begin(), other.conflict_set.end());
     cases.insert(other.cases.begin(), other.cases.end());
     while (cases.size() > max_cases + 1) cases.erase(std::prev(cases.end()));
   }
@@ -69,10 +69,10 @@ class OrderSearch {
 
   Isolation run(const Versions& versions, std::uint64_t budget) {
     for (auto found = conflicts(versions); !found.empty(); found = conflicts(versions)) {
-      for (const Before& claim : found) {
+      for (const Precedence& claim : found) {
         if (!holds(claim) && !holds(claim.reversed())) pending_ = {claim};
         for (std::size_t tries = 0; !pending_.empty(); ++tries) {
-          if (effort_ + order_.effort() > budget) return out_of_budget(budget);
+          if (step_count_ + order_.step_count() > budget) return out_of_budget(budget);
           if (auto refuted = decide(pending_.back())) return *refuted;
           if (tries > max_tries_) restart();
         }
@@ -86,9 +86,9 @@ class OrderSearch {
     return order_.ranks()[dependencies_.commit(key.versions[chain.first].write->transaction)];
   }
 
-  bool holds(const Before& claim) {
+  bool holds(const Precedence& claim) {
     return std::ranges::all_of(claim.consequences(), [&](const Dependency& dependency) {
-      ++effort_;
+      ++step_count_;
       const Graph::Edge edge = dependencies_.edge_of(dependency);
       return order_.ranks()[edge.from] < order_.ranks()[edge.to];
     });
@@ -96,7 +96,7 @@ class OrderSearch {
 
   /// How unlikely the claim is: whether its write-write and its read-write dependencies run against
   /// real time, and how far they run against the first order.
-  std::tuple<bool, bool, std::int64_t> doubt(const Before& claim) const {
+  std::tuple<bool, bool, std::int64_t> heuristic_cost(const Precedence& claim) const {
     std::tuple<bool, bool, std::int64_t> all;
     auto& [of_writes, of_reads, distance] = all;
     for (const Dependency& dependency : claim.consequences()) {
@@ -112,13 +112,13 @@ class OrderSearch {
 
   /// The neighbouring chains that overlap in the current order. Without them, the order
   /// explains every read.
-  std::vector<Before> conflicts(const Versions& versions) {
-    std::vector<Before> found;
+  std::vector<Precedence> conflicts(const Versions& versions) {
+    std::vector<Precedence> found;
     for (const VersionOrder& key : versions.keys) {
       std::vector<Chain> chains = key.open;
       std::ranges::sort(chains, {}, [&](Chain chain) { return rank_of(key, chain); });
       for (std::size_t i = 1; i < chains.size(); ++i) {
-        const Before claim{&key, chains[i - 1], chains[i]};
+        const Precedence claim{&key, chains[i - 1], chains[i]};
         if (!holds(claim)) found.push_back(claim);
       }
     }
@@ -127,39 +127,41 @@ class OrderSearch {
 
   /// Tries the likelier order of two chains that is not refuted. If both are refuted, it takes back
   /// the last choice that is to blame. If no choice is to blame, it returns the anomaly.
-  std::optional<Isolation> decide(Before claim) {
-    if (doubt(claim.reversed()) < doubt(claim)) claim = claim.reversed();
+  std::optional<Isolation> decide(Precedence claim) {
+    if (heuristic_cost(claim.reversed()) < heuristic_cost(claim)) claim = claim.reversed();
     Refutation both;
-    for (const Before& one : {claim, claim.reversed()}) {
+    for (const Precedence& one : {claim, claim.reversed()}) {
       if (!is_refuted(one) && assume(one)) {
         pending_.pop_back();
         return std::nullopt;
       }
       both.add(refutations_.at(one.id()));
     }
-    if (both.blamed.empty()) {
+    if (both.conflict_set.empty()) {
       std::vector<Cycle> cases;
       for (const auto& [rank, path] : both.cases) cases.push_back(dependencies_.cycle_of(path));
       return anomaly(history_, cases);
     }
-    const std::uint32_t culprit = both.blamed.extract(std::prev(both.blamed.end())).value();
+    const std::uint32_t culprit =
+        both.conflict_set.extract(std::prev(both.conflict_set.end())).value();
     pending_.push_back(choices_.at(culprit).claim);
     backtrack(culprit, std::move(both));
     return std::nullopt;
   }
 
-  bool is_refuted(const Before& claim) const {
+  bool is_refuted(const Precedence& claim) const {
     const auto found = refutations_.find(claim.id());
-    const auto stands = [&](std::uint32_t choice) { return choices_.contains(choice); };
-    return found != refutations_.end() && std::ranges::all_of(found->second.blamed, stands);
+    const auto is_active = [&](std::uint32_t choice) { return choices_.contains(choice); };
+    return found != refutations_.end() &&
+           std::ranges::all_of(found->second.conflict_set, is_active);
   }
 
   /// Adds the consequences of the claim. If they close a cycle, it refutes the claim instead.
-  bool assume(const Before& claim) {
-    const std::uint32_t name = dependencies_.graph().edge_count();
-    Choice& choice = choices_[name] = {claim, name};
+  bool assume(const Precedence& claim) {
+    const std::uint32_t choice_id = dependencies_.graph().edge_count();
+    Choice& choice = choices_[choice_id] = {claim, choice_id};
     for (const Dependency& dependency : claim.consequences()) {
-      effort_ += effort_of_memory;
+      step_count_ += allocation_cost;
       ++choice.end;
       dependencies_.add(dependency);
       const Graph::Path cycle = order_.admit_newest_edge();
@@ -167,43 +169,43 @@ class OrderSearch {
       Refutation refutation;
       refutation.cases.emplace(mildness_of(history_, dependencies_.cycle_of(cycle)), cycle);
       for (const std::uint32_t edge : cycle) {
-        if (edge < choices_.begin()->first || edge >= name) continue;
-        refutation.blamed.insert(std::prev(choices_.upper_bound(edge))->first);
+        if (edge < choices_.begin()->first || edge >= choice_id) continue;
+        refutation.conflict_set.insert(std::prev(choices_.upper_bound(edge))->first);
       }
-      backtrack(name, std::move(refutation));
+      backtrack(choice_id, std::move(refutation));
       return false;
     }
     return true;
   }
 
-  void backtrack(std::uint32_t name, Refutation refutation) {
-    const Choice choice = choices_.extract(name).mapped();
-    for (std::uint32_t edge = name; edge < choice.end; ++edge) dependencies_.remove(edge);
-    effort_ += effort_of_memory * refutation.blamed.size();
+  void backtrack(std::uint32_t choice_id, Refutation refutation) {
+    const Choice choice = choices_.extract(choice_id).mapped();
+    for (std::uint32_t edge = choice_id; edge < choice.end; ++edge) dependencies_.remove(edge);
+    step_count_ += allocation_cost * refutation.conflict_set.size();
     refutations_[choice.claim.id()] = std::move(refutation);
   }
 
   /// One early mistake can hide behind many later choices. So the search forgets all choices, and
   /// keeps only the order. Each time it is more patient, so that it can finish any proof.
   void restart() {
-    for (const auto& [name, choice] : std::exchange(choices_, {})) {
-      for (std::uint32_t edge = name; edge < choice.end; ++edge) dependencies_.remove(edge);
+    for (const auto& [choice_id, choice] : std::exchange(choices_, {})) {
+      for (std::uint32_t edge = choice_id; edge < choice.end; ++edge) dependencies_.remove(edge);
     }
     pending_.clear();
     max_tries_ += 2;
   }
 
-  static constexpr std::uint64_t effort_of_memory = 20;  // so that the budget limits memory, too
+  static constexpr std::uint64_t allocation_cost = 20;  // so that the budget limits memory, too
 
   const Transactions& history_;
   Dependencies& dependencies_;
   TopologicalOrder order_;
   const std::vector<std::uint32_t> first_ranks_ = order_.ranks();
-  std::map<std::uint32_t, Choice> choices_;  // by name
-  std::map<decltype(Before().id()), Refutation> refutations_;
-  std::vector<Before> pending_;  // pairs of chains that wait for a choice
-  std::size_t max_tries_ = 20;   // for one conflict
-  std::uint64_t effort_ = 0;
+  std::map<std::uint32_t, Choice> choices_;  // by id
+  std::map<decltype(Precedence().id()), Refutation> refutations_;
+  std::vector<Precedence> pending_;  // pairs of chains that wait for a choice
+  std::size_t max_tries_ = 20;       // for one conflict
+  std::uint64_t step_count_ = 0;
 };
 
 }  // namespace

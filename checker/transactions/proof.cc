@@ -25,7 +25,7 @@ std::string action_of(const Transactions& history, StepId step_id) {
   }
   if (step.kind == Step::Kind::append) return "appended " + text;
   if (step.kind == Step::Kind::write) return "wrote " + text;
-  if (step.is_of_register) return all.empty() ? "read nothing" : "read " + text;
+  if (step.is_register) return all.empty() ? "read nothing" : "read " + text;
   return fmt::format("read [{}{}]", all.size() > max_shown ? "... " : "", text);
 }
 
@@ -60,7 +60,7 @@ bool has(const Cycle& cycle, Dependency::Kind kind) {
 
 /// Whether this is an anti-dependency whose reader does not write the key. Otherwise, the two
 /// transactions also have a write-write dependency, or an update is lost.
-bool only_misses(const Transactions& history, const Dependency& dependency) {
+bool is_pure_anti_dependency(const Transactions& history, const Dependency& dependency) {
   if (dependency.kind != Dependency::Kind::read_write) return false;
   return std::ranges::none_of(history[dependency.from.transaction].steps, [&](const Step& step) {
     return step.kind != Step::Kind::read && step.key == dependency.from.in(history).key;
@@ -73,8 +73,8 @@ Shape shape_of(const Transactions& history, const Cycle& cycle) {
     return has_flow ? Shape::information : Shape::writes;
   std::size_t miss_count = 0;
   for (std::size_t i = 0; i < cycle.size(); ++i) {
-    if (!only_misses(history, cycle[i])) continue;
-    if (only_misses(history, cycle[(i + 1) % cycle.size()])) return Shape::write_skew;
+    if (!is_pure_anti_dependency(history, cycle[i])) continue;
+    if (is_pure_anti_dependency(history, cycle[(i + 1) % cycle.size()])) return Shape::write_skew;
     ++miss_count;
   }
   if (miss_count > 1) return Shape::long_fork;
@@ -111,13 +111,14 @@ std::string reason_of(const Transactions& history, const Dependency& dependency)
 
 Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<StepId> steps,
                   const std::string& detail) {
-  std::array<std::string, 3> did;
+  std::array<std::string, 3> actions;
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    did.at(i) = name_of(history, steps[i]) + " " + to_string(history, steps[i]);
+    actions.at(i) = name_of(history, steps[i]) + " " + to_string(history, steps[i]);
   }
   return {.verdict = Isolation::Verdict::no,
           .anomaly = std::string(pattern.name),
-          .proof = {fmt::format(fmt::runtime(pattern.sentence), did[0], did[1], did[2], detail)},
+          .proof = {fmt::format(fmt::runtime(pattern.sentence), actions[0], actions[1], actions[2],
+                                detail)},
           .phenomenon = std::string(pattern.phenomenon),
           .steps = std::move(steps)};
 }

@@ -28,7 +28,7 @@ class Replay {
   Isolation run(std::uint64_t budget) {
     budget_ = budget;
     if (can_finish()) return {};
-    return effort_ > budget ? out_of_budget(budget) : anomaly(history_, no_valid_order, {});
+    return step_count_ > budget ? out_of_budget(budget) : anomaly(history_, no_valid_order, {});
   }
 
  private:
@@ -48,7 +48,7 @@ class Replay {
     }
     if (first_return == SIZE_MAX) return true;
     if (!is_worth_trying()) return false;
-    for (std::size_t i = 0; i < runs_.size() && effort_ <= budget_; ++i) {
+    for (std::size_t i = 0; i < runs_.size() && step_count_ <= budget_; ++i) {
       if (history_[i].outcome == Transaction::Outcome::aborted) continue;
       if (level_ == Level::strict_serializable && history_[i].called > first_return) continue;
       if (advance(runs_[i])) return true;
@@ -87,7 +87,7 @@ class Replay {
 
   /// False if this state has been tried, or if a list has grown past a read that is still to come.
   bool is_worth_trying() {
-    effort_ += cost_;
+    step_count_ += cost_;
     std::string state;
     for (const Run& run : runs_) state += static_cast<char>(run.phase);
     for (std::size_t key = 0; key < keys_.size(); ++key) {
@@ -101,7 +101,7 @@ class Replay {
       for (const std::uint64_t value : store_[key]) state += std::to_string(value) + ' ';
       state += ';';
     }
-    effort_ += state.size();
+    step_count_ += state.size();
     return tried_.insert(std::move(state)).second;
   }
 
@@ -113,7 +113,7 @@ class Replay {
   std::vector<bool> is_locked_ = std::vector<bool>(store_.size());  // by a writer that has started
   std::unordered_set<std::string> tried_;
   std::uint64_t cost_ = 64 + runs_.size() + 24 * store_.size();  // of a state: also limits memory
-  std::uint64_t effort_ = 0;
+  std::uint64_t step_count_ = 0;
   std::uint64_t budget_ = 0;
 };
 

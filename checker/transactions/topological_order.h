@@ -18,7 +18,7 @@ class TopologicalOrder {
   /// 2006). Returns the cycle that prevents this, if there is one.
   Graph::Path admit_newest_edge();
 
-  std::uint64_t effort() const { return walk_.effort(); }
+  std::uint64_t step_count() const { return walk_.step_count(); }
 
  private:
   const Graph& graph_;

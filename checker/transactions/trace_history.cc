@@ -19,7 +19,7 @@ Step step_on_list(Step::Kind kind, const json& key, const json& value) {
 }
 
 /// A trace shows a variant as {"Name": content}.
-std::pair<std::string, json> read_file(const json& variant) {
+std::pair<std::string, json> unpack_variant(const json& variant) {
   if (!variant.is_object() || variant.size() != 1) throw trace::ParseError("a step has no name");
   return {variant.begin().key(), variant.front()};
 }
@@ -53,9 +53,10 @@ std::vector<Step> steps_of_call(const std::string& name, const json& fields, con
     steps.push_back(step_on_list(Step::Kind::read, condition.key(), condition.value()));
   }
   for (std::size_t i = 0; i < fields.at("steps").size(); ++i) {
-    const auto [kind, step] = read_file(fields.at("steps").at(i));
+    const auto [kind, step] = unpack_variant(fields.at("steps").at(i));
     add_operation(kind, step,
-                  result.is_null() ? json() : read_file(result.at("results").at(i)).second, steps);
+                  result.is_null() ? json() : unpack_variant(result.at("results").at(i)).second,
+                  steps);
   }
   return steps;
 }

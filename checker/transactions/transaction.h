@@ -31,7 +31,7 @@ struct Step {
   std::size_t shared_count = 0;
 
   /// Only explanations use these two.
-  bool is_of_register = false;
+  bool is_register = false;
   std::shared_ptr<const std::map<std::uint64_t, std::string>> names = {};  // of values, if any
 
   Values seen() const { return shared ? Values(*shared).first(shared_count) : Values(values); }

@@ -15,26 +15,26 @@ namespace octet::grading {
 
 /// Follows the calls of clients to nodes, from the input that begins a call to the output that ends
 /// it. A call ends once, and in the incarnation of its node in which it began. So a crash of the
-/// node leaves it open forever. `Nodes` is sim::World or Processes, `What` is what a client asks
+/// node leaves it open forever. `Nodes` is sim::World or Processes, `Request` is what a client asks
 /// for, and `End` is the type of the output.
 ///
 ///     const std::uint64_t number = calls.next_number(node);
-///     const std::uint64_t bar = world.call(client, node, Input(Get{number, key}));
-///     calls.begin(node, number, key, bar);
+///     const std::uint64_t operation_id = world.call(client, node, Input(Get{number, key}));
+///     calls.begin(node, number, key, operation_id);
 ///     ...
 ///     const auto call = calls.end(node, got.number, got);  // in a listener
-///     if (call) world.end(calls[*call].bar, trace::Outcome::ok, got);
+///     if (call) world.end(calls[*call].operation_id, trace::Outcome::ok, got);
 ///
 /// A world calls its listeners between events, so no call ends before World::call() returns.
-template <class Nodes, class What, class End>
+template <class Nodes, class Request, class End>
 class Calls {
  public:
   struct Call {
     NodeId node;
     std::uint64_t incarnation = 0;  // of the node
     std::uint64_t number = 0;       // in the input and the output
-    What what;
-    std::uint64_t bar = 0;  // in the trace, from World::call()
+    Request what;
+    std::uint64_t operation_id = 0;  // in the trace, from World::call()
     Duration at = {};
     Duration ended_at = {};
     std::optional<End> end = {};
@@ -53,13 +53,14 @@ class Calls {
   }
 
   /// Adds a call that begins at this moment, and returns its index.
-  std::size_t begin(NodeId node, std::uint64_t number, What what, std::uint64_t bar = 0) {
+  std::size_t begin(NodeId node, std::uint64_t number, Request what,
+                    std::uint64_t operation_id = 0) {
     open_.push_back(calls_.size());
     calls_.push_back({.node = node,
                       .incarnation = nodes_.incarnation(node),
                       .number = number,
                       .what = std::move(what),
-                      .bar = bar,
+                      .operation_id = operation_id,
                       .at = nodes_.now()});
     return open_.back();
   }

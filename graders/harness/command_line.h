@@ -14,7 +14,7 @@
 namespace octet::grading {
 
 /// The options of the command line.
-struct Request {
+struct GradeOptions {
   int stage = 0;
   bool list = false;
   bool draft = false;  // the stage is unfinished, so its points need not add up
@@ -24,7 +24,7 @@ struct Request {
   std::map<std::string, std::string> broken;  // parts that do not compile, with the first error
   std::uint64_t seed = 1;
   std::uint64_t seeds = 1;
-  bool together = false;  // one process runs a test with all seeds
+  bool seeds_in_one_process = false;  // one process runs a test with all seeds
   double soak_minutes = 0;
   double time_limit = 0;  // of the whole run, in minutes; 0: the default
   std::size_t jobs = 1;
@@ -41,7 +41,7 @@ struct Request {
 /// Reads the command line. For --help or an error it prints the text itself. The result then has an
 /// exit status and no request.
 struct CommandLine {
-  std::optional<Request> request;
+  std::optional<GradeOptions> options;
   int exit_status = 0;
 };
 CommandLine read_command_line(const Stage& stage, int argc, char** argv);

@@ -25,7 +25,7 @@ namespace {
 enum ExitStatus {
   full_marks = 0,
   fewer_marks = 1,
-  unusable = 2,
+  usage_error = 2,
   without_result = 3,
   interrupted = 130
 };
@@ -36,10 +36,10 @@ struct ResultsFiles {
   std::optional<ResultsFile> junit;
   std::optional<ResultsFile> gradescope;
 
-  explicit ResultsFiles(const Request& request) {
-    for (const std::string& file : request.json) json.emplace_back(file);
-    if (!request.junit.empty()) junit.emplace(request.junit);
-    if (!request.gradescope.empty()) gradescope.emplace(request.gradescope);
+  explicit ResultsFiles(const GradeOptions& options) {
+    for (const std::string& file : options.json) json.emplace_back(file);
+    if (!options.junit.empty()) junit.emplace(options.junit);
+    if (!options.gradescope.empty()) gradescope.emplace(options.gradescope);
   }
 
   void write(const Results& results, bool is_final) {
@@ -48,7 +48,7 @@ struct ResultsFiles {
     if (gradescope) gradescope->write(to_gradescope(results), is_final);
   }
 
-  void write_so_far(const Results& results) {
+  void write_partial(const Results& results) {
     try {
       write(results, false);
     } catch (const std::system_error&) {
@@ -61,21 +61,21 @@ bool matches(const RegisteredTest& registered, const std::string& pattern) {
   return fnmatch(pattern.c_str(), registered.name().c_str(), 0) == 0;
 }
 
-bool wanted(const RegisteredTest& registered, const Request& request) {
+bool is_selected(const RegisteredTest& registered, const GradeOptions& options) {
   const auto is_named = [&](const std::string& pattern) { return matches(registered, pattern); };
-  return (request.parts.empty() || std::ranges::count(request.parts, registered.part->id) > 0) &&
-         (request.tests.empty() || std::ranges::any_of(request.tests, is_named));
+  return (options.parts.empty() || std::ranges::count(options.parts, registered.part->id) > 0) &&
+         (options.tests.empty() || std::ranges::any_of(options.tests, is_named));
 }
 
 /// Returns the selected tests. Throws std::invalid_argument if a part or a pattern matches no test,
 /// or if no test matches both.
 std::vector<RegisteredTest> select(const Stage& stage, const std::vector<RegisteredTest>& tests,
-                                   const Request& request) {
-  for (const std::string& id : request.parts) {
+                                   const GradeOptions& options) {
+  for (const std::string& id : options.parts) {
     if (std::ranges::count(stage.parts, id, &Part::id) > 0) continue;
     throw std::invalid_argument(fmt::format("there is no part {}", id));
   }
-  for (const std::string& pattern : request.tests) {
+  for (const std::string& pattern : options.tests) {
     const auto is_named = [&](const RegisteredTest& registered) {
       return matches(registered, pattern);
     };
@@ -84,14 +84,14 @@ std::vector<RegisteredTest> select(const Stage& stage, const std::vector<Registe
   }
   std::vector<RegisteredTest> selected;
   for (const RegisteredTest& registered : tests) {
-    if (wanted(registered, request)) selected.push_back(registered);
+    if (is_selected(registered, options)) selected.push_back(registered);
   }
   if (selected.empty()) throw std::invalid_argument("no test matches all of these options");
   return selected;
 }
 
 using Minutes = std::chrono::duration<double, std::ratio<60>>;
-using Steady = std::chrono::steady_clock;
+using SteadyClock = std::chrono::steady_clock;
 
 std::vector<RegisteredTest> passing(const std::vector<TestResult>& results) {
   std::vector<RegisteredTest> tests;
@@ -114,65 +114,67 @@ void add(std::vector<TestResult> round, std::vector<TestResult>& all) {
   }
 }
 
-/// Runs the tests in rounds, each with the next seeds, until `request.soak_minutes` are over and
+/// Runs the tests in rounds, each with the next seeds, until `options.soak_minutes` are over and
 /// the round has ended. A test that has failed is not run again. Ends early if all tests have
 /// failed.
 std::optional<std::vector<TestResult>> soak_tests(const std::vector<RegisteredTest>& tests,
-                                                  const Request& request,
+                                                  const GradeOptions& options,
                                                   const Listener& listener) {
-  const auto begin = Steady::now();
-  Request round = request;
+  const auto begin = SteadyClock::now();
+  GradeOptions round = options;
   auto all = run_tests(tests, round, listener);
-  while (all && Steady::now() < begin + Minutes(request.soak_minutes)) {
+  while (all && SteadyClock::now() < begin + Minutes(options.soak_minutes)) {
     const std::vector<RegisteredTest> open = passing(*all);
     if (open.empty()) break;
-    round.seed += request.seeds;
+    round.seed += options.seeds;
     auto results = run_tests(open, round, [](const auto&) {});
     if (!results) return std::nullopt;
     add(std::move(*results), *all);
     listener(*all);
   }
   fmt::print(stderr, "soaked for {:.1f} minutes, with seeds {} to {}\n",
-             Minutes(Steady::now() - begin).count(), request.seed, round.seed + request.seeds - 1);
+             Minutes(SteadyClock::now() - begin).count(), options.seed,
+             round.seed + options.seeds - 1);
   return all;
 }
 
 /// The result of a test whose part was not compiled. Nothing if the test can run.
 std::optional<TestResult> result_without_run(const RegisteredTest& registered,
-                                             const Request& request) {
+                                             const GradeOptions& options) {
   const auto failed = [&](PartState state, const std::string& why) {
     return TestResult{.registered = registered,
-                      .seed = request.seed,
+                      .seed = options.seed,
                       .outcome = {.messages = {why}},
                       .state = state};
   };
   const std::string& part = registered.part->id;
-  if (request.broken.contains(part)) return failed(PartState::broken, request.broken.at(part));
-  if (std::ranges::count(request.not_begun, part) > 0) {
+  if (options.broken.contains(part)) return failed(PartState::broken, options.broken.at(part));
+  if (std::ranges::count(options.not_begun, part) > 0) {
     return failed(PartState::not_begun, fmt::format("part {} is not begun", part));
   }
   if (registered.test.body != nullptr) return std::nullopt;
   throw std::runtime_error(fmt::format("this program was linked without part {}", part));
 }
 
-int run(const Stage& stage, const std::vector<RegisteredTest>& selected, const Request& request) {
+int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
+        const GradeOptions& options) {
   std::vector<RegisteredTest> tests;
   std::vector<TestResult> not_run;
   for (const RegisteredTest& registered : selected) {
-    const std::optional<TestResult> result = result_without_run(registered, request);
+    const std::optional<TestResult> result = result_without_run(registered, options);
     result ? not_run.push_back(*result) : tests.push_back(registered);
   }
   const auto all_results = [&](const std::vector<TestResult>& of_runs) {
-    Results all{&stage, request.solution, {}};
+    Results all{&stage, options.solution, {}};
     const auto part_of = [](const TestResult& result) { return result.registered.part; };
     std::ranges::merge(of_runs, not_run, std::back_inserter(all.tests), {}, part_of, part_of);
     return all;
   };
-  ResultsFiles files(request);
-  const auto run_them = request.soak_minutes > 0 ? soak_tests : run_tests;
+  ResultsFiles files(options);
+  const auto run_them = options.soak_minutes > 0 ? soak_tests : run_tests;
   std::optional<std::vector<TestResult>> finished = run_them(
-      tests, request,
-      [&](const std::vector<TestResult>& so_far) { files.write_so_far(all_results(so_far)); });
+      tests, options,
+      [&](const std::vector<TestResult>& so_far) { files.write_partial(all_results(so_far)); });
   if (!finished) {
     fmt::print(stderr, "interrupted; results files have the tests that had finished\n");
     return interrupted;
@@ -191,36 +193,37 @@ void hide_arguments(int argc, char** argv) {
   for (int i = 1; i < argc; ++i) std::memset(argv[i], 0, std::strlen(argv[i]));
 }
 
-int refuse(const Stage& stage, const char* why, const char* where_to_look) {
+int print_usage_error(const Stage& stage, const char* why, const char* where_to_look) {
   fmt::print(stderr, "grade: {} (see ./lab grade {} {})\n", why, stage.number, where_to_look);
-  return unusable;
+  return usage_error;
 }
 
 }  // namespace
 
 int grade(const Stage& stage, int argc, char** argv) {
   const CommandLine line = read_command_line(stage, argc, argv);
-  if (!line.request) return line.exit_status;
-  const Request& request = *line.request;
-  if (!request.run_one.worker.empty()) hide_arguments(argc, argv);
-  if (!request.run_one.test.empty()) run_in_this_process(request.run_one);
+  if (!line.options) return line.exit_status;
+  const GradeOptions& options = *line.options;
+  if (!options.run_one.worker.empty()) hide_arguments(argc, argv);
+  if (!options.run_one.test.empty()) run_in_this_process(options.run_one);
 
-  if (const std::string flaw = find_error(stage, graded_tests()); !flaw.empty() && !request.draft) {
-    fmt::print(stderr, "grade: the declaration of stage {} is wrong: {}\n", stage.number, flaw);
-    return unusable;
+  if (const std::string error = find_error(stage, graded_tests());
+      !error.empty() && !options.draft) {
+    fmt::print(stderr, "grade: the declaration of stage {} is wrong: {}\n", stage.number, error);
+    return usage_error;
   }
   try {
     const std::vector<RegisteredTest> tests =
-        select(stage, assign_to_parts(stage, graded_tests()), request);
-    if (request.list) {
+        select(stage, assign_to_parts(stage, graded_tests()), options);
+    if (options.list) {
       fmt::print("{}", listing(tests));
       return full_marks;
     }
-    return run(stage, tests, request);
+    return run(stage, tests, options);
   } catch (const std::invalid_argument& unknown) {
-    return refuse(stage, unknown.what(), "--list");
+    return print_usage_error(stage, unknown.what(), "--list");
   } catch (const std::exception& problem) {
-    return refuse(stage, problem.what(), "--help");
+    return print_usage_error(stage, problem.what(), "--help");
   }
 }
 

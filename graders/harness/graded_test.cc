@@ -14,11 +14,12 @@ namespace {
 LogRedirect::Listener log_listener;
 
 void report_violation(const Failed& failed) {
-  Report* const mine = report();
-  if (mine == nullptr || mine->failures.count > 0) return;  // the first failure counts
-  mine->property.set(failed.property);
-  for (const NodeId node : failed.mentions.nodes) mine->nodes.add() = node.value;
-  for (const std::string& value : failed.mentions.values) mine->values.add().set(value);
+  Report* const test_report = report();
+  if (test_report == nullptr || test_report->failures.count > 0)
+    return;  // the first failure counts
+  test_report->property.set(failed.property);
+  for (const NodeId node : failed.mentions.nodes) test_report->nodes.add() = node.value;
+  for (const std::string& value : failed.mentions.values) test_report->values.add().set(value);
 }
 
 }  // namespace
@@ -37,7 +38,7 @@ std::uint64_t seed() {
 
 void log_step(std::string line) {
   if (log_listener) return log_listener(line);
-  if (Report* const mine = report()) mine->steps.add().set(line);
+  if (Report* const test_report = report()) test_report->steps.add().set(line);
 }
 
 LogRedirect::LogRedirect(Listener listener)

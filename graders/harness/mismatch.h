@@ -9,16 +9,16 @@ namespace octet::grading {
 /// Compares what somebody says with what they must say, in any order. Returns nothing if both are
 /// the same, and otherwise for example: must say nothing more, but says that session 2 expires.
 template <class Value, class Text>
-std::string mismatch(std::vector<Value> said, std::vector<Value> expected, const Text& text) {
-  std::erase_if(said, [&](const Value& value) {
+std::string mismatch(std::vector<Value> actual, std::vector<Value> expected, const Text& text) {
+  std::erase_if(actual, [&](const Value& value) {
     const auto found = std::ranges::find(expected, value);
     if (found == expected.end()) return false;
     expected.erase(found);
     return true;
   });
-  if (said.empty() && expected.empty()) return "";
+  if (actual.empty() && expected.empty()) return "";
   return "must say " + (expected.empty() ? "nothing more" : "that " + text(expected.front())) +
-         (said.empty() ? ", and does not" : ", but says that " + text(said.front()));
+         (actual.empty() ? ", and does not" : ", but says that " + text(actual.front()));
 }
 
 }  // namespace octet::grading

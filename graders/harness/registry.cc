@@ -26,7 +26,7 @@ int points_of(const Part& part, const std::vector<RegisteredTest>& tests) {
 }
 
 /// "resp_limits" for resp_limits_test.cc. Sorted by this, "resp" comes before "resp_limits".
-std::string idea_of_file(const GradedTest& test) {
+std::string file_stem(const GradedTest& test) {
   return test.file.substr(0, test.file.rfind("_test.cc"));
 }
 
@@ -55,7 +55,7 @@ void declare_tests(const std::vector<GradedTest>& all) {
 std::vector<RegisteredTest> assign_to_parts(const Stage& stage,
                                             const std::vector<GradedTest>& tests) {
   std::multimap<std::string, GradedTest> by_file;  // keeps the order within a file
-  for (const GradedTest& test : tests) by_file.emplace(idea_of_file(test), test);
+  for (const GradedTest& test : tests) by_file.emplace(file_stem(test), test);
   std::vector<RegisteredTest> registered;
   for (const Part& part : stage.parts) {
     int number = 0;
@@ -87,8 +87,8 @@ std::string find_error(const Stage& stage, const std::vector<GradedTest>& tests)
     }
   }
   const int core = core_points(stage) + hidden_points(stage) + stage.left_out;
-  if (core == full_core) return {};
-  return fmt::format("the core parts add up to {} points instead of {}", core, full_core);
+  if (core == max_core_points) return {};
+  return fmt::format("the core parts add up to {} points instead of {}", core, max_core_points);
 }
 
 }  // namespace octet::grading

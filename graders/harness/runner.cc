@@ -23,7 +23,7 @@ namespace octet::grading {
 namespace {
 
 /// A supervisor at work on one test, with one seed or with all seeds together.
-struct Running {
+struct Job {
   pid_t supervisor = -1;
   Descriptor outcome;
   std::string received;
@@ -62,14 +62,14 @@ class StopSignals {
   _exit(outcome.write_all(encode(run_test(invocation, limits))) ? 0 : 1);
 }
 
-using Steady = std::chrono::steady_clock;
+using SteadyClock = std::chrono::steady_clock;
 
-Steady::duration time_limit(const Request& request) {
+SteadyClock::duration time_limit(const GradeOptions& options) {
   constexpr double default_for_each_seed = 60;
-  const double minutes = request.time_limit > 0
-                             ? request.time_limit
-                             : default_for_each_seed * static_cast<double>(request.seeds);
-  return std::chrono::duration_cast<Steady::duration>(
+  const double minutes = options.time_limit > 0
+                             ? options.time_limit
+                             : default_for_each_seed * static_cast<double>(options.seeds);
+  return std::chrono::duration_cast<SteadyClock::duration>(
       std::chrono::duration<double, std::ratio<60>>(minutes));
 }
 
@@ -85,16 +85,17 @@ void remove_traces(const std::string& folder, const std::vector<RegisteredTest>&
 
 class Runner {
  public:
-  Runner(const std::vector<RegisteredTest>& tests, const Request& request, const Listener& listener)
-      : request_(request), listener_(listener), progress_(tests) {
+  Runner(const std::vector<RegisteredTest>& tests, const GradeOptions& options,
+         const Listener& listener)
+      : options_(options), listener_(listener), progress_(tests) {
     for (const RegisteredTest& registered : tests) {
       TestResult& result = results_.emplace_back();
       result.registered = registered;
-      result.seed = request.seed;
-      result.seeds_left = request.seeds;
+      result.seed = options.seed;
+      result.seeds_left = options.seeds;
       result.outcome.messages = {"the grader was stopped before this test had finished"};
     }
-    remove_traces(request.traces, tests);
+    remove_traces(options.traces, tests);
     listener_(results_);
   }
 
@@ -104,7 +105,7 @@ class Runner {
         stop();
         return std::nullopt;
       }
-      if (Steady::now() >= deadline_) {
+      if (SteadyClock::now() >= deadline_) {
         stop();
         break;
       }
@@ -120,15 +121,15 @@ class Runner {
   /// Starts as many tests as may run at a time. Seeds start in order. So when a seed fails, all
   /// lower ones have started, and the first failing seed does not depend on timing.
   bool start_more() {
-    while (running_.size() < request_.jobs && next_test_ < results_.size()) {
+    while (running_.size() < options_.jobs && next_test_ < results_.size()) {
       if (has_failed(next_test_)) {
-        end_seeds(results_[next_test_], request_.seeds - next_seed_);
-        next_seed_ = request_.seeds;
+        end_seeds(results_[next_test_], options_.seeds - next_seed_);
+        next_seed_ = options_.seeds;
       } else {
-        start(next_test_, request_.seed + next_seed_);
-        next_seed_ += seeds_of_a_process_;
+        start(next_test_, options_.seed + next_seed_);
+        next_seed_ += seeds_per_process_;
       }
-      if (next_seed_ < request_.seeds) continue;
+      if (next_seed_ < options_.seeds) continue;
       next_seed_ = 0;
       ++next_test_;
     }
@@ -147,7 +148,7 @@ class Runner {
     if (supervisor < 0) throw std::system_error(errno, std::generic_category(), "fork");
     if (supervisor == 0) {
       supervise(write, runner, invocation_of(results_[test].registered.name(), seed),
-                request_.limits);
+                options_.limits);
     }
     progress_.show(results_[test].registered);
     running_.push_back({supervisor, std::move(read), {}, test, seed});
@@ -158,22 +159,22 @@ class Runner {
   TestInvocation invocation_of(const std::string& test, std::uint64_t seed) const {
     TestInvocation invocation{.test = test,
                               .seed = seed,
-                              .seeds = seeds_of_a_process_,
-                              .traces = request_.traces,
-                              .keep_passing = request_.keep_passing,
-                              .verdict_only = request_.run_one.verdict_only,
-                              .worker = request_.run_one.worker};
-    invocation.replay = replay_command(request_.stage, request_.solution, invocation);
+                              .seeds = seeds_per_process_,
+                              .traces = options_.traces,
+                              .keep_passing = options_.keep_passing,
+                              .verdict_only = options_.run_one.verdict_only,
+                              .worker = options_.run_one.worker};
+    invocation.replay = replay_command(options_.stage, options_.solution, invocation);
     return invocation;
   }
 
   /// Waits for output of a supervisor, at most until the deadline. False if a signal ends the run.
   bool wait() {
     using Milliseconds = std::chrono::duration<int, std::milli>;
-    const auto left = std::chrono::ceil<Milliseconds>(
-        std::clamp<Steady::duration>(deadline_ - Steady::now(), {}, std::chrono::hours(1)));
+    const auto left = std::chrono::ceil<Milliseconds>(std::clamp<SteadyClock::duration>(
+        deadline_ - SteadyClock::now(), {}, std::chrono::hours(1)));
     std::vector<pollfd> sources{{signals_.descriptor(), POLLIN, 0}};
-    for (const Running& each : running_) sources.push_back({each.outcome.number(), POLLIN, 0});
+    for (const Job& each : running_) sources.push_back({each.outcome.number(), POLLIN, 0});
     if (poll(sources.data(), sources.size(), left.count()) < 0) return errno == EINTR;
     if (sources.front().revents != 0) {
       signals_.take();
@@ -190,25 +191,25 @@ class Runner {
     return true;
   }
 
-  bool receive(Running& from) {
+  bool receive(Job& from) {
     std::array<char, 64 << 10> buffer;
     const ssize_t count = read(from.outcome.number(), buffer.data(), buffer.size());
     if (count > 0) from.received.append(buffer.data(), static_cast<std::size_t>(count));
     return count > 0;
   }
 
-  void finish(const Running& ended) {
+  void finish(const Job& ended) {
     waitpid(ended.supervisor, nullptr, 0);
     record(results_[ended.test], ended.seed, decode(ended.received));
   }
 
   void record(TestResult& result, std::uint64_t seed, Outcome outcome) {
     const bool first = result.seeds_run == 0;
-    result.seeds_run += seeds_of_a_process_;
+    result.seeds_run += seeds_per_process_;
     const bool lower_failure = !outcome.passed && (first || result.passed() || seed < result.seed);
     if (lower_failure) result.seed = seed;
     if (first || lower_failure) result.outcome = std::move(outcome);
-    end_seeds(result, seeds_of_a_process_);
+    end_seeds(result, seeds_per_process_);
   }
 
   void end_seeds(TestResult& result, std::uint64_t count) {
@@ -219,19 +220,19 @@ class Runner {
   }
 
   void stop() {
-    for (const Running& each : running_) kill(each.supervisor, SIGTERM);
-    for (const Running& each : running_) waitpid(each.supervisor, nullptr, 0);
+    for (const Job& each : running_) kill(each.supervisor, SIGTERM);
+    for (const Job& each : running_) waitpid(each.supervisor, nullptr, 0);
     running_.clear();
   }
 
-  const Request& request_;
+  const GradeOptions& options_;
   const Listener& listener_;
-  const std::uint64_t seeds_of_a_process_ = request_.together ? request_.seeds : 1;
-  const Steady::time_point deadline_ = Steady::now() + time_limit(request_);
+  const std::uint64_t seeds_per_process_ = options_.seeds_in_one_process ? options_.seeds : 1;
+  const SteadyClock::time_point deadline_ = SteadyClock::now() + time_limit(options_);
   StopSignals signals_;
   Progress progress_;
   std::vector<TestResult> results_;
-  std::list<Running> running_;
+  std::list<Job> running_;
   std::size_t next_test_ = 0;
   std::uint64_t next_seed_ = 0;
 };
@@ -239,8 +240,9 @@ class Runner {
 }  // namespace
 
 std::optional<std::vector<TestResult>> run_tests(const std::vector<RegisteredTest>& tests,
-                                                 const Request& request, const Listener& listener) {
-  return Runner(tests, request, listener).run();
+                                                 const GradeOptions& options,
+                                                 const Listener& listener) {
+  return Runner(tests, options, listener).run();
 }
 
 }  // namespace octet::grading

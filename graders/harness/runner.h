@@ -13,11 +13,12 @@ namespace octet::grading {
 using Listener = std::function<void(const std::vector<TestResult>&)>;
 
 /// Runs the tests, each in its own process and several at a time, and shows progress on stderr. The
-/// results are in the order of `tests`. The run ends at `request.time_limit` at the latest, and
+/// results are in the order of `tests`. The run ends at `options.time_limit` at the latest, and
 /// some tests may then be unfinished. Returns nothing if a signal (SIGINT, SIGTERM, SIGHUP) stopped
 /// the run. All its processes are dead at the end. Traces that earlier runs of these tests have
 /// left are removed.
 std::optional<std::vector<TestResult>> run_tests(const std::vector<RegisteredTest>& tests,
-                                                 const Request& request, const Listener& listener);
+                                                 const GradeOptions& options,
+                                                 const Listener& listener);
 
 }  // namespace octet::grading

@@ -27,7 +27,7 @@ struct Stage {
 Stage parse_stage(const std::string& text);
 
 /// The core points of every complete stage.
-inline constexpr int full_core = 100;
+inline constexpr int max_core_points = 100;
 
 /// The points of all parts that are no challenges, as far as this tree has their tests.
 int core_points(const Stage& stage);

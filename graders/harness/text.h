@@ -26,7 +26,6 @@ class CappedText {
   void append(std::string_view bytes);
   std::size_t total() const { return total_; }
   std::string text() const;
-  std::string_view tail() const { return tail_.empty() ? head_ : tail_; }
 
  private:
   static constexpr std::size_t half = 16 << 10;

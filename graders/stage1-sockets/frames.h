@@ -7,7 +7,7 @@
 
 /// Frames made without the solution's encoder. Otherwise a wrong encoder and a wrong decoder could
 /// agree with each other.
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 inline constexpr std::size_t megabyte = 1 << 20;
 
@@ -24,4 +24,4 @@ std::string numbered_frame(std::size_t number, std::size_t payload_size);
 /// The frames 0, 1, ..., `count` - 1, one after the other.
 std::string numbered_frames(std::size_t count, std::size_t payload_size);
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

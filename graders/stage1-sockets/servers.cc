@@ -1,23 +1,20 @@
 #include "graders/stage1-sockets/servers.h"
 
 #include <asio/ip/address_v4.hpp>
-#include <utility>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/bytes.h"
 #include "graders/harness/net/leaks.h"
-#include "graders/harness/net/wire.h"
 #include "graders/stage1-sockets/frames.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
-using MakeServer = std::function<std::unique_ptr<Server>(asio::io_context&, Endpoint)>;
-
-grading::StartServer start(MakeServer make, std::uint16_t port = 0) {
-  return [make = std::move(make), port](asio::io_context& io) {
+template <class Make, class Config>
+grading::StartServer start(Make make, Config config, std::uint16_t port = 0) {
+  return [=](asio::io_context& io) {
     const std::shared_ptr<Server> server =
-        make(io, Endpoint(asio::ip::address_v4::loopback(), port));
+        make(io, Endpoint(asio::ip::address_v4::loopback(), port), config);
     return grading::HostedServer{
         .server = server, .port = server->port(), .stop = [raw = server.get()] { raw->stop(); }};
   };
@@ -26,19 +23,15 @@ grading::StartServer start(MakeServer make, std::uint16_t port = 0) {
 }  // namespace
 
 grading::StartServer echo_server(EchoConfig config, std::uint16_t port) {
-  return start(
-      [config](asio::io_context& io, Endpoint at) { return make_echo_server(io, at, config); },
-      port);
+  return start(make_echo_server, config, port);
 }
 
 grading::StartServer kv_server(KvConfig config) {
-  return start(
-      [config](asio::io_context& io, Endpoint at) { return make_kv_server(io, at, config); });
+  return start(make_kv_server, config);
 }
 
 grading::StartServer chat_server(ChatConfig config) {
-  return start(
-      [config](asio::io_context& io, Endpoint at) { return make_chat_server(io, at, config); });
+  return start(make_chat_server, config);
 }
 
 void expect_pauses_to_be_allowed(grading::ServerProcess& server, const std::string& request,
@@ -60,10 +53,10 @@ void expect_lingering_close(grading::ServerProcess& server, const std::string& r
   server.settle();
   slow.send_until_full(std::string(8 * megabyte, 'x'));
   server.settle();
-  const std::string came = slow.receive_all().substr(0, replies.size());
-  if (came != replies) {
+  const std::string received = slow.receive_all().substr(0, replies.size());
+  if (received != replies) {
     grading::fail("expected all replies before the server closes (1a.2): " +
-                  grading::difference(came, replies));
+                  grading::difference(received, replies));
   }
   server.advance(std::chrono::seconds(10));
   EXPECT_LE(server.open_descriptors(), descriptors)
@@ -74,16 +67,21 @@ void expect_no_connection_leak(const grading::StartServer& start_server, const s
                                const std::string& reply) {
   grading::ServerProcess server(start_server, {.name = "a server with many clients"});
   grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
-    grading::Wire rude(server, {.name = "client that resets"});
-    grading::Wire polite(server, {.name = "client that ends its side"});
-    for (grading::Wire* const client : {&rude, &polite}) {
+    grading::Wire resetting(server, {.name = "client that resets"});
+    grading::Wire closing(server, {.name = "client that ends its side"});
+    for (grading::Wire* const client : {&resetting, &closing}) {
       client->send(request);
       client->expect(reply);
     }
-    rude.reset();
-    polite.shut_down_sending();
-    polite.expect_close();
+    resetting.reset();
+    closing.shut_down_sending();
+    closing.expect_close();
   });
+}
+
+void expect_echo(grading::Wire& wire, const std::string& payload) {
+  wire.send(frame(payload));
+  wire.expect(frame(payload));
 }
 
 void expect_served(grading::ServerProcess& server, const std::string& name) {
@@ -94,4 +92,4 @@ void expect_served(grading::ServerProcess& server, const std::string& name) {
   wire.expect(frame("is anybody there?"));
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -6,10 +6,11 @@
 #include <string>
 
 #include "graders/harness/net/server_process.h"
+#include "graders/harness/net/wire.h"
 #include "stage1-sockets/api/solution.h"
 
 /// A solution's servers, each in its own process. With port 0, the system chooses the port.
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 grading::StartServer echo_server(EchoConfig config = {}, std::uint16_t port = 0);
 grading::StartServer kv_server(KvConfig config = {});
@@ -37,8 +38,11 @@ void expect_lingering_close(grading::ServerProcess& server, const std::string& r
 void expect_no_connection_leak(const grading::StartServer& start_server, const std::string& request,
                                const std::string& reply);
 
+/// Sends a frame to the echo server, and fails the test unless it comes back.
+void expect_echo(grading::Wire& wire, const std::string& payload);
+
 /// Fails the test unless the echo server answers a new client, and not before its frame is
 /// complete.
 void expect_served(grading::ServerProcess& server, const std::string& name);
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

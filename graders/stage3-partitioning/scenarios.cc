@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace octet::partitioning::trial {
+namespace octet::partitioning::grader {
 
 std::vector<NodeId> ids_of_size(std::size_t size) {
   return first_of({21, 4, 9, 37, 2, 50, 13}, size);
@@ -19,19 +19,12 @@ void lose_power(World& world, const std::vector<NodeId>& nodes) {
   for (const NodeId node : nodes) world.restart(node);
 }
 
-bool every_message(const Envelope&) {
-  return true;
-}
-
-sim::Filter sent_from_to(NodeId from, NodeId to) {
-  return [=](const Envelope& message) { return message.from == from && message.to == to; };
-}
-
 sim::Filter containing(std::string bytes) {
   return [=](const Envelope& message) { return message.bytes.find(bytes) != std::string::npos; };
 }
 
-void let_pass(World& world, NodeId from, const std::vector<NodeId>& to, std::size_t messages) {
+void drop_after_first(World& world, NodeId from, const std::vector<NodeId>& to,
+                      std::size_t messages) {
   const auto sent = std::make_shared<std::map<NodeId, std::size_t>>();
   world.drop([=](const Envelope& message) {
     if (message.from != from || std::ranges::count(to, message.to) == 0) return false;
@@ -50,4 +43,4 @@ std::shared_ptr<const Traffic> measure(World& world) {
   return traffic;
 }
 
-}  // namespace octet::partitioning::trial
+}  // namespace octet::partitioning::grader

@@ -15,14 +15,16 @@
 #include "graders/harness/world/simulate.h"
 #include "stage3-partitioning/api/slots.h"
 
-/// The words that the scenarios of parts 3b to 3g have in common.
-namespace octet::partitioning::trial {
+/// The helpers that the scenarios of parts 3b to 3g have in common.
+namespace octet::partitioning::grader {
 
 using namespace std::chrono_literals;
 using grading::cut;
+using grading::every_message;
 using grading::fail;
 using grading::first_of;
 using grading::sent_by;
+using grading::sent_from_to;
 using grading::sent_to;
 using grading::simulate;
 using grading::without;
@@ -41,12 +43,6 @@ inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
                                                          .max_delay = 3s},
                                              .max_events = 500'000};
 
-/// Simulates a scenario that has more arguments than its world.
-template <class Scenario, class First, class... Others>
-void simulate(const grading::Trial& trial, Scenario scenario, First first, Others... others) {
-  grading::simulate(trial, [=](World& world) { scenario(world, first, others...); });
-}
-
 /// The ids of `size` nodes. They are neither contiguous nor in order.
 std::vector<NodeId> ids_of_size(std::size_t size);
 
@@ -56,15 +52,13 @@ slots::SlotMap changed(slots::SlotMap map, const std::map<slots::Slot, NodeId>& 
 /// All these nodes crash, and then all restart.
 void lose_power(World& world, const std::vector<NodeId>& nodes);
 
-// Filters for messages.
-
-bool every_message(const Envelope& message);
-sim::Filter sent_from_to(NodeId from, NodeId to);
+/// A filter for messages that contain these bytes.
 sim::Filter containing(std::string bytes);
 
 /// Lets the first `messages` messages from this node to each of the others pass, and drops all
 /// later ones until the world heals. So a request is cut off between any two of its steps.
-void let_pass(World& world, NodeId from, const std::vector<NodeId>& to, std::size_t messages);
+void drop_after_first(World& world, NodeId from, const std::vector<NodeId>& to,
+                      std::size_t messages);
 
 /// Counts what nodes send each other over links that are not cut, from now on until the world
 /// heals.
@@ -75,4 +69,4 @@ struct Traffic {
 };
 std::shared_ptr<const Traffic> measure(World& world);
 
-}  // namespace octet::partitioning::trial
+}  // namespace octet::partitioning::grader

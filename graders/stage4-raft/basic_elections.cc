@@ -4,7 +4,7 @@
 
 #include "graders/stage4-raft/basic_rules.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// A candidate gets one vote in its first term, which arrives after `late`, and another vote in a
@@ -17,7 +17,7 @@ void vote_in_two_terms(World& world, Duration late) {
   // Slow clocks keep the voters from starting elections of their own.
   for (const NodeId voter : {first, second}) world.skew_clock(voter, -500'000);
   world.partition({{candidate, first}});
-  world.delay([=](const auto& message) { return message.from == first; }, late);
+  world.delay(sent_by(first), late);
   const auto campaigns = [&] { return number(cluster.view(candidate).term) > 0; };
   if (world.run_until(campaigns, 2s)) {
     world.run_for(25ms);  // the first voter gets the request
@@ -101,8 +101,8 @@ void expect_one_vote_of_each_server() {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       const auto& all = cluster.servers();
-      world.partition({{all.begin(), all.begin() + static_cast<std::ptrdiff_t>(together)}});
-      world.duplicate([](const Envelope&) { return true; }, 0ms);
+      world.partition({grading::first_of(all, together)});
+      world.duplicate(every_message, 0ms);
       world.run_for(20s);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although only " << together << " of " << size
@@ -118,8 +118,7 @@ void expect_one_vote_of_each_server() {
 
 void expect_old_votes_not_to_count() {
   for (const Duration late : {Duration(0ms), Duration(700ms)}) {
-    simulate({.options = limited, .runs = 10},
-             [late](World& world) { vote_in_two_terms(world, late); });
+    simulate({.options = limited, .runs = 10}, vote_in_two_terms, late);
   }
 }
 
@@ -165,4 +164,4 @@ void expect_the_configured_times() {
   simulate({.options = limited, .runs = 6}, measure_timeouts);
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -5,7 +5,7 @@
 
 #include "graders/stage4-raft/basic_rules.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// `one` leads, and `two` acknowledges its entries. Then `five` leads and overwrites these entries
@@ -182,4 +182,4 @@ std::vector<NotLeader> refusals(const World& world, NodeId id) {
   return refusals;
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -6,7 +6,7 @@
 
 /// Scenarios for the rules of 4a and 4b. Stage 5 runs them again, because these rules also hold for
 /// a Raft with snapshots. Each function `expect_...` simulates worlds of its own.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 // Elections (basic_elections.cc).
 
@@ -27,4 +27,4 @@ void expect_refused_requests_to_be_heartbeats();
 /// All proposals that this server has refused.
 std::vector<NotLeader> refusals(const World& world, NodeId id);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

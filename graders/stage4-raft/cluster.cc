@@ -3,13 +3,13 @@
 #include <algorithm>
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
-constexpr Citations the_paper = {.agreement = "State Machine Safety, §5.4",
-                                 .majority = "§5.3",
-                                 .leader = "§5.2",
-                                 .progress = "§5.3"};
+constexpr Citations raft_paper = {.agreement = "State Machine Safety, §5.4",
+                                  .majority = "§5.3",
+                                  .leader = "§5.2",
+                                  .progress = "§5.3"};
 
 Config with_servers(Config config, std::size_t size) {
   config.servers = servers_of_size(size);
@@ -19,9 +19,9 @@ Config with_servers(Config config, std::size_t size) {
 }  // namespace
 
 Cluster::Cluster(World& world, std::size_t size, const Config& config, std::size_t spares,
-                 const Maker& make)
+                 const ServerFactory& make)
     : LogCluster(world, {servers_of_size(size), config.election_timeout, config.heartbeat_interval},
-                 spares, the_paper),
+                 spares, raft_paper),
       config_(with_servers(config, size)),
       figure3_(world, start([make, config = config_] { return make(config); }), agreement_) {}
 
@@ -30,7 +30,7 @@ Status Cluster::status(NodeId id) const {
   return {now.role, now.term, now.first + now.log.size() - 1, now.commit_index};
 }
 
-std::uint64_t Cluster::promises(NodeId id) const {
+std::uint64_t Cluster::promise_fingerprint(NodeId id) const {
   return figure3_.view(id).voted_for.value_or(0).value;
 }
 
@@ -58,4 +58,4 @@ void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration 
                          in_quotes(command)));
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -8,23 +8,23 @@
 #include "graders/stage4-raft/figure3.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// A cluster of Raft servers. The world also fails when a property of Figure 3 is broken
 /// (figure3.h). Stage 5 adds snapshots and changes of the members.
 class Cluster : public LogCluster {
  public:
-  using Maker = std::function<NodeWith<View>(const Config&)>;
+  using ServerFactory = std::function<NodeWith<View>(const Config&)>;
 
   /// The `spares` are more servers, which are no members yet.
   Cluster(World& world, std::size_t size, const Config& config = {}, std::size_t spares = 0,
-          const Maker& make = make_server);
+          const ServerFactory& make = make_server);
 
   const Config& config() const { return config_; }
   const Figure3Checker& figure3() const { return figure3_; }
   View view(NodeId id) const { return world_.view<View>(id); }
   Status status(NodeId id) const override;
-  std::uint64_t promises(NodeId id) const override;
+  std::uint64_t promise_fingerprint(NodeId id) const override;
 
   /// Whether this server has an entry with this command in its log, committed or not.
   bool has_in_log(NodeId id, const std::string& command) const;
@@ -52,7 +52,7 @@ class Cluster : public LogCluster {
   Figure3Checker figure3_;
 };
 
-struct NotSteered {};
+struct UnexpectedWinner {};
 
 /// Makes a scenario end, without a failure, where Cluster::elect() throws NotSteered.
 std::function<void(World&)> steered(std::function<void(World&)> scenario);
@@ -61,4 +61,4 @@ std::function<void(World&)> steered(std::function<void(World&)> scenario);
 /// the others to elect two new leaders, one after the other.
 void elect_despite_a_send_only_leader(World& world, Cluster& cluster);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

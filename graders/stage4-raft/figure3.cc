@@ -6,7 +6,7 @@
 #include "graders/stage4-raft/text.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// The length of the common beginning of two logs.
@@ -58,32 +58,32 @@ Description Figure3Checker::check_node(NodeId id) {
   Observed& known = this->known(id);
   known.handled = world_.handled(id);
   const View now = world_.view<View>(id);
-  const std::size_t same =
+  const std::size_t common_prefix =
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
   Description violation = check_term(id, known, now);
   if (violation.empty()) violation = check_vote(id, known, now);
   if (violation.empty()) violation = check_commit_index(id, known, now);
-  if (violation.empty()) violation = check_truncation(id, known, now, same);
+  if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
   if (violation.empty()) violation = check_leader(id, now);
   if (!violation.empty()) return violation;
   const bool has_restarted = known.is_new;
-  update(known, now, same);
+  update(known, now, common_prefix);
   // It is enough to look at the last committed entry: a log that has it has all before it.
   const std::vector<Committed>& committed = agreement_.committed();
   const bool is_lost = has_restarted && !committed.empty() && !has(now, committed.back()) &&
                        !agreement_.is_on_majority(committed.back());
-  return is_lost ? lost_on_disk(id, committed.back()) : check_log_matching(id, now, same);
+  return is_lost ? lost_on_disk(id, committed.back()) : check_log_matching(id, now, common_prefix);
 }
 
-void Figure3Checker::update(Observed& known, const View& view, std::size_t same) {
+void Figure3Checker::update(Observed& known, const View& view, std::size_t common_prefix) {
   known.is_new = false;
   known.role = view.role;
   known.term = view.term;
   known.voted_for = view.voted_for;
   known.commit_index = view.commit_index;
   known.first = view.first;
-  known.log.resize(same);
-  std::ranges::copy(view.log.subspan(same), std::back_inserter(known.log));
+  known.log.resize(common_prefix);
+  std::ranges::copy(view.log.subspan(common_prefix), std::back_inserter(known.log));
 }
 
 Description Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
@@ -123,12 +123,12 @@ Description Figure3Checker::check_commit_index(NodeId id, const Observed& known,
 }
 
 Description Figure3Checker::check_truncation(NodeId id, const Observed& known, const View& now,
-                                             std::size_t same) const {
+                                             std::size_t common_prefix) const {
   if (known.is_new || known.first != now.first) return "";
-  if (same == known.log.size()) return check_term_order(id, now, same);
-  const Description entry =
-      describe("{} at index {}", to_string(known.log[same]), number(known.first + same));
-  if (known.first + same <= known.commit_index) {
+  if (common_prefix == known.log.size()) return check_term_order(id, now, common_prefix);
+  const Description entry = describe("{} at index {}", to_string(known.log[common_prefix]),
+                                     number(known.first + common_prefix));
+  if (known.first + common_prefix <= known.commit_index) {
     return describe(
         "{} removed {} from its log, although it knew that the entry is committed "
         "(§5.4)",
@@ -140,7 +140,7 @@ Description Figure3Checker::check_truncation(NodeId id, const Observed& known, c
         "{} leads in term {} and removed {} from its own log (Leader Append-Only, §5.3)", name(id),
         number(now.term), entry);
   }
-  return check_term_order(id, now, same);
+  return check_term_order(id, now, common_prefix);
 }
 
 /// Terms never decrease along a log, because a leader appends entries of its own term to a log
@@ -174,9 +174,10 @@ Description Figure3Checker::check_leader(NodeId id, const View& now) {
 
 /// If two logs have an entry with the same index and term, these entries are equal, and so are the
 /// terms of the entries before them. By induction the logs are equal up to that entry.
-Description Figure3Checker::check_log_matching(NodeId id, const View& now, std::size_t same) {
+Description Figure3Checker::check_log_matching(NodeId id, const View& now,
+                                               std::size_t common_prefix) {
   if (servers_.size() == 1) return "";  // it may lead before its term is durable, and then again
-  for (std::size_t at = same; at < now.log.size(); ++at) {
+  for (std::size_t at = common_prefix; at < now.log.size(); ++at) {
     const Entry& entry = now.log[at];
     const Index index = now.first + at;
     const auto before =
@@ -208,4 +209,4 @@ bool Figure3Checker::has(const View& view, const Committed& committed) {
   return at < view.log.size() && view.log[at].term == committed.term;
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -10,7 +10,7 @@
 #include "graders/stage4-raft/any-log/agreement.h"
 #include "runtime/description.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// Checks the properties of Figure 3, and some that follow from them, after every event. A
 /// violation fails the world. State Machine Safety is left to the AgreementChecker: every log needs
@@ -55,18 +55,18 @@ class Figure3Checker {
   Observed& known(NodeId id);
   Description check();
   Description check_node(NodeId id);
-  void update(Observed& known, const View& view, std::size_t same);
+  void update(Observed& known, const View& view, std::size_t common_prefix);
 
-  // Each returns what is wrong with the new View of the server, or "". The first `same` entries of
-  // its log have not changed.
+  // Each returns what is wrong with the new View of the server, or "". The first `common_prefix`
+  // entries of its log have not changed.
   Description check_term(NodeId id, const Observed& known, const View& now) const;
   Description check_vote(NodeId id, const Observed& known, const View& now) const;
   Description check_commit_index(NodeId id, const Observed& known, const View& now) const;
   Description check_truncation(NodeId id, const Observed& known, const View& now,
-                               std::size_t same) const;
+                               std::size_t common_prefix) const;
   Description check_term_order(NodeId id, const View& now, std::size_t from) const;
   Description check_leader(NodeId id, const View& now);
-  Description check_log_matching(NodeId id, const View& now, std::size_t same);
+  Description check_log_matching(NodeId id, const View& now, std::size_t common_prefix);
 
   std::optional<Term> committed_term_at(Index index) const;
 
@@ -77,4 +77,4 @@ class Figure3Checker {
   std::map<std::pair<Index, Term>, Seen> seen_;
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

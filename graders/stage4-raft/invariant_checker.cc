@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <memory>
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
-Cluster::Maker with_invariant_checker(World& world) {
+Cluster::ServerFactory with_invariant_checker(World& world) {
   const auto checker = std::make_shared<std::optional<InvariantChecker>>();
-  world.always("each step follows the rules", [checker] { return (*checker)->verdict(); });
+  world.always("each step follows the rules",
+               [checker] { return (*checker)->check_after_event(); });
   return [&world, checker](const Config& config) {
     if (!*checker) checker->emplace(world, config);
     return std::make_unique<WatchedNode<View>>(
@@ -18,7 +19,7 @@ Cluster::Maker with_invariant_checker(World& world) {
 
 }  // namespace
 
-WatchedCluster::WatchedCluster(World& world, std::size_t size, const Config& config)
+CheckedCluster::CheckedCluster(World& world, std::size_t size, const Config& config)
     : Cluster(world, size, config, 0, with_invariant_checker(world)) {}
 
 void InvariantChecker::observe(const Step& seen) {
@@ -35,19 +36,19 @@ void InvariantChecker::observe(const Step& seen) {
   for (const Output& output : step.outputs<Output>()) check_output(step, output);
   note_hard_state(step);
   const State& before = step.server.state;
-  Period& period = step.server.period;
+  RoleState& role_state = step.server.role_state;
   if (step.after.term != before.term) {
-    period = {.leader_contact = step.campaigns ? std::nullopt : period.leader_contact};
+    role_state = {.leader_contact = step.campaigns ? std::nullopt : role_state.leader_contact};
   } else if ((step.after.role == Role::leader) != (before.role == Role::leader)) {
-    period = {.vote_requests =
-                  std::move(period.vote_requests)};  // late votes may elect a pre-candidate
+    role_state = {.vote_requests =
+                      std::move(role_state.vote_requests)};  // late votes may elect a pre-candidate
   }
   note_sends(step);
   note_state(step);
   check_timers(step);
 }
 
-Description InvariantChecker::verdict() {
+Description InvariantChecker::check_after_event() {
   for (auto& [id, server] : servers_) {
     if (world_.is_up(id) && world_.is_durable(id)) server.durable = server.exposed;
   }
@@ -60,10 +61,11 @@ InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
   const Term last_term = view.log.empty() ? Term{} : view.log.back().term;
   Server& server = servers_[seen.id];
   Change step{seen, server, {view.role, view.term, view.voted_for, {last_term, view.log.size()}}};
-  server.awake += std::min(step.now - server.last, config_.heartbeat_interval);
+  server.active_time += std::min(step.now - server.last, config_.heartbeat_interval);
   // An overdue timer shows a pause. A server that measures silence by timers has missed that time.
   for (const auto& [bytes, timer] : server.timers) {
-    if (step.now > timer.set + timer.longest + 1ms) server.led = server.quiet_since = step.now;
+    if (step.now > timer.set + timer.longest + 1ms)
+      server.leader_seen_at = server.quiet_since = step.now;
   }
   step.kept = std::min(server.log.size(), view.log.size());
   while (step.kept > 0 && server.log[step.kept - 1] != view.log[step.kept - 1].term) --step.kept;
@@ -89,29 +91,30 @@ InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
 
 void InvariantChecker::note_message(const Change& step) {
   Server& server = step.server;
-  Period& period = server.period;
+  RoleState& role_state = server.role_state;
   Message& message = *step.message;
   server.received[step.from] = std::max(server.received[step.from], message.sent);
   if (message.sender.term == step.after.term) {
-    period.acknowledged[step.from] = std::max(period.acknowledged[step.from], message.answers);
+    role_state.acknowledged[step.from] =
+        std::max(role_state.acknowledged[step.from], message.answers);
   }
   if (message.is_reply)
-    period.answers.emplace(step.from, period.vote_requests.contains(message.grants));
+    role_state.answers.emplace(step.from, role_state.vote_requests.contains(message.grants));
   const bool has_leader =
-      period.leader_contact && step.now < *period.leader_contact + min_timeout();
+      role_state.leader_contact && step.now < *role_state.leader_contact + min_timeout();
   if (!has_leader && server.state.role != Role::leader && server.state.end <= message.sender.end &&
       server.state.term <= message.sender.term + 1) {
     message.may_be_granted = true;
   }
-  if (step.after.term != server.state.term) period.leader_contact.reset();
+  if (step.after.term != server.state.term) role_state.leader_contact.reset();
   // A pre-candidate may give up when it votes, even if it repeats its vote or does not show it.
   const bool may_vote = server.state.role == Role::follower &&
                         message.sender.role == Role::candidate && !message.is_reply;
-  if (step.is_from_leader() || step.votes || may_vote) period.requested_at.reset();
+  if (step.is_from_leader() || step.votes || may_vote) role_state.requested_at.reset();
   const bool is_heartbeat = message.is_request && (only_replicates_ || step.sends > 0);
   if (!is_heartbeat || message.sender.term != step.after.term) return;
-  period.leader_contact = step.now;
-  period.vote_requests.clear();
+  role_state.leader_contact = step.now;
+  role_state.vote_requests.clear();
   server.lease_until = step.now + min_timeout();
   server.lease_term = step.after.term;
 }
@@ -130,9 +133,9 @@ bool InvariantChecker::must_grant(const Change& step) const {
 }
 
 void InvariantChecker::note_sends(const Change& step) {
-  Period& period = step.server.period;
+  RoleState& role_state = step.server.role_state;
   const bool leads = step.after.role == Role::leader;
-  const bool is_to_all =
+  const bool is_broadcast =
       step.cause == Step::Cause::timer && step.after.term == step.server.state.term &&
       step.server.state.role != Role::leader && step.after.role == Role::follower &&
       step.receivers > 1 && step.receivers + 1 >= config_.servers.size();
@@ -143,19 +146,19 @@ void InvariantChecker::note_sends(const Change& step) {
     Message& message = messages_.try_emplace(key, Message{step.after, effect.to}).first->second;
     message.sent = {steps_, step.now};
     message.answers = std::max(message.answers, step.server.received[effect.to]);
-    const bool goes_back = step.message && effect.to == step.from;
-    message.is_request |= leads && !goes_back && effect.to != step.id;
-    message.is_reply |= goes_back && step.sends == 1 && !step.campaigns;
+    const bool is_to_sender = step.message && effect.to == step.from;
+    message.is_request |= leads && !is_to_sender && effect.to != step.id;
+    message.is_reply |= is_to_sender && step.sends == 1 && !step.campaigns;
     message.is_vote_request |= step.campaigns && !step.is_from_leader();  // a target may also reply
-    message.is_pre_vote |= is_to_all;
-    if (goes_back && step.sends == 1 && (step.votes || must_grant(step))) {
+    message.is_pre_vote |= is_broadcast;
+    if (is_to_sender && step.sends == 1 && (step.votes || must_grant(step))) {
       message.grants = step.message;
     }
-    if ((is_to_all || step.campaigns) && std::exchange(is_first, false)) {
-      period = {.leader_contact = period.leader_contact, .requested_at = step.now};
+    if ((is_broadcast || step.campaigns) && std::exchange(is_first, false)) {
+      role_state = {.leader_contact = role_state.leader_contact, .requested_at = step.now};
     }
-    if (leads) period.sent[effect.to] = step.server.awake;
-    if (!leads) period.vote_requests.insert(&message);
+    if (leads) role_state.sent[effect.to] = step.server.active_time;
+    if (!leads) role_state.vote_requests.insert(&message);
   }
 }
 
@@ -190,8 +193,8 @@ std::size_t InvariantChecker::copies(const Change& step) const {
 void InvariantChecker::note_state(const Change& step) {
   Server& server = step.server;
   if (step.is_from_leader() || step.after != server.state) server.quiet_since = step.now;
-  if (step.is_from_leader() || server.state.role == Role::leader) server.led = step.now;
-  if (server.state.role == Role::leader) server.awake_as_leader = server.awake;
+  if (step.is_from_leader() || server.state.role == Role::leader) server.leader_seen_at = step.now;
+  if (server.state.role == Role::leader) server.active_time_as_leader = server.active_time;
   server.state = step.after;
   server.last = step.now;
   server.committed = step.committed;
@@ -210,4 +213,4 @@ void InvariantChecker::note_state(const Change& step) {
   }
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -8,14 +8,14 @@
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/watched_node.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 using Step = StepOf<View>;
 
 /// A cluster in which an InvariantChecker checks each step of each server.
-class WatchedCluster : public Cluster {
+class CheckedCluster : public Cluster {
  public:
-  WatchedCluster(World& world, std::size_t size, const Config& config = {});
+  CheckedCluster(World& world, std::size_t size, const Config& config = {});
 };
 
 /// Checks the rules that a single step can break, long before two servers disagree. It reads no
@@ -28,7 +28,7 @@ class InvariantChecker {
   void observe(const Step& step);
 
   /// Call it after each event. Returns what is wrong, or "".
-  Description verdict();
+  Description check_after_event();
 
  private:
   struct State {
@@ -67,15 +67,16 @@ class InvariantChecker {
   };
 
   /// What a server has seen since its term changed, or it began or ceased to lead.
-  struct Period {
+  struct RoleState {
     std::optional<Time> leader_contact = {};  // a request of its leader
     std::optional<Time> requested_at = {};    // votes or pre-votes, unless it may have given up
     std::set<const Message*> vote_requests = {};
-    std::map<NodeId, bool> answers = {};   // whether the first reply of each server was a yes
-    std::map<NodeId, Duration> sent = {};  // leader: Server::awake at its last message to each
+    std::map<NodeId, bool> answers = {};  // whether the first reply of each server was a yes
+    std::map<NodeId, Duration> sent =
+        {};  // leader: Server::active_time at its last message to each
     std::map<NodeId, Timestamp> acknowledged = {};  // leader: the last message that each answered
-    std::optional<Duration> transferred = {};       // leader: Server::awake at the last Transfer
-    Time refuses_until = {};                        // leader: because of a transfer
+    std::optional<Duration> transferred = {};  // leader: Server::active_time at the last Transfer
+    Time refuses_until = {};                   // leader: because of a transfer
   };
 
   struct Timer {
@@ -86,17 +87,17 @@ class InvariantChecker {
   struct Server {
     State state = {};
     std::vector<Term> log = {};
-    std::size_t committed = 0;   // entries
-    Time last = {};              // of its last step
-    Duration awake{};            // a clock on which a pause takes at most a heartbeat interval
-    Duration awake_as_leader{};  // `awake` at its last step as a leader
-    Time led = {};               // its start, the last message of a leader, or its last step as one
-    Time quiet_since = {};       // no message of a leader, and no change of its state
-    Time lease_until = {};       // by 4e.4, to the leader of this term
+    std::size_t committed = 0;  // entries
+    Time last = {};             // of its last step
+    Duration active_time{};     // a clock on which a pause takes at most a heartbeat interval
+    Duration active_time_as_leader{};  // `active_time` at its last step as a leader
+    Time leader_seen_at = {};  // its start, the last message of a leader, or its last step as one
+    Time quiet_since = {};     // no message of a leader, and no change of its state
+    Time lease_until = {};     // by 4e.4, to the leader of this term
     Term lease_term{};
     HardState exposed = {};
     HardState durable = {};
-    Period period = {};
+    RoleState role_state = {};
     std::map<Bytes, Timer> timers = {};
     std::map<NodeId, Timestamp> received = {};
     std::map<std::uint64_t, std::pair<Timestamp, Term>> reads = {};  // and the latest leader's term
@@ -157,4 +158,4 @@ class InvariantChecker {
   bool only_replicates_ = true;  // no reads or transfers, whose messages need no terms
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

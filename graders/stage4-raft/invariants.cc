@@ -4,7 +4,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 void InvariantChecker::expect(bool holds, const Step& step, std::string_view rule,
                               std::string_view instead) {
@@ -30,7 +30,7 @@ void InvariantChecker::check_restart(const Change& step) {
   server = {.state = {.term = now.term},
             .log = std::move(server.log),
             .committed = step.committed,
-            .led = step.now,
+            .leader_seen_at = step.now,
             .quiet_since = step.now,
             .lease_until = now.term > Term{} ? step.now + min_timeout() : Time(),
             .exposed = promised,
@@ -44,8 +44,8 @@ void InvariantChecker::check_terms(const Change& step) {
   expect(!step.is_from_leader() || sender.term >= before.term || step.after == before, step,
          "messages of an earlier term change nothing (4a.2, 4g.3)",
          "changes its role, its term, its vote or its log");
-  const bool may_ignore =
-      before.role == Role::leader || step.now <= step.server.led + 3 * config_.election_timeout;
+  const bool may_ignore = before.role == Role::leader ||
+                          step.now <= step.server.leader_seen_at + 3 * config_.election_timeout;
   expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
          "a server without a leader adopts the later term of a candidate (4a.2)", "stays behind");
   if (!only_replicates_) return;
@@ -87,7 +87,7 @@ void InvariantChecker::check_votes(const Change& step) {
 void InvariantChecker::check_election(const Change& step) {
   if (config_.servers.size() == 1) return;
   const State& before = step.server.state;
-  const Period& period = step.server.period;
+  const RoleState& role_state = step.server.role_state;
   const bool leads = step.after.role == Role::leader;
   if (leads && (before.role != Role::leader || step.campaigns)) {
     std::set<NodeId> voters = voters_[{step.after.term, step.id}];
@@ -97,12 +97,12 @@ void InvariantChecker::check_election(const Change& step) {
            step, "only a candidate with a majority of this term's votes becomes leader (4a.4)",
            "leads without that");
   }
-  const auto yes = std::ranges::count_if(period.answers, [](auto each) { return each.second; });
+  const auto yes = std::ranges::count_if(role_state.answers, [](auto each) { return each.second; });
   const bool is_campaigning =
-      period.requested_at && step.now < *period.requested_at + min_timeout();
+      role_state.requested_at && step.now < *role_state.requested_at + min_timeout();
   // A server that sends its own vote over the network may still wait for it.
   const bool asks_itself = std::ranges::any_of(
-      period.vote_requests, [&](const Message* each) { return each->to == step.id; });
+      role_state.vote_requests, [&](const Message* each) { return each->to == step.id; });
   const bool has_enough =
       2 * (static_cast<std::size_t>(yes) + (asks_itself ? 0 : 1)) > config_.servers.size();
   expect(!is_campaigning || !has_enough || leads || step.after.term > before.term, step,
@@ -114,11 +114,11 @@ void InvariantChecker::check_election(const Change& step) {
                   "a leader brings its target up to date first (4g.1)",
                   "is told to start an election while it lacks entries");
   }
-  expect(!period.leader_contact || step.now >= *period.leader_contact + min_timeout(), step,
+  expect(!role_state.leader_contact || step.now >= *role_state.leader_contact + min_timeout(), step,
          "a follower waits for election_timeout after each request of its leader (4a.6)",
          "starts an election earlier");
   std::set<NodeId> granted;
-  for (const Message* request : period.vote_requests) {
+  for (const Message* request : role_state.vote_requests) {
     if (request->may_be_granted && request->to != step.id) granted.insert(request->to);
   }
   expect(!config_.pre_vote || is_majority(granted.size()), step,
@@ -147,12 +147,12 @@ void InvariantChecker::check_log(const Change& step) {
 
 void InvariantChecker::check_input(const Change& step) {
   Server& server = step.server;
-  Period& period = server.period;
+  RoleState& role_state = server.role_state;
   const bool leads = server.state.role == Role::leader;
   Input input;
   decode(step.bytes, input);
   if (std::holds_alternative<Propose>(input)) {
-    return expect(step.now >= period.refuses_until || step.after.end == server.state.end, step,
+    return expect(step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
                   "a leader refuses proposals during a transfer (4g.1)", "appends one");
   }
   only_replicates_ = false;
@@ -166,8 +166,8 @@ void InvariantChecker::check_input(const Change& step) {
                   "only a leader takes a Transfer, and only to another member (4g.2)",
                   "acts upon another one");
   }
-  if (!period.transferred) period.refuses_until = step.now + min_timeout();
-  period.transferred = server.awake;
+  if (!role_state.transferred) role_state.refuses_until = step.now + min_timeout();
+  role_state.transferred = server.active_time;
   transfers_.insert(server.state.term);
 }
 
@@ -175,9 +175,9 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
   Server& server = step.server;
   const Term term = step.after.term;
   if (const auto* refused = std::get_if<NotLeader>(&output)) {
-    const auto& since = server.period.transferred;
+    const auto& since = server.role_state.transferred;
     expect(step.cause != Step::Cause::input || step.after.role != Role::leader ||
-               (since && server.awake <= *since + 5 * config_.election_timeout),
+               (since && server.active_time <= *since + 5 * config_.election_timeout),
            step, "a leader refuses proposals only during a transfer of its term (4g.1, 4g.2)",
            "refuses one at another time");
     if (!refused->leader || !transfers_.empty()) return;  // it may name a target
@@ -190,7 +190,7 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
   if (at == nullptr || !server.reads.contains(at->number)) return;
   const auto [arrived, latest_term] = server.reads.extract(at->number).mapped();
   std::size_t confirmed = 0;
-  for (const auto& [id, answered] : server.period.acknowledged) {
+  for (const auto& [id, answered] : server.role_state.acknowledged) {
     const bool is_leased = config_.reads == Reads::lease && answered.step > 0 &&
                            arrived.time <= answered.time + config_.election_timeout;
     confirmed += id != step.id && (answered.step >= arrived.step || is_leased);
@@ -206,7 +206,7 @@ void InvariantChecker::check_timers(const Change& step) {
   Server& server = step.server;
   if (step.after.role != Role::leader) {
     const bool has_time =
-        server.awake <= server.awake_as_leader + config_.election_timeout + slack();
+        server.active_time <= server.active_time_as_leader + config_.election_timeout + slack();
     expect(server.reads.empty() || has_time, step,
            "a leader that steps down refuses all waiting reads within election_timeout (4e.5)",
            "keeps one");
@@ -218,11 +218,11 @@ void InvariantChecker::check_timers(const Change& step) {
                   "has no timer that is sure to fire by then");
   }
   for (const NodeId id : config_.servers) {
-    const Duration sent = server.period.sent.try_emplace(id, server.awake).first->second;
-    expect(id == step.id || server.awake <= sent + 3 * config_.heartbeat_interval, step,
+    const Duration sent = server.role_state.sent.try_emplace(id, server.active_time).first->second;
+    expect(id == step.id || server.active_time <= sent + 3 * config_.heartbeat_interval, step,
            "a leader sends to each server in every heartbeat_interval (4a.7, 4b.7)",
            "has left one out for three intervals");
   }
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -3,14 +3,14 @@
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/reads.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Returns the number of leaders.
 std::size_t run_once(World& world, const NemesisRuns& nemesis) {
   Random random(world.seed(), "nemesis");
   const Config config = randomized(nemesis.config, random);
-  WatchedCluster cluster(world, one_of(random, cluster_sizes), config);
+  CheckedCluster cluster(world, one_of(random, cluster_sizes), config);
   Reader reader(world, cluster);
   const auto extra_input = [&](NodeId at) {
     if (config.reads != Reads::log) reader.read(at);
@@ -32,4 +32,4 @@ void simulate_with_nemesis(const NemesisRuns& nemesis) {
       << "too few leaders were elected for this test to prove much";
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

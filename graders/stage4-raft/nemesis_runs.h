@@ -2,7 +2,7 @@
 
 #include "graders/stage4-raft/invariant_checker.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// What the nemesis does besides proposals, pauses, and faults of clocks, disks and the network.
 struct NemesisRuns {
@@ -15,4 +15,4 @@ struct NemesisRuns {
 /// Runs the nemesis on watched clusters of two to seven Raft servers (any-log/nemesis.h).
 void simulate_with_nemesis(const NemesisRuns& nemesis);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

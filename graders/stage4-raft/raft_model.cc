@@ -11,12 +11,12 @@
 #include "graders/stage4-raft/cluster.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 using model_checker::Snapshot;
 
-Description two_leaders(const Snapshot& at) {
+Description check_election_safety(const Snapshot& at) {
   std::map<Term, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
@@ -29,7 +29,7 @@ Description two_leaders(const Snapshot& at) {
   return "";
 }
 
-Description two_commands(const Snapshot& at) {
+Description check_state_machine_safety(const Snapshot& at) {
   std::map<Index, std::pair<NodeId, Committed>> applied;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
@@ -62,8 +62,8 @@ model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Confi
   model_checker::Model model{.nodes = config.servers,
                              .make = [config](NodeId) { return make_server(config); },
                              .max_copies = 1};
-  model.invariant("one leader in a term", two_leaders);
-  model.invariant("one command at an index", two_commands);
+  model.invariant("one leader in a term", check_election_safety);
+  model.invariant("one command at an index", check_state_machine_safety);
   model.prune("a later term", [last_term](const Snapshot& at) {
     return std::ranges::any_of(at.nodes(), [&](NodeId id) {
       const View* const view = at.view<View>(id);
@@ -112,4 +112,4 @@ void check_model(const model_checker::Model& model, std::uint64_t max_states) {
   }
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -7,7 +7,7 @@
 #include "runtime/model_checker/explore.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// How many values of ctx.choose() the model checker follows. Servers draw durations with it, which
 /// mean nothing here: timers fire in any order. All values together would be far too many states.
@@ -35,4 +35,4 @@ std::size_t count_committed(const model_checker::Snapshot& at, NodeId id);
 /// have more states than others.
 void check_model(const model_checker::Model& model, std::uint64_t max_states);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -9,7 +9,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 Reader::Reader(sim::World& world, Cluster& cluster) : world_(world), cluster_(cluster) {
   for (const NodeId id : cluster.servers()) {
@@ -43,7 +43,7 @@ void Reader::read_for(NodeId at, Duration every, Duration time) {
   }
 }
 
-void Reader::race(NodeId old, Duration every, Duration time) {
+void Reader::read_during_failover(NodeId old, Duration every, Duration time) {
   std::set<Term> terms;
   for (Duration passed{}; passed < time; passed += every) {
     for (const NodeId id : cluster_.leaders(cluster_.others({old}))) {
@@ -152,4 +152,4 @@ bool Reader::is_reached(const std::vector<NodeId>& among) const {
   return std::ranges::all_of(answers_, [=](const auto& each) { return each.second <= reached; });
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

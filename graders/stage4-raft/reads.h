@@ -9,7 +9,7 @@
 
 #include "graders/stage4-raft/cluster.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// The applications of a cluster's servers, which send reads. Checks at every answer that its index
 /// covers everything that any server had reported as Committed when the read arrived (4e.1), and
@@ -35,7 +35,7 @@ class Reader {
   void read_for(NodeId at, Duration every, Duration time);
 
   /// The same at a leader that may be deposed, while each new leader commits a command at once.
-  void race(NodeId old, Duration every, Duration time);
+  void read_during_failover(NodeId old, Duration every, Duration time);
 
   /// Schedules a read every `every` until `until`, at all servers in turn.
   void keep_reading(Duration every, Duration until);
@@ -69,4 +69,4 @@ class Reader {
   std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> last_;  // incarnation, read number
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

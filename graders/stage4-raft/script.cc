@@ -6,7 +6,7 @@
 #include "graders/harness/world/model_check.h"
 #include "graders/stage4-raft/cluster.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 using model_checker::Event;
 using model_checker::Snapshot;
@@ -32,29 +32,26 @@ Script& Script::until(const Description& what, std::uint64_t last_term,
       model, {.max_states = 200'000, .max_choices = max_choices, .until_goals = true});
   if (!result.reached(what))
     grading::fail("no order leads here: " + what + ". " + result.summary());
-  taken_ = result.trace;
+  prefix_ = result.trace;
   return *this;
 }
 
 Script& Script::lose_all() {
-  lose([](const Event&) { return true; });
-  return *this;
+  return lose([](const Event&) { return true; });
 }
 
 Script& Script::lose_all_but(NodeId from, NodeId to) {
-  lose([=](const Event& event) { return event.from != from || event.node != to; });
-  return *this;
+  return lose([=](const Event& event) { return event.from != from || event.node != to; });
 }
 
 Script& Script::lose_between(NodeId one, NodeId other) {
-  lose([=](const Event& event) {
+  return lose([=](const Event& event) {
     return (event.from == one && event.node == other) || (event.from == other && event.node == one);
   });
-  return *this;
 }
 
 Script& Script::crash(NodeId id) {
-  taken_.push_back({.kind = Event::Kind::crash, .node = id});
+  prefix_.push_back({.kind = Event::Kind::crash, .node = id});
   ++crashes_;
   down_.insert(id);
   return *this;
@@ -80,18 +77,19 @@ model_checker::Model Script::from_here(std::uint64_t last_term) const {
   model.inputs = inputs_;
   model.max_crashes = crashes_;
   model.max_losses = losses_;
-  model.prefix = taken_;
+  model.prefix = prefix_;
   model.prune("up again", [down = down_](const Snapshot& at) {
     return std::ranges::any_of(down, [&](NodeId id) { return at.is_up(id); });
   });
   return model;
 }
 
-void Script::lose(const std::function<bool(const Event&)>& is_lost) {
+Script& Script::lose(const std::function<bool(const Event&)>& is_lost) {
   const auto kept = std::ranges::partition(in_flight_, is_lost);
   losses_ += static_cast<std::uint32_t>(kept.begin() - in_flight_.begin());
-  taken_.insert(taken_.end(), in_flight_.begin(), kept.begin());
+  prefix_.insert(prefix_.end(), in_flight_.begin(), kept.begin());
   in_flight_.erase(in_flight_.begin(), kept.begin());
+  return *this;
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -9,7 +9,7 @@
 #include "graders/stage4-raft/raft_model.h"
 #include "runtime/description.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// A run described by a list of goals, as the prefix for the model checker. For each goal, the
 /// script takes the shortest order of events that leads to it. Crashed servers stay down and lost
@@ -42,12 +42,12 @@ class Script {
   model_checker::Model from_here(std::uint64_t last_term) const;
 
  private:
-  void lose(const std::function<bool(const model_checker::Event&)>& is_lost);
+  Script& lose(const std::function<bool(const model_checker::Event&)>& is_lost);
 
   Config config_;
   std::vector<NodeId> servers_;
   std::vector<model_checker::GivenInput> inputs_;
-  std::vector<model_checker::Event> taken_;
+  std::vector<model_checker::Event> prefix_;
   std::vector<model_checker::Event>
       in_flight_;  // messages in flight, each as the event that loses it
   std::set<NodeId> down_;
@@ -55,4 +55,4 @@ class Script {
   std::uint32_t losses_ = 0;
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

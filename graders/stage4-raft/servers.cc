@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 std::vector<NodeId> servers_of_size(std::size_t size) {
   return grading::first_of({21, 4, 9, 37, 2, 50, 13}, size);
@@ -61,4 +61,4 @@ std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receiv
   return traffic;
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -7,14 +7,19 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/node_lists.h"
+#include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage4-raft/text.h"
 
 /// What all scenarios of this stage use: networks, configurations and measurements.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 using namespace std::chrono_literals;
 using consensus::Status;
+using grading::every_message;
+using grading::sent_by;
+using grading::sent_from_to;
+using grading::sent_to;
 using grading::simulate;
 using grading::without;
 using sim::Envelope;
@@ -73,4 +78,4 @@ std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receiv
 /// How many bytes a message may have besides its commands: once, and once more for each entry.
 constexpr std::uint64_t overhead = 200;
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

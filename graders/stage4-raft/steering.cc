@@ -4,7 +4,7 @@
 #include "graders/stage4-raft/cluster.h"
 
 /// How tests choose which server leads.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
   constexpr int tries = 10;
@@ -33,14 +33,14 @@ void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
     connect({all});
     wait_for_leader(all);
   }
-  throw NotSteered();
+  throw UnexpectedWinner();
 }
 
 std::function<void(World&)> steered(std::function<void(World&)> scenario) {
   return [scenario = std::move(scenario)](World& world) {
     try {
       scenario(world);
-    } catch (const NotSteered&) {
+    } catch (const UnexpectedWinner&) {
       world.note("the scenario ends here, because it needs another server to win the election");
     }
   };
@@ -58,4 +58,4 @@ void elect_despite_a_send_only_leader(World& world, Cluster& cluster) {
   cluster.wait_for_stable_leader();
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

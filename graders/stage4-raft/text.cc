@@ -6,7 +6,7 @@
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 Description names(const std::set<NodeId>& ids) {
   if (ids.empty()) return "no servers";
@@ -43,4 +43,4 @@ Description entry_at(const Committed& committed) {
                   number(committed.index));
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

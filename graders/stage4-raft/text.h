@@ -8,7 +8,7 @@
 #include "stage4-raft/api/raft.h"
 
 /// How the graders of this stage name servers, terms and entries.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 inline std::uint64_t number(Term term) {
   return static_cast<std::uint64_t>(term);
@@ -36,4 +36,4 @@ Description to_string(const Entry& entry);
 /// "\"x\" of term 3 at index 7".
 Description entry_at(const Committed& committed);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -11,7 +11,7 @@
 #include "runtime/random.h"
 #include "runtime/type_erasure/any_node.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// What one handler of a server got, and what it did.
 struct AnyStep {
@@ -99,4 +99,4 @@ class WatchedNode final : public AnyNode {
   std::function<void(const Step&)> report_;
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -21,10 +21,10 @@ inline bool is_other_process() {
 
 /// Starts this program again, which runs this test with this seed. Returns what it prints.
 inline std::string output_of_other_process() {
-  const TestInvocation& order = current_invocation();
+  const TestInvocation& invocation = current_invocation();
   std::string command = fmt::format("OCTET_OTHER_PROCESS=1 /proc/{}/exe --run-one {} --seed {}",
-                                    getpid(), order.test, seed());
-  for (const std::string& word : order.worker) command += " '--worker=" + word + "'";
+                                    getpid(), invocation.test, seed());
+  for (const std::string& word : invocation.worker) command += " '--worker=" + word + "'";
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> output(popen(command.c_str(), "r"),
                                                                &pclose);
   std::string text;

@@ -40,25 +40,25 @@ inline bool any_message(const sim::Envelope&) {
 template <class Config>
 class Replicas {
  public:
-  using Make = std::function<std::unique_ptr<AnyNode>(const Config&)>;
+  using ReplicaFactory = std::function<std::unique_ptr<AnyNode>(const Config&)>;
 
   Replicas(const Replicas&) = delete;
   Replicas& operator=(const Replicas&) = delete;
 
-  const std::vector<NodeId>& replicas() const { return common_.replicas; }
+  const std::vector<NodeId>& replicas() const { return base_config_.replicas; }
   NodeId operator[](std::size_t index) const { return replicas().at(index); }
   std::size_t max_faulty() const { return (replicas().size() - 1) / 3; }
   bool is_correct(NodeId id) const { return world_.is_up(id) && !byzantine_.contains(id); }
 
   /// All replicas except these.
-  std::vector<NodeId> without(const std::vector<NodeId>& some) const {
+  std::vector<NodeId> without(const std::vector<NodeId>& excluded) const {
     std::vector<NodeId> others = replicas();
-    std::erase_if(others, [&](NodeId id) { return std::ranges::count(some, id) > 0; });
+    std::erase_if(others, [&](NodeId id) { return std::ranges::count(excluded, id) > 0; });
     return others;
   }
 
   Config config(NodeId id) const {
-    Config own = common_;
+    Config own = base_config_;
     own.keys = keys_.at(id);
     return own;
   }
@@ -77,10 +77,17 @@ class Replicas {
     return add_byzantine(faulty, role, [make = make_, own] { return make(own); });
   }
 
+  /// Adds a sybil of the Byzantine node itself, and then one for each of these roles.
+  std::vector<NodeId> add_sybils(NodeId faulty, const std::vector<NodeId>& roles) {
+    std::vector<NodeId> sybils = {add_sybil(faulty, faulty)};
+    for (const NodeId role : roles) sybils.push_back(add_sybil(faulty, role));
+    return sybils;
+  }
+
   /// Adds a twin of this replica that can damage or repeat messages. Returns its address.
-  NodeId add_wrapper(NodeId faulty, std::uint64_t pattern, Duration repeat_interval = {}) {
+  NodeId add_wrapper(NodeId faulty, std::uint64_t pattern, Duration replay_interval = {}) {
     const ByzantineWrapper::Behaviour behaviour{faulty, pattern, without({faulty}),
-                                                repeat_interval};
+                                                replay_interval};
     return add_byzantine(faulty, faulty, [make = make_, own = config(faulty), behaviour] {
       return std::make_unique<ByzantineWrapper>(make(own), behaviour);
     });
@@ -106,11 +113,11 @@ class Replicas {
 
  protected:
   /// Makes the keys of replicas and clients. Adds no node.
-  Replicas(World& world, Make make, const Config& common, std::size_t size,
+  Replicas(World& world, ReplicaFactory make, const Config& common, std::size_t size,
            const std::vector<NodeId>& clients = {})
-      : world_(world), make_(std::move(make)), common_(common) {
-    common_.replicas = {30, 17, 9, 22, 35, 4, 41};
-    common_.replicas.resize(size);
+      : world_(world), make_(std::move(make)), base_config_(common) {
+    base_config_.replicas = {30, 17, 9, 22, 35, 4, 41};
+    base_config_.replicas.resize(size);
     std::vector<NodeId> all = replicas();
     all.insert(all.end(), clients.begin(), clients.end());
     keys_ = make_keys(all, Signing::simulated, world.seed());
@@ -126,12 +133,12 @@ class Replicas {
   }
 
   World& world_;
-  Make make_;
+  ReplicaFactory make_;
   std::set<NodeId> byzantine_;
   std::uint32_t last_address_ = 100;
 
  private:
-  Config common_;
+  Config base_config_;
   std::map<NodeId, Keys> keys_;
 };
 

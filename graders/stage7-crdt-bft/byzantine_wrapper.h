@@ -28,13 +28,13 @@ class ByzantineWrapper final : public AnyNode {
   /// seldom hits it in a long message.
   static constexpr const char* corrupt_headers = "DamageHeads";
   /// It stops working, and forever repeats the latest messages that it has sent or received.
-  static constexpr const char* repeat = "RepeatMessages";
+  static constexpr const char* replay = "RepeatMessages";
 
   struct Behaviour {
     NodeId claimed = {};        // the id that the node believes to have
     std::uint64_t pattern = 0;  // chooses the bits. If it is odd, only damaged copies are sent.
     std::vector<NodeId> receivers = {};  // of repeated messages
-    Duration repeat_interval = {};
+    Duration replay_interval = {};
   };
 
   ByzantineWrapper(std::unique_ptr<AnyNode> node, Behaviour behaviour)
@@ -45,25 +45,27 @@ class ByzantineWrapper final : public AnyNode {
   }
   bool start(std::span<const Bytes> records, Environment& real, Effects& effects) override {
     return run_handler(real, effects,
-                       [&](auto& own) { return node_->start(records, own, effects); });
+                       [&](auto& fake) { return node_->start(records, fake, effects); });
   }
   bool deliver(std::string_view bytes, NodeId from, Environment& real, Effects& effects) override {
-    if (!is_repeating_) remember(Bytes(bytes));
+    if (!is_replaying_) record(Bytes(bytes));
     return run_handler(real, effects,
-                       [&](auto& own) { return node_->deliver(bytes, from, own, effects); });
+                       [&](auto& fake) { return node_->deliver(bytes, from, fake, effects); });
   }
   bool fire(std::string_view timer, Environment& real, Effects& effects) override {
-    if (timer == repeat) return repeat_all(effects);
-    return run_handler(real, effects, [&](auto& own) { return node_->fire(timer, own, effects); });
+    if (timer == replay) return replay_all(effects);
+    return run_handler(real, effects,
+                       [&](auto& fake) { return node_->fire(timer, fake, effects); });
   }
   bool input(std::string_view input, Environment& real, Effects& effects) override {
-    if (input == repeat) return repeat_all(effects);
+    if (input == replay) return replay_all(effects);
     if (input == corrupt || input == corrupt_headers) {
       corrupts_headers_ = input == corrupt_headers;
       to_corrupt_ = max_corrupted;
       return true;
     }
-    return run_handler(real, effects, [&](auto& own) { return node_->input(input, own, effects); });
+    return run_handler(real, effects,
+                       [&](auto& fake) { return node_->input(input, fake, effects); });
   }
   Bytes state() const override { return node_->state(); }
   bool equals(const AnyNode& other) const override { return node_->equals(other); }
@@ -71,7 +73,7 @@ class ByzantineWrapper final : public AnyNode {
   std::string view_json() const override { return node_->view_json(); }
   std::string_view class_name() const override { return node_->class_name(); }
   Shown show(List list, std::string_view bytes) const override {
-    if (bytes == corrupt || bytes == corrupt_headers || bytes == repeat) {
+    if (bytes == corrupt || bytes == corrupt_headers || bytes == replay) {
       return {Bytes(bytes), "{}"};
     }
     try {
@@ -82,7 +84,7 @@ class ByzantineWrapper final : public AnyNode {
   }
 
  private:
-  static constexpr std::size_t max_remembered = 16;
+  static constexpr std::size_t max_recorded = 16;
   static constexpr std::size_t max_corrupted = 8;  // different messages
   static constexpr std::size_t copy_count = 32;
 
@@ -96,33 +98,33 @@ class ByzantineWrapper final : public AnyNode {
     NodeId claimed;
   };
 
-  void remember(const Bytes& message) {
-    if (std::ranges::count(latest_, message) == 0) latest_.push_back(message);
-    if (latest_.size() > max_remembered) latest_.pop_front();
+  void record(const Bytes& message) {
+    if (std::ranges::count(recorded_, message) == 0) recorded_.push_back(message);
+    if (recorded_.size() > max_recorded) recorded_.pop_front();
   }
 
-  bool repeat_all(Effects& effects) {
-    is_repeating_ = true;
-    for (const Bytes& message : latest_) {
+  bool replay_all(Effects& effects) {
+    is_replaying_ = true;
+    for (const Bytes& message : recorded_) {
       for (const NodeId to : behaviour_.receivers) {
         effects.push_back({.kind = AnyEffect::Kind::send, .to = to, .bytes = message});
       }
     }
-    const Duration interval = behaviour_.repeat_interval;
+    const Duration interval = behaviour_.replay_interval;
     effects.push_back(
-        {.kind = AnyEffect::Kind::set_timer, .min = interval, .max = interval, .bytes = repeat});
+        {.kind = AnyEffect::Kind::set_timer, .min = interval, .max = interval, .bytes = replay});
     return true;
   }
 
   /// Runs a handler of the node, and tampers with its messages.
   template <class Handler>
   bool run_handler(Environment& real, Effects& effects, const Handler& handler) {
-    if (is_repeating_) return true;
-    SpoofedEnvironment own(real, behaviour_.claimed);
-    if (!handler(own)) return false;
+    if (is_replaying_) return true;
+    SpoofedEnvironment fake(real, behaviour_.claimed);
+    if (!handler(fake)) return false;
     for (AnyEffect& effect : std::exchange(effects, {})) {
       if (effect.kind == AnyEffect::Kind::send && effect.to != real.id()) {
-        remember(effect.bytes);
+        record(effect.bytes);
         const std::vector<Bytes>& copies = corrupted(effect.bytes);
         for (const Bytes& copy : copies) {
           effects.push_back({.kind = effect.kind, .to = effect.to, .bytes = copy});
@@ -153,9 +155,9 @@ class ByzantineWrapper final : public AnyNode {
 
   std::unique_ptr<AnyNode> node_;
   Behaviour behaviour_;
-  bool is_repeating_ = false;
+  bool is_replaying_ = false;
   bool corrupts_headers_ = false;
-  std::deque<Bytes> latest_;
+  std::deque<Bytes> recorded_;
   std::size_t to_corrupt_ = 0;
   std::map<std::size_t, int> sizes_;  // how many messages have had this size
   Bytes original_;                    // the latest message

@@ -20,8 +20,8 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
     world.add(id, [make = make_, own = config(id)] { return make(own); });
     world.listen<hotstuff::Output>(id, [=, this](const hotstuff::Output& output) {
       if (byzantine_.contains(id)) return;
-      const Description wrong = commit(id, std::get<hotstuff::Committed>(output));
-      if (!wrong.empty()) world_.fail("all replicas commit the same", wrong + " (" + part_ + ".1)");
+      const Description error = commit(id, std::get<hotstuff::Committed>(output));
+      if (!error.empty()) world_.fail("all replicas commit the same", error + " (" + part_ + ".1)");
     });
   }
 }
@@ -44,8 +44,8 @@ Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed
     return describe("at height {}, replica {} commits {}, but replica {} has committed {}", height,
                     replica, quote(command), entry.by, quote(entry.command));
   }
-  if (byzantine_.empty() &&
-      !submitted_.contains(command)) {  // Byzantine nodes may make up commands
+  // Byzantine nodes may make up commands.
+  if (byzantine_.empty() && !submitted_.contains(command)) {
     return describe("replica {} commits {}, which no application has submitted", replica,
                     quote(command));
   }
@@ -74,9 +74,7 @@ void Cluster::equivocate() {
 std::string Cluster::submit(NodeId at) {
   const std::string command = fmt::format("command {}", submitted_.size() + 1);
   submitted_.insert(command);
-  if (has_committed(command)) {
-    return submit(at);  // a Byzantine node has made it up, so it is not new
-  }
+  if (has_committed(command)) return submit(at);  // not new: a Byzantine node has made it up
   if (world_.is_up(at)) pending_.emplace(command, Submitted{at, world_.incarnation(at)});
   world_.input(at, hotstuff::Input(hotstuff::Submit{command}));
   return command;
@@ -128,7 +126,7 @@ void Cluster::expect_steady_progress() {
 void run_tampering_scenarios(const Part& part) {
   Scenarios scenarios;
   for (std::size_t faulty = 0; faulty < 4; ++faulty) {
-    for (const char* const order : {ByzantineWrapper::corrupt, ByzantineWrapper::repeat}) {
+    for (const char* const attack : {ByzantineWrapper::corrupt, ByzantineWrapper::replay}) {
       for (const unsigned step : {0U, 1U, 2U, 3U}) {
         scenarios.emplace_back([=](World& world) {
           Cluster cluster(world, part, 4);
@@ -136,7 +134,7 @@ void run_tampering_scenarios(const Part& part) {
               cluster.add_wrapper(cluster[faulty], step, Config().view_timeout / 3);
           world.crash(cluster[faulty]);
           cluster.submit_to_all();
-          world.run_for(latency / 2 + step * 2 * latency).input_bytes(wrapper, order);
+          world.run_for(latency / 2 + step * 2 * latency).input_bytes(wrapper, attack);
           for (int i = 0; i < 2; ++i) cluster.expect_progress();
         });
       }
@@ -152,8 +150,8 @@ void run_catch_up_scenarios(const Part& part) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         world.isolate(cluster[late]);
-        for (int i = 0; i < 3;
-             ++i) {  // in the last round it receives from the others, but cannot ask them
+        for (int i = 0; i < 3; ++i) {
+          // In the last round it receives from the others, but cannot ask them.
           if (i == 2) world.heal().drop(sent_by(cluster[late]));
           cluster.submit_to_all();
           world.run_for(200ms);

@@ -27,7 +27,7 @@ inline const sim::WorldOptions fixed_latency = {
 /// A part with such replicas. Its first rule is about their order, and its fourth about progress.
 struct Part {
   std::string id;
-  Replicas<Config>::Make make_replica;
+  Replicas<Config>::ReplicaFactory make_replica;
 };
 
 /// Replicas in a world, which fails when a correct one commits something wrong.

@@ -6,7 +6,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 /// Ends the test as failed, with this message, unless the condition holds. The values of the
 /// message are computed in any case.
@@ -15,4 +15,4 @@ void require(bool condition, fmt::format_string<Values...> message, Values&&... 
   if (!condition) grading::fail(fmt::format(message, std::forward<Values>(values)...));
 }
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

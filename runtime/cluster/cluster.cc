@@ -18,7 +18,7 @@ namespace octet::cluster {
 namespace {
 
 /// A mistake in a command.
-struct Mistake : std::runtime_error {
+struct CommandError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
@@ -34,7 +34,7 @@ Cluster::Cluster(asio::io_context& io, Setup setup, Print print)
 
 void Cluster::start() {
   std::vector<int> first = ids_;
-  std::erase_if(first, [this](int id) { return !runs_at_first(setup_, id); });
+  std::erase_if(first, [this](int id) { return !starts_initially(setup_, id); });
   if (setup_.operator_program) first.push_back(Operator::id);
   starting_ = first.size();
   for (const int id : first) start(id);
@@ -60,7 +60,7 @@ bool Cluster::start(int id) {
 void Cluster::connect(int id) {
   const auto control = std::make_shared<asio::ip::tcp::socket>(io_);
   asio::error_code error;
-  control->connect({asio::ip::address_v4::loopback(), control_of(setup_, id)}, error);
+  control->connect({asio::ip::address_v4::loopback(), control_port_of(setup_, id)}, error);
   if (error) return print_from(id, "its control port does not answer: " + error.message());
   controls_[id] = control;
   asio::co_spawn(io_, listen(id, control), tcp::rethrow);
@@ -82,9 +82,9 @@ void Cluster::print_from(int id, const std::string& line) {
 bool Cluster::send(int id, const std::string& line) {
   const auto control = controls_.find(id);
   if (control == controls_.end()) return false;
-  asio::error_code gone;
-  asio::write(*control->second, asio::buffer(line + "\n"), gone);
-  return !gone;
+  asio::error_code error;
+  asio::write(*control->second, asio::buffer(line + "\n"), error);
+  return !error;
 }
 
 /// Why a process cannot be reached.
@@ -96,45 +96,46 @@ bool Cluster::execute(std::string_view line) {
   const std::vector<std::string> words = split_at_spaces(line);
   if (!words.empty() && (words[0] == "quit" || words[0] == "exit")) return false;
   try {
-    if (words.empty() || !act(words, line)) pass_on(line);
-  } catch (const Mistake& mistake) {
-    print_(mistake.what());
+    if (words.empty() || !run_command(words, line)) forward_to_operator(line);
+  } catch (const CommandError& error) {
+    print_(error.what());
   }
   return true;
 }
 
 /// False if there is no such command.
-bool Cluster::act(const std::vector<std::string>& words, std::string_view line) {
+bool Cluster::run_command(const std::vector<std::string>& words, std::string_view line) {
   if (words[0] == "view") {
     std::vector<int> which;
-    for (std::size_t i = 1; i < words.size(); ++i) which.push_back(number(words[i]));
+    for (std::size_t i = 1; i < words.size(); ++i) which.push_back(parse_id(words[i]));
     view(which);
   } else if (words[0] == "heal" && words.size() == 1) {
     for (const int id : ids_) send(id, "heal");
   } else if (words[0] == "cut" && words.size() == 3) {
-    cut(number(words[1]), number(words[2]));
+    cut(parse_id(words[1]), parse_id(words[2]));
   } else if (words[0] == "input" && words.size() > 2) {
-    input(number(words[1]), line);
+    input(parse_id(words[1]), line);
   } else if (words[0] == "join" && words.size() == 2 && setup_.operator_program) {
-    start(number(words[1]));
+    start(parse_id(words[1]));
     return false;  // the operator may have to do more
   } else {
-    return words.size() == 2 && on_one(words);
+    return words.size() == 2 && run_node_command(words);
   }
   return true;
 }
 
-bool Cluster::on_one(const std::vector<std::string>& words) {
-  static const std::map<std::string, bool (Cluster::*)(int)> acts = {{"kill", &Cluster::kill},
-                                                                     {"restart", &Cluster::start},
-                                                                     {"pause", &Cluster::pause},
-                                                                     {"resume", &Cluster::resume}};
-  const auto found = acts.find(words[0]);
-  if (found == acts.end()) return false;
-  const int id = number(words[1]);
+bool Cluster::run_node_command(const std::vector<std::string>& words) {
+  static const std::map<std::string, bool (Cluster::*)(int)> commands = {
+      {"kill", &Cluster::kill},
+      {"restart", &Cluster::start},
+      {"pause", &Cluster::pause},
+      {"resume", &Cluster::resume}};
+  const auto found = commands.find(words[0]);
+  if (found == commands.end()) return false;
+  const int id = parse_id(words[1]);
   const bool was_up = processes_.is_up(name_of(id));
   if (!(this->*found->second)(id)) {
-    throw Mistake(fmt::format("{} is already {}", title_of(id), was_up ? "up" : "down"));
+    throw CommandError(fmt::format("{} is already {}", title_of(id), was_up ? "up" : "down"));
   }
   if (words[0] != "restart") print_from(id, words[0] + " done");
   return true;
@@ -153,19 +154,19 @@ void Cluster::view(const std::vector<int>& which) {
 }
 
 void Cluster::cut(int one, int other) {
-  if (one == other) throw Mistake("a node has no link to itself; name two nodes");
+  if (one == other) throw CommandError("a node has no link to itself; name two nodes");
   for (const auto& [id, peer] : {std::pair(one, other), std::pair(other, one)}) {
     if (send(id, fmt::format("cut {}", peer))) continue;
     print_from(id, fmt::format("is {}, so it does not know about the cut", state_of(id)));
   }
 }
 
-void Cluster::pass_on(std::string_view line) {
-  const bool says_something = line.find_first_not_of(" \t") != std::string_view::npos;
+void Cluster::forward_to_operator(std::string_view line) {
+  const bool has_text = line.find_first_not_of(" \t") != std::string_view::npos;
   const bool is_for_help = !setup_.operator_program || line == "help";
-  if (says_something && is_for_help) print_(std::string(help));
-  if (setup_.operator_program && !send(Operator::id, std::string(line)) && says_something) {
-    throw Mistake(fmt::format("the {} is {}", Operator::name, state_of(Operator::id)));
+  if (has_text && is_for_help) print_(std::string(help));
+  if (setup_.operator_program && !send(Operator::id, std::string(line)) && has_text) {
+    throw CommandError(fmt::format("the {} is {}", Operator::name, state_of(Operator::id)));
   }
 }
 
@@ -175,11 +176,11 @@ void Cluster::input(int id, std::string_view line) {
   line.remove_prefix(line.find(name_of(id)) + name_of(id).size());
   line.remove_prefix(std::min<std::size_t>(1, line.size()));
   if (!send(id, "input " + std::string(line))) {
-    throw Mistake(fmt::format("{} is {}", title_of(id), state_of(id)));
+    throw CommandError(fmt::format("{} is {}", title_of(id), state_of(id)));
   }
 }
 
-int Cluster::number(const std::string& word) const {
+int Cluster::parse_id(const std::string& word) const {
   std::string others;
   for (const int other : {Gateway::id, Controller::id}) {
     if (std::ranges::find(ids_, other) == ids_.end()) continue;
@@ -189,7 +190,7 @@ int Cluster::number(const std::string& word) const {
   const int nodes = setup_.nodes + setup_.spares;
   const int id = to_integer<int>(word).value_or(0);
   if (id < 1 || id > nodes) {
-    throw Mistake(
+    throw CommandError(
         fmt::format("there is no node \"{}\"; the nodes are 1 to {}{}", word, nodes, others));
   }
   return id;

@@ -48,16 +48,16 @@ class Cluster {
   void print_from(int id, const std::string& line);
   bool send(int id, const std::string& line);
   std::string_view state_of(int id) const;
-  bool act(const std::vector<std::string>& words, std::string_view line);
-  bool on_one(const std::vector<std::string>& words);
+  bool run_command(const std::vector<std::string>& words, std::string_view line);
+  bool run_node_command(const std::vector<std::string>& words);
   bool kill(int id);
   bool pause(int id) { return processes_.pause(name_of(id)); }
   bool resume(int id) { return processes_.resume(name_of(id)); }
-  void pass_on(std::string_view line);
+  void forward_to_operator(std::string_view line);
   void view(const std::vector<int>& which);
   void cut(int one, int other);
   void input(int id, std::string_view line);
-  int number(const std::string& word) const;
+  int parse_id(const std::string& word) const;
 
   asio::io_context& io_;
   const Setup setup_;

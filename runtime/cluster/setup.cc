@@ -13,7 +13,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-int all_nodes(const Setup& setup) {
+int node_count(const Setup& setup) {
   return setup.nodes + setup.spares;
 }
 
@@ -22,7 +22,7 @@ bool is_member(int id) {
 }
 
 /// The port of a node for other programs, if the nodes have one.
-std::uint16_t serve_of(const Setup& setup, int id) {
+std::uint16_t serve_port_of(const Setup& setup, int id) {
   return static_cast<std::uint16_t>(*setup.serve + id - 1);
 }
 
@@ -47,7 +47,7 @@ Words option(const std::string& name, const Words& words) {
 template <class PortOf>
 Words address_options(const Setup& setup, PortOf port) {
   Words words = option("--nodes", endpoints(setup, 1, setup.nodes, port));
-  Words others = endpoints(setup, setup.nodes + 1, all_nodes(setup), port);
+  Words others = endpoints(setup, setup.nodes + 1, node_count(setup), port);
   for (const int id : ids_of(setup)) {
     if (!is_member(id)) others.push_back(fmt::format("{}={}", id, port(setup, id)));
   }
@@ -72,18 +72,18 @@ Words own_options(const Setup& setup, int id) {
     return port ? Words{"--serve", std::to_string(*port)} : Words();
   }
   Words words = setup.options;
-  if (setup.serve) words.insert(words.end(), {"--serve", std::to_string(serve_of(setup, id))});
+  if (setup.serve) words.insert(words.end(), {"--serve", std::to_string(serve_port_of(setup, id))});
   return words;
 }
 
 std::vector<std::uint16_t> ports_of(const Setup& setup) {
   std::vector<std::uint16_t> ports;
   for (const int id : ids_of(setup)) {
-    ports.insert(ports.end(), {port_of(setup, id), control_of(setup, id)});
-    if (setup.serve && is_member(id)) ports.push_back(serve_of(setup, id));
+    ports.insert(ports.end(), {port_of(setup, id), control_port_of(setup, id)});
+    if (setup.serve && is_member(id)) ports.push_back(serve_port_of(setup, id));
   }
   if (setup.gateway && setup.gateway->port) ports.push_back(*setup.gateway->port);
-  if (setup.operator_program) ports.push_back(control_of(setup, Operator::id));
+  if (setup.operator_program) ports.push_back(control_port_of(setup, Operator::id));
   return ports;
 }
 
@@ -101,29 +101,29 @@ std::string title_of(int id) {
 
 std::vector<int> ids_of(const Setup& setup) {
   std::vector<int> ids;
-  for (int id = 1; id <= all_nodes(setup); ++id) ids.push_back(id);
+  for (int id = 1; id <= node_count(setup); ++id) ids.push_back(id);
   if (setup.gateway) ids.push_back(Gateway::id);
   if (setup.controller) ids.push_back(Controller::id);
   return ids;
 }
 
-bool runs_at_first(const Setup& setup, int id) {
-  const bool is_spare = id > setup.nodes && id <= all_nodes(setup);
+bool starts_initially(const Setup& setup, int id) {
+  const bool is_spare = id > setup.nodes && id <= node_count(setup);
   return !is_spare || setup.serve.has_value();
 }
 
 /// Each node has two ports. Then come two ports for the gateway or the controller, and one for the
 /// operator.
 std::uint16_t port_of(const Setup& setup, int id) {
-  const int behind_nodes = setup.first_port + 2 * all_nodes(setup);
+  const int behind_nodes = setup.first_port + 2 * node_count(setup);
   const int port = id == Operator::id ? behind_nodes + 2
                    : is_member(id)    ? setup.first_port + id - 1
                                       : behind_nodes;
   return static_cast<std::uint16_t>(port);
 }
 
-std::uint16_t control_of(const Setup& setup, int id) {
-  const int behind = id == Operator::id ? 0 : is_member(id) ? all_nodes(setup) : 1;
+std::uint16_t control_port_of(const Setup& setup, int id) {
+  const int behind = id == Operator::id ? 0 : is_member(id) ? node_count(setup) : 1;
   return static_cast<std::uint16_t>(port_of(setup, id) + behind);
 }
 
@@ -133,10 +133,11 @@ std::vector<std::string> command_of(const Setup& setup, int id) {
     command.insert(command.end(), words.begin(), words.end());
   };
   if (id != Operator::id) add({"--id", std::to_string(id)});
-  add({"--control", std::to_string(control_of(setup, id))});
+  add({"--control", std::to_string(control_port_of(setup, id))});
   add({"--data", (setup.data / name_of(id)).string()});
   add(own_options(setup, id));
-  add(id == Operator::id ? address_options(setup, control_of) : address_options(setup, port_of));
+  add(id == Operator::id ? address_options(setup, control_port_of)
+                         : address_options(setup, port_of));
   return command;
 }
 
@@ -153,11 +154,11 @@ std::optional<std::uint16_t> taken_port(const Setup& setup) {
 
 /// Programs that do this at the same time begin at different places.
 void choose_ports(Setup& setup) {
-  constexpr int room = 32;  // ports
-  constexpr int endpoints = 800;
-  for (int position = getpid() % endpoints;; position = (position + 1) % endpoints) {
-    setup.first_port = static_cast<std::uint16_t>(4'000 + room * position);
-    const auto serve = static_cast<std::uint16_t>(setup.first_port + room - 9);
+  constexpr int ports_per_block = 32;
+  constexpr int block_count = 800;
+  for (int position = getpid() % block_count;; position = (position + 1) % block_count) {
+    setup.first_port = static_cast<std::uint16_t>(4'000 + ports_per_block * position);
+    const auto serve = static_cast<std::uint16_t>(setup.first_port + ports_per_block - 9);
     if (setup.serve) setup.serve = serve;
     if (setup.gateway && setup.gateway->port) setup.gateway->port = serve;
     if (!taken_port(setup)) return;
@@ -166,11 +167,11 @@ void choose_ports(Setup& setup) {
 
 void start(Fleet& fleet, const Setup& setup) {
   std::vector<int> ids = ids_of(setup);
-  std::erase_if(ids, [&](int id) { return !runs_at_first(setup, id); });
+  std::erase_if(ids, [&](int id) { return !starts_initially(setup, id); });
   for (const int id : ids) fleet.start(title_of(id), command_of(setup, id));
   for (const int id : ids) {
-    fleet.wait_for(control_of(setup, id));
-    if (setup.serve && is_member(id)) fleet.wait_for(serve_of(setup, id));
+    fleet.wait_for(control_port_of(setup, id));
+    if (setup.serve && is_member(id)) fleet.wait_for(serve_port_of(setup, id));
   }
 }
 

@@ -59,7 +59,7 @@ std::vector<int> ids_of(const Setup& setup);
 
 /// Whether the process runs from the start. A spare node does so only if it serves other programs.
 /// Otherwise, to start it is to let it join.
-bool runs_at_first(const Setup& setup, int id);
+bool starts_initially(const Setup& setup, int id);
 
 /// The name that people type: "1", "gateway".
 std::string name_of(int id);
@@ -69,7 +69,7 @@ std::string title_of(int id);
 
 /// The port for other nodes, and the one for people and tools.
 std::uint16_t port_of(const Setup& setup, int id);
-std::uint16_t control_of(const Setup& setup, int id);
+std::uint16_t control_port_of(const Setup& setup, int id);
 
 /// The command that starts a node or another process.
 std::vector<std::string> command_of(const Setup& setup, int id);

@@ -17,14 +17,14 @@ void Writer::write_size(std::size_t size) {
   write(&written, sizeof(written));
 }
 
-Reader::Reader(std::string_view in) : InputArchive(this), left_(in) {}
+Reader::Reader(std::string_view in) : InputArchive(this), remaining_(in) {}
 Reader::~Reader() = default;
 
 void Reader::read(void* data, std::size_t size) {
-  if (size > left_.size()) throw DecodeError("it ends too early");
+  if (size > remaining_.size()) throw DecodeError("it ends too early");
   if (size == 0) return;  // an empty container has no place to copy to
-  std::memcpy(data, left_.data(), size);
-  left_.remove_prefix(size);
+  std::memcpy(data, remaining_.data(), size);
+  remaining_.remove_prefix(size);
 }
 
 bool Reader::read_bool() {
@@ -37,7 +37,7 @@ bool Reader::read_bool() {
 std::size_t Reader::read_size() {
   std::uint32_t size = 0;
   read(&size, sizeof(size));
-  if (size > left_.size()) throw DecodeError("it ends too early");
+  if (size > remaining_.size()) throw DecodeError("it ends too early");
   return size;
 }
 

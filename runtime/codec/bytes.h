@@ -65,7 +65,7 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
 
   template <class... T>
   Writer& operator()(const T&... values) {
-    (add(values), ...);
+    (encode_value(values), ...);
     return *this;
   }
 
@@ -74,40 +74,40 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
 
  private:
   template <class T>
-  void add(const T& value) {
+  void encode_value(const T& value) {
     if constexpr (Number<T>) {
       write(&value, sizeof(value));
     } else if constexpr (SerializesItself<T, Writer>) {
       const_cast<T&>(value).serialize(*this);  // it reads here, but serialize() has no const
     } else if constexpr (EncodedByFields<T>) {
-      with_fields(value, [this](const auto&... fields) { this->add_fields(fields...); });
+      with_fields(value, [this](const auto&... fields) { this->encode_fields(fields...); });
     } else if constexpr (Packed<T>) {
       write_size(value.size());
       write(value.data(), value.size() * sizeof(typename T::value_type));
     } else if constexpr (Container<T>) {
       write_size(value.size());
-      for (const auto& element : value) add<typename T::value_type>(element);
+      for (const auto& element : value) encode_value<typename T::value_type>(element);
     } else if constexpr (is_a<T, std::pair>) {
-      add(value.first);
-      add(value.second);
+      encode_value(value.first);
+      encode_value(value.second);
     } else if constexpr (is_a<T, std::optional>) {
-      add(!value.has_value());
-      if (value.has_value()) add(*value);
+      encode_value(!value.has_value());
+      if (value.has_value()) encode_value(*value);
     } else if constexpr (is_a<T, std::variant>) {
-      add(static_cast<std::uint8_t>(value.index()));
-      visit_one(value, [this](const auto& content) { this->add(content); });
+      encode_value(static_cast<std::uint8_t>(value.index()));
+      visit_one(value, [this](const auto& content) { this->encode_value(content); });
     } else {
       OutputArchive::operator()(value);
     }
   }
 
   template <class... T>
-  void add_fields(const T&... fields) {
-    (add(fields), ...);
+  void encode_fields(const T&... fields) {
+    (encode_value(fields), ...);
   }
-  void add_fields() { add('\0'); }  // an element of a container takes a byte at least
+  void encode_fields() { encode_value('\0'); }  // an element of a container takes a byte at least
 
-  void add(const Never&) {}
+  void encode_value(const Never&) {}
 
   Bytes& out_;
 };
@@ -121,7 +121,7 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
 
   template <class... T>
   Reader& operator()(T&&... values) {
-    (take(values), ...);
+    (decode_value(values), ...);
     return *this;
   }
 
@@ -131,11 +131,11 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
   /// Every element takes a byte at least, so a size that is larger than what is left is refused.
   std::size_t read_size();
 
-  std::size_t left() const { return left_.size(); }
+  std::size_t left() const { return remaining_.size(); }
 
  private:
   template <class T>
-  void take(T& value) {
+  void decode_value(T& value) {
     if constexpr (std::is_same_v<T, bool>) {
       value = read_bool();
     } else if constexpr (Number<T>) {
@@ -143,58 +143,58 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     } else if constexpr (SerializesItself<T, Reader>) {
       value.serialize(*this);
     } else if constexpr (EncodedByFields<T>) {
-      with_fields(value, [this](auto&... fields) { this->take_fields(fields...); });
+      with_fields(value, [this](auto&... fields) { this->decode_fields(fields...); });
     } else if constexpr (Packed<T>) {
       value.resize(read_size());
       read(value.data(), value.size() * sizeof(typename T::value_type));
     } else if constexpr (Container<T>) {
-      take_elements(value);
+      decode_elements(value);
     } else if constexpr (is_a<T, std::pair>) {
-      take(value.first);
-      take(value.second);
+      decode_value(value.first);
+      decode_value(value.second);
     } else if constexpr (is_a<T, std::optional>) {
       value.reset();
-      if (!read_bool()) take(value.emplace());
+      if (!read_bool()) decode_value(value.emplace());
     } else if constexpr (is_a<T, std::variant>) {
-      take_one_of(value);
+      decode_variant(value);
     } else {
       InputArchive::operator()(value);
     }
   }
 
   template <class... T>
-  void take_fields(T&... fields) {
-    (take(fields), ...);
+  void decode_fields(T&... fields) {
+    (decode_value(fields), ...);
   }
-  void take_fields() {
+  void decode_fields() {
     char nothing = 0;
-    take(nothing);
+    decode_value(nothing);
   }
 
   template <class T>
-  void take_elements(T& container) {
+  void decode_elements(T& container) {
     container.clear();
     for (std::size_t left = read_size(); left > 0; --left) {
       if constexpr (Map<T>) {
         typename T::key_type key;
         typename T::mapped_type mapped;
-        take(key);
-        take(mapped);
+        decode_value(key);
+        decode_value(mapped);
         container.emplace_hint(container.end(), std::move(key), std::move(mapped));
       } else {
         typename T::value_type element;
-        take(element);
+        decode_value(element);
         container.insert(container.end(), std::move(element));
       }
     }
   }
 
   template <class... Alternatives>
-  void take_one_of(std::variant<Alternatives...>& value) {
+  void decode_variant(std::variant<Alternatives...>& value) {
     std::uint8_t index = 0;
-    take(index);
+    decode_value(index);
     const auto try_each = [&]<std::size_t... I>(std::index_sequence<I...>) {
-      return ((index == I && take_alternative<I>(value)) || ...);
+      return ((index == I && decode_alternative<I>(value)) || ...);
     };
     if (!try_each(std::index_sequence_for<Alternatives...>())) {
       throw DecodeError("it is not in the list");
@@ -202,19 +202,19 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
   }
 
   template <std::size_t I, class Variant>
-  bool take_alternative(Variant& value) {
+  bool decode_alternative(Variant& value) {
     using T = std::variant_alternative_t<I, Variant>;
     if constexpr (std::is_same_v<T, Never>) {
       throw DecodeError("nobody has one");
     } else {
       static_assert(std::is_default_constructible_v<T>,
                     "what crosses a world needs a default constructor to be decoded into");
-      take(value.template emplace<I>());
+      decode_value(value.template emplace<I>());
       return true;
     }
   }
 
-  std::string_view left_;
+  std::string_view remaining_;
 };
 
 template <class Archive>
@@ -241,6 +241,19 @@ void decode(std::string_view bytes, T& into) {
     throw DecodeError(error.what());
   }
 }
+
+namespace codec {
+
+/// Like decode(), but returns false instead of throwing.
+template <class T>
+bool try_decode(std::string_view bytes, T& into) try {
+  octet::decode(bytes, into);
+  return true;
+} catch (const DecodeError&) {
+  return false;
+}
+
+}  // namespace codec
 
 }  // namespace octet
 

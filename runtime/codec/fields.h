@@ -16,7 +16,7 @@ namespace octet::codec {
 /// shown, and no field can be forgotten. Works for aggregates of up to 12 fields that are not
 /// arrays. The way is Boost.PFR's: structured bindings find the fields.
 
-struct Anything {
+struct AnyField {
   template <class T>
   operator T() const {
     std::abort();  // it only counts
@@ -24,8 +24,8 @@ struct Anything {
 };
 
 template <class T, std::size_t... I>
-constexpr bool is_made_of(std::index_sequence<I...>) {
-  return requires { T{(static_cast<void>(I), std::declval<Anything>())...}; };
+constexpr bool is_initializable(std::index_sequence<I...>) {
+  return requires { T{(static_cast<void>(I), std::declval<AnyField>())...}; };
 }
 
 constexpr std::size_t max_fields = 12;
@@ -33,8 +33,8 @@ constexpr std::size_t max_fields = 12;
 template <class T, std::size_t N = 0>
 constexpr std::size_t field_count() {
   static_assert(N <= max_fields, "a message may have 12 fields; group some in a struct");
-  if constexpr (N > max_fields || (is_made_of<T>(std::make_index_sequence<N>{}) &&
-                                   !is_made_of<T>(std::make_index_sequence<N + 1>{}))) {
+  if constexpr (N > max_fields || (is_initializable<T>(std::make_index_sequence<N>{}) &&
+                                   !is_initializable<T>(std::make_index_sequence<N + 1>{}))) {
     return N;
   } else {
     return field_count<T, N + 1>();

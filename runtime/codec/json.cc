@@ -12,11 +12,6 @@ namespace {
 
 constexpr std::string_view digits = "0123456789abcdef";
 
-}  // namespace
-
-namespace detail {
-namespace {
-
 template <class T>
 void append_number(std::string& out, T number) {
   if constexpr (std::is_floating_point_v<T>) {
@@ -30,6 +25,8 @@ void append_number(std::string& out, T number) {
 }
 
 }  // namespace
+
+namespace detail {
 
 void write_number(std::string& out, std::int64_t number) {
   append_number(out, number);

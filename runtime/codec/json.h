@@ -52,9 +52,9 @@ template <class T>
 concept Range = requires(const T& value) { value.begin(); };
 
 /// What a class with a serialize() shows, instead of a cereal archive.
-class Lister {
+class ArrayWriter {
  public:
-  explicit Lister(std::string& out) : out_(out) {}
+  explicit ArrayWriter(std::string& out) : out_(out) {}
 
   template <class... T>
   void operator()(const T&... values) {
@@ -148,17 +148,17 @@ void write_json(std::string& out, const T& value) {
     write_map(out, value);
   } else if constexpr (Range<T>) {
     write(out, "[");
-    Lister list(out);
+    ArrayWriter list(out);
     for (const auto& element : value) list(static_cast<const typename T::value_type&>(element));
     write(out, "]");
   } else if constexpr (is_a<T, std::pair> || is_a<T, std::tuple>) {
     write(out, "[");
-    std::apply(Lister(out), value);
+    std::apply(ArrayWriter(out), value);
     write(out, "]");
   } else {
     write(out, "[");
-    Lister lister(out);
-    const_cast<T&>(value).serialize(lister);
+    ArrayWriter writer(out);
+    const_cast<T&>(value).serialize(writer);
     write(out, "]");
   }
 }

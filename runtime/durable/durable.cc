@@ -16,7 +16,7 @@ using durable::ReplayEnvironment;
 using Kind = LoggedEvent::Kind;
 
 constexpr Duration resend_after = std::chrono::milliseconds(200);
-constexpr std::size_t max_at_a_time = 64;
+constexpr std::size_t max_retransmissions = 64;
 
 /// The first byte of a timer says whether it belongs to the inner node or to this one.
 constexpr char inner_timer = 'i';
@@ -38,7 +38,7 @@ class Durable final : public AnyNode {
 
   bool start(std::span<const Bytes> records, Environment& world,
              std::vector<AnyEffect>& effects) override {
-    if (records.empty()) return happen({.kind = Kind::start}, world, effects);
+    if (records.empty()) return handle({.kind = Kind::start}, world, effects);
     std::vector<AnyEffect> emitted;
     for (const Bytes& record : records) {
       if (!replay(record, world.id(), emitted)) return false;
@@ -52,13 +52,9 @@ class Durable final : public AnyNode {
   bool deliver(std::string_view message, NodeId from, Environment& world,
                std::vector<AnyEffect>& effects) override {
     Packet packet;
-    try {
-      decode(message, packet);
-    } catch (const DecodeError&) {
-      return false;
-    }
+    if (!codec::try_decode(message, packet)) return false;
     if (links_.is_next(from, packet)) {
-      happen({.kind = Kind::deliver, .from = from, .bytes = Bytes(message)}, world, effects);
+      handle({.kind = Kind::deliver, .from = from, .bytes = Bytes(message)}, world, effects);
     } else {
       links_.receive(from, packet);  // an acknowledgement may be forgotten in a crash
     }
@@ -73,16 +69,15 @@ class Durable final : public AnyNode {
       return true;
     }
     if (!timer.starts_with(inner_timer)) return false;
-    return happen({.kind = Kind::fire, .bytes = Bytes(timer.substr(1))}, world, effects);
+    return handle({.kind = Kind::fire, .bytes = Bytes(timer.substr(1))}, world, effects);
   }
 
   bool input(std::string_view input, Environment& world, std::vector<AnyEffect>& effects) override {
-    return happen({.kind = Kind::input, .bytes = Bytes(input)}, world, effects);
+    return handle({.kind = Kind::input, .bytes = Bytes(input)}, world, effects);
   }
 
   Bytes state() const override {
-    auto& self = const_cast<Durable&>(*this);  // serialize() reads
-    return encode(inner_->state()) + encode(self.links_) + encode(self.timers_) + encode(now_ns_) +
+    return encode(inner_->state()) + encode(links_) + encode(timers_) + encode(now_ns_) +
            encode(is_resend_set_);
   }
   bool equals(const AnyNode& other) const override {
@@ -114,19 +109,19 @@ class Durable final : public AnyNode {
   }
 
  private:
-  struct Span {
+  struct TimerRange {
     std::int64_t min_ns = 0;
     std::int64_t max_ns = 0;
   };
 
   /// Hands an event to the inner node. Its effects wait until the event is durable. False if the
   /// inner node cannot decode the event.
-  bool happen(LoggedEvent event, Environment& world, std::vector<AnyEffect>& effects) {
+  bool handle(LoggedEvent event, Environment& world, std::vector<AnyEffect>& effects) {
     ReplayEnvironment environment(world, event, now_ns_);
-    std::vector<AnyEffect> asked;
-    if (!dispatch(event, environment, asked)) return false;
+    std::vector<AnyEffect> inner_effects;
+    if (!dispatch(event, environment, inner_effects)) return false;
     effects.push_back({.kind = AnyEffect::Kind::persist, .bytes = encode(event)});
-    for (AnyEffect& effect : asked) perform(effect, &effects);
+    for (AnyEffect& effect : inner_effects) perform(effect, &effects);
     set_resend(effects);
     return true;
   }
@@ -136,9 +131,9 @@ class Durable final : public AnyNode {
       LoggedEvent event;
       decode(record, event);
       ReplayEnvironment environment(id, event);
-      std::vector<AnyEffect> asked;
-      if (!dispatch(event, environment, asked)) return false;
-      for (AnyEffect& effect : asked) {
+      std::vector<AnyEffect> inner_effects;
+      if (!dispatch(event, environment, inner_effects)) return false;
+      for (AnyEffect& effect : inner_effects) {
         perform(effect, nullptr);
         if (effect.kind == AnyEffect::Kind::emit) emitted.push_back(std::move(effect));
       }
@@ -148,28 +143,30 @@ class Durable final : public AnyNode {
     }
   }
 
-  bool dispatch(const LoggedEvent& event, Environment& world, std::vector<AnyEffect>& asked) {
+  bool dispatch(const LoggedEvent& event, Environment& world,
+                std::vector<AnyEffect>& inner_effects) {
     now_ns_ = event.now_ns;
     switch (event.kind) {
       case Kind::start:
-        return inner_->start({}, world, asked);
+        return inner_->start({}, world, inner_effects);
       case Kind::deliver:
-        return deliver_inside(event, world, asked);
+        return deliver_inside(event, world, inner_effects);
       case Kind::fire:
         timers_.erase(event.bytes);
-        return inner_->fire(event.bytes, world, asked);
+        return inner_->fire(event.bytes, world, inner_effects);
       case Kind::input:
-        return inner_->input(event.bytes, world, asked);
+        return inner_->input(event.bytes, world, inner_effects);
     }
     return false;
   }
 
   /// Drops bytes that are no message of the inner node. They use up their number on the link.
-  bool deliver_inside(const LoggedEvent& event, Environment& world, std::vector<AnyEffect>& asked) {
+  bool deliver_inside(const LoggedEvent& event, Environment& world,
+                      std::vector<AnyEffect>& inner_effects) {
     Packet packet;
     decode(event.bytes, packet);
     links_.receive(event.from, packet);
-    inner_->deliver(packet.content, event.from, world, asked);
+    inner_->deliver(packet.content, event.from, world, inner_effects);
     return true;
   }
 
@@ -182,7 +179,7 @@ class Durable final : public AnyNode {
         return;
       }
       case AnyEffect::Kind::set_timer: {
-        const Span span{effect.min.count(), effect.max.count()};
+        const TimerRange span{effect.min.count(), effect.max.count()};
         timers_[effect.bytes] = span;
         if (effects != nullptr) set_timer(effect.bytes, span, *effects);
         return;
@@ -202,7 +199,7 @@ class Durable final : public AnyNode {
   }
 
   void retransmit(std::vector<AnyEffect>& effects) {
-    for (const Links::Unsent& each : links_.unacknowledged(max_at_a_time)) {
+    for (const Links::Retransmission& each : links_.unacknowledged(max_retransmissions)) {
       send(each.to, each.packet, effects);
     }
     set_resend(effects);
@@ -212,7 +209,8 @@ class Durable final : public AnyNode {
     effects.push_back({.kind = AnyEffect::Kind::send, .to = to, .bytes = encode(packet)});
   }
 
-  static void set_timer(const Bytes& timer, const Span& span, std::vector<AnyEffect>& effects) {
+  static void set_timer(const Bytes& timer, const TimerRange& span,
+                        std::vector<AnyEffect>& effects) {
     effects.push_back({.kind = AnyEffect::Kind::set_timer,
                        .min = Duration(span.min_ns),
                        .max = Duration(span.max_ns),
@@ -230,8 +228,8 @@ class Durable final : public AnyNode {
 
   std::unique_ptr<AnyNode> inner_;
   Links links_;
-  std::map<Bytes, Span> timers_;  // set by the inner node
-  std::int64_t now_ns_ = 0;       // time of the last event
+  std::map<Bytes, TimerRange> timers_;  // set by the inner node
+  std::int64_t now_ns_ = 0;             // time of the last event
   bool is_resend_set_ = false;
 };
 

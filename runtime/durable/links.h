@@ -33,27 +33,27 @@ class Links {
   /// Returns a packet that acknowledges all messages received from this node.
   Packet acknowledgement(NodeId to) const;
 
-  struct Unsent {
+  struct Retransmission {
     NodeId to;
     Packet packet;
   };
   /// The messages to send again, at most `max` for each node.
-  std::vector<Unsent> unacknowledged(std::size_t max) const;
+  std::vector<Retransmission> unacknowledged(std::size_t max) const;
   bool is_all_acknowledged() const;
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(ends_);
+    archive(peers_);
   }
 
  private:
-  struct End {
+  struct Peer {
     std::uint64_t sent = 0;
     std::uint64_t received = 0;
     std::deque<Bytes> waiting = {};  // not acknowledged; the last one has the number `sent`
   };
 
-  std::map<NodeId, End> ends_;
+  std::map<NodeId, Peer> peers_;
 };
 
 }  // namespace octet::durable

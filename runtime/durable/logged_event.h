@@ -9,7 +9,7 @@
 namespace octet::durable {
 
 /// An event of the inner node with everything that its handler depended on, clocks and random
-/// choices included. The same happening always has the same effects.
+/// choices included. The same event always has the same effects.
 struct LoggedEvent {
   enum class Kind : std::uint8_t { start, deliver, fire, input };
 

@@ -1,6 +1,5 @@
-#include <charconv>
-
 #include "runtime/examples/ping.h"
+#include "runtime/parse.h"
 #include "runtime/tcp/process.h"
 #include "runtime/type_erasure/erased_node.h"
 
@@ -14,11 +13,9 @@ using namespace octet::examples::ping;
 std::optional<Bytes> parse_input(std::string_view line) {
   constexpr std::string_view ask = "ask ";
   if (!line.starts_with(ask)) return std::nullopt;
-  line.remove_prefix(ask.size());
-  std::uint32_t whom = 0;
-  const auto [end, error] = std::from_chars(line.data(), line.data() + line.size(), whom);
-  if (error != std::errc() || end != line.data() + line.size()) return std::nullopt;
-  return encode(Protocol::Input(Ask{whom}));
+  const auto peer = to_integer<std::uint32_t>(line.substr(ask.size()));
+  if (!peer) return std::nullopt;
+  return encode(Protocol::Input(Ask{*peer}));
 }
 
 }  // namespace

@@ -21,7 +21,8 @@ struct Arguments {
 
 /// Repeats the smallest failing run and writes its trace.
 void write_trace(const Arguments& arguments, std::uint64_t seed, const Minimized& smallest) {
-  trace::Trace trace = traced(examples::primary_backup_at_work(seed, arguments.is_hasty), smallest);
+  trace::Trace trace =
+      traced(examples::primary_backup_experiment(seed, arguments.is_hasty), smallest);
   trace.title = "A primary and a hasty backup";
   std::ofstream out(arguments.trace);
   write_json_lines(out, trace);
@@ -31,7 +32,7 @@ void write_trace(const Arguments& arguments, std::uint64_t seed, const Minimized
 
 int run(const Arguments& arguments) {
   for (std::uint64_t seed = arguments.seed; seed < arguments.seed + arguments.seeds; ++seed) {
-    const Minimized result = minimize(examples::primary_backup_at_work(seed, arguments.is_hasty),
+    const Minimized result = minimize(examples::primary_backup_experiment(seed, arguments.is_hasty),
                                       examples::fault_schedule(seed));
     if (result.property.empty()) continue;
     std::printf("seed %llu, after %zu runs: %s\n", static_cast<unsigned long long>(seed),

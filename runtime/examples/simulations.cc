@@ -12,13 +12,13 @@ namespace {
 
 using primary_backup::Replica;
 
-std::string what_is_missing(const sim::World& world) {
+std::string check_backup(const sim::World& world) {
   if (!world.is_up(1) || !world.is_up(2)) return "";
   const std::size_t copied = world.view<Replica::View>(1).copied;
-  const std::size_t there = world.view<Replica::View>(2).log.size();
-  if (copied <= there) return "";
+  const std::size_t stored = world.view<Replica::View>(2).log.size();
+  if (copied <= stored) return "";
   return "the primary counts " + std::to_string(copied) + " entries on the backup, which has " +
-         std::to_string(there);
+         std::to_string(stored);
 }
 
 void play(sim::World& world, bool is_hasty) {
@@ -28,7 +28,7 @@ void play(sim::World& world, bool is_hasty) {
       return make_node(Replica({.primary = 1, .backup = 2, .is_hasty = is_hasty}));
     });
   }
-  world.always("what is counted is stored", [&world] { return what_is_missing(world); });
+  world.always("what is counted is stored", [&world] { return check_backup(world); });
   Application application(world, 1, 1);
   for (int i = 0; i < 20; ++i) {
     world.at(i * 500ms, [&application, i] { application.store("entry " + std::to_string(i)); });
@@ -38,7 +38,7 @@ void play(sim::World& world, bool is_hasty) {
 
 }  // namespace
 
-Experiment primary_backup_at_work(std::uint64_t seed, bool is_hasty) {
+Experiment primary_backup_experiment(std::uint64_t seed, bool is_hasty) {
   return {.seed = seed,
           .options = {.network = {.loss = 10_percent,
                                   .duplication = 10_percent,
@@ -49,7 +49,7 @@ Experiment primary_backup_at_work(std::uint64_t seed, bool is_hasty) {
 sim::Plan fault_schedule(std::uint64_t seed) {
   return sim::draw_plan(seed, {.nodes = {1, 2},
                                .crashes = 10,
-                               .torn_handlers = 10,
+                               .handler_crashes = 10,
                                .pauses = 5,
                                .cuts = 5,
                                .partitions = 5,

@@ -16,7 +16,7 @@
 namespace octet::http {
 namespace {
 
-bool can_repeat(const Request& request) {
+bool is_idempotent(const Request& request) {
   return request.method == "GET" || request.method == "HEAD";
 }
 
@@ -27,7 +27,7 @@ std::string serialize(const Request& request) {
   for (const auto& [name, value] : request.headers) {
     fmt::format_to(std::back_inserter(text), "{}: {}\r\n", name, value);
   }
-  if (!can_repeat(request)) text += "Connection: close\r\n";
+  if (!is_idempotent(request)) text += "Connection: close\r\n";
   if (!request.body.empty()) {
     fmt::format_to(std::back_inserter(text), "Content-Length: {}\r\n", request.body.size());
   }
@@ -41,7 +41,7 @@ asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
                                                      Clock::duration timeout) {
   const std::string text = serialize(request);
   Timer deadline(io_, timeout);
-  while (can_repeat(request) && !idle_.empty()) {
+  while (is_idempotent(request) && !idle_.empty()) {
     const Socket socket = std::exchange(idle_.back(), nullptr);
     idle_.pop_back();
     deadline.async_wait([socket](asio::error_code cancelled) {

@@ -91,8 +91,7 @@ class Reader {
 
   parser::State parser_;
   std::size_t max_head_;
-  std::string
-      text_;  // the target, and names and values of the headers, without anything between them
+  std::string text_;  // the target, and the names and values of the headers, concatenated
   std::size_t target_end_ = 0;
   std::vector<Ends> ends_;
   Head head_;

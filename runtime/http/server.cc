@@ -42,7 +42,7 @@ Request request_of(const Head& head, std::string body) {
 
 /// The status that refuses a request, as soon as it is known that the server does not want the rest
 /// of it. Nothing so far: 0.
-unsigned refusal_of(const Reader& request, std::size_t body_size) {
+unsigned error_status_of(const Reader& request, std::size_t body_size) {
   if (request.is_broken()) return 400;
   if (!request.has_head()) return 0;
   const std::string_view* const coding = request.head().find("Transfer-Encoding");
@@ -51,7 +51,7 @@ unsigned refusal_of(const Reader& request, std::size_t body_size) {
 }
 
 /// Whether the client sends its body only after the server has asked for it (RFC 9110, §10.1.1).
-bool waits_for_server(const Head& request) {
+bool expects_continue(const Head& request) {
   const std::string_view* const expected = request.find("Expect");
   return expected != nullptr && is_same(*expected, "100-continue") && !request.is_http_1_0;
 }
@@ -78,7 +78,7 @@ asio::awaitable<asio::error_code> send(tcp::socket& socket, std::string_view tex
   co_return error;
 }
 
-asio::awaitable<void> skip_rest(tcp::socket& socket) {
+asio::awaitable<void> drain(tcp::socket& socket) {
   asio::error_code error;
   std::array<char, 16 << 10> rest;
   while (!error) {
@@ -89,12 +89,12 @@ asio::awaitable<void> skip_rest(tcp::socket& socket) {
 
 /// Ends a connection. To close a socket with unread bytes sends a reset, and a reset can destroy
 /// the response. So this reads what the client still sends, for some time (RFC 9112, §9.6).
-asio::awaitable<void> finish(tcp::socket& socket) {
+asio::awaitable<void> lingering_close(tcp::socket& socket) {
   using asio::experimental::awaitable_operators::operator||;
   asio::error_code ignored;  // the client may be gone
   socket.shutdown(tcp::socket::shutdown_send, ignored);
   Timer deadline(socket.get_executor(), close_timeout);
-  co_await (skip_rest(socket) || deadline.async_wait(asio::use_awaitable));
+  co_await (drain(socket) || deadline.async_wait(asio::use_awaitable));
 }
 
 /// A handler that throws has met an invalid request or a broken backend. The other clients go on.
@@ -134,10 +134,10 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
     }
     const bool had_head = reader.has_head();
     bytes.remove_prefix(reader.feed(bytes, &body));
-    const unsigned refusal = refusal_of(reader, body.size());
+    const unsigned refusal = error_status_of(reader, body.size());
     if (refusal == 0 && !reader.is_complete()) {
-      const bool has_to_ask = !had_head && reader.has_head() && waits_for_server(reader.head());
-      if (has_to_ask) error = co_await send(socket, "HTTP/1.1 100 Continue\r\n\r\n");
+      const bool sends_continue = !had_head && reader.has_head() && expects_continue(reader.head());
+      if (sends_continue) error = co_await send(socket, "HTTP/1.1 100 Continue\r\n\r\n");
       continue;
     }
     Response response;
@@ -150,7 +150,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
     const bool closes = refusal != 0 || !reader.head().keeps_alive;
     const std::string text = serialize(response, reader.head(), closes);
     error = co_await send(socket, text);
-    if (closes) co_return co_await finish(socket);
+    if (closes) co_return co_await lingering_close(socket);
     reader.next();
   }
 }

@@ -36,7 +36,7 @@ unsigned char* bytes_of(std::string& text) {
 }
 
 /// A hash of a secret and a text is a MAC, if the hash is BLAKE2 (RFC 7693).
-std::string code_of(std::string_view secret, std::string_view text) {
+std::string mac_of(std::string_view secret, std::string_view text) {
   if (is_simulated(secret)) return simulated_signature(secret, text);
   std::string code(crypto_generichash_BYTES_MIN, '\0');
   crypto_generichash(bytes_of(code), code.size(), bytes_of(text), text.size(), bytes_of(secret),
@@ -52,17 +52,17 @@ std::string make_secret(Signing signing, Random& random) {
   return secret;
 }
 
-struct Pair {
+struct KeyPair {
   std::string secret;
-  std::string public_keys;
+  std::string public_key;
 };
 
-Pair make_pair(Signing signing, Random& random) {
+KeyPair make_key_pair(Signing signing, Random& random) {
   const std::string seed = make_secret(signing, random);
   if (signing == Signing::simulated) return {seed, seed};
-  Pair keys{std::string(crypto_sign_ed25519_SECRETKEYBYTES, '\0'),
-            std::string(crypto_sign_ed25519_PUBLICKEYBYTES, '\0')};
-  crypto_sign_ed25519_seed_keypair(bytes_of(keys.public_keys), bytes_of(keys.secret),
+  KeyPair keys{std::string(crypto_sign_ed25519_SECRETKEYBYTES, '\0'),
+               std::string(crypto_sign_ed25519_PUBLICKEYBYTES, '\0')};
+  crypto_sign_ed25519_seed_keypair(bytes_of(keys.public_key), bytes_of(keys.secret),
                                    bytes_of(seed));
   return keys;
 }
@@ -92,7 +92,7 @@ Authenticator Keys::authenticate_text(std::string_view text,
   Authenticator codes;
   for (const NodeId reader : readers) {
     const auto shared = shared_.find(reader);
-    if (shared != shared_.end()) codes.bytes += code_of(shared->second.writing, text);
+    if (shared != shared_.end()) codes.bytes += mac_of(shared->second.writing, text);
   }
   return codes;
 }
@@ -100,21 +100,21 @@ Authenticator Keys::authenticate_text(std::string_view text,
 bool Keys::is_authentic_text(std::string_view text, NodeId by, const Authenticator& codes) const {
   const auto shared = shared_.find(by);
   return shared != shared_.end() &&
-         codes.bytes.find(code_of(shared->second.reading, text)) != std::string::npos;
+         codes.bytes.find(mac_of(shared->second.reading, text)) != std::string::npos;
 }
 
 Keys Keys::impersonating(const std::vector<NodeId>& others) const {
-  std::string public_keys = secret_;
+  std::string public_key = secret_;
   if (!is_simulated(secret_)) {
-    public_keys.resize(crypto_sign_ed25519_PUBLICKEYBYTES);
-    crypto_sign_ed25519_sk_to_pk(bytes_of(public_keys), bytes_of(std::string_view(secret_)));
+    public_key.resize(crypto_sign_ed25519_PUBLICKEYBYTES);
+    crypto_sign_ed25519_sk_to_pk(bytes_of(public_key), bytes_of(std::string_view(secret_)));
   }
   // Only the secret that a node shares with itself is the same in both directions.
   const auto own = std::ranges::find_if(
       shared_, [](const auto& entry) { return entry.second.writing == entry.second.reading; });
   Keys keys = *this;
   for (const NodeId other : others) {
-    keys.public_keys_[other] = public_keys;
+    keys.public_keys_[other] = public_key;
     if (own != shared_.end()) keys.shared_[other].reading = own->second.writing;
   }
   return keys;
@@ -126,9 +126,9 @@ std::map<NodeId, Keys> make_keys(const std::vector<NodeId>& nodes, Signing signi
   std::map<NodeId, std::string> secret;
   std::map<NodeId, std::string> public_keys;
   for (const NodeId node : nodes) {
-    Pair keys = make_pair(signing, random);
+    KeyPair keys = make_key_pair(signing, random);
     secret[node] = std::move(keys.secret);
-    public_keys[node] = std::move(keys.public_keys);
+    public_keys[node] = std::move(keys.public_key);
   }
   std::map<NodeId, std::map<NodeId, Keys::Shared>> shared;
   for (const NodeId writer : nodes) {

@@ -25,14 +25,14 @@ bool are_equal(const AnyNode& one, const AnyNode& other) {
   return call(one, "operator==", [&] { return one.equals(other); });
 }
 
-void must_be_equal(const AnyNode& known, const AnyNode& node) {
+void check_equal(const AnyNode& known, const AnyNode& node) {
   if (are_equal(node, known)) return;
   throw Violation("serialize() of " + std::string(node.class_name()) +
                   " forgets a field: two states of the node differ by == and have the same "
                   "state(), so the model checker would merge them");
 }
 
-void copy_must_be_the_same(const AnyNode& node, const Bytes& state) {
+void check_copy(const AnyNode& node, const Bytes& state) {
   const auto copy = call(node, "the copy constructor", [&] { return node.clone(); });
   if (state_of(*copy) == state && are_equal(*copy, node)) return;
   throw Violation("a copy of " + std::string(node.class_name()) +
@@ -46,11 +46,11 @@ Id NodeStates::id_of(Id index, std::unique_ptr<AnyNode> node) {
   // Nodes may be configured differently, and state() need not say how.
   const Id id = states_.id_of(encode(index) + state);
   if (id < known_.size()) {
-    must_be_equal(*known_[id].node, *node);
+    check_equal(*known_[id].node, *node);
     return id;
   }
   known_.push_back({.node = std::move(node)});
-  copy_must_be_the_same(*known_[id].node, state);
+  check_copy(*known_[id].node, state);
   return id;
 }
 

@@ -55,14 +55,14 @@ class BreadthFirst {
 
   Result run() {
     const End end = visit_all();
-    const bool lacks_choices = end == End::exhausted && transitions_.left_choices_out();
+    const bool lacks_choices = end == End::exhausted && transitions_.truncated_choices();
     result_.end = lacks_choices ? End::max_choices : end;
     return std::move(result_);
   }
 
  private:
   End visit_all() {
-    if (const auto end = open()) return *end;
+    if (const auto end = replay_prefix()) return *end;
     const Id root = visited_.insert({.fingerprint = state_.fingerprint()}).number;
     if (const auto end = visit(root, state_, 0)) return end_at(path_to_root_, *end);
 
@@ -76,19 +76,19 @@ class BreadthFirst {
   }
 
   /// Takes the events of the model's prefix. Afterwards state_ is the root.
-  std::optional<End> open() {
-    state_ = before_the_start();
+  std::optional<End> replay_prefix() {
+    state_ = initial_state();
     for (const Event& event : catalogue_.model.prefix) {
-      transitions_.list(state_, all_);
-      const auto found = std::ranges::find(all_, event, [&](const Transition& transition) {
+      transitions_.list(state_, enabled_);
+      const auto found = std::ranges::find(enabled_, event, [&](const Transition& transition) {
         return transitions_.event(transition);
       });
-      if (found == all_.end()) {
+      if (found == enabled_.end()) {
         result_.violation = "step " + std::to_string(path_to_root_.size() + 1) +
                             " of the prefix cannot be taken; the steps before it can";
         return end_at(path_to_root_, End::prefix);
       }
-      path_to_root_.push_back(static_cast<Id>(found - all_.begin()));
+      path_to_root_.push_back(static_cast<Id>(found - enabled_.begin()));
       if (const auto* failure = transitions_.failure(*found))
         return fail_at(path_to_root_, *failure);
       transitions_.take(*found, state_, next_);
@@ -97,7 +97,7 @@ class BreadthFirst {
     return std::nullopt;
   }
 
-  State before_the_start() {
+  State initial_state() {
     const Model& model = catalogue_.model;
     std::vector<Id> hosts;
     for (Id index = 0; index < model.nodes.size(); ++index) {
@@ -114,12 +114,12 @@ class BreadthFirst {
   /// Takes every transition from the next state of the frontier to this level.
   std::optional<End> expand(std::size_t level) {
     const Id number = frontier_.pop(state_);
-    transitions_.list(state_, all_);
-    for (Id i = 0; i < all_.size(); ++i) {
-      if (const auto* failure = transitions_.failure(all_[i])) {
+    transitions_.list(state_, enabled_);
+    for (Id i = 0; i < enabled_.size(); ++i) {
+      if (const auto* failure = transitions_.failure(enabled_[i])) {
         return fail_at(path_to(number, i), *failure);
       }
-      transitions_.take(all_[i], state_, next_);
+      transitions_.take(enabled_[i], state_, next_);
       ++result_.transitions;
       const auto found =
           visited_.insert({.fingerprint = next_.fingerprint(), .parent = number, .transition = i});
@@ -135,7 +135,7 @@ class BreadthFirst {
   std::optional<End> visit(Id number, const State& state, std::size_t level) try {
     if (level >= start_) {
       const Snapshot snapshot(catalogue_, state);
-      if (const auto end = end_here(snapshot, level - start_)) return end;
+      if (const auto end = check_state(snapshot, level - start_)) return end;
       if (is_pruned(snapshot) && level > 0) {
         ++result_.pruned;
         return std::nullopt;
@@ -149,20 +149,20 @@ class BreadthFirst {
     return End::violation;
   }
 
-  std::optional<End> end_here(const Snapshot& snapshot, std::size_t depth) {
+  std::optional<End> check_state(const Snapshot& snapshot, std::size_t depth) {
     if (result_.states == bounds_.max_states) return End::max_states;
     ++result_.states;
     result_.depth = std::max(result_.depth, depth);
     result_.states_by_depth.resize(result_.depth + 1);
     ++result_.states_by_depth[depth];
-    if (is_broken(snapshot)) return End::violation;
+    if (violates_invariant(snapshot)) return End::violation;
     if (unreached_ == 0) return std::nullopt;
     note_goals(snapshot, depth);
     const bool is_over = bounds_.until_goals && unreached_ == 0;
     return is_over ? std::optional(End::goals) : std::nullopt;
   }
 
-  bool is_broken(const Snapshot& snapshot) {
+  bool violates_invariant(const Snapshot& snapshot) {
     for (const auto& invariant : catalogue_.model.invariants) {
       const Description broken = guarded([&] { return invariant.broken(snapshot); },
                                          [&] { return "the invariant " + quoted(invariant.name); });
@@ -194,8 +194,8 @@ class BreadthFirst {
   End end_at_last_level() {
     while (!frontier_.empty()) {
       frontier_.pop(state_);
-      transitions_.list(state_, all_);
-      for (const Transition& transition : all_) {
+      transitions_.list(state_, enabled_);
+      for (const Transition& transition : enabled_) {
         if (transitions_.failure(transition) != nullptr) return End::max_depth;
         transitions_.take(transition, state_, next_);
         if (!visited_.contains(next_.fingerprint())) return End::max_depth;
@@ -223,7 +223,7 @@ class BreadthFirst {
   /// the path once more, since the model checker keeps no states.
   End end_at(const Path& path, End end) {
     if (end == End::max_states) return end;
-    State state = before_the_start();
+    State state = initial_state();
     State next;
     std::vector<Transition> all;
     for (const Id index : path) {
@@ -253,7 +253,7 @@ class BreadthFirst {
   std::uint64_t queued_ = 0;  // states of the next level
   State state_;
   State next_;
-  std::vector<Transition> all_;  // of state_
+  std::vector<Transition> enabled_;  // of state_
   Result result_;
 };
 

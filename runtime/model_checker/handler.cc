@@ -121,9 +121,10 @@ Choices::Choices(const Host& host, const Event& event)
 
 std::uint64_t Choices::choose(std::uint64_t options) {
   if (options == 0) throw std::invalid_argument("choose(0) leaves nothing to choose from");
-  if (asked_ == max_choices_of_one_run) throw std::length_error("choose() 1000 times, and again");
-  if (asked_ == choices_.size()) choices_.push_back({0, options});
-  return choices_[asked_++].taken;
+  if (position_ == max_choices_of_one_run)
+    throw std::length_error("choose() 1000 times, and again");
+  if (position_ == choices_.size()) choices_.push_back({0, options});
+  return choices_[position_++].taken;
 }
 
 std::vector<std::uint64_t> Choices::taken() const {
@@ -135,7 +136,7 @@ std::vector<std::uint64_t> Choices::taken() const {
 /// Counts up; the last choice changes fastest. Later choices are forgotten, since the handler may
 /// ask differently after another value.
 bool Choices::next() {
-  asked_ = 0;
+  position_ = 0;
   while (!choices_.empty() && choices_.back().taken + 1 >= choices_.back().options) {
     choices_.pop_back();
   }
@@ -161,7 +162,7 @@ Run run_handler(const Catalogue& catalogue, const Host& host, const Event& event
   return run;
 }
 
-Host begun(Host host, const Event& event, Catalogue& catalogue) {
+Host begin_event(Host host, const Event& event, Catalogue& catalogue) {
   host.clock += event.late_by;
   if (event.kind == Kind::fire) host.cancel_timer(catalogue.bytes.id_of(event.bytes));
   if (event.is_answer) {

@@ -67,7 +67,7 @@ class Choices : public Environment {
   NodeId id_;
   Time now_;
   std::vector<Choice> choices_;
-  std::size_t asked_ = 0;
+  std::size_t position_ = 0;
 };
 
 /// What a handler did.
@@ -84,7 +84,7 @@ Run run_handler(const Catalogue& catalogue, const Host& host, const Event& event
 
 /// The host when the event has begun and its handler has not run: the timer is no longer set, the
 /// input is given.
-Host begun(Host host, const Event& event, Catalogue& catalogue);
+Host begin_event(Host host, const Event& event, Catalogue& catalogue);
 
 /// Performs a handler's effects on its host, in order, and appends the messages to `sent`. Messages
 /// to nodes that the model does not have disappear.

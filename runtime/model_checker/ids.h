@@ -61,10 +61,10 @@ constexpr std::uint64_t mixed(std::uint64_t value) {
 /// one id is therefore one addition, and the order of ids does not matter.
 struct Fingerprint {
   /// Equal ids of different kinds have different fingerprints.
-  enum class Of : std::uint8_t { host = 1, message, budgets };
+  enum class Kind : std::uint8_t { host = 1, message, budgets };
 
   constexpr Fingerprint() = default;
-  constexpr Fingerprint(Of kind, Id id) {
+  constexpr Fingerprint(Kind kind, Id id) {
     const std::uint64_t value = static_cast<std::uint64_t>(kind) << 32 | id;
     first = mixed(value * 0x9e3779b97f4a7c15);
     second = mixed(value * 0xd1342543de82ef95);

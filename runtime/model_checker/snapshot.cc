@@ -42,10 +42,10 @@ const std::any& Snapshot::any_view(NodeId node) const {
   return catalogue_.nodes.view(host_of(catalogue_, state_, node).node);
 }
 
-std::vector<std::string_view> Snapshot::encoded(NodeId node, Kept kept) const {
+std::vector<std::string_view> Snapshot::encoded(NodeId node, Field field) const {
   const Host& host = host_of(catalogue_, state_, node);
   std::vector<std::string_view> all;
-  if (kept == Kept::records) {
+  if (field == Field::records) {
     for (const Id id : host.records) all.push_back(catalogue_.record(id));
   } else {
     for (const Id id : host.outputs) all.push_back(catalogue_.bytes[id]);
@@ -53,11 +53,11 @@ std::vector<std::string_view> Snapshot::encoded(NodeId node, Kept kept) const {
   return all;
 }
 
-std::any& Snapshot::memory(NodeId node, Kept kept) const {
+std::any& Snapshot::cache(NodeId node, Field field) const {
   const Id host = host_id(catalogue_, state_, node);
   if (host >= catalogue_.decoded.size()) catalogue_.decoded.resize(host + 1);
   Catalogue::Decoded& decoded = catalogue_.decoded[host];
-  return kept == Kept::outputs ? decoded.outputs : decoded.records;
+  return field == Field::outputs ? decoded.outputs : decoded.records;
 }
 
 }  // namespace octet::model_checker

@@ -38,35 +38,35 @@ class Snapshot {
   /// Everything that the node has emitted, in order, including before its crashes.
   template <class Output>
   const std::vector<Output>& outputs(NodeId node) const {
-    return decoded<Output>(node, Kept::outputs);
+    return decoded<Output>(node, Field::outputs);
   }
 
   /// The records on the node's disk, in order.
   template <class Record>
   const std::vector<Record>& records(NodeId node) const {
-    return decoded<Record>(node, Kept::records);
+    return decoded<Record>(node, Field::records);
   }
 
   std::vector<InFlight> messages() const;
 
  private:
-  enum class Kept { outputs, records };
+  enum class Field { outputs, records };
 
   const std::any& any_view(NodeId node) const;
-  std::vector<std::string_view> encoded(NodeId node, Kept kept) const;
-  std::any& memory(NodeId node, Kept kept) const;
+  std::vector<std::string_view> encoded(NodeId node, Field field) const;
+  std::any& cache(NodeId node, Field field) const;
 
   template <class T>
-  const std::vector<T>& decoded(NodeId node, Kept kept) const {
-    std::any& memory = this->memory(node, kept);
-    if (!memory.has_value()) {
+  const std::vector<T>& decoded(NodeId node, Field field) const {
+    std::any& cache = this->cache(node, field);
+    if (!cache.has_value()) {
       std::vector<T> values;
-      for (const std::string_view bytes : encoded(node, kept)) {
+      for (const std::string_view bytes : encoded(node, field)) {
         decode(bytes, values.emplace_back());
       }
-      memory = std::move(values);
+      cache = std::move(values);
     }
-    return std::any_cast<const std::vector<T>&>(memory);
+    return std::any_cast<const std::vector<T>&>(cache);
   }
 
   Catalogue& catalogue_;

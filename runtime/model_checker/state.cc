@@ -12,7 +12,7 @@ Id word(const Budgets& budgets) {
   return static_cast<Id>(budgets.crashes | budgets.losses << 8 | budgets.duplicates << 16);
 }
 
-Budgets budgets_of(Id word) {
+Budgets unpack_budgets(Id word) {
   const auto byte = [&](int shift) { return static_cast<std::uint8_t>(word >> shift); };
   return {.crashes = byte(0), .losses = byte(8), .duplicates = byte(16)};
 }
@@ -44,34 +44,34 @@ void Host::take_answer(Id input) {
 }
 
 State::State(std::vector<Id> hosts, Budgets budgets) : hosts_(std::move(hosts)), budgets_(budgets) {
-  for (const Id host : hosts_) fingerprint_ += {Fingerprint::Of::host, host};
-  fingerprint_ += {Fingerprint::Of::budgets, word(budgets_)};
+  for (const Id host : hosts_) fingerprint_ += {Fingerprint::Kind::host, host};
+  fingerprint_ += {Fingerprint::Kind::budgets, word(budgets_)};
 }
 
 void State::set_host(Id index, Id host) {
-  fingerprint_ -= {Fingerprint::Of::host, hosts_[index]};
+  fingerprint_ -= {Fingerprint::Kind::host, hosts_[index]};
   hosts_[index] = host;
-  fingerprint_ += {Fingerprint::Of::host, host};
+  fingerprint_ += {Fingerprint::Kind::host, host};
 }
 
 void State::set_budgets(Budgets budgets) {
-  fingerprint_ -= {Fingerprint::Of::budgets, word(budgets_)};
+  fingerprint_ -= {Fingerprint::Kind::budgets, word(budgets_)};
   budgets_ = budgets;
-  fingerprint_ += {Fingerprint::Of::budgets, word(budgets_)};
+  fingerprint_ += {Fingerprint::Kind::budgets, word(budgets_)};
 }
 
 void State::add_message(Id message, std::size_t max_copies) {
   const auto [first, last] = std::equal_range(messages_.begin(), messages_.end(), message);
   if (static_cast<std::size_t>(last - first) >= max_copies) return;
   messages_.insert(last, message);
-  fingerprint_ += {Fingerprint::Of::message, message};
+  fingerprint_ += {Fingerprint::Kind::message, message};
 }
 
 void State::remove_message(Id message) {
   const auto found = std::lower_bound(messages_.begin(), messages_.end(), message);
   OCTET_CHECK(found != messages_.end() && *found == message, "what arrives was in flight");
   messages_.erase(found);
-  fingerprint_ -= {Fingerprint::Of::message, message};
+  fingerprint_ -= {Fingerprint::Kind::message, message};
 }
 
 Visited::Found Visited::insert(const Known& state) {
@@ -116,7 +116,7 @@ Id Frontier::pop(State& into) {
   const Id number = pop_word();
   const Id host_count = pop_word();
   const Id message_count = pop_word();
-  const Budgets budgets = budgets_of(pop_word());
+  const Budgets budgets = unpack_budgets(pop_word());
   std::vector<Id> hosts(host_count);
   std::generate(hosts.begin(), hosts.end(), [&] { return pop_word(); });
   into = State(std::move(hosts), budgets);

@@ -131,7 +131,7 @@ void Replay::run(const Event& event) {
     return;
   }
   if (!run.is_decoded) entries_[handler - 1].kind = Kind::undecodable;
-  host = begun(host, event, catalogue_);
+  host = begin_event(host, event, catalogue_);
   const std::size_t performed = event.crash_after.value_or(run.effects.size());
   for (std::size_t i = 0; i < performed; ++i) perform(run.effects[i], event.node, handler);
   if (event.crash_after) crash(event, run.effects);

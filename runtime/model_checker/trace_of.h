@@ -9,7 +9,7 @@ namespace octet::model_checker {
 /// that was searched. The caller adds the title.
 ///
 /// - Nothing takes time in the model checker, so each event gets a second: event 4 of the
-/// counterexample is at 4 s.
+///   counterexample is at 4 s.
 /// - Records are durable at once.
 /// - The plan lists the faults. The witnesses of a violation are the faults and the last event,
 ///   since a shortest run has no fault that it does not need.

@@ -7,12 +7,11 @@ namespace {
 
 using Kind = Event::Kind;
 
-constexpr std::uint32_t latest =
-    20'000;  // milliseconds; longer than any timeout in the model checker
+constexpr std::uint32_t max_late_ms = 20'000;  // longer than any timeout in the model checker
 
 /// Whether the handler did nothing that another node or the disk could notice, and set no other
 /// timer.
-bool only_waits(const Run& run, const Event& event) {
+bool only_rearms_timer(const Run& run, const Event& event) {
   return run.failure.empty() && std::ranges::all_of(run.effects, [&](const AnyEffect& effect) {
            return effect.kind == AnyEffect::Kind::set_timer && effect.bytes == event.bytes;
          });
@@ -26,17 +25,17 @@ void Transitions::list(const State& state, std::vector<Transition>& all) {
   const auto count = static_cast<Id>(state.hosts().size());
   for (Id index = 0; index < count; ++index) {
     const Host& host = catalogue_.hosts[state.host(index)];
-    if (host.status == Host::Status::unstarted) return list_own(state, index, all);
+    if (host.status == Host::Status::unstarted) return list_local(state, index, all);
   }
-  for (Id index = 0; index < count; ++index) list_own(state, index, all);
+  for (Id index = 0; index < count; ++index) list_local(state, index, all);
   Id last = none;
   for (const Id message : state.messages()) {
     if (std::exchange(last, message) != message) list_message(state, message, all);
   }
 }
 
-void Transitions::list_own(const State& state, Id index, std::vector<Transition>& all) {
-  append(own(state.host(index)), {.index = index}, state, all);
+void Transitions::list_local(const State& state, Id index, std::vector<Transition>& all) {
+  append(local_changes(state.host(index)), {.index = index}, state, all);
 }
 
 void Transitions::list_message(const State& state, Id message, std::vector<Transition>& all) {
@@ -93,14 +92,14 @@ Event Transitions::event(const Transition& transition) const {
           .bytes = catalogue_.bytes[lost.bytes]};
 }
 
-Range Transitions::own(Id host) {
-  if (host >= own_.size()) own_.resize(host + 1, {.first = none});
-  if (own_[host].first == none) {
+Range Transitions::local_changes(Id host) {
+  if (host >= local_changes_.size()) local_changes_.resize(host + 1, {.first = none});
+  if (local_changes_[host].first == none) {
     const std::size_t first = changes_.size();
-    add_own(catalogue_.hosts[host]);
-    own_[host] = since(first);
+    add_local(catalogue_.hosts[host]);
+    local_changes_[host] = since(first);
   }
-  return own_[host];
+  return local_changes_[host];
 }
 
 Range Transitions::delivery(Id host, Id message) {
@@ -115,7 +114,7 @@ Range Transitions::delivery(Id host, Id message) {
   return since(first);
 }
 
-void Transitions::add_own(const Host& host) {
+void Transitions::add_local(const Host& host) {
   const NodeId node = catalogue_.model.nodes[host.index];
   const auto bytes = [&](Id id) { return catalogue_.bytes[id]; };
   if (!host.is_up()) {
@@ -146,11 +145,11 @@ void Transitions::add_fire(const Host& before, Event event) {
   add_runs(before, event);
   const auto waits = [&] {
     Choices choices(before, event);
-    return only_waits(run_handler(catalogue_, before, event, choices), event);
+    return only_rearms_timer(run_handler(catalogue_, before, event, choices), event);
   };
   while (waits()) {
     event.late_by = std::max(10U, 2 * event.late_by);
-    if (event.late_by > latest) return;
+    if (event.late_by > max_late_ms) return;
   }
   if (event.late_by > 0) add_runs(before, event);
 }
@@ -165,12 +164,12 @@ void Transitions::add_runs(const Host& before, Event event) {
     add_crashes_in_run(before, event, run);
     if (!choices.next()) return;
   }
-  left_choices_out_ = true;
+  truncated_choices_ = true;
 }
 
 void Transitions::add_whole_run(const Host& before, const Event& event, Run& run) {
   if (!run.failure.empty()) return add_failure(event, run.failure);
-  Host host = begun(before, event, catalogue_);
+  Host host = begin_event(before, event, catalogue_);
   std::vector<Id> sent;
   perform(run.effects, host, sent, catalogue_);
   try {
@@ -188,7 +187,7 @@ void Transitions::add_whole_run(const Host& before, const Event& event, Run& run
 void Transitions::add_crashes_in_run(const Host& before, Event event, const Run& run) {
   if (catalogue_.model.max_crashes == 0 || event.kind == Kind::start) return;
   if (!run.failure.empty()) return;
-  Host host = begun(before, event, catalogue_);
+  Host host = begin_event(before, event, catalogue_);
   host.crash();
   std::vector<Id> sent;
   Id last = catalogue_.hosts.id_of(host);

@@ -98,7 +98,7 @@ class Transitions {
   }
 
   /// Some handler could run in more ways than `max_choices`. The lists lack the others.
-  bool left_choices_out() const { return left_choices_out_; }
+  bool truncated_choices() const { return truncated_choices_; }
 
  private:
   /// What an event does to a host.
@@ -115,18 +115,18 @@ class Transitions {
     return transition.change != none && changes_[transition.change].crashes;
   }
 
-  void list_own(const State& state, Id index, std::vector<Transition>& all);
+  void list_local(const State& state, Id index, std::vector<Transition>& all);
   void list_message(const State& state, Id message, std::vector<Transition>& all);
   void append(Range changes, Transition transition, const State& state,
               std::vector<Transition>& all) const;
 
   /// The changes by timers, inputs, a crash or a start of the node.
-  Range own(Id host);
+  Range local_changes(Id host);
 
   /// The changes by a message that arrives. The host must be up.
   Range delivery(Id host, Id message);
 
-  void add_own(const Host& before);
+  void add_local(const Host& before);
   void add_fire(const Host& before, Event event);
   void add_runs(const Host& before, Event event);
   void add_whole_run(const Host& before, const Event& event, Run& run);
@@ -137,11 +137,11 @@ class Transitions {
 
   Catalogue& catalogue_;
   std::size_t max_choices_;
-  bool left_choices_out_ = false;
+  bool truncated_choices_ = false;
   std::vector<HostChange> changes_;
   std::vector<Id> sent_;
   std::vector<std::string> failures_;
-  std::vector<Range> own_;  // by host; `first` is none for a host that is new
+  std::vector<Range> local_changes_;  // by host; `first` is none for a host that is new
   DeliveryTable deliveries_;
 };
 

@@ -31,27 +31,27 @@ Pipe make_pipe() {
   return {Descriptor(ends[0]), Descriptor(ends[1])};
 }
 
-std::vector<char*> pointers(const std::vector<std::string>& command) {
+std::vector<char*> make_argv(const std::vector<std::string>& command) {
   std::vector<char*> all;
   for (const std::string& word : command) all.push_back(const_cast<char*>(word.c_str()));
   all.push_back(nullptr);
   return all;
 }
 
-bool redirect(Launch::Output to, int pipe, int nowhere, int number) {
-  if (to == Launch::Output::ours) return true;
-  return dup2(to == Launch::Output::pipe ? pipe : nowhere, number) >= 0;
+bool redirect(Launch::Output to, int pipe, int dev_null, int number) {
+  if (to == Launch::Output::inherit) return true;
+  return dup2(to == Launch::Output::pipe ? pipe : dev_null, number) >= 0;
 }
 
 /// Runs in the child after the fork. Only system calls are allowed here, because another thread may
 /// have held a lock during the fork. Returns only if the program cannot be started.
-void become(const Launch& launch, char* const* arguments, int pipe, pid_t parent) {
+void exec_child(const Launch& launch, char* const* arguments, int pipe, pid_t parent) {
   prctl(PR_SET_PDEATHSIG, launch.parent_death_signal);
   if (getppid() != parent) _exit(0);  // the parent ended before the prctl() call
   if (launch.own_group) setpgid(0, 0);
-  const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-  if (nowhere < 0 || !redirect(launch.output, pipe, nowhere, STDOUT_FILENO) ||
-      !redirect(launch.errors, pipe, nowhere, STDERR_FILENO)) {
+  const int dev_null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+  if (dev_null < 0 || !redirect(launch.output, pipe, dev_null, STDOUT_FILENO) ||
+      !redirect(launch.errors, pipe, dev_null, STDERR_FILENO)) {
     return;
   }
   launch.prepare();
@@ -61,14 +61,14 @@ void become(const Launch& launch, char* const* arguments, int pipe, pid_t parent
 }  // namespace
 
 ChildProcess::ChildProcess(const Launch& launch) {
-  const std::vector<char*> arguments = pointers(launch.command);
+  const std::vector<char*> arguments = make_argv(launch.command);
   Pipe output = make_pipe();
   Pipe failure = make_pipe();  // closed when the program starts; otherwise it carries the error
   const pid_t parent = getpid();
   pid_ = fork();
   if (pid_ < 0) throw system_error(errno, "start " + launch.command[0]);
   if (pid_ == 0) {
-    become(launch, arguments.data(), output.write.number(), parent);
+    exec_child(launch, arguments.data(), output.write.number(), parent);
     const int error = errno;
     _exit(write(failure.write.number(), &error, sizeof error) == sizeof error ? 0 : 1);
   }
@@ -85,21 +85,21 @@ ChildProcess::ChildProcess(const Launch& launch) {
 
 std::optional<std::string> ChildProcess::read_line() {
   std::array<char, 1U << 16> piece;
-  std::size_t searched = given_;
+  std::size_t searched = consumed_;
   std::size_t end = 0;
-  while ((end = text_.find('\n', searched)) == std::string::npos) {
-    searched = text_.size();
+  while ((end = buffer_.find('\n', searched)) == std::string::npos) {
+    searched = buffer_.size();
     const ssize_t length = read(output_.number(), piece.data(), piece.size());
     if (length < 0 && errno == EINTR) continue;
     if (length <= 0) break;
-    text_.erase(0, given_);
-    searched -= std::exchange(given_, 0);
-    text_.append(piece.data(), static_cast<std::size_t>(length));
+    buffer_.erase(0, consumed_);
+    searched -= std::exchange(consumed_, 0);
+    buffer_.append(piece.data(), static_cast<std::size_t>(length));
   }
-  if (end == std::string::npos && given_ == text_.size()) return std::nullopt;
-  end = std::min(end, text_.size());  // the last line may have no line feed
-  std::string line = text_.substr(given_, end - given_);
-  given_ = std::min(end + 1, text_.size());
+  if (end == std::string::npos && consumed_ == buffer_.size()) return std::nullopt;
+  end = std::min(end, buffer_.size());  // the last line may have no line feed
+  std::string line = buffer_.substr(consumed_, end - consumed_);
+  consumed_ = std::min(end + 1, buffer_.size());
   return line;
 }
 

@@ -16,11 +16,11 @@ namespace octet {
 /// The command to start, and its surroundings.
 struct Launch {
   /// Where its output goes.
-  enum class Output { ours, pipe, nowhere };
+  enum class Output { inherit, pipe, discard };
 
   std::vector<std::string> command;       // searched on the PATH if its first word has no slash
-  Output output = Output::ours;           // stdout
-  Output errors = Output::ours;           // stderr; both can share one pipe
+  Output output = Output::inherit;        // stdout
+  Output errors = Output::inherit;        // stderr; both can share one pipe
   bool own_group = false;                 // if true, Ctrl-C at the terminal does not reach it
   int parent_death_signal = SIGKILL;      // the signal that it gets when the starting thread ends
   std::function<void()> prepare = [] {};  // runs in the child first; may make system calls only
@@ -67,8 +67,8 @@ class ChildProcess {
   pid_t pid_ = -1;
   std::optional<ExitStatus> exit_status_;
   Descriptor output_;
-  std::string text_;  // read from the pipe and not yet returned
-  std::size_t given_ = 0;
+  std::string buffer_;  // read from the pipe and not yet returned
+  std::size_t consumed_ = 0;
 };
 
 }  // namespace octet

@@ -51,7 +51,7 @@ struct Fleet::Program {
     return process.is_running() && ::kill(-process.pid(), number) == 0;  // to its group
   }
 
-  std::string last_words() {
+  std::string exit_reason() {
     std::ifstream lines("/proc/self/fd/" + std::to_string(log.number()));
     std::string last;
     for (std::string line; std::getline(lines, line);) {
@@ -72,8 +72,8 @@ std::string to_string(const ExitStatus& status) {
 void Fleet::start(const std::string& name, const Command& command) {
   Descriptor log = make_log();
   const Launch launch{.command = command,
-                      .output = Launch::Output::nowhere,
-                      .errors = Launch::Output::nowhere,
+                      .output = Launch::Output::discard,
+                      .errors = Launch::Output::discard,
                       .own_group = true,
                       .prepare = [file = log.number()] { dup2(file, STDERR_FILENO); }};
   programs_[name] = std::make_shared<Program>(launch, std::move(log));
@@ -107,10 +107,10 @@ asio::awaitable<void> Fleet::listen(std::weak_ptr<Program> program, Descriptor o
 }
 
 void Fleet::wait_for(std::uint16_t port) {
-  const auto give_up = Clock::now() + std::chrono::seconds(30);
+  const auto deadline = Clock::now() + std::chrono::seconds(30);
   while (!accepts_connections(port)) {
     check();
-    if (Clock::now() > give_up) {
+    if (Clock::now() > deadline) {
       throw std::runtime_error("no program listens on port " + std::to_string(port));
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
@@ -136,7 +136,7 @@ void Fleet::stop(const std::string& name) {
 void Fleet::check() const {
   for (const auto& [name, program] : programs_) {
     if (program->process.is_running() || program->process.wait().signal == SIGKILL) continue;
-    throw std::runtime_error(name + " has ended: " + program->last_words());
+    throw std::runtime_error(name + " has ended: " + program->exit_reason());
   }
 }
 

@@ -35,7 +35,7 @@ class Fleet {
     asio::io_context& io;
     std::function<void(const std::string& line)> on_line;  // that it prints
     std::function<void(const ExitStatus& status)> on_end;  // not if kill() has ended it
-    Launch::Output output = Launch::Output::pipe;          // nowhere: on_line gets only stderr
+    Launch::Output output = Launch::Output::pipe;          // discard: on_line gets only stderr
   };
   void start(const std::string& name, const Command& command, const Listener& listener);
 

@@ -56,8 +56,8 @@ class Batches {
   };
 
   static asio::awaitable<void> end_of(std::shared_ptr<Batch> batch) {
-    asio::error_code is_over;
-    co_await batch->ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
+    asio::error_code cancelled;
+    co_await batch->ended.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
   }
 
   asio::io_context& io_;

@@ -37,13 +37,13 @@ class Calls {
   /// returns the input with that number.
   template <class InputOf>
   asio::awaitable<std::optional<Output>> call(InputOf input_of) {
-    co_await runner_.room();
+    co_await runner_.wait_for_capacity();
     const std::uint64_t number = ++last_;
-    Open& open = open_.try_emplace(number, asio::steady_timer(io_, timeout_)).first->second;
+    PendingCall& open = open_.try_emplace(number, asio::steady_timer(io_, timeout_)).first->second;
     runner_.input(encode(input_of(number)));
     if (!open.result) {
-      asio::error_code is_over;  // cancelling the timer wakes this coroutine
-      co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
+      asio::error_code cancelled;  // cancelling the timer wakes this coroutine
+      co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
     }
     const std::optional<Output> result = open.result;
     open_.erase(number);
@@ -51,7 +51,7 @@ class Calls {
   }
 
  private:
-  struct Open {
+  struct PendingCall {
     asio::steady_timer ended;  // cancelled by the output; expires when the call takes too long
     std::optional<Output> result = {};
   };
@@ -69,7 +69,7 @@ class Calls {
   tcp::Runner& runner_;
   Duration timeout_;
   std::uint64_t last_ = 0;
-  std::map<std::uint64_t, Open> open_;  // by number
+  std::map<std::uint64_t, PendingCall> open_;  // by number
 };
 
 }  // namespace octet::resp

@@ -13,17 +13,17 @@
 
 namespace octet::resp {
 
-/// The meaning of a command: an operation of the store, or a reply that needs no operation.
+/// A parsed command: an operation of the store, or a reply that needs no operation.
 template <class Operation>
-using Wanted = std::variant<Operation, std::string>;
+using Parsed = std::variant<Operation, std::string>;
 
 /// Returns an error for a command that a store does not have. `names` lists those that it has.
 std::string unknown_command(const Request& command, const std::string& names);
 
 /// Returns an error unless the command has `min_arguments` to `max_arguments` words, including its
 /// name.
-std::optional<std::string> wrong_size(const Request& command, std::size_t min_arguments,
-                                      std::size_t max_arguments);
+std::optional<std::string> arity_error(const Request& command, std::size_t min_arguments,
+                                       std::size_t max_arguments);
 
 /// The commands of a store, by name. Case does not matter. The Server itself answers the commands
 /// that need no key.
@@ -33,25 +33,25 @@ class Commands {
   struct Command {
     std::size_t min_arguments;  // words, with its name
     std::size_t max_arguments;
-    std::function<Wanted<Operation>(const Request&)> means;
+    std::function<Parsed<Operation>(const Request&)> parser;
   };
 
   /// `names` lists the commands in an error message: "GET, SET and DEL".
-  Commands(std::string names, std::map<std::string, Command> own)
-      : names_(std::move(names)), own_(std::move(own)) {}
+  Commands(std::string names, std::map<std::string, Command> commands)
+      : names_(std::move(names)), commands_(std::move(commands)) {}
 
-  /// Returns the meaning of a command, which has at least one word.
-  Wanted<Operation> wanted(const Request& command) const {
-    const auto own = own_.find(to_upper(command.at(0)));
-    if (own == own_.end()) return unknown_command(command, names_);
-    const auto& [min_arguments, max_arguments, means] = own->second;
-    if (auto wrong = wrong_size(command, min_arguments, max_arguments)) return *std::move(wrong);
-    return means(command);
+  /// Parses a command, which has at least one word.
+  Parsed<Operation> parse_command(const Request& command) const {
+    const auto entry = commands_.find(to_upper(command.at(0)));
+    if (entry == commands_.end()) return unknown_command(command, names_);
+    const auto& [min_arguments, max_arguments, parser] = entry->second;
+    if (auto reply = arity_error(command, min_arguments, max_arguments)) return *std::move(reply);
+    return parser(command);
   }
 
  private:
   std::string names_;
-  std::map<std::string, Command> own_;
+  std::map<std::string, Command> commands_;
 };
 
 }  // namespace octet::resp

@@ -56,7 +56,7 @@ std::string RedisClient::ask(const std::string& line) {
   return ask(split_at_spaces(line));
 }
 
-void RedisClient::later(const std::string& line) {
+void RedisClient::pipeline(const std::string& line) {
   append(context_.get(), split_at_spaces(line));
 }
 
@@ -75,7 +75,7 @@ RedisClient::Reply RedisClient::receive() {
           to_string(reply)};
 }
 
-void RedisClient::End::operator()(redisContext* context) const {
+void RedisClient::Deleter::operator()(redisContext* context) const {
   redisFree(context);
 }
 

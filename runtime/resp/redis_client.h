@@ -10,7 +10,7 @@ struct redisContext;
 
 namespace octet::resp {
 
-/// A Redis client, by the library that most of them are made of.
+/// A blocking Redis client, built on Hiredis.
 class RedisClient {
  public:
   /// Without an answer for `timeout`, the connection is broken. 0 means that it waits forever.
@@ -31,17 +31,17 @@ class RedisClient {
   std::string ask(const std::string& line);
 
   /// Without waiting for the answers to what was asked before.
-  void later(const std::string& line);
+  void pipeline(const std::string& line);
   std::string next();
 
  private:
-  struct End {
+  struct Deleter {
     void operator()(redisContext* context) const;
   };
 
   Reply receive();
 
-  std::unique_ptr<redisContext, End> context_;
+  std::unique_ptr<redisContext, Deleter> context_;
 };
 
 /// What comes in answer to the bytes until the connection ends.

@@ -35,7 +35,7 @@ void* add_word(const redisReadTask* task, char* text, std::size_t size) {
   return &words_of(task);
 }
 
-redisReplyObjectFunctions* keeping() {
+redisReplyObjectFunctions* request_callbacks() {
   static redisReplyObjectFunctions functions = [] {
     redisReplyObjectFunctions all{};
     all.createArray = begin_request;
@@ -69,7 +69,7 @@ std::optional<Request> RequestReader::next() {
   if (request != nullptr) return std::exchange(*words_, {});
   std::size_t so_far = reader_->len - reader_->pos;
   for (const std::string& word : *words_) so_far += word.size();
-  if (so_far > longest) is_broken_ = true;
+  if (so_far > max_request) is_broken_ = true;
   return std::nullopt;
 }
 
@@ -89,13 +89,13 @@ std::optional<Request> RequestReader::next_inline() {
 
 /// Begins again with these bytes. Hiredis cannot skip a line.
 void RequestReader::restart(std::string_view bytes) {
-  reader_.reset(redisReaderCreateWithFunctions(keeping()));
+  reader_.reset(redisReaderCreateWithFunctions(request_callbacks()));
   if (!reader_) throw std::bad_alloc();
   reader_->privdata = words_.get();
   feed(bytes);
 }
 
-void RequestReader::End::operator()(redisReader* reader) const {
+void RequestReader::Deleter::operator()(redisReader* reader) const {
   redisReaderFree(reader);
 }
 

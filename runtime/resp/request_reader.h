@@ -19,7 +19,7 @@ using Request = std::vector<std::string>;
 /// class adds limits.
 class RequestReader {
  public:
-  static constexpr std::size_t longest = 4U << 20;  // bytes of a request
+  static constexpr std::size_t max_request = 4U << 20;  // bytes of a request
   static constexpr std::size_t max_line = 64U << 10;
   static constexpr std::size_t max_words = 1'000;
 
@@ -35,7 +35,7 @@ class RequestReader {
   bool is_broken() const { return is_broken_; }
 
  private:
-  struct End {
+  struct Deleter {
     void operator()(redisReader* reader) const;
   };
 
@@ -43,7 +43,7 @@ class RequestReader {
   void restart(std::string_view bytes);
 
   std::unique_ptr<Request> words_;  // of the request that is being read
-  std::unique_ptr<redisReader, End> reader_;
+  std::unique_ptr<redisReader, Deleter> reader_;
   bool is_broken_ = false;
 };
 

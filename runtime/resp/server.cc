@@ -9,7 +9,6 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
-#include <chrono>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -53,16 +52,16 @@ class Connection {
   asio::awaitable<std::string> reply_to(const Request& request) {
     const std::vector<std::string_view> words(request.begin(), request.end());
     const std::string name = to_upper(words[0]);
-    is_over_ = name == "QUIT";
+    has_quit_ = name == "QUIT";
     if (name == "HELLO" && words.size() > 1) has_resp3_ = words[1] == "3";
     if (name == "HELLO" && has_resp3_) co_return hello3();
-    if (const auto usual = builtin_reply<Encoded>(words)) co_return usual->bytes;
+    if (const auto builtin = builtin_reply<Encoded>(words)) co_return builtin->bytes;
     std::string reply = co_await session_(request);
     if (has_resp3_ && reply == nil()) reply = "_\r\n";  // the other replies are the same
     co_return reply;
   }
 
-  bool is_over() const { return is_over_; }
+  bool has_quit() const { return has_quit_; }
 
  private:
   /// Unlike version 2, version 3 has maps.
@@ -73,7 +72,7 @@ class Connection {
 
   Server::Session session_;
   bool has_resp3_ = false;
-  bool is_over_ = false;
+  bool has_quit_ = false;
 };
 
 /// Handles all complete requests. False at the end of the connection.
@@ -82,7 +81,7 @@ asio::awaitable<bool> answer_all(Connection& connection, RequestReader& requests
   while (const auto request = requests.next()) {
     if (request->empty()) continue;  // Redis does not answer this either
     if (!co_await write(socket, co_await connection.reply_to(*request))) co_return false;
-    if (connection.is_over()) co_return false;
+    if (connection.has_quit()) co_return false;
   }
   if (!requests.is_broken()) co_return true;
   co_await write(socket, error("ERR Protocol error: this is no command, or it is too long"));
@@ -109,14 +108,14 @@ asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
   Connection connection(connect_());
   RequestReader requests;
   std::array<char, 16U << 10> piece;
-  bool goes_on = connections_ <= max_connections;
-  if (!goes_on) co_await write(socket, resp::error("ERR too many connections"));
-  while (goes_on) {
+  bool is_open = connections_ <= max_connections;
+  if (!is_open) co_await write(socket, resp::error("ERR too many connections"));
+  while (is_open) {
     const std::size_t size = co_await socket.async_read_some(
         asio::buffer(piece), asio::redirect_error(asio::use_awaitable, error));
     if (error) break;
     requests.feed({piece.data(), size});
-    goes_on = co_await answer_all(connection, requests, socket);
+    is_open = co_await answer_all(connection, requests, socket);
   }
   --connections_;
 }

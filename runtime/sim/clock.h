@@ -8,7 +8,7 @@ namespace octet::sim {
 class Clock {
  public:
   /// What the monotonic clock shows at this time of the world.
-  Time now(Duration world) const { return Time(shown_ + local(world - since_)); }
+  Time now(Duration world) const { return Time(base_ + local(world - since_)); }
 
   WallTime wall(Duration world) const { return WallTime(now(world).time_since_epoch() + offset_); }
 
@@ -16,7 +16,7 @@ class Clock {
   Duration when(Time time, Duration world) const {
     const std::int64_t left = (time - now(world)).count();
     if (left <= 0) return world;
-    const std::int64_t speed = million + fast_;
+    const std::int64_t speed = million + drift_ppm_;
     world += Duration(left / speed * million + left % speed * million / speed);
     while (now(world) < time) ++world;
     return world;
@@ -25,9 +25,9 @@ class Clock {
   /// From now on the clocks run fast by this many parts per million, or slow if negative; at least
   /// -500,000.
   void drift(std::int64_t parts_per_million, Duration world) {
-    shown_ = now(world).time_since_epoch();
+    base_ = now(world).time_since_epoch();
     since_ = world;
-    fast_ = parts_per_million;
+    drift_ppm_ = parts_per_million;
   }
 
   /// Moves the wall clock and not the monotonic clock.
@@ -37,13 +37,13 @@ class Clock {
   static constexpr std::int64_t million = 1'000'000;
 
   Duration local(Duration world) const {
-    return Duration(world.count() + world.count() / million * fast_ +
-                    world.count() % million * fast_ / million);
+    return Duration(world.count() + world.count() / million * drift_ppm_ +
+                    world.count() % million * drift_ppm_ / million);
   }
 
   Duration since_{};  // world time of the last change
-  Duration shown_{};  // what the clock showed then
-  std::int64_t fast_ = 0;
+  Duration base_{};   // what the clock showed then
+  std::int64_t drift_ppm_ = 0;
   Duration offset_{};
 };
 

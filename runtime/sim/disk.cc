@@ -5,18 +5,18 @@
 
 namespace octet::sim {
 
-void Disk::arrive() {
+void Disk::complete_write() {
   apply(std::move(in_flight_.front()), records_);
   in_flight_.pop_front();
 }
 
 void Disk::crash(std::size_t survivors) {
-  while (survivors-- > 0 && !in_flight_.empty()) arrive();
+  while (survivors-- > 0 && !in_flight_.empty()) complete_write();
   issued_ -= in_flight_.size();
   in_flight_.clear();
 }
 
-void Disk::forget(std::size_t last) {
+void Disk::drop_last(std::size_t last) {
   records_.resize(records_.size() - std::min(last, records_.size()));
 }
 

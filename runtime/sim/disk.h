@@ -21,11 +21,12 @@ class Disk {
   }
 
   std::uint64_t issued() const { return issued_; }
-  std::uint64_t arrived() const { return issued_ - in_flight_.size(); }
+  std::uint64_t completed() const { return issued_ - in_flight_.size(); }
+  bool is_idle() const { return in_flight_.empty(); }
   const AnyEffect& next() const { return in_flight_.front(); }
 
   /// The oldest unfinished write becomes durable.
-  void arrive();
+  void complete_write();
 
   /// The first `survivors` unfinished writes become durable, and the others are lost.
   void crash(std::size_t survivors);
@@ -35,7 +36,7 @@ class Disk {
   /// The disk is replaced by an empty one.
   void erase() { records_.clear(); }
   /// The disk loses its `last` records.
-  void forget(std::size_t last);
+  void drop_last(std::size_t last);
 
  private:
   std::vector<StoredRecord> records_;

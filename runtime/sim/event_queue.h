@@ -14,7 +14,7 @@ namespace octet::sim {
 template <class Event>
 class EventQueue {
  public:
-  void add(Duration at, Event event) { add(at, ++added_ | after_the_urgent, std::move(event)); }
+  void add(Duration at, Event event) { add(at, ++added_ | low_priority_bit, std::move(event)); }
 
   /// Adds an event that comes before all events that add() has for the same time.
   void add_urgent(Duration at, Event event) { add(at, ++added_, std::move(event)); }
@@ -37,7 +37,7 @@ class EventQueue {
     std::uint32_t slot;
   };
 
-  static constexpr std::uint64_t after_the_urgent = std::uint64_t{1} << 63;
+  static constexpr std::uint64_t low_priority_bit = std::uint64_t{1} << 63;
 
   void add(Duration at, std::uint64_t order, Event event) {
     std::uint32_t slot = 0;

@@ -59,7 +59,7 @@ class Host final : public Environment {
   };
 
   /// An event that waits for the end of a pause.
-  struct Missed {
+  struct Deferred {
     std::function<void()> dispatch;
     NodeId from = {};           // of a message
     std::uint64_t message = 0;  // its id; 0 if the event is no message
@@ -76,7 +76,7 @@ class Host final : public Environment {
   std::uint64_t batch_upto = 0;  // the disk is busy with writes up to this one; later ones wait
   Clock clock;
   bool is_paused = false;
-  std::vector<Missed> missed;
+  std::vector<Deferred> deferred;
   std::optional<std::size_t> crash_after_effects;            // in the next handler
   std::vector<Bytes> outputs;                                // of all incarnations
   std::vector<std::function<void(const Bytes&)>> listeners;  // called with each output

@@ -20,7 +20,7 @@ Network::Fate Network::decide(const Envelope& message, Duration now) {
   apply_random_faults(message, key, now, fate);
   if (!script_.empty()) apply_script(key, fate);
   apply_rules(message, key, fate);
-  if (fate.twice) fate.second_latency += latency(~key);
+  if (fate.is_duplicated) fate.second_latency += latency(~key);
   return fate;
 }
 
@@ -32,7 +32,7 @@ void Network::apply_random_faults(const Envelope& message, std::uint64_t key, Du
     return faults_.push_back({faults::Loss{hit()}, now});
   }
   if (duplication_.happens(options_.duplication, key)) {
-    fate.twice = true;
+    fate.is_duplicated = true;
     faults_.push_back({faults::Duplication{hit()}, now});
   }
   if (long_delay_.happens(options_.long_delay, key)) {
@@ -49,22 +49,22 @@ void Network::apply_script(std::uint64_t key, Fate& fate) {
   for (const Fault& fault : planned->second) {
     faults_.push_back(fault);
     if (fault.is<faults::Loss>()) fate.lost = "the network lost it";
-    if (fault.is<faults::Duplication>()) fate.twice = true;
+    if (fault.is<faults::Duplication>()) fate.is_duplicated = true;
     if (const auto* const late = std::get_if<faults::Delay>(&fault.what)) fate.latency += late->by;
   }
 }
 
 void Network::apply_rules(const Envelope& message, std::uint64_t key, Fate& fate) const {
   const auto rule = std::find_if(rules_.rbegin(), rules_.rend(),
-                                 [&](const Rule& each) { return each.takes(message); });
+                                 [&](const Rule& each) { return each.matches(message); });
   if (rule == rules_.rend()) return;
   if (rule->action == Rule::Action::lose) fate.lost = "the test dropped it";
   if (rule->action == Rule::Action::delay) fate.latency += rule->by;
   if (rule->action == Rule::Action::duplicate) {
-    fate.twice = true;
+    fate.is_duplicated = true;
     fate.second_latency = rule->by;
   }
-  if (rule->action == Rule::Action::corrupt) fate.changed_bit = latency_.at(mix(key));
+  if (rule->action == Rule::Action::corrupt) fate.flipped_bit = latency_.at(mix(key));
   if (rule->action == Rule::Action::redirect) fate.redirected = rule->to;
 }
 

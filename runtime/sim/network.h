@@ -42,9 +42,9 @@ class Network {
   struct Fate {
     const char* lost = nullptr;  // the reason; null if it arrives
     Duration latency{};
-    bool twice = false;
+    bool is_duplicated = false;
     Duration second_latency{};
-    std::optional<std::uint64_t> changed_bit = {};  // its number, modulo the number of bits
+    std::optional<std::uint64_t> flipped_bit = {};  // its number, modulo the number of bits
     std::optional<NodeId> redirected = {};          // the receiver, if it is another one
   };
 
@@ -80,11 +80,11 @@ class Network {
   void redirect(Filter filter, NodeId to) {
     rules_.push_back({std::move(filter), Rule::Action::redirect, {}, to});
   }
-  void forget_rules() { rules_.clear(); }
+  void clear_rules() { rules_.clear(); }
 
  private:
   struct Rule {
-    Filter takes;
+    Filter matches;
     enum class Action : std::uint8_t { lose, delay, duplicate, corrupt, redirect } action;
     Duration by;
     NodeId to = {};

@@ -12,7 +12,7 @@ Duration between(Random& random, Duration low, Duration high) {
   return low + Duration(static_cast<std::int64_t>(random.below(span)));
 }
 
-std::int64_t either_way(Random& random, std::int64_t max) {
+std::int64_t plus_or_minus(Random& random, std::int64_t max) {
   return static_cast<std::int64_t>(random.below(2 * static_cast<std::uint64_t>(max) + 1)) - max;
 }
 
@@ -38,9 +38,11 @@ struct DrawFields {
       if (random.below(2) == 0) fault.group.push_back(each);
     }
   }
-  void operator()(faults::ClockDrift& fault) const { fault = {node, either_way(random, 100'000)}; }
+  void operator()(faults::ClockDrift& fault) const {
+    fault = {node, plus_or_minus(random, 100'000)};
+  }
   void operator()(faults::ClockJump& fault) const {
-    fault = {node, Duration(either_way(random, Duration(std::chrono::hours(1)).count()))};
+    fault = {node, Duration(plus_or_minus(random, Duration(std::chrono::hours(1)).count()))};
   }
   void operator()(faults::SlowDisk& fault) const {
     fault = {node, between(random, std::chrono::milliseconds(10), std::chrono::seconds(1))};
@@ -69,7 +71,7 @@ Plan draw_plan(std::uint64_t seed, const RandomFaults& options) {
     for (int i = 0; i < count; ++i) plan.push_back(draw_fault(seed, options, kind, i));
   };
   draw(faults::Crash(), options.crashes);
-  draw(faults::CrashInHandler(), options.torn_handlers);
+  draw(faults::CrashInHandler(), options.handler_crashes);
   draw(faults::Pause(), options.pauses);
   draw(faults::LinkCut(), options.cuts);
   draw(faults::Partition(), options.partitions);

@@ -14,7 +14,7 @@ struct RandomFaults {
   Duration end = std::chrono::seconds(10);     // all faults are over
   Duration longest = std::chrono::seconds(2);  // of one fault
   int crashes = 0;
-  int torn_handlers = 0;
+  int handler_crashes = 0;
   int pauses = 0;
   int cuts = 0;
   int partitions = 0;

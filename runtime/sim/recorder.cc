@@ -42,11 +42,11 @@ void Recorder::note(std::string_view text) {
   add({.kind = Kind::note, .text = printable(text)});
 }
 
-std::uint64_t Recorder::call(trace::ClientId client, NodeId asks, std::uint64_t operation,
+std::uint64_t Recorder::call(trace::ClientId client, NodeId target, std::uint64_t operation,
                              Shown what) {
   return add({.kind = Kind::call,
               .node = client.value,
-              .peer = asks,
+              .peer = target,
               .id = operation,
               .cause = current_output,
               .name = std::move(what.name),
@@ -125,8 +125,8 @@ void Recorder::loss(const Envelope& message, std::uint64_t id, std::string_view 
        .text = std::string(why)});
 }
 
-/// Records a message that a paused node missed. Other missed events need no line in the trace.
-void Recorder::missed(const Host& host, const Host::Missed& event) {
+/// Records the loss of a paused node's deferred message. Other deferred events need no line.
+void Recorder::lost_in_crash(const Host& host, const Host::Deferred& event) {
   if (event.message == 0) return;
   loss({event.from, host.address(), {}}, event.message, "the receiver crashed before it took it");
 }

@@ -37,7 +37,7 @@ class Recorder {
   void note(std::string_view text);
 
   // Clients.
-  std::uint64_t call(trace::ClientId client, NodeId asks, std::uint64_t operation, Shown what);
+  std::uint64_t call(trace::ClientId client, NodeId target, std::uint64_t operation, Shown what);
   void result(trace::ClientId client, std::uint64_t operation, trace::Outcome outcome,
               std::string result);
 
@@ -51,13 +51,12 @@ class Recorder {
   void send(const Host& host, const Envelope& message, std::uint64_t id);
   void duplicate(const Envelope& message, std::uint64_t id);
   void loss(const Envelope& message, std::uint64_t id, std::string_view why);
-  void missed(const Host& host, const Host::Missed& event);
+  void lost_in_crash(const Host& host, const Host::Deferred& event);
 
   void fault(Kind kind, NodeId node, NodeId peer = {}, std::string text = {});
 
-  std::uint64_t cause = 0;  // of the next events; 0: none
-  std::uint64_t current_output =
-      0;  // the output that a listener is hearing: the cause of what clients do
+  std::uint64_t cause = 0;           // of the next events; 0: none
+  std::uint64_t current_output = 0;  // that a listener handles: the cause of what clients do
 
  private:
   std::uint64_t add(trace::Event event);

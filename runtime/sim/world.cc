@@ -49,7 +49,7 @@ void World::deliver_input(NodeId id, Bytes input, std::uint64_t cause) {
   Host& to = host(id);
   if (violated_ || !to.is_up()) return;
   if (to.is_paused) {
-    to.missed.push_back(
+    to.deferred.push_back(
         {[this, id, input = std::move(input), cause] { deliver_input(id, input, cause); }});
     return;
   }
@@ -58,11 +58,11 @@ void World::deliver_input(NodeId id, Bytes input, std::uint64_t cause) {
   handle(to, {.kind = Kind::input, .bytes = input});
 }
 
-std::uint64_t World::call_bytes(trace::ClientId client, NodeId asks, Bytes input, Shown what) {
+std::uint64_t World::call_bytes(trace::ClientId client, NodeId target, Bytes input, Shown what) {
   const std::uint64_t operation = ++last_operation_;
   open_operations_.emplace(operation, client);
   clients_.insert(client);
-  deliver_input(asks, std::move(input), trace_.call(client, asks, operation, std::move(what)));
+  deliver_input(target, std::move(input), trace_.call(client, target, operation, std::move(what)));
   return operation;
 }
 
@@ -153,9 +153,9 @@ void World::dispatch(Pending event) {
 void World::dispatch_to(Host& host, Pending& event) {
   if (event.what == Pending::What::message) return receive(host, event);
   if (event.incarnation != host.incarnation || !host.is_up()) return;  // of an earlier incarnation
-  if (event.what == Pending::What::write) return arrive(host);
+  if (event.what == Pending::What::write) return finish_batch(host);
   if (host.is_paused) {
-    host.missed.push_back({[this, &host, event]() mutable { dispatch_to(host, event); }});
+    host.deferred.push_back({[this, &host, event]() mutable { dispatch_to(host, event); }});
     return;
   }
   if (host.now() < event.due) {  // the clock has become slower
@@ -173,7 +173,7 @@ void World::receive(Host& host, const Pending& message) {
     return trace_.loss({message.from, host.address(), message.bytes}, message.id, lost);
   }
   if (!host.is_paused) return deliver(host, message);
-  host.missed.push_back(
+  host.deferred.push_back(
       {[this, &host, message] { deliver(host, message); }, message.from, message.id});
 }
 

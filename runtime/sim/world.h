@@ -33,8 +33,7 @@ struct WorldOptions {
   NetworkOptions network = {};
   Duration disk_latency = std::chrono::microseconds(500);  // from persist to durable
   bool trace = false;                                      // makes a run about ten times slower
-  bool keep_outputs =
-      true;  // for outputs(), which returns nothing otherwise; listeners receive all
+  bool keep_outputs = true;      // for outputs(); listeners receive them in any case
   bool keep_fingerprint = true;  // for fingerprint(); hashes every effect
   /// A run with more events fails. Otherwise nodes that never come to rest would make it endless.
   std::uint64_t max_events = std::numeric_limits<std::uint64_t>::max();
@@ -91,12 +90,12 @@ class World {
   /// the operation as `what`, any plain struct, or as the input itself. Returns the operation's
   /// number, for end(). An operation that never ends may or may not have taken effect.
   template <class Input, class What>
-  std::uint64_t call(trace::ClientId client, NodeId asks, const Input& input, const What& what) {
-    return call_bytes(client, asks, encode(input), trace_.is_on() ? codec::shown(what) : Shown());
+  std::uint64_t call(trace::ClientId client, NodeId target, const Input& input, const What& what) {
+    return call_bytes(client, target, encode(input), trace_.is_on() ? codec::shown(what) : Shown());
   }
   template <class Input>
-  std::uint64_t call(trace::ClientId client, NodeId asks, const Input& input) {
-    return call(client, asks, input, input);
+  std::uint64_t call(trace::ClientId client, NodeId target, const Input& input) {
+    return call(client, target, input, input);
   }
 
   /// Ends an operation: the client knows its outcome. Throws std::logic_error if the operation has
@@ -156,7 +155,7 @@ class World {
   /// Cuts all links between groups. A node that is in no group is isolated.
   World& partition(const std::vector<std::vector<NodeId>>& groups);
   /// Partitions the nodes into two groups that have only the node `over` in common.
-  World& bridge(NodeId over, const std::vector<NodeId>& one, const std::vector<NodeId>& other);
+  World& bridge(NodeId over, std::vector<NodeId> one, std::vector<NodeId> other);
   /// Restores every link, and ends the rules of drop(), delay(), duplicate(), corrupt() and
   /// redirect().
   World& heal();
@@ -171,7 +170,8 @@ class World {
 
   /// Cuts all links between this group and the other nodes.
   World& cut_off(const std::vector<NodeId>& group);
-  World& join(const std::vector<NodeId>& group);
+  /// Restores all links of these nodes.
+  World& reconnect(const std::vector<NodeId>& group);
   World& heal_one_way(NodeId from, NodeId to);
 
   // Clocks and disks.
@@ -217,10 +217,7 @@ class World {
 
   /// Whether all records that the node has persisted are durable. Until then its memory may be
   /// ahead of its disk; no other node can know of that, and a crash undoes it.
-  bool is_durable(NodeId id) const {
-    const Disk& disk = host(id).disk;
-    return disk.arrived() == disk.issued();
-  }
+  bool is_durable(NodeId id) const { return host(id).disk.is_idle(); }
 
   /// The outputs of the node in all its incarnations, if WorldOptions::keep_outputs is on.
   template <class Output>
@@ -265,7 +262,7 @@ class World {
   bool has_host(NodeId address) const { return by_address_.contains(address.value); }
   Host& host(NodeId address) const;
 
-  std::uint64_t call_bytes(trace::ClientId client, NodeId asks, Bytes input, Shown what);
+  std::uint64_t call_bytes(trace::ClientId client, NodeId target, Bytes input, Shown what);
   World& end_call(std::uint64_t operation, trace::Outcome outcome, std::string result);
   void deliver_input(NodeId id, Bytes input, std::uint64_t cause);
 
@@ -294,12 +291,12 @@ class World {
   void cancel_timer(Host& host, const AnyEffect& effect);
   void write(Host& host, AnyEffect effect);
   void write_batch(Host& host);
-  void arrive(Host& host);
+  void finish_batch(Host& host);
   void release(Host& host);
-  void leave(Host& host, AnyEffect effect);
+  void transmit(Host& host, AnyEffect effect);
   void send(const Host& host, AnyEffect effect);
   void send_to(NodeId to, const Host& host, Bytes message);
-  void go_down(Host& host);
+  void crash_host(Host& host);
 
   std::uint64_t seed_;
   WorldOptions options_;

@@ -17,14 +17,14 @@ Work& work_so_far() {
 namespace {
 
 /// Changes the bit with this number, modulo the number of bits.
-void change_bit(Bytes& bytes, std::uint64_t number) {
+void flip_bit(Bytes& bytes, std::uint64_t number) {
   if (bytes.empty()) return;
   char& byte = bytes[number / 8 % bytes.size()];
   byte = static_cast<char>(byte ^ 1 << number % 8);
 }
 
 /// A solution may ask for a time in the past, or for one that does not fit into a number.
-std::uint64_t possible(Duration after) {
+std::uint64_t clamped_ns(Duration after) {
   constexpr Duration longest = std::chrono::hours(24 * 365 * 100);
   return static_cast<std::uint64_t>(std::clamp(after, Duration(), longest).count());
 }
@@ -46,8 +46,7 @@ void World::perform(Host& host, AnyEffect effect) {
       break;
   }
   // If the disk has finished during a pause, effects that waited for it may still be in the queue.
-  const bool is_next = host.waiting.empty() && host.disk.arrived() == host.disk.issued();
-  if (is_next) return leave(host, std::move(effect));
+  if (host.waiting.empty() && host.disk.is_idle()) return transmit(host, std::move(effect));
   host.waiting.push_back({std::move(effect), host.disk.issued(), trace_.cause});
 }
 
@@ -75,8 +74,8 @@ std::uint64_t World::fingerprint() const {
 void World::set_timer(Host& host, const AnyEffect& effect) {
   const std::uint64_t number = host.set_timer(effect.bytes);
   const std::uint64_t key = set_timers_.key(mix(mix(host.address().value) ^ hash_of(effect.bytes)));
-  const auto after = static_cast<std::int64_t>(
-      timer_draws_.between(possible(effect.min), possible(std::max(effect.min, effect.max)), key));
+  const auto after = static_cast<std::int64_t>(timer_draws_.between(
+      clamped_ns(effect.min), clamped_ns(std::max(effect.min, effect.max)), key));
   const Time due = host.now() + Duration(after);
   queue_.add(host.clock.when(due, now_), {.what = Pending::What::timer,
                                           .host = &host,
@@ -95,7 +94,7 @@ void World::cancel_timer(Host& host, const AnyEffect& effect) {
 
 void World::write(Host& host, AnyEffect effect) {
   trace_.effect(Kind::persist, host, List::record, effect);
-  const bool is_idle = host.disk.arrived() == host.disk.issued();
+  const bool is_idle = host.disk.is_idle();
   host.disk.issue(std::move(effect));
   if (is_idle) write_batch(host);
 }
@@ -108,14 +107,14 @@ void World::write_batch(Host& host) {
              {.what = Pending::What::write, .host = &host, .incarnation = host.incarnation});
 }
 
-void World::arrive(Host& host) {
-  while (host.disk.arrived() < host.batch_upto) {
+void World::finish_batch(Host& host) {
+  while (host.disk.completed() < host.batch_upto) {
     trace_.effect(Kind::durable, host, List::record, host.disk.next());
-    host.disk.arrive();
+    host.disk.complete_write();
   }
-  if (host.disk.arrived() < host.disk.issued()) write_batch(host);
+  if (!host.disk.is_idle()) write_batch(host);
   if (host.is_paused) {
-    host.missed.push_back({[this, &host] { release(host); }});
+    host.deferred.push_back({[this, &host] { release(host); }});
   } else {
     release(host);
   }
@@ -123,16 +122,16 @@ void World::arrive(Host& host) {
 
 /// Performs the effects whose earlier writes are durable now.
 void World::release(Host& host) {
-  while (!host.waiting.empty() && host.waiting.front().write <= host.disk.arrived()) {
+  while (!host.waiting.empty() && host.waiting.front().write <= host.disk.completed()) {
     Host::Waiting first = std::move(host.waiting.front());
     host.waiting.pop_front();
     trace_.cause = first.cause;
-    leave(host, std::move(first.effect));
+    transmit(host, std::move(first.effect));
   }
   trace_.cause = 0;
 }
 
-void World::leave(Host& host, AnyEffect effect) {
+void World::transmit(Host& host, AnyEffect effect) {
   if (effect.kind == AnyEffect::Kind::send) return send(host, std::move(effect));
   const std::uint64_t emitted = trace_.effect(Kind::emit, host, List::output, effect);
   // Listeners run after this handler and before the next event, because a listener may start
@@ -172,12 +171,12 @@ void World::send_to(NodeId to, const Host& host, Bytes bytes) {
                   .host = &this->host(fate.redirected.value_or(to)),
                   .from = host.address(),
                   .id = id};
-  if (fate.twice) {
+  if (fate.is_duplicated) {
     trace_.duplicate(message, id);
     arrival.bytes = bytes;
     queue_.add(now_ + fate.second_latency, arrival);
   }
-  if (fate.changed_bit) change_bit(bytes, *fate.changed_bit);
+  if (fate.flipped_bit) flip_bit(bytes, *fate.flipped_bit);
   arrival.bytes = std::move(bytes);
   queue_.add(now_ + fate.latency, std::move(arrival));
 }

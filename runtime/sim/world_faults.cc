@@ -10,7 +10,7 @@ namespace octet::sim {
 
 World& World::crash(NodeId id) {
   Host& host = this->host(id);
-  if (host.is_up()) go_down(host);
+  if (host.is_up()) crash_host(host);
   return *this;
 }
 
@@ -20,8 +20,8 @@ World& World::crash_after_effects(NodeId id, std::size_t effects) {
 }
 
 /// The node loses its memory. Of the unfinished writes, the disk keeps the first few.
-void World::go_down(Host& host) {
-  const std::uint64_t in_flight = host.disk.issued() - host.disk.arrived();
+void World::crash_host(Host& host) {
+  const std::uint64_t in_flight = host.disk.issued() - host.disk.completed();
   const std::uint64_t key = std::uint64_t{host.address().value} << 32 | host.incarnation;
   const std::uint64_t kept = crash_draws_.between(0, in_flight, key);
   host.disk.crash(kept);
@@ -35,7 +35,8 @@ void World::go_down(Host& host) {
     text = std::to_string(kept) + " of " + std::to_string(in_flight) + " writes in flight survive";
   }
   trace_.fault(Kind::crash, host.address(), {}, std::move(text));
-  for (const Host::Missed& event : std::exchange(host.missed, {})) trace_.missed(host, event);
+  for (const Host::Deferred& event : std::exchange(host.deferred, {}))
+    trace_.lost_in_crash(host, event);
 }
 
 World& World::restart(NodeId id) {
@@ -55,7 +56,7 @@ World& World::restart_with_empty_disk(NodeId id) {
 
 World& World::restart_without_last(NodeId id, std::size_t records) {
   if (is_up(id)) return *this;
-  host(id).disk.forget(records);
+  host(id).disk.drop_last(records);
   trace_.fault(Kind::disk, id, {}, "lost its last " + std::to_string(records) + " records");
   return restart(id);
 }
@@ -73,13 +74,13 @@ World& World::resume(NodeId id) {
   if (!host.is_paused) return *this;
   host.is_paused = false;
   trace_.fault(Kind::resume, id);
-  for (const Host::Missed& event : std::exchange(host.missed, {})) {
+  for (const Host::Deferred& event : std::exchange(host.deferred, {})) {
     if (violated_) break;
     if (host.is_up()) {
       event.dispatch();
       check_properties();
     } else {  // an earlier one of these events has crashed the node
-      trace_.missed(host, event);
+      trace_.lost_in_crash(host, event);
     }
   }
   return *this;
@@ -112,13 +113,10 @@ World& World::partition(const std::vector<std::vector<NodeId>>& groups) {
   return *this;
 }
 
-World& World::bridge(NodeId over, const std::vector<NodeId>& one,
-                     const std::vector<NodeId>& other) {
-  std::vector<NodeId> first = one;
-  std::vector<NodeId> second = other;
-  first.push_back(over);
-  second.push_back(over);
-  return partition({first, second});
+World& World::bridge(NodeId over, std::vector<NodeId> one, std::vector<NodeId> other) {
+  one.push_back(over);
+  other.push_back(over);
+  return partition({one, other});
 }
 
 World& World::cut_off(const std::vector<NodeId>& group) {
@@ -129,7 +127,7 @@ World& World::cut_off(const std::vector<NodeId>& group) {
   return *this;
 }
 
-World& World::join(const std::vector<NodeId>& group) {
+World& World::reconnect(const std::vector<NodeId>& group) {
   for (const NodeId id : ids()) {
     for (const NodeId inside : group) heal_one_way(id, inside).heal_one_way(inside, id);
   }
@@ -144,7 +142,7 @@ World& World::heal_one_way(NodeId from, NodeId to) {
 }
 
 World& World::heal() {
-  network_.forget_rules();
+  network_.clear_rules();
   const auto cuts = network_.cuts();
   for (const auto& [from, to] : cuts) heal_one_way(from, to);
   return *this;

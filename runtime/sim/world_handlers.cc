@@ -54,7 +54,7 @@ void World::handle(Host& host, const NodeEvent& event) {
   for (std::size_t i = 0; i < count; ++i) perform(host, std::move(effects_[i]));
   trace_.returned(number, *host.node);
   trace_.cause = 0;
-  if (crash) go_down(host);
+  if (crash) crash_host(host);
 }
 
 /// Returns false if the node cannot decode the event or its records.
@@ -97,7 +97,7 @@ void World::stop_with_unreadable_disk(Host& host) {
 void World::stop(Host& host, std::string property, Description what) {
   trace_.fault(Kind::fail, host.address(), {}, what);
   trace_.cause = 0;
-  go_down(host);
+  crash_host(host);
   fail(std::move(property), std::move(what));
 }
 

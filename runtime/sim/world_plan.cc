@@ -71,7 +71,7 @@ void World::end(const Fault& fault) {
       },
       [&](const faults::Pause& what) { resume(what.node); },
       [&](const faults::LinkCut& what) { heal_one_way(what.from, what.to); },
-      [&](const faults::Partition& what) { join(what.group); },
+      [&](const faults::Partition& what) { reconnect(what.group); },
       [&](const faults::ClockDrift& what) { skew_clock(what.node, 0); },
       [&](const faults::ClockJump& what) { jump_clock(what.node, -what.by); },
       [&](const faults::SlowDisk& what) { slow_disk(what.node, options_.disk_latency); },

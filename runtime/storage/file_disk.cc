@@ -77,16 +77,16 @@ void FileDisk::open_file() {
         folder_.string(), content.substr(0, content.find('\n'))));
   }
   const auto scanned = record_file::scan(std::string_view(content).substr(header_.size()));
-  const std::size_t sound = header_.size() + scanned.valid_bytes;
+  const std::size_t valid_size = header_.size() + scanned.valid_bytes;
   if (scanned.is_damaged) {
     throw DiskError(fmt::format("record {} in {} was damaged, at byte {}; nothing was changed",
-                                scanned.records.size() + 1, path_.string(), sound));
+                                scanned.records.size() + 1, path_.string(), valid_size));
   }
   if (!file_.is_open()) file_ = open_or_throw(path_, O_WRONLY);
-  end_ = sound;
-  torn_bytes_ = std::max(content.find_last_not_of('\0') + 1, sound) - sound;
-  if (content.size() == sound) return;
-  if (ftruncate(file_.number(), static_cast<off_t>(sound)) != 0) {
+  end_ = valid_size;
+  torn_bytes_ = std::max(content.find_last_not_of('\0') + 1, valid_size) - valid_size;
+  if (content.size() == valid_size) return;
+  if (ftruncate(file_.number(), static_cast<off_t>(valid_size)) != 0) {
     throw system_error("truncate " + path_.string());
   }
   flush(file_, path_);

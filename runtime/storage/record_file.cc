@@ -43,9 +43,9 @@ Scanned scan(std::string_view file) {
     scanned.is_torn = has_length && left.size() < head.length;
     if (scanned.is_torn) break;
     const std::string_view record = left.substr(0, has_length ? head.length : 0);
-    const bool is_sound = has_length && head.record_checksum == crc32c(record);
+    const bool is_valid = has_length && head.record_checksum == crc32c(record);
     left.remove_prefix(record.size());
-    if (!is_sound) {
+    if (!is_valid) {
       // A crash can leave an invalid record and then zeros, because the file's length may become
       // durable before its content. Anything else after the record means that the file is damaged.
       const bool is_blank = std::ranges::all_of(left, [](char byte) { return byte == 0; });

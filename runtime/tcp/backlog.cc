@@ -26,15 +26,15 @@ void Backlog::add_waiting(AnyEffect effect) {
 }
 
 std::vector<AnyEffect> Backlog::take_batch() {
-  if (given_ > durable_) return {};
-  given_ = issued_;
-  given_bytes_ = std::exchange(next_bytes_, 0);
+  if (submitted_ > durable_) return {};
+  submitted_ = issued_;
+  submitted_bytes_ = std::exchange(next_bytes_, 0);
   return std::exchange(next_, {});
 }
 
 void Backlog::finish_batch() {
-  durable_ = given_;
-  given_bytes_ = 0;
+  durable_ = submitted_;
+  submitted_bytes_ = 0;
 }
 
 std::optional<AnyEffect> Backlog::take_ready() {

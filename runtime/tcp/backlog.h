@@ -25,7 +25,7 @@ class Backlog {
 
   /// Whether the node must wait for its disk. The effects of one handler may exceed the limit.
   bool is_full() const { return bytes() > limit; }
-  std::size_t bytes() const { return next_bytes_ + given_bytes_ + waiting_bytes_; }
+  std::size_t bytes() const { return next_bytes_ + submitted_bytes_ + waiting_bytes_; }
 
   /// Takes all writes since the last batch, for the disk. Empty while the disk is still busy.
   std::vector<AnyEffect> take_batch();
@@ -44,11 +44,11 @@ class Backlog {
 
   std::vector<AnyEffect> next_;  // the next batch
   std::deque<Waiting> waiting_;
-  std::uint64_t issued_ = 0;   // number of writes so far
-  std::uint64_t given_ = 0;    // number of writes given to the disk
-  std::uint64_t durable_ = 0;  // number of durable writes
+  std::uint64_t issued_ = 0;     // number of writes so far
+  std::uint64_t submitted_ = 0;  // number of writes given to the disk
+  std::uint64_t durable_ = 0;    // number of durable writes
   std::size_t next_bytes_ = 0;
-  std::size_t given_bytes_ = 0;  // given to the disk and not yet durable
+  std::size_t submitted_bytes_ = 0;  // given to the disk and not yet durable
   std::size_t waiting_bytes_ = 0;
 };
 

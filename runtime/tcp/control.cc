@@ -18,9 +18,9 @@
 namespace octet::tcp {
 namespace {
 
-constexpr std::size_t longest_line = 1U << 20;  // bytes
-constexpr std::size_t max_queue = 16U << 20;    // bytes
-constexpr std::size_t max_unsent = 1'000;       // outputs
+constexpr std::size_t max_line = 1U << 20;    // bytes
+constexpr std::size_t max_queue = 16U << 20;  // bytes
+constexpr std::size_t max_unsent = 1'000;     // outputs
 
 }  // namespace
 
@@ -28,7 +28,7 @@ struct Control::Session : std::enable_shared_from_this<Session> {
   explicit Session(asio::ip::tcp::socket connected) : socket(std::move(connected)) {}
 
   /// Disconnects a client that does not read its answers.
-  void say(std::string_view line) {
+  void send_line(std::string_view line) {
     if (queue.size() > max_queue) {
       asio::error_code ignored;
       socket.close(ignored);
@@ -64,7 +64,7 @@ Control::Control(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Ru
   const auto begin = [this](asio::ip::tcp::socket socket) {
     const auto session = std::make_shared<Session>(std::move(socket));
     sessions_.insert(session);
-    for (const std::string& line : std::exchange(unsent_, {})) session->say(line);
+    for (const std::string& line : std::exchange(unsent_, {})) session->send_line(line);
     asio::co_spawn(io_, serve(session), rethrow);
   };
   asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
@@ -75,17 +75,17 @@ asio::awaitable<void> Control::serve(std::shared_ptr<Session> session) {
   asio::error_code error;
   while (!error) {
     const std::size_t length =
-        co_await asio::async_read_until(session->socket, asio::dynamic_buffer(input, longest_line),
+        co_await asio::async_read_until(session->socket, asio::dynamic_buffer(input, max_line),
                                         '\n', asio::redirect_error(asio::use_awaitable, error));
     if (error == asio::error::not_found) {
-      session->say("error: a line has at most " + std::to_string(longest_line) + " bytes");
+      session->send_line("error: a line has at most " + std::to_string(max_line) + " bytes");
     }
     if (error) break;
     std::string line = input.substr(0, length - 1);
     input.erase(0, length);
     if (line.ends_with('\r')) line.pop_back();
-    if (line.starts_with("input ")) co_await runner_.room();
-    session->say(answer(line));
+    if (line.starts_with("input ")) co_await runner_.wait_for_capacity();
+    session->send_line(answer(line));
   }
   sessions_.erase(session);
 }
@@ -115,7 +115,7 @@ std::string Control::answer(std::string_view line) {
 void Control::broadcast(const Bytes& output) {
   const Shown shown = runner_.node().show(List::output, output);
   const std::string line = "output " + shown.name + " " + shown.json;
-  for (const auto& session : sessions_) session->say(line);
+  for (const auto& session : sessions_) session->send_line(line);
   if (!sessions_.empty()) return;
   unsent_.push_back(line);
   if (unsent_.size() > max_unsent) unsent_.pop_front();

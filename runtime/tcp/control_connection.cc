@@ -15,7 +15,7 @@
 namespace octet::tcp {
 namespace {
 
-constexpr auto pause_between_tries = std::chrono::milliseconds(100);
+constexpr auto retry_interval = std::chrono::milliseconds(100);
 
 }  // namespace
 
@@ -28,8 +28,8 @@ ControlConnection::ControlConnection(asio::io_context& io, const asio::ip::tcp::
 void ControlConnection::ask(const std::string& line, Answer answer) {
   if (!is_up()) return;
   answers_.push_back(std::move(answer));
-  asio::error_code gone;  // the reader notices the error, too
-  asio::write(*socket_, asio::buffer(line + "\n"), gone);
+  asio::error_code ignored;  // the reader notices the error, too
+  asio::write(*socket_, asio::buffer(line + "\n"), ignored);
 }
 
 asio::awaitable<void> ControlConnection::stay_connected() {
@@ -44,7 +44,7 @@ asio::awaitable<void> ControlConnection::stay_connected() {
       socket_.reset();
       answers_.clear();
     }
-    asio::steady_timer pause(io_, pause_between_tries);
+    asio::steady_timer pause(io_, retry_interval);
     co_await pause.async_wait(asio::use_awaitable);
   }
 }

@@ -18,28 +18,27 @@ asio::awaitable<std::optional<Bytes>> FrameReader::next() {
 }
 
 std::optional<Bytes> FrameReader::take() {
-  const std::size_t left = arrived_.size() - taken_;
+  const std::size_t left = buffer_.size() - consumed_;
   std::uint32_t length = 0;
   if (left < sizeof(length)) return std::nullopt;
-  std::memcpy(&length, arrived_.data() + taken_, sizeof(length));
+  std::memcpy(&length, buffer_.data() + consumed_, sizeof(length));
   if (length > max_frame) throw DecodeError("the bytes are no frame of a node");
   if (left < sizeof(length) + length) return std::nullopt;
-  Bytes frame = arrived_.substr(taken_ + sizeof(length), length);
-  taken_ += sizeof(length) + length;
+  Bytes frame = buffer_.substr(consumed_ + sizeof(length), length);
+  consumed_ += sizeof(length) + length;
   return frame;
 }
 
 /// Reads all bytes that have arrived, possibly many frames. False at the end of the connection.
 asio::awaitable<bool> FrameReader::read_more() {
   constexpr std::size_t max = 32U << 10;
-  arrived_.erase(0, std::exchange(taken_, 0));
-  const std::size_t before = arrived_.size();
-  arrived_.resize(before + max);
+  buffer_.erase(0, std::exchange(consumed_, 0));
+  const std::size_t before = buffer_.size();
+  buffer_.resize(before + max);
   asio::error_code error;
-  const std::size_t more =
-      co_await socket_.async_read_some(asio::buffer(arrived_.data() + before, max),
-                                       asio::redirect_error(asio::use_awaitable, error));
-  arrived_.resize(before + more);
+  const std::size_t more = co_await socket_.async_read_some(
+      asio::buffer(buffer_.data() + before, max), asio::redirect_error(asio::use_awaitable, error));
+  buffer_.resize(before + more);
   co_return !error;
 }
 

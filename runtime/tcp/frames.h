@@ -36,8 +36,8 @@ class FrameReader {
   asio::awaitable<bool> read_more();
 
   asio::ip::tcp::socket& socket_;
-  Bytes arrived_;
-  std::size_t taken_ = 0;  // bytes of what has arrived
+  Bytes buffer_;
+  std::size_t consumed_ = 0;  // bytes of what has arrived
 };
 
 /// Appends a frame. Throws if the message is too long, which is a bug in the program.

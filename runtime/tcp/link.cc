@@ -15,8 +15,8 @@ namespace octet::tcp {
 namespace {
 
 using std::chrono::milliseconds;
-constexpr milliseconds first_pause{10};
-constexpr milliseconds longest_pause{1000};
+constexpr milliseconds min_backoff{10};
+constexpr milliseconds max_backoff{1000};
 
 }  // namespace
 
@@ -58,13 +58,13 @@ void Link::cut(bool is_cut) {
 
 asio::awaitable<void> Link::stay_connected() {
   const auto self = shared_from_this();
-  milliseconds pause = first_pause;
+  milliseconds pause = min_backoff;
   while (!is_closed_) {
     asio::error_code error;
     if (!is_cut_) {
       co_await socket_.async_connect(to_, asio::redirect_error(asio::use_awaitable, error));
       if (!error && !is_closed_) {
-        pause = first_pause;
+        pause = min_backoff;
         co_await write_queue();
       }
       disconnect();
@@ -72,7 +72,7 @@ asio::awaitable<void> Link::stay_connected() {
     if (is_closed_) co_return;
     pause_.expires_after(pause);
     co_await pause_.async_wait(asio::redirect_error(asio::use_awaitable, error));
-    pause = std::min(2 * pause, longest_pause);
+    pause = std::min(2 * pause, max_backoff);
     open_queue();
   }
 }

@@ -34,7 +34,8 @@ OperatorConfig config_of(const OperatorArguments& arguments) {
 }
 
 /// Serves one connection at a time.
-asio::awaitable<void> take_lines(asio::ip::tcp::acceptor& acceptor, const CommandHandler& execute) {
+asio::awaitable<void> serve_commands(asio::ip::tcp::acceptor& acceptor,
+                                     const CommandHandler& execute) {
   while (true) {
     asio::ip::tcp::socket socket = co_await acceptor.async_accept(asio::use_awaitable);
     co_await each_line(socket, execute);
@@ -62,8 +63,8 @@ int run_operator(
   app.add_flag("--terminal", arguments.on_terminal, "Use colours, and redraw pages in place");
   try {
     app.parse(argc, argv);
-  } catch (const CLI::Success& wish) {
-    return app.exit(wish);
+  } catch (const CLI::Success& success) {
+    return app.exit(success);
   } catch (const CLI::ParseError& error) {
     std::fprintf(stderr, "operator: %s (--help says more)\n", error.what());
     return 2;
@@ -74,7 +75,7 @@ int run_operator(
     stop.async_wait([&](asio::error_code, int) { io.stop(); });
     const CommandHandler execute = make(io, config_of(arguments));
     asio::ip::tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), arguments.control});
-    asio::co_spawn(io, take_lines(acceptor, execute), rethrow);
+    asio::co_spawn(io, serve_commands(acceptor, execute), rethrow);
     print(std::string(help));
     print("the operator is ready");
     io.run();

@@ -32,7 +32,7 @@ asio::ip::tcp::endpoint loopback(std::uint16_t port) {
   return {asio::ip::address_v4::loopback(), port};
 }
 
-std::vector<std::string> all_texts(const Arguments& arguments) {
+std::vector<std::string> all_endpoints(const Arguments& arguments) {
   std::vector<std::string> all = arguments.nodes;
   all.insert(all.end(), arguments.clients.begin(), arguments.clients.end());
   return all;
@@ -48,7 +48,7 @@ RunnerOptions runner_options(const Arguments& arguments, const Program& program)
   RunnerOptions options{.id = arguments.id,
                         .protocol = program.protocol,
                         .listen = {},
-                        .peers = parse_endpoints(all_texts(arguments))};
+                        .peers = parse_endpoints(all_endpoints(arguments))};
   const auto own = options.peers.extract(options.id);
   if (!own) throw std::runtime_error("--nodes does not name node " + std::to_string(arguments.id));
   options.listen = own.mapped();
@@ -62,7 +62,7 @@ class ErrorLog {
   explicit ErrorLog(std::uint32_t id) : id_(id) {}
 
   void operator()(const std::string& what) {
-    if (said_.size() == max || !said_.insert(what).second) return;
+    if (reported_.size() == max || !reported_.insert(what).second) return;
     std::fprintf(stderr, "node %u: %s\n", id_, what.c_str());
   }
 
@@ -70,7 +70,7 @@ class ErrorLog {
   static constexpr std::size_t max = 100;
 
   std::uint32_t id_;
-  std::set<std::string> said_;
+  std::set<std::string> reported_;
 };
 
 void run(const Arguments& arguments, const Program& program) {

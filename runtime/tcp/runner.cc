@@ -16,21 +16,6 @@
 
 namespace octet::tcp {
 
-namespace {
-
-/// Decodes a Hello. Invalid bytes give one that no node sends.
-Hello hello_in(const Bytes& bytes) {
-  Hello hello;
-  try {
-    decode(bytes, hello);
-  } catch (const DecodeError&) {
-    hello.magic.clear();
-  }
-  return hello;
-}
-
-}  // namespace
-
 Runner::Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyNode> node,
                std::unique_ptr<Disk> disk)
     : options_(std::move(options)),
@@ -38,7 +23,7 @@ Runner::Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyN
       node_(std::move(node)),
       disk_(std::move(disk)),
       acceptor_(io, options_.listen),
-      more_room_(io, asio::steady_timer::time_point::max()) {
+      not_full_(io, asio::steady_timer::time_point::max()) {
   for (const auto& [peer, endpoint] : options_.peers) {
     const Bytes hello = encode(Hello{.protocol = options_.protocol, .from = options_.id});
     links_.emplace(peer, std::make_shared<Link>(io, endpoint, hello));
@@ -90,14 +75,15 @@ asio::awaitable<void> Runner::receive(asio::ip::tcp::socket socket) {
   FrameReader frames(socket);
   const auto first = co_await next(frames, "refused a connection: ");
   if (!first) co_return;
-  const Hello hello = hello_in(*first);
+  Hello hello;
+  if (!codec::try_decode(*first, hello)) hello.magic.clear();  // so validate() refuses it
   if (const std::string wrong = validate(hello); !wrong.empty()) {
     co_return on_refusal("refused a connection: " + wrong);
   }
   const std::string name = "node " + std::to_string(hello.from.value);
   const std::string closed = "closed a connection of " + name + ": ";
   while (const auto message = co_await next(frames, closed)) {
-    co_await room();
+    co_await wait_for_capacity();
     if (cut_.contains(hello.from)) continue;
     const auto deliver = [&] { return node_->deliver(*message, hello.from, *this, effects_); };
     if (!handle(deliver)) on_refusal("dropped a message of " + name + " that cannot be decoded");
@@ -113,11 +99,11 @@ std::string Runner::validate(const Hello& hello) const {
 }
 
 asio::awaitable<std::optional<Bytes>> Runner::next(FrameReader& frames,
-                                                   std::string_view otherwise) {
+                                                   std::string_view error_prefix) {
   try {
     co_return co_await frames.next();
   } catch (const DecodeError& error) {
-    on_refusal(std::string(otherwise) + error.what());
+    on_refusal(std::string(error_prefix) + error.what());
     co_return std::nullopt;
   }
 }
@@ -145,7 +131,7 @@ void Runner::perform(AnyEffect effect) {
     case AnyEffect::Kind::emit:
       break;
   }
-  if (backlog_.is_empty()) return leave(std::move(effect));
+  if (backlog_.is_empty()) return transmit(std::move(effect));
   backlog_.add_waiting(std::move(effect));
 }
 
@@ -163,7 +149,7 @@ void Runner::set_timer(const AnyEffect& effect) {
     timers_.erase(set);
     handle([&] { return node_->fire(bytes, *this, effects_); });
   };
-  timer->async_wait([this, fire](asio::error_code) { when_there_is_room(fire); });
+  timer->async_wait([this, fire](asio::error_code) { when_not_full(fire); });
 }
 
 /// Writes everything that was issued while the disk was busy, with one flush. Handlers run
@@ -188,31 +174,31 @@ void Runner::write_batch() {
 
 void Runner::finish_batch() {
   backlog_.finish_batch();
-  while (auto effect = backlog_.take_ready()) leave(std::move(*effect));
+  while (auto effect = backlog_.take_ready()) transmit(std::move(*effect));
   write_batch();
-  if (!backlog_.is_full()) more_room_.cancel();
+  if (!backlog_.is_full()) not_full_.cancel();
 }
 
-asio::awaitable<void> Runner::room() {
+asio::awaitable<void> Runner::wait_for_capacity() {
   while (backlog_.is_full()) {
     asio::error_code cancelled;  // cancelling the timer wakes this coroutine
-    co_await more_room_.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
+    co_await not_full_.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
   }
 }
 
 template <class Event>
-void Runner::when_there_is_room(Event event) {
+void Runner::when_not_full(Event event) {
   if (!backlog_.is_full()) return event();
-  more_room_.async_wait([this, event](asio::error_code) { when_there_is_room(event); });
+  not_full_.async_wait([this, event](asio::error_code) { when_not_full(event); });
 }
 
-void Runner::leave(AnyEffect effect) {
+void Runner::transmit(AnyEffect effect) {
   if (effect.kind == AnyEffect::Kind::emit) return on_output(effect.bytes);
   if (effect.to == options_.id) {
     const auto arrive = [this, message = std::move(effect.bytes)] {
       handle([&] { return node_->deliver(message, options_.id, *this, effects_); });
     };
-    asio::post(io_, [this, arrive] { when_there_is_room(arrive); });
+    asio::post(io_, [this, arrive] { when_not_full(arrive); });
   } else if (const auto link = links_.find(effect.to); link != links_.end()) {
     link->second->send(effect.bytes);
   } else {

@@ -48,7 +48,7 @@ class Runner final : public Environment {
   bool input(const Bytes& input);
 
   /// Returns when the disk is no longer too far behind.
-  asio::awaitable<void> room();
+  asio::awaitable<void> wait_for_capacity();
 
   /// Called with every output, once the records before it are durable. Must not call input(), but
   /// may post a call.
@@ -76,16 +76,16 @@ class Runner final : public Environment {
 
  private:
   asio::awaitable<void> receive(asio::ip::tcp::socket socket);
-  asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view otherwise);
+  asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view error_prefix);
   std::string validate(const Hello& hello) const;
   void perform(AnyEffect effect);
   void set_timer(const AnyEffect& effect);
   void write_batch();
   void finish_batch();
-  void leave(AnyEffect effect);
+  void transmit(AnyEffect effect);
 
   template <class Event>
-  void when_there_is_room(Event event);
+  void when_not_full(Event event);
 
   /// Runs a handler and performs its effects. False if the bytes could not be decoded.
   template <class Handler>
@@ -102,7 +102,7 @@ class Runner final : public Environment {
 
   std::vector<AnyEffect> effects_;
   Backlog backlog_;
-  asio::steady_timer more_room_;  // never expires; cancelling it wakes those that wait for room
+  asio::steady_timer not_full_;  // never expires; cancelling it wakes those that wait for room
 
   std::mt19937_64 random_{std::random_device()()};
   asio::thread_pool disk_thread_{1};

@@ -27,7 +27,7 @@ Lines all_lines(const Launch& launch) {
   return lines;
 }
 
-bool is_there(pid_t pid) {
+bool is_alive(pid_t pid) {
   return ::kill(pid, 0) == 0;
 }
 
@@ -49,9 +49,9 @@ TEST(ChildProcess, LinesMayBeMany) {
 }
 
 TEST(ChildProcess, WhatNobodyWantsGoesNowhere) {
-  EXPECT_EQ(all_lines(shell("echo out; echo error >&2", Output::pipe, Output::nowhere)),
+  EXPECT_EQ(all_lines(shell("echo out; echo error >&2", Output::pipe, Output::discard)),
             Lines{"out"});
-  EXPECT_EQ(all_lines(shell("echo out; echo error >&2", Output::nowhere, Output::pipe)),
+  EXPECT_EQ(all_lines(shell("echo out; echo error >&2", Output::discard, Output::pipe)),
             Lines{"error"});
 }
 
@@ -89,9 +89,9 @@ TEST(ChildProcess, EndsWithTheObject) {
   {
     const ChildProcess process({.command = {"sleep", "1000"}});
     pid = process.pid();
-    EXPECT_TRUE(is_there(pid));
+    EXPECT_TRUE(is_alive(pid));
   }
-  EXPECT_FALSE(is_there(pid));
+  EXPECT_FALSE(is_alive(pid));
 }
 
 TEST(ChildProcess, EndsWithUs) {

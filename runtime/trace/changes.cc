@@ -83,7 +83,7 @@ class Comparison {
   std::vector<Change> found_;
 };
 
-std::string shorter_log(const Json& before, const Json& after) {
+std::string truncation_text(const Json& before, const Json& after) {
   if (!before.contains("log") || !after.contains("log")) return {};
   const Json& old = before["log"];
   const Json& log = after["log"];
@@ -123,12 +123,12 @@ std::string notable_change(std::string_view before, std::string_view after) {
     const bool is_word = value.is_string() && old.contains(name) && old[name].is_string();
     if (is_word && old[name] != value) add(to_string({name, old[name].dump(), value.dump()}));
   }
-  add(shorter_log(old, now));
+  add(truncation_text(old, now));
   return text;
 }
 
 bool truncates_log(std::string_view before, std::string_view after) {
-  return !shorter_log(parse(before), parse(after)).empty();
+  return !truncation_text(parse(before), parse(after)).empty();
 }
 
 }  // namespace octet::trace

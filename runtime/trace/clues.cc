@@ -15,7 +15,7 @@ using Before = std::vector<const std::string*>;  // of states_before()
 
 constexpr std::size_t max_nodes = 8;
 constexpr std::size_t max_quotes = 4;  // with more, the violation shows a whole state
-constexpr std::size_t max_shorter_logs = 3;
+constexpr std::size_t max_truncations = 3;
 
 bool mentions(const Event& event, const Texts& quotes) {
   if (event.kind != Kind::deliver && event.kind != Kind::input) return false;
@@ -24,7 +24,7 @@ bool mentions(const Event& event, const Texts& quotes) {
   });
 }
 
-std::vector<std::uint64_t> that_mention(const Trace& trace, const Texts& quotes) {
+std::vector<std::uint64_t> events_mentioning(const Trace& trace, const Texts& quotes) {
   std::vector<std::uint64_t> numbers;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     if (mentions(trace.events[number - 1], quotes)) numbers.push_back(number);
@@ -39,7 +39,7 @@ void add_mentions(const Trace& trace, const std::set<NodeId>& nodes,
   if (quotes.size() > max_quotes) return;
   std::vector<std::uint64_t> numbers;
   while (!quotes.empty()) {
-    numbers = that_mention(trace, quotes);
+    numbers = events_mentioning(trace, quotes);
     if (!numbers.empty()) break;
     quotes.pop_back();  // no event has all of them; the first ones matter most
   }
@@ -66,10 +66,10 @@ void add_last_changes(const Trace& trace, const Before& before, std::set<NodeId>
   }
 }
 
-void add_shorter_logs(const Trace& trace, const Before& before,
-                      std::map<std::uint64_t, std::string>& clues) {
+void add_truncations(const Trace& trace, const Before& before,
+                     std::map<std::uint64_t, std::string>& clues) {
   std::size_t found = 0;
-  for (std::uint64_t number = trace.events.size(); number > 0 && found < max_shorter_logs;
+  for (std::uint64_t number = trace.events.size(); number > 0 && found < max_truncations;
        --number) {
     const std::string& state = trace.events[number - 1].state;
     const std::string* const old = before[number - 1];
@@ -87,7 +87,7 @@ std::vector<const std::string*> states_before(const Trace& trace) {
   std::map<NodeId, const std::string*> now;
   std::vector<const std::string*> before;
   for (const Event& event : trace.events) {
-    const std::string*& state = now[event.is_of_client() ? NodeId() : event.node];
+    const std::string*& state = now[event.is_client_event() ? NodeId() : event.node];
     before.push_back(state);
     if (event.kind == Kind::crash || event.kind == Kind::fail) state = nullptr;
     if (!event.state.empty()) state = &event.state;
@@ -108,7 +108,7 @@ std::map<std::uint64_t, std::string> clues(const Trace& trace) {
   const Before before = states_before(trace);
   add_mentions(trace, nodes, clues);
   add_last_changes(trace, before, nodes, clues);
-  add_shorter_logs(trace, before, clues);
+  add_truncations(trace, before, clues);
   return clues;
 }
 

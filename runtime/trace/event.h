@@ -69,7 +69,7 @@ struct Event {
   std::string text = {};    // for people
 
   /// Whether it happened at a client and not at a node.
-  bool is_of_client() const { return kind == Kind::call || kind == Kind::result; }
+  bool is_client_event() const { return kind == Kind::call || kind == Kind::result; }
 
   bool operator==(const Event&) const = default;
 };

@@ -9,7 +9,7 @@ namespace {
 
 using Kind = Event::Kind;
 
-bool matters(const Event& event, const std::string* before) {
+bool is_significant(const Event& event, const std::string* before) {
   if (event.kind == Kind::crash || event.kind == Kind::emit || event.kind == Kind::persist)
     return true;
   return !event.state.empty() && before != nullptr && event.state != *before;
@@ -17,11 +17,11 @@ bool matters(const Event& event, const std::string* before) {
 
 }  // namespace
 
-std::set<std::uint64_t> what_matters(const Trace& trace) {
+std::set<std::uint64_t> significant_events(const Trace& trace) {
   const std::vector<const std::string*> before = states_before(trace);
   std::set<std::uint64_t> numbers;
   for (std::size_t i = 0; i < trace.events.size(); ++i) {
-    if (matters(trace.events[i], before[i])) numbers.insert(i + 1);
+    if (is_significant(trace.events[i], before[i])) numbers.insert(i + 1);
   }
   return numbers;
 }
@@ -48,7 +48,7 @@ Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> w
 }
 
 Trace excerpt(const Trace& trace, std::uint64_t first) {
-  std::set<std::uint64_t> wanted = what_matters(trace);
+  std::set<std::uint64_t> wanted = significant_events(trace);
   wanted.erase(wanted.begin(), wanted.lower_bound(first));
   return excerpt(trace, first, wanted);
 }

@@ -9,7 +9,7 @@ namespace octet::trace {
 
 /// The numbers of the events that change something: crashes, outputs, writes, and changes of a
 /// node's state. An idle heartbeat does not count.
-std::set<std::uint64_t> what_matters(const Trace& trace);
+std::set<std::uint64_t> significant_events(const Trace& trace);
 
 /// The wanted events, with those from the number `first` on that led to them, renumbered. For
 /// pictures of correct runs, which have no violation to explain. Witnesses must be wanted.

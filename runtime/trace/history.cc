@@ -58,7 +58,7 @@ std::uint64_t call_of(const Trace& trace, std::uint64_t number) {
   if (result.kind != Event::Kind::result) return 0;
   for (--number; number > 0; --number) {
     const Event& event = trace.events[number - 1];
-    if (!event.is_of_client() || event.id != result.id) continue;
+    if (!event.is_client_event() || event.id != result.id) continue;
     return event.kind == Event::Kind::call ? number : 0;
   }
   return 0;

@@ -73,10 +73,10 @@ std::string event_line(const Event& event, std::size_t number) {
 /// Whoever walks through a value needs stack for each of its levels, and a solution can nest what
 /// its nodes show as deeply as it likes.
 bool is_shallow(std::string_view line) {
-  constexpr int deepest = 500;
+  constexpr int max_depth = 500;
   int depth = 0;
   bool is_text = false;
-  for (std::size_t i = 0; i < line.size() && depth <= deepest; ++i) {
+  for (std::size_t i = 0; i < line.size() && depth <= max_depth; ++i) {
     const char byte = line[i];
     if (byte == '\\') ++i;  // what follows it ends no text
     if (byte == '"') is_text = !is_text;
@@ -84,7 +84,7 @@ bool is_shallow(std::string_view line) {
     if (byte == '[' || byte == '{') ++depth;
     if (byte == ']' || byte == '}') --depth;
   }
-  return depth <= deepest;
+  return depth <= max_depth;
 }
 
 json parse(const std::string& line, std::size_t number) {
@@ -98,8 +98,10 @@ json parse(const std::string& line, std::size_t number) {
   }
 }
 
-std::string compact(const json& value) {
-  return value.dump();
+template <class Id>
+std::vector<Id> ids_of(const json& head, const char* field) {
+  const auto numbers = head.value(field, std::vector<std::uint32_t>());
+  return std::vector<Id>(numbers.begin(), numbers.end());
 }
 
 NodeId node_of(const json& event, const char* field) {
@@ -115,8 +117,8 @@ Event read_event(const json& fields) {
               .cause = fields.value("cause", std::uint64_t{0}),
               .name = fields.value("name", ""),
               .text = fields.value("text", "")};
-  if (fields.contains("content")) event.json = compact(fields["content"]);
-  if (fields.contains("state")) event.state = compact(fields["state"]);
+  if (fields.contains("content")) event.json = fields["content"].dump();
+  if (fields.contains("state")) event.state = fields["state"].dump();
   return event;
 }
 
@@ -137,15 +139,9 @@ Trace read_head(const json& head) {
               .end = Duration(head.value("end", std::int64_t{0}))};
   Mentions& about = trace.violation.mentions;
   about.values = head.value("violation_values", std::vector<std::string>());
-  for (const std::uint32_t id : head.value("violation_nodes", std::vector<std::uint32_t>())) {
-    about.nodes.emplace_back(id);
-  }
-  for (const std::uint32_t id : head.value("nodes", std::vector<std::uint32_t>())) {
-    trace.nodes.emplace_back(id);
-  }
-  for (const std::uint32_t id : head.value("clients", std::vector<std::uint32_t>())) {
-    trace.clients.emplace_back(id);
-  }
+  about.nodes = ids_of<NodeId>(head, "violation_nodes");
+  trace.nodes = ids_of<NodeId>(head, "nodes");
+  trace.clients = ids_of<ClientId>(head, "clients");
   return trace;
 }
 

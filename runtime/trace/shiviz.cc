@@ -45,7 +45,7 @@ void write_shiviz(std::ostream& out, const Trace& trace) {
     if (std::ranges::all_of(clocks[i], [](std::uint32_t count) { return count == 0; })) continue;
     const Event& event = trace.events[i];
     const std::string host =
-        event.is_of_client() ? fmt::format("client{}", event.node.value) : host_of(event.node);
+        event.is_client_event() ? fmt::format("client{}", event.node.value) : host_of(event.node);
     out << fmt::format("{} {}\n#{} {} {}\n", host, clock_text(hosts, clocks[i]), i + 1,
                        time_text(event.at), to_sentence(event));
   }

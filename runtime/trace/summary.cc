@@ -13,17 +13,17 @@ namespace {
 using Kind = Event::Kind;
 using Numbers = std::vector<std::uint64_t>;
 
-constexpr std::size_t few = 25;  // a run with at most this many events is shown whole
-constexpr std::size_t before_a_fault = 4;
-constexpr std::size_t at_the_end = 12;
-constexpr std::size_t at_an_idle_end = 4;
+constexpr std::size_t short_run_length = 25;  // a run with at most this many events is shown whole
+constexpr std::size_t fault_context = 4;
+constexpr std::size_t tail_length = 12;
+constexpr std::size_t idle_tail_length = 4;
 constexpr std::size_t max_faults = 6;
-constexpr std::size_t max_of_applications = 8;
+constexpr std::size_t max_application_events = 8;
 constexpr std::size_t max_twins = 4;
 constexpr std::size_t small_gap = 2;  // events in a gap this small are shown
 
 /// Leaves out events that another event shows as well, and events inside a node.
-bool is_told(const Event& event) {
+bool is_candidate(const Event& event) {
   switch (event.kind) {
     case Kind::send:
     case Kind::set_timer:
@@ -54,11 +54,11 @@ bool is_fault(const Event& event) {
 }
 
 /// A start that needs words is that of a twin. Without it, nobody knows whose twin acts later.
-bool is_introduction(const Event& event) {
+bool is_twin_start(const Event& event) {
   return event.kind == Kind::start && !event.text.empty();
 }
 
-bool is_of_application(const Event& event) {
+bool is_application_event(const Event& event) {
   return event.kind == Kind::input || event.kind == Kind::emit;
 }
 
@@ -70,13 +70,13 @@ bool is_cut_short(const Event& effect, const std::map<NodeId, Duration>& next_cr
 }
 
 /// All events that a summary may contain.
-Numbers told(const Trace& trace) {
+Numbers candidates(const Trace& trace) {
   Numbers numbers;
   std::map<NodeId, Duration> next_crash;
   for (std::uint64_t number = trace.events.size(); number > 0; --number) {
     const Event& event = trace.events[number - 1];
     if (event.kind == Kind::crash) next_crash[event.node] = event.at;
-    if (is_told(event) || is_cut_short(event, next_crash)) numbers.push_back(number);
+    if (is_candidate(event) || is_cut_short(event, next_crash)) numbers.push_back(number);
   }
   std::ranges::reverse(numbers);
   return numbers;
@@ -109,21 +109,21 @@ std::vector<bool> idle(const Trace& trace, const Numbers& lines) {
 
 /// Keeps the end of the run. If nothing changes there, keeps less of it, and the last changes.
 void keep_end(const std::vector<bool>& idle, std::vector<bool>& keep) {
-  const std::size_t whole = idle.size() - std::min(idle.size(), at_the_end);
+  const std::size_t whole = idle.size() - std::min(idle.size(), tail_length);
   const bool is_idle =
       std::find(idle.begin() + static_cast<std::ptrdiff_t>(whole), idle.end(), false) == idle.end();
-  std::size_t changes = is_idle ? at_the_end - at_an_idle_end : 0;
+  std::size_t changes = is_idle ? tail_length - idle_tail_length : 0;
   for (std::size_t i = idle.size(); i-- > 0;) {
     const bool is_change = !idle[i] && changes > 0;
     if (is_change) --changes;
-    keep[i] = keep[i] || is_change || i + (is_idle ? at_an_idle_end : at_the_end) >= idle.size();
+    keep[i] = keep[i] || is_change || i + (is_idle ? idle_tail_length : tail_length) >= idle.size();
   }
 }
 
 /// Chooses the events to keep: the end of the run, the last faults with the events just before
 /// each, and the last inputs and outputs.
 std::vector<bool> chosen(const Trace& trace, const Numbers& lines) {
-  std::vector<bool> keep(lines.size(), lines.size() <= few);
+  std::vector<bool> keep(lines.size(), lines.size() <= short_run_length);
   const auto keep_upto = [&](std::size_t last, std::size_t count) {
     for (std::size_t i = last + 1 - std::min(last + 1, count); i <= last; ++i) keep[i] = true;
   };
@@ -135,9 +135,9 @@ std::vector<bool> chosen(const Trace& trace, const Numbers& lines) {
       --max;
     }
   };
-  keep_last(is_fault, max_faults, before_a_fault);
-  keep_last(is_of_application, max_of_applications, 0);
-  keep_last(is_introduction, max_twins, 0);
+  keep_last(is_fault, max_faults, fault_context);
+  keep_last(is_application_event, max_application_events, 0);
+  keep_last(is_twin_start, max_twins, 0);
   return keep;
 }
 
@@ -169,7 +169,7 @@ std::string remark_on(const Event& event, const std::string* before, bool is_clu
 }  // namespace
 
 std::vector<SummaryEvent> summary_events(const Trace& trace) {
-  const Numbers lines = told(trace);
+  const Numbers lines = candidates(trace);
   const std::set<std::uint64_t> witnesses = shown_witnesses(trace, lines);
   std::vector<bool> keep = chosen(trace, lines);
   const std::map<std::uint64_t, std::string> found = clues(trace);

@@ -80,7 +80,7 @@ std::string to_sentence(const Event& event) {
 }
 
 std::string actor_of(const Event& event) {
-  if (event.is_of_client()) return "client " + std::to_string(event.node.value);
+  if (event.is_client_event()) return "client " + std::to_string(event.node.value);
   return event.node == NodeId() ? "network" : "node " + codec::id_text(event.node);
 }
 

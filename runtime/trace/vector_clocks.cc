@@ -8,7 +8,7 @@ namespace {
 
 using Clock = std::vector<std::uint32_t>;
 
-void learn(Clock& clock, const Clock& from) {
+void merge_into(Clock& clock, const Clock& from) {
   for (std::size_t i = 0; i < clock.size(); ++i) clock[i] = std::max(clock[i], from[i]);
 }
 
@@ -26,7 +26,7 @@ class Lanes {
 
   /// size() when there is none.
   std::size_t column_of(const Event& event) const {
-    const auto found = columns_.find({event.is_of_client(), event.node.value});
+    const auto found = columns_.find({event.is_client_event(), event.node.value});
     return found == columns_.end() ? size() : found->second;
   }
 
@@ -52,10 +52,10 @@ std::vector<std::vector<std::uint32_t>> vector_clocks(const Trace& trace) {
     Clock& clock = now[own];
     if (event.kind == Event::Kind::deliver || event.kind == Event::Kind::undecodable) {
       if (const auto message = sent.find(event.id); message != sent.end()) {
-        learn(clock, message->second);
+        merge_into(clock, message->second);
       }
     }
-    if (event.cause > 0 && event.cause <= clocks.size()) learn(clock, clocks[event.cause - 1]);
+    if (event.cause > 0 && event.cause <= clocks.size()) merge_into(clock, clocks[event.cause - 1]);
     ++clock[own];
     if (event.kind == Event::Kind::send) sent[event.id] = clock;
     clocks.push_back(clock);

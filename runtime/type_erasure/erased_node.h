@@ -46,7 +46,7 @@ class ErasedNode : public AnyNode {
     std::vector<typename Protocol::Record> recovered;
     if constexpr (!is_empty<typename Protocol::Record>) {
       for (const Bytes& bytes : records) {
-        if (!try_decode(bytes, recovered.emplace_back())) return false;
+        if (!codec::try_decode(bytes, recovered.emplace_back())) return false;
       }
     }
     auto ctx = context(environment);
@@ -57,16 +57,7 @@ class ErasedNode : public AnyNode {
 
   bool deliver(std::string_view message, NodeId from, Environment& environment,
                std::vector<AnyEffect>& effects) override {
-    if constexpr (is_empty<typename Protocol::Message>) {
-      return false;
-    } else {
-      typename Protocol::Message decoded;
-      if (!try_decode(message, decoded)) return false;
-      auto ctx = context(environment);
-      codec::visit_one(decoded, [&](const auto& content) { node_.on(content, from, ctx); });
-      take_effects(ctx, effects);
-      return true;
-    }
+    return dispatch<typename Protocol::Message>(message, environment, effects, from);
   }
 
   bool fire(std::string_view timer, Environment& environment,
@@ -111,76 +102,69 @@ class ErasedNode : public AnyNode {
   const Node& node() const { return node_; }
 
  private:
-  using Of = Effects<Protocol>;
+  using NodeEffects = Effects<Protocol>;
 
   template <class Variant>
   static constexpr bool is_empty = std::is_same_v<Variant, std::variant<Never>>;
 
-  template <class T>
-  static bool try_decode(std::string_view bytes, T& into) {
-    try {
-      decode(bytes, into);
-      return true;
-    } catch (const DecodeError&) {
-      return false;
-    }
-  }
-
-  template <class Variant>
-  bool dispatch(std::string_view bytes, Environment& environment, std::vector<AnyEffect>& effects) {
+  /// `from` is the sender of a message. Timers and inputs have none.
+  template <class Variant, class... From>
+  bool dispatch(std::string_view bytes, Environment& environment, std::vector<AnyEffect>& effects,
+                [[maybe_unused]] From... from) {
     if constexpr (is_empty<Variant>) {
       return false;
     } else {
       Variant decoded;
-      if (!try_decode(bytes, decoded)) return false;
+      if (!codec::try_decode(bytes, decoded)) return false;
       auto ctx = context(environment);
-      codec::visit_one(decoded, [&](const auto& content) { node_.on(content, ctx); });
+      codec::visit_one(decoded, [&](const auto& content) { node_.on(content, from..., ctx); });
       take_effects(ctx, effects);
       return true;
     }
   }
 
   Context<Protocol> context(Environment& environment) {
-    return Context<Protocol>(environment, std::move(memory_));
+    return Context<Protocol>(environment, std::move(effect_buffer_));
   }
 
   void take_effects(Context<Protocol>& ctx, std::vector<AnyEffect>& effects) {
     const auto take = [&](const auto& effect) { effects.push_back(encoded(effect)); };
     for (const auto& effect : ctx.effects()) codec::visit_one(effect, take);
-    if (ctx.effects().size() <= max_kept) memory_ = std::move(ctx.effects());
+    if (ctx.effects().size() <= max_buffered_effects) effect_buffer_ = std::move(ctx.effects());
   }
 
-  static AnyEffect encoded(const typename Of::Send& send) {
+  static AnyEffect encoded(const typename NodeEffects::Send& send) {
     return {.kind = AnyEffect::Kind::send, .to = send.to, .bytes = encode(send.message)};
   }
-  static AnyEffect encoded(const typename Of::SetTimer& set) {
+  static AnyEffect encoded(const typename NodeEffects::SetTimer& set) {
     return {.kind = AnyEffect::Kind::set_timer,
             .min = set.min,
             .max = set.max,
             .bytes = encode(set.timer)};
   }
-  static AnyEffect encoded(const typename Of::CancelTimer& cancel) {
+  static AnyEffect encoded(const typename NodeEffects::CancelTimer& cancel) {
     return {.kind = AnyEffect::Kind::cancel_timer, .bytes = encode(cancel.timer)};
   }
-  static AnyEffect encoded(const typename Of::Persist& persist) {
+  static AnyEffect encoded(const typename NodeEffects::Persist& persist) {
     return {
         .kind = AnyEffect::Kind::persist, .bytes = encode(persist.record), .owner = persist.owner};
   }
-  static AnyEffect encoded(const typename Of::Compact& compact) {
+  static AnyEffect encoded(const typename NodeEffects::Compact& compact) {
     AnyEffect effect{.kind = AnyEffect::Kind::compact, .owner = compact.owner};
     for (const auto& record : compact.records) effect.records.push_back(encode(record));
     return effect;
   }
-  static AnyEffect encoded(const typename Of::Emit& emit) {
+  static AnyEffect encoded(const typename NodeEffects::Emit& emit) {
     return {.kind = AnyEffect::Kind::emit, .bytes = encode(emit.output)};
   }
 
   /// A handler with more effects gives their memory back. Otherwise thousands of nodes would keep
   /// it.
-  static constexpr std::size_t max_kept = 64;
+  static constexpr std::size_t max_buffered_effects = 64;
 
   Node node_;
-  std::vector<typename Context<Protocol>::Effect> memory_;  // for the effects of the next handler
+  std::vector<typename Context<Protocol>::Effect>
+      effect_buffer_;  // for the effects of the next handler
 };
 
 }  // namespace type_erasure

@@ -76,13 +76,13 @@ class Requester {
   /// One request now, and one more after each interval.
   void send_periodically() {
     send(fmt::format("hello {}", sent_ + 1));
-    if (sent_ == options_.count) return no_more();
+    if (sent_ == options_.count) return end_input();
     next_.expires_after(milliseconds(options_.every_ms));
     next_.async_wait([this](asio::error_code) { send_periodically(); });
   }
 
-  void no_more() {
-    no_more_ = true;
+  void end_input() {
+    input_ended_ = true;
     close_if_done();
   }
 
@@ -95,7 +95,7 @@ class Requester {
   }
 
   void close_if_done() {
-    if (no_more_ && ended_ == sent_) client_.close();
+    if (input_ended_ && ended_ == sent_) client_.close();
   }
 
   Options options_;
@@ -103,7 +103,7 @@ class Requester {
   Timer next_;
   int sent_ = 0;
   int ended_ = 0;
-  bool no_more_ = false;
+  bool input_ended_ = false;
 };
 
 void run(const Options& options) {
@@ -113,11 +113,11 @@ void run(const Options& options) {
   if (options.every_ms > 0) {
     requester.send_periodically();
   } else {
-    keyboard = std::thread([&io, &requester, until_typed = asio::make_work_guard(io)] {
+    keyboard = std::thread([&io, &requester, work = asio::make_work_guard(io)] {
       for (std::string line; std::getline(std::cin, line);) {
         asio::post(io, [&requester, line] { requester.send(line); });
       }
-      asio::post(io, [&requester] { requester.no_more(); });
+      asio::post(io, [&requester] { requester.end_input(); });
     });
   }
   io.run();

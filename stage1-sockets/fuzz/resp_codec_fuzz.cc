@@ -36,21 +36,21 @@ RespValue to_value(const Command& command) {
   return value;
 }
 
-RespValue own(RespValue&& value) {
+RespValue to_owned(RespValue&& value) {
   return std::move(value);
 }
 
-Command own(std::span<const std::string_view> words) {
+Command to_owned(std::span<const std::string_view> words) {
   return {words.begin(), words.end()};
 }
 
 template <class Decoder>
 auto decode(std::string_view bytes, std::size_t longest_piece) {
   Decoder decoder(limits);
-  Decoded<decltype(own(*decoder.next()))> result;
+  Decoded<decltype(to_owned(*decoder.next()))> result;
   feed_in_pieces(bytes, longest_piece, [&](std::string_view piece) {
     decoder.feed(piece);
-    while (auto value = decoder.next()) result.values.push_back(own(std::move(*value)));
+    while (auto value = decoder.next()) result.values.push_back(to_owned(std::move(*value)));
   });
   result.error = decoder.error();
   return result;

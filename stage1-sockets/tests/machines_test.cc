@@ -13,7 +13,7 @@ namespace {
 void expect_grade(const std::string& machine, int status, const std::string& text) {
   ChildProcess grader(
       {.command = {AS_MACHINE, machine, GRADER, "--test", "Echo.EveryFrameComesBack", "--test",
-                   "Client.ALateReplyAnswersNothing"},
+                   "Client.ALateReplyIsIgnored"},
        .output = Launch::Output::pipe,
        .errors = Launch::Output::pipe});
   std::string output = machine + '\n';

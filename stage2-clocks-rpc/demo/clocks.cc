@@ -32,12 +32,12 @@ class Person {
   Person(std::uint32_t id, std::int64_t skew_us)
       : skew_us_(skew_us), lamport_(id), vector_(id), hybrid_({.max_ahead_us = INT64_MAX}, {}) {}
 
-  Stamps does(std::string what, std::int64_t now_us) {
+  Stamps tick(std::string what, std::int64_t now_us) {
     const std::int64_t clock = now_us + skew_us_;
     return {std::move(what), clock, lamport_.tick(), vector_.tick(), hybrid_.tick(clock)};
   }
 
-  Stamps receives(std::string what, const Stamps& message, std::int64_t now_us) {
+  Stamps receive(std::string what, const Stamps& message, std::int64_t now_us) {
     const std::int64_t clock = now_us + skew_us_;
     return {std::move(what), clock, lamport_.receive(message.lamport),
             vector_.receive(message.vector), *hybrid_.receive(message.hybrid, clock)};
@@ -57,12 +57,12 @@ std::vector<Stamps> scenario(std::int64_t skew_of_bob_us) {
   std::int64_t now = noon_us;
   const auto next = [&now] { return now += step_us; };
   std::vector<Stamps> events;
-  events.push_back(ann.does("a  Ann: buy tea? --> Bob", next()));
-  events.push_back(bob.receives("b  Bob hears a", events[0], next()));
-  events.push_back(cem.does("c  Cem: we have milk --> Ann", next()));
-  events.push_back(bob.does("d  Bob: yes, tea --> Cem", next()));
-  events.push_back(cem.receives("e  Cem hears d", events[3], next()));
-  events.push_back(ann.receives("f  Ann hears c", events[2], next()));
+  events.push_back(ann.tick("a  Ann: buy tea? --> Bob", next()));
+  events.push_back(bob.receive("b  Bob hears a", events[0], next()));
+  events.push_back(cem.tick("c  Cem: we have milk --> Ann", next()));
+  events.push_back(bob.tick("d  Bob: yes, tea --> Cem", next()));
+  events.push_back(cem.receive("e  Cem hears d", events[3], next()));
+  events.push_back(ann.receive("f  Ann hears c", events[2], next()));
   return events;
 }
 

@@ -17,8 +17,8 @@ void check(std::string_view bytes) {
   FieldReader reader(bytes);
   Order order;
   if (!decode(reader, order)) return;
-  FieldReader passing_over(bytes);
-  require(passing_over.finish(), "decode() reads an order, but finish() alone finds it malformed");
+  FieldReader skipping(bytes);
+  require(skipping.finish(), "decode() reads an order, but finish() alone finds it malformed");
 
   const std::string written = encode<FieldWriter>(order);
   FieldReader again(written);

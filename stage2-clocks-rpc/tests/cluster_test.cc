@@ -17,24 +17,24 @@ namespace octet::cluster {
 namespace {
 
 /// The nodes of one program, and their output so far.
-class Room {
+class TestCluster {
  public:
-  Room(const char* program, int nodes) {
+  TestCluster(const char* program, int nodes) {
     // Below the ports that the system assigns, and different from those of tests running in
     // parallel.
     const auto port = static_cast<std::uint16_t>(10'000 + getpid() % 1'500 * 8);
     cluster_ = std::make_unique<Cluster>(
         io_, Setup{.program = program, .data = folder_.path(), .nodes = nodes, .first_port = port},
-        [this](const std::string& line) { said_.push_back(line); });
+        [this](const std::string& line) { output_.push_back(line); });
     cluster_->start();
     for (int id = 1; id <= nodes; ++id) await_ready(id, 1);
   }
 
-  void type(const std::string& line) { cluster_->execute(line); }
+  void execute(const std::string& line) { cluster_->execute(line); }
 
   void restart(int id) {
     const std::size_t before = lines(id, "node ").size();
-    type("restart " + std::to_string(id));
+    execute("restart " + std::to_string(id));
     await_ready(id, before + 1);
   }
 
@@ -42,7 +42,7 @@ class Room {
   std::vector<std::string> lines(int id, const std::string& begin) const {
     const std::string prefix = std::to_string(id) + " | " + begin;
     std::vector<std::string> found;
-    for (const std::string& line : said_) {
+    for (const std::string& line : output_) {
       if (line.starts_with(prefix)) found.push_back(line.substr(prefix.size()));
     }
     return found;
@@ -50,7 +50,7 @@ class Room {
 
   /// Waits until the condition holds. Returns false after a minute, which means that there is a
   /// bug.
-  bool becomes(const std::function<bool()>& condition) {
+  bool wait_until(const std::function<bool()>& condition) {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(60);
     while (!condition()) {
       if (std::chrono::steady_clock::now() > end) return false;
@@ -62,79 +62,80 @@ class Room {
 
  private:
   void await_ready(int id, std::size_t times) {
-    ASSERT_TRUE(becomes([&] { return lines(id, "node ").size() >= times; })) << "node " << id;
+    ASSERT_TRUE(wait_until([&] { return lines(id, "node ").size() >= times; })) << "node " << id;
   }
 
   TemporaryFolder folder_;
   asio::io_context io_{1};
-  std::vector<std::string> said_;
+  std::vector<std::string> output_;
   std::unique_ptr<Cluster> cluster_;
 };
 
 /// The chat lines that node `id` has shown, without the first `from`. A restart shows all lines
 /// again.
-std::vector<std::string> read_by(const Room& room, int id, std::size_t from = 0) {
-  std::vector<std::string> all = room.lines(id, "output Delivered ");
+std::vector<std::string> delivered_by(const TestCluster& cluster, int id, std::size_t from = 0) {
+  std::vector<std::string> all = cluster.lines(id, "output Delivered ");
   all.erase(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(from));
   return all;
 }
 
 TEST(Chat, EverybodyReadsTheSameThroughAKillAndAPartition) {
-  Room room(OCTET_CHAT_NODE, 3);
-  room.type("input 1 one");
-  room.type("input 2 two");
-  ASSERT_TRUE(room.becomes([&] { return read_by(room, 2).size() == 2; }));
-  room.type("kill 2");
-  room.type("input 1 three");
-  room.type("input 3 four");
-  room.restart(2);
-  ASSERT_TRUE(room.becomes([&] { return read_by(room, 2, 2).size() == 4; }));
-  room.type("cut 1 3");
-  room.type("input 1 five");
-  room.type("input 3 six");
-  room.type("heal");
+  TestCluster cluster(OCTET_CHAT_NODE, 3);
+  cluster.execute("input 1 one");
+  cluster.execute("input 2 two");
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2).size() == 2; }));
+  cluster.execute("kill 2");
+  cluster.execute("input 1 three");
+  cluster.execute("input 3 four");
+  cluster.restart(2);
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, 2).size() == 4; }));
+  cluster.execute("cut 1 3");
+  cluster.execute("input 1 five");
+  cluster.execute("input 3 six");
+  cluster.execute("heal");
   for (const int id : {1, 3}) {
-    ASSERT_TRUE(room.becomes([&] { return read_by(room, id).size() == 6; })) << "node " << id;
+    ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, id).size() == 6; }))
+        << "node " << id;
   }
-  ASSERT_TRUE(room.becomes([&] { return read_by(room, 2, 2).size() == 6; }));
-  EXPECT_EQ(read_by(room, 1), read_by(room, 3));
-  EXPECT_EQ(read_by(room, 1), read_by(room, 2, 2));
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, 2).size() == 6; }));
+  EXPECT_EQ(delivered_by(cluster, 1), delivered_by(cluster, 3));
+  EXPECT_EQ(delivered_by(cluster, 1), delivered_by(cluster, 2, 2));
 }
 
 TEST(UnorderedChat, AnAnswerIsReadBeforeItsQuestion) {
-  Room room(OCTET_UNORDERED_CHAT_NODE, 3);
-  room.type("cut 1 3");
-  room.type("input 1 lunch?");
-  ASSERT_TRUE(room.becomes([&] { return read_by(room, 2).size() == 1; }));
-  room.type("input 2 yes");
-  ASSERT_TRUE(room.becomes([&] { return read_by(room, 3).size() == 1; }));
-  room.type("heal");
-  ASSERT_TRUE(room.becomes([&] { return read_by(room, 3).size() == 2; }));
-  EXPECT_NE(read_by(room, 3), read_by(room, 2));
+  TestCluster cluster(OCTET_UNORDERED_CHAT_NODE, 3);
+  cluster.execute("cut 1 3");
+  cluster.execute("input 1 lunch?");
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2).size() == 1; }));
+  cluster.execute("input 2 yes");
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 3).size() == 1; }));
+  cluster.execute("heal");
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 3).size() == 2; }));
+  EXPECT_NE(delivered_by(cluster, 3), delivered_by(cluster, 2));
 }
 
-std::vector<std::string> results(const Room& room, int id) {
-  return room.lines(id, "output Returned ");
+std::vector<std::string> results(const TestCluster& cluster, int id) {
+  return cluster.lines(id, "output Returned ");
 }
 
 TEST(Queue, EveryCallIsExecutedOnceThroughAKillAndAPartition) {
-  Room room(OCTET_QUEUE_NODE, 3);
-  room.type("input 2 enqueue first");
-  ASSERT_TRUE(room.becomes([&] { return results(room, 2).size() == 1; }));
-  room.type("kill 1");
-  room.type("input 2 enqueue second");
-  room.restart(1);
-  ASSERT_TRUE(room.becomes([&] { return results(room, 2).size() == 2; }));
-  room.type("cut 1 3");
-  room.type("input 3 receive");
-  room.type("heal");
-  ASSERT_TRUE(room.becomes([&] { return results(room, 3).size() == 1; }));
-  EXPECT_EQ(results(room, 3)[0], R"({"tag":1,"result":"\"first\", receipt 1"})");
-  room.type("input 3 ack 1");
-  room.type("input 3 receive");
-  room.type("input 3 receive");
-  ASSERT_TRUE(room.becomes([&] { return results(room, 3).size() == 4; }));
-  std::vector<std::string> last = results(room, 3);
+  TestCluster cluster(OCTET_QUEUE_NODE, 3);
+  cluster.execute("input 2 enqueue first");
+  ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 2).size() == 1; }));
+  cluster.execute("kill 1");
+  cluster.execute("input 2 enqueue second");
+  cluster.restart(1);
+  ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 2).size() == 2; }));
+  cluster.execute("cut 1 3");
+  cluster.execute("input 3 receive");
+  cluster.execute("heal");
+  ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 3).size() == 1; }));
+  EXPECT_EQ(results(cluster, 3)[0], R"({"tag":1,"result":"\"first\", receipt 1"})");
+  cluster.execute("input 3 ack 1");
+  cluster.execute("input 3 receive");
+  cluster.execute("input 3 receive");
+  ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 3).size() == 4; }));
+  std::vector<std::string> last = results(cluster, 3);
   last.erase(last.begin());
   const auto has = [&](const std::string& part) {
     return std::ranges::any_of(

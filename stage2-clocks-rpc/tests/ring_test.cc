@@ -13,7 +13,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr NodeId ours = 40;
+constexpr NodeId candidate = 40;
 constexpr NodeId neighbour = 3;
 
 /// Sends the leader's notice, and then the older candidate of node 40, which has been all around.
@@ -23,9 +23,12 @@ struct Neighbour {
 
   void start(std::span<const Protocol::Record>, Context&) {}
   void on(const Elect&, Context& ctx) {
-    ctx.send(ours, Forward{.hop = 1,
-                           .token = {.id = 88, .is_elected = true, .passed = {88, 12, neighbour}}});
-    ctx.send(ours, Forward{.hop = 2, .token = {.id = ours, .passed = {ours, 7, 12, neighbour}}});
+    ctx.send(
+        candidate,
+        Forward{.hop = 1, .token = {.id = 88, .is_elected = true, .passed = {88, 12, neighbour}}});
+    ctx.send(
+        candidate,
+        Forward{.hop = 2, .token = {.id = candidate, .passed = {candidate, 7, 12, neighbour}}});
   }
   template <class Event>
   void on(const Event&, Context&) {}
@@ -40,13 +43,13 @@ struct Neighbour {
 
 TEST(Ring, ACandidateThatSkippedTheLeaderDoesNotWin) {
   sim::World world(1, {.network = {.min_latency = 1ms, .max_latency = 1ms}});
-  const Config config{.members = {12, neighbour, ours, 7, 88}, .max_delay = 10ms};
-  world.add(ours, [&] { return make_node(Ring(config)); });
+  const Config config{.members = {12, neighbour, candidate, 7, 88}, .max_delay = 10ms};
+  world.add(candidate, [&] { return make_node(Ring(config)); });
   world.add(neighbour, [] { return make_node(Neighbour()); });
   world.input(neighbour, Input(Elect{})).run_for(5ms);
-  const std::vector<Output> heard = world.outputs<Output>(ours);
-  ASSERT_EQ(heard.size(), 1U);
-  EXPECT_EQ(std::get<Elected>(heard.front()).leader, NodeId(88));
+  const std::vector<Output> outputs = world.outputs<Output>(candidate);
+  ASSERT_EQ(outputs.size(), 1U);
+  EXPECT_EQ(std::get<Elected>(outputs.front()).leader, NodeId(88));
 }
 
 }  // namespace

@@ -18,29 +18,30 @@ namespace {
 using namespace std::chrono_literals;
 using Kind = trace::Event::Kind;
 
-constexpr Duration one_way = 5ms;
+constexpr Duration latency = 5ms;
 const Input command = Propose{"x"};
 
 void play(sim::World& world, Algorithm algorithm) {
   add_servers(world, algorithm);
   const NodeId leader = find_leader(world);
-  const NodeId misses = leader.value % 3 + 1;
-  const NodeId gets = misses.value % 3 + 1;
-  world.skew_clock(gets, -500'000).run_for(1s);  // so the other one times out first
-  world.drop([=](const sim::Envelope& sent) { return sent.from == leader && sent.to == misses; });
+  const NodeId behind = leader.value % 3 + 1;
+  const NodeId ahead = behind.value % 3 + 1;
+  world.skew_clock(ahead, -500'000).run_for(1s);  // so the other one times out first
+  world.drop([=](const sim::Envelope& sent) { return sent.from == leader && sent.to == behind; });
   world.input(leader, command).run_for(1ms).crash(leader);
   const std::size_t before =
-      world.outputs<Output>(gets).size() + world.outputs<Output>(misses).size();
+      world.outputs<Output>(ahead).size() + world.outputs<Output>(behind).size();
   const auto is_reported = [&] {
-    return world.outputs<Output>(gets).size() + world.outputs<Output>(misses).size() > before;
+    return world.outputs<Output>(ahead).size() + world.outputs<Output>(behind).size() > before;
   };
   world.run_until(is_reported, 10s);
 }
 
 void run(const std::string& protocol, const std::string& file) {
-  const sim::WorldOptions even = {.network = {.min_latency = one_way, .max_latency = one_way}};
+  const sim::WorldOptions fixed_latency = {
+      .network = {.min_latency = latency, .max_latency = latency}};
   const auto scenario = [&](sim::World& world) { play(world, algorithms.at(protocol)); };
-  trace::Trace whole = traced({.seed = 3, .options = even, .play = scenario}, sim::Plan());
+  trace::Trace whole = traced({.seed = 3, .options = fixed_latency, .play = scenario}, sim::Plan());
   whole.title = protocol + ": the leader dies in the middle of a command";
   const auto is_input = [](const trace::Event& event) { return event.kind == Kind::input; };
   const auto proposal = std::find_if(whole.events.rbegin(), whole.events.rend(), is_input);

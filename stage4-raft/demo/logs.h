@@ -40,8 +40,8 @@ inline NodeId find_leader(sim::World& world) {
   for (const NodeId id : three_servers) world.input(id, Input(Propose{command_of(id)}));
   world.run_for(std::chrono::seconds(1));
   for (const NodeId id : three_servers) {
-    const std::vector<Output> told = world.outputs<Output>(id);
-    const auto* first = told.empty() ? nullptr : std::get_if<Committed>(&told.front());
+    const std::vector<Output> outputs = world.outputs<Output>(id);
+    const auto* first = outputs.empty() ? nullptr : std::get_if<Committed>(&outputs.front());
     if (first != nullptr && first->command == command_of(id)) return id;
   }
   throw std::runtime_error("its servers commit nothing; ./lab grade 4 says why");

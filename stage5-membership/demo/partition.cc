@@ -18,8 +18,8 @@ using namespace octet::transactions;
 using namespace std::chrono_literals;
 
 constexpr NodeId coordinator = 1;
-constexpr NodeId near = 2;
-constexpr NodeId far = 3;
+constexpr NodeId connected = 2;
+constexpr NodeId isolated = 3;
 
 std::string outcome_at(const sim::World& world, NodeId id) {
   const auto outputs = world.outputs<Output>(id);
@@ -27,9 +27,9 @@ std::string outcome_at(const sim::World& world, NodeId id) {
   return std::get<Decided>(outputs.front()).committed ? "commits" : "aborts";
 }
 
-std::string difference(const sim::World& world) {
-  const std::string one = outcome_at(world, near);
-  const std::string other = outcome_at(world, far);
+std::string check_agreement(const sim::World& world) {
+  const std::string one = outcome_at(world, connected);
+  const std::string other = outcome_at(world, isolated);
   if (one == other || one == "waits" || other == "waits") return "";
   return fmt::format("participant 2 {}, and participant 3 {}", one, other);
 }
@@ -37,14 +37,18 @@ std::string difference(const sim::World& world) {
 void play(sim::World& world) {
   const Config config{.coordinator = coordinator, .three_phase = true};
   world.add(coordinator, [=] { return make_coordinator(config); });
-  for (const NodeId id : {near, far}) world.add(id, [=] { return make_participant(config); });
-  world.always("all participants decide the same", [&] { return difference(world); });
-  const std::vector<Write> writes = {{near, "seat", "Ann", {}}, {far, "seat", "Ann", {}}};
+  for (const NodeId id : {connected, isolated})
+    world.add(id, [=] { return make_participant(config); });
+  world.always("all participants decide the same", [&] { return check_agreement(world); });
+  const std::vector<Write> writes = {{connected, "seat", "Ann", {}}, {isolated, "seat", "Ann", {}}};
   world.input(coordinator, Input(Begin{1, writes}));
-  world.run_until([&] { return world.view<ParticipantView>(far).locked.contains("seat"); }, 1s);
+  world.run_until([&] { return world.view<ParticipantView>(isolated).locked.contains("seat"); },
+                  1s);
   // The yes vote of participant 3 is the last message that crosses the gap.
-  world.cut_one_way(coordinator, far).cut_one_way(near, far).cut_one_way(far, near);
-  world.run_for(20ms).cut_one_way(far, coordinator).run_for(5s);
+  world.cut_one_way(coordinator, isolated)
+      .cut_one_way(connected, isolated)
+      .cut_one_way(isolated, connected);
+  world.run_for(20ms).cut_one_way(isolated, coordinator).run_for(5s);
 }
 
 void run(const std::string& file) {
@@ -52,8 +56,9 @@ void run(const std::string& file) {
   play(world);
   fmt::print("The network breaks after both participants have voted yes.\n");
   fmt::print("  coordinator 1    {}\n", outcome_at(world, coordinator));
-  fmt::print("  participant 2    {}, on the side of the coordinator\n", outcome_at(world, near));
-  fmt::print("  participant 3    {}, alone\n", outcome_at(world, far));
+  fmt::print("  participant 2    {}, on the side of the coordinator\n",
+             outcome_at(world, connected));
+  fmt::print("  participant 3    {}, alone\n", outcome_at(world, isolated));
   if (file.empty()) return;
   trace::Trace trace = traced({.seed = 1, .play = play}, sim::Plan());
   trace.title = "Three-phase commit and a partition";

@@ -51,27 +51,27 @@ TEST(ProxyClients, AClientOfHttp10KeepsItsConnection) {
 }
 
 /// Stands still until the test moves it, so no wait ends by itself.
-class HeldClock {
+class FakeClock {
  public:
-  HeldClock() { Clock::follow(&hand_); }
-  ~HeldClock() { Clock::follow(nullptr); }
-  HeldClock(const HeldClock&) = delete;
-  HeldClock& operator=(const HeldClock&) = delete;
+  FakeClock() { Clock::use_virtual_time(&now_); }
+  ~FakeClock() { Clock::use_virtual_time(nullptr); }
+  FakeClock(const FakeClock&) = delete;
+  FakeClock& operator=(const FakeClock&) = delete;
 
   void advance(asio::io_context& io, Clock::duration by) {
-    hand_ += by.count();
+    now_ += by.count();
     Timer due(io, Clock::now() - 1ns);  // the first of all, so that Asio looks at its timers
-    bool has_come = false;
-    due.async_wait([&](asio::error_code) { has_come = true; });
-    while (!has_come) io.run_one();
+    bool has_fired = false;
+    due.async_wait([&](asio::error_code) { has_fired = true; });
+    while (!has_fired) io.run_one();
   }
 
  private:
-  std::atomic<std::int64_t> hand_ = Clock::duration(1h).count();
+  std::atomic<std::int64_t> now_ = Clock::duration(1h).count();
 };
 
 TEST(ProxyStop, WaitsNeitherForARetryNorForACheck) {
-  HeldClock clock;
+  FakeClock clock;
   asio::io_context io;
   tcp::acceptor silent(io, any_port);  // gets only checks, and never responds
   tcp::socket down(io, any_port);      // keeps a port, but does not listen

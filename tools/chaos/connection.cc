@@ -24,8 +24,8 @@ Connection::Connection(tcp::socket client, const Faults& faults, const Random& r
 void Connection::start(const tcp::endpoint& server) {
   log_("accepted", false);
   if (faults_.cut) {
-    cut_.expires_after(*faults_.cut);
-    cut_.async_wait([weak = weak_from_this()](std::error_code) {
+    cut_timer_.expires_after(*faults_.cut);
+    cut_timer_.async_wait([weak = weak_from_this()](std::error_code) {
       if (const auto self = weak.lock()) self->close("cut");
     });
   }
@@ -43,9 +43,9 @@ void Connection::read(Pipe& pipe) {
   const auto on_read = [this, &pipe, self = shared_from_this()](std::error_code error,
                                                                 std::size_t size) {
     if (error && error != asio::error::eof) return close(error.message());
-    const Clock::duration drawn(random_.below(2 * faults_.jitter.count() + 1));
-    pipe.queue.push_back(
-        {{pipe.incoming.data(), size}, Clock::now() + faults_.delay - faults_.jitter + drawn});
+    const Clock::duration jitter_offset(random_.below(2 * faults_.jitter.count() + 1));
+    pipe.queue.push_back({{pipe.incoming.data(), size},
+                          Clock::now() + faults_.delay - faults_.jitter + jitter_offset});
     if (pipe.queue.size() == 1) wait(pipe);
     if (size > 0 && pipe.queue.size() < max_segments) read(pipe);
   };
@@ -63,7 +63,7 @@ void Connection::wait(Pipe& pipe) {
 void Connection::write(Pipe& pipe) {
   const std::string& bytes = pipe.queue.front().bytes;
   std::size_t size = bytes.size();
-  if (faults_.blackhole && Clock::now() >= accepted_ + *faults_.blackhole) {
+  if (faults_.blackhole && Clock::now() >= accepted_at_ + *faults_.blackhole) {
     log_(fmt::format("{}: dropped {}", pipe.name, count_of(size, "byte")), false);
     return advance(pipe, size);
   }

@@ -53,8 +53,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   asio::ip::tcp::socket server_{client_.get_executor()};
   Pipe up_{"client -> server", client_, server_};
   Pipe down_{"server -> client", server_, client_};
-  Timer cut_{client_.get_executor()};
-  Clock::time_point accepted_ = Clock::now();
+  Timer cut_timer_{client_.get_executor()};
+  Clock::time_point accepted_at_ = Clock::now();
 };
 
 }  // namespace octet::chaos

@@ -33,7 +33,7 @@ class Proxy {
 
   ProxyOptions options_;
   asio::ip::tcp::acceptor acceptor_;
-  Timer retry_;
+  Timer retry_timer_;
   std::uint64_t connection_count_ = 0;
 };
 

@@ -23,19 +23,19 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uintmax_t max_source = 1'000'001;
-constexpr std::string_view endings[] = {".zip", ".tar", ".tgz", ".tar.gz", ".tar.xz"};
+constexpr std::uintmax_t max_source_bytes = 1'000'001;
+constexpr std::string_view archive_extensions[] = {".zip", ".tar", ".tgz", ".tar.gz", ".tar.xz"};
 
 using Reader = std::unique_ptr<archive, int (*)(archive*)>;
 
 /// Lets this thread write every name. libarchive forgets names that the locale cannot write, such
 /// as those with umlauts in the locale in which a program begins.
-class NamesInUtf8 {
+class ScopedUtf8Locale {
  public:
-  NamesInUtf8() : previous_(uselocale(utf8())) {}
-  ~NamesInUtf8() { uselocale(previous_); }
-  NamesInUtf8(const NamesInUtf8&) = delete;
-  NamesInUtf8& operator=(const NamesInUtf8&) = delete;
+  ScopedUtf8Locale() : previous_(uselocale(utf8())) {}
+  ~ScopedUtf8Locale() { uselocale(previous_); }
+  ScopedUtf8Locale(const ScopedUtf8Locale&) = delete;
+  ScopedUtf8Locale& operator=(const ScopedUtf8Locale&) = delete;
 
  private:
   static locale_t utf8() {
@@ -58,7 +58,8 @@ void check_archive(int result, archive* reader) {
 bool is_generated(const fs::path& file) {
   constexpr std::string_view objects[] = {".a", ".gch", ".o", ".obj", ".so"};
   const std::string ending = file.extension();
-  return std::ranges::any_of(file, lab::is_of_programs) || std::ranges::count(objects, ending) > 0;
+  return std::ranges::any_of(file, lab::is_tool_artifact) ||
+         std::ranges::count(objects, ending) > 0;
 }
 
 /// Where to write an entry. Empty if it is no file, not a student's, or outside of the folder.
@@ -72,13 +73,14 @@ fs::path destination_of(archive_entry* entry) {
   for (const std::string part : path) {
     constexpr std::size_t longest = 255;
     constexpr std::size_t ending = 7;  // ".tar.gz"
-    target /= part.size() <= longest ? part : short_name(part) + part.substr(part.size() - ending);
+    target /=
+        part.size() <= longest ? part : truncated_name(part) + part.substr(part.size() - ending);
   }
   return target;
 }
 
-void write_entry(archive* reader, const fs::path& file, Quota& left) {
-  std::uintmax_t max = is_archive(file) ? left.bytes : std::min(left.bytes, max_source);
+void write_entry(archive* reader, const fs::path& file, Quota& quota) {
+  std::uintmax_t max = is_archive(file) ? quota.bytes : std::min(quota.bytes, max_source_bytes);
   fs::create_directories(file.parent_path());
   std::ofstream out(file, std::ios::binary);
   std::array<char, 65'536> bytes;
@@ -89,7 +91,7 @@ void write_entry(archive* reader, const fs::path& file, Quota& left) {
     check_archive(static_cast<int>(std::min<la_ssize_t>(count, 0)), reader);
     out.write(bytes.data(), count);
     max -= static_cast<std::uintmax_t>(count);
-    left.bytes -= static_cast<std::uintmax_t>(count);
+    quota.bytes -= static_cast<std::uintmax_t>(count);
   }
   if (!out.flush()) {
     throw std::system_error(errno, std::generic_category(), "write " + file.string());
@@ -97,10 +99,10 @@ void write_entry(archive* reader, const fs::path& file, Quota& left) {
 }
 
 /// Subtracts what reading an entry takes, whether it is unpacked or not.
-void subtract_read(archive_entry* entry, Quota& left) {
+void charge_read_quota(archive_entry* entry, Quota& quota) {
   constexpr la_int64_t header = 10'000;  // even empty files take time
   const la_int64_t size = std::max<la_int64_t>(0, archive_entry_size(entry));
-  left.read -= std::min(left.read, static_cast<std::uintmax_t>(size) + header);
+  quota.read -= std::min(quota.read, static_cast<std::uintmax_t>(size) + header);
 }
 
 }  // namespace
@@ -110,7 +112,7 @@ bool is_archive(const fs::path& file) {
   std::ranges::transform(name, name.begin(), [](unsigned char letter) {
     return static_cast<char>(std::tolower(letter));  // Windows also writes ANN.ZIP
   });
-  return std::ranges::any_of(endings, [&](std::string_view ending) {
+  return std::ranges::any_of(archive_extensions, [&](std::string_view ending) {
     return name.size() > ending.size() && name.ends_with(ending);
   });
 }
@@ -120,16 +122,16 @@ std::string name_of_archive(const fs::path& file) {
   return stem.extension() == ".tar" ? stem.stem() : stem;
 }
 
-std::string short_name(const std::string& name) {
+std::string truncated_name(const std::string& name) {
   constexpr std::size_t max = 200;  // 255 are possible, and an ending may follow
   return name.substr(0, character_boundary(name, max));
 }
 
-void unpack_archive(const Descriptor& archive, const fs::path& folder, Quota& left) {
+void unpack_archive(const Descriptor& archive, const fs::path& folder, Quota& quota) {
   if (!archive.is_open()) {
     throw std::system_error(errno, std::generic_category(), "open the archive");
   }
-  const NamesInUtf8 names;
+  const ScopedUtf8Locale names;
   const Reader reader(archive_read_new(), archive_read_free);
   // Only formats whose next file is where the last one says. In others, libarchive searches for it,
   // through any amount of data.
@@ -146,13 +148,13 @@ void unpack_archive(const Descriptor& archive, const fs::path& folder, Quota& le
     const int result = archive_read_next_header(reader.get(), &entry);
     if (result == ARCHIVE_EOF) return;
     check_archive(result, reader.get());
-    subtract_read(entry, left);
+    charge_read_quota(entry, quota);
     const fs::path target = destination_of(entry);
     if (!target.empty()) {
-      --left.files;
-      write_entry(reader.get(), folder / target, left);
+      --quota.files;
+      write_entry(reader.get(), folder / target, quota);
     }
-    if (left.files <= 0 || left.bytes == 0 || left.read == 0) {
+    if (quota.files <= 0 || quota.bytes == 0 || quota.read == 0) {
       throw lab::Failure("unpacks to too many files or too much data");
     }
   }

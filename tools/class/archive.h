@@ -15,7 +15,7 @@ bool is_archive(const std::filesystem::path& file);
 std::string name_of_archive(const std::filesystem::path& file);
 
 /// The beginning of a name that is too long for a file. It does not end within a character.
-std::string short_name(const std::string& name);
+std::string truncated_name(const std::string& name);
 
 /// What a submission may still unpack. An archive of 40 kB can contain terabytes.
 struct Quota {
@@ -26,8 +26,8 @@ struct Quota {
 
 /// Unpacks the regular files of an archive, which is a file or a pipe, into `folder`, and nothing
 /// outside of it. Leaves out what programs have written. Cuts a file shortly after the size at
-/// which read_submission() refuses it. Subtracts from `left` what it has unpacked and read. Throws
+/// which read_submission() refuses it. Subtracts from `quota` what it has unpacked and read. Throws
 /// lab::Failure if that is not enough, or if the archive is broken.
-void unpack_archive(const Descriptor& archive, const std::filesystem::path& folder, Quota& left);
+void unpack_archive(const Descriptor& archive, const std::filesystem::path& folder, Quota& quota);
 
 }  // namespace octet::classroom

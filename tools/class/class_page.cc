@@ -39,13 +39,13 @@ std::string histogram(const std::vector<double>& scores, double full) {
       static_cast<double>(std::max<std::size_t>(1, *std::ranges::max_element(columns)));
   std::string svg = fmt::format("<svg width='{}' height='{}' role='img'>", 12 * width, height + 32);
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    const double tall = height * static_cast<double>(columns[i]) / highest;
+    const double bar_height = height * static_cast<double>(columns[i]) / highest;
     const std::size_t x = i * width;
     svg += fmt::format("<rect class='column' x='{}' y='{:.1f}' width='{}' height='{:.1f}'/>", x + 1,
-                       14 + height - tall, width - 3, std::max(tall, 1.0));
+                       14 + height - bar_height, width - 3, std::max(bar_height, 1.0));
     if (columns[i] == 0) continue;
     svg += fmt::format("<text class='axis' x='{}' y='{:.1f}' text-anchor='middle'>{}</text>",
-                       x + width / 2, 11 + height - tall, columns[i]);
+                       x + width / 2, 11 + height - bar_height, columns[i]);
   }
   return svg + fmt::format(
                    "<text class='axis' x='2' y='{0}'>none</text><text class='axis' x='{1}' "
@@ -60,7 +60,7 @@ double median(std::vector<double> values) {
 
 std::string distribution(const Class& all, const std::string& title, double full, auto&& score_of) {
   std::vector<double> scores;
-  for (const Graded& student : all.students) scores.push_back(score_of(student));
+  for (const GradedStudent& student : all.students) scores.push_back(score_of(student));
   return fmt::format(
       "<div>{}<br><span class='quiet'>half have {} of {} or more</span><br>{}</div>\n", title,
       median(scores), full, histogram(scores, full));
@@ -69,12 +69,12 @@ std::string distribution(const Class& all, const std::string& title, double full
 std::string distributions(const Class& all) {
   std::string html =
       distribution(all, "<b>All core parts</b>", lab::full_marks(all.students.front().grade()),
-                   [](const Graded& student) { return student.score(); });
+                   [](const GradedStudent& student) { return student.score(); });
   for (const lab::Part& part : all.stage.parts) {
     const std::string title = fmt::format("<b>{}</b> {}{}", part.id, xml_escaped(part.title),
                                           part.challenge ? " (bonus)" : "");
     html += distribution(all, title, part.points,
-                         [&](const Graded& student) { return student.score_of(part); });
+                         [&](const GradedStudent& student) { return student.score_of(part); });
   }
   return "<h2>Points</h2><div class='cards'>\n" + html + "</div>\n";
 }
@@ -89,7 +89,7 @@ std::string hard_test(const Class& all, const HardTest& test) {
       share_bar(static_cast<double>(test.failed) / static_cast<double>(graded)),
       xml_escaped(test.name), test.failed, graded, also, xml_escaped(test.claim),
       link_to(test.example->student.name),
-      failure(*test.result, test.example->picture_of(test.name)));
+      failure_html(*test.result, test.example->picture_of(test.name)));
 }
 
 std::string hard_tests_of(const Class& all) {
@@ -107,7 +107,7 @@ std::string hard_tests_of(const Class& all) {
 std::string remarks_table(const Class& all, const std::string& title, const std::string& note,
                           auto&& remark_on) {
   std::string rows;
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     const std::string remark = remark_on(student);
     if (remark.empty()) continue;
     rows += fmt::format("<tr><td>{}<td class='number'>{}<td class='lines'>{}\n",
@@ -129,9 +129,9 @@ std::string similar_pair(const SimilarPair& pair) {
   return html + "</details>\n";
 }
 
-std::string without_score(const Class& all) {
+std::string ungraded_table(const Class& all) {
   std::string rows;
-  for (const Ungraded& student : all.ungraded) {
+  for (const UngradedStudent& student : all.ungraded) {
     rows += fmt::format("<tr><td>{}<td class='lines'>{}\n", xml_escaped(student.name),
                         xml_escaped(student.reason));
   }
@@ -140,11 +140,11 @@ std::string without_score(const Class& all) {
          "</table>\n";
 }
 
-std::string everybody(const Class& all) {
+std::string score_table(const Class& all) {
   std::string html =
       "<h2>Everybody</h2><table><tr><th>Student<th class='number'>Points<th class='number'>Bonus";
   for (const lab::Part& part : all.stage.parts) html += "<th class='number'>" + part.id;
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     html += fmt::format("\n<tr><td>{}<td class='number'><b>{}</b><td class='number'>{}",
                         link_to(student.student.name), student.score(), student.bonus());
     for (const lab::Part& part : all.stage.parts) {
@@ -158,14 +158,15 @@ std::string everybody(const Class& all) {
 
 std::string class_page(const Class& all, const std::vector<SimilarPair>& pairs) {
   std::vector<double> scores;
-  for (const Graded& student : all.students) scores.push_back(student.score());
+  for (const GradedStudent& student : all.students) scores.push_back(student.score());
   std::string html = fmt::format(
       "<h1>Stage {}: {}</h1><p class='total'>{}. Half of them have {} points or more.\n",
       all.stage.number, all.stage.name, count_of(all.students.size(), "student"), median(scores));
-  html += without_score(all) + distributions(all) + hard_tests_of(all);
-  html += remarks_table(all, "Who needs help",
-                        "Code that was not graded, and students who are stuck where most are not.",
-                        [&](const Graded& student) { return need_of_help(all, student); });
+  html += ungraded_table(all) + distributions(all) + hard_tests_of(all);
+  html +=
+      remarks_table(all, "Who needs help",
+                    "Code that was not graded, and students who are stuck where most are not.",
+                    [&](const GradedStudent& student) { return reason_for_help(all, student); });
   if (!pairs.empty()) {
     html +=
         "<h2>Similar code</h2><p>These pairs have at least half of their code in common, whatever "
@@ -181,7 +182,7 @@ std::string class_page(const Class& all, const std::vector<SimilarPair>& pairs) 
                         "What no exercise needs. These are hints: honest code can do such things, "
                         "too, and nobody loses points for them.",
                         signs_of_attack);
-  return page(fmt::format("Stage {}, the class", all.stage.number), html + everybody(all));
+  return page(fmt::format("Stage {}, the class", all.stage.number), html + score_table(all));
 }
 
 }  // namespace octet::classroom

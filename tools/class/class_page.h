@@ -13,11 +13,12 @@ namespace octet::classroom {
 ///     Stage 4: raft, 100 students. Half of them have 85 points or more.
 ///     No score yet     student, reason
 ///     Points           a histogram for the stage and for each part
-///     Hard tests       test, claim, how many fail it; folded: the shortest counterexample of a
-///     failure Who needs help   student, points, reason Similar code     two students, the share of
-///     equal code; folded: the passages side by side Seeds            students whose score depends
-///     on the seed Signs            what looks like an attack on the grader Everybody student,
-///     points of each part
+///     Hard tests       test, claim, how many fail it; folded: the shortest counterexample
+///     Who needs help   student, points, reason
+///     Similar code     two students, the share of equal code; folded: the passages side by side
+///     Seeds            students whose score depends on the seed
+///     Signs            what looks like an attack on the grader
+///     Everybody        student, points of each part
 std::string class_page(const Class& all, const std::vector<SimilarPair>& pairs);
 
 }  // namespace octet::classroom

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <sys/resource.h>
 
 #include <chrono>
 #include <map>
@@ -22,7 +21,6 @@
 namespace octet::classroom {
 namespace {
 
-namespace fs = std::filesystem;
 using lab::Grade;
 
 /// An attempt that has no grade yet, and everybody who has handed in exactly this.
@@ -32,16 +30,16 @@ struct Task {
 };
 
 /// Prints a line for each attempt that was graded.
-class Tally {
+class ProgressReporter {
  public:
-  explicit Tally(std::size_t total) : total_(total) {}
+  explicit ProgressReporter(std::size_t total) : total_(total) {}
 
   void add(const std::set<std::string>& students, const std::string& result) {
     const std::lock_guard lock(mutex_);
     ++done_;
-    const auto passed = std::chrono::steady_clock::now() - start_;
+    const auto elapsed = std::chrono::steady_clock::now() - start_;
     const auto left =
-        std::chrono::duration_cast<std::chrono::minutes>(passed / done_ * (total_ - done_));
+        std::chrono::duration_cast<std::chrono::minutes>(elapsed / done_ * (total_ - done_));
     fmt::print("[{}/{}] {}: {}", done_, total_, fmt::join(students, ", "), result);
     if (left.count() > 0) fmt::print("   ({} min left)", left.count());
     fmt::print("\n");
@@ -62,20 +60,13 @@ std::string to_sentence(const Grade& grade) {
                      problem.empty() ? "" : "; a part " + problem);
 }
 
-double processor_seconds() {
-  rusage used = {};
-  getrusage(RUSAGE_CHILDREN, &used);
-  return static_cast<double>(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
-         static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / 1e6;
-}
-
 /// Grades the starter, too, if it completes a submission that lacks files.
 std::vector<Task> tasks_of(const std::vector<Student>& students, const Attempt& starter,
                            const ResultsFolder& results, const Job& job) {
   std::map<std::string, Task> tasks;
   const auto add = [&](const std::string& name, const Attempt& attempt) {
     if (!attempt.problem.empty()) return;
-    if (!job.regrades && results.find(attempt, job.seeds)) return;
+    if (!job.regrade && results.find(attempt, job.seeds)) return;
     Task& task = tasks[results.name_of(attempt, job.seeds)];
     task.students.insert(name);
     task.attempt = &attempt;
@@ -95,11 +86,11 @@ std::vector<Task> tasks_of(const std::vector<Student>& students, const Attempt& 
 
 void grade_tasks(const lab::Project& project, const Job& job, const std::vector<Task>& tasks,
                  const ResultsFolder& results) {
-  if (tasks.empty() || job.only_collects) return;
+  if (tasks.empty() || job.collect_only) return;
   const lab::SubmissionCompiler compiler(project, job.stage, job.is_sealed);
   if (job.is_sealed) lab::check_jail();
-  const double before = processor_seconds();
-  Tally tally(tasks.size());
+  const double before = lab::children_cpu_seconds();
+  ProgressReporter progress(tasks.size());
   lab::parallel_for(tasks.size(), [&](std::size_t i) {
     if (lab::DelayedInterrupt::is_pending()) return;
     const Task& task = tasks[i];
@@ -108,15 +99,15 @@ void grade_tasks(const lab::Project& project, const Job& job, const std::vector<
       grade = grade_attempt(compiler, *task.attempt, job.seeds);
     } catch (const std::exception& problem) {  // of this machine, so the others go on
       if (lab::DelayedInterrupt::is_pending()) return;
-      tally.add(task.students, fmt::format("not graded: {}", problem.what()));
+      progress.add(task.students, fmt::format("not graded: {}", problem.what()));
       return;
     }
     results.save(*task.attempt, job.seeds, grade);
-    tally.add(task.students, to_sentence(grade));
+    progress.add(task.students, to_sentence(grade));
   });
   if (lab::DelayedInterrupt::is_pending()) return;
   fmt::print("{:.1f} s of CPU time for each\n",
-             (processor_seconds() - before) / static_cast<double>(tasks.size()));
+             (lab::children_cpu_seconds() - before) / static_cast<double>(tasks.size()));
 }
 
 Grade without_tests(const std::string& problem) {
@@ -127,10 +118,10 @@ Grade without_tests(const std::string& problem) {
 Class collect(const Job& job, std::vector<Student> students, const ResultsFolder& results) {
   Class all{.stage = job.stage};
   for (Student& student : students) {
-    Graded graded{.student = std::move(student)};
+    GradedStudent graded{.student = std::move(student)};
     std::string reason;  // why the last attempt has no grade
     for (const Attempt& attempt : graded.student.attempts) {
-      reason = attempt.is_read ? "" : attempt.problem;
+      reason = attempt.is_readable ? "" : attempt.problem;
       if (!reason.empty()) continue;
       if (!attempt.problem.empty()) {
         fmt::print("{}: {}\n", graded.student.name, attempt.problem);
@@ -138,8 +129,8 @@ Class collect(const Job& job, std::vector<Student> students, const ResultsFolder
       } else if (auto grade = results.find(attempt, job.seeds)) {
         graded.grades.push_back(std::move(*grade));
       } else {
-        reason = job.only_collects ? "no job has graded it; slurm-*.txt may say why"
-                                   : "this machine could not grade it";
+        reason = job.collect_only ? "no job has graded it; slurm-*.txt may say why"
+                                  : "this machine could not grade it";
       }
     }
     if (reason.empty()) {
@@ -152,7 +143,7 @@ Class collect(const Job& job, std::vector<Student> students, const ResultsFolder
 }
 
 /// Says so if the starter gets points by itself. Somebody may have committed a solution there.
-void check_points(const Attempt& starter, const Job& job, const ResultsFolder& results) {
+void warn_if_starter_scores(const Attempt& starter, const Job& job, const ResultsFolder& results) {
   const std::optional<Grade> grade = results.find(starter, job.seeds);
   if (!grade || grade->value("score", 0.0) + grade->value("bonus", 0.0) == 0) return;
   fmt::print(
@@ -166,7 +157,7 @@ void check_points(const Attempt& starter, const Job& job, const ResultsFolder& r
 void expect_scores(const Class& all) {
   if (all.ungraded.empty()) return;
   std::fflush(stdout);
-  for (const Ungraded& student : all.ungraded) {
+  for (const UngradedStudent& student : all.ungraded) {
     fmt::print(stderr, "{}: {}\n", student.name, student.reason);
   }
   throw lab::Failure(
@@ -189,13 +180,13 @@ void grade_class(const lab::Project& project, const Job& job) {
     return number++ % static_cast<std::size_t>(job.shard.count) !=
            static_cast<std::size_t>(job.shard.number - 1);
   });
-  const Attempt starter = starter_alone(job.stage);
+  const Attempt starter = starter_attempt(job.stage);
   grade_tasks(project, job, tasks_of(students, starter, results, job), results);
   if (interrupt.is_pending()) return;
   const Class all = collect(job, std::move(students), results);
   // If nobody has a score, as without a network, the last reports stay.
   if (job.shard.count == 1 && !all.students.empty()) write_reports(all, results, job.formats);
-  check_points(starter, job, results);
+  warn_if_starter_scores(starter, job, results);
   expect_scores(all);
 }
 

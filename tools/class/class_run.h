@@ -23,12 +23,12 @@ struct Job {
   bool is_sealed = false;  // solutions run in a process of their own
   Seeds seeds = {};
   Shard shard = {};
-  bool regrades = false;                  // even submissions that have a grade
-  bool only_collects = false;             // the grades of other runs
+  bool regrade = false;                   // even submissions that have a grade
+  bool collect_only = false;              // the grades of other runs
   std::vector<std::string> formats = {};  // "canvas", "gradescope", "moodle"
 };
 
-/// Grades what has no grade yet, on all cores. Then writes the tables and pages, unless the order
+/// Grades what has no grade yet, on all cores. Then writes the tables and pages, unless the job
 /// is for a part of the class. Throws lab::Failure if somebody has no score afterwards, because of
 /// this machine or because git could not read a repository.
 void grade_class(const lab::Project& project, const Job& job);

@@ -66,8 +66,8 @@ std::vector<Commit> states_at(long deadline, const std::vector<Commit>& log) {
 }
 
 /// How many lines of the stage's solution `commit` has changed since it parted from `other`.
-long work_beyond(const Commit& commit, const Commit& other, const std::filesystem::path& clone,
-                 const lab::StageFolder& stage) {
+long lines_changed_since_fork(const Commit& commit, const Commit& other,
+                              const std::filesystem::path& clone, const lab::StageFolder& stage) {
   lab::Command diff = git({"-C", clone, "diff", "--shortstat", other.hash + "..." + commit.hash,
                            "--", "*" + stage.folder.filename().string() + "/starter/*", "starter",
                            ":(glob)*.cc", ":(glob)*.h"});
@@ -90,7 +90,7 @@ GradedCommit commit_at_deadline(const std::filesystem::path& clone, const std::s
   const std::vector<Commit> states = states_at(limit, log);
   if (states.empty()) throw lab::Failure("has no commit before the deadline");
   const auto work = [&](const Commit& commit, const Commit& other) {
-    return commit.hash == other.hash ? 0 : work_beyond(commit, other, clone, stage);
+    return commit.hash == other.hash ? 0 : lines_changed_since_fork(commit, other, clone, stage);
   };
   Commit best = states.front();
   for (const Commit& state : states) {

@@ -16,11 +16,11 @@ lab::Command git(lab::Command arguments) {
 }
 
 std::string output_of(const lab::Command& command) {
-  constexpr int too_late = 124;  // the status of `timeout`
+  constexpr int timeout_status = 124;  // the status of `timeout`
   lab::Captured ran = lab::capture(command);
   while (ran.output.ends_with('\n')) ran.output.pop_back();
   if (ran.status == 0) return ran.output;
-  if (ran.status == too_late) throw ReadError("not fetched: this takes longer than an hour");
+  if (ran.status == timeout_status) throw ReadError("not fetched: this takes longer than an hour");
   std::string reason = ran.output.substr(0, ran.output.find("\n\n"));  // advice follows
   std::ranges::replace(reason, '\n', ' ');
   throw ReadError("not fetched: " + printable(reason));

@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 using lab::Grade;
 
-constexpr const char* tests_at_a_time = "2";  // some wait, and other submissions use the CPUs
+constexpr const char* test_jobs = "2";  // some wait, and other submissions use the CPUs
 
 /// Runs the grader of one submission. Nothing else here runs a student's code.
 Grade run_grader(lab::Command grader, const fs::path& folder, std::uint64_t seed) {
@@ -28,7 +28,7 @@ Grade run_grader(lab::Command grader, const fs::path& folder, std::uint64_t seed
   const fs::path traces = folder / "traces";
   fs::create_directories(traces);
   grader.insert(grader.end(), {"--solution", "starter", "--seed", std::to_string(seed), "--jobs",
-                               tests_at_a_time, "--json", results, "--traces", traces});
+                               test_jobs, "--json", results, "--traces", traces});
   const lab::Captured ran = lab::capture(grader);
   const auto grade = lab::read_grade(results);
   if (ran.status <= 1 && grade) return *grade;
@@ -69,8 +69,8 @@ Grade grade_attempt(const lab::SubmissionCompiler& compiler, const Attempt& atte
   lab::Command grader;
   try {
     grader = compiler.compile(attempt.files, attempt.replaced, folder.path());
-  } catch (const lab::DoesNotCompile& mistake) {
-    return {{"problem", printable(mistake.what())}, {"tests", Grade::array()}};
+  } catch (const lab::DoesNotCompile& compile_error) {
+    return {{"problem", printable(compile_error.what())}, {"tests", Grade::array()}};
   }
   Grade grade = run_grader(grader, folder.path(), seeds.first);
   grade["pictures"] = Grade::object();

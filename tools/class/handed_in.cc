@@ -30,10 +30,10 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr int max_nested_archives = 3;
-constexpr Quota for_a_class{
+constexpr Quota class_quota{
     .bytes = 200'000'000'000, .files = 20'000'000, .read = 2'000'000'000'000};
 
-struct Opened {
+struct UnpackedSubmission {
   fs::path folder;
   std::string remarks = {};
 };
@@ -41,8 +41,8 @@ struct Opened {
 /// A submission that has not been read yet.
 struct Source {
   std::string student;
-  std::string from;                             // for messages
-  std::function<Opened(const fs::path&)> open;  // may use an empty folder
+  std::string from;                                         // for messages
+  std::function<UnpackedSubmission(const fs::path&)> open;  // may use an empty folder
 };
 
 /// Relative to the folder.
@@ -51,7 +51,7 @@ std::vector<fs::path> archives_in(const fs::path& folder) {
   for (fs::recursive_directory_iterator at(folder), end; at != end; ++at) {
     lab::check_depth(at.depth());
     const fs::path& path = at->path();
-    if (lab::is_of_programs(path.filename())) {
+    if (lab::is_tool_artifact(path.filename())) {
       at.disable_recursion_pending();
       continue;
     }
@@ -67,18 +67,18 @@ std::vector<fs::path> archives_in(const fs::path& folder) {
 }
 
 /// Some platforms pack what a student has packed already.
-fs::path without_archives(const fs::path& source, const fs::path& room) {
-  Quota left;
+fs::path unpack_nested(const fs::path& source, const fs::path& scratch) {
+  Quota quota;
   const bool is_folder = fs::is_directory(source);
   fs::path folder = is_folder ? source : source.parent_path();
   std::vector<fs::path> archives =
       is_folder ? archives_in(source) : std::vector<fs::path>{source.filename()};
   for (int depth = 0; depth < max_nested_archives && !archives.empty(); ++depth) {
-    const fs::path inner = room / std::to_string(depth);
+    const fs::path inner = scratch / std::to_string(depth);
     fs::create_directories(inner);
     for (const fs::path& archive : archives) {
       unpack_archive(open_without_links(folder, archive, O_RDONLY),
-                     inner / archive.parent_path() / name_of_archive(archive), left);
+                     inner / archive.parent_path() / name_of_archive(archive), quota);
     }
     folder = inner;
     archives = archives_in(folder);
@@ -87,7 +87,7 @@ fs::path without_archives(const fs::path& source, const fs::path& room) {
 }
 
 /// Whether an archive can cause an error by the names of its files.
-bool is_of_names(const std::error_code& error) {
+bool is_path_error(const std::error_code& error) {
   constexpr std::errc all[] = {std::errc::filename_too_long, std::errc::not_a_directory,
                                std::errc::is_a_directory, std::errc::file_exists};
   return std::ranges::any_of(all, [&](std::errc each) { return error == each; });
@@ -95,29 +95,29 @@ bool is_of_names(const std::error_code& error) {
 
 Attempt read_attempt(const lab::StageFolder& stage, const Source& source) {
   Attempt attempt;
-  const TemporaryFolder room;
+  const TemporaryFolder scratch;
   try {
-    const Opened opened = source.open(room.path());
-    if (const auto rivals = rival_solutions(opened.folder, stage); !rivals.empty()) {
+    const UnpackedSubmission opened = source.open(scratch.path());
+    if (const auto conflicts = conflicting_solutions(opened.folder, stage); !conflicts.empty()) {
       throw ReadError(
           printable_line(fmt::format("contains several solutions ({}); keep one, or give each "
                                      "student a folder in the class's folder",
-                                     fmt::join(rivals, ", "))));
+                                     fmt::join(conflicts, ", "))));
     }
     const lab::Submission submission = lab::read_submission(opened.folder, stage);
     attempt.remarks = opened.remarks + lab::remarks(submission);
     attempt.signs = lab::find_suspicious_code(submission);
     if (submission.taken.empty()) attempt.problem = "no source file of this stage was handed in";
-    attempt.files = lab::completed(submission, stage);
+    attempt.files = lab::with_starter_files(submission, stage);
     for (const auto& file : submission.taken) attempt.own.insert(file.to);
     attempt.replaced = lab::perhaps_replaced(submission);
   } catch (const ReadError& problem) {
     attempt.problem = problem.what();
-    attempt.is_read = false;
+    attempt.is_readable = false;
   } catch (const std::system_error& problem) {
     if (problem.code() == std::errc::no_space_on_device) throw;
     attempt.problem = printable_line(problem.what());
-    attempt.is_read = is_of_names(problem.code());
+    attempt.is_readable = is_path_error(problem.code());
   } catch (const std::exception& problem) {
     attempt.problem = printable_line(problem.what());
   }
@@ -126,7 +126,7 @@ Attempt read_attempt(const lab::StageFolder& stage, const Source& source) {
 
 /// The name by which a student is graded. It is also the name of a file.
 std::string student_name(const std::string& name) {
-  return short_name(printable_line(name));
+  return truncated_name(printable_line(name));
 }
 
 /// What a student has uploaded to a platform. Canvas names a file leeann_LATE_12345_678910_stage2:
@@ -139,10 +139,10 @@ struct Upload {
 };
 
 std::optional<Upload> upload_of(const std::string& name, bool is_folder) {
-  static const std::regex either(
+  static const std::regex pattern(
       R"((.+?)(?:_LATE)?_(\d+)_(?:(\d+)_.+|assignsubmission_(file)?.*))");
   std::smatch found;
-  if (!std::regex_match(name, found, either)) return std::nullopt;
+  if (!std::regex_match(name, found, pattern)) return std::nullopt;
   if (is_folder && found[3].matched) return std::nullopt;  // Canvas has no folders
   return Upload{fmt::format("{} ({})", found.str(1), found.str(2)), found.str(3) + found.str(4)};
 }
@@ -166,7 +166,7 @@ std::vector<Source> sources_in_folder(const fs::path& folder) {
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     const fs::path path = entry.path();
     const std::string name = path.filename();
-    if (lab::is_of_programs(name)) continue;
+    if (lab::is_tool_artifact(name)) continue;
     if (has_results(path)) {
       fmt::print(stderr, "{} has results, so it is no submission\n", printable(path.string()));
       continue;
@@ -175,14 +175,16 @@ std::vector<Source> sources_in_folder(const fs::path& folder) {
     const bool is_folder = !is_link && entry.is_directory();
     const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
     Source source{student_name(is_packed ? name_of_archive(path) : name), path,
-                  [path](const fs::path& room) { return Opened{without_archives(path, room)}; }};
+                  [path](const fs::path& scratch) {
+                    return UnpackedSubmission{unpack_nested(path, scratch)};
+                  }};
     const auto upload = upload_of(source.student, is_folder);
     if (!is_folder && !is_packed) {
       const std::string problem =
           printable(path.string()) + " is no submission: a student has a folder or a zip file";
       fmt::print(stderr, "{}\n", problem);
       if (!upload) continue;
-      source.open = [problem](const fs::path&) -> Opened { throw ReadError(problem); };
+      source.open = [problem](const fs::path&) -> UnpackedSubmission { throw ReadError(problem); };
     }
     if (upload) {
       source.student = upload->student;
@@ -202,9 +204,10 @@ std::vector<Source> sources_in_list(const fs::path& list, const std::string& dea
     std::string name = student_name(repository.student);
     std::ranges::replace(name, '/', '-');  // the name of a file
     const std::string& last = repository.deadline.empty() ? deadline : repository.deadline;
-    sources.push_back({name, repository.remote, [=](const fs::path& room) {
-                         const fs::path folder = room / "repository";
-                         return Opened{folder, check_out(repository, last, stage, folder)};
+    sources.push_back({name, repository.remote, [=](const fs::path& scratch) {
+                         const fs::path folder = scratch / "repository";
+                         return UnpackedSubmission{folder,
+                                                   check_out(repository, last, stage, folder)};
                        }});
   }
   return sources;
@@ -223,16 +226,16 @@ void check_names(std::vector<Source>& sources, const fs::path& of, const lab::St
         fmt::format("{} is a submission itself; name the folder around it", of.string()));
   }
   std::ranges::sort(sources, {}, &Source::student);
-  const auto twice = std::ranges::adjacent_find(sources, {}, &Source::student);
-  if (twice == sources.end()) return;
+  const auto duplicate = std::ranges::adjacent_find(sources, {}, &Source::student);
+  if (duplicate == sources.end()) return;
   throw lab::Failure(fmt::format("two submissions are named {}: {} and {}; rename one of them",
-                                 twice->student, twice->from, (twice + 1)->from));
+                                 duplicate->student, duplicate->from, (duplicate + 1)->from));
 }
 
 }  // namespace
 
-Attempt starter_alone(const lab::StageFolder& stage) {
-  return {.files = lab::completed({}, stage)};
+Attempt starter_attempt(const lab::StageFolder& stage) {
+  return {.files = lab::with_starter_files({}, stage)};
 }
 
 std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector<fs::path>& sources,
@@ -249,20 +252,20 @@ std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector
     if (has_results(source)) {
       throw lab::Failure(fmt::format("{} has results, not submissions", source.string()));
     }
-    const TemporaryFolder room;
+    const TemporaryFolder scratch;
     const bool is_folder = fs::is_directory(source);
-    Quota left = for_a_class;
+    Quota quota = class_quota;
     if (!is_folder && is_archive(source)) {
       const Descriptor archive(open(source.c_str(), O_RDONLY | O_CLOEXEC));
       if (!archive.is_open()) {
         throw std::system_error(errno, std::generic_category(), "open " + source.string());
       }
-      unpack_archive(archive, room.path(), left);
+      unpack_archive(archive, scratch.path(), quota);
     }
     std::vector<Source> found =
         is_list(source)
             ? sources_in_list(source, deadline, stage)
-            : sources_in_folder(folder_of_students(is_folder ? source : room.path(), stage));
+            : sources_in_folder(folder_of_students(is_folder ? source : scratch.path(), stage));
     check_names(found, source, stage);
     std::vector<Attempt> attempts(found.size());
     lab::parallel_for(found.size(), [&](std::size_t i) {

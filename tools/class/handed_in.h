@@ -20,7 +20,7 @@ struct Attempt {
   std::string remarks = {};             // the commit, and files that are missing or refused
   std::string signs = {};               // of an attack, in the source
   std::string problem = {};             // why there is nothing to grade
-  bool is_read = true;                  // false if the problem is not the student's
+  bool is_readable = true;              // false if the problem is not the student's
 };
 
 struct Student {
@@ -29,7 +29,7 @@ struct Student {
 };
 
 /// A submission that lacks every file. It must get no points.
-Attempt starter_alone(const lab::StageFolder& stage);
+Attempt starter_attempt(const lab::StageFolder& stage);
 
 /// Reads the submissions in each of `sources`, in the order of their deadlines. A source is a
 /// folder or an archive that contains a folder or an archive for each student, or a text file with

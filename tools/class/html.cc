@@ -53,7 +53,7 @@ std::string page(std::string_view title, std::string_view body) {
       xml_escaped(title), style, body);
 }
 
-std::string folded(std::string_view title, std::string_view text) {
+std::string collapsible(std::string_view title, std::string_view text) {
   constexpr auto few_lines = 12;
   const std::string block = fmt::format("<pre>{}</pre>", xml_escaped(text));
   if (std::ranges::count(text, '\n') <= few_lines) return block;
@@ -64,15 +64,15 @@ std::string share_bar(double share) {
   return fmt::format("<span class='bar'><i style='width:{:.0f}%'></i></span>", 100 * share);
 }
 
-std::string failure(const Grade& test, const std::string& picture) {
+std::string failure_html(const Grade& test, const std::string& picture) {
   const std::string why =
       joined(test.value("messages", Grade::array())) + joined(test.value("trace", Grade::array()));
   const std::string steps = joined(test.value("steps", Grade::array()));
   const std::string printed = test.value("printed", "");
   std::string html = fmt::format("<pre>{}</pre>", xml_escaped(why));
   if (!picture.empty()) html += "<div class='picture'>" + picture + "</div>";
-  if (!steps.empty()) html += folded("The counterexample in words", steps);
-  if (!printed.empty()) html += folded("What your code printed", printed);
+  if (!steps.empty()) html += collapsible("The counterexample in words", steps);
+  if (!printed.empty()) html += collapsible("What your code printed", printed);
   return html;
 }
 

@@ -12,12 +12,12 @@ namespace octet::classroom {
 std::string page(std::string_view title, std::string_view body);
 
 /// A text of at most a few lines as it is, and a longer one folded under `title`.
-std::string folded(std::string_view title, std::string_view text);
+std::string collapsible(std::string_view title, std::string_view text);
 
 /// A bar of which `share` is filled, from 0 to 1.
 std::string share_bar(double share);
 
 /// How a test failed: its messages, the picture of the run if there is one, and the counterexample.
-std::string failure(const lab::Grade& test, const std::string& picture);
+std::string failure_html(const lab::Grade& test, const std::string& picture);
 
 }  // namespace octet::classroom

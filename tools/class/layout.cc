@@ -16,7 +16,7 @@ std::vector<fs::path> candidates_in(const fs::path& folder, const lab::StageFold
   std::vector<fs::path> candidates;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     const fs::path name = entry.path().filename();
-    if (entry.is_symlink() || lab::is_of_programs(name)) continue;
+    if (entry.is_symlink() || lab::is_tool_artifact(name)) continue;
     if (name.extension() == ".cc" || is_inside_submission(name, stage)) return {};
     if (entry.is_directory() || (entry.is_regular_file() && is_archive(entry))) {
       candidates.push_back(entry);
@@ -42,19 +42,20 @@ bool is_inside_submission(const std::string& name, const lab::StageFolder& stage
          std::ranges::count(stage.parts, name, &lab::Part::folder) > 0;
 }
 
-std::set<std::string> rival_solutions(const fs::path& submission, const lab::StageFolder& stage) {
-  const lab::SolutionFiles starter = lab::completed({}, stage);
+std::set<std::string> conflicting_solutions(const fs::path& submission,
+                                            const lab::StageFolder& stage) {
+  const lab::SolutionFiles starter = lab::with_starter_files({}, stage);
   std::map<fs::path, std::string> first_with;
-  std::set<std::string> rivals;
+  std::set<std::string> conflicts;
   for (const fs::path& folder : candidates_in(unwrapped(submission, stage), stage)) {
     if (!fs::is_directory(folder)) continue;
     for (const auto& file : lab::read_submission(folder, stage).taken) {
       if (!starter.contains(file.to)) continue;
       const auto [first, is_first] = first_with.emplace(file.to, folder.filename());
-      if (!is_first) rivals.insert({first->second, folder.filename().string()});
+      if (!is_first) conflicts.insert({first->second, folder.filename().string()});
     }
   }
-  return rivals;
+  return conflicts;
 }
 
 fs::path folder_of_students(const fs::path& folder, const lab::StageFolder& stage) try {
@@ -64,7 +65,7 @@ fs::path folder_of_students(const fs::path& folder, const lab::StageFolder& stag
   const bool has_archives =
       entries.size() > 1 &&
       !std::ranges::all_of(entries, [](const auto& entry) { return fs::is_directory(entry); });
-  return has_archives || !rival_solutions(inner, stage).empty() ? inner : folder;
+  return has_archives || !conflicting_solutions(inner, stage).empty() ? inner : folder;
 } catch (const std::runtime_error&) {
   return folder;  // reading the only submission reports the same problem, under its name
 }

@@ -13,8 +13,8 @@ bool is_inside_submission(const std::string& name, const lab::StageFolder& stage
 
 /// The names of the folders in `submission` that have a solution each, so that nobody knows which
 /// one counts. Empty for an ordinary submission.
-std::set<std::string> rival_solutions(const std::filesystem::path& submission,
-                                      const lab::StageFolder& stage);
+std::set<std::string> conflicting_solutions(const std::filesystem::path& submission,
+                                            const lab::StageFolder& stage);
 
 /// The folder that has an entry for each student. Exports and archives often put one more folder
 /// around them.

@@ -24,7 +24,7 @@ Names names_in_starter(const lab::StageFolder& stage) {
   return names;
 }
 
-Names names_of_own(const Student& student) {
+Names submitted_names(const Student& student) {
   Names names;
   for (const std::string& file : student.attempts.back().own) {
     names.insert(fs::path(file).filename());
@@ -57,7 +57,7 @@ void check_stage(const lab::Project& project, const lab::StageFolder& stage,
   for (const lab::StageFolder& other : project.stages()) {
     const Names names = names_in_starter(other);
     const auto is_of_other = [&](const Student& student) {
-      const Names own = names_of_own(student);
+      const Names own = submitted_names(student);
       // Some stages have a few names in common, such as messages.h.
       return count_common(own, names) > 2 * count_common(own, expected);
     };

@@ -25,7 +25,7 @@ void save(const std::string& student, const Record& record, const ResultsFolder&
   results.write("students/" + student + ".json", record.dump(1, ' ', false, replace) + '\n');
 }
 
-Record record_of(const Graded& graded) {
+Record record_of(const GradedStudent& graded) {
   const Attempt& last = graded.student.attempts.back();
   Record files = Record::object();
   for (const std::string& file : last.own) files[file] = last.files.at(file);
@@ -35,7 +35,7 @@ Record record_of(const Graded& graded) {
           {"signs", last.signs}};
 }
 
-Graded graded_from(const std::string& student, const Record& record) {
+GradedStudent graded_from(const std::string& student, const Record& record) {
   Attempt last{
       .files = record.at("files"), .remarks = record.at("remarks"), .signs = record.at("signs")};
   for (const auto& [file, text] : last.files) last.own.insert(file);
@@ -43,8 +43,9 @@ Graded graded_from(const std::string& student, const Record& record) {
 }
 
 void save_records(const Class& all, const ResultsFolder& results) {
-  for (const Graded& graded : all.students) save(graded.student.name, record_of(graded), results);
-  for (const Ungraded& student : all.ungraded) {
+  for (const GradedStudent& graded : all.students)
+    save(graded.student.name, record_of(graded), results);
+  for (const UngradedStudent& student : all.ungraded) {
     save(student.name, {{"reason", student.reason}}, results);
   }
 }
@@ -52,8 +53,8 @@ void save_records(const Class& all, const ResultsFolder& results) {
 /// Adds the students of earlier runs who are not in `all`. Returns their number.
 std::size_t add_recorded(Class& all, const ResultsFolder& results) {
   std::set<std::string> present;
-  for (const Graded& graded : all.students) present.insert(graded.student.name);
-  for (const Ungraded& student : all.ungraded) present.insert(student.name);
+  for (const GradedStudent& graded : all.students) present.insert(graded.student.name);
+  for (const UngradedStudent& student : all.ungraded) present.insert(student.name);
   std::size_t added = 0;
   for (const fs::directory_entry& file : fs::directory_iterator(results.path() / "students")) {
     const std::string student = file.path().stem();
@@ -68,8 +69,9 @@ std::size_t add_recorded(Class& all, const ResultsFolder& results) {
       all.students.push_back(graded_from(student, record));
     }
   }
-  std::ranges::sort(all.students, {}, [](const Graded& graded) { return graded.student.name; });
-  std::ranges::sort(all.ungraded, {}, &Ungraded::name);
+  std::ranges::sort(all.students, {},
+                    [](const GradedStudent& graded) { return graded.student.name; });
+  std::ranges::sort(all.ungraded, {}, &UngradedStudent::name);
   return added;
 }
 
@@ -101,7 +103,7 @@ void write_reports(Class all, const ResultsFolder& results,
     fmt::print("{}\n", change);
   }
   results.write("results.csv", results_table(all));
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     results.write("students/" + student.student.name + ".html", student_page(all, student));
   }
   results.write("class.html", class_page(all, find_similar_pairs(all)));

@@ -20,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Quota for_a_repository{.bytes = 1'000'000'000};  // some students commit their build
+constexpr Quota repository_quota{.bytes = 1'000'000'000};  // some students commit their build
 
 /// A date, and perhaps a time and its zone.
 constexpr auto date_pattern = R"(\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01]))"
@@ -43,27 +43,27 @@ std::string from_utf16(std::string text, const fs::path& file) {
   char* in = text.data();
   char* out = converted.data();
   std::size_t left = text.size();
-  std::size_t room = converted.size();
+  std::size_t out_left = converted.size();
   const iconv_t converter = iconv_open("UTF-8", "UTF-16");
-  const std::size_t result = iconv(converter, &in, &left, &out, &room);
+  const std::size_t result = iconv(converter, &in, &left, &out, &out_left);
   iconv_close(converter);
   if (result == static_cast<std::size_t>(-1)) {
     throw lab::Failure(fmt::format("{} is no text; save it as UTF-8", file.string()));
   }
-  converted.resize(converted.size() - room);
+  converted.resize(converted.size() - out_left);
   return converted;
 }
 
 /// Reads a text that somebody has written with any editor. Those of Windows begin a text with a
 /// byte order mark, and some save it in UTF-16. Returns UTF-8 without the mark.
-std::string read_edited_text(const fs::path& file) {
+std::string read_as_utf8(const fs::path& file) {
   const std::string text = read_file(file);
   if (text.starts_with("\xef\xbb\xbf")) return text.substr(3);
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) return from_utf16(text, file);
   return text;
 }
 
-std::string last_word_of(const std::string& remote) {
+std::string repository_name(const std::string& remote) {
   const std::string name = remote.substr(remote.find_last_of("/:") + 1);
   return name.ends_with(".git") ? name.substr(0, name.size() - 4) : name;
 }
@@ -83,7 +83,7 @@ std::string take_deadline(std::string& line) {
 
 std::vector<Repository> read_repositories(const fs::path& list) {
   std::vector<Repository> repositories;
-  std::istringstream in(read_edited_text(list));
+  std::istringstream in(read_as_utf8(list));
   for (std::string line; std::getline(in, line);) {
     if (line.starts_with('#')) continue;
     const std::string deadline = take_deadline(line);
@@ -100,7 +100,7 @@ std::vector<Repository> read_repositories(const fs::path& list) {
     const std::string name = line.substr(0, line.rfind(remote));
     const std::size_t end = name.find_last_not_of(" \t");
     repositories.push_back(
-        {end == std::string::npos ? last_word_of(remote) : name.substr(0, end + 1), remote,
+        {end == std::string::npos ? repository_name(remote) : name.substr(0, end + 1), remote,
          deadline});
   }
   return repositories;
@@ -124,16 +124,16 @@ std::string check_out(const Repository& repository, const std::string& deadline,
   ChildProcess git_archive({.command = git({"-C", clone, "archive", "--worktree-attributes",
                                             "--format=tar", commit.hash + "^{tree}"}),
                             .output = Launch::Output::pipe,
-                            .errors = Launch::Output::nowhere});
-  Quota left = for_a_repository;
+                            .errors = Launch::Output::discard});
+  Quota left = repository_quota;
   std::string problem;
   try {
     unpack_archive(git_archive.take_output(), folder, left);
   } catch (const lab::Failure& failure) {
     problem = failure.what();
   }
-  const ExitStatus ending = git_archive.wait();
-  if (ending != ExitStatus{} && ending.signal != SIGPIPE) {
+  const ExitStatus status = git_archive.wait();
+  if (status != ExitStatus{} && status.signal != SIGPIPE) {
     throw ReadError("git cannot read the last commit");
   }
   if (!problem.empty()) throw lab::Failure(problem);

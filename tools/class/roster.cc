@@ -15,12 +15,12 @@ namespace {
 
 using lab::Grade;
 
-constexpr std::size_t many_attempts = 3;
-constexpr double little_progress = 5;  // points
+constexpr std::size_t min_attempts_when_stuck = 3;
+constexpr double min_progress = 5;  // points
 
 /// Whether at least half of the class has at least half of the part's points.
-bool most_can(const Class& all, const lab::Part& part) {
-  const auto able = std::ranges::count_if(all.students, [&](const Graded& student) {
+bool is_solved_by_majority(const Class& all, const lab::Part& part) {
+  const auto able = std::ranges::count_if(all.students, [&](const GradedStudent& student) {
     return 2 * student.score_of(part) >= part.points;
   });
   return 2 * static_cast<std::size_t>(able) >= all.students.size();
@@ -33,7 +33,7 @@ std::tuple<bool, std::size_t> step_count(const Grade& test) {
   return {lines == 0, lines};
 }
 
-void count_failure(const Graded& student, const Grade& test, HardTest& hard) {
+void count_failure(const GradedStudent& student, const Grade& test, HardTest& hard) {
   if (test.value("part_state", "compiled") != "compiled") return;  // the test has not run
   if (!missing_code(test).empty()) {
     ++hard.not_written;
@@ -47,14 +47,14 @@ void count_failure(const Graded& student, const Grade& test, HardTest& hard) {
 
 }  // namespace
 
-double Graded::score_of(const lab::Part& part) const {
+double GradedStudent::score_of(const lab::Part& part) const {
   for (const lab::PartScore& scored : lab::part_scores(grade())) {
     if (scored.id == part.id) return scored.score;
   }
   return 0;
 }
 
-std::string Graded::picture_of(const std::string& test) const {
+std::string GradedStudent::picture_of(const std::string& test) const {
   const auto pictures = grade().find("pictures");
   return pictures == grade().end() ? "" : pictures->value(test, "");
 }
@@ -73,7 +73,7 @@ std::vector<std::string> failed_tests(const Grade& grade) {
 
 std::vector<HardTest> hard_tests(const Class& all) {
   std::map<std::string, HardTest> tests;
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     for (const Grade& test : student.grade().at("tests")) {
       if (test.value("passed", false)) continue;
       HardTest& hard = tests[test.at("name")];
@@ -91,18 +91,18 @@ std::vector<HardTest> hard_tests(const Class& all) {
   return sorted;
 }
 
-std::string need_of_help(const Class& all, const Graded& student) {
+std::string reason_for_help(const Class& all, const GradedStudent& student) {
   if (!student.problem().empty()) return student.problem();
   std::string needs;
   const double gained = student.score() - student.grades.front().value("score", 0.0);
   const bool is_done = student.score() >= lab::full_marks(student.grade());
-  if (student.grades.size() >= many_attempts && gained < little_progress && !is_done) {
+  if (student.grades.size() >= min_attempts_when_stuck && gained < min_progress && !is_done) {
     needs =
         fmt::format("{} attempts, and {:+} points since the first", student.grades.size(), gained);
   }
   std::string parts;
   for (const lab::Part& part : all.stage.parts) {
-    if (part.challenge || student.score_of(part) > 0 || !most_can(all, part)) continue;
+    if (part.challenge || student.score_of(part) > 0 || !is_solved_by_majority(all, part)) continue;
     parts += (parts.empty() ? "" : ", ") + part.id;
   }
   if (parts.empty()) return needs;
@@ -110,7 +110,7 @@ std::string need_of_help(const Class& all, const Graded& student) {
                      parts);
 }
 
-std::string signs_of_attack(const Graded& student) {
+std::string signs_of_attack(const GradedStudent& student) {
   std::string all = student.student.attempts.back().signs;
   std::set<std::string> signs;
   std::string reports;
@@ -130,7 +130,7 @@ std::string signs_of_attack(const Graded& student) {
   return all;
 }
 
-std::string dependence_on_seed(const Graded& student) {
+std::string dependence_on_seed(const GradedStudent& student) {
   const Grade fresh = student.grade().value("fresh", Grade::array());
   const std::size_t seeds = 1 + fresh.size();
   double lowest = student.score();

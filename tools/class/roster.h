@@ -10,7 +10,7 @@
 namespace octet::classroom {
 
 /// A student with the grades of the attempts. The last one counts.
-struct Graded {
+struct GradedStudent {
   Student student;
   std::vector<lab::Grade> grades = {};
 
@@ -25,15 +25,15 @@ struct Graded {
 };
 
 /// A student whose last attempt has no score, which is not the student's fault.
-struct Ungraded {
+struct UngradedStudent {
   std::string name;
   std::string reason;
 };
 
 struct Class {
   lab::StageFolder stage;
-  std::vector<Graded> students = {};
-  std::vector<Ungraded> ungraded = {};
+  std::vector<GradedStudent> students = {};
+  std::vector<UngradedStudent> ungraded = {};
 };
 
 /// A graded test that some students fail.
@@ -41,9 +41,10 @@ struct HardTest {
   std::string name;
   std::string part;
   std::string claim;
-  std::size_t failed = 0;           // by students who have written the code
-  std::size_t not_written = 0;      // by the others
-  const Graded* example = nullptr;  // the student with the shortest counterexample, and the result
+  std::size_t failed = 0;       // by students who have written the code
+  std::size_t not_written = 0;  // by the others
+  const GradedStudent* example =
+      nullptr;  // the student with the shortest counterexample, and the result
   const lab::Grade* result = nullptr;
 };
 
@@ -57,14 +58,14 @@ std::vector<HardTest> hard_tests(const Class& all);
 std::string missing_code(const lab::Grade& test);
 
 /// Why a student may need help. Empty if nothing says so.
-std::string need_of_help(const Class& all, const Graded& student);
+std::string reason_for_help(const Class& all, const GradedStudent& student);
 
 /// Signs of an attack on the grader: in the source, calls that the jail has refused, and limits
 /// that were reached. Honest code can have them, too.
-std::string signs_of_attack(const Graded& student);
+std::string signs_of_attack(const GradedStudent& student);
 
 /// Which scores a student got with the first seed and with fresh ones, and the tests that failed
 /// with some of them. Empty if the seed changes nothing.
-std::string dependence_on_seed(const Graded& student);
+std::string dependence_on_seed(const GradedStudent& student);
 
 }  // namespace octet::classroom

@@ -14,7 +14,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t min_own = 120;  // tokens; shorter solutions are alike by chance
+constexpr std::size_t min_own_tokens = 120;  // tokens; shorter solutions are alike by chance
 constexpr double min_share = 0.5;
 constexpr std::size_t max_pairs = 20;
 constexpr std::size_t max_passages = 6;  // that a pair shows
@@ -79,7 +79,7 @@ SimilarPair compare(const Text& one, const Text& other) {
   SimilarPair pair{one.author, other.author};
   const bool is_swapped = other.own.token_count() < one.own.token_count();
   const Kgrams& shorter = is_swapped ? other.own : one.own;
-  if (shorter.token_count() < min_own) return pair;
+  if (shorter.token_count() < min_own_tokens) return pair;
   std::vector<Kgrams::Match> matches = shorter.matches_in(is_swapped ? one.own : other.own);
   for (const auto& match : matches) pair.share += static_cast<double>(match.tokens);
   pair.share /= static_cast<double>(shorter.token_count());
@@ -99,7 +99,7 @@ std::vector<SimilarPair> find_similar_pairs(const Class& all) {
   const Lines starter = all_lines(solution_in(all.stage.folder / "starter"));
   const std::set<std::string> given(starter.begin(), starter.end());
   std::vector<Text> texts;
-  for (const Graded& each : all.students)
+  for (const GradedStudent& each : all.students)
     texts.push_back(indexed(each.student.name, handed_in_by(each.student), given));
   texts.push_back(indexed("", solution_in(all.stage.folder / "reference"), given));
   std::vector<SimilarPair> pairs;

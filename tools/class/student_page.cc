@@ -12,7 +12,7 @@ namespace {
 
 using lab::Grade;
 
-std::string parts(const Class& all, const Graded& student) {
+std::string parts(const Class& all, const GradedStudent& student) {
   std::string rows;
   for (const lab::Part& part : all.stage.parts) {
     const double score = student.score_of(part);
@@ -23,20 +23,20 @@ std::string parts(const Class& all, const Graded& student) {
   return "<table>" + rows + "</table>\n";
 }
 
-std::string failed_test(const Class& all, const Graded& student, const Grade& test) {
+std::string failed_test(const Class& all, const GradedStudent& student, const Grade& test) {
   const std::string name = test.at("name");
   return fmt::format(
       "<details open><summary><b>{}</b> <span class='quiet'>part {}, 0 of "
       "{}</span><br>{}</summary>{}"
       "<p>Run it again: <code>./lab grade {} --test {} --seed {}</code></details>\n",
       xml_escaped(name), test.value("part", ""), test.value("max_score", 0.0),
-      xml_escaped(test.value("claim", "")), failure(test, student.picture_of(name)),
+      xml_escaped(test.value("claim", "")), failure_html(test, student.picture_of(name)),
       all.stage.number, xml_escaped(name), test.value("seed", 1));
 }
 
 }  // namespace
 
-std::string student_page(const Class& all, const Graded& student) {
+std::string student_page(const Class& all, const GradedStudent& student) {
   const std::string name = xml_escaped(student.student.name);
   std::string html = fmt::format("<h1>Stage {}: {}</h1><p class='total'>{}: <b>{} of {} points</b>",
                                  all.stage.number, all.stage.name, name, student.score(),

@@ -12,8 +12,8 @@ namespace octet::classroom {
 ///     85 of 100 points, and 5 bonus points
 ///     4a Leader election    ##########  20 of 20
 ///     ...
-///     Failed tests: the claim, how it failed, the picture of the run, its counterexample, the
-///     command Not written yet: locations in the code, with the tests that need them
-std::string student_page(const Class& all, const Graded& student);
+///     Failed tests: the claim, how it failed, the picture, the counterexample, the command
+///     Not written yet: locations in the code, with the tests that need them
+std::string student_page(const Class& all, const GradedStudent& student);
 
 }  // namespace octet::classroom

@@ -26,7 +26,7 @@ struct Identity {
   std::string mail = {};
 };
 
-Identity identity_of(const Graded& student) {
+Identity identity_of(const GradedStudent& student) {
   static const std::regex numbered(R"((.+) \((\d+)\))");
   const std::string& name = student.student.name;
   std::smatch found;
@@ -44,7 +44,7 @@ std::string results_table(const Class& all) {
   std::string text = "student,total,bonus";
   for (const lab::Part& part : all.stage.parts) text += "," + part.id;
   text += ",version,attempts,seed,seconds,problem,remarks,other seeds,signs of an attack\n";
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     const lab::Grade& grade = student.grade();
     text +=
         fmt::format("{},{},{}", csv_cell(student.student.name), student.score(), student.bonus());
@@ -57,7 +57,7 @@ std::string results_table(const Class& all) {
         csv_cell(dependence_on_seed(student)), csv_cell(one_line(signs_of_attack(student))));
   }
   const std::string no_points(all.stage.parts.size() + 7, ',');
-  for (const Ungraded& student : all.ungraded) {
+  for (const UngradedStudent& student : all.ungraded) {
     text += csv_cell(student.name) + no_points + csv_cell(student.reason) + ",,,\n";
   }
   return text;
@@ -65,7 +65,7 @@ std::string results_table(const Class& all) {
 
 std::vector<std::string> changed_scores(const Class& all, const std::string& earlier) {
   std::vector<std::string> changes;
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     const std::string name = "\n" + csv_cell(student.student.name) + ",";
     const std::size_t row = earlier.find(name);
     if (row == std::string::npos) continue;
@@ -82,7 +82,7 @@ std::vector<std::string> changed_scores(const Class& all, const std::string& ear
 std::string canvas_table(const Class& all) {
   std::string text = fmt::format("Student,ID,SIS User ID,SIS Login ID,Section,{}\n",
                                  csv_cell(title_of(all.stage)));
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     const auto [name, number, mail] = identity_of(student);
     text += fmt::format("{},{},,{},,{}\n", name, number, number.empty() ? name : "",
                         student.score() + student.bonus());
@@ -94,7 +94,7 @@ std::string gradescope_table(const Class& all) {
   const std::string title = title_of(all.stage);
   std::string text = fmt::format("First Name,Last Name,SID,Email,{},{}\n", csv_cell(title),
                                  csv_cell(title + " - Max Points"));
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     const auto [name, number, mail] = identity_of(student);
     text += fmt::format("{},,{},{},{},{}\n", name, mail.empty() ? name : "", mail,
                         student.score() + student.bonus(), lab::full_marks(student.grade()));
@@ -104,7 +104,7 @@ std::string gradescope_table(const Class& all) {
 
 std::string moodle_table(const Class& all) {
   std::string text = "Identifier,Full name,Email address,Grade,Last modified (grade)\n";
-  for (const Graded& student : all.students) {
+  for (const GradedStudent& student : all.students) {
     const auto [name, number, mail] = identity_of(student);
     text += fmt::format("{},{},{},{},\n", number.empty() ? "" : "Participant " + number, name, mail,
                         student.score() + student.bonus());

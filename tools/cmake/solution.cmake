@@ -123,8 +123,8 @@ endfunction()
 
 # A starter has parameters and members that nothing uses yet. Without -fstandalone-debug, gdb cannot print a std::string.
 add_library(octet_student INTERFACE)
-target_link_libraries(octet_student INTERFACE octet_warnings)
-target_compile_options(octet_student INTERFACE -Wno-unused-parameter $<$<CONFIG:Debug>:-g2>
+get_target_property(warnings octet_warnings INTERFACE_COMPILE_OPTIONS)  # they must come before their exceptions
+target_compile_options(octet_student INTERFACE ${warnings} -Wno-unused-parameter $<$<CONFIG:Debug>:-g2>
   "$<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field;-fstandalone-debug>")
 # With these, Clang names the limit at which the jail has stopped it.
 target_compile_options(octet_student INTERFACE "$<$<CXX_COMPILER_ID:Clang>:-fno-integrated-cc1;-fno-crash-diagnostics>")

@@ -27,7 +27,7 @@ PassedTest passed_test(const lab::Grade& test) {
 }
 
 /// Why the grader has run no test: its last line, without its name.
-std::string complaint(const std::string& output) {
+std::string error_message(const std::string& output) {
   const std::string line = lab::last_line(output);
   const std::string name = "grade: ";
   return line.starts_with(name) ? line.substr(name.size()) : line;
@@ -62,7 +62,7 @@ Measurements measure(const fs::path& program, const lab::StageFolder& stage, lab
   for (const std::string& test : selection.tests) command.insert(command.end(), {"--test", test});
   const lab::Captured ran = lab::capture(command);
   const auto grade = lab::read_grade(results);
-  if (ran.status > 1 || !grade) throw lab::UsageError(complaint(ran.output));
+  if (ran.status > 1 || !grade) throw lab::UsageError(error_message(ran.output));
 
   Measurements found;
   for (const lab::Grade& test : grade->at("tests")) {
@@ -82,8 +82,8 @@ std::size_t lines_of_code(const fs::path& folder) {
   if (!fs::is_directory(folder)) return 0;  // the part changes files of others
   std::size_t count = 0;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder)) {
-    const fs::path ending = entry.path().extension();
-    if (ending == ".h" || ending == ".cc") count += lines_in(entry.path());
+    const fs::path extension = entry.path().extension();
+    if (extension == ".h" || extension == ".cc") count += lines_in(entry.path());
   }
   return count;
 }

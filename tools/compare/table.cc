@@ -20,9 +20,9 @@ struct Column {
   std::optional<double> (*value)(const Side& side);
 };
 
-std::optional<double> share(std::uint64_t amount, std::uint64_t among, double unit = 1) {
-  if (among == 0) return std::nullopt;
-  return static_cast<double>(amount) / static_cast<double>(among) / unit;
+std::optional<double> average(std::uint64_t amount, std::uint64_t divisor, double unit = 1) {
+  if (divisor == 0) return std::nullopt;
+  return static_cast<double>(amount) / static_cast<double>(divisor) / unit;
 }
 
 std::optional<double> unless_zero(double value) {
@@ -31,13 +31,13 @@ std::optional<double> unless_zero(double value) {
 
 constexpr std::array<Column, 6> columns{{
     {"messages", "that nodes send to each other in a run",
-     [](const Side& side) { return share(side.cost.work.messages, side.cost.work.runs); }},
+     [](const Side& side) { return average(side.cost.work.messages, side.cost.work.runs); }},
     {"kilobytes", "in these messages",
-     [](const Side& side) { return share(side.cost.work.bytes, side.cost.work.runs, 1e3); }},
+     [](const Side& side) { return average(side.cost.work.bytes, side.cost.work.runs, 1e3); }},
     {"disk writes", "for each request of a client; records that are written together count once",
-     [](const Side& side) { return share(side.cost.work.disk_writes, side.cost.work.requests); }},
+     [](const Side& side) { return average(side.cost.work.disk_writes, side.cost.work.requests); }},
     {"waiting", "simulated ms in a run for what the test awaits: a leader, an answer, equal copies",
-     [](const Side& side) { return share(side.cost.work.waited_ns, side.cost.work.runs, 1e6); }},
+     [](const Side& side) { return average(side.cost.work.waited_ns, side.cost.work.runs, 1e6); }},
     {"CPU", "seconds for all tests, with their own work; it varies by a tenth or more",
      [](const Side& side) { return unless_zero(side.cost.cpu_seconds); }},
     {"lines", "of code, without empty lines and comments",
@@ -60,12 +60,13 @@ bool has_numbers(const Column& column, const Row& row) {
 }
 
 /// The columns with numbers, as far as there is room.
-std::vector<Column> columns_for(const std::vector<Row>& rows, std::size_t room) {
+std::vector<Column> columns_for(const std::vector<Row>& rows, std::size_t available_width) {
   std::vector<Column> chosen;
   for (const Column& column : columns) {
     const bool is_useful =
         std::ranges::any_of(rows, [&](const Row& row) { return has_numbers(column, row); });
-    if (is_useful && (chosen.size() + 1) * column_width <= room) chosen.push_back(column);
+    if (is_useful && (chosen.size() + 1) * column_width <= available_width)
+      chosen.push_back(column);
   }
   return chosen;
 }
@@ -88,8 +89,8 @@ std::size_t width_of_names(const std::vector<Row>& rows) {
 template <class Visit>
 void visit_common(const Measurements& yours, const Measurements& ours, const Visit& visit) {
   for (const PassedTest& test : yours.tests) {
-    const auto twin = std::ranges::find(ours.tests, test.name, &PassedTest::name);
-    if (twin != ours.tests.end()) visit(test, *twin);
+    const auto our_test = std::ranges::find(ours.tests, test.name, &PassedTest::name);
+    if (our_test != ours.tests.end()) visit(test, *our_test);
   }
 }
 
@@ -101,11 +102,11 @@ std::vector<Row> rows_by_part(const lab::StageFolder& stage, const Measurements&
   for (const lab::Part& part : stage.parts) {
     Row row{.name = part.id + " " + part.folder};
     bool has_tests = false;
-    visit_common(yours, ours, [&](const PassedTest& test, const PassedTest& twin) {
+    visit_common(yours, ours, [&](const PassedTest& test, const PassedTest& our_test) {
       if (test.part != part.id) return;
       has_tests = true;
       row.yours.cost += test.cost;
-      row.ours.cost += twin.cost;
+      row.ours.cost += our_test.cost;
     });
     if (!has_tests) continue;
     row.yours.lines = yours.lines.at(part.id);
@@ -117,8 +118,9 @@ std::vector<Row> rows_by_part(const lab::StageFolder& stage, const Measurements&
 
 std::vector<Row> rows_by_test(const Measurements& yours, const Measurements& ours) {
   std::vector<Row> rows;
-  visit_common(yours, ours, [&](const PassedTest& test, const PassedTest& twin) {
-    rows.push_back({.name = test.name, .yours = {.cost = test.cost}, .ours = {.cost = twin.cost}});
+  visit_common(yours, ours, [&](const PassedTest& test, const PassedTest& our_test) {
+    rows.push_back(
+        {.name = test.name, .yours = {.cost = test.cost}, .ours = {.cost = our_test.cost}});
   });
   return rows;
 }
@@ -153,20 +155,19 @@ std::string legend(const std::vector<Row>& rows) {
 
 const Row* most_different(const std::vector<Row>& tests) {
   constexpr double readable = 200;  // messages on a few screens
-  const auto worth = [](const Row& row) {
+  const auto priority = [](const Row& row) {
     if (row.yours.cost.work.runs == 0) return -1.0;
     const double yours = messages_in_a_run(row.yours);
     const double ours = messages_in_a_run(row.ours);
     const double difference = std::abs(std::log((yours + 1) / (ours + 1)));
     return difference / std::max(1.0, std::max(yours, ours) / readable);
   };
-  const auto best = std::ranges::max_element(tests, {}, worth);
-  return best == tests.end() || worth(*best) < 0 ? nullptr : &*best;
+  const auto best = std::ranges::max_element(tests, {}, priority);
+  return best == tests.end() || priority(*best) < 0 ? nullptr : &*best;
 }
 
 double messages_in_a_run(const Side& side) {
-  const sim::Work& work = side.cost.work;
-  return work.runs == 0 ? 0 : static_cast<double>(work.messages) / static_cast<double>(work.runs);
+  return average(side.cost.work.messages, side.cost.work.runs).value_or(0);
 }
 
 }  // namespace octet::compare

@@ -21,32 +21,33 @@
 namespace octet::jail {
 namespace {
 
-void check(int result, const char* attempt) {
-  if (result != 0) throw std::system_error(errno, std::generic_category(), attempt);
+void check(int result, const char* operation) {
+  if (result != 0) throw std::system_error(errno, std::generic_category(), operation);
 }
 
 /// Never above the limit that the caller has itself.
-void limit(__rlimit_resource resource, std::size_t soft, std::size_t hard) {
-  rlimit now{};
-  check(getrlimit(resource, &now), "getrlimit");
-  const rlimit limits{std::min<rlim_t>(soft, now.rlim_max), std::min<rlim_t>(hard, now.rlim_max)};
+void set_limit(__rlimit_resource resource, std::size_t soft, std::size_t hard) {
+  rlimit current{};
+  check(getrlimit(resource, &current), "getrlimit");
+  const rlimit limits{std::min<rlim_t>(soft, current.rlim_max),
+                      std::min<rlim_t>(hard, current.rlim_max)};
   check(setrlimit(resource, &limits), "setrlimit");
 }
 
-void limit(__rlimit_resource resource, std::size_t value) {
-  limit(resource, value, value);
+void set_limit(__rlimit_resource resource, std::size_t value) {
+  set_limit(resource, value, value);
 }
 
 void set_limits(const Jail& jail) {
   const auto bytes = [](int megabytes) { return static_cast<std::size_t>(megabytes) << 20; };
-  limit(RLIMIT_AS, bytes(jail.max_memory_mb));
-  limit(RLIMIT_FSIZE, bytes(jail.max_file_mb));
+  set_limit(RLIMIT_AS, bytes(jail.max_memory_mb));
+  set_limit(RLIMIT_FSIZE, bytes(jail.max_file_mb));
   const auto seconds = static_cast<std::size_t>(jail.max_cpu_seconds);
   // SIGXCPU says why, and comes each second until SIGKILL. Clang survives the first one.
-  limit(RLIMIT_CPU, seconds, seconds + 3);
-  limit(RLIMIT_CORE, 0);
-  limit(RLIMIT_NOFILE, 4096);  // each may have buffers in the kernel
-  if (jail.max_tasks > 0) limit(RLIMIT_NPROC, static_cast<std::size_t>(jail.max_tasks));
+  set_limit(RLIMIT_CPU, seconds, seconds + 3);
+  set_limit(RLIMIT_CORE, 0);
+  set_limit(RLIMIT_NOFILE, 4096);  // each may have buffers in the kernel
+  if (jail.max_tasks > 0) set_limit(RLIMIT_NPROC, static_cast<std::size_t>(jail.max_tasks));
 }
 
 void become_user(unsigned user) {
@@ -89,43 +90,43 @@ void send_descriptor(int socket, const Descriptor& sent) {
 
 }  // namespace
 
-void enter(const Entrance& entrance, const Jail& jail, const Command& command) {
+void exec_jailed(const ChildOptions& child, const Jail& jail, const Command& command) {
   // The new user may not be able to reach the program, as in the home of root.
   const bool has_path = command.front().find('/') != std::string::npos;
   const Descriptor program(has_path ? open(command.front().c_str(), O_PATH | O_CLOEXEC) : -1);
-  if (entrance.user != 0) become_user(entrance.user);
+  if (child.user != 0) become_user(child.user);
   check(chdir(jail.folder.c_str()), "chdir");
   set_environment(jail);
   set_limits(jail);
-  std::vector<char*> words;
-  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
-  send_descriptor(entrance.guard, install_filter(jail));
-  close(entrance.guard);
-  execvp(words[0], words.data());
-  if (program.is_open()) execveat(program.number(), "", words.data(), environ, AT_EMPTY_PATH);
+  std::vector<char*> argv;
+  for (const std::string& word : command) argv.push_back(const_cast<char*>(word.c_str()));
+  argv.push_back(nullptr);
+  send_descriptor(child.supervisor_socket, install_filter(jail));
+  close(child.supervisor_socket);
+  execvp(argv[0], argv.data());
+  if (program.is_open()) execveat(program.number(), "", argv.data(), environ, AT_EMPTY_PATH);
   fmt::print(stderr, "jail: cannot run {}: {}\n", command.front(), std::strerror(errno));
   _exit(127);
 }
 
-std::optional<Entered> wait_for_entry(const Descriptor& socket) {
+std::optional<JailedProcess> wait_for_child(const Descriptor& socket) {
   Message message;
   if (recvmsg(socket.number(), &message.header, MSG_CMSG_CLOEXEC) != 1) return std::nullopt;
-  Entered entered;
+  JailedProcess process_info;
   for (cmsghdr* part = CMSG_FIRSTHDR(&message.header); part != nullptr;
        part = CMSG_NXTHDR(&message.header, part)) {
     if (part->cmsg_type == SCM_RIGHTS) {
       int number = -1;
       std::memcpy(&number, CMSG_DATA(part), sizeof number);
-      entered.refusals = Descriptor(number);
+      process_info.seccomp_listener = Descriptor(number);
     } else {
       ucred sender{};
       std::memcpy(&sender, CMSG_DATA(part), sizeof sender);
-      entered.id = sender.pid;
-      entered.process = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, sender.pid, 0)));
+      process_info.id = sender.pid;
+      process_info.process = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, sender.pid, 0)));
     }
   }
-  return entered;
+  return process_info;
 }
 
 }  // namespace octet::jail

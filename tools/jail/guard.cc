@@ -36,14 +36,14 @@ namespace octet::jail {
 namespace {
 
 using namespace std::chrono_literals;
-using Steady = std::chrono::steady_clock;
+using SteadyClock = std::chrono::steady_clock;
 
-constexpr int no_jail = 125;
+constexpr int setup_failed_status = 125;
 constexpr std::chrono::milliseconds poll_interval{200};
 constexpr int max_refusals = 1000;
-constexpr std::size_t much_output = 10'000;  // a report keeps only the beginning and the end
+constexpr std::size_t long_output_bytes = 10'000;  // a report keeps only the beginning and the end
 
-/// A connection between the guard and the entrance.
+/// A connection between the supervisor and its child.
 struct Sockets {
   Descriptor outside;
   Descriptor inside;
@@ -60,7 +60,7 @@ Sockets make_sockets() {
 }
 
 /// Makes SIGTERM and SIGCHLD something that can be read. Until then they wait.
-Descriptor take_signals() {
+Descriptor make_signalfd() {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGTERM);
@@ -77,11 +77,11 @@ unsigned user_for(const Jail& jail, Isolation isolation) {
   if (geteuid() != 0 || (!is_solution && isolation != Isolation::none)) return 0;
   constexpr unsigned compiler = 59'999;
   const unsigned user = is_solution ? 60'000 + static_cast<unsigned>(getpid()) % 5'000 : compiler;
-  return open_to(user, jail) || is_solution ? user : 0;
+  return grant_access(user, jail) || is_solution ? user : 0;
 }
 
 /// The program octet_jail again, for the inside.
-Command entering(const Command& command, Jail jail, Isolation isolation, int socket) {
+Command child_command(const Command& command, Jail jail, Isolation isolation, int socket) {
   const unsigned user = user_for(jail, isolation);
   // The limit counts all processes of a user. Ours has others, and so has that of all compilers.
   const bool is_alone = user != 0 && jail.writable.empty();
@@ -94,7 +94,7 @@ Command entering(const Command& command, Jail jail, Isolation isolation, int soc
 
 /// The bytes that a process and its former children have written. Files that are removed count,
 /// too: a program may still have them open.
-std::size_t written_by(pid_t process) {
+std::size_t bytes_written_by(pid_t process) {
   std::ifstream counters(fmt::format("/proc/{}/io", process));
   std::size_t max = 0;  // what is left if it has ended
   std::size_t bytes = 0;
@@ -106,35 +106,36 @@ std::size_t written_by(pid_t process) {
 }
 
 /// One program in its jail.
-class Guard {
+class Supervisor {
  public:
-  Guard(const Command& command, const Jail& jail, Isolation isolation) : jail_(jail) {
+  Supervisor(const Command& command, const Jail& jail, Isolation isolation) : jail_(jail) {
     Sockets sockets = make_sockets();
-    start(isolated(isolation, entering(command, jail, isolation, sockets.inside.number()), jail),
-          sockets.inside);
+    start(
+        isolated(isolation, child_command(command, jail, isolation, sockets.inside.number()), jail),
+        sockets.inside);
     sockets.inside.close();
-    if (auto entered = wait_for_entry(sockets.outside)) {
-      id_ = entered->id;
-      program_ = std::move(entered->process);
-      refusals_.emplace(std::move(entered->refusals));
+    if (auto process_info = wait_for_child(sockets.outside)) {
+      pid_ = process_info->id;
+      pidfd_ = std::move(process_info->process);
+      monitor_.emplace(std::move(process_info->seccomp_listener));
     }
   }
 
-  bool has_begun() const { return refusals_.has_value(); }
+  bool has_started() const { return monitor_.has_value(); }
 
-  /// Why it has not begun: what bubblewrap or the entrance said.
-  std::string complaint() {
+  /// Why it has not started: what bubblewrap or the child printed.
+  std::string startup_error() {
     process_->wait();
     return errors_.take_line();
   }
 
   int wait() {
-    while (process_->is_running()) wait_for_something();
-    out_.pass_on();  // a pipe holds no more than one call passes on
-    errors_.pass_on();
-    if (passed_ > much_output && refusals_->count() > 0) {
+    while (process_->is_running()) poll_once();
+    out_.relay();  // a pipe holds no more than one call passes on
+    errors_.relay();
+    if (relayed_bytes_ > long_output_bytes && monitor_->count() > 0) {
       errors_.end_line();
-      refusals_->repeat();
+      monitor_->print_denied();
     }
     const ExitStatus status = process_->wait();
     while (waitpid(-1, nullptr, 0) > 0) {  // bubblewrap does not wait for its own children
@@ -144,35 +145,35 @@ class Guard {
 
  private:
   void start(const Command& command, const Descriptor& inside) {
-    const Descriptor nothing(open("/dev/null", O_RDONLY | O_CLOEXEC));
+    const Descriptor dev_null(open("/dev/null", O_RDONLY | O_CLOEXEC));
     sigset_t no_signals;
     sigemptyset(&no_signals);
     process_.emplace(Launch{.command = command, .prepare = [&] {
                               fcntl(inside.number(), F_SETFD, 0);
                               sigprocmask(SIG_SETMASK, &no_signals, nullptr);
-                              dup2(nothing.number(), STDIN_FILENO);
-                              dup2(out_.end(), STDOUT_FILENO);
-                              dup2(errors_.end(), STDERR_FILENO);
+                              dup2(dev_null.number(), STDIN_FILENO);
+                              dup2(out_.write_end(), STDOUT_FILENO);
+                              dup2(errors_.write_end(), STDERR_FILENO);
                             }});
-    out_.close_end();
-    errors_.close_end();
+    out_.close_write_end();
+    errors_.close_write_end();
   }
 
-  void wait_for_something() {
+  void poll_once() {
     std::array<pollfd, 4> sources{{{signals_.number(), POLLIN, 0},
-                                   {refusals_->descriptor(), POLLIN, 0},
+                                   {monitor_->descriptor(), POLLIN, 0},
                                    {out_.descriptor(), POLLIN, 0},
                                    {errors_.descriptor(), POLLIN, 0}}};
     const int ready = poll(sources.data(), sources.size(), poll_interval.count());
     if (ready < 0) return;  // a signal
-    if (Steady::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
+    if (SteadyClock::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
     if (sources[0].revents != 0 && next_signal() == SIGTERM) kill_program();
     if ((sources[1].revents & POLLIN) != 0) {
       errors_.end_line();
-      refusals_->answer();
+      monitor_->deny_next();
     }
-    if ((sources[1].revents & (POLLHUP | POLLERR)) != 0) refusals_->finish();
-    passed_ += out_.pass_on() + errors_.pass_on();
+    if ((sources[1].revents & (POLLHUP | POLLERR)) != 0) monitor_->finish();
+    relayed_bytes_ += out_.relay() + errors_.relay();
     stop_if_over_limits();
   }
 
@@ -182,11 +183,11 @@ class Guard {
   }
 
   void stop_if_over_limits() {
-    if (refusals_->count() >= max_refusals) stop(fmt::format("{} refused calls", max_refusals));
-    if (passed_ > static_cast<std::size_t>(jail_.max_output_mb) << 20) {
+    if (monitor_->count() >= max_refusals) stop(fmt::format("{} refused calls", max_refusals));
+    if (relayed_bytes_ > static_cast<std::size_t>(jail_.max_output_mb) << 20) {
       stop(fmt::format("{} MB of output", jail_.max_output_mb));
     }
-    if (written_by(id_) > static_cast<std::size_t>(jail_.max_written_mb) << 20) {
+    if (bytes_written_by(pid_) > static_cast<std::size_t>(jail_.max_written_mb) << 20) {
       stop(fmt::format("{} MB of files", jail_.max_written_mb));
     }
   }
@@ -202,51 +203,54 @@ class Guard {
   /// bubblewrap then ends by itself, after everything else in the jail. If we killed bubblewrap,
   /// the program could live a little longer than we do.
   void kill_program() {
-    const long sent = syscall(SYS_pidfd_send_signal, program_.number(), SIGKILL, nullptr, 0);
-    if (sent != 0 && errno != ESRCH) kill(id_, SIGKILL);  // the kernel has no pidfds
+    const long sent = syscall(SYS_pidfd_send_signal, pidfd_.number(), SIGKILL, nullptr, 0);
+    if (sent != 0 && errno != ESRCH) kill(pid_, SIGKILL);  // the kernel has no pidfds
   }
 
   const Jail& jail_;
-  pid_t id_ = 0;  // of the program
-  Descriptor signals_ = take_signals();
+  pid_t pid_ = 0;  // of the program
+  Descriptor signals_ = make_signalfd();
   std::optional<ChildProcess> process_;  // bubblewrap
-  Descriptor program_;
+  Descriptor pidfd_;
   Stream out_{STDOUT_FILENO};
   Stream errors_{STDERR_FILENO};
-  std::optional<SyscallFilter> refusals_;
-  Steady::time_point deadline_ = Steady::now() + std::chrono::seconds(jail_.max_wall_seconds);
-  std::size_t passed_ = 0;
+  std::optional<SeccompMonitor> monitor_;
+  SteadyClock::time_point deadline_ =
+      SteadyClock::now() + std::chrono::seconds(jail_.max_wall_seconds);
+  std::size_t relayed_bytes_ = 0;
   bool is_stopped_ = false;
 };
 
 }  // namespace
 
-int guard(const Command& command, const Jail& jail) {
+int supervise(const Command& command, const Jail& jail) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);  // wait() must see everything that is in the jail
-  std::string complaint;
+  std::string setup_error;
   std::vector<Isolation> attempts = {Isolation::complete, Isolation::shared_proc, Isolation::none};
-  if (!jail.or_weaker) attempts.assign(600, Isolation::complete);
+  if (!jail.best_effort) attempts.assign(600, Isolation::complete);
   for (const Isolation isolation : attempts) {
-    if (!complaint.empty() && !jail.or_weaker) {
+    if (!setup_error.empty() && !jail.best_effort) {
       // Other submissions may have all processes that are possible (EAGAIN).
-      if (complaint.find("temporarily unavailable") == std::string::npos) break;
+      if (setup_error.find("temporarily unavailable") == std::string::npos) break;
       std::this_thread::sleep_for(100ms);
     }
     try {
-      Guard guard(command, jail, isolation);
-      if (guard.has_begun()) {
+      Supervisor supervisor(command, jail, isolation);
+      if (supervisor.has_started()) {
         if (isolation != Isolation::complete && !jail.quiet) {
-          fmt::print(stderr, "jail: on this machine {} ({})\n", weakness_of(isolation), complaint);
+          fmt::print(stderr, "jail: on this machine {} ({})\n", weakness_of(isolation),
+                     setup_error);
         }
-        return guard.wait();
+        return supervisor.wait();
       }
-      if (complaint.empty() || isolation == Isolation::none) complaint = guard.complaint();
+      if (setup_error.empty() || isolation == Isolation::none)
+        setup_error = supervisor.startup_error();
     } catch (const std::system_error& problem) {  // bubblewrap is not installed
-      if (complaint.empty()) complaint = problem.what();
+      if (setup_error.empty()) setup_error = problem.what();
     }
   }
-  fmt::print(stderr, "jail: this machine cannot make a complete jail: {}\n", complaint);
-  return no_jail;
+  fmt::print(stderr, "jail: this machine cannot make a complete jail: {}\n", setup_error);
+  return setup_failed_status;
 }
 
 }  // namespace octet::jail

@@ -5,6 +5,6 @@
 namespace octet::jail {
 
 /// Runs a command in a jail and watches it. Returns its exit status; jailed() says more.
-int guard(const Command& command, const Jail& jail);
+int supervise(const Command& command, const Jail& jail);
 
 }  // namespace octet::jail

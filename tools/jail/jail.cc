@@ -25,13 +25,13 @@ void add_option(Command& words, const std::string& name, const std::vector<std::
 }
 
 std::string find_weakness() {
-  constexpr std::string_view mark = "jail: ";
-  ChildProcess trial({.command = jailed({"true"}, {.or_weaker = true}),
-                      .output = Launch::Output::nowhere,
+  constexpr std::string_view prefix = "jail: ";
+  ChildProcess probe({.command = jailed({"true"}, {.best_effort = true}),
+                      .output = Launch::Output::discard,
                       .errors = Launch::Output::pipe});
   std::string sentence;
-  while (const auto line = trial.read_line()) {
-    if (line->starts_with(mark)) sentence += line->substr(mark.size());
+  while (const auto line = probe.read_line()) {
+    if (line->starts_with(prefix)) sentence += line->substr(prefix.size());
   }
   return sentence;
 }
@@ -40,7 +40,7 @@ std::string find_weakness() {
 
 Command jailed(const Command& command, const Jail& jail) {
   Command words = {OCTET_JAIL};
-  each_option(jail, [&](const char* name, const auto& value, const char*) {
+  for_each_option(jail, [&](const char* name, const auto& value, const char*) {
     add_option(words, name, value);
   });
   words.emplace_back("--");

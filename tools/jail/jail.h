@@ -30,7 +30,7 @@ struct Jail {
   int max_output_mb = 64;      // on stdout and stderr
   int max_cpu_seconds = 60;    // of each process
   int max_wall_seconds = 600;  // the last resort, for a program that sleeps
-  bool or_weaker = false;      // run it even if this machine cannot protect everything
+  bool best_effort = false;    // run it even if this machine cannot protect everything
   bool quiet = false;          // do not say what is not protected; weakness() has said it
 };
 

@@ -16,7 +16,7 @@ namespace {
 using namespace octet::jail;
 
 void add_options(CLI::App& app, Jail& jail) {
-  each_option(jail, [&](const char* name, auto& field, const char* help) {
+  for_each_option(jail, [&](const char* name, auto& field, const char* help) {
     using Field = std::remove_reference_t<decltype(field)>;
     if constexpr (std::is_same_v<Field, bool>) {
       app.add_flag(name, field, help);
@@ -31,16 +31,16 @@ void add_options(CLI::App& app, Jail& jail) {
 int main(int argc, char** argv) {
   CLI::App app("Runs a command in a jail.", "octet_jail");
   Jail jail;
-  Entrance entrance;
+  ChildOptions child;
   Command command;
   add_options(app, jail);
-  app.add_option("--guard", entrance.guard)->group("");
-  app.add_option("--user", entrance.user)->group("");
+  app.add_option("--guard", child.supervisor_socket)->group("");
+  app.add_option("--user", child.user)->group("");
   app.add_option("COMMAND", command, "The command, after --")->required();
   CLI11_PARSE(app, argc, argv);
   try {
-    if (entrance.guard >= 0) enter(entrance, jail, command);
-    return guard(command, jail);
+    if (child.supervisor_socket >= 0) exec_jailed(child, jail, command);
+    return supervise(command, jail);
   } catch (const std::exception& problem) {
     fmt::print(stderr, "jail: {}\n", problem.what());
     return 125;

@@ -7,7 +7,7 @@ namespace octet::jail {
 /// Calls `visit(name, field, help)` for each option of the program octet_jail. jailed() writes
 /// them, and the program reads them.
 template <class AnyJail, class Visit>
-void each_option(AnyJail& jail, Visit&& visit) {
+void for_each_option(AnyJail& jail, Visit&& visit) {
   visit("--readable", jail.readable, "A file or folder that the command can read; repeatable");
   visit("--writable", jail.writable, "A folder in which it can write; repeatable");
   visit("--shares-files", jail.shares_files, "It can write in the caller's TMPDIR");
@@ -23,7 +23,7 @@ void each_option(AnyJail& jail, Visit&& visit) {
   visit("--max-output", jail.max_output_mb, "Megabytes on stdout and stderr");
   visit("--max-cpu", jail.max_cpu_seconds, "Seconds of CPU time of each process");
   visit("--max-wall", jail.max_wall_seconds, "Seconds until it is stopped in any case");
-  visit("--or-weaker", jail.or_weaker, "Run it even if this machine cannot protect everything");
+  visit("--or-weaker", jail.best_effort, "Run it even if this machine cannot protect everything");
   visit("--quiet", jail.quiet, "Do not say what is not protected");
 }
 

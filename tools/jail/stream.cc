@@ -10,22 +10,22 @@
 
 namespace octet::jail {
 
-Stream::Stream(int ours) : ours_(ours) {
+Stream::Stream(int destination) : destination_(destination) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) {
     throw std::system_error(errno, std::generic_category(), "make a pipe");
   }
-  source_ = Descriptor(ends[0]);
-  end_ = Descriptor(ends[1]);
-  fcntl(source_.number(), F_SETFL, O_NONBLOCK);
+  read_end_ = Descriptor(ends[0]);
+  write_end_ = Descriptor(ends[1]);
+  fcntl(read_end_.number(), F_SETFL, O_NONBLOCK);
 }
 
-std::size_t Stream::pass_on() {
+std::size_t Stream::relay() {
   const std::string text = read_some();
   std::string_view rest = text;
-  if (!text.empty()) is_in_line_ = !text.ends_with('\n');
+  if (!text.empty()) is_mid_line_ = !text.ends_with('\n');
   while (!rest.empty()) {
-    const ssize_t length = write(ours_, rest.data(), rest.size());
+    const ssize_t length = write(destination_, rest.data(), rest.size());
     if (length > 0) rest.remove_prefix(static_cast<std::size_t>(length));
     if (length < 0 && errno != EINTR) break;  // nobody reads it
   }
@@ -33,7 +33,8 @@ std::size_t Stream::pass_on() {
 }
 
 void Stream::end_line() {
-  if (std::exchange(is_in_line_, false) && write(ours_, "\n", 1) < 0) return;  // nobody reads it
+  if (std::exchange(is_mid_line_, false) && write(destination_, "\n", 1) < 0)
+    return;  // nobody reads it
 }
 
 std::string Stream::take_line() {
@@ -42,10 +43,10 @@ std::string Stream::take_line() {
 }
 
 std::string Stream::read_some() {
-  if (!source_.is_open()) return {};
+  if (!read_end_.is_open()) return {};
   std::string text(1 << 16, '\0');
-  const ssize_t length = read(source_.number(), text.data(), text.size());
-  if (length == 0) source_.close();
+  const ssize_t length = read(read_end_.number(), text.data(), text.size());
+  if (length == 0) read_end_.close();
   text.resize(length > 0 ? static_cast<std::size_t>(length) : 0);
   return text;
 }

@@ -10,18 +10,18 @@ namespace octet::jail {
 /// The stdout or stderr of a jailed program, on its way to ours.
 class Stream {
  public:
-  /// `ours` is where it goes.
-  explicit Stream(int ours);
+  /// `destination` is where it goes.
+  explicit Stream(int destination);
 
-  /// Where the program writes. Call close_end() when the program has it.
-  int end() const { return end_.number(); }
-  void close_end() { end_.close(); }
+  /// Where the program writes. Call close_write_end() when the program has it.
+  int write_end() const { return write_end_.number(); }
+  void close_write_end() { write_end_.close(); }
 
   /// Can be polled. -1 when nothing more can come.
-  int descriptor() const { return source_.number(); }
+  int descriptor() const { return read_end_.number(); }
 
   /// Passes on some of what the program has written. Returns how many bytes; 0 if there are none.
-  std::size_t pass_on();
+  std::size_t relay();
 
   /// Ends the line that the program has begun, so that a message of ours has a line of its own.
   void end_line();
@@ -32,10 +32,10 @@ class Stream {
  private:
   std::string read_some();
 
-  int ours_;
-  Descriptor source_;
-  Descriptor end_;
-  bool is_in_line_ = false;
+  int destination_;
+  Descriptor read_end_;
+  Descriptor write_end_;
+  bool is_mid_line_ = false;
 };
 
 }  // namespace octet::jail

@@ -20,13 +20,13 @@
 namespace octet::jail {
 namespace {
 
-struct Refused {
+struct SyscallGroup {
   const char* what;  // "the program tried to ..."
   std::vector<int> calls;
 };
 
-const std::vector<Refused>& never_allowed() {
-  static const std::vector<Refused> table = {
+const std::vector<SyscallGroup>& never_allowed() {
+  static const std::vector<SyscallGroup> table = {
       {"look into another process",
        {SCMP_SYS(ptrace), SCMP_SYS(process_vm_readv), SCMP_SYS(process_vm_writev), SCMP_SYS(kcmp),
         SCMP_SYS(pidfd_getfd)}},
@@ -45,31 +45,32 @@ const std::vector<Refused>& never_allowed() {
   return table;
 }
 
-const Refused process_calls = {"start a process",
-                               {SCMP_SYS(fork), SCMP_SYS(vfork), SCMP_SYS(clone)}};
-const Refused signal_calls = {"send a signal", {SCMP_SYS(kill)}};
+const SyscallGroup process_calls = {"start a process",
+                                    {SCMP_SYS(fork), SCMP_SYS(vfork), SCMP_SYS(clone)}};
+const SyscallGroup signal_calls = {"send a signal", {SCMP_SYS(kill)}};
 /// The limit of a process counts its addresses. These calls take memory without any.
-const Refused memory_calls = {"get memory beyond its limit",
-                              {SCMP_SYS(memfd_create), SCMP_SYS(memfd_secret), SCMP_SYS(shmget),
-                               SCMP_SYS(msgget), SCMP_SYS(semget)}};
-/// The guard counts what a program writes. This call takes disk space without writing.
-const Refused space_calls = {"reserve disk space", {SCMP_SYS(fallocate)}};
+const SyscallGroup memory_calls = {"get memory beyond its limit",
+                                   {SCMP_SYS(memfd_create), SCMP_SYS(memfd_secret),
+                                    SCMP_SYS(shmget), SCMP_SYS(msgget), SCMP_SYS(semget)}};
+/// The supervisor counts what a program writes. This call takes disk space without writing.
+const SyscallGroup space_calls = {"reserve disk space", {SCMP_SYS(fallocate)}};
 /// Only with these flags, whose memory the limit of data does not count.
-const Refused mapping_calls = {memory_calls.what, {SCMP_SYS(mmap)}};
+const SyscallGroup mapping_calls = {memory_calls.what, {SCMP_SYS(mmap)}};
 constexpr std::uint64_t uncounted[] = {MAP_SHARED | MAP_ANONYMOUS, MAP_GROWSDOWN};
 /// A test may set a limit below the highest that is possible. Only the limit of addresses is also
 /// set inside, by the grader's own part of a server's process.
-const Refused limit_calls = {"change its limits", {SCMP_SYS(prlimit64), SCMP_SYS(setrlimit)}};
-const Refused network_calls = {"use the network", {SCMP_SYS(socket)}};
+const SyscallGroup limit_calls = {"change its limits", {SCMP_SYS(prlimit64), SCMP_SYS(setrlimit)}};
+const SyscallGroup network_calls = {"use the network", {SCMP_SYS(socket)}};
 
 std::string describe(int call) {
-  std::vector<Refused> all = never_allowed();
+  std::vector<SyscallGroup> all = never_allowed();
   all.insert(all.end(), {process_calls, signal_calls, memory_calls, mapping_calls, limit_calls,
                          space_calls, network_calls});
   const std::unique_ptr<char, void (*)(void*)> name(
       seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, call), std::free);
-  const auto found = std::ranges::find_if(
-      all, [&](const Refused& refused) { return std::ranges::count(refused.calls, call) > 0; });
+  const auto found = std::ranges::find_if(all, [&](const SyscallGroup& refused) {
+    return std::ranges::count(refused.calls, call) > 0;
+  });
   return fmt::format("{}tried to {} ({})", incident_prefix, found->what, name ? name.get() : "?");
 }
 
@@ -87,7 +88,7 @@ class Filter {
     add(refusal_, call, arguments);
   }
 
-  void refuse_all(const Refused& refused) {
+  void refuse_all(const SyscallGroup& refused) {
     for (const int call : refused.calls) refuse(call);
   }
 
@@ -115,7 +116,7 @@ class Filter {
 
 Descriptor load_filter(const Jail& jail, std::uint32_t refusal) {
   Filter filter(refusal);
-  for (const Refused& refused : never_allowed()) filter.refuse_all(refused);
+  for (const SyscallGroup& refused : never_allowed()) filter.refuse_all(refused);
   // The flags of clone3() are in memory, where no rule can look. The C library then takes clone().
   filter.hide(SCMP_SYS(clone3));
   filter.refuse(SCMP_SYS(clone), {{0, SCMP_CMP_MASKED_EQ, CLONE_NEWUSER, CLONE_NEWUSER}});
@@ -147,18 +148,18 @@ Descriptor install_filter(const Jail& jail) {
   }
 }
 
-void SyscallFilter::repeat() const {
-  for (const int call : named_) fmt::print(stderr, "{}\n", describe(call));
+void SeccompMonitor::print_denied() const {
+  for (const int call : reported_) fmt::print(stderr, "{}\n", describe(call));
 }
 
-void SyscallFilter::answer() {
+void SeccompMonitor::deny_next() {
   seccomp_notif* call = nullptr;
   seccomp_notif_resp* reply = nullptr;
   if (seccomp_notify_alloc(&call, &reply) != 0) throw std::bad_alloc();
   // Fails if the process was killed meanwhile.
   if (seccomp_notify_receive(listener_.number(), call) == 0) {
     ++count_;
-    if (named_.insert(call->data.nr).second) {
+    if (reported_.insert(call->data.nr).second) {
       fmt::print(stderr, "{}\n", describe(call->data.nr));
     }
     reply->id = call->id;

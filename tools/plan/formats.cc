@@ -16,32 +16,33 @@
 namespace octet::plan {
 namespace {
 
-std::string title_of(const Piece& piece) {
-  return piece.task.part.id + " " + piece.task.part.title;
+std::string title_of(const Assignment& assignment) {
+  return assignment.task.part.id + " " + assignment.task.part.title;
 }
 
-std::string reading_of(const Piece& piece) {
-  return piece.begins() ? first_reading(read_file(piece.task.page)) : "";
+std::string reading_of(const Assignment& assignment) {
+  return assignment.begins() ? first_reading(read_file(assignment.task.page)) : "";
 }
 
 /// Points are expected to grow with the hours.
-std::string goal_of(const Piece& piece) {
-  const lab::Part& part = piece.task.part;
-  const int points = part.points * (piece.hours_before + piece.hours) / part.hours;
-  return fmt::format("./lab grade {} --part {} gives {} {} points", piece.task.stage, part.id,
-                     piece.ends() ? "all" : fmt::format("about {} of", std::max(points, 1)),
+std::string goal_of(const Assignment& assignment) {
+  const lab::Part& part = assignment.task.part;
+  const int points = part.points * (assignment.hours_before + assignment.hours) / part.hours;
+  return fmt::format("./lab grade {} --part {} gives {} {} points", assignment.task.stage, part.id,
+                     assignment.ends() ? "all" : fmt::format("about {} of", std::max(points, 1)),
                      part.points);
 }
 
 std::string details_of(const Week& week) {
   std::string text;
-  for (const Piece& piece : week.pieces) {
-    const std::filesystem::path& page = piece.task.page;
-    text += fmt::format("{}{}, {}: {}/{}\n", title_of(piece), piece.begins() ? "" : " (continued)",
-                        count_of(static_cast<std::size_t>(piece.hours), "hour"),
+  for (const Assignment& assignment : week.assignments) {
+    const std::filesystem::path& page = assignment.task.page;
+    text += fmt::format("{}{}, {}: {}/{}\n", title_of(assignment),
+                        assignment.begins() ? "" : " (continued)",
+                        count_of(static_cast<std::size_t>(assignment.hours), "hour"),
                         page.parent_path().filename().string(), page.filename().string());
-    if (piece.begins()) text += fmt::format("  read  {}\n", reading_of(piece));
-    text += fmt::format("  show  {}\n", goal_of(piece));
+    if (assignment.begins()) text += fmt::format("  read  {}\n", reading_of(assignment));
+    text += fmt::format("  show  {}\n", goal_of(assignment));
   }
   return text;
 }
@@ -85,12 +86,12 @@ std::string as_text(const std::vector<Week>& weeks) {
 std::string as_csv(const std::vector<Week>& weeks) {
   std::string text = "week,from,part,title,hours,due,reading,goal\n";
   for (const Week& week : weeks) {
-    for (const Piece& piece : week.pieces) {
+    for (const Assignment& assignment : week.assignments) {
       text += fmt::format("{},{},{},{},{},{},{},{}\n", week.number,
-                          week.first_day ? to_string(*week.first_day) : "", piece.task.part.id,
-                          lab::csv_cell(piece.task.part.title), piece.hours,
-                          piece.ends() ? "yes" : "no", lab::csv_cell(reading_of(piece)),
-                          lab::csv_cell(goal_of(piece)));
+                          week.first_day ? to_string(*week.first_day) : "", assignment.task.part.id,
+                          lab::csv_cell(assignment.task.part.title), assignment.hours,
+                          assignment.ends() ? "yes" : "no", lab::csv_cell(reading_of(assignment)),
+                          lab::csv_cell(goal_of(assignment)));
     }
   }
   return text;
@@ -101,7 +102,7 @@ std::string as_calendar(const std::vector<Week>& weeks) {
   std::string text = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Octet//lab plan//EN\r\n";
   for (const Week& week : weeks) {
     std::vector<std::string> titles;
-    for (const Piece& piece : week.pieces) titles.push_back(title_of(piece));
+    for (const Assignment& assignment : week.assignments) titles.push_back(title_of(assignment));
     const std::string first = calendar_date(week.first_day.value());
     const std::string summary =
         fmt::format("Octet, week {}: {}", week.number, fmt::join(titles, ", "));

@@ -29,10 +29,10 @@ double hours_done(const lab::Project& project, const std::vector<Task>& tasks) {
   return hours;
 }
 
-std::string compared(double done, int all, int hours_per_week, std::chrono::days passed) {
+std::string progress_text(double done, int all, int hours_per_week, std::chrono::days elapsed) {
   if (done >= all) return "you have finished it";
   const double due =
-      std::min<double>(all, hours_per_week * static_cast<double>(passed.count()) / 7);
+      std::min<double>(all, hours_per_week * static_cast<double>(elapsed.count()) / 7);
   const auto weeks = static_cast<std::size_t>(std::abs(done - due) / hours_per_week);
   const std::string hours =
       fmt::format("{:.0f} of {} hours are done, and {:.0f} are due", done, all, due);
@@ -43,8 +43,8 @@ std::string compared(double done, int all, int hours_per_week, std::chrono::days
 
 }  // namespace
 
-void follow(const lab::Project& project, const std::vector<Task>& tasks, int hours_per_week,
-            Date first_day) {
+void save_plan(const lab::Project& project, const std::vector<Task>& tasks, int hours_per_week,
+               Date first_day) {
   nlohmann::json plan = {{"from", to_string(first_day)}, {"hours_per_week", hours_per_week}};
   for (const Task& task : tasks) plan["parts"].push_back(task.part.id);
   lab::write_with_folders(file_of(project), plan.dump() + "\n");
@@ -57,10 +57,10 @@ std::string pace(const lab::Project& project, Date today) {
     const Date first_day = read_date(plan.at("from")).value();
     if (today < first_day) return "Your plan begins on " + to_string(first_day) + ".";
     const int hours_per_week = std::max(plan.at("hours_per_week").get<int>(), 1);
-    const std::vector<Task> tasks = choose(project.stages(), plan.at("parts"), false);
-    return fmt::format(
-        "Week {} of your plan; {}.", (today - first_day).count() / 7 + 1,
-        compared(hours_done(project, tasks), hours_of(tasks), hours_per_week, today - first_day));
+    const std::vector<Task> tasks = select_tasks(project.stages(), plan.at("parts"), false);
+    return fmt::format("Week {} of your plan; {}.", (today - first_day).count() / 7 + 1,
+                       progress_text(hours_done(project, tasks), hours_of(tasks), hours_per_week,
+                                     today - first_day));
   } catch (const std::exception&) {
     return "Your plan in .lab/plan.json cannot be read; make a new one with ./lab plan.";
   }

@@ -9,8 +9,8 @@
 namespace octet::plan {
 
 /// Replaces the plan in .lab/plan.json.
-void follow(const lab::Project& project, const std::vector<Task>& tasks, int hours_per_week,
-            Date first_day);
+void save_plan(const lab::Project& project, const std::vector<Task>& tasks, int hours_per_week,
+               Date first_day);
 
 /// A sentence that compares the last grades with that plan. A part counts with its hours, in
 /// proportion to its points. Empty if there is no plan.

@@ -13,15 +13,15 @@
 namespace octet::plan {
 namespace {
 
-bool names(const std::string& word, const Task& task, bool challenges) {
+bool selects(const std::string& word, const Task& task, bool challenges) {
   return word == task.part.id ||
          (word == std::to_string(task.stage) && (challenges || !task.part.challenge));
 }
 
 }  // namespace
 
-std::vector<Task> choose(const std::vector<lab::StageFolder>& stages,
-                         const std::vector<std::string>& words, bool challenges) {
+std::vector<Task> select_tasks(const std::vector<lab::StageFolder>& stages,
+                               const std::vector<std::string>& words, bool challenges) {
   std::vector<Task> all;
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.parts) {
@@ -29,7 +29,7 @@ std::vector<Task> choose(const std::vector<lab::StageFolder>& stages,
     }
   }
   for (const std::string& word : words) {
-    if (std::ranges::any_of(all, [&](const Task& task) { return names(word, task, true); }))
+    if (std::ranges::any_of(all, [&](const Task& task) { return selects(word, task, true); }))
       continue;
     throw lab::UsageError(fmt::format("this tree has no stage or part \"{}\"", word));
   }
@@ -37,9 +37,11 @@ std::vector<Task> choose(const std::vector<lab::StageFolder>& stages,
   std::vector<Task> chosen;
   std::map<std::string, std::string> needed_by;
   for (Task& task : std::views::reverse(all)) {
-    const auto names_it = [&](const std::string& word) { return names(word, task, challenges); };
-    const bool is_wanted =
-        words.empty() ? names_it(std::to_string(task.stage)) : std::ranges::any_of(words, names_it);
+    const auto selects_task = [&](const std::string& word) {
+      return selects(word, task, challenges);
+    };
+    const bool is_wanted = words.empty() ? selects_task(std::to_string(task.stage))
+                                         : std::ranges::any_of(words, selects_task);
     if (!is_wanted && !needed_by.contains(task.part.id)) continue;
     if (!is_wanted) task.needed_by = needed_by[task.part.id];
     for (const std::string& id : task.part.needs) needed_by[id] = task.part.id;
@@ -65,7 +67,7 @@ std::vector<Week> schedule(const std::vector<Task>& tasks, int hours_per_week,
         free = hours_per_week;
       }
       const int hours = std::min(free, task.part.hours - done);
-      weeks.back().pieces.push_back({task, hours, done});
+      weeks.back().assignments.push_back({task, hours, done});
       done += hours;
       free -= hours;
     }

@@ -23,13 +23,13 @@ struct Task {
 /// The parts that these words name, and those that they need, in the order of the course. A word is
 /// a part ("4i") or a stage ("4"); no words are all stages. A stage stands for its core, or with
 /// `challenges` for all its parts. Throws lab::UsageError for a word that names nothing.
-std::vector<Task> choose(const std::vector<lab::StageFolder>& stages,
-                         const std::vector<std::string>& words, bool challenges);
+std::vector<Task> select_tasks(const std::vector<lab::StageFolder>& stages,
+                               const std::vector<std::string>& words, bool challenges);
 
 int hours_of(const std::vector<Task>& tasks);
 
 /// The work of one week on one part.
-struct Piece {
+struct Assignment {
   Task task;
   int hours = 0;
   int hours_before = 0;  // in earlier weeks
@@ -41,7 +41,7 @@ struct Piece {
 struct Week {
   int number = 0;  // from 1
   std::optional<Date> first_day = {};
-  std::vector<Piece> pieces = {};
+  std::vector<Assignment> assignments = {};
 };
 
 /// Fills one week after the other. Requires hours_per_week > 0.

@@ -23,35 +23,35 @@ constexpr std::size_t shown_log_lines = 15;
 
 /// Runs a command, appends its output to a log, and keeps the last lines. The launcher empties the
 /// log.
-class Logged {
+class BuildLog {
  public:
-  explicit Logged(const Project& project) : log_(project.state() / "build.log", std::ios::app) {}
+  explicit BuildLog(const Project& project) : log_(project.state() / "build.log", std::ios::app) {}
 
   int run(const Command& command, const std::function<void(std::string_view)>& on_line) {
     return run_lines(command, [&](std::string_view line) {
       log_ << line << '\n';
-      last_.emplace_back(line);
-      if (last_.size() > shown_log_lines) last_.pop_front();
+      tail_.emplace_back(line);
+      if (tail_.size() > shown_log_lines) tail_.pop_front();
       on_line(line);
     });
   }
 
-  void show_end() {
+  void print_tail() {
     log_.flush();
-    for (const std::string& line : last_) fmt::print(stderr, "{}\n", line);
+    for (const std::string& line : tail_) fmt::print(stderr, "{}\n", line);
   }
 
  private:
   std::ofstream log_;
-  std::deque<std::string> last_;
+  std::deque<std::string> tail_;
 };
 
-void configure(const Project& project, const std::string& preset, Logged& logged) {
+void configure(const Project& project, const std::string& preset, BuildLog& log) {
   if (std::filesystem::exists(build_folder(project, preset) / "build.ninja")) return;
   fmt::print(stderr, "configuring {}\n", preset);
-  const int status = logged.run({"cmake", "-S", project.root(), "--preset", preset}, [](auto) {});
+  const int status = log.run({"cmake", "-S", project.root(), "--preset", preset}, [](auto) {});
   if (status == 0) return;
-  logged.show_end();
+  log.print_tail();
   throw Failure(fmt::format("configuring {} failed; the whole log: .lab/build.log", preset));
 }
 
@@ -67,22 +67,22 @@ std::string title_of(const BuildRequest& request) {
 }
 
 /// Throws Failure unless the code is to blame for a command that has failed.
-void check_machine(const CompilerErrors& errors, const BuildRequest& request, Logged& logged) {
-  if (errors.machine_is_full()) {
-    logged.show_end();
+void check_machine(const CompilerErrors& errors, const BuildRequest& request, BuildLog& log) {
+  if (errors.is_out_of_resources()) {
+    log.print_tail();
     throw Failure(
         "this machine has too little memory or disk space; compiling needs 1 GB of memory and 3 GB "
         "of disk space");
   }
   if (!errors.missing_packages().empty()) throw Failure(errors.missing_packages());
   if (errors.all().empty()) {
-    logged.show_end();
+    log.print_tail();
     throw Failure(
         fmt::format("building {} failed; the whole log: .lab/build.log", title_of(request)));
   }
 }
 
-void print_first(const CompilerErrors& errors) {
+void print_first_errors(const CompilerErrors& errors) {
   std::size_t shown = 0;
   for (const CompilerError& error : errors.all()) {
     if (shown++ == shown_errors) break;
@@ -130,8 +130,8 @@ BuildRequest solution_request(const StageFolder& stage, SolutionKind kind) {
 
 void build(const Project& project, const BuildRequest& request) {
   const FileLock lock(project, "lock", "building");  // the launcher uses this lock, too
-  Logged logged(project);
-  configure(project, request.preset, logged);
+  BuildLog log(project);
+  configure(project, request.preset, log);
 
   // Sets the format of ninja's progress, which is read below.
   setenv("NINJA_STATUS", "[%f/%t] ", 1);
@@ -143,7 +143,7 @@ void build(const Project& project, const BuildRequest& request) {
     Command command = {"cmake", "--build", build_folder(project, request.preset), "--target"};
     if (!request.target.empty()) command.push_back(request.target);
     command.insert(command.end(), request.files.begin(), request.files.end());
-    status = logged.run(command, [&](std::string_view line) {
+    status = log.run(command, [&](std::string_view line) {
       int done = 0;
       int total = 0;
       const std::string text(line);
@@ -155,11 +155,11 @@ void build(const Project& project, const BuildRequest& request) {
     });
   }
   if (status == 0) return;
-  check_machine(errors, request, logged);
-  print_first(errors);
-  DoesNotCompile mistake = explain(errors, request);
-  mistake.object = failed;
-  throw mistake;
+  check_machine(errors, request, log);
+  print_first_errors(errors);
+  DoesNotCompile compile_error = explain(errors, request);
+  compile_error.object = failed;
+  throw compile_error;
 }
 
 std::vector<std::string> build_commands(const Project& project,
@@ -177,12 +177,12 @@ std::vector<std::string> build_commands(const Project& project,
 
 void run_linker(const Project& project, const BuildRequest& request, const std::string& command) {
   const FileLock lock(project, "lock", "building");
-  Logged logged(project);
+  BuildLog log(project);
   CompilerErrors errors(project.root());
-  const int status = logged.run({"env", "-C", build_folder(project, "dev"), "sh", "-c", command},
-                                [&](std::string_view line) { errors.read(line); });
+  const int status = log.run({"env", "-C", build_folder(project, "dev"), "sh", "-c", command},
+                             [&](std::string_view line) { errors.read(line); });
   if (status == 0) return;
-  check_machine(errors, request, logged);
+  check_machine(errors, request, log);
   throw explain(errors, request);
 }
 

@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t max_line = 4'000;
 
 /// Whether a compiler, assembler or linker ended for lack of memory or disk space.
-bool says_machine_is_full(std::string_view line) {
+bool reports_resource_exhaustion(std::string_view line) {
   constexpr std::string_view signs[] = {"Killed signal terminated program",
                                         "Killed (program",
                                         "[Killed]",
@@ -32,12 +32,12 @@ bool says_machine_is_full(std::string_view line) {
 }
 
 /// What follows from a missing handler, whose own message comes first.
-bool is_consequence(std::string_view message) {
+bool is_follow_up_error(std::string_view message) {
   return message == "this node's class lacks a handler" || message == "static assertion failed";
 }
 
 /// Ninja compiles inside build/PRESET, so a path may begin with ../../ there.
-std::string normal(const std::string& path) {
+std::string normalised_path(const std::string& path) {
   const std::string location = std::filesystem::path(path).lexically_normal();
   return location.starts_with("../../") ? location.substr(6) : location;
 }
@@ -58,7 +58,7 @@ void CompilerErrors::read(std::string_view full_line) {
   //
   // GCC and Clang: FILE:LINE:COLUMN: error: MESSAGE. Notes and "required from here" lead from a
   // header to the line that a student wrote. With #line, FILE can be anything.
-  static const std::regex placed(
+  static const std::regex diagnostic(
       R"((:[0-9]+):(?:[0-9]+:)?\s+(fatal error|error|note|  required from)\b:?\s*(.*)$)");
   // ld: FILE:LINE: undefined reference to `NAME'; without debug information only the object's name.
   static const std::regex undefined(
@@ -66,12 +66,12 @@ void CompilerErrors::read(std::string_view full_line) {
   // mold: error: undefined symbol: NAME; or mold: fatal: FILE.o: MESSAGE
   static const std::regex mold(R"(^mold: (?:error: |fatal: .*\.o: )(.*)$)");
   if (full_line.starts_with(' ')) return;  // a line of code
-  const std::string text = in_tree(full_line.substr(0, max_line));
+  const std::string text = with_relative_paths(full_line.substr(0, max_line));
   const std::string_view line = text;
   std::match_results<std::string_view::const_iterator> match;
-  if (std::regex_search(line.begin(), line.end(), match, placed)) {
+  if (std::regex_search(line.begin(), line.end(), match, diagnostic)) {
     const std::string file = match.prefix();
-    const std::string location = normal(file.substr(file.rfind(' ') + 1) + match[1].str());
+    const std::string location = normalised_path(file.substr(file.rfind(' ') + 1) + match[1].str());
     locations_.push_back(location);
     if (match[3].str().starts_with("in instantiation of template class ")) {
       read_instantiation(match[3]);
@@ -79,20 +79,20 @@ void CompilerErrors::read(std::string_view full_line) {
     }
     if (!match[2].str().ends_with("error")) return;
     if (match[3].str().starts_with("error writing to ")) {
-      machine_is_full_ = true;
+      is_out_of_resources_ = true;
       return;
     }
     std::string message = readable(match[3]);
     name_handler(message);
-    if (errors_.empty() || !is_consequence(message)) errors_.push_back({location, message});
+    if (errors_.empty() || !is_follow_up_error(message)) errors_.push_back({location, message});
   } else if (std::regex_search(line.begin(), line.end(), match, undefined)) {
-    const std::string location = match[1].matched ? normal(match[1]) : "";
+    const std::string location = match[1].matched ? normalised_path(match[1]) : "";
     if (!location.empty()) locations_.push_back(location);
     errors_.push_back({location, readable(match[2])});
   } else if (line.find("In instantiation of ") != std::string_view::npos) {
     read_instantiation(text);
-  } else if (says_machine_is_full(line)) {
-    machine_is_full_ = true;
+  } else if (reports_resource_exhaustion(line)) {
+    is_out_of_resources_ = true;
   } else if (line.starts_with("packages are missing: ")) {
     missing_packages_ = line;
   } else if (std::regex_match(line.begin(), line.end(), match, mold)) {
@@ -108,10 +108,10 @@ std::optional<std::string> CompilerErrors::first_location(std::string_view folde
 
 /// GCC names the template before its error, and Clang in a note after it.
 void CompilerErrors::read_instantiation(const std::string& line) {
-  static const std::regex about(
+  static const std::regex pattern(
       R"(octet::type_erasure::HandlerOf\w+<(?:\w+::)*(\w+), (?:\w+::)*(\w+)>)");
   std::smatch match;
-  if (!std::regex_search(line, match, about)) return;
+  if (!std::regex_search(line, match, pattern)) return;
   node_ = match[1];
   content_ = match[2];
 }
@@ -124,7 +124,7 @@ void CompilerErrors::name_handler(std::string& message) {
 }
 
 /// The line with paths relative to the tree, whose own path may contain spaces.
-std::string CompilerErrors::in_tree(std::string_view line) const {
+std::string CompilerErrors::with_relative_paths(std::string_view line) const {
   std::string text(line);
   const std::string prefix = root_ + "/";
   for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at)) {

@@ -27,20 +27,20 @@ class CompilerErrors {
   std::optional<std::string> first_location(std::string_view folder) const;
 
   /// True if a compiler or linker did not finish because the machine lacks memory or disk space.
-  bool machine_is_full() const { return machine_is_full_; }
+  bool is_out_of_resources() const { return is_out_of_resources_; }
 
   /// How to install the packages that tools/cmake/packages.cmake misses; empty if it misses none.
   const std::string& missing_packages() const { return missing_packages_; }
 
  private:
-  std::string in_tree(std::string_view line) const;
+  std::string with_relative_paths(std::string_view line) const;
   void read_instantiation(const std::string& line);
   void name_handler(std::string& message);
 
   std::string root_;
   std::string node_;  // the class and the struct that a message of handlers.h is about
   std::string content_;
-  bool machine_is_full_ = false;
+  bool is_out_of_resources_ = false;
   std::string missing_packages_;
   std::vector<CompilerError> errors_;
   std::vector<std::string> locations_;  // of errors and of their notes

@@ -26,7 +26,7 @@ class FileLock {
   /// `name` is a file in the state of the project, and `what` says what the others wait for.
   /// Throws Failure when nobody can write there.
   FileLock(const Project& project, const char* name, const char* what)
-      : file_(opened(project, name)) {
+      : file_(open_lock_file(project, name)) {
     if (flock(file_.number(), LOCK_EX | LOCK_NB) == 0) return;
     fmt::print(stderr, "waiting until another ./lab has finished {}\n", what);
     while (flock(file_.number(), LOCK_EX | LOCK_NB) != 0) {
@@ -36,7 +36,7 @@ class FileLock {
   }
 
  private:
-  static Descriptor opened(const Project& project, const char* name) {
+  static Descriptor open_lock_file(const Project& project, const char* name) {
     std::error_code no_folder;
     std::filesystem::create_directories(project.state(), no_folder);
     const std::filesystem::path file = project.state() / name;

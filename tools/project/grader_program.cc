@@ -49,8 +49,8 @@ class PartsBuilder {
     }
     try {
       build(project_, request);
-    } catch (const DoesNotCompile& mistake) {
-      failed_[mistake.object] = mistake.what();
+    } catch (const DoesNotCompile& compile_error) {
+      failed_[compile_error.object] = compile_error.what();
       throw;
     }
     run_linker(project_, request, command.text(program, find_duplicates));
@@ -75,7 +75,7 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
   const std::filesystem::path program = folder_.path() / grader_target(stage, request.kind);
   PartsBuilder builder(project, stage, request);
   const BrokenParts broken =
-      without_broken_parts(parts, [&](const auto& some) { builder.make(some, program); });
+      build_working_parts(parts, [&](const auto& some) { builder.make(some, program); });
   command_ = {program};
   if (request.sealed) {
     build_judge(project, stage, parts, folder_.path() / "judge");

@@ -84,8 +84,8 @@ std::string LinkCommand::text(const std::filesystem::path& program,
   return fmt::format("{}", fmt::join(words, " "));
 }
 
-BrokenParts without_broken_parts(const std::vector<Part>& parts,
-                                 const std::function<void(const std::vector<Part>&)>& make) {
+BrokenParts build_working_parts(const std::vector<Part>& parts,
+                                const std::function<void(const std::vector<Part>&)>& make) {
   try {
     make(parts);
     return {};
@@ -99,9 +99,9 @@ BrokenParts without_broken_parts(const std::vector<Part>& parts,
     working.push_back(part);
     try {
       make(working);
-    } catch (const DoesNotCompile& mistake) {
+    } catch (const DoesNotCompile& compile_error) {
       working.pop_back();
-      broken[part.id] = mistake.what();
+      broken[part.id] = compile_error.what();
     }
   }
   if (working.empty()) throw DoesNotCompile(broken.begin()->second);

@@ -47,8 +47,8 @@ using BrokenParts = std::map<std::string, std::string>;
 /// Makes a program with as many of the parts as possible, and returns the others. `make` makes it
 /// for some parts, or throws DoesNotCompile. Its last call has made the program. If no part is
 /// left, this throws the error of the first one.
-BrokenParts without_broken_parts(const std::vector<Part>& parts,
-                                 const std::function<void(const std::vector<Part>&)>& make);
+BrokenParts build_working_parts(const std::vector<Part>& parts,
+                                const std::function<void(const std::vector<Part>&)>& make);
 
 /// Adds the options that tell a grader about these parts.
 void add_broken_parts(Command& grader, const BrokenParts& broken);

@@ -24,7 +24,7 @@ void add_reachable(const Graph& graph, const std::string& folder, Folders& reach
 }
 
 /// "election" for "election/raft.h".
-std::string first_name(const std::string& path) {
+std::string first_component(const std::string& path) {
   return path.substr(0, path.find('/'));
 }
 
@@ -55,7 +55,7 @@ Graph solution_graph(const StageFolder& stage, const SolutionFiles& files) {
   Graph graph;
   for (const Part& part : parts) graph[part.folder] = folders_with_ids(stage, part.calls);
   for (const auto& [name, text] : files) {
-    Folders& needed = graph[first_name(name)];
+    Folders& needed = graph[first_component(name)];
     for (const std::string& path : includes_of(text)) {
       if (path.find('.') == std::string::npos) continue;  // <queue> is not the part "queue"
       for (const fs::path& step : fs::path(path)) needed.insert(step);
@@ -70,7 +70,7 @@ Graph solution_graph(const StageFolder& stage, const SolutionFiles& files) {
 
 /// The files beside the folders of a grader are the folder "common".
 std::string grader_folder(const std::string& file) {
-  return file.find('/') == std::string::npos ? "common" : first_name(file);
+  return file.find('/') == std::string::npos ? "common" : first_component(file);
 }
 
 /// Adds what a file of the grader in `own` ("graders/stage4-raft/") needs.
@@ -98,7 +98,7 @@ bool may_match(const std::string& suite, const std::string& pattern) {
 std::string digest_line(const std::string& folder, const SolutionFiles& files) {
   std::string all;
   for (const auto& [name, text] : files) {
-    if (first_name(name) == folder) all += name + '\0' + text + '\0';
+    if (first_component(name) == folder) all += name + '\0' + text + '\0';
   }
   return fmt::format("{:016x} {}\n", hash_of(all), folder);
 }
@@ -161,9 +161,9 @@ std::string starter_digests(const StageFolder& stage) {
   return text;
 }
 
-std::vector<Part> begun_parts(const StageFolder& stage) {
+std::vector<Part> started_parts(const StageFolder& stage) {
   const SolutionFiles files = read_sources(stage.folder / "starter");
-  const std::string given = read_file(stage.folder / "api/starter.digests");
+  const std::string given = try_read_file(stage.folder / "api/starter.digests").value_or("");
   const auto is_changed = [&](const std::string& folder) {
     return given.find(digest_line(folder, files)) == std::string::npos;
   };

@@ -35,6 +35,6 @@ std::string starter_digests(const StageFolder& stage);
 
 /// The parts whose files in starter/ differ from api/starter.digests, and the parts that extend
 /// them. No other part can have a point.
-std::vector<Part> begun_parts(const StageFolder& stage);
+std::vector<Part> started_parts(const StageFolder& stage);
 
 }  // namespace octet::lab

@@ -16,7 +16,7 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
                   .shares_files = stage.files,
                   .environment = environment,
                   .max_wall_seconds = 7200,  // on a busy machine; the test stops what hangs
-                  .or_weaker = !jail::weakness().empty(),
+                  .best_effort = !jail::weakness().empty(),
                   .quiet = true};
   jail.max_file_mb = stage.files ? 256 : 0;  // tests may have more data than memory
   if (stage.sockets) {
@@ -31,7 +31,7 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
 void check_jail() {
   const std::string& weakness = jail::weakness();
   if (weakness.empty()) return;
-  if (capture(jail::jailed({"true"}, {.or_weaker = true})).status != 0) throw NoResult(weakness);
+  if (capture(jail::jailed({"true"}, {.best_effort = true})).status != 0) throw NoResult(weakness);
   // A solution that root starts becomes another user.
   if (geteuid() != 0) {
     throw NoResult(fmt::format(

@@ -29,7 +29,7 @@ constexpr std::size_t max_name = 100;
 /// Files of programs, and other stages.
 bool is_skipped(const std::string& name, const StageFolder& stage) {
   const bool is_stage = name.starts_with("stage") && name.find('-') == 6;
-  return is_of_programs(name) || (is_stage && name != stage.folder.filename());
+  return is_tool_artifact(name) || (is_stage && name != stage.folder.filename());
 }
 
 /// The files in `folder`, relative to it, with the outermost first.
@@ -73,7 +73,7 @@ std::string read_source(const fs::path& folder, const fs::path& file, std::strin
 
 /// Whether the build can use a name as it is. Students choose names, and a build, a shell and a
 /// terminal read some characters as commands.
-bool is_plain(const std::string& name) {
+bool is_safe_name(const std::string& name) {
   return name.size() <= max_name && !name.starts_with('-') && std::ranges::all_of(name, [](char c) {
            return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
                   std::strchr("._-+", c) != nullptr;
@@ -138,7 +138,7 @@ void check_depth(int depth) {
   throw DoesNotCompile(fmt::format("more than {} folders are inside each other", max));
 }
 
-bool is_of_programs(const std::string& name) {
+bool is_tool_artifact(const std::string& name) {
   return name.starts_with('.') || name.starts_with("cmake-build-") || name == "__MACOSX" ||
          name == "build" || name == "CMakeFiles";
 }
@@ -163,9 +163,9 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   std::size_t size = 0;
   for (const fs::path& file : files) {
     Submission::File source{.from = file};
-    const std::string flaw = read_source(folder, file, source.text);
-    if (!flaw.empty()) {
-      submission.refused.push_back({file, flaw});
+    const std::string problem = read_source(folder, file, source.text);
+    if (!problem.empty()) {
+      submission.refused.push_back({file, problem});
       continue;
     }
     size += source.text.size();
@@ -180,7 +180,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   std::map<fs::path, fs::path> taken;
   for (Submission::File& source : sources) {
     source.to = destinations.of(source);
-    if (!std::ranges::all_of(source.to, [](const fs::path& name) { return is_plain(name); })) {
+    if (!std::ranges::all_of(source.to, [](const fs::path& name) { return is_safe_name(name); })) {
       submission.refused.push_back(
           {source.from, "is not used: rename it, with letters, digits and . _ - + alone"});
       continue;
@@ -203,7 +203,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   return submission;
 }
 
-SolutionFiles completed(const Submission& submission, const StageFolder& stage) {
+SolutionFiles with_starter_files(const Submission& submission, const StageFolder& stage) {
   SolutionFiles files;
   const fs::path starter = stage.folder / name_of(SolutionKind::starter);
   for (const fs::path& file : files_in(starter, stage)) files[file] = read_file(starter / file);

@@ -33,7 +33,7 @@ struct Submission {
 
 /// Whether a file or folder with this name belongs to the system, to git, to an editor or to a
 /// build. Students hand them in by accident, and macOS packs __MACOSX/._a.zip beside a.zip.
-bool is_of_programs(const std::string& name);
+bool is_tool_artifact(const std::string& name);
 
 /// Throws DoesNotCompile if a search through a submission has come too deep.
 void check_depth(int depth);
@@ -47,7 +47,7 @@ Submission read_submission(const std::filesystem::path& folder, const StageFolde
 using SolutionFiles = std::map<std::string, std::string>;
 
 /// The starter's files, replaced by those of the submission.
-SolutionFiles completed(const Submission& submission, const StageFolder& stage);
+SolutionFiles with_starter_files(const Submission& submission, const StageFolder& stage);
 
 /// The starter's sources that the student may have renamed, or merged with another file: those that
 /// are missing beside files of the student. If a submission does not compile with them, it may

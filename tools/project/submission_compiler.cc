@@ -22,33 +22,33 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto longest_compilation = std::chrono::minutes(30);  // the last resort
-constexpr int max_objects_mb = 200;                             // of a submission
+constexpr auto compile_timeout = std::chrono::minutes(30);  // the last resort
+constexpr int max_objects_mb = 200;                         // of a submission
 
 /// What a submission can do to its compiler, and how the compiler's output shows it.
 struct ExceededLimit {
-  std::string_view sign;
+  std::string_view pattern;
   const char* what;
 };
 constexpr const char* too_large = "the program has more than 200 MB";
-constexpr ExceededLimit excesses[] = {
+constexpr ExceededLimit limit_messages[] = {
     {"CPU time limit exceeded", "the compiler needs more than 2 minutes"},
     {"out of memory allocating", "the compiler needs more than 4 GB of memory"},
     {"LLVM ERROR: out of memory", "the compiler needs more than 4 GB of memory"},
     {"memory exhausted", "the compiler needs more than 4 GB of memory"},
     {"File size limit exceeded", too_large},
     {"MB of output", "the compiler reports mistakes without end"},
-    {"Assembler messages:", "the assembler refuses a part of it"},
 };
 
-int compilers_at_a_time() {
+int compile_jobs() {
   const char* const jobs = std::getenv("CMAKE_BUILD_PARALLEL_LEVEL");  // the launcher sets it
   return std::max(1, jobs == nullptr ? 1 : std::atoi(jobs));
 }
 
-void replace_all(std::string& text, const std::string& old, const std::string& fresh) {
-  for (std::size_t at = 0; (at = text.find(old, at)) != std::string::npos; at += fresh.size()) {
-    text.replace(at, old.size(), fresh);
+void replace_all(std::string& text, const std::string& old, const std::string& replacement) {
+  for (std::size_t at = 0; (at = text.find(old, at)) != std::string::npos;
+       at += replacement.size()) {
+    text.replace(at, old.size(), replacement);
   }
 }
 
@@ -108,7 +108,7 @@ int megabytes_left(const fs::path& folder) {
     if (entry.path().extension() == ".o") size += entry.file_size();
   }
   const int left = max_objects_mb - static_cast<int>(size >> 20);
-  if (left <= 0) throw TooExpensive(fmt::format("does not compile: {}", too_large));
+  if (left <= 0) throw CompileLimitExceeded(fmt::format("does not compile: {}", too_large));
   return left;
 }
 
@@ -132,7 +132,7 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
       build_(build_folder(project, "dev")),
       readable_(given_folders(project, stage)),
       link_(link_of_starter(project, stage, is_sealed)),
-      compilers_(compilers_at_a_time()) {
+      compilers_(compile_jobs()) {
   read_commands(project);
   // The starter itself need not compile.
   BuildRequest given{.target = "octet_jail",
@@ -172,8 +172,8 @@ void SubmissionCompiler::read_commands(const Project& project) {
 /// Compiles and links an empty solution. Otherwise a compiler or a linker that does not work in the
 /// jail would look like a mistake of every student.
 void SubmissionCompiler::check_machine() const {
-  const TemporaryFolder around;  // a jail may open the folder around its own
-  const fs::path folder = around.path() / "empty";
+  const TemporaryFolder parent;  // a jail may open the folder around its own
+  const fs::path folder = parent.path() / "empty";
   fs::create_directory(folder);
   const std::string object = shell_quote(folder / "empty.o");
   const Command steps[] = {compiler(fmt::format("-o {} -x c++ -c /dev/null", object), folder),
@@ -196,7 +196,7 @@ Command SubmissionCompiler::compile(const SolutionFiles& files,
 
   fs::path program;
   BrokenParts fewest;
-  std::string first_mistake;
+  std::string first_error;
   for (const SolutionFiles* const attempt : attempts) {
     const fs::path inner = folder / (attempt == &files ? "all" : "handed-in");
     try {
@@ -205,13 +205,13 @@ Command SubmissionCompiler::compile(const SolutionFiles& files,
       program = inner / "program";
       fewest = std::move(broken);
       if (fewest.empty()) break;
-    } catch (const TooExpensive&) {
+    } catch (const CompileLimitExceeded&) {
       if (program.empty()) throw;
-    } catch (const DoesNotCompile& mistake) {
-      if (first_mistake.empty()) first_mistake = mistake.what();
+    } catch (const DoesNotCompile& compile_error) {
+      if (first_error.empty()) first_error = compile_error.what();
     }
   }
-  if (program.empty()) throw DoesNotCompile(first_mistake);
+  if (program.empty()) throw DoesNotCompile(first_error);
   Command grader =
       judge_ ? sealed_grader(stage_, judge_->path() / "judge", program) : Command{program};
   add_broken_parts(grader, fewest);
@@ -225,12 +225,12 @@ BrokenParts SubmissionCompiler::make_program(const SolutionFiles& files,
   for (const auto& [name, text] : files) write_with_folders(solution / name, text);
   const Sources sources = sources_of(files, folder);
   const Permit permit(compilers_);
-  if (compile_as_one(sources, folder)) return {};
+  if (compile_unity(sources, folder)) return {};
   const auto compiled = compile_one_by_one(sources, folder);
   const auto check = [](const std::string& problem) {
     if (!problem.empty()) throw DoesNotCompile("does not compile: " + problem);
   };
-  return without_broken_parts(stage_.parts, [&](const std::vector<Part>& parts) {
+  return build_working_parts(stage_.parts, [&](const std::vector<Part>& parts) {
     const Folders needed = solution_folders(stage_, parts, files);
     std::string objects;
     for (const auto& [name, result] : compiled) {
@@ -252,9 +252,9 @@ SubmissionCompiler::Sources SubmissionCompiler::sources_of(const SolutionFiles& 
     if (!needed.contains(part.folder)) continue;
     std::vector<std::string>& own = sources[part.folder];
     for (const auto& [name, text] : files) {
-      const fs::path around = fs::path(name).parent_path();
+      const fs::path parent = fs::path(name).parent_path();
       const bool is_of_part =
-          around == part.folder || (part.has_folders && around.parent_path() == part.folder);
+          parent == part.folder || (part.has_folders && parent.parent_path() == part.folder);
       if (is_of_part && name.ends_with(".cc")) own.push_back(folder / "solution" / name);
     }
     if (adapters_.contains(part.folder))
@@ -266,7 +266,7 @@ SubmissionCompiler::Sources SubmissionCompiler::sources_of(const SolutionFiles& 
 /// Compiles all files as one, which takes a third of the time, and links them. False if they do not
 /// fit together, as when two define a function with one name. An unused function is a sign of that,
 /// too: an overload in another file may have taken its calls.
-bool SubmissionCompiler::compile_as_one(const Sources& sources, const fs::path& folder) const {
+bool SubmissionCompiler::compile_unity(const Sources& sources, const fs::path& folder) const {
   std::string all;
   for (const auto& [name, files] : sources) {
     for (const std::string& file : files) all += fmt::format("#include \"{}\"\n", file);
@@ -281,14 +281,14 @@ bool SubmissionCompiler::compile_as_one(const Sources& sources, const fs::path& 
 
 std::map<std::string, SubmissionCompiler::Compiled> SubmissionCompiler::compile_one_by_one(
     const Sources& sources, const fs::path& folder) const {
-  const auto deadline = std::chrono::steady_clock::now() + longest_compilation;
+  const auto deadline = std::chrono::steady_clock::now() + compile_timeout;
   std::map<std::string, Compiled> all;
   int number = 0;
   for (const auto& [name, files] : sources) {
     Compiled& compiled = all[name];
     for (const std::string& file : files) {
       if (std::chrono::steady_clock::now() > deadline) {
-        throw TooExpensive("does not compile within half an hour");
+        throw CompileLimitExceeded("does not compile within half an hour");
       }
       const std::string object = shell_quote(folder / fmt::format("{}.o", number++));
       compiled.objects += object + " ";
@@ -335,7 +335,7 @@ Command SubmissionCompiler::in_jail(const std::string& command, const fs::path& 
                                               .max_output_mb = 4,
                                               .max_cpu_seconds = 120,
                                               .max_wall_seconds = 7200,
-                                              .or_weaker = !jail::weakness().empty(),
+                                              .best_effort = !jail::weakness().empty(),
                                               .quiet = true});
 }
 
@@ -343,20 +343,21 @@ Command SubmissionCompiler::in_jail(const std::string& command, const fs::path& 
 /// DoesNotCompile if another attempt would only take long again.
 std::string SubmissionCompiler::run(const Command& command, const fs::path& solution) const {
   CompilerErrors errors(solution);
-  const char* excess = nullptr;
+  const char* exceeded = nullptr;
   bool has_crashed = false;
   const int status = run_lines(command, [&](std::string_view line) {
     errors.read(line);
-    for (const auto& [sign, what] : excesses) {
-      if (line.find(sign) != std::string_view::npos) excess = what;
+    for (const auto& [pattern, what] : limit_messages) {
+      if (line.find(pattern) != std::string_view::npos) exceeded = what;
     }
     has_crashed |= line.find("internal compiler error") != std::string_view::npos ||
                    line.find("frontend command failed") != std::string_view::npos;
   });
   if (status == 0) return {};
-  if (excess != nullptr) throw TooExpensive(fmt::format("does not compile: {}", excess));
+  if (exceeded != nullptr)
+    throw CompileLimitExceeded(fmt::format("does not compile: {}", exceeded));
   if (errors.all().empty()) {  // otherwise a student may have written the signs below
-    if (errors.machine_is_full()) {
+    if (errors.is_out_of_resources()) {
       throw NoResult("this machine has too little memory or disk space to compile");
     }
     if (has_crashed) return "the compiler crashes";

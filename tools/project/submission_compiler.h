@@ -18,7 +18,7 @@
 namespace octet::lab {
 
 /// The compiler has reached a limit, so another attempt would only take long again.
-class TooExpensive : public DoesNotCompile {
+class CompileLimitExceeded : public DoesNotCompile {
  public:
   using DoesNotCompile::DoesNotCompile;
 };
@@ -54,7 +54,7 @@ class SubmissionCompiler {
   void check_machine() const;
   BrokenParts make_program(const SolutionFiles& files, const std::filesystem::path& folder) const;
   Sources sources_of(const SolutionFiles& files, const std::filesystem::path& folder) const;
-  bool compile_as_one(const Sources& sources, const std::filesystem::path& folder) const;
+  bool compile_unity(const Sources& sources, const std::filesystem::path& folder) const;
   std::map<std::string, Compiled> compile_one_by_one(const Sources& sources,
                                                      const std::filesystem::path& folder) const;
   Command compiler(const std::string& arguments, const std::filesystem::path& folder) const;

@@ -1,6 +1,7 @@
 #include "tools/project/subprocess.h"
 
 #include <fmt/format.h>
+#include <sys/times.h>
 
 #include <unistd.h>
 
@@ -49,7 +50,7 @@ int status_of(const ExitStatus& exit_status) {
 
 int run(const Command& command) {
   const IgnoreInterrupts guard;
-  return status_of(ChildProcess(launch(command, Launch::Output::ours)).wait());
+  return status_of(ChildProcess(launch(command, Launch::Output::inherit)).wait());
 }
 
 int run_lines(const Command& command, const std::function<void(std::string_view)>& on_line) {
@@ -75,6 +76,13 @@ void exec(const Command& command) {
   arguments.push_back(nullptr);
   execvp(arguments[0], arguments.data());
   throw Failure(fmt::format("cannot run {}: {}", command[0], std::strerror(errno)));
+}
+
+double children_cpu_seconds() {
+  tms used{};
+  times(&used);
+  return static_cast<double>(used.tms_cutime + used.tms_cstime) /
+         static_cast<double>(sysconf(_SC_CLK_TCK));
 }
 
 bool is_installed(std::string_view program) {

@@ -28,6 +28,9 @@ Captured capture(const Command& command);
 /// Replaces this process by the command. Throws Failure if it cannot be started.
 [[noreturn]] void exec(const Command& command);
 
+/// The CPU time of all commands that have ended.
+double children_cpu_seconds();
+
 /// True if an executable file of this name is on the PATH.
 bool is_installed(std::string_view program);
 

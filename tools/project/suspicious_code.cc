@@ -12,18 +12,18 @@ namespace octet::lab {
 namespace {
 
 /// A search in a longer line exhausts the stack of std::regex.
-constexpr std::size_t max_searched = 4'000;
+constexpr std::size_t max_line_bytes = 4'000;
 
 /// Of a whole submission, which takes seconds.
-constexpr std::size_t max_code = 2'000'000;
+constexpr std::size_t max_total_bytes = 2'000'000;
 
-struct Kind {
+struct Rule {
   const char* what;
   std::regex code;
 };
 
-const std::vector<Kind>& kinds() {
-  static const std::vector<Kind> table = {
+const std::vector<Rule>& rules() {
+  static const std::vector<Rule> table = {
       {"ends the process", std::regex(R"(\b(_?exit|_Exit|quick_exit|pthread_exit)\s*\()")},
       {"starts a process",
        std::regex(R"(\b(fork|vfork|system|popen|posix_spawn\w*|exec[lv]\w*)\s*\()")},
@@ -61,28 +61,28 @@ std::string without_comment(const std::string& line) {
   return line.substr(0, line.find("//"));
 }
 
-bool is_known(const std::vector<Finding>& signs, const char* what) {
-  return std::ranges::find(signs, what, &Finding::what) != signs.end();
+bool is_known(const std::vector<Finding>& findings, const char* what) {
+  return std::ranges::find(findings, what, &Finding::what) != findings.end();
 }
 
 }  // namespace
 
 std::vector<Finding> find_suspicious_code(std::string_view source) {
-  std::vector<Finding> signs;
+  std::vector<Finding> findings;
   std::istringstream lines{std::string(source)};
   std::string line;
   for (int number = 1; std::getline(lines, line); ++number) {
     constexpr const char* too_long = "has a line that is too long to search";
-    if (line.size() > max_searched && !is_known(signs, too_long)) {
-      signs.push_back({number, too_long});
+    if (line.size() > max_line_bytes && !is_known(findings, too_long)) {
+      findings.push_back({number, too_long});
     }
-    const std::string code = without_comment(line).substr(0, max_searched);
-    for (const Kind& kind : kinds()) {
-      if (is_known(signs, kind.what)) continue;
-      if (std::regex_search(code, kind.code)) signs.push_back({number, kind.what});
+    const std::string code = without_comment(line).substr(0, max_line_bytes);
+    for (const Rule& rule : rules()) {
+      if (is_known(findings, rule.what)) continue;
+      if (std::regex_search(code, rule.code)) findings.push_back({number, rule.what});
     }
   }
-  return signs;
+  return findings;
 }
 
 std::string find_suspicious_code(const Submission& submission) {
@@ -90,9 +90,10 @@ std::string find_suspicious_code(const Submission& submission) {
   std::size_t searched = 0;
   for (const Submission::File& file : submission.taken) {
     searched += file.text.size();
-    if (searched > max_code) return text + "there is more code than can be searched\n";
-    for (const Finding& sign : find_suspicious_code(file.text)) {
-      text += fmt::format("{}:{} {}\n", printable_line(file.from.string()), sign.line, sign.what);
+    if (searched > max_total_bytes) return text + "there is more code than can be searched\n";
+    for (const Finding& finding : find_suspicious_code(file.text)) {
+      text +=
+          fmt::format("{}:{} {}\n", printable_line(file.from.string()), finding.line, finding.what);
     }
   }
   return text;

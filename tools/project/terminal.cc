@@ -20,9 +20,7 @@ bool stderr_is_terminal() {
 std::string bar(double done, double total, int width) {
   const double share = total > 0 ? std::clamp(done / total, 0.0, 1.0) : 0;
   const int filled = static_cast<int>(std::floor(share * width));
-  std::string cells;
-  for (int cell = 0; cell < width; ++cell) cells += cell < filled ? '#' : '.';
-  return cells;
+  return std::string(filled, '#') + std::string(width - filled, '.');
 }
 
 void Progress::at(int done, int total) {
@@ -36,7 +34,7 @@ void Progress::at(int done, int total) {
   }
 }
 
-void Progress::wipe() {
+void Progress::clear() {
   if (drawn_) std::fputs("\r\033[K", stderr);
   drawn_ = false;
 }

@@ -16,14 +16,14 @@ std::string bar(double done, double total, int width = 20);
 class Progress {
  public:
   explicit Progress(std::string what) : what_(std::move(what)) {}
-  ~Progress() { wipe(); }
+  ~Progress() { clear(); }
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
   void at(int done, int total);
 
   /// Removes the line, so that other output can be printed. The next at() draws it again.
-  void wipe();
+  void clear();
 
  private:
   std::string what_;

@@ -19,7 +19,7 @@ std::string stages_to(int last) {
 
 }  // namespace
 
-std::string described(const Contents& contents) {
+std::string describe(const Contents& contents) {
   if (contents.solutions == 0) return stages_to(contents.through);
   return fmt::format("{}, with our {} of {}", stages_to(contents.through),
                      contents.solutions == 1 ? "solution" : "solutions",
@@ -28,7 +28,7 @@ std::string described(const Contents& contents) {
 
 std::string message_of(const Contents& contents) {
   std::string message = fmt::format("Hand out {}\n\nOctet-stages: {}\nOctet-solutions: {}\n",
-                                    described(contents), contents.through, contents.solutions);
+                                    describe(contents), contents.through, contents.solutions);
   message += fmt::format("Octet-version: {}\n", octet_version);
   if (!contents.left_out.empty()) {
     message += fmt::format("Octet-left-out: {}\n", fmt::join(contents.left_out, " "));

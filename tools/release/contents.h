@@ -14,13 +14,13 @@ struct Contents {
 };
 
 /// "stages 1 to 3, with our solutions of stages 1 to 2".
-std::string described(const Contents& contents);
+std::string describe(const Contents& contents);
 
 /// The message of a release's commit. A later release reads it with contents_of().
 std::string message_of(const Contents& contents);
 Contents contents_of(const std::string& message);
 
 /// Finds the commits of releases in `git log --grep`.
-inline constexpr auto mark = "^Octet-stages: ";
+inline constexpr auto release_pattern = "^Octet-stages: ";
 
 }  // namespace octet::release

@@ -36,7 +36,7 @@ void add_definitions(Tokens code, std::vector<Definition>& all) {
 
 /// How much of what stands between two definitions belongs to the first one: up to the last empty
 /// line, or to the end of its own line.
-std::size_t length_of_end(std::string_view between) {
+std::size_t trailing_length(std::string_view between) {
   const std::size_t empty_line = between.rfind("\n\n");
   return empty_line == std::string_view::npos ? between.find('\n') + 1 : empty_line + 2;
 }
@@ -54,7 +54,7 @@ std::vector<Definition> definitions_of(std::string_view source) {
     std::size_t end = position(all[i].text) + all[i].text.size();
     const bool is_last = i + 1 == all.size();
     end = is_last ? source.size()
-                  : end + length_of_end(source.substr(end, position(all[i + 1].text) - end));
+                  : end + trailing_length(source.substr(end, position(all[i + 1].text) - end));
     all[i].text = source.substr(begin, end - begin);
     begin = end;
   }
@@ -69,12 +69,11 @@ void remove_unused(std::vector<Definition>& definitions, std::set<std::string_vi
       return other.name != name && other.words.contains(name);
     });
   };
-  for (auto found = definitions.begin(); found != definitions.end();) {
-    found = std::ranges::find_if(definitions, is_unused);
+  while (true) {
+    const auto found = std::ranges::find_if(definitions, is_unused);
     if (found == definitions.end()) return;
     removed.merge(found->words);
     definitions.erase(found);
-    found = definitions.begin();
   }
 }
 

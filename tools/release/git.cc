@@ -16,15 +16,15 @@ constexpr const char* settings[] = {
     "core.hooksPath=/dev/null", "core.attributesFile=/dev/null", "commit.gpgSign=false",
     "log.showSignature=false",  "merge.verifySignatures=false",  "merge.ff=true"};
 
-constexpr const char* name_of_nobody[] = {"user.name=Octet", "user.email=octet@localhost"};
+constexpr const char* fallback_identity[] = {"user.name=Octet", "user.email=octet@localhost"};
 
 }  // namespace
 
 Git::Git(const fs::path& folder) : prefix_{"git", "-C", folder} {
   for (const char* setting : settings) prefix_.insert(prefix_.end(), {"-c", setting});
-  const lab::Command name_of_person = {"-c", "user.useConfigOnly=true", "var", "GIT_AUTHOR_IDENT"};
-  if (attempt(name_of_person).status == 0) return;
-  for (const char* setting : name_of_nobody) prefix_.insert(prefix_.end(), {"-c", setting});
+  const lab::Command identity_query = {"-c", "user.useConfigOnly=true", "var", "GIT_AUTHOR_IDENT"};
+  if (try_run(identity_query).status == 0) return;
+  for (const char* setting : fallback_identity) prefix_.insert(prefix_.end(), {"-c", setting});
 }
 
 Git::Git(const fs::path& folder, const fs::path& tree, const fs::path& index) : Git(folder) {
@@ -40,12 +40,12 @@ lab::Command Git::command(const lab::Command& arguments) const {
   return command;
 }
 
-lab::Captured Git::attempt(const lab::Command& arguments) const {
+lab::Captured Git::try_run(const lab::Command& arguments) const {
   return lab::capture(command(arguments));
 }
 
 std::string Git::operator()(const lab::Command& arguments) const {
-  lab::Captured ran = attempt(arguments);
+  lab::Captured ran = try_run(arguments);
   if (ran.status != 0) {
     throw lab::Failure(
         fmt::format("git {}: {}", arguments[0], ran.output.substr(0, ran.output.find('\n'))));

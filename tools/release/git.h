@@ -27,7 +27,7 @@ class Git {
   std::vector<std::string> lines(const lab::Command& arguments) const;
 
   /// The same, without an exception.
-  lab::Captured attempt(const lab::Command& arguments) const;
+  lab::Captured try_run(const lab::Command& arguments) const;
 
   /// The whole command line, for a caller that runs it.
   lab::Command command(const lab::Command& arguments) const;

@@ -53,29 +53,29 @@ class Selection {
   }
 
   bool has(const std::string& part, const Test& test) {
-    bool is_meant = false;
+    bool is_match = false;
     for (const auto& [word, pattern] : patterns_) {
       if (word != part && !std::regex_match(test.name, pattern)) continue;
       unused_.erase(word);
-      is_meant = true;
+      is_match = true;
     }
-    if (is_meant) meant_.insert(test.name);
-    return is_meant;
+    if (is_match) matched_.insert(test.name);
+    return is_match;
   }
 
   const std::set<std::string>& unused() const { return unused_; }
-  const std::set<std::string>& meant() const { return meant_; }  // the names of tests
+  const std::set<std::string>& matched() const { return matched_; }  // the names of tests
 
  private:
   std::vector<std::pair<std::string, std::regex>> patterns_;
   std::set<std::string> unused_;
-  std::set<std::string> meant_;
+  std::set<std::string> matched_;
 };
 
 /// Takes the selected tests out of a file, which is removed if it has no others. Adds their points
 /// to those of their parts.
-void cut(const fs::path& file, const lab::StageFolder& stage, Selection& selection,
-         std::map<std::string, int>& points) {
+void remove_tests(const fs::path& file, const lab::StageFolder& stage, Selection& selection,
+                  std::map<std::string, int>& points) {
   const std::string source = read_file(file);
   std::vector<Definition> kept;
   std::set<std::string_view> removed;  // words of the tests
@@ -139,19 +139,20 @@ void remove_tours(const fs::path& folder, const std::set<std::string>& tests) {
 }
 
 /// Takes the selected tests out of a stage's graders. Returns their points for each part.
-std::map<std::string, int> cut_stage(const fs::path& tree, const lab::StageFolder& stage,
-                                     Selection& selection) {
+std::map<std::string, int> remove_stage_tests(const fs::path& tree, const lab::StageFolder& stage,
+                                              Selection& selection) {
   const fs::path graders = tree / "graders" / stage.folder.filename();
   std::map<std::string, int> points;
   if (!fs::exists(graders)) return points;
-  for (const fs::path& file : tree_files(graders, {".cc"})) cut(file, stage, selection, points);
+  for (const fs::path& file : tree_files(graders, {".cc"}))
+    remove_tests(file, stage, selection, points);
   if (!points.empty()) remove_unused_headers(tree, graders);
-  remove_tours(tree / stage.folder.filename() / "tours", selection.meant());
+  remove_tours(tree / stage.folder.filename() / "tours", selection.matched());
   return points;
 }
 
 /// Adds an option to the declaration of a part.
-void declare(const fs::path& stage, const std::string& part, const std::string& option) {
+void add_part_option(const fs::path& stage, const std::string& part, const std::string& option) {
   const fs::path file = stage / "CMakeLists.txt";
   std::string text = read_file(file);
   const std::size_t begin = text.find("POINTS", text.find("add_part(" + part + " "));
@@ -161,7 +162,7 @@ void declare(const fs::path& stage, const std::string& part, const std::string& 
 /// The names of the graded tests in a commit.
 std::set<std::string> tests_in(const Git& git, const std::string& commit) {
   static const std::regex head(R"(GRADED_TEST\(\s*(\w+),\s*(\w+),)");  // may take two lines
-  const std::string found = git.attempt({"grep", "--no-color", "--no-line-number", "--no-column",
+  const std::string found = git.try_run({"grep", "--no-color", "--no-line-number", "--no-column",
                                          "-h", "-A1", "^GRADED_TEST(", commit, "--", "graders"})
                                 .output;
   std::set<std::string> names;
@@ -178,8 +179,9 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
   if (words.empty()) return;
   Selection selection(words);
   for (const lab::StageFolder& stage : stages) {
-    for (const auto& [part, points] : cut_stage(tree, stage, selection)) {
-      declare(tree / stage.folder.filename(), part, fmt::format("HIDDEN_POINTS {}", points));
+    for (const auto& [part, points] : remove_stage_tests(tree, stage, selection)) {
+      add_part_option(tree / stage.folder.filename(), part,
+                      fmt::format("HIDDEN_POINTS {}", points));
     }
   }
   if (selection.unused().empty()) return;
@@ -190,9 +192,9 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
 
 void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stage) {
   Selection selection(lab::ids_of(stage.left_out));
-  cut_stage(tree, stage, selection);
+  remove_stage_tests(tree, stage, selection);
   for (const lab::Part& part : stage.left_out) {
-    declare(tree / stage.folder.filename(), part.id, "LEFT_OUT");
+    add_part_option(tree / stage.folder.filename(), part.id, "LEFT_OUT");
   }
 }
 

@@ -24,7 +24,7 @@ constexpr auto starters = ":(glob)stage*/starter/**";
 std::string find_release(const fs::path& course) {
   if (!fs::exists(course / ".git")) return {};  // git would look in the folders around it
   const lab::Captured found =
-      Git(course).attempt({"log", "-1", "--format=%H", fmt::format("--grep={}", mark)});
+      Git(course).try_run({"log", "-1", "--format=%H", fmt::format("--grep={}", release_pattern)});
   return found.status == 0 ? found.output.substr(0, found.output.find('\n')) : "";
 }
 
@@ -99,7 +99,7 @@ Draft draft_release(const fs::path& course, const fs::path& tree, const Contents
 
 void merge(const fs::path& course, const Draft& draft) {
   const Git git(course);
-  const lab::Captured merged = git.attempt(
+  const lab::Captured merged = git.try_run(
       {"merge-tree", "--write-tree", "--name-only", "--no-messages", "HEAD", draft.commit});
   std::vector<std::string> lines = lab::lines_of(merged.output);
   if (merged.status == 1) {

@@ -32,7 +32,7 @@ std::size_t distinctive_lines(const fs::path& file) {
 }
 
 /// A line without spaces, comments and the marks of a diff or of an SVG file.
-std::string bare(std::string line, const fs::path& file) {
+std::string normalised(std::string line, const fs::path& file) {
   static const std::regex tag("<[^>]*>");
   if (file.extension() == ".svg" || file.extension() == ".html") {
     line = std::regex_replace(line, tag, "");
@@ -47,16 +47,17 @@ std::string bare(std::string line, const fs::path& file) {
 }
 
 /// The distinctive lines of solutions, with the file in which each stands.
-using HeldBack = std::unordered_map<std::string, std::string>;
+using SolutionLines = std::unordered_map<std::string, std::string>;
 
-HeldBack held_back_in(const lab::Project& project, const Git& git, const std::string& commit) {
-  HeldBack secret;
-  HeldBack given;
-  const auto add = [&](const fs::path& folder, HeldBack& lines) {
+SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
+                               const std::string& commit) {
+  SolutionLines secret;
+  SolutionLines given;
+  const auto add = [&](const fs::path& folder, SolutionLines& lines) {
     if (!fs::exists(folder)) return;
     for (const fs::path& file : selftest::tree_files(folder, {})) {
       for (const std::string& text : lab::lines_of(read_file(file))) {
-        const std::string line = bare(text, file);
+        const std::string line = normalised(text, file);
         if (line.size() < min_distinctive_length || line.starts_with("#include")) continue;
         lines.emplace(line, file.lexically_relative(project.root()));
       }
@@ -64,7 +65,7 @@ HeldBack held_back_in(const lab::Project& project, const Git& git, const std::st
   };
   for (const lab::StageFolder& stage : project.stages()) {
     const std::string reference = stage.folder.filename() / "reference";
-    const bool is_given = git.attempt({"cat-file", "-e", commit + ":" + reference}).status == 0;
+    const bool is_given = git.try_run({"cat-file", "-e", commit + ":" + reference}).status == 0;
     add(stage.folder / "reference", is_given ? given : secret);
     add(stage.folder / "starter", given);
     add(stage.folder / "api", given);
@@ -74,21 +75,21 @@ HeldBack held_back_in(const lab::Project& project, const Git& git, const std::st
 }
 
 /// Reads the lines that commits have added, and notes where they are those of a solution.
-class Search {
+class LeakScanner {
  public:
-  explicit Search(const HeldBack& held_back) : held_back_(held_back) {}
+  explicit LeakScanner(const SolutionLines& unreleased) : unreleased_(unreleased) {}
 
   /// A line of `git log -p --unified=0`.
   void read(const std::string& line) {
-    if (left_ > 0) {
-      if (line.starts_with('+')) see(line.substr(1));
-      if (!line.starts_with('\\')) --left_;
+    if (remaining_ > 0) {
+      if (line.starts_with('+')) scan_line(line.substr(1));
+      if (!line.starts_with('\\')) --remaining_;
     } else if (line.starts_with("+++ b/")) {
       end_run();
       file_ = line.substr(6);
     } else if (line.starts_with("@@ ")) {
       end_run();
-      left_ = begin_hunk(line);
+      remaining_ = begin_hunk(line);
     }
   }
 
@@ -110,14 +111,14 @@ class Search {
     return count(1) + count(3);
   }
 
-  void see(const std::string& text) {
-    const std::string line = bare(text, file_);
-    const auto solution = held_back_.find(line);
-    if (solution != held_back_.end() && run_++ == 0) {
+  void scan_line(const std::string& text) {
+    const std::string line = normalised(text, file_);
+    const auto solution = unreleased_.find(line);
+    if (solution != unreleased_.end() && run_++ == 0) {
       begin_ = number_;
       solution_ = solution->second;
     }
-    if (solution == held_back_.end() && line.size() >= min_distinctive_length) end_run();
+    if (solution == unreleased_.end() && line.size() >= min_distinctive_length) end_run();
     ++number_;
   }
 
@@ -130,9 +131,9 @@ class Search {
     run_ = 0;
   }
 
-  const HeldBack& held_back_;
+  const SolutionLines& unreleased_;
   std::string file_;
-  int left_ = 0;         // lines of this hunk
+  int remaining_ = 0;    // lines of this hunk
   int number_ = 0;       // of the next line in the file
   std::size_t run_ = 0;  // distinctive lines in a row
   int begin_ = 0;
@@ -145,11 +146,11 @@ class Search {
 std::vector<std::string> find_leaks(const lab::Project& project, const fs::path& course,
                                     const std::string& commit, const std::string& known) {
   const Git git(course);
-  const HeldBack held_back = held_back_in(project, git, commit);
-  Search search(held_back);
+  const SolutionLines unreleased = unreleased_lines(project, git, commit);
+  LeakScanner search(unreleased);
   lab::Command log = {"log", "--patch", "--unified=0", "--format=", "--diff-merges=first-parent",
                       commit};
-  // The settings of the person could change what Search reads.
+  // The settings of the person could change what LeakScanner reads.
   log.insert(log.end(),
              {"--no-color", "--no-ext-diff", "--no-renames", "--src-prefix=a/", "--dst-prefix=b/"});
   if (!known.empty()) log.push_back("^" + known);

@@ -23,13 +23,13 @@ std::vector<fs::path> folders_of(const fs::path& tree, const lab::StageFolder& s
 
 /// Whether the tree has the stage `later`, and it uses a part, a file or a target of stage
 /// `number`.
-bool builds_on(const fs::path& tree, const lab::StageFolder& later, int number) {
+bool depends_on(const fs::path& tree, const lab::StageFolder& later, int number) {
   if (later.number <= number || !fs::exists(tree / later.folder.filename())) return false;
-  const auto is_of_it = [&](const std::string& id) { return std::stoi(id) == number; };
+  const auto is_in_stage = [&](const std::string& id) { return std::stoi(id) == number; };
   const auto names_it = [&](const fs::path& file) {
     return read_file(file).find(fmt::format("stage{}", number)) != std::string::npos;
   };
-  return std::ranges::any_of(later.uses, is_of_it) ||
+  return std::ranges::any_of(later.uses, is_in_stage) ||
          std::ranges::any_of(folders_of(tree, later), [&](const fs::path& folder) {
            return fs::exists(folder) &&
                   std::ranges::any_of(selftest::tree_files(folder, {".h", ".cc", ".txt"}),
@@ -89,7 +89,7 @@ void leave_out(const fs::path& tree, const Stages& stages) {
   // From the end, because only later stages can need a stage or the helpers of its graders.
   for (auto stage = stages.rbegin(); stage != stages.rend(); ++stage) {
     if (stage->left_out.empty()) continue;
-    const auto needs_it = [&](const auto& later) { return builds_on(tree, later, stage->number); };
+    const auto needs_it = [&](const auto& later) { return depends_on(tree, later, stage->number); };
     if (stage->parts.empty() && std::ranges::none_of(stages, needs_it)) {
       remove_stage(tree, *stage);
     } else {

@@ -23,7 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 
 void check_committed(const Git& git) {
-  const lab::Captured last = git.attempt({"rev-parse", "--verify", "HEAD"});
+  const lab::Captured last = git.try_run({"rev-parse", "--verify", "HEAD"});
   if (last.status != 0) {
     throw lab::Failure(fmt::format("a release comes from your last commit, but git finds none: {}",
                                    lab::lines_of(last.output).front()));

@@ -72,7 +72,8 @@ void check_cores(const Stages& stages) {
 }  // namespace
 
 Stages syllabus(const Stages& all, const Contents& contents) {
-  plan::choose(all, contents.left_out, /*challenges=*/true);  // throws if a word names nothing
+  plan::select_tasks(all, contents.left_out,
+                     /*challenges=*/true);  // throws if a word names nothing
   Stages stages;
   for (lab::StageFolder stage : all) {
     if (stage.number > contents.through) break;
@@ -87,7 +88,7 @@ Stages syllabus(const Stages& all, const Contents& contents) {
 }
 
 std::vector<std::string> all_but(const Stages& all, const std::vector<std::string>& only) {
-  const std::vector<plan::Task> tasks = plan::choose(all, only, /*challenges=*/false);
+  const std::vector<plan::Task> tasks = plan::select_tasks(all, only, /*challenges=*/false);
   std::vector<std::string> words;
   for (const lab::StageFolder& stage : all) {
     std::vector<std::string> ids;

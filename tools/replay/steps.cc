@@ -50,7 +50,7 @@ void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& 
       changes = trace::changes(std::exchange(states[event.node], event.state), event.state);
     }
     const bool is_of_node =
-        selection.node && !event.is_of_client() && event.node == NodeId(*selection.node);
+        selection.node && !event.is_client_event() && event.node == NodeId(*selection.node);
     if (selection.node && !is_of_node) continue;
     trace::write_line(out, trace, number);
     for (const trace::Change& change : changes) out << margin << to_string(change) << '\n';

@@ -15,14 +15,14 @@ bool is_draw(const source::Token& token) {
 
 /// Whether a token ends a chain of arithmetic operators.
 bool ends_expression(Tokens code, std::size_t at) {
-  constexpr std::string_view signs[] = {";", ",", "&&", "||", "?", ":", "=", "+=", "<<", "{"};
+  constexpr std::string_view terminators[] = {";", ",", "&&", "||", "?", ":", "=", "+=", "<<", "{"};
   const std::string_view before = at > 0 ? code[at - 1].text : "";
-  return at + 1 == code.size() || std::ranges::count(signs, code[at].text) > 0 || before == "if" ||
-         before == "for" || before == "while";
+  return at + 1 == code.size() || std::ranges::count(terminators, code[at].text) > 0 ||
+         before == "if" || before == "for" || before == "while";
 }
 
 /// A generator that is only passed on draws after all arguments, and so does a lambda.
-bool draws_at_once(Tokens operand) {
+bool draws_eagerly(Tokens operand) {
   return operand.size() > 1 && operand.front().text != "[" && std::ranges::any_of(operand, is_draw);
 }
 
@@ -33,10 +33,10 @@ bool draws_twice(Tokens code, std::string_view separators) {
   for (std::size_t at = 0; at < code.size(); at = source::after(code, at)) {
     if (code[at].text.size() > 1 || separators.find(code[at].text) == std::string_view::npos)
       continue;
-    count += draws_at_once(code.subspan(begin, at - begin));
+    count += draws_eagerly(code.subspan(begin, at - begin));
     begin = at + 1;
   }
-  return count + draws_at_once(code.subspan(begin)) > 1;
+  return count + draws_eagerly(code.subspan(begin)) > 1;
 }
 
 void find_draws(Tokens code, std::vector<std::string_view>& found) {

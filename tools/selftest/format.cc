@@ -19,27 +19,27 @@ namespace fs = std::filesystem;
 /// Other versions lay some lines out differently.
 constexpr const char* clang_format = "clang-format-19";
 
-bool is_of_students(const std::string& file) {
+bool is_api(const std::string& file) {
   return file.find("/api/") != std::string::npos;
 }
 
-bool is_of_program(const std::string& file) {
+bool is_demo_or_app(const std::string& file) {
   return file.find("/demo/") != std::string::npos || file.find("/apps/") != std::string::npos;
 }
 
-bool is_ours(const std::string& file) {
-  return file.starts_with("graders/stage") || is_of_program(file);
+bool is_grader_or_demo(const std::string& file) {
+  return file.starts_with("graders/stage") || is_demo_or_app(file);
 }
 
 /// Graders and demos must not have classes in the namespaces in which students write.
 Check check_names(const fs::path& root, const std::vector<fs::path>& files) {
   std::set<std::string> shared;
   for (const fs::path& file : files) {
-    if (is_of_students(fs::relative(file, root))) shared.merge(opened_namespaces(read_file(file)));
+    if (is_api(fs::relative(file, root))) shared.merge(opened_namespaces(read_file(file)));
   }
   std::string problems;
   for (const fs::path& file : files) {
-    if (!is_ours(fs::relative(file, root))) continue;
+    if (!is_grader_or_demo(fs::relative(file, root))) continue;
     for (const std::string& name : classes_in(shared, read_file(file))) {
       problems += fmt::format("{}: a student may have another {}\n", file.string(), name);
     }
@@ -50,11 +50,11 @@ Check check_names(const fs::path& root, const std::vector<fs::path>& files) {
 /// Nothing outside of bench/ and tools/ includes their files. The runtime does not know the
 /// checker, and neither knows a grader. The graders' common code knows no stage. No part and no
 /// grader knows a demo or an application.
-bool runs_up(const std::string& file, const std::string& included) {
+bool violates_layering(const std::string& file, const std::string& included) {
   for (const char* top : {"bench/", "tools/"}) {
     if (included.starts_with(top)) return !file.starts_with(top);
   }
-  if (is_of_program(included)) return !is_of_program(file) && !file.starts_with("bench/");
+  if (is_demo_or_app(included)) return !is_demo_or_app(file) && !file.starts_with("bench/");
   if (included.starts_with("checker/")) return file.starts_with("runtime/");
   const bool is_below_graders = file.starts_with("runtime/") || file.starts_with("checker/");
   if (included.starts_with("graders/harness/")) return is_below_graders;
@@ -68,7 +68,8 @@ Check check_includes(const fs::path& root, const std::vector<fs::path>& files) {
   for (const fs::path& file : files) {
     const std::string name = fs::relative(file, root);
     for (const std::string& line : lab::lines_of(read_file(file))) {
-      if (!line.starts_with(include) || !runs_up(name, line.substr(include.size()))) continue;
+      if (!line.starts_with(include) || !violates_layering(name, line.substr(include.size())))
+        continue;
       problems += fmt::format("{}: {}\n", name, line);
     }
   }
@@ -101,12 +102,12 @@ Checks check_format(const Request& request) {
   }
   lab::Command command = {clang_format, "--dry-run", "-Werror"};
   command.insert(command.end(), files.begin(), files.end());
-  const std::string complaints = lab::capture(command).output;
+  const std::string diagnostics = lab::capture(command).output;
   for (const fs::path& file : files) {
     const std::string name = fs::relative(file, root);
-    const bool complains = complaints.find(file.string() + ":") != std::string::npos;
-    checks.push_back(
-        {name + " is formatted", complains ? fmt::format("run {} -i {}", clang_format, name) : ""});
+    const bool is_unformatted = diagnostics.find(file.string() + ":") != std::string::npos;
+    checks.push_back({name + " is formatted",
+                      is_unformatted ? fmt::format("run {} -i {}", clang_format, name) : ""});
   }
   return checks;
 }

@@ -51,7 +51,8 @@ fs::path write_commands(const Commands& commands, const fs::path& build) {
 }
 
 /// What clang-tidy finds in a file and in our headers that it includes.
-std::string find_mistakes(const fs::path& root, const fs::path& commands, const std::string& file) {
+std::string run_clang_tidy(const fs::path& root, const fs::path& commands,
+                           const std::string& file) {
   // Without this it reports on headers only when it was started in the tree.
   const std::string configuration = "--config-file=" + (root / ".clang-tidy").string();
   const lab::Captured tidy =
@@ -80,10 +81,10 @@ Checks check_lint(const Request& request) {
   int done = 0;
   lab::parallel_for(files.size(), [&](std::size_t i) {
     const std::string name = fs::relative(files[i], root);
-    checks[i] = {name + " is tidy", find_mistakes(root, folder, files[i])};
+    checks[i] = {name + " is tidy", run_clang_tidy(root, folder, files[i])};
     const std::lock_guard lock(reporting);
     if (!checks[i].holds()) {
-      progress.wipe();
+      progress.clear();
       fmt::print("  {} is not tidy\n", name);
       std::fflush(stdout);
     }

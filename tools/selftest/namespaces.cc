@@ -6,7 +6,7 @@ namespace octet::selftest {
 namespace {
 
 /// A line that opens a namespace, ends one, or begins a class.
-const std::regex landmark(
+const std::regex scope_pattern(
     R"(^(?:namespace ([\w:]*) ?\{$|(\})  // namespace|(?:class|struct) (\w+)))",
     std::regex::multiline);
 
@@ -16,7 +16,7 @@ using Matches = std::regex_iterator<std::string_view::const_iterator>;
 
 std::set<std::string> opened_namespaces(std::string_view source) {
   std::set<std::string> all;
-  for (Matches at(source.begin(), source.end(), landmark), end; at != end; ++at) {
+  for (Matches at(source.begin(), source.end(), scope_pattern), end; at != end; ++at) {
     if ((*at)[1].length() > 0) all.insert((*at)[1]);
   }
   return all;
@@ -26,7 +26,7 @@ std::vector<std::string> classes_in(const std::set<std::string>& namespaces,
                                     std::string_view source) {
   std::vector<std::string> found;
   std::vector<std::string> open;  // "" for one without a name, whose classes no other file sees
-  for (Matches at(source.begin(), source.end(), landmark), end; at != end; ++at) {
+  for (Matches at(source.begin(), source.end(), scope_pattern), end; at != end; ++at) {
     if ((*at)[2].matched) {
       if (!open.empty()) open.pop_back();
     } else if (!(*at)[3].matched) {

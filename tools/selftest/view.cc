@@ -38,7 +38,7 @@ class Browser {
     fs::remove_all(folder_);
     fs::create_directories(folder_);
     for (const std::string name : {"failing", "passing", "faulty", "long"}) {
-      must({build_ / "tools/view/view_example", name, file(name + ".jsonl")});
+      must_run({build_ / "tools/view/view_example", name, file(name + ".jsonl")});
     }
     for (const char* const name : {"hostile.jsonl", "stale.jsonl"}) {
       fs::copy_file(root_ / "tools/view/tests" / name, file(name));
@@ -48,15 +48,15 @@ class Browser {
   void page(const std::string& name, const lab::Command& more = {}) const {
     lab::Command command = {build_ / "tools/lab", "view", folder_ / (name + ".jsonl")};
     command.insert(command.end(), more.begin(), more.end());
-    must(command);
+    must_run(command);
   }
 
   /// The small part of what is not linearizable as NAME-checked, the whole as NAME-checked-whole.
   void checked_page(const std::string& name) const {
-    const lab::Captured done =
+    const lab::Captured result =
         lab::capture({build_ / "tools/lab", "check-history", folder_ / (name + ".jsonl"), "--view",
                       folder_ / (name + "-checked.html")});
-    if (done.status != 1) throw lab::Failure(done.output);
+    if (result.status != 1) throw lab::Failure(result.output);
   }
 
   fs::path file(const std::string& name) const { return folder_ / name; }
@@ -64,14 +64,15 @@ class Browser {
   /// What stands in VIEW.md has to be the picture that is written.
   Check compare_picture(const std::string& name, const fs::path& in_docs) const {
     const fs::path out = folder_ / (name + ".svg");
-    must({build_ / "tools/lab", "view", folder_ / (name + ".jsonl"), "--export", "picture", out});
+    must_run(
+        {build_ / "tools/lab", "view", folder_ / (name + ".jsonl"), "--export", "picture", out});
     const bool is_same = read_file(out) == read_file(root_ / in_docs);
     return {in_docs.string() + " is the picture of its run",
             is_same ? "" : fmt::format("it has to be {}", out.string())};
   }
 
   /// Each line of the script's report is a check.
-  Checks look_at(const std::string& name) const {
+  Checks run_selftest(const std::string& name) const {
     const fs::path tested = folder_ / (name + ".tested.html");
     std::ofstream(tested) << read_file(folder_ / (name + ".html")) << "<script type=\"module\">\n"
                           << read_file(root_ / "tools/view/tests/selftest.js") << "</script>\n";
@@ -83,9 +84,9 @@ class Browser {
   }
 
  private:
-  static void must(const lab::Command& command) {
-    const lab::Captured done = lab::capture(command);
-    if (done.status != 0) throw lab::Failure(done.output);
+  static void must_run(const lab::Command& command) {
+    const lab::Captured result = lab::capture(command);
+    if (result.status != 0) throw lab::Failure(result.output);
   }
 
   static Checks checks_of(const std::string& name, const std::string& dom) {
@@ -117,26 +118,26 @@ Checks check_view(const Request& request) {
   if (find_browser().empty()) return {skipped("chromium is missing")};
   const Browser browser(request);
   Checks checks;
-  const auto look = [&](const std::string& name) {
-    const Checks more = browser.look_at(name);
+  const auto test_page = [&](const std::string& name) {
+    const Checks more = browser.run_selftest(name);
     checks.insert(checks.end(), more.begin(), more.end());
   };
   for (const char* const name : {"failing", "passing", "faulty", "hostile"}) {
     browser.page(name);
-    look(name);
+    test_page(name);
   }
   checks.push_back(browser.compare_picture("failing", "docs/pictures/summary.svg"));
   browser.page("failing", {"--compare", browser.file("passing.jsonl"), "--out",
                            browser.file("compared.html")});
-  look("compared");
+  test_page("compared");
   browser.checked_page("stale");
-  look("stale-checked");
-  look("stale-checked-whole");
+  test_page("stale-checked");
+  test_page("stale-checked-whole");
   browser.page("long");
   const std::uintmax_t bytes = fs::file_size(browser.file("long.html"));
   checks.push_back({"a page of 100,000 events is below 5 MB",
                     bytes <= max_bytes ? "" : fmt::format("it has {} bytes", bytes)});
-  look("long");
+  test_page("long");
   return checks;
 }
 

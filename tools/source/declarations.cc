@@ -80,8 +80,8 @@ class Reader {
     if (is_named_ || (!token.is_word() && !is_operator())) return;
     if (text == "namespace") scope_ = Kind::name_space;
     if ((text == "class" || text == "struct") && code_[0].text != "enum") scope_ = Kind::type;
-    const bool goes_on = is_operator() || (at_ > 0 && code_[at_ - 1].text == "::");
-    if (!goes_on || name_.empty()) name_ = code_.subspan(at_, 0);
+    const bool continues_name = is_operator() || (at_ > 0 && code_[at_ - 1].text == "::");
+    if (!continues_name || name_.empty()) name_ = code_.subspan(at_, 0);
     name_ = {name_.data(), &token + 1};
   }
 

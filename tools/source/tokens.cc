@@ -7,8 +7,9 @@
 namespace octet::source {
 namespace {
 
-constexpr std::string_view long_signs[] = {"::", "->", "&&", "||", "==", "!=", "<=", ">=", "<<",
-                                           "+=", "-=", "*=", "/=", "%=", "|=", "++", "--"};
+constexpr std::string_view two_char_operators[] = {
+    "::", "->", "&&", "||", "==", "!=", "<=", ">=", "<<",
+    "+=", "-=", "*=", "/=", "%=", "|=", "++", "--"};
 
 bool is_part_of_word(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) || c == '_';
@@ -54,7 +55,7 @@ std::size_t length_of_token(std::string_view code) {
     });
     return static_cast<std::size_t>(end - code.begin());
   }
-  return std::ranges::count(long_signs, code.substr(0, 2)) > 0 ? 2 : 1;
+  return std::ranges::count(two_char_operators, code.substr(0, 2)) > 0 ? 2 : 1;
 }
 
 }  // namespace

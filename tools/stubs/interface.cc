@@ -41,7 +41,7 @@ class Reader {
 
   Interface read() {
     const std::vector<source::Token> tokens = source::tokens_of(text_);
-    read_space("", tokens);
+    read_namespace("", tokens);
     return std::move(interface_);
   }
 
@@ -55,23 +55,23 @@ class Reader {
     throw ParseError(file_ + ":" + std::to_string(line_of(declaration)) + ": error: " + why);
   }
 
-  void read_space(const std::string& space, Tokens code) {
+  void read_namespace(const std::string& namespace_name, Tokens code) {
     for (const Declaration& each : source::declarations_of(code)) {
       const std::string_view first = each.all.front().text;
       if (each.kind == Kind::name_space) {
-        read_space(std::string(spelling(each.name)), each.body);
+        read_namespace(std::string(spelling(each.name)), each.body);
       } else if (each.kind == Kind::type && first == "class") {
-        read_class(space, each);
+        read_class(namespace_name, each);
       } else if (!each.body.empty()) {
         refuse(each, "only namespaces and abstract classes can have a body here");
       } else if (each.kind != Kind::directive && first != "using") {
-        group_of(space).functions.push_back(function(each, /*is_member=*/false));
+        group_of(namespace_name).functions.push_back(function(each, /*is_member=*/false));
       }
     }
   }
 
-  void read_class(const std::string& space, const Declaration& declaration) {
-    Scope scope{.space = space, .name = std::string(spelling(declaration.name))};
+  void read_class(const std::string& namespace_name, const Declaration& declaration) {
+    Scope scope{.namespace_name = namespace_name, .name = std::string(spelling(declaration.name))};
     const Tokens head = declaration.head;
     if (find(head, ":") < head.size()) scope.base = head.back().text;
     for (const Declaration& each : source::declarations_of(declaration.body)) {
@@ -105,10 +105,11 @@ class Reader {
   }
 
   /// The free functions of a namespace, if no class comes between them.
-  Scope& group_of(const std::string& space) {
+  Scope& group_of(const std::string& namespace_name) {
     std::vector<Scope>& all = interface_.scopes;
-    const bool is_new = all.empty() || !all.back().name.empty() || all.back().space != space;
-    if (is_new) all.push_back({.space = space, .name = ""});
+    const bool is_new =
+        all.empty() || !all.back().name.empty() || all.back().namespace_name != namespace_name;
+    if (is_new) all.push_back({.namespace_name = namespace_name, .name = ""});
     return all.back();
   }
 
@@ -122,14 +123,15 @@ class Reader {
 std::vector<Function> Interface::functions_of(const Scope& scope) const {
   std::vector<Function> all;
   const auto base = std::ranges::find_if(scopes, [&](const Scope& each) {
-    return !scope.base.empty() && each.name == scope.base && each.space == scope.space;
+    return !scope.base.empty() && each.name == scope.base &&
+           each.namespace_name == scope.namespace_name;
   });
   if (base != scopes.end()) all = functions_of(*base);
   all.insert(all.end(), scope.functions.begin(), scope.functions.end());
   return all;
 }
 
-bool Interface::uses_loops() const {
+bool Interface::uses_event_loop() const {
   const auto is_loop = [](const std::string& parameter) {
     return parameter.starts_with("asio::io_context&");
   };

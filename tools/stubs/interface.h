@@ -18,8 +18,8 @@ struct Function {
 
 /// An abstract class, or a group of free functions if it has no name.
 struct Scope {
-  std::string space;  // "octet::raft"
-  std::string name;   // "AnyLease"
+  std::string namespace_name;  // "octet::raft"
+  std::string name;            // "AnyLease"
   std::string base = {};
   std::vector<Function> functions = {};
 };
@@ -32,7 +32,7 @@ struct Interface {
   std::vector<Function> functions_of(const Scope& scope) const;
 
   /// Whether a solution works in an asio::io_context, which its maker gets.
-  bool uses_loops() const;
+  bool uses_event_loop() const;
 };
 
 /// Says in one sentence what the header may not contain, with its line.

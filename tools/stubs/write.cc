@@ -71,24 +71,24 @@ class Writer {
   std::string judge() {
     for (const Scope& scope : interface_.scopes) declare(scope);
     for (const Scope& scope : interface_.scopes) {
-      code_ += fmt::format("\nnamespace {} {{\n", scope.space);
+      code_ += fmt::format("\nnamespace {} {{\n", scope.namespace_name);
       scope.name.empty() ? define_functions(scope) : define_class(scope);
       code_ += "}\n";
     }
     return fmt::format("#include \"{}\"\n\n#include \"graders/harness/sealed/remote.h\"\n{}\n{}",
-                       header_.include, interface_.uses_loops() ? loops : "", code_);
+                       header_.include, interface_.uses_event_loop() ? loops : "", code_);
   }
 
   /// The table of the same functions, in the same order.
   std::string worker() {
     for (const Scope& scope : interface_.scopes) {
-      code_ += fmt::format("namespace {} {{\n", scope.space);
+      code_ += fmt::format("namespace {} {{\n", scope.namespace_name);
       for (const Function& function : interface_.functions_of(scope)) {
         const std::string entry = fmt::format("entry{}", count_++);
         code_ += location(function, header_);
         code_ += fmt::format("constexpr sealed::WorkerFunction {} = &sealed::{};\n", entry,
                              entry_of(scope, function));
-        table_ += fmt::format("      {}::{},\n", scope.space, entry);
+        table_ += fmt::format("      {}::{},\n", scope.namespace_name, entry);
       }
       code_ += "}\n";
     }
@@ -102,14 +102,14 @@ class Writer {
   }
 
   /// Defines every function of the header weakly, so the definition of a linked part replaces it.
-  std::string absent() {
+  std::string weak_definitions() {
     for (const Scope& scope : interface_.scopes) {
       if (!scope.name.empty()) continue;
       for (const Function& function : scope.functions) {
         code_ += fmt::format(
             "namespace {0} {{\n[[gnu::weak]] {1} {2}({3}) {{\n  throw std::logic_error(\"{2}() is "
             "not linked: define it, or include a header of the part that does\");\n}}\n}}\n",
-            scope.space, function.result, function.name, joined(function.parameters));
+            scope.namespace_name, function.result, function.name, joined(function.parameters));
       }
     }
     return fmt::format("#include <stdexcept>\n\n#include \"{}\"\n\n{}", header_.include, code_);
@@ -122,7 +122,7 @@ class Writer {
         "namespace {0} {{\nclass {1}Stub;\n}}\n"
         "template <>\nstruct octet::sealed::StubOf<{0}::{1}> {{\n  using Type = "
         "{0}::{1}Stub;\n}};\n",
-        scope.space, scope.name);
+        scope.namespace_name, scope.name);
   }
 
   void define_class(const Scope& scope) {
@@ -178,7 +178,7 @@ void write(const std::filesystem::path& file, const std::string& code) {
   if (!out.flush()) throw ParseError(fmt::format("cannot write {}", file.string()));
 }
 
-void write_sides(const std::string& include, const std::filesystem::path& folder) {
+void write_stubs(const std::string& include, const std::filesystem::path& folder) {
   const std::string text = read_file(include);
   if (text.empty()) throw ParseError(fmt::format("cannot read {}", include));
   const Interface interface = read_interface(text, include);
@@ -186,7 +186,7 @@ void write_sides(const std::string& include, const std::filesystem::path& folder
   std::filesystem::create_directories(folder);
   write(folder / "judge.cc", Writer(interface, header).judge());
   write(folder / "worker.cc", Writer(interface, header).worker());
-  write(folder / "absent.cc", Writer(interface, header).absent());
+  write(folder / "absent.cc", Writer(interface, header).weak_definitions());
 }
 
 }  // namespace
@@ -198,7 +198,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   try {
-    octet::stubs::write_sides(argv[1], argv[2]);
+    octet::stubs::write_stubs(argv[1], argv[2]);
   } catch (const octet::stubs::ParseError& problem) {
     fmt::print(stderr, "{}\n", problem.what());
     return 1;

@@ -10,7 +10,7 @@ namespace fs = std::filesystem;
 
 struct Options {
   std::string stage;
-  Command choices;  // of the person; each bench has its own defaults
+  Command forwarded;  // of the person; each bench has its own defaults
   std::string page;
   bool starter = false;
   bool quick = false;
@@ -77,7 +77,7 @@ int bench_histories(const Project& project) {
 
 int bench_build(const Project& project, const Options& options) {
   Command command = {project.root() / "bench/build-time"};
-  command.insert(command.end(), options.choices.begin(), options.choices.end());
+  command.insert(command.end(), options.forwarded.begin(), options.forwarded.end());
   exec(command);
 }
 
@@ -90,7 +90,7 @@ int run_bench(const Project& project, const Options& options) {
   const auto add = [&](const Command& words) {
     command.insert(command.end(), words.begin(), words.end());
   };
-  add(options.choices);
+  add(options.forwarded);
   add(subjects(project, stage, options));
   if (stage.number == 8 && options.quick) add({"--quick"});
   if (stage.number <= 2) return run(command);  // they need no files
@@ -105,12 +105,16 @@ int run_bench(const Project& project, const Options& options) {
 Action bench_subcommand(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
   app.add_option("STAGE", options->stage)->required();
-  pass_on(app, "--rounds", options->choices)->check(CLI::Range(1, 1000));
-  pass_on(app, "--seconds", options->choices)->check(CLI::Range(0.1, 3600.0));
-  pass_on(app, "--clients", options->choices)->check(CLI::Range(1, 10'000))->allow_extra_args();
-  pass_on(app, "--only", options->choices);
-  pass_on(app, "--size", options->choices)->transform(CLI::AsSizeValue(false));
-  pass_on(app, "--typing", options->choices)->check(CLI::ExistingFile)->allow_extra_args();
+  add_forwarded_option(app, "--rounds", options->forwarded)->check(CLI::Range(1, 1000));
+  add_forwarded_option(app, "--seconds", options->forwarded)->check(CLI::Range(0.1, 3600.0));
+  add_forwarded_option(app, "--clients", options->forwarded)
+      ->check(CLI::Range(1, 10'000))
+      ->allow_extra_args();
+  add_forwarded_option(app, "--only", options->forwarded);
+  add_forwarded_option(app, "--size", options->forwarded)->transform(CLI::AsSizeValue(false));
+  add_forwarded_option(app, "--typing", options->forwarded)
+      ->check(CLI::ExistingFile)
+      ->allow_extra_args();
   app.add_option("--page", options->page);
   app.add_flag("--starter", options->starter);
   app.add_flag("--quick", options->quick);

@@ -52,8 +52,9 @@ struct Options {
 std::string contents_of(std::istream& in, std::size_t expected_bytes = 0) {
   std::string text;
   text.reserve(expected_bytes);
-  std::array<char, 1 << 16> piece{};
-  while (in.read(piece.data(), piece.size()).gcount() > 0) text.append(piece.data(), in.gcount());
+  std::array<char, 1 << 16> buffer{};
+  while (in.read(buffer.data(), buffer.size()).gcount() > 0)
+    text.append(buffer.data(), in.gcount());
   return text;
 }
 
@@ -65,23 +66,19 @@ std::string unpacked(const std::string& file) {
   throw UsageError(fmt::format("cannot unpack {}; was the file cut off?", file));
 }
 
-/// Whether the text is a file of gzip.
-bool is_packed(std::string_view text) {
-  return text.starts_with("\x1f\x8b");
-}
-
 std::string read(const std::string& file) {
   if (file == "-") return contents_of(std::cin);
   if (fs::is_directory(file)) throw UsageError(fmt::format("{} is a folder, not a history", file));
   std::ifstream in(file, std::ios::binary);
   if (!in) throw UsageError(fmt::format("cannot read {}: does the file exist?", file));
   std::string text = contents_of(in, fs::is_regular_file(file) ? fs::file_size(file) : 0);
-  if (is_packed(text)) return unpacked(file);
+  const bool is_gzip = text.starts_with("\x1f\x8b");
+  if (is_gzip) return unpacked(file);
   return text;
 }
 
 /// The contents of the file: a history, and the whole run if the file is a trace.
-struct Held {
+struct Input {
   checker::History history;
   std::optional<trace::Trace> run;
 };
@@ -92,7 +89,7 @@ std::string seconds_since(std::clock_t begin) {
 }
 
 /// The largest amount of memory that this process has used.
-std::string memory() {
+std::string peak_memory() {
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
   return fmt::format("{} MiB", usage.ru_maxrss / 1024);
@@ -109,17 +106,17 @@ void draw(const fs::path& out, const view::CheckedRun& run) {
 }
 
 /// Writes run.html with the small part. For a trace, writes run-whole.html with the whole run, too.
-void draw(const Options& options, const Held& held, const checker::Violation& whole,
-          const checker::Violation& small, const std::string& sentence) {
+void draw(const Options& options, const Input& input, const checker::Violation& whole,
+          const checker::Violation& shrunk_violation, const std::string& sentence) {
   fs::path out = options.view;
-  draw(out, view::run_of_clients(small, sentence));
-  if (!held.run) return;
+  draw(out, view::client_only_run(shrunk_violation, sentence));
+  if (!input.run) return;
   out.replace_filename(out.stem().string() + "-whole" + out.extension().string());
-  draw(out, view::run_with_marks(*held.run, whole, sentence));
+  draw(out, view::run_with_marks(*input.run, whole, sentence));
 }
 
-void report(const Options& options, const Held& held, const checker::CheckedHistory& checked) {
-  const checker::History& history = held.history;
+void report(const Options& options, const Input& input, const checker::CheckedHistory& checked) {
+  const checker::History& history = input.history;
   const checker::Violation violation =
       checker::first_violation(history.objects.at(checked.object), checked.found);
   const std::string sentence = checker::sentence_of(violation, history, checked.object);
@@ -128,24 +125,24 @@ void report(const Options& options, const Held& held, const checker::CheckedHist
   const checker::Shrunk shrunk = checker::shrink(violation, options.shrink_budget);
   fmt::print("\n{}", checker::events_of(shrunk, violation, history));
   if (options.view.empty()) return;
-  draw(options, held, violation, shrunk.violation,
+  draw(options, input, violation, shrunk.violation,
        checker::sentence_of(shrunk.violation, history, checked.object));
 }
 
-int check_objects(const Options& options, const Held& held) {
+int check_objects(const Options& options, const Input& input) {
   const std::uint64_t budget = options.budget.value_or(checker::default_budget);
   const std::clock_t begin = std::clock();
-  const checker::CheckedHistory checked = checker::check_history(held.history, budget);
+  const checker::CheckedHistory checked = checker::check_history(input.history, budget);
   fmt::print("{}: {}, {}, {}, {}, {}\n", name_of(checked.verdict),
-             count_of(held.history.objects.size(), "object"),
-             count_of(held.history.count(), "operation"), count_of(checked.visited, "state"),
-             seconds_since(begin), memory());
-  const bool says_little =
-      std::ranges::all_of(held.history.objects | std::views::values, [](const auto& operations) {
+             count_of(input.history.objects.size(), "object"),
+             count_of(input.history.count(), "operation"), count_of(checked.visited, "state"),
+             seconds_since(begin), peak_memory());
+  const bool is_vacuous =
+      std::ranges::all_of(input.history.objects | std::views::values, [](const auto& operations) {
         return std::ranges::none_of(operations, &checker::Operation::is_known);
       });
-  if (says_little) fmt::print("No operation has returned, so this says nothing.\n");
-  if (checked.verdict == Verdict::no) report(options, held, checked);
+  if (is_vacuous) fmt::print("No operation has returned, so this says nothing.\n");
+  if (checked.verdict == Verdict::no) report(options, input, checked);
   if (checked.verdict != Verdict::no && !options.view.empty()) {
     fmt::print(nothing_to_draw);
   }
@@ -183,7 +180,7 @@ int check_transactions(const Options& options, const checker::Transactions& hist
                               : found.verdict == no ? "NOT " + name
                                                     : "undecided";
   fmt::print("{}: {}, {}, {}\n", verdict, count_of(history.size(), "transaction"), seconds_since(0),
-             memory());
+             peak_memory());
   if (std::ranges::count(history, checker::Transaction::Outcome::committed,
                          &checker::Transaction::outcome) == 0) {
     fmt::print("No transaction has committed, so this says nothing.\n");

@@ -24,13 +24,13 @@ namespace {
 
 const std::vector<std::string> examples = {"ping", "primary_backup"};
 constexpr int max_nodes = 9;
-constexpr std::uint16_t usual_kafka = 9092;
+constexpr std::uint16_t default_kafka_port = 9092;
 constexpr auto no_resp =
     "--resp works only for nodes with a port for Redis clients: ./lab cluster 4";
 
 struct Options {
-  std::string what;  // an example, or a stage's number
-  std::string node;  // of the stage
+  std::string target;  // an example, or a stage's number
+  std::string node;    // of the stage
   bool reference = false;
   std::optional<int> nodes;
   std::optional<int> replicas;  // of the bank of stage 7
@@ -63,7 +63,7 @@ struct Nodes {
   bool has_gateway = false;     // kv_gateway.cc, through which other programs use the nodes
   bool has_operator = false;    // store_operator.cc, which understands the nodes' commands
   bool has_controller = false;  // kafka_controller.cc, which tells the nodes who leads
-  bool stands_alone = false;    // each node serves Redis clients without such a program
+  bool is_standalone = false;   // each node serves Redis clients without such a program
 };
 
 bool has(const std::vector<std::string>& names, const std::string& name) {
@@ -85,11 +85,12 @@ std::string node_of(const StageFolder& stage, const Options& options) {
 }
 
 Nodes find_nodes(const Project& project, const Options& options) {
-  if (has(examples, options.what)) {
-    if (!options.node.empty()) throw UsageError(options.what + " is an example with a single node");
-    return {options.what};
+  if (has(examples, options.target)) {
+    if (!options.node.empty())
+      throw UsageError(options.target + " is an example with a single node");
+    return {options.target};
   }
-  const StageFolder stage = project.stage(options.what);
+  const StageFolder stage = project.stage(options.target);
   const std::string name = node_of(stage, options);
   const std::vector<std::string> demos = demos_of(stage);
   return {.name = name,
@@ -97,7 +98,7 @@ Nodes find_nodes(const Project& project, const Options& options) {
           .has_gateway = has(demos, name + "_gateway"),
           .has_operator = has(demos, name + "_operator"),
           .has_controller = has(demos, name + "_controller"),
-          .stands_alone = name == "snapshots"};
+          .is_standalone = name == "snapshots"};
 }
 
 /// Builds a program of the nodes. `role` is "node", "gateway", "operator" or "controller".
@@ -110,16 +111,17 @@ std::filesystem::path build_role(const Project& project, const Nodes& nodes, Sol
 }
 
 /// Whether a program can have a port for Redis clients.
-bool serves(const std::filesystem::path& program) {
+bool supports_resp(const std::filesystem::path& program) {
   return capture({program, "--help"}).output.find("--serve") != std::string::npos;
 }
 
 /// The number of nodes. The default is higher if nodes can leave the cluster, or lie.
 int size_of(const Nodes& nodes, const Options& options) {
   if (nodes.name == "shards") return max_nodes;
-  const bool has_clients = nodes.has_gateway || nodes.has_controller || nodes.stands_alone;
-  const int usual = has_clients ? (nodes.has_operator ? 4 : 3) : (nodes.has_operator ? 6 : 2);
-  return options.nodes.value_or(usual);
+  const bool has_clients = nodes.has_gateway || nodes.has_controller || nodes.is_standalone;
+  const int default_size =
+      has_clients ? (nodes.has_operator ? 4 : 3) : (nodes.has_operator ? 6 : 2);
+  return options.nodes.value_or(default_size);
 }
 
 /// The options in the form in which the programs of nodes read them.
@@ -136,7 +138,7 @@ std::vector<std::string> node_options(const Options& options) {
 }
 
 void check_usage(const Nodes& nodes, const Options& options) {
-  const bool may_serve = nodes.has_gateway || nodes.has_operator || nodes.stands_alone;
+  const bool may_serve = nodes.has_gateway || nodes.has_operator || nodes.is_standalone;
   if (options.resp && !may_serve) throw UsageError(no_resp);
   if (options.kafka && !nodes.has_controller) {
     throw UsageError("--kafka works only for nodes with ports for Kafka clients: ./lab cluster 6");
@@ -162,8 +164,8 @@ void check_settings(const cluster::Setup& setup) {
   if (setup.options.empty()) return;
   Command command = cluster::command_of(setup, 1);
   command.emplace_back("--check");
-  const Captured said = capture(command);
-  if (said.status != 0) throw UsageError(said.output.substr(0, said.output.find('\n')));
+  const Captured result = capture(command);
+  if (result.status != 0) throw UsageError(result.output.substr(0, result.output.find('\n')));
 }
 
 bool has_redis_port(const cluster::Setup& setup) {
@@ -194,19 +196,19 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
   const std::uint16_t resp = options.resp.value_or(static_cast<std::uint16_t>(7'000 + 100 * stage));
   if (nodes.has_gateway) {
     setup.gateway = {.program = built("gateway"), .port = {}};
-    if (serves(setup.gateway->program)) setup.gateway->port = resp;
+    if (supports_resp(setup.gateway->program)) setup.gateway->port = resp;
   }
   if (nodes.has_operator) {
     setup.operator_program = {.program = built("operator"), .on_terminal = stdout_is_terminal()};
-    if (serves(setup.program)) setup.serve = resp;
+    if (supports_resp(setup.program)) setup.serve = resp;
     // A node that joins by starting costs nothing before.
     const bool joins_by_starting = !nodes.has_gateway && !setup.serve;
     if (joins_by_starting && size < max_nodes) setup.spares = options.spares.value_or(1);
   }
-  if (nodes.stands_alone) setup.serve = resp;
+  if (nodes.is_standalone) setup.serve = resp;
   if (options.resp && !has_redis_port(setup)) throw UsageError(no_resp);
   if (nodes.has_controller) {
-    setup.serve = options.kafka.value_or(usual_kafka);
+    setup.serve = options.kafka.value_or(default_kafka_port);
     setup.controller = {.program = built("controller")};
   }
   return setup;
@@ -244,9 +246,9 @@ int run_cluster(const Project& project, const Options& options) {
   });
   fmt::print("the nodes' records are kept in {}\n{}\n", setup.data.string(),
              cluster::Cluster::help);
-  const auto beside = setup.controller ? cluster::Controller::name : cluster::Gateway::name;
+  const auto helper_name = setup.controller ? cluster::Controller::name : cluster::Gateway::name;
   if (setup.controller || setup.gateway) {
-    fmt::print("N, A and B are numbers of nodes, or {}\n", beside);
+    fmt::print("N, A and B are numbers of nodes, or {}\n", helper_name);
   }
   cluster.start();
   read_lines(io, cluster);
@@ -258,7 +260,7 @@ int run_cluster(const Project& project, const Options& options) {
 
 Action cluster_subcommand(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("WHAT", options->what)->required();
+  app.add_option("WHAT", options->target)->required();
   app.add_option("NODE", options->node);
   app.add_flag("--reference", options->reference);
   app.add_option("--nodes", options->nodes)->check(CLI::Range(2, max_nodes));

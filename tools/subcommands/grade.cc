@@ -35,7 +35,7 @@ struct Options {
   std::string json;
   std::vector<std::string> part;
   std::vector<std::string> test;
-  Command choices;  // that only the grader reads
+  Command forwarded;  // that only the grader reads
   std::string junit;
   std::string gradescope;
 
@@ -71,7 +71,7 @@ std::vector<std::string> parts_to_build(const StageFolder& stage, const Options&
   if (options.is_partial() || options.reference) {
     return ids_of(select_parts(stage, options.part, options.test));
   }
-  const std::vector<Part> begun = begun_parts(stage);
+  const std::vector<Part> begun = started_parts(stage);
   return begun.empty() ? std::vector{stage.parts.front().id} : ids_of(begun);
 }
 
@@ -92,7 +92,7 @@ Command grading_command(Command command, const Options& options, const fs::path&
   };
   add_selection(command, options);
   pass("--solution", options.submission.empty() ? name_of(options.kind()) : "submission");
-  command.insert(command.end(), options.choices.begin(), options.choices.end());
+  command.insert(command.end(), options.forwarded.begin(), options.forwarded.end());
   pass("--junit", options.junit);
   pass("--gradescope", options.gradescope);
   pass("--json", options.json);
@@ -101,7 +101,7 @@ Command grading_command(Command command, const Options& options, const fs::path&
   return command;
 }
 
-void remember(const Project& project, int stage, const Options& options, const Grade& grade) {
+void save_grade(const Project& project, int stage, const Options& options, const Grade& grade) {
   const Gradebook gradebook(project);
   const auto last = options.is_partial() ? gradebook.last(stage) : std::nullopt;
   gradebook.save(stage, last ? merged(*last, grade) : grade);
@@ -159,7 +159,7 @@ int run_grader(const Project& project, const StageFolder& stage, const Options& 
   const bool is_own = !options.reference && options.submission.empty();
   const bool is_complete = grade && grade->value("complete", false);
   if (status == 0 && !is_complete) throw NoResult("the grader ended without a scorecard");
-  if (is_complete && is_own) remember(project, stage.number, options, *grade);
+  if (is_complete && is_own) save_grade(project, stage.number, options, *grade);
   const bool has_sanitizer = options.submission.empty() && !options.sealed && !options.on_reference;
   if (is_complete && has_sanitizer) repeat_with_sanitizer(project, stage, options, *grade);
   return status;
@@ -189,14 +189,14 @@ int grade_starter_or_reference(const Project& project, const StageFolder& stage,
 
 int compile_and_grade(const Project& project, const StageFolder& stage, const Options& options,
                       const Submission& submission) {
-  if (const std::string signs = find_suspicious_code(submission); !signs.empty()) {
-    fmt::print(stderr, "Signs that this submission does more than its exercise:\n{}\n", signs);
+  if (const std::string findings = find_suspicious_code(submission); !findings.empty()) {
+    fmt::print(stderr, "Signs that this submission does more than its exercise:\n{}\n", findings);
   }
   const SubmissionCompiler compiler(project, with_selected_parts(stage, options), options.sealed);
   if (options.sealed) check_jail();
   const TemporaryFolder folder;
-  const Command grader =
-      compiler.compile(completed(submission, stage), perhaps_replaced(submission), folder.path());
+  const Command grader = compiler.compile(with_starter_files(submission, stage),
+                                          perhaps_replaced(submission), folder.path());
   return run_grader(project, stage, options, grader);
 }
 
@@ -229,8 +229,8 @@ int grade_submission(const Project& project, const StageFolder& stage, const Opt
     const int status = compile_and_grade(project, stage, options, submission);
     add_remarks(options, remarks);
     return status;
-  } catch (const DoesNotCompile& mistake) {
-    const std::string reason = fmt::format("{}\n\n{}", mistake.what(), remarks);
+  } catch (const DoesNotCompile& compile_error) {
+    const std::string reason = fmt::format("{}\n\n{}", compile_error.what(), remarks);
     report_to_gradescope(options,
                          {{"score", 0}, {"output", reason}, {"stdout_visibility", "visible"}});
     throw;
@@ -271,7 +271,7 @@ Action grade_subcommand(CLI::App& app, const Project& project) {
   app.add_option("--part", options->part)->allow_extra_args(false);
   app.add_option("--test", options->test)->allow_extra_args(false);
   for (const char* const name : {"--seed", "--seeds", "--soak", "--time-limit", "--jobs"}) {
-    pass_on(app, name, options->choices);
+    add_forwarded_option(app, name, options->forwarded);
   }
   app.add_flag("--reference", options->reference);
   app.add_option("--submission", options->submission);

@@ -21,7 +21,7 @@ struct Options {
   std::string out;
   std::string deadline;
   std::uint64_t seed = 1;
-  int again = 0;
+  int fresh_seeds = 0;
   bool regrade = false;
   std::vector<std::string> formats;
   std::string shard;
@@ -59,7 +59,7 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, int job
                          shell_quote(job.out), job.seeds.first, jobs);
   if (!job.deadline.empty()) command += " --deadline " + shell_quote(job.deadline);
   if (!job.is_sealed) command += " --unsealed";
-  if (job.regrades) command += " --regrade";
+  if (job.regrade) command += " --regrade";
   if (job.seeds.fresh > 0) command += fmt::format(" --again {}", job.seeds.fresh);
   constexpr int interrupted = 130;
   const fs::path output = job.out / "slurm-1.txt";
@@ -82,11 +82,11 @@ int grade_submissions(const Project& project, const Options& options) {
                      .out = (fs::absolute(options.out) / "").lexically_normal().parent_path(),
                      .is_sealed = !options.unsealed,
                      .seeds = {.first = options.seed,
-                               .fresh = options.again,
+                               .fresh = options.fresh_seeds,
                                .first_fresh = static_cast<std::uint64_t>(std::time(nullptr))},
                      .shard = read_shard(options.shard),
-                     .regrades = options.regrade,
-                     .only_collects = options.slurm > 0,
+                     .regrade = options.regrade,
+                     .collect_only = options.slurm > 0,
                      .formats = options.formats};
   for (const std::string& source : options.submissions) job.sources.push_back(fs::absolute(source));
   if (options.slurm > 0) grade_with_slurm(project, job, options.slurm);
@@ -103,7 +103,7 @@ Action grade_class_subcommand(CLI::App& app, const Project& project) {
   app.add_option("--out", options->out)->required();
   app.add_option("--deadline", options->deadline);
   app.add_option("--seed", options->seed);
-  app.add_option("--again", options->again)->check(CLI::PositiveNumber);
+  app.add_option("--again", options->fresh_seeds)->check(CLI::PositiveNumber);
   app.add_flag("--regrade", options->regrade);
   app.add_option("--format", options->formats)
       ->check(CLI::IsMember(classroom::tables_for_platforms()))

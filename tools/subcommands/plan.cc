@@ -7,7 +7,7 @@
 namespace octet::lab {
 namespace {
 
-constexpr int usual_hours = 13;
+constexpr int default_hours = 13;
 
 struct Options {
   std::optional<int> weeks;
@@ -19,7 +19,7 @@ struct Options {
 };
 
 int hours_per_week(const Options& options, int work) {
-  if (!options.weeks) return options.hours.value_or(usual_hours);
+  if (!options.weeks) return options.hours.value_or(default_hours);
   const int needed = (work + *options.weeks - 1) / *options.weeks;
   if (options.hours.value_or(needed) >= needed) return options.hours.value_or(needed);
   throw UsageError(
@@ -52,7 +52,7 @@ void print_summary(const Options& options, const std::vector<plan::Task>& tasks,
 
 int run_plan(const Project& project, const Options& options) {
   const std::vector<plan::Task> tasks =
-      plan::choose(project.stages(), options.only, options.challenges);
+      plan::select_tasks(project.stages(), options.only, options.challenges);
   const int hours = hours_per_week(options, plan::hours_of(tasks));
   const std::optional<plan::Date> first_day = first_day_of(options);
   const std::vector<plan::Week> weeks = plan::schedule(tasks, hours, first_day);
@@ -63,7 +63,7 @@ int run_plan(const Project& project, const Options& options) {
   fmt::print("{}", plan::as_text(weeks));
   print_summary(options, tasks, weeks.back().number, hours);
   if (!first_day) return 0;
-  plan::follow(project, tasks, hours, *first_day);
+  plan::save_plan(project, tasks, hours, *first_day);
   fmt::print(
       "./lab now compares your points with this plan. To stop that, remove .lab/plan.json.\n");
   return 0;

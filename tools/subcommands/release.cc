@@ -84,7 +84,7 @@ release::Contents contents_of(const Project& project, const Options& options,
         "students do not get stage {} yet, so they cannot get its solution", contents.solutions));
   }
   if (contents.through < last.through || contents.solutions < last.solutions) {
-    throw UsageError(fmt::format("students already have {}", described(last)));
+    throw UsageError(fmt::format("students already have {}", describe(last)));
   }
   check_parts(project, options, last, contents);
   return contents;
@@ -97,7 +97,7 @@ void expect_no_leaks(const std::vector<std::string>& leaks) {
 }
 
 void print_result(const Project& project, const fs::path& out, const release::Contents& contents) {
-  fmt::print("{} has {}\n", out.string(), described(contents));
+  fmt::print("{} has {}\n", out.string(), describe(contents));
   if (!contents.left_out.empty()) fmt::print("Left out: {}\n", fmt::join(contents.left_out, ", "));
   for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
     if (stage.left_out.empty() || !fs::exists(out / stage.folder.filename() / "reference"))
@@ -112,11 +112,11 @@ void print_result(const Project& project, const fs::path& out, const release::Co
 /// Grades a released starter. Says so if it passes a test, because somebody may have committed a
 /// solution there. It is compiled like a submission, because your own starter/ may have changes
 /// that are not released.
-std::string doubts_about_starter(const Project& project, StageFolder stage, const fs::path& tree) {
+std::string starter_warning(const Project& project, StageFolder stage, const fs::path& tree) {
   const SubmissionCompiler compiler(project, stage, /*is_sealed=*/false);
   const TemporaryFolder folder;
   stage.folder = tree / stage.folder.filename();
-  const Command grader = compiler.compile(completed({}, stage), {}, folder.path());
+  const Command grader = compiler.compile(with_starter_files({}, stage), {}, folder.path());
   const auto passed = compare::measure(grader.front(), stage, SolutionKind::starter, {}).tests;
   if (passed.empty()) return {};
   return fmt::format(
@@ -129,14 +129,14 @@ std::string doubts_about_starter(const Project& project, StageFolder stage, cons
 std::string write_tree(const Project& project, const release::Contents& contents,
                        const fs::path& tree) {
   write_students_tree(project, contents, tree);
-  std::string doubts;
+  std::string warnings;
   for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
     if (stage.number <= contents.solutions || !fs::exists(tree / stage.folder.filename())) continue;
-    doubts += doubts_about_starter(project, stage, tree);
+    warnings += starter_warning(project, stage, tree);
     if (stage.parts.empty()) continue;
     compare::release_measurements(project, stage, contents.hidden_tests, tree);
   }
-  return doubts;
+  return warnings;
 }
 
 void check_new(const Project& project, const fs::path& out) {
@@ -157,13 +157,13 @@ int make_tree(const Project& project, const Options& options, const fs::path& ou
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
   const fs::path tree = folder.path() / "tree";
-  const std::string doubts = write_tree(project, contents, tree);
+  const std::string warnings = write_tree(project, contents, tree);
   begin_history(tree, contents);
   expect_no_leaks(release::find_leaks(project, tree, "HEAD"));
   fs::rename(tree, out);
   print_result(project, out, contents);
   const int last = release::last_stage(release::syllabus(project.stages(), contents));
-  fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), last, doubts);
+  fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), last, warnings);
   return 0;
 }
 
@@ -202,7 +202,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
   }
   const release::Contents contents = contents_of(project, options, release::last_contents(out));
   const TemporaryFolder folder;
-  const std::string doubts = write_tree(project, contents, folder.path() / "tree");
+  const std::string warnings = write_tree(project, contents, folder.path() / "tree");
   const release::Draft draft =
       release::draft_release(out, folder.path() / "tree", contents, options.correct_starters);
   expect_no_leaks(release::find_leaks(project, out, draft.commit, draft.commit + "^"));
@@ -211,7 +211,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
   fmt::print("\n");
   print_result(project, out, contents);
   warn_of_history(release::hidden_too_late(project, out, draft.commit));
-  fmt::print("Hand it out: git -C {} push\n{}", out.string(), doubts);
+  fmt::print("Hand it out: git -C {} push\n{}", out.string(), warnings);
   return 0;
 }
 

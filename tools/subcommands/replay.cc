@@ -28,15 +28,17 @@ struct Options {
 int debug(const replay::Job& job, std::optional<std::uint64_t> until) {
   if (!is_installed("gdb")) throw Failure("gdb is not installed: sudo apt-get install gdb");
   Command command = {"gdb", "-q"};
-  const auto say = [&](const char* words) { command.insert(command.end(), {"-ex", words}); };
+  const auto add_gdb_command = [&](const char* words) {
+    command.insert(command.end(), {"-ex", words});
+  };
   if (until) {
-    say("break octet::sim::stop_here");
-    say("run");
-    say("eval \"tbreak %s::%s\", class_name, function");
-    say("delete 1");
-    say("continue");
+    add_gdb_command("break octet::sim::stop_here");
+    add_gdb_command("run");
+    add_gdb_command("eval \"tbreak %s::%s\", class_name, function");
+    add_gdb_command("delete 1");
+    add_gdb_command("continue");
   } else {
-    say("run");
+    add_gdb_command("run");
   }
   command.insert(command.end(), {"--args", job.program, "--run-one", job.test, "--seed",
                                  std::to_string(job.seed), "--traces", job.folder, "--keep-passing",

@@ -12,11 +12,9 @@
 
 /// The subcommands of ./lab, one file each in tools/subcommands/. To add one:
 ///
-///   1. tools/subcommands/NAME.cc defines  Action NAME_subcommand(CLI::App& options, const Project&
-///   project):
-///      it declares its options and returns the action to run after they are read. The action
-///      returns the exit status, or throws UsageError (status 2) or Failure (status 1) with one
-///      line of text.
+///   1. tools/subcommands/NAME.cc defines NAME_subcommand(). It declares its options and returns
+///      the action to run after they are read. The action returns the exit status, or throws
+///      UsageError (status 2) or Failure (status 1) with one line of text.
 ///   2. Declare it below and add it to the table in subcommands.cc.
 ///   3. Describe it and its options in tools/help/NAME.txt, and list it in tools/help/lab.txt.
 ///   4. Add the file to tools/CMakeLists.txt: to lab_subcommands, or to lab_staff and staff.cc if
@@ -49,7 +47,7 @@ Action up_subcommand(CLI::App& options, const Project& project);
 Action view_subcommand(CLI::App& options, const Project& project);
 
 /// Declares an option that the subcommand only passes on to another program. Adds it to `words`.
-inline CLI::Option* pass_on(CLI::App& options, const char* name, Command& words) {
+inline CLI::Option* add_forwarded_option(CLI::App& options, const char* name, Command& words) {
   const auto add = [name, &words](const std::vector<std::string>& values) {
     for (const std::string& value : values) words.insert(words.end(), {name, value});
   };

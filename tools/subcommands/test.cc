@@ -149,9 +149,9 @@ int test(const Project& project, const Options& options) {
     const int status = run_suites(named, request);
     return selection.suites.empty() || run_ctest(project, selection, {}) ? status : 1;
   }
-  selftest::Settings usual;
-  usual.share = options.settings.share;
-  if (options.settings != usual) {
+  selftest::Settings defaults;
+  defaults.share = options.settings.share;
+  if (options.settings != defaults) {
     throw UsageError("these options need a suite that reads them: ./lab test grades 4 --seeds 20");
   }
   if (options.words.empty()) return run_quick(project);

@@ -16,7 +16,7 @@ struct Options {
   std::uint16_t port = 8080;
   std::string algorithm = "least-connections";
   std::string database = "store";
-  Command choices;  // that only the service reads
+  Command forwarded;  // that only the service reads
 };
 
 /// Builds the service of a stage and the store and caches that it runs on, and starts them.
@@ -29,22 +29,22 @@ int up(const Project& project, const Options& options) {
   const bool is_sharded = options.database == "shards";
   const StageFolder store = project.stage(is_sharded ? "5" : "4");
   const SolutionKind kind = options.reference ? SolutionKind::reference : SolutionKind::starter;
-  const SolutionKind stored = options.on_reference ? SolutionKind::reference : kind;
+  const SolutionKind store_kind = options.on_reference ? SolutionKind::reference : kind;
   Command command = {build_demo(project, stage, kind, "service")};
   const auto add = [&](const Command& words) {
     command.insert(command.end(), words.begin(), words.end());
   };
-  const std::filesystem::path data = project.state() / "service" / name_of(stored);
+  const std::filesystem::path data = project.state() / "service" / name_of(store_kind);
   add({"--data", is_sharded ? data / "shards" : data});
   add({"--port", std::to_string(options.port), "--dashboard", std::to_string(options.port + 1)});
   add({"--algorithm", options.algorithm, "--database", options.database});
-  add(options.choices);
-  add({"--kv-server", build_demo(project, project.stage("1"), stored, "kv_server")});
+  add(options.forwarded);
+  add({"--kv-server", build_demo(project, project.stage("1"), store_kind, "kv_server")});
   if (options.https) add({"--tls", data / "tls"});
   if (options.database != "postgres") {
     const std::string nodes = is_sharded ? "shards" : "kv";
-    add({"--kv-node", build_demo(project, store, stored, nodes + "_node")});
-    add({"--kv-gateway", build_demo(project, store, stored, nodes + "_gateway")});
+    add({"--kv-node", build_demo(project, store, store_kind, nodes + "_node")});
+    add({"--kv-gateway", build_demo(project, store, store_kind, nodes + "_gateway")});
   }
   exec(command);
 }
@@ -63,8 +63,8 @@ Action up_subcommand(CLI::App& app, const Project& project) {
           {"round-robin", "weighted", "least-connections", "two-choices", "bounded-hash"}));
   app.add_option("--database", options->database)
       ->check(CLI::IsMember({"store", "shards", "postgres"}));
-  pass_on(app, "--max-rate", options->choices)->check(CLI::Range(0, 1'000'000'000));
-  pass_on(app, "--traces", options->choices);
+  add_forwarded_option(app, "--max-rate", options->forwarded)->check(CLI::Range(0, 1'000'000'000));
+  add_forwarded_option(app, "--traces", options->forwarded);
   return [options, project] { return up(project, *options); };
 }
 

@@ -48,8 +48,7 @@ class FreshTree {
   }
 
   void write(const fs::path& path, const std::string& text) const {
-    fs::create_directories((tree_ / path).parent_path());
-    write_file(tree_ / path, text);
+    write_with_folders(tree_ / path, text);
   }
 
   void remove(const fs::path& path) const { fs::remove(tree_ / path); }

@@ -45,11 +45,11 @@ TEST(Parts, AChangeBeginsItsPartAndThoseThatExtendIt) {
   const TemporaryFolder folder;
   const StageFolder stage = small_raft(folder.path());
   write_with_folders(stage.folder / "starter/store/kv.cc", "// given");
-  EXPECT_EQ(begun_parts(stage).size(), 3u) << "without digests, every part is graded";
+  EXPECT_EQ(started_parts(stage).size(), 3u) << "without digests, every part is graded";
   write_with_folders(stage.folder / "api/starter.digests", starter_digests(stage));
-  EXPECT_EQ(ids_of(begun_parts(stage)), PartIds{});
+  EXPECT_EQ(ids_of(started_parts(stage)), PartIds{});
   write_file(stage.folder / "starter/store/kv.cc", "// mine");
-  EXPECT_EQ(ids_of(begun_parts(stage)), (PartIds{"4b", "4c"}));
+  EXPECT_EQ(ids_of(started_parts(stage)), (PartIds{"4b", "4c"}));
 }
 
 TEST(Parts, TheLastProgramHasAllPartsThatCompile) {
@@ -58,7 +58,7 @@ TEST(Parts, TheLastProgramHasAllPartsThatCompile) {
     made = ids_of(parts);
     if (made.back() == "4c") throw DoesNotCompile("reads.cc:1");
   };
-  EXPECT_EQ(without_broken_parts(small_raft().parts, make), (BrokenParts{{"4c", "reads.cc:1"}}));
+  EXPECT_EQ(build_working_parts(small_raft().parts, make), (BrokenParts{{"4c", "reads.cc:1"}}));
   EXPECT_EQ(made, (PartIds{"4a", "4b"}));
 }
 

@@ -29,7 +29,7 @@ class Tree {
   }
   lab::Project project() const { return lab::Project(folder_.path()); }
   std::vector<Task> tasks(const Words& words, bool challenges = false) const {
-    return choose(project().stages(), words, challenges);
+    return select_tasks(project().stages(), words, challenges);
   }
 
  private:
@@ -71,9 +71,9 @@ TEST(Plan, ALongPartContinuesInTheNextWeek) {
                                    {.part = {.id = "b", .folder = "", .title = "", .hours = 8}}};
   const std::vector<Week> weeks = schedule(tasks, 5, read_date("2027-12-27"));
   ASSERT_EQ(weeks.size(), 3U);
-  EXPECT_EQ(weeks[0].pieces[1].hours, 2);
-  EXPECT_FALSE(weeks[1].pieces[0].begins() || weeks[1].pieces[0].ends());
-  EXPECT_TRUE(weeks[2].pieces[0].ends());
+  EXPECT_EQ(weeks[0].assignments[1].hours, 2);
+  EXPECT_FALSE(weeks[1].assignments[0].begins() || weeks[1].assignments[0].ends());
+  EXPECT_TRUE(weeks[2].assignments[0].ends());
   EXPECT_EQ(to_string(*weeks[1].first_day), "2028-01-03");
 }
 
@@ -110,7 +110,7 @@ TEST(Plan, ThePaceComparesPointsWithTheDate) {
   };
   EXPECT_EQ(on_day(0), "");
   const std::vector<Task> tasks = tree.tasks({"1b"});  // 8 and 9 hours
-  follow(tree.project(), tasks, 4, first_day);
+  save_plan(tree.project(), tasks, 4, first_day);
   EXPECT_EQ(on_day(-1), "Your plan begins on 2027-02-01.");
   EXPECT_EQ(on_day(14),
             "Week 3 of your plan; you are 2 weeks behind: 0 of 17 hours are done, and 8 are due.");

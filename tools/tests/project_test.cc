@@ -127,13 +127,13 @@ TEST(CompilerErrors, AKilledCompilerIsNoMistakeInTheCode) {
         "/octet/x.cc:9:1: fatal error: error writing to /tmp/c.s: No space left on device"}) {
     CompilerErrors errors("/octet");
     errors.read(line);
-    EXPECT_TRUE(errors.machine_is_full()) << line;
+    EXPECT_TRUE(errors.is_out_of_resources()) << line;
   }
   CompilerErrors errors("/octet");
   errors.read("/octet/x.cc:12:5: error: #error Cannot allocate memory");
   errors.read("   12 | #error Cannot allocate memory");
   errors.read("No space left on device:1:2: error: #error as if it came from this file");
-  EXPECT_FALSE(errors.machine_is_full());
+  EXPECT_FALSE(errors.is_out_of_resources());
   EXPECT_EQ(errors.all().size(), 2u);
 }
 
@@ -150,7 +150,7 @@ TEST(CompilerErrors, SurvivesALongLine) {
   EXPECT_EQ(errors.all().size(), 1u);
 }
 
-TEST(OnAllCores, EveryItemIsDoneOnceAlsoWhenOneFails) {
+TEST(ParallelFor, EveryItemIsDoneOnceAlsoWhenOneFails) {
   constexpr std::size_t count = 100;
   std::array<std::atomic<int>, count> times = {};
   const auto work = [&](std::size_t i) {

@@ -17,24 +17,24 @@ inline const asio::ip::tcp::endpoint any_port(asio::ip::address_v4::loopback(), 
 class ProxyFixture {
  public:
   /// The client or the server.
-  struct End {
+  struct Peer {
     asio::ip::tcp::socket socket;     // that of the server is closed until the proxy connects
     std::string received = {};        // everything so far
     std::error_code read_error = {};  // eof, connection_reset, or nothing
   };
 
   explicit ProxyFixture(Faults faults) {
-    Clock::follow(&virtual_time_);
+    Clock::use_virtual_time(&virtual_time_);
     acceptor_.async_accept(server.socket,
                            [this](std::error_code) { server.socket.non_blocking(true); });
-    const auto note = [this](const std::string& fixture, bool) { events_ += fixture + '\n'; };
+    const auto note = [this](const std::string& line, bool) { events_ += line + '\n'; };
     proxy.emplace(io_, ProxyOptions{any_port, acceptor_.local_endpoint(), faults, 1, note});
     client.socket.connect({any_port.address(), proxy->port()});
     client.socket.non_blocking(true);
     while (!has_event("accepted")) io_.run_one();
     settle();
   }
-  ~ProxyFixture() { Clock::follow(nullptr); }
+  ~ProxyFixture() { Clock::use_virtual_time(nullptr); }
 
   void client_sends(std::string_view bytes) { send(client, bytes); }
   void server_sends(std::string_view bytes) { send(server, bytes); }
@@ -43,7 +43,7 @@ class ProxyFixture {
   void settle() {
     // Checks twice, because an acknowledgement may come before the news that bytes can be read.
     for (int quiet = 0; quiet < 2;) {
-      quiet = io_.poll() == 0 && has_arrived(client) && has_arrived(server) ? quiet + 1 : 0;
+      quiet = io_.poll() == 0 && is_flushed(client) && is_flushed(server) ? quiet + 1 : 0;
     }
     receive(client);
     receive(server);
@@ -55,10 +55,10 @@ class ProxyFixture {
     for (int step = 0; step < steps; ++step) {
       virtual_time_ += by.count() / steps;
       // A timer that comes before all others makes Asio check the clock.
-      Timer look(io_, Clock::time_point());
-      bool has_looked = false;
-      look.async_wait([&](std::error_code) { has_looked = true; });
-      while (!has_looked) io_.run_one();
+      Timer wakeup(io_, Clock::time_point());
+      bool has_fired = false;
+      wakeup.async_wait([&](std::error_code) { has_fired = true; });
+      while (!has_fired) io_.run_one();
       settle();
     }
   }
@@ -82,23 +82,23 @@ class ProxyFixture {
 
  private:
   /// True if the system of the other end has taken every byte that was sent.
-  static bool has_arrived(End& end) {
+  static bool is_flushed(Peer& peer) {
     int unsent = 0;
-    return ioctl(end.socket.native_handle(), SIOCOUTQ, &unsent) != 0 || unsent == 0;
+    return ioctl(peer.socket.native_handle(), SIOCOUTQ, &unsent) != 0 || unsent == 0;
   }
 
-  static void receive(End& end) {
-    std::array<char, 4096> piece;
-    while (end.socket.is_open() && !end.read_error) {
+  static void receive(Peer& peer) {
+    std::array<char, 4096> buffer;
+    while (peer.socket.is_open() && !peer.read_error) {
       std::error_code error;
-      end.received.append(piece.data(), end.socket.read_some(asio::buffer(piece), error));
+      peer.received.append(buffer.data(), peer.socket.read_some(asio::buffer(buffer), error));
       if (error == asio::error::would_block) return;
-      end.read_error = error;
+      peer.read_error = error;
     }
   }
 
-  void send(End& end, std::string_view bytes) {
-    asio::write(end.socket, asio::buffer(bytes));
+  void send(Peer& peer, std::string_view bytes) {
+    asio::write(peer.socket, asio::buffer(bytes));
     settle();
   }
 
@@ -108,8 +108,8 @@ class ProxyFixture {
   std::string events_;
 
  public:  // after what they use
-  End client{asio::ip::tcp::socket(io_)};
-  End server{asio::ip::tcp::socket(io_)};
+  Peer client{asio::ip::tcp::socket(io_)};
+  Peer server{asio::ip::tcp::socket(io_)};
   std::optional<Proxy> proxy;
 };
 

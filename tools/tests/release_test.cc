@@ -23,13 +23,13 @@ TEST(Release, StudentsGetNoSolutionsAndNoLaterStage) {
 
 TEST(Release, NothingAnswersAGradedTest) {
   const ReleaseFixture fixture;
-  for (const char* file : {"runtime/resp/words.h", "runtime/resp/server.cc",
+  for (const char* file : {"runtime/resp/builtin.h", "runtime/resp/server.cc",
                            "runtime/tests/model_checker/election.h"}) {
     fixture.write(file, "// a protocol");
   }
   ReleaseFixture::commit(fixture.project().root());
   fixture.release({.through = 2});
-  EXPECT_TRUE(fs::exists(fixture.course() / "runtime/resp/words.h"));
+  EXPECT_TRUE(fs::exists(fixture.course() / "runtime/resp/builtin.h"));
   EXPECT_FALSE(fs::exists(fixture.course() / "runtime/resp/server.cc"));
   EXPECT_FALSE(fs::exists(fixture.course() / "runtime/tests"));
 }

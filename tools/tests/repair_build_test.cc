@@ -7,7 +7,7 @@ namespace octet::lab {
 namespace {
 
 /// Builds a program that prints "old", has the accident, builds again, and returns what it prints.
-std::string output_after(const std::string& accident) {
+std::string output_after(const std::string& fault) {
   const TemporaryFolder tree;
   const std::string script = R"sh(
     set -e; cd "$0"; mkdir -p build/dev stage1; repair=$1
@@ -15,7 +15,7 @@ std::string output_after(const std::string& accident) {
     write() { echo "int main() { __builtin_puts(\"$1\"); }" >$2; }
     build() { "$repair"; ninja -C build/dev >/dev/null; }
     write new copy.cc; write old stage1/a.cc; build; eval "$2"; build; build/dev/grader)sh";
-  return capture({"bash", "-c", script, tree.path(), OCTET_ROOT "/tools/repair-build", accident})
+  return capture({"bash", "-c", script, tree.path(), OCTET_ROOT "/tools/repair-build", fault})
       .output;
 }
 

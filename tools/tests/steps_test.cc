@@ -66,7 +66,7 @@ TEST(Steps, OneNodeAlone) {
 }
 
 TEST(Steps, WhatIsNotThereIsNamed) {
-  const auto complaint = [](const Selection& selection) -> std::string {
+  const auto error_message = [](const Selection& selection) -> std::string {
     try {
       check(run(), selection);
     } catch (const lab::UsageError& error) {
@@ -74,10 +74,10 @@ TEST(Steps, WhatIsNotThereIsNamed) {
     }
     return "";
   };
-  EXPECT_EQ(complaint({.until = 6}), "there is no event 6: this run has the events 1 to 5");
-  EXPECT_EQ(complaint({.until = 0}), "there is no event 0: this run has the events 1 to 5");
-  EXPECT_EQ(complaint({.node = 3}), "there is no node 3: this run has the nodes 1, 2");
-  EXPECT_EQ(complaint({.until = 4, .node = 2}), "");
+  EXPECT_EQ(error_message({.until = 6}), "there is no event 6: this run has the events 1 to 5");
+  EXPECT_EQ(error_message({.until = 0}), "there is no event 0: this run has the events 1 to 5");
+  EXPECT_EQ(error_message({.node = 3}), "there is no node 3: this run has the nodes 1, 2");
+  EXPECT_EQ(error_message({.until = 4, .node = 2}), "");
 }
 
 }  // namespace

@@ -23,7 +23,9 @@ class Terminal {
   void write(const char* file, const std::string& text) const {
     write_file(folder_.path() / file, text);
   }
-  std::string read(const char* file) const { return read_file(folder_.path() / file); }
+  std::string read(const char* file) const {
+    return try_read_file(folder_.path() / file).value_or("");
+  }
 
  private:
   TemporaryFolder folder_;

@@ -77,28 +77,29 @@ void read_text(std::string_view line, Variant& variant) {
       variant.must_fail.emplace_back(trim(name));
     }
   } else if (!line.empty()) {
-    if (!variant.sentence.empty()) variant.sentence += ' ';
-    variant.sentence += line;
+    if (!variant.description.empty()) variant.description += ' ';
+    variant.description += line;
   }
 }
 
 /// Whether an edit means this line, if its lines are `shift` further to the right there.
-bool means(const EditLine& wanted, const std::string& line, std::ptrdiff_t shift) {
-  if (code_of(line) != wanted.text) return false;
-  return wanted.text[0] != '}' || indentation_of(line) == wanted.indentation + shift;
+bool line_matches(const EditLine& expected, const std::string& line, std::ptrdiff_t shift) {
+  if (code_of(line) != expected.text) return false;
+  return expected.text[0] != '}' || indentation_of(line) == expected.indentation + shift;
 }
 
 /// The lines of `file` that an edit wants from `at` on: of each edit line the index of its line, or
 /// nothing when they do not fit. Lines without code count for nothing.
-std::optional<std::vector<std::size_t>> fit(const Lines& file, std::size_t at, const Edit& edit,
-                                            std::size_t from, std::ptrdiff_t shift) {
+std::optional<std::vector<std::size_t>> match_at(const Lines& file, std::size_t at,
+                                                 const Edit& edit, std::size_t from,
+                                                 std::ptrdiff_t shift) {
   std::vector<std::size_t> positions;
   for (std::size_t i = from; i < edit.size(); ++i) {
     if (edit[i].kind == Kind::skip) {
       positions.push_back(at);
       // To the first place in the same function or class where the rest fits.
       for (; at < file.size(); ++at) {
-        if (auto rest = fit(file, at, edit, i + 1, shift)) {
+        if (auto rest = match_at(file, at, edit, i + 1, shift)) {
           positions.insert(positions.end(), rest->begin(), rest->end());
           return positions;
         }
@@ -108,7 +109,7 @@ std::optional<std::vector<std::size_t>> fit(const Lines& file, std::size_t at, c
     }
     if (edit[i].kind != Kind::add) {
       while (at < file.size() && code_of(file[at]).empty()) ++at;
-      if (at >= file.size() || !means(edit[i], file[at], shift)) return {};
+      if (at >= file.size() || !line_matches(edit[i], file[at], shift)) return {};
     }
     positions.push_back(at);
     if (edit[i].kind != Kind::add) ++at;
@@ -138,7 +139,7 @@ Match find_match(const Edit& edit, const std::map<std::string, Lines>& files,
     for (std::size_t at = 0; at < lines.size(); ++at) {
       if (code_of(lines[at]).empty()) continue;  // otherwise it fits from there, too
       const std::ptrdiff_t shift = indentation_of(lines[at]) - first->indentation;
-      if (auto positions = fit(lines, at, edit, 0, shift))
+      if (auto positions = match_at(lines, at, edit, 0, shift))
         found.push_back({name, std::move(*positions)});
     }
   }
@@ -239,7 +240,7 @@ std::vector<Variant> read_catalogues(const fs::path& stage) {
   return all;
 }
 
-Sources changed_by(const Variant& variant, const Sources& sources) {
+Sources apply_variant(const Variant& variant, const Sources& sources) {
   std::map<std::string, Lines> files;
   for (const auto& [name, text] : sources) files[name] = split(text, '\n');
   std::string includes;

@@ -37,7 +37,7 @@ using Edit = std::vector<EditLine>;
 
 struct Variant {
   std::string name;                         // "112_one_heartbeat"
-  std::string sentence = {};                // what is wrong, or unusual
+  std::string description = {};             // what is wrong, or unusual
   std::vector<std::string> must_fail = {};  // of a mutant: graded tests, "Suite.Name"
   std::vector<Edit> edits = {};
   std::string part = {};        // the folder of the part that it is about: "election"
@@ -62,6 +62,6 @@ std::vector<Variant> read_catalogues(const std::filesystem::path& stage);
 /// comments; but a closing brace must close the same block. Places in the folder of the variant's
 /// part hide all others. Throws std::runtime_error when an edit fits no place of the sources, or
 /// several.
-Sources changed_by(const Variant& variant, const Sources& sources);
+Sources apply_variant(const Variant& variant, const Sources& sources);
 
 }  // namespace octet::variants

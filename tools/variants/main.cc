@@ -30,7 +30,7 @@ Sources read_sources(const fs::path& reference) {
   return sources;
 }
 
-void write_if_new(const fs::path& file, const std::string& text) {
+void write_if_changed(const fs::path& file, const std::string& text) {
   if (fs::exists(file) && read_file(file) == text) return;
   fs::create_directories(file.parent_path());
   std::ofstream out(file);
@@ -46,7 +46,7 @@ int write_schemata(const fs::path& stage, const fs::path& into,
   int failures = 0;
   for (const Variant& variant : variants) {
     try {
-      const Sources files = changed_by(variant, sources);
+      const Sources files = apply_variant(variant, sources);
       for (const auto& [file, text] : files) make_schema(sources[file], {{variant.number(), text}});
       for (const auto& [file, text] : files) changed[file][variant.number()] = text;
     } catch (const std::runtime_error& problem) {
@@ -56,7 +56,7 @@ int write_schemata(const fs::path& stage, const fs::path& into,
     }
   }
   for (const auto& [file, texts] : changed) sources[file] = make_schema(sources[file], texts);
-  for (const auto& [file, text] : sources) write_if_new(into / file, text);
+  for (const auto& [file, text] : sources) write_if_changed(into / file, text);
   return failures;
 }
 

@@ -51,7 +51,7 @@ Piece function_piece(const Declaration& function) {
           .body = std::string(spelling(function.body))};
 }
 
-void cut(Tokens code, std::vector<Piece>& pieces) {
+void split_pieces(Tokens code, std::vector<Piece>& pieces) {
   for (const Declaration& each : source::declarations_of(code)) {
     const std::string head(spelling(each.head));
     const std::string name(spelling(each.name));
@@ -65,7 +65,7 @@ void cut(Tokens code, std::vector<Piece>& pieces) {
                         .body = std::string(spelling(each.body))});
     } else if (each.kind == Declaration::Kind::name_space || each.kind == Declaration::Kind::type) {
       pieces.push_back({.text = head + " {", .key = head});
-      cut(each.body, pieces);
+      split_pieces(each.body, pieces);
       const std::string end = each.kind == Declaration::Kind::type ? "};" : "}";
       pieces.push_back({.text = end, .key = end});
     } else {
@@ -75,15 +75,15 @@ void cut(Tokens code, std::vector<Piece>& pieces) {
   }
 }
 
-std::vector<Piece> cut(std::string_view source) {
+std::vector<Piece> split_pieces(std::string_view source) {
   std::vector<Piece> pieces;
-  cut(source::tokens_of(source), pieces);
+  split_pieces(source::tokens_of(source), pieces);
   return pieces;
 }
 
 /// The longest sequence of pieces that both have in their order, as pairs of places.
-std::vector<std::pair<std::size_t, std::size_t>> common(const std::vector<Piece>& combined,
-                                                        const std::vector<Piece>& changed) {
+std::vector<std::pair<std::size_t, std::size_t>> longest_common_subsequence(
+    const std::vector<Piece>& combined, const std::vector<Piece>& changed) {
   const auto same = [&](std::size_t i, std::size_t j) { return combined[i].key == changed[j].key; };
   // length[i][j]: of the longest one from i and j on.
   std::vector<std::vector<int>> length(combined.size() + 1, std::vector<int>(changed.size() + 1));
@@ -128,7 +128,7 @@ std::string value(const Piece& piece) {
 
 class Schema {
  public:
-  explicit Schema(std::string_view original) : pieces_(cut(original)) {}
+  explicit Schema(std::string_view original) : pieces_(split_pieces(original)) {}
 
   /// Takes the functions and values that the variant changes. All variants get the declarations
   /// that it adds, and keep those that it lacks.
@@ -151,7 +151,7 @@ class Schema {
         merged.push_back(changed[j]);
       }
     };
-    for (const auto& [old_place, new_place] : common(pieces_, changed)) {
+    for (const auto& [old_place, new_place] : longest_common_subsequence(pieces_, changed)) {
       take_until(old_place, new_place);
       const Piece& piece = changed[j++];
       Piece& combined = merged.emplace_back(std::move(pieces_[i++]));
@@ -183,7 +183,7 @@ class Schema {
 
 std::string make_schema(std::string_view original, const std::map<int, std::string>& variants) {
   Schema schema(original);
-  for (const auto& [number, text] : variants) schema.add(number, cut(text));
+  for (const auto& [number, text] : variants) schema.add(number, split_pieces(text));
   return schema.text();
 }
 

@@ -41,17 +41,17 @@ class Mutator {
   explicit Mutator(std::string_view source) : source_(source) {}
 
   std::vector<Mutation> run() {
-    change_functions("", source::tokens_of(source_));
+    mutate_functions("", source::tokens_of(source_));
     return std::move(mutations_);
   }
 
  private:
   /// `scope` is the class with its "::".
-  void change_functions(const std::string& scope, Tokens code) {
+  void mutate_functions(const std::string& scope, Tokens code) {
     for (const Declaration& each : source::declarations_of(code)) {
       const std::string name(spelling(each.name));
-      if (each.kind == Declaration::Kind::name_space) change_functions("", each.body);
-      if (each.kind == Declaration::Kind::type) change_functions(name + "::", each.body);
+      if (each.kind == Declaration::Kind::name_space) mutate_functions("", each.body);
+      if (each.kind == Declaration::Kind::type) mutate_functions(name + "::", each.body);
       const bool is_constant = std::ranges::count(each.head, "constexpr", &Token::text) > 0;
       // What serialize() lists is no behaviour.
       if (each.kind != Declaration::Kind::function || is_constant || name == "serialize") continue;
@@ -60,13 +60,13 @@ class Mutator {
       const Tokens result(each.head.data(), each.name.data());
       returns_bool_ = std::ranges::count(result, "bool", &Token::text) > 0;
       returns_auto_ = std::ranges::count(result, "auto", &Token::text) > 0;
-      change_block(each.body);
+      mutate_block(each.body);
     }
   }
 
-  void change_block(Tokens code) {
+  void mutate_block(Tokens code) {
     while (!code.empty()) {
-      const std::size_t length = change_statement(code);
+      const std::size_t length = mutate_statement(code);
       if (spelling(code).starts_with("ctx.persist(")) postpone(code, length);
       code = code.subspan(length);
     }
@@ -77,39 +77,39 @@ class Mutator {
     const Tokens rest = code.subspan(length);
     if (rest.empty()) return;
     const std::string_view first = spelling(code.first(length - 1));
-    mutation(code, fmt::format("{} {};", spelling(rest), first),
-             fmt::format("where `{}` comes last", on_one_line(first)));
+    add_mutation(code, fmt::format("{} {};", spelling(rest), first),
+                 fmt::format("where `{}` comes last", on_one_line(first)));
   }
 
   /// Changes the first statement of some code, and returns its length.
-  std::size_t change_statement(Tokens code) {
+  std::size_t mutate_statement(Tokens code) {
     const std::string_view word = code[0].text;
     if (word == "{") {
-      change_block(inside(code, 0));
+      mutate_block(inside(code, 0));
       return after(code, 0);
     }
-    if (word == "do" || word == "try") return 1 + change_statement(code.subspan(1));
+    if (word == "do" || word == "try") return 1 + mutate_statement(code.subspan(1));
     if (word == "case" || word == "default") return find(code, ":") + 1;
     if (word == "if" || word == "while" || word == "for" || word == "switch" || word == "catch") {
-      return change_compound(code);
+      return mutate_compound(code);
     }
     const std::size_t end = find(code, ";");
-    if (end > 0) change_simple(code.first(end));
+    if (end > 0) mutate_simple(code.first(end));
     return std::min(end + 1, code.size());
   }
 
   /// A statement with parentheses and a body.
-  std::size_t change_compound(Tokens code) {
+  std::size_t mutate_compound(Tokens code) {
     const std::size_t open = find(code, "(");
     const std::size_t begin = after(code, open);
     const bool is_jump = begin + 1 < code.size() && code[begin + 1].text == ";";  // "continue;"
-    std::size_t end = begin + (is_jump ? 2 : change_statement(code.subspan(begin)));
+    std::size_t end = begin + (is_jump ? 2 : mutate_statement(code.subspan(begin)));
     const Tokens head = inside(code, open);
     const Tokens body = code.subspan(begin, end - begin);
     const bool has_else = end < code.size() && code[end].text == "else";
-    if (has_else) end += 1 + change_statement(code.subspan(end + 1));
+    if (has_else) end += 1 + mutate_statement(code.subspan(end + 1));
 
-    change_expression(head);
+    mutate_expression(head);
     const Tokens condition = head.subspan(find(head, ";") < head.size() ? find(head, ";") + 1 : 0);
     const std::string_view word = code[0].text;
     if (word == "if") force(condition, "true");
@@ -117,16 +117,16 @@ class Mutator {
     const bool is_new = has_else || is_jump || body[0].text == "{" || body[0].text == "return";
     if (word == "while" || (word == "if" && is_new)) force(condition, "false");
     if (word == "for" && find(head, ";") == head.size()) {
-      mutation(body, fmt::format("{{ {} break; }}", spelling(body)),
-               fmt::format("with only the first of `{}`", on_one_line(spelling(head))));
+      add_mutation(body, fmt::format("{{ {} break; }}", spelling(body)),
+                   fmt::format("with only the first of `{}`", on_one_line(spelling(head))));
     }
     return end;
   }
 
-  void change_simple(Tokens code) {
+  void mutate_simple(Tokens code) {
     const bool is_return = code[0].text == "return" || code[0].text == "co_return";
     const Tokens value = code.subspan(is_return ? 1 : 0);
-    change_expression(value);
+    mutate_expression(value);
     const bool is_bool = code[0].text == "bool" || (code.size() > 1 && code[1].text == "bool");
     const std::size_t sign = find(code, "=");
     if (is_bool && sign < code.size()) force_both(code.subspan(sign + 1));
@@ -138,7 +138,7 @@ class Mutator {
   }
 
   /// Drops operands of && and ||, even inside brackets, and changes the blocks of lambdas.
-  void change_expression(Tokens code) {
+  void mutate_expression(Tokens code) {
     constexpr std::string_view separators[] = {",", ";", "?", ":", "="};
     std::size_t begin = 0;
     bool is_lambda = false;
@@ -152,11 +152,11 @@ class Mutator {
       if (text == "[" && !is_index) is_lambda = true;
       if (text == "{" && is_lambda) {
         const bool returns_bool = std::exchange(returns_bool_, false);
-        change_block(inside(code, at));
+        mutate_block(inside(code, at));
         returns_bool_ = returns_bool;
         is_lambda = false;
       } else if (code[at].enclosed > 0) {
-        change_expression(inside(code, at));
+        mutate_expression(inside(code, at));
       }
     }
     drop_operands(code.subspan(begin));
@@ -173,13 +173,13 @@ class Mutator {
   }
 
   void remove(Tokens code) {
-    mutation(code, "", fmt::format("without `{}`", on_one_line(spelling(code))));
+    add_mutation(code, "", fmt::format("without `{}`", on_one_line(spelling(code))));
   }
 
   void force(Tokens condition, std::string_view value) {
     if (spelling(condition) == value) return;
-    mutation(condition, value,
-             fmt::format("where `{}` is always {}", on_one_line(spelling(condition)), value));
+    add_mutation(condition, value,
+                 fmt::format("where `{}` is always {}", on_one_line(spelling(condition)), value));
   }
 
   void force_both(Tokens condition) {
@@ -187,7 +187,7 @@ class Mutator {
     force(condition, "false");
   }
 
-  void mutation(Tokens code, std::string_view replacement, const std::string& what) {
+  void add_mutation(Tokens code, std::string_view replacement, const std::string& what) {
     // The diff begins with the function, because other functions may have the same lines.
     mutations_.push_back({.what = fmt::format("{} {}", name_, what),
                           .diff = diff_of(source_, begin_, spelling(code), replacement)});

@@ -14,23 +14,25 @@ namespace {
 
 using checker::Operation;
 using checker::Violation;
-using Asked = Operation::Kind;
+using OperationKind = Operation::Kind;
 using trace::Event;
 
 std::string arguments_of(const Operation& each) {
-  if (each.kind == Asked::cas) {
+  if (each.kind == OperationKind::cas) {
     return fmt::format("{{\"expected\":{},\"value\":{}}}", codec::to_json(each.expected),
                        codec::to_json(each.argument));
   }
-  const bool writes = each.kind == Asked::put || each.kind == Asked::append ||
-                      each.kind == Asked::write || each.kind == Asked::enqueue;
+  const bool writes = each.kind == OperationKind::put || each.kind == OperationKind::append ||
+                      each.kind == OperationKind::write || each.kind == OperationKind::enqueue;
   return writes ? codec::to_json(each.argument) : "";
 }
 
 std::string result_of(const Operation& each) {
-  if (each.kind == Asked::get || each.kind == Asked::read) return codec::to_json(each.result);
-  if (each.kind == Asked::dequeue) return each.succeeded ? codec::to_json(each.result) : "null";
-  if (each.kind == Asked::cas || each.kind == Asked::acquire)
+  if (each.kind == OperationKind::get || each.kind == OperationKind::read)
+    return codec::to_json(each.result);
+  if (each.kind == OperationKind::dequeue)
+    return each.succeeded ? codec::to_json(each.result) : "null";
+  if (each.kind == OperationKind::cas || each.kind == OperationKind::acquire)
     return each.succeeded ? "true" : "false";
   return "";
 }
@@ -70,7 +72,7 @@ Marks marks_of(const Violation& violation, const Number& number) {
     position = std::max(position, each.called);
     marks.effects.push_back({.call = number(each.called),
                              .after = number(position),
-                             .then = checker::contents_text(model, contents)});
+                             .state_after = checker::contents_text(model, contents)});
   }
   marks.unexplained = number(last.called);
   marks.why = checker::why_not(last, contents);
@@ -80,7 +82,7 @@ Marks marks_of(const Violation& violation, const Number& number) {
 
 }  // namespace
 
-CheckedRun run_of_clients(const Violation& violation, const std::string& sentence) {
+CheckedRun client_only_run(const Violation& violation, const std::string& sentence) {
   CheckedRun run{.trace = {.title = "The smallest part that shows it",
                            .world = "history",
                            .violation = sentence},

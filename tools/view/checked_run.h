@@ -16,7 +16,7 @@ struct CheckedRun {
 
 /// A run with the clients alone, in which each call or return is a step. `sentence` describes the
 /// violation.
-CheckedRun run_of_clients(const checker::Violation& violation, const std::string& sentence);
+CheckedRun client_only_run(const checker::Violation& violation, const std::string& sentence);
 
 /// The whole run from which the history was read. The positions of its operations are numbers of
 /// events.

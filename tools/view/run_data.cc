@@ -50,7 +50,7 @@ ordered_json outages_of(const trace::Trace& trace) {
 ordered_json marks_of(const Marks& marks) {
   ordered_json effects = ordered_json::array();
   for (const Effect& each : marks.effects) {
-    effects.push_back({each.call, each.after, each.then});
+    effects.push_back({each.call, each.after, each.state_after});
   }
   return {{"effects", effects},
           {"unexplained", marks.unexplained},

@@ -10,9 +10,9 @@ namespace octet::view {
 
 /// An operation takes effect between two events.
 struct Effect {
-  std::uint64_t call = 0;   // the call of the operation
-  std::uint64_t after = 0;  // the last event before the operation takes effect
-  std::string then = {};    // the state of the object after it, in words
+  std::uint64_t call = 0;        // the call of the operation
+  std::uint64_t after = 0;       // the last event before the operation takes effect
+  std::string state_after = {};  // the state of the object after it, in words
 };
 
 /// The results of a checker for the operations of a run. The page draws them on the bars. Events
@@ -26,9 +26,8 @@ struct Marks {
 
 /// Everything that a page knows about a run, as one JSON object. page/data.js reads it.
 ///
-///     exports  the run in each format: its name, the extension of its files, and the text. The
-///     page
-///              takes the events from "jsonl"
+///     exports  the run in each format: its name, the extension of its files, and the text.
+///              The page takes the events from "jsonl"
 ///     words    a sentence for each event
 ///     labels   the words beside its mark
 ///     clocks   its vector clock

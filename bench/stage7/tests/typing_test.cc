@@ -19,14 +19,14 @@ std::vector<std::size_t> numbers(const EditingTrace& typing) {
 
 TEST(EditingTrace, EachUnitCountsCharactersOutsideOfAscii) {
   using Numbers = std::vector<std::size_t>;
-  EXPECT_EQ(numbers(counted_in(Unit::characters, letters)), numbers(letters));
-  EXPECT_EQ(numbers(counted_in(Unit::bytes, letters)), (Numbers{0, 0, 3, 0, 1, 0, 4, 5}));
-  EXPECT_EQ(numbers(counted_in(Unit::utf16, letters)), (Numbers{0, 0, 2, 0, 1, 0, 3, 3}));
+  EXPECT_EQ(numbers(convert_indices(Unit::characters, letters)), numbers(letters));
+  EXPECT_EQ(numbers(convert_indices(Unit::bytes, letters)), (Numbers{0, 0, 3, 0, 1, 0, 4, 5}));
+  EXPECT_EQ(numbers(convert_indices(Unit::utf16, letters)), (Numbers{0, 0, 2, 0, 1, 0, 3, 3}));
   EXPECT_EQ(count_characters(letters.end), 4u);
 }
 
 TEST(EditingTrace, AnEditBehindTheEndIsAnError) {
-  EXPECT_THROW(counted_in(Unit::bytes, {"wrong", {{1, 0, "a"}}, "a"}), std::runtime_error);
+  EXPECT_THROW(convert_indices(Unit::bytes, {"wrong", {{1, 0, "a"}}, "a"}), std::runtime_error);
 }
 
 }  // namespace

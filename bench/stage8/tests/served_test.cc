@@ -5,7 +5,7 @@
 namespace octet::bench {
 namespace {
 
-Sent request(int latency_ms, std::size_t bytes, const std::string& problem = "") {
+RequestRecord request(int latency_ms, std::size_t bytes, const std::string& problem = "") {
   const Clock::time_point due(std::chrono::seconds(7));
   return {.due = due,
           .end = due + std::chrono::milliseconds(latency_ms),
@@ -13,8 +13,8 @@ Sent request(int latency_ms, std::size_t bytes, const std::string& problem = "")
           .bytes = bytes};
 }
 
-TEST(Served, FailedRequestsMakeNoServiceFaster) {
-  const Served all =
+TEST(LoadStats, FailedRequestsMakeNoServiceFaster) {
+  const LoadStats all =
       served(std::vector{request(30, 1'000), request(1, 500, "503"), request(10, 2'000)}, 0.5);
   EXPECT_DOUBLE_EQ(all.per_second, 4);
   EXPECT_DOUBLE_EQ(all.kilobytes_per_second, 6);
@@ -23,7 +23,7 @@ TEST(Served, FailedRequestsMakeNoServiceFaster) {
   EXPECT_EQ(all.failed.size(), 1U);
 }
 
-TEST(Served, OnlyFailuresAreAnError) {
+TEST(LoadStats, OnlyFailuresAreAnError) {
   EXPECT_THROW(served(std::vector{request(1, 0, "no response")}, 1), std::runtime_error);
 }
 

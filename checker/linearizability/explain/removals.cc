@@ -41,17 +41,18 @@ bool are_in_sequence(const Operations& operations, const Group& group) {
 
 /// Groups each acquire with its release. If it is not certain which ones belong together, all
 /// operations of a client are one group.
-std::vector<Group> by_holding(const Operations& operations) {
-  std::map<std::uint64_t, Group> of_clients;
+std::vector<Group> by_critical_section(const Operations& operations) {
+  std::map<std::uint64_t, Group> by_client;
   for (std::size_t i = 0; i < operations.size(); ++i) {
-    if (!is_reader(operations[i])) of_clients[operations[i].client].push_back(i);
+    if (!is_reader(operations[i])) by_client[operations[i].client].push_back(i);
   }
   std::vector<Group> all;
-  for (auto& [client, group] : of_clients) {
+  for (auto& [client, group] : by_client) {
     std::ranges::sort(group, {}, [&](std::size_t i) { return operations[i].called; });
-    const bool is_told = are_in_sequence(operations, group);
+    const bool is_sequential = are_in_sequence(operations, group);
     for (std::size_t k = 0; k < group.size(); ++k) {
-      if (k == 0 || (is_told && operations[group[k]].kind == Kind::acquire)) all.emplace_back();
+      if (k == 0 || (is_sequential && operations[group[k]].kind == Kind::acquire))
+        all.emplace_back();
       all.back().push_back(group[k]);
     }
   }
@@ -65,7 +66,7 @@ bool sees(const Operation& reader, const Operation& writer) {
   return seen.find(writer.argument) != std::string_view::npos;
 }
 
-bool looks(const Operation& each) {
+bool is_observer(const Operation& each) {
   return is_reader(each) || each.kind == Kind::cas;
 }
 
@@ -92,7 +93,7 @@ std::vector<Group> writers(const Operations& operations) {
   if (operations.empty()) return {};
   const Model model = model_of(operations.front().kind);
   if (model == Model::queue) return by_value(operations);
-  if (model == Model::lock) return by_holding(operations);
+  if (model == Model::lock) return by_critical_section(operations);
   std::vector<Group> all;
   for (std::size_t i = 0; i < operations.size(); ++i) {
     if (!is_reader(operations[i])) all.push_back({i});
@@ -104,7 +105,7 @@ bool are_unseen(const Operations& removed, const Operations& remaining) {
   const bool is_queue = !removed.empty() && model_of(removed.front().kind) == Model::queue;
   if (is_queue) return true;  // a value is removed completely, and an empty queue stays empty
   Operations observers;
-  std::ranges::copy_if(remaining, std::back_inserter(observers), looks);
+  std::ranges::copy_if(remaining, std::back_inserter(observers), is_observer);
   return std::ranges::none_of(removed, [&](const Operation& gone) {
     return !is_reader(gone) &&
            std::ranges::any_of(observers, [&](const Operation& each) { return sees(each, gone); });

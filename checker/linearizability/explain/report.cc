@@ -21,7 +21,7 @@ std::string object_text(const History& history, const std::string& object, Model
   return fmt::format("{} \"{}\"", name, object);
 }
 
-std::string who(const Operation& operation, const History& history) {
+std::string origin_text(const Operation& operation, const History& history) {
   return fmt::format("client {}, {} {}", operation.client, history.unit, operation.line);
 }
 
@@ -29,18 +29,19 @@ std::string who(const Operation& operation, const History& history) {
 /// does not fit.
 class ExplanationWriter {
  public:
-  ExplanationWriter(const Violation& violation, const History& history, const Explanation& way)
+  ExplanationWriter(const Violation& violation, const History& history,
+                    const Explanation& explanation)
       : operations_(violation.operations),
         last_(violation.operations[violation.found.unexplained]),
         history_(history),
-        way_(way),
+        explanation_(explanation),
         contents_(initial_contents(model_of(last_.kind))) {}
 
   std::string text() {
     write_steps();
     line(2, contents_text(model_of(last_.kind), contents_));
     line(2, why_not(last_, contents_));
-    for (const std::size_t next : way_.pending) write_next(operations_[next]);
+    for (const std::size_t next : explanation_.pending) write_next(operations_[next]);
     return std::move(text_);
   }
 
@@ -50,15 +51,16 @@ class ExplanationWriter {
   }
 
   void write_steps() {
-    const std::size_t count = way_.order.size();
+    const std::size_t count = explanation_.order.size();
     if (count > max_steps) {
       line(2, fmt::format("{} operations, then", count - max_steps));
     }
     for (std::size_t i = 0; i < count; ++i) {
-      const Operation& each = operations_[way_.order[i]];
+      const Operation& each = operations_[explanation_.order[i]];
       take_effect(each, contents_);
       if (i + max_steps < count) continue;
-      line(2, fmt::format("{} {} ({})", call_text(each), outcome_text(each), who(each, history_)));
+      line(2, fmt::format("{} {} ({})", call_text(each), outcome_text(each),
+                          origin_text(each, history_)));
     }
   }
 
@@ -69,13 +71,14 @@ class ExplanationWriter {
     take_effect(next, after);
     const std::string problem = why_not(last_, after);
     if (after == contents_ || problem.empty()) return;
-    line(2, fmt::format("after {} ({}): {}", call_text(next), who(next, history_), problem));
+    line(2,
+         fmt::format("after {} ({}): {}", call_text(next), origin_text(next, history_), problem));
   }
 
   const Operations& operations_;
   const Operation& last_;
   const History& history_;
-  const Explanation& way_;
+  const Explanation& explanation_;
   Contents contents_;
   std::string text_;
 };
@@ -87,15 +90,15 @@ std::string sentence_of(const Violation& violation, const History& history,
   const Operation& last = violation.operations[violation.found.unexplained];
   return fmt::format("{} of {} {}, which nothing explains ({})", call_text(last),
                      object_text(history, object, model_of(last.kind)), outcome_text(last),
-                     who(last, history));
+                     origin_text(last, history));
 }
 
 std::string explanations_of(const Violation& violation, const History& history) {
   std::string text;
   std::size_t number = 0;
-  for (const Explanation& way : violation.found.explanations) {
+  for (const Explanation& explanation : violation.found.explanations) {
     fmt::format_to(std::back_inserter(text), "  {}.\n{}", ++number,
-                   ExplanationWriter(violation, history, way).text());
+                   ExplanationWriter(violation, history, explanation).text());
   }
   return text;
 }

@@ -13,18 +13,18 @@ namespace {
 
 using Verdict = Linearizability::Verdict;
 
-struct BudgetHasEnded {};
+struct BudgetExhausted {};
 
-class Shrinking {
+class Shrinker {
  public:
-  Shrinking(const Violation& violation, std::uint64_t budget) : budget_(budget) {
+  Shrinker(const Violation& violation, std::uint64_t budget) : budget_(budget) {
     result_.violation = violation;
   }
 
   Shrunk run() {
     try {
-      while (makes_it_smaller()) continue;
-    } catch (const BudgetHasEnded&) {
+      while (shrink_once()) continue;
+    } catch (const BudgetExhausted&) {
       result_.is_finished = false;
     }
     return std::move(result_);
@@ -33,7 +33,7 @@ class Shrinking {
  private:
   const Operations& current() const { return result_.violation.operations; }
 
-  bool makes_it_smaller() {
+  bool shrink_once() {
     const std::size_t before = current().size();
     remove(readers(current()));
     remove(writers(current()));
@@ -42,17 +42,17 @@ class Shrinking {
   }
 
   /// Counts an attempt as at least one state for each operation.
-  void pay(std::size_t operations) {
+  void charge(std::size_t operations) {
     result_.visited += operations;
-    if (result_.visited >= budget_) throw BudgetHasEnded();
+    if (result_.visited >= budget_) throw BudgetExhausted();
   }
 
-  /// If `some` are a violation, too, keeps them and returns true.
-  bool is_violated(Operations some) {
-    Linearizability found = check_linearizability(some, budget_ - result_.visited);
+  /// If `subset` are a violation, too, keeps them and returns true.
+  bool is_violated(Operations subset) {
+    Linearizability found = check_linearizability(subset, budget_ - result_.visited);
     result_.visited += found.visited;
     if (found.verdict != Verdict::no) return false;
-    result_.violation = {std::move(some), std::move(found)};
+    result_.violation = {std::move(subset), std::move(found)};
     return true;
   }
 
@@ -67,15 +67,15 @@ class Shrinking {
     std::vector<std::size_t> numbers(groups.size());
     std::iota(numbers.begin(), numbers.end(), std::size_t{0});
     ddmin<std::size_t>(numbers, [&](const std::vector<std::size_t>& kept) {
-      pay(all.size());
+      charge(all.size());
       Group gone;
       for (std::size_t i = 0; i < groups.size(); ++i) {
         if (std::ranges::binary_search(kept, i)) continue;
         gone.insert(gone.end(), groups[i].begin(), groups[i].end());
       }
       if (gone.empty()) return true;
-      auto some = without(all, gone);
-      return some && is_violated(std::move(*some));
+      auto subset = without(all, gone);
+      return subset && is_violated(std::move(*subset));
     });
   }
 
@@ -105,7 +105,7 @@ class Shrinking {
 }  // namespace
 
 Shrunk shrink(const Violation& violation, std::uint64_t budget) {
-  return Shrinking(violation, budget).run();
+  return Shrinker(violation, budget).run();
 }
 
 }  // namespace octet::checker

@@ -14,13 +14,13 @@ namespace octet::checker {
 using Writers = std::unordered_map<std::string_view, std::size_t>;
 Writers writers_of_unique_pieces(const Operations& operations);
 
-/// Calls `take` with each piece of a value that ends with this character, and with the rest after
+/// Calls `visit` with each piece of a value that ends with this character, and with the rest after
 /// the last one.
-template <class Take>
-void for_each_piece(std::string_view value, char end, const Take& take) {
+template <class Visit>
+void for_each_piece(std::string_view value, char end, const Visit& visit) {
   while (!value.empty()) {
     const std::size_t size = std::min(value.find(end), value.size() - 1) + 1;
-    take(value.substr(0, size));
+    visit(value.substr(0, size));
     value.remove_prefix(size);
   }
 }

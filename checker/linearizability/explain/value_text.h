@@ -11,7 +11,6 @@ namespace octet::checker {
 std::string short_text(std::string_view value);
 
 /// Two values, cut to the part where they differ: ..."x 4 y" and ..."x 4 yx 5 y".
-std::pair<std::string, std::string> short_where_they_differ(std::string_view one,
-                                                            std::string_view other);
+std::pair<std::string, std::string> diff_excerpts(std::string_view one, std::string_view other);
 
 }  // namespace octet::checker

@@ -8,14 +8,14 @@ namespace {
 using Verdict = Linearizability::Verdict;
 
 /// The operations up to that moment.
-Operations until(const Operations& operations, std::size_t last) {
-  Operations some;
+Operations prefix_until(const Operations& operations, std::size_t last) {
+  Operations prefix;
   for (Operation each : operations) {
     if (each.called > last) continue;
     if (each.returned > last) each.returned = Operation::never;
-    some.push_back(each);
+    prefix.push_back(each);
   }
-  return some;
+  return prefix;
 }
 
 std::vector<std::size_t> returns_from(const Operations& operations, std::size_t first) {
@@ -34,25 +34,25 @@ Violation first_violation(const Operations& operations, const Linearizability& f
   const auto returns = returns_from(operations, operations[found.unexplained].returned);
   Violation best{operations, found};
   const auto is_violated = [&](std::size_t position) {
-    Operations some = until(operations, returns[position]);
-    Linearizability result = check_linearizability(some, budget);
+    Operations prefix = prefix_until(operations, returns[position]);
+    Linearizability result = check_linearizability(prefix, budget);
     if (result.verdict != Verdict::no) return false;
-    best = {std::move(some), std::move(result)};
+    best = {std::move(prefix), std::move(result)};
     return true;
   };
   // A longer history stays violated. The position we look for is usually the first, or close to it.
-  std::size_t fine = 0;  // number of returns without a violation
+  std::size_t valid_count = 0;  // number of returns without a violation
   std::size_t step = 1;
-  while (fine + step <= returns.size() && !is_violated(fine + step - 1)) {
-    fine += step;
+  while (valid_count + step <= returns.size() && !is_violated(valid_count + step - 1)) {
+    valid_count += step;
     step *= 2;
   }
-  for (std::size_t end = std::min(fine + step, returns.size()); fine + 1 < end;) {
-    const std::size_t middle = fine + (end - fine) / 2;
+  for (std::size_t end = std::min(valid_count + step, returns.size()); valid_count + 1 < end;) {
+    const std::size_t middle = valid_count + (end - valid_count) / 2;
     if (is_violated(middle - 1)) {
       end = middle;
     } else {
-      fine = middle;
+      valid_count = middle;
     }
   }
   return best;

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <limits>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "checker/linearizability/explain/timeline.h"
 #include "checker/linearizability/formats/vocabulary.h"
@@ -27,19 +27,17 @@ std::uint64_t number(const json& value, const char* name) {
 
 std::uint32_t client_of(const json& fields) {
   const std::uint64_t client = number(field(fields, "client"), "client");
-  if (client <= std::numeric_limits<std::uint32_t>::max()) {
-    return static_cast<std::uint32_t>(client);
-  }
+  if (std::in_range<std::uint32_t>(client)) return static_cast<std::uint32_t>(client);
   throw ParseError("\"client\" is below 2^32");
 }
 
-std::string word(const json& value, const char* name) {
+std::string string_of(const json& value, const char* name) {
   if (value.is_string()) return value.get<std::string>();
   throw ParseError(fmt::format("\"{}\" is no string", name));
 }
 
 Outcome outcome_of(const json& fields) {
-  const std::string name = word(field(fields, "outcome"), "outcome");
+  const std::string name = string_of(field(fields, "outcome"), "outcome");
   const Outcome outcome = trace::outcome_of(name);
   if (name == trace::name_of(outcome)) return outcome;
   throw ParseError(fmt::format("\"{}\" is no outcome; there are ok, failed and unknown", name));
@@ -63,9 +61,9 @@ std::optional<TimedOperation> timed_operation(const json& fields, std::size_t li
   if (fields.contains("return")) timed.end = moment(fields, "return", 1);
   timed.is_known = outcome == Outcome::ok && timed.end;
   const json result = fields.value("result", json::object());
-  timed.keyed =
-      parse_operation(word(field(fields, "op"), "op"), fields.value("arguments", json::object()),
-                      timed.is_known ? &result : nullptr, history.texts);
+  timed.keyed = parse_operation(string_of(field(fields, "op"), "op"),
+                                fields.value("arguments", json::object()),
+                                timed.is_known ? &result : nullptr, history.texts);
   timed.keyed.operation.client = client_of(fields);
   timed.keyed.operation.line = line;
   return timed;
@@ -80,10 +78,10 @@ class JsonReader {
     while (!is_finished_ && !rest_.empty()) read_line(next());
     if (!is_finished_) {
       throw ParseError(fmt::format(
-          "the history ends after line {}, without its last line: it was cut off", number_));
+          "the history ends after line {}, without its last line: it was cut off", line_number_));
     }
     if (rest_.find_first_not_of("\r\n") != std::string_view::npos) {
-      throw ParseError(fmt::format("line {} is behind the end", number_ + 1));
+      throw ParseError(fmt::format("line {} is behind the end", line_number_ + 1));
     }
     add_in_order(std::move(all_), history_);
     return std::move(history_);
@@ -93,10 +91,10 @@ class JsonReader {
   json next() {
     const std::string_view line = rest_.substr(0, rest_.find('\n'));
     rest_.remove_prefix(std::min(rest_.size(), line.size() + 1));
-    ++number_;
+    ++line_number_;
     json fields = json::parse(line, nullptr, false);
     if (fields.is_object()) return fields;
-    throw ParseError(fmt::format("line {} is no JSON object; was the file cut off?", number_));
+    throw ParseError(fmt::format("line {} is no JSON object; was the file cut off?", line_number_));
   }
 
   void read_head() {
@@ -111,10 +109,10 @@ class JsonReader {
     if (fields.contains("operations")) return end(fields["operations"]);
     ++count_;
     try {
-      if (auto timed = timed_operation(fields, number_, history_))
+      if (auto timed = timed_operation(fields, line_number_, history_))
         all_.push_back(std::move(*timed));
     } catch (const ParseError& error) {
-      throw ParseError(fmt::format("line {}: {}", number_, error.what()));
+      throw ParseError(fmt::format("line {}: {}", line_number_, error.what()));
     }
   }
 
@@ -125,7 +123,7 @@ class JsonReader {
   }
 
   std::string_view rest_;
-  std::size_t number_ = 0;
+  std::size_t line_number_ = 0;
   std::size_t count_ = 0;
   bool is_finished_ = false;
   std::vector<TimedOperation> all_;

@@ -14,8 +14,6 @@
 namespace octet::checker {
 namespace {
 
-using checker::Form;
-using checker::FormReader;
 using Kind = Operation::Kind;
 
 bool is_plain(const Form& form) {
@@ -94,7 +92,7 @@ class TextReader {
       begin(entries.offset());
       const bool is_end = is_in_brackets && entries.leave_list();
       if (!is_end) {
-        take(next(entries));
+        add_entry(next(entries));
       } else if (entries.has_next()) {
         fail("the history has ended, but more follows");
       }
@@ -134,7 +132,7 @@ class TextReader {
         "the file cut off?");
   }
 
-  void take(Entry entry) {
+  void add_entry(Entry entry) {
     std::uint64_t process = 0;
     const std::string_view name = entry.process.text;
     const char* const end = name.data() + name.size();
@@ -148,7 +146,7 @@ class TextReader {
     }
     Operation& operation = end_of(process, kind, entry);
     if (type == "fail") operation.called = failed;
-    if (type == "ok") give_back(operation, entry.value);
+    if (type == "ok") complete(operation, entry.value);
   }
 
   Kind kind_of(std::string_view function) const {
@@ -183,17 +181,17 @@ class TextReader {
       fail(fmt::format("process {} calls while its operation of line {} is still in flight",
                        process, operations_[open->second].second.line));
     }
-    Operation made{.client = process, .kind = kind, .called = count_, .line = line_};
+    Operation invoked{.client = process, .kind = kind, .called = count_, .line = line_};
     if (kind == Kind::cas) {
       const auto pair = pair_of(entry.value);
       if (!pair) fail("cas needs a value such as [1 2]: the expected one and the new one");
-      made.expected = to_value(pair->first);
-      made.argument = to_value(pair->second);
-    } else if (made.only_stores()) {
+      invoked.expected = to_value(pair->first);
+      invoked.argument = to_value(pair->second);
+    } else if (invoked.only_stores()) {
       if (entry.value.kind == Form::Kind::nil) fail(fmt::format("{} needs a value", name_of(kind)));
-      made.argument = to_value(entry.value);
+      invoked.argument = to_value(entry.value);
     }
-    operations_.emplace_back(to_value(entry.key.value_or(Form())), made);
+    operations_.emplace_back(to_value(entry.key.value_or(Form())), invoked);
   }
 
   /// The operation that ends with this entry.
@@ -210,7 +208,7 @@ class TextReader {
     return operation;
   }
 
-  void give_back(Operation& operation, const Form& value) {
+  void complete(Operation& operation, const Form& value) {
     operation.returned = count_;
     if (operation.only_reads() || operation.kind == Kind::dequeue) {
       operation.result = to_value(value);

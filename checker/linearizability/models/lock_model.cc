@@ -14,7 +14,7 @@ LockModel::LockModel(const Operations& operations) : operations_(operations) {
   }
 }
 
-bool LockModel::helps(std::size_t operation) const {
+bool LockModel::enables_others(std::size_t operation) const {
   return operations_[operation].may_succeed();
 }
 
@@ -29,13 +29,13 @@ std::optional<LockModel::State> LockModel::after(State state, std::size_t operat
   const State holder = held_by(each.client);
   if (each.kind == Kind::release) return state == holder ? std::optional(free) : std::nullopt;
   if (state != free || !each.may_succeed()) return std::nullopt;
-  return seen_from(holder, now);
+  return canonicalize(holder, now);
 }
 
-LockModel::State LockModel::seen_from(State state, std::size_t now) const {
-  if (state == free || state == kept) return state;
+LockModel::State LockModel::canonicalize(State state, std::size_t now) const {
+  if (state == free || state == held_forever) return state;
   const auto last = last_release_.find(state);
-  return last == last_release_.end() || last->second < now ? kept : state;
+  return last == last_release_.end() || last->second < now ? held_forever : state;
 }
 
 }  // namespace octet::checker

@@ -16,16 +16,16 @@ class LockModel {
   explicit LockModel(const Operations& operations);
 
   static std::size_t hash(State state) { return state * 0xbf58476d1ce4e5b9; }
-  bool helps(std::size_t operation) const;
+  bool enables_others(std::size_t operation) const;
   bool changes_nothing(State state, std::size_t operation) const;
   std::optional<State> after(State state, std::size_t operation, std::size_t now) const;
-  State seen_from(State state, std::size_t now) const;
+  State canonicalize(State state, std::size_t now) const;
   bool overwrites(std::size_t) const { return false; }
   bool may_be_overwritten(std::size_t) const { return false; }
 
  private:
   static constexpr State free = 0;
-  static constexpr State kept = ~State{0};
+  static constexpr State held_forever = ~State{0};
   static State held_by(std::uint64_t client) { return client + 1; }
 
   const Operations& operations_;

@@ -9,7 +9,7 @@ using Kind = Operation::Kind;
 
 namespace {
 
-bool gets(const Operation& each) {
+bool dequeues_value(const Operation& each) {
   return each.kind == Kind::dequeue && each.is_known() && each.succeeded;
 }
 
@@ -20,12 +20,12 @@ QueueModel::QueueModel(const Operations& operations) : operations_(operations) {
   for (std::size_t i = 0; i < operations_.size(); ++i) {
     const Operation& each = operations_[i];
     has_open_dequeue_ |= each.kind == Kind::dequeue && !each.is_known();
-    if (each.kind == Kind::dequeue && !gets(each)) {
+    if (each.kind == Kind::dequeue && !dequeues_value(each)) {
       value_.push_back(never_dequeued);
       continue;
     }
     const auto number = static_cast<char32_t>(values_.size());
-    const std::string_view text = gets(each) ? each.result : each.argument;
+    const std::string_view text = dequeues_value(each) ? each.result : each.argument;
     const auto [value, is_new] = numbers.emplace(text, number);
     if (is_new) values_.emplace_back();
     value_.push_back(value->second);
@@ -36,7 +36,7 @@ QueueModel::QueueModel(const Operations& operations) : operations_(operations) {
 
 void QueueModel::count(std::size_t operation) {
   Value& value = values_[value_[operation]];
-  if (!gets(operations_[operation])) {
+  if (!dequeues_value(operations_[operation])) {
     ++value.enqueues;
     return;
   }
@@ -49,7 +49,7 @@ void QueueModel::find_times() {
   const std::size_t last = last_to_return(operations_);
   for (std::size_t i = 0; i < operations_.size(); ++i) {
     Value& value = values_[value_[i]];
-    if (!gets(operations_[i]) || i == last) continue;
+    if (!dequeues_value(operations_[i]) || i == last) continue;
     ++value.needed;
     if (value.enqueues != 1 || value.dequeues != 1) continue;
     value.from = operations_[i].called;
@@ -64,7 +64,7 @@ bool QueueModel::is_never_dequeued(std::size_t operation) const {
          values_[value_[operation]].dequeues == 0;
 }
 
-bool QueueModel::helps(std::size_t operation) const {
+bool QueueModel::enables_others(std::size_t operation) const {
   const Operation& each = operations_[operation];
   return each.kind == Kind::dequeue ? each.may_succeed() : values_[value_[operation]].dequeues > 0;
 }
@@ -76,7 +76,7 @@ bool QueueModel::changes_nothing(const State& state, std::size_t operation) cons
 }
 
 /// Whether the value may stand behind the others: its dequeue must not return before theirs begin.
-bool QueueModel::leaves_in_time(const State& before, char32_t value) const {
+bool QueueModel::keeps_fifo_order(const State& before, char32_t value) const {
   return std::ranges::none_of(
       before, [&](char32_t other) { return values_[value].until < values_[other].from; });
 }
@@ -86,8 +86,8 @@ std::optional<QueueModel::State> QueueModel::after(const State& state, std::size
   const Operation& each = operations_[operation];
   const char32_t value = value_[operation];
   if (each.kind == Kind::enqueue) {
-    if (!leaves_in_time(state, value)) return std::nullopt;
-    return seen_from(state + value, now);
+    if (!keeps_fifo_order(state, value)) return std::nullopt;
+    return canonicalize(state + value, now);
   }
   if (state.empty() || !each.may_succeed()) return std::nullopt;
   const Value& first = values_[state[0]];
@@ -96,7 +96,7 @@ std::optional<QueueModel::State> QueueModel::after(const State& state, std::size
   return state.substr(1);
 }
 
-QueueModel::State QueueModel::seen_from(State state, std::size_t now) const {
+QueueModel::State QueueModel::canonicalize(State state, std::size_t now) const {
   for (char32_t& value : state) {
     if (values_[value].last_returned < now) value = never_dequeued;
   }

@@ -19,10 +19,10 @@ class QueueModel {
   explicit QueueModel(const Operations& operations);
 
   static std::size_t hash(const State& state) { return std::hash<State>()(state); }
-  bool helps(std::size_t operation) const;
+  bool enables_others(std::size_t operation) const;
   bool changes_nothing(const State& state, std::size_t operation) const;
   std::optional<State> after(const State& state, std::size_t operation, std::size_t now) const;
-  State seen_from(State state, std::size_t now) const;
+  State canonicalize(State state, std::size_t now) const;
   bool overwrites(std::size_t) const { return false; }
   bool may_be_overwritten(std::size_t) const { return false; }
 
@@ -43,7 +43,7 @@ class QueueModel {
   void count(std::size_t operation);
   void find_times();
   bool is_never_dequeued(std::size_t operation) const;
-  bool leaves_in_time(const State& before, char32_t value) const;
+  bool keeps_fifo_order(const State& before, char32_t value) const;
 
   const Operations& operations_;
   std::vector<char32_t> value_;    // the number of each operation's value

@@ -11,7 +11,7 @@ using Kind = Operation::Kind;
 
 std::string why_not_read(const Operation& operation, const std::string& value) {
   if (operation.result == value) return "";
-  const auto [got, is] = short_where_they_differ(operation.result, value);
+  const auto [got, is] = diff_excerpts(operation.result, value);
   return fmt::format("{} returned {} but the value is {}", name_of(operation.kind), got, is);
 }
 
@@ -20,7 +20,7 @@ std::string why_not_cas(const Operation& operation, const std::string& value) {
   if (!operation.succeeded) {
     return fmt::format("cas did not swap but the value is {} as it expected", short_text(value));
   }
-  const auto [expected, is] = short_where_they_differ(operation.expected, value);
+  const auto [expected, is] = diff_excerpts(operation.expected, value);
   return fmt::format("cas expected {} and swapped but the value is {}", expected, is);
 }
 
@@ -34,7 +34,7 @@ std::string why_not_dequeue(const Operation& operation, const Contents& contents
     return fmt::format("dequeue returned {} but the queue is empty", short_text(operation.result));
   }
   if (contents.front() == operation.result) return "";
-  const auto [got, first] = short_where_they_differ(operation.result, contents.front());
+  const auto [got, first] = diff_excerpts(operation.result, contents.front());
   return fmt::format("dequeue returned {} but the first is {}", got, first);
 }
 

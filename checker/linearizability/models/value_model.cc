@@ -14,10 +14,10 @@ ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
     const Operation& each = operations_[i];
     if (each.only_reads() && !each.is_known()) continue;  // its result is unknown
     if (each.only_reads() || each.kind == Kind::cas) {
-      trie_.add(seen(each), each.returned, shows(each) && i != last);
+      trie_.add(seen(each), each.returned, proves_value(each) && i != last);
     }
   }
-  find_what_is_shown(last);
+  find_observed_writes(last);
   for (const Operation& each : operations_) seen_.push_back(trie_.walk(0, seen(each)));
 }
 
@@ -28,7 +28,7 @@ bool ValueModel::writes(const Operation& operation) {
 }
 
 /// Whether the operation proves what the value was.
-bool ValueModel::shows(const Operation& operation) {
+bool ValueModel::proves_value(const Operation& operation) {
   if (!operation.is_known()) return false;
   return operation.only_reads() || (operation.kind == Kind::cas && operation.succeeded);
 }
@@ -38,46 +38,50 @@ std::string_view ValueModel::seen(const Operation& operation) {
   return operation.only_reads() ? operation.result : operation.expected;
 }
 
-void ValueModel::find_what_is_shown(std::size_t last) {
-  shown_.resize(operations_.size(), Shown::maybe);
-  has_other_cas_ = std::ranges::any_of(
-      operations_, [](const Operation& each) { return each.kind == Kind::cas && !shows(each); });
+void ValueModel::find_observed_writes(std::size_t last) {
+  observed_.resize(operations_.size(), Observed::maybe);
+  has_other_cas_ = std::ranges::any_of(operations_, [](const Operation& each) {
+    return each.kind == Kind::cas && !proves_value(each);
+  });
   const Writers writers = writers_of_unique_pieces(operations_);
   if (writers.empty()) return;
-  for (const auto& [text, writer] : writers) shown_[writer] = Shown::never;
-  const auto raise = [&](std::string_view piece, Shown shown) {
+  for (const auto& [text, writer] : writers) observed_[writer] = Observed::never;
+  const auto raise = [&](std::string_view piece, Observed observed) {
     const auto writer = writers.find(piece);
-    if (writer != writers.end()) shown_[writer->second] = std::max(shown_[writer->second], shown);
+    if (writer != writers.end())
+      observed_[writer->second] = std::max(observed_[writer->second], observed);
   };
   const char end = writers.begin()->first.back();
-  trie_.for_each_shown_piece(end, [&](std::string_view piece) { raise(piece, Shown::surely); });
-  if (last == operations_.size() || !shows(operations_[last])) return;
+  trie_.for_each_observed_piece(end,
+                                [&](std::string_view piece) { raise(piece, Observed::surely); });
+  if (last == operations_.size() || !proves_value(operations_[last])) return;
   for_each_piece(seen(operations_[last]), end,
-                 [&](std::string_view piece) { raise(piece, Shown::maybe); });
+                 [&](std::string_view piece) { raise(piece, Observed::maybe); });
 }
 
 /// Whether an operation makes no difference: no other one sees its text. If a cas did not swap or
 /// is unknown, every write can make a difference to it.
-bool ValueModel::is_idle(std::size_t operation) const {
-  return shown_[operation] == Shown::never && !has_other_cas_;
+bool ValueModel::is_unobservable(std::size_t operation) const {
+  return observed_[operation] == Observed::never && !has_other_cas_;
 }
 
-bool ValueModel::helps(std::size_t operation) const {
+bool ValueModel::enables_others(std::size_t operation) const {
   const Operation& each = operations_[operation];
   const bool needs_a_value = each.kind == Kind::cas && each.is_known();
-  return writes(each) && (needs_a_value || !is_idle(operation));
+  return writes(each) && (needs_a_value || !is_unobservable(operation));
 }
 
 bool ValueModel::may_be_overwritten(std::size_t operation) const {
   const Operation& each = operations_[operation];
-  return (each.only_writes() || each.kind == Kind::append) && shown_[operation] != Shown::surely;
+  return (each.only_writes() || each.kind == Kind::append) &&
+         observed_[operation] != Observed::surely;
 }
 
 bool ValueModel::changes_nothing(State state, std::size_t index) const {
   const Operation& operation = operations_[index];
   if (operation.only_reads()) return state == seen_[index];
   if (!writes(operation)) return state != seen_[index];
-  if (!is_idle(index) || state != ValueTrie::unseen) return false;
+  if (!is_unobservable(index) || state != ValueTrie::unseen) return false;
   if (operation.kind == Kind::append) return true;
   return operation.only_writes() &&
          trie_.walk(ValueTrie::empty, operation.argument) == ValueTrie::unseen;
@@ -91,7 +95,7 @@ std::optional<ValueModel::State> ValueModel::after(State state, std::size_t inde
   const State base = operation.kind == Kind::append ? state : ValueTrie::empty;
   const State next = trie_.at(trie_.walk(base, operation.argument), now);
   // An operation sees this write, and after this step it could not.
-  if (shown_[index] == Shown::surely && next == ValueTrie::unseen) return std::nullopt;
+  if (observed_[index] == Observed::surely && next == ValueTrie::unseen) return std::nullopt;
   return next;
 }
 

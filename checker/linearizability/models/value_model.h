@@ -18,29 +18,29 @@ class ValueModel {
   explicit ValueModel(const Operations& operations);
 
   static std::size_t hash(State state) { return state * 0xbf58476d1ce4e5b9; }
-  bool helps(std::size_t operation) const;
+  bool enables_others(std::size_t operation) const;
   bool changes_nothing(State state, std::size_t operation) const;
   std::optional<State> after(State state, std::size_t operation, std::size_t now) const;
-  State seen_from(State state, std::size_t now) const { return trie_.at(state, now); }
+  State canonicalize(State state, std::size_t now) const { return trie_.at(state, now); }
   bool overwrites(std::size_t operation) const { return operations_[operation].only_writes(); }
   bool may_be_overwritten(std::size_t operation) const;
 
  private:
   static bool writes(const Operation& operation);
-  static bool shows(const Operation& operation);
+  static bool proves_value(const Operation& operation);
   static std::string_view seen(const Operation& operation);
-  void find_what_is_shown(std::size_t last);
-  bool is_idle(std::size_t operation) const;
+  void find_observed_writes(std::size_t last);
+  bool is_unobservable(std::size_t operation) const;
 
   /// Whether an operation returns a value that contains the text of a write. The result of the last
   /// return counts as "maybe", because the search must not use it before.
-  enum class Shown : std::uint8_t { never, maybe, surely };
+  enum class Observed : std::uint8_t { never, maybe, surely };
 
   const Operations& operations_;
   ValueTrie trie_;
-  std::vector<State> seen_;     // the value that each operation sees
-  std::vector<Shown> shown_;    // for each operation, whether its write is seen
-  bool has_other_cas_ = false;  // whether a cas did not swap or is unknown
+  std::vector<State> seen_;         // the value that each operation sees
+  std::vector<Observed> observed_;  // for each operation, whether its write is seen
+  bool has_other_cas_ = false;      // whether a cas did not swap or is unknown
 };
 
 }  // namespace octet::checker

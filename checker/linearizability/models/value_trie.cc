@@ -6,21 +6,18 @@ namespace octet::checker {
 namespace {
 
 // A position is a node, and an offset on the edge that leads to it.
-constexpr ValueTrie::Position position_of(std::uint32_t node, std::size_t along) {
-  return ValueTrie::Position{node} << 32 | along;
+constexpr ValueTrie::Position position_of(std::uint32_t node, std::size_t edge_offset) {
+  return ValueTrie::Position{node} << 32 | edge_offset;
 }
 constexpr std::uint32_t node_of(ValueTrie::Position position) {
   return static_cast<std::uint32_t>(position >> 32);
 }
-constexpr std::size_t along(ValueTrie::Position position) {
+constexpr std::size_t edge_offset(ValueTrie::Position position) {
   return position & 0xffffffffU;
 }
 
 std::size_t common_length(std::string_view one, std::string_view other) {
-  const std::size_t max = std::min(one.size(), other.size());
-  const auto differ =
-      std::mismatch(one.begin(), one.begin() + static_cast<std::ptrdiff_t>(max), other.begin());
-  return static_cast<std::size_t>(differ.first - one.begin());
+  return static_cast<std::size_t>(std::ranges::mismatch(one, other).in1 - one.begin());
 }
 
 }  // namespace
@@ -32,7 +29,7 @@ std::uint32_t ValueTrie::child(std::uint32_t node, char first) const {
   return 0;  // there is no such child; 0 is the root
 }
 
-std::uint32_t ValueTrie::grow(std::uint32_t node, std::string_view edge) {
+std::uint32_t ValueTrie::add_leaf(std::uint32_t node, std::string_view edge) {
   const auto below = static_cast<std::uint32_t>(nodes_.size());
   nodes_[node].children.emplace_back(edge.front(), below);
   nodes_.push_back({.edge = edge, .parent = node});
@@ -54,16 +51,16 @@ std::uint32_t ValueTrie::split(std::uint32_t node, std::size_t at) {
   return middle;
 }
 
-void ValueTrie::add(std::string_view value, std::size_t returned, bool is_shown) {
+void ValueTrie::add(std::string_view value, std::size_t returned, bool is_observed) {
   std::uint32_t node = 0;
   const auto pass = [&] {
     nodes_[node].last_returned = std::max(nodes_[node].last_returned, returned);
-    nodes_[node].is_shown |= is_shown;
+    nodes_[node].is_observed |= is_observed;
   };
   pass();
   while (!value.empty()) {
     std::uint32_t next = child(node, value.front());
-    if (next == 0) next = grow(node, value);
+    if (next == 0) next = add_leaf(node, value);
     const std::size_t common = common_length(nodes_[next].edge, value);
     node = common < nodes_[next].edge.size() ? split(next, common) : next;
     value.remove_prefix(common);
@@ -74,7 +71,7 @@ void ValueTrie::add(std::string_view value, std::size_t returned, bool is_shown)
 ValueTrie::Position ValueTrie::walk(Position from, std::string_view text) const {
   if (from == unseen) return unseen;
   std::uint32_t node = node_of(from);
-  std::size_t done = along(from);
+  std::size_t done = edge_offset(from);
   while (!text.empty()) {
     if (done == nodes_[node].edge.size()) {
       node = child(node, text.front());

@@ -5,7 +5,7 @@
 namespace octet::checker {
 namespace {
 
-struct Attempt {
+struct Search {
   const Operations& operations;
   std::vector<bool> done = std::vector<bool>(operations.size());
 
@@ -24,7 +24,7 @@ struct Attempt {
     return true;
   }
 
-  bool goes_on(std::size_t next, Contents contents) {
+  bool try_next(std::size_t next, Contents contents) {
     if (!why_not(operations[next], contents).empty()) return false;
     take_effect(operations[next], contents);
     done[next] = true;
@@ -36,7 +36,7 @@ struct Attempt {
   bool succeeds(const Contents& contents) {
     if (all_known_are_done()) return true;
     for (std::size_t i = 0; i < operations.size(); ++i) {
-      if (!done[i] && may_be_next(i) && goes_on(i, contents)) return true;
+      if (!done[i] && may_be_next(i) && try_next(i, contents)) return true;
     }
     return false;
   }
@@ -46,19 +46,19 @@ struct Attempt {
 
 bool is_linearizable_by_brute_force(const Operations& operations) {
   return operations.empty() ||
-         Attempt{operations}.succeeds(initial_contents(model_of(operations.front().kind)));
+         Search{operations}.succeeds(initial_contents(model_of(operations.front().kind)));
 }
 
 bool is_linearization(const Operations& operations, const std::vector<std::size_t>& order) {
-  Attempt attempt{operations};
+  Search search{operations};
   Contents contents = initial_contents(model_of(operations.front().kind));
   for (const std::size_t next : order) {
-    if (attempt.done[next] || !attempt.may_be_next(next)) return false;
+    if (search.done[next] || !search.may_be_next(next)) return false;
     if (!why_not(operations[next], contents).empty()) return false;
     take_effect(operations[next], contents);
-    attempt.done[next] = true;
+    search.done[next] = true;
   }
-  return attempt.all_known_are_done();
+  return search.all_known_are_done();
 }
 
 }  // namespace octet::checker

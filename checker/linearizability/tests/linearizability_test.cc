@@ -17,13 +17,13 @@ void expect_the_verdicts_of_brute_force(Model model) {
     int bad = 0;
     constexpr int histories = 5'000;
     for (int seed = 0; seed < histories; ++seed) {
-      const RandomHistory made(model, static_cast<std::uint64_t>(seed), unique);
-      const bool expected = is_linearizable_by_brute_force(made.operations());
-      const Linearizability found = check_linearizability(made.operations());
+      const RandomHistory generated(model, static_cast<std::uint64_t>(seed), unique);
+      const bool expected = is_linearizable_by_brute_force(generated.operations());
+      const Linearizability found = check_linearizability(generated.operations());
       ASSERT_EQ(found.verdict, expected ? Verdict::yes : Verdict::no)
           << "seed " << seed << ", unique " << unique;
-      ASSERT_TRUE(!expected || made.operations().empty() ||
-                  is_linearization(made.operations(), found.explanations.at(0).order))
+      ASSERT_TRUE(!expected || generated.operations().empty() ||
+                  is_linearization(generated.operations(), found.explanations.at(0).order))
           << "seed " << seed << ", unique " << unique;
       bad += expected ? 0 : 1;
     }
@@ -134,10 +134,10 @@ TEST(Linearizability, DifferentWritesOfUnknownOutcomeCostLittle) {
 TEST(Linearizability, OfLongHistoriesWithManyUnknownOutcomesCostsLittle) {
   for (const Model model : {Model::value, Model::lock}) {
     for (std::uint64_t seed = 0; seed < 13; ++seed) {
-      const RandomHistory made(model, seed, false, 300);
-      const Linearizability found = check_linearizability(made.operations(), 200'000);
+      const RandomHistory generated(model, seed, false, 300);
+      const Linearizability found = check_linearizability(generated.operations(), 200'000);
       ASSERT_EQ(found.verdict, Verdict::yes) << "seed " << seed;
-      ASSERT_TRUE(is_linearization(made.operations(), found.explanations.at(0).order));
+      ASSERT_TRUE(is_linearization(generated.operations(), found.explanations.at(0).order));
     }
   }
 }

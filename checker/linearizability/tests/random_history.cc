@@ -35,32 +35,33 @@ RandomHistory::RandomHistory(Model model, std::uint64_t seed, bool unique, std::
   failed_.resize(count);
   std::ranges::sort(effects);
   Contents contents = initial_contents(model);
-  for (const auto& [when, i] : effects) happen(when, i, contents);
+  for (const auto& [when, i] : effects) execute(when, i, contents);
   for (Operation& each : all_) {
     if (long_count == 0) corrupt(each);
   }
-  settle();
+  normalize();
 }
 
 std::string_view RandomHistory::text(std::size_t number) {
-  if (unique_) return keep("<" + std::to_string(number) + ">");
+  if (unique_) return intern("<" + std::to_string(number) + ">");
   const std::uint64_t length = 1 + random_.below(2);
-  return keep(std::string(length, static_cast<char>('a' + random_.below(2))));
+  return intern(std::string(length, static_cast<char>('a' + random_.below(2))));
 }
 
 Operation RandomHistory::draw(std::size_t number) {
-  Operation made{.client = random_.below(3), .kind = kinds_.at(random_.below(kinds_.size()))};
-  made.argument = text(number);
-  if (made.kind == Kind::cas) made.expected = random_.below(3) == 0 ? "" : text(random_.below(8));
-  return made;
+  Operation operation{.client = random_.below(3), .kind = kinds_.at(random_.below(kinds_.size()))};
+  operation.argument = text(number);
+  if (operation.kind == Kind::cas)
+    operation.expected = random_.below(3) == 0 ? "" : text(random_.below(8));
+  return operation;
 }
 
-void RandomHistory::happen(std::size_t when, std::size_t number, Contents& contents) {
+void RandomHistory::execute(std::size_t when, std::size_t number, Contents& contents) {
   Operation& each = all_[number];
   const std::uint64_t end = random_.below(10);
   failed_[number] = end == 0;
   if (end == 0) return;
-  if (each.kind == Kind::cas && random_.below(2) == 0) each.expected = keep(contents.front());
+  if (each.kind == Kind::cas && random_.below(2) == 0) each.expected = intern(contents.front());
   if (end > 2) {
     each.returned = when + 1 + random_.below(20);
     observe(each, contents);
@@ -73,14 +74,14 @@ void RandomHistory::observe(Operation& operation, const Contents& contents) {
   switch (operation.kind) {
     case Kind::get:
     case Kind::read:
-      operation.result = keep(contents.front());
+      operation.result = intern(contents.front());
       break;
     case Kind::cas:
       operation.succeeded = contents.front() == operation.expected;
       break;
     case Kind::dequeue:
       operation.succeeded = !contents.empty();
-      if (operation.succeeded) operation.result = keep(contents.front());
+      if (operation.succeeded) operation.result = intern(contents.front());
       break;
     case Kind::acquire:
       operation.succeeded = contents.empty();
@@ -109,7 +110,7 @@ void RandomHistory::corrupt(Operation& operation) {
 }
 
 /// Leaves out failed operations, and gives every call and return its own time.
-void RandomHistory::settle() {
+void RandomHistory::normalize() {
   Operations kept;
   for (std::size_t i = 0; i < all_.size(); ++i) {
     if (!failed_[i]) kept.push_back(all_[i]);

@@ -23,13 +23,13 @@ class RandomHistory {
   const Operations& operations() const { return all_; }
 
  private:
-  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
+  std::string_view intern(std::string text) { return texts_.emplace_back(std::move(text)); }
   std::string_view text(std::size_t number);
   Operation draw(std::size_t number);
-  void happen(std::size_t when, std::size_t number, Contents& contents);
+  void execute(std::size_t when, std::size_t number, Contents& contents);
   void observe(Operation& operation, const Contents& contents);
   void corrupt(Operation& operation);
-  void settle();
+  void normalize();
 
   Random random_;
   std::vector<Operation::Kind> kinds_;

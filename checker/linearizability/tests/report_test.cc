@@ -23,7 +23,7 @@ History history_of_steps(std::vector<Operation> steps) {
   return history;
 }
 
-std::string timed(const History& history) {
+std::string report_of(const History& history) {
   const CheckedHistory checked = check_history(history);
   const Violation violation = first_violation(history.objects.at(checked.object), checked.found);
   return sentence_of(violation, history, checked.object) + '\n' +
@@ -31,10 +31,10 @@ std::string timed(const History& history) {
 }
 
 TEST(Report, OfAStaleGet) {
-  EXPECT_EQ(timed(history_of_steps({{.client = 1, .kind = Kind::put, .argument = "a"},
-                                    {.client = 2, .kind = Kind::get, .result = "a"},
-                                    {.client = 1, .kind = Kind::append, .argument = "b"},
-                                    {.client = 2, .kind = Kind::get, .result = "a"}})),
+  EXPECT_EQ(report_of(history_of_steps({{.client = 1, .kind = Kind::put, .argument = "a"},
+                                        {.client = 2, .kind = Kind::get, .result = "a"},
+                                        {.client = 1, .kind = Kind::append, .argument = "b"},
+                                        {.client = 2, .kind = Kind::get, .result = "a"}})),
             "get of key \"x\" returned \"a\", which nothing explains (client 2, line 7)\n"
             "  1.\n"
             "    put \"a\" is done (client 1, line 1)\n"
@@ -55,7 +55,7 @@ TEST(Report, SaysWhyWhatIsPendingDoesNotHelp) {
   History history = history_of_steps({{.client = 1, .kind = Kind::enqueue, .argument = "a"},
                                       {.client = 2, .kind = Kind::dequeue, .result = "c"}});
   history.add("x", {.client = 3, .kind = Kind::enqueue, .called = 3, .argument = "c", .line = 9});
-  const std::string text = timed(history);
+  const std::string text = report_of(history);
   EXPECT_NE(text.find("in the queue: \"a\"\n    dequeue returned \"c\" but the first is \"a\"\n"),
             std::string::npos)
       << text;
@@ -67,16 +67,16 @@ TEST(Report, SaysWhyWhatIsPendingDoesNotHelp) {
 
 TEST(Report, BlamesTheDequeueAndNotTheEnqueueBeforeIt) {
   const std::string text =
-      timed(history_of_steps({{.client = 1, .kind = Kind::enqueue, .argument = "a"},
-                              {.client = 1, .kind = Kind::enqueue, .argument = "b"},
-                              {.client = 2, .kind = Kind::dequeue, .result = "b"},
-                              {.client = 2, .kind = Kind::dequeue, .result = "a"}}));
+      report_of(history_of_steps({{.client = 1, .kind = Kind::enqueue, .argument = "a"},
+                                  {.client = 1, .kind = Kind::enqueue, .argument = "b"},
+                                  {.client = 2, .kind = Kind::dequeue, .result = "b"},
+                                  {.client = 2, .kind = Kind::dequeue, .result = "a"}}));
   EXPECT_TRUE(text.starts_with("dequeue of queue \"x\" returned \"b\", which nothing explains"))
       << text;
 }
 
 TEST(Report, OfALockThatTwoHave) {
-  const std::string text = timed(history_of_steps(
+  const std::string text = report_of(history_of_steps(
       {{.client = 1, .kind = Kind::acquire}, {.client = 2, .kind = Kind::acquire}}));
   EXPECT_NE(text.find("acquire of lock \"x\" got the lock, which nothing explains"),
             std::string::npos)
@@ -88,7 +88,7 @@ TEST(ValueText, LongValuesAreCutToWhereTheyDiffer) {
   const std::string same(100, 's');
   EXPECT_EQ(short_text(same),
             "\"" + std::string(24, 's') + "\" ... \"" + std::string(24, 's') + "\" (100 bytes)");
-  const auto [one, other] = short_where_they_differ(same + "b", same);
+  const auto [one, other] = diff_excerpts(same + "b", same);
   EXPECT_EQ(one, "...\"" + std::string(24, 's') + "b\"");
   EXPECT_EQ(other, "...\"" + std::string(24, 's') + "\"");
 }

@@ -40,8 +40,8 @@ TEST_P(Removals, LeaveAGoodHistoryGood) {
   const auto [model, unique] = GetParam();
   int removed_writers = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    const RandomHistory made(model, seed, unique);
-    const Operations& all = made.operations();
+    const RandomHistory generated(model, seed, unique);
+    const Operations& all = generated.operations();
     if (!is_linearizable_by_brute_force(all)) continue;
     Random random(seed, "removals");
     const auto [no_readers, fewer] = split(all, members_of(readers(all), random));
@@ -61,13 +61,13 @@ INSTANTIATE_TEST_SUITE_P(OfEveryModel, Removals,
 TEST(Erasure, LeavesAGoodHistoryGood) {
   int erasures = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    const RandomHistory made(Model::value, seed, true);
-    if (!is_linearizable_by_brute_force(made.operations())) continue;
+    const RandomHistory generated(Model::value, seed, true);
+    if (!is_linearizable_by_brute_force(generated.operations())) continue;
     Random random(seed, "erasures");
-    const Group gone = members_of(erasable(made.operations()), random);
+    const Group gone = members_of(erasable(generated.operations()), random);
     if (gone.empty()) continue;
     std::deque<std::string> texts;
-    ASSERT_TRUE(is_linearizable_by_brute_force(erased(made.operations(), gone, texts)))
+    ASSERT_TRUE(is_linearizable_by_brute_force(erased(generated.operations(), gone, texts)))
         << "seed " << seed;
     ++erasures;
   }
@@ -77,10 +77,10 @@ TEST(Erasure, LeavesAGoodHistoryGood) {
 TEST(FirstViolation, IsTheFirstReturnThatThePastDoesNotExplain) {
   for (const Model model : {Model::value, Model::queue, Model::lock}) {
     for (std::uint64_t seed = 0; seed < histories; ++seed) {
-      const RandomHistory made(model, seed, true);
-      const Linearizability found = check_linearizability(made.operations());
+      const RandomHistory generated(model, seed, true);
+      const Linearizability found = check_linearizability(generated.operations());
       if (found.verdict != Verdict::no) continue;
-      const Violation violation = first_violation(made.operations(), found);
+      const Violation violation = first_violation(generated.operations(), found);
       ASSERT_FALSE(is_linearizable_by_brute_force(violation.operations)) << "seed " << seed;
       Operations before = violation.operations;
       const std::size_t last = last_to_return(before);
@@ -95,10 +95,10 @@ TEST(FirstViolation, IsTheFirstReturnThatThePastDoesNotExplain) {
 TEST(Shrink, KeepsAViolationWithTheSameLastReturn) {
   for (const Model model : {Model::value, Model::queue, Model::lock}) {
     for (std::uint64_t seed = 0; seed < histories; ++seed) {
-      const RandomHistory made(model, seed, true);
-      const Linearizability found = check_linearizability(made.operations());
+      const RandomHistory generated(model, seed, true);
+      const Linearizability found = check_linearizability(generated.operations());
       if (found.verdict != Verdict::no) continue;
-      const Violation violation = first_violation(made.operations(), found);
+      const Violation violation = first_violation(generated.operations(), found);
       const Shrunk shrunk = shrink(violation);
       const Operations& small = shrunk.violation.operations;
       ASSERT_FALSE(is_linearizable_by_brute_force(small)) << "seed " << seed;
@@ -116,10 +116,10 @@ Operations stale_read(std::deque<std::string>& texts) {
   Operations all;
   std::size_t position = 0;
   std::string value;
-  const auto add = [&](Operation made) {
-    made.called = ++position;
-    made.returned = ++position;
-    all.push_back(made);
+  const auto add = [&](Operation generated) {
+    generated.called = ++position;
+    generated.returned = ++position;
+    all.push_back(generated);
   };
   for (std::uint64_t i = 0; i < 200; ++i) {
     const std::string_view piece = texts.emplace_back("<" + std::to_string(i) + ">");

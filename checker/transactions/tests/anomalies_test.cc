@@ -11,7 +11,7 @@ namespace {
 using Sentences = std::vector<std::string>;
 
 /// Committed transactions T0, T1 and so on, each after the return of the one before.
-Transactions in_turn(const std::vector<std::string>& steps) {
+Transactions serial_history(const std::vector<std::string>& steps) {
   std::string text;
   for (const std::string& one : steps) text += fmt::format("{{:type :ok, :value [{}]}}", one);
   return read_transactions(text);
@@ -54,13 +54,14 @@ TEST(Anomalies, HaveTheirNamesFromTheWeakestLevelThatForbidsThem) {
       {strict_serializable, "no valid order", {"[:r a 1]", "[:w a 1]", "[:w a 1]"}}};
   for (const auto& [weakest, name, steps] : cases) {
     for (const Level level : {snapshot_isolation, serializable, strict_serializable}) {
-      EXPECT_EQ(check_isolation(in_turn(steps), level).anomaly, level >= weakest ? name : "");
+      EXPECT_EQ(check_isolation(serial_history(steps), level).anomaly,
+                level >= weakest ? name : "");
     }
   }
 }
 
 TEST(Anomalies, AnUnknownTransactionMayBeReadButAnAbortedOneMayNot) {
-  Transactions history = in_turn({"[:append a :red]", "[:r a []]", "[:r a [:red]]"});
+  Transactions history = serial_history({"[:append a :red]", "[:r a []]", "[:r a [:red]]"});
   history[0].outcome = Transaction::Outcome::unknown;
   EXPECT_EQ(check_isolation(history, Level::strict_serializable).verdict, Isolation::Verdict::yes);
   history[0].outcome = Transaction::Outcome::aborted;
@@ -70,7 +71,7 @@ TEST(Anomalies, AnUnknownTransactionMayBeReadButAnAbortedOneMayNot) {
 
 TEST(Anomalies, TheProofIsAShortestCycle) {
   const Transactions history =
-      in_turn({"[:append a 1]", "[:append a 2]", "[:r a [1 2]]", "[:r a []]"});
+      serial_history({"[:append a 1]", "[:append a 2]", "[:r a [1 2]]", "[:r a []]"});
   EXPECT_EQ(
       check_isolation(history, Level::strict_serializable).proof,
       (Sentences{"T0 comes before T3: T0 returned before T3 was called.",
@@ -79,7 +80,7 @@ TEST(Anomalies, TheProofIsAShortestCycle) {
 
 TEST(Anomalies, AnOpenOrderOfWritesNeedsASearch) {
   const Transactions history =
-      in_turn({"[:w a 1] [:w b 1]", "[:w a 2] [:w b 2]", "[:r a 1] [:r b 2]"});
+      serial_history({"[:w a 1] [:w b 1]", "[:w a 2] [:w b 2]", "[:r a 1] [:r b 2]"});
   const Isolation found = check_isolation(history, Level::serializable);
   EXPECT_EQ(found.anomaly, "read skew");
   EXPECT_EQ(std::ranges::count(found.proof, "Case 2:"), 1);

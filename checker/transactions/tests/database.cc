@@ -39,17 +39,17 @@ class Database {
   bool has_fault() { return below(100) < workload_.fault_percent; }
 
   std::size_t call(std::size_t client) {
-    Transaction made{client, Transaction::Outcome::committed, now_, 0, {}, history_.size()};
+    Transaction transaction{client, Transaction::Outcome::committed, now_, 0, {}, history_.size()};
     for (std::size_t count = 1 + below(workload_.max_steps); count > 0; --count) {
-      Step& step = made.steps.emplace_back();
+      Step& step = transaction.steps.emplace_back();
       step.key = std::to_string(below(workload_.key_count));
       if (below(2) == 0) continue;
       const std::uint64_t repeats = workload_.value_count;
       step.kind = workload_.writes;
       step.values = {repeats > 0 ? below(repeats) : ++keys_[step.key].last_value};
     }
-    history_.push_back(made);
-    return made.number;
+    history_.push_back(transaction);
+    return transaction.number;
   }
 
   /// Only snapshot isolation lets a writer read the past. Serializability lets a reader do it.

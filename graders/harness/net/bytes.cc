@@ -28,18 +28,16 @@ std::string show(std::string_view bytes, std::size_t max) {
   return text;
 }
 
-std::string difference(std::string_view came, std::string_view expected) {
-  if (came == expected) return {};
-  const std::size_t shorter = std::min(came.size(), expected.size());
-  const auto [at, _] =
-      std::mismatch(came.begin(), came.begin() + static_cast<long>(shorter), expected.begin());
-  const auto same = static_cast<std::size_t>(at - came.begin());
-  if (same == came.size()) return fmt::format("only {} of {} bytes came", same, expected.size());
+std::string difference(std::string_view actual, std::string_view expected) {
+  if (actual == expected) return {};
+  const auto at = std::ranges::mismatch(actual, expected).in1;
+  const auto same = static_cast<std::size_t>(at - actual.begin());
+  if (same == actual.size()) return fmt::format("only {} of {} bytes came", same, expected.size());
   if (same == expected.size()) {
     return fmt::format("after the expected {} came {}", count_of(same, "byte"),
-                       show(came.substr(same)));
+                       show(actual.substr(same)));
   }
-  return fmt::format("from byte {} on came {}, expected {}", same + 1, show(came.substr(same)),
+  return fmt::format("from byte {} on came {}, expected {}", same + 1, show(actual.substr(same)),
                      show(expected.substr(same)));
 }
 

@@ -14,6 +14,6 @@ std::string show(std::string_view bytes, std::size_t max = 48);
 
 /// The first difference between two byte strings: "byte 17 is "b", expected "a"", or which of them
 /// ends first. Empty if they are equal.
-std::string difference(std::string_view came, std::string_view expected);
+std::string difference(std::string_view actual, std::string_view expected);
 
 }  // namespace octet::grading

@@ -21,26 +21,25 @@ namespace {
 using namespace std::chrono_literals;
 
 // After this many handlers in one settle(), the handlers run in an endless loop.
-constexpr int too_many_handlers = 300'000;
+constexpr int max_handlers = 300'000;
 
 // How many times in a row there must be nothing to do, with a moment in between. The kernel needs
 // such a moment to wake the reader of arrived bytes, and nothing shows it.
 constexpr int idle_polls = 3;
-constexpr int moment_ms = 1;
+constexpr int idle_poll_ms = 1;
 
-constexpr auto enough_time = 30s;
+constexpr auto max_busy_time = 30s;
 
 /// In sealed grading, the solution is another process. The network may have connections of others.
 bool kernel_is_busy_for(pid_t solution) {
   if (sealing != nullptr) {
-    return std::ranges::any_of(tcp_table(), [&](const TcpEnd& end) {
+    return std::ranges::any_of(tcp_table(), [&](const TcpSocketInfo& end) {
       return has_bytes_in_flight(end) &&
              (end.inode == 0 || has_socket(getpid(), end.inode) || has_socket(solution, end.inode));
     });
   }
-  const std::vector<int> descriptors = descriptors_of(getpid());
-  return std::any_of(descriptors.begin(), descriptors.end(), [](int descriptor) {
-    const auto end = tcp_end_of(descriptor);
+  return std::ranges::any_of(descriptors_of(getpid()), [](int descriptor) {
+    const auto end = tcp_socket_of(descriptor);
     return end && has_bytes_in_flight(*end);
   });
 }
@@ -49,21 +48,21 @@ bool kernel_is_busy_for(pid_t solution) {
 class IdleDetector {
  public:
   explicit IdleDetector(pid_t solution) : solution_(solution) {}
-  bool now(bool others_ran) {
-    const bool busy = others_ran || kernel_is_busy_for(solution_);
-    if (busy && std::chrono::steady_clock::now() - start_ < enough_time) {
-      looks_ = 0;
-    } else if (++looks_ == idle_polls) {
+  bool is_idle(bool other_threads_ran) {
+    const bool busy = other_threads_ran || kernel_is_busy_for(solution_);
+    if (busy && std::chrono::steady_clock::now() - start_ < max_busy_time) {
+      idle_samples_ = 0;
+    } else if (++idle_samples_ == idle_polls) {
       return true;
     }
-    poll(nullptr, 0, moment_ms);
+    poll(nullptr, 0, idle_poll_ms);
     return false;
   }
-  void disturb() { looks_ = 0; }
+  void reset() { idle_samples_ = 0; }
 
  private:
   pid_t solution_;
-  int looks_ = 0;
+  int idle_samples_ = 0;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
@@ -74,24 +73,24 @@ EventLoop::EventLoop() : loop_(sealing != nullptr ? sealing->make_loop() : make_
 }
 
 /// True if a thread of the solution runs, or has run since the last call.
-bool EventLoop::others_ran() {
+bool EventLoop::other_threads_ran() {
   const pid_t first = loop_->process();
-  const std::vector<ThreadState> before = std::exchange(others_, threads_of(first));
-  std::erase_if(others_, [&](const ThreadState& thread) { return thread.id == first; });
+  const std::vector<ThreadState> before = std::exchange(other_threads_, threads_of(first));
+  std::erase_if(other_threads_, [&](const ThreadState& thread) { return thread.id == first; });
   const auto is_awake = [](const ThreadState& thread) { return thread.state != 'S'; };
-  return others_ != before || std::ranges::any_of(others_, is_awake);
+  return other_threads_ != before || std::ranges::any_of(other_threads_, is_awake);
 }
 
 void EventLoop::run_until(std::string_view what, const std::function<bool()>& done) {
-  IdleDetector quiet(loop_->process());
+  IdleDetector detector(loop_->process());
   int handlers = 0;
   while (!done()) {
     if (run_ready(1)) {
-      quiet.disturb();
-      if (++handlers < too_many_handlers) continue;
+      detector.reset();
+      if (++handlers < max_handlers) continue;
       fail(fmt::format("waited for {}; handlers run in an endless loop", what));
     }
-    if (quiet.now(others_ran()) && !done()) {
+    if (detector.is_idle(other_threads_ran()) && !done()) {
       fail(
           fmt::format("waited for {}, but nothing is left to do: no handler is ready, and no byte "
                       "is in flight",
@@ -101,12 +100,12 @@ void EventLoop::run_until(std::string_view what, const std::function<bool()>& do
 }
 
 void EventLoop::settle() {
-  IdleDetector quiet(loop_->process());
-  for (int handlers = 0; handlers < too_many_handlers;) {
-    if (const int ran = loop_->run(too_many_handlers - handlers); ran > 0) {
-      quiet.disturb();
+  IdleDetector detector(loop_->process());
+  for (int handlers = 0; handlers < max_handlers;) {
+    if (const int ran = loop_->run(max_handlers - handlers); ran > 0) {
+      detector.reset();
       handlers += ran;
-    } else if (quiet.now(others_ran())) {
+    } else if (detector.is_idle(other_threads_ran())) {
       return;
     }
   }
@@ -116,9 +115,9 @@ void EventLoop::settle() {
 void EventLoop::advance(Clock::duration by) {
   log_step(fmt::format("the clock moves by {} ms",
                        std::chrono::duration<double, std::milli>(by).count()));
-  if (others_ran()) settle();
+  if (other_threads_ran()) settle();
   loop_->move_clock(by);
-  run_until("the timers", [&] { return loop_->has_looked(); });
+  run_until("the timers", [&] { return loop_->timers_checked(); });
   settle();
 }
 

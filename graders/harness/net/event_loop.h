@@ -41,10 +41,10 @@ class EventLoop {
   void advance(Clock::duration by);
 
  private:
-  bool others_ran();
+  bool other_threads_ran();
 
   std::unique_ptr<Loop> loop_;
-  std::vector<ThreadState> others_;  // all threads but that of the loop, at the last look
+  std::vector<ThreadState> other_threads_;  // all threads but that of the loop, at the last look
 };
 
 }  // namespace octet::grading

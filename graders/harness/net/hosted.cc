@@ -33,7 +33,7 @@ namespace {
 // The state of this process, for handlers that take no arguments.
 HostedState* hosted = nullptr;
 
-void note(std::string_view message) {
+void set_exit_message(std::string_view message) {
   const std::size_t size = std::min(message.size(), hosted->message.size() - 1);
   std::memcpy(hosted->message.data(), message.data(), size);
 }
@@ -44,9 +44,9 @@ void note_exception(const char* where) {
     throw;
   } catch (const NotWritten& unwritten) {
     hosted->not_written = true;
-    note(unwritten.what());
+    set_exit_message(unwritten.what());
   } catch (...) {
-    note(where + (": " + describe_current_exception()));
+    set_exit_message(where + (": " + describe_current_exception()));
   }
 }
 
@@ -91,7 +91,7 @@ void prepare_server_process(HostedState& state, std::size_t memory_limit) {
   on_exit(on_exit_called, nullptr);
   signal(SIGPIPE, SIG_DFL);
   limit_memory(memory_limit);
-  Clock::follow(&state.clock);
+  Clock::use_virtual_time(&state.clock);
 }
 
 /// Answers the test's commands on the server's own event loop.
@@ -113,11 +113,11 @@ class Control {
   void listen() {
     asio::async_read(channel_, asio::buffer(&command_, 1),
                      [this](const asio::error_code& error, std::size_t) {
-                       if (!error) obey();
+                       if (!error) handle_command();
                      });
   }
 
-  void obey() {
+  void handle_command() {
     if (command_ == stop) {
       // From here on, only the server may keep the event loop alive.
       channel_.close();
@@ -127,11 +127,11 @@ class Control {
       serve_judge_();
       return listen();
     }
-    kick(io_, [this] {
+    check_timers(io_, [this] {
       malloc_trim(0);  // otherwise freed memory could count as the server's
       hosted->largest_allocation = allocations_.largest();
       hosted->live_allocations = allocations_.live();
-      answer(look_at_clock);
+      answer(sync_clock);
       listen();
     });
   }
@@ -157,7 +157,8 @@ void serve(const StartServer& start, HostedState& state, int control) {
       server.stop();
     });
     io.run();
-    if (!stopped) return note("its io_context was stopped, although stop() had not been called");
+    if (!stopped)
+      return set_exit_message("its io_context was stopped, although stop() had not been called");
     where = "its destructor";
     server = {};
   } catch (...) {
@@ -168,13 +169,13 @@ void serve(const StartServer& start, HostedState& state, int control) {
 
 }  // namespace
 
-std::shared_ptr<HostedState> share_state(Descriptor& memory) {
+std::shared_ptr<HostedState> make_hosted_state(Descriptor& memory) {
   memory = make_shared_memory("server", sizeof(HostedState));
-  return {new (&find_state(memory.number())) HostedState,
+  return {new (&map_hosted_state(memory.number())) HostedState,
           [](HostedState* state) { munmap(state, sizeof(HostedState)); }};
 }
 
-HostedState& find_state(int memory) {
+HostedState& map_hosted_state(int memory) {
   return *static_cast<HostedState*>(map_shared_memory(memory, sizeof(HostedState)));
 }
 

@@ -13,12 +13,12 @@ namespace octet::grading {
 
 /// Memory that a test shares with the process of its server.
 struct HostedState {
-  static constexpr std::int64_t first_time = 3'600'000'000'000;  // one hour
+  static constexpr std::int64_t initial_time = 3'600'000'000'000;  // one hour
 
-  std::atomic<std::int64_t> clock = first_time;     // the time of the server's Clock
+  std::atomic<std::int64_t> clock = initial_time;   // the time of the server's Clock
   std::atomic<std::uint16_t> port = 0;              // 0 until the server listens
-  std::atomic<std::size_t> largest_allocation = 0;  // updated by look_at_clock
-  std::atomic<std::int64_t> live_allocations = 0;   // updated by look_at_clock
+  std::atomic<std::size_t> largest_allocation = 0;  // updated by sync_clock
+  std::atomic<std::int64_t> live_allocations = 0;   // updated by sync_clock
   std::atomic<bool> not_written = false;  // `message` names the location of YOUR_CODE_HERE
   std::atomic<bool> exited = false;       // the solution called exit()
   std::atomic<bool> finished = false;     // the process ended as it should
@@ -27,13 +27,13 @@ struct HostedState {
 
 /// Allocates the state in memory that stays shared after a fork. Another program finds it with the
 /// descriptor.
-std::shared_ptr<HostedState> share_state(Descriptor& memory);
-HostedState& find_state(int memory);
+std::shared_ptr<HostedState> make_hosted_state(Descriptor& memory);
+HostedState& map_hosted_state(int memory);
 
 /// Commands from a test to the process of its server, one byte each. The process answers
-/// `look_at_clock` with the same byte, and sends `ready` by itself. After `serve_judge` it calls
+/// `sync_clock` with the same byte, and sends `ready` by itself. After `serve_judge` it calls
 /// HostedServer::serve_judge.
-enum Command : char { ready = 'r', look_at_clock = 'c', serve_judge = 'j', stop = 's' };
+enum Command : char { ready = 'r', sync_clock = 'c', serve_judge = 'j', stop = 's' };
 
 /// The main function of a server's process, after the fork. In sealed grading, it is that of the
 /// solution's own program.

@@ -10,7 +10,7 @@ namespace {
 
 // The number of samples that decide whether a server is ticking, and how many may find it awake.
 constexpr int batch = 250;
-constexpr int awake_of_batch = batch / 10;
+constexpr int max_awake_samples = batch / 10;
 
 }  // namespace
 
@@ -18,13 +18,13 @@ IdleWatch::IdleWatch(pid_t pid, std::uint16_t port, std::chrono::milliseconds wi
     : pid_(pid), port_(port), window_(window), asleep_since_(std::chrono::steady_clock::now()) {}
 
 bool IdleWatch::sample() {
-  if (!slept_on()) return false;
+  if (!is_still_asleep()) return false;
   if (std::chrono::steady_clock::now() - asleep_since_ < window_) return false;
   // The order matters: bytes that arrive after the first check wake a thread before the second.
-  return !something_will_wake_it() && slept_on();
+  return !has_pending_wakeup() && is_still_asleep();
 }
 
-bool IdleWatch::slept_on() {
+bool IdleWatch::is_still_asleep() {
   std::vector<ThreadState> threads = threads_of(pid_);
   const bool asleep = std::all_of(threads.begin(), threads.end(),
                                   [](const ThreadState& thread) { return thread.state == 'S'; });
@@ -38,15 +38,14 @@ bool IdleWatch::slept_on() {
 void IdleWatch::count(bool asleep) {
   asleep_ += asleep ? 1 : 0;
   if (++samples_ < batch) return;
-  is_ticking_ = asleep_ >= batch - awake_of_batch;
+  is_mostly_asleep_ = asleep_ >= batch - max_awake_samples;
   samples_ = asleep_ = 0;
 }
 
-bool IdleWatch::something_will_wake_it() const {
-  if (timer_due(pid_, soon)) return true;
+bool IdleWatch::has_pending_wakeup() const {
+  if (timer_due(pid_, timer_horizon)) return true;
   if (port_ == 0) return false;
-  const std::vector<TcpEnd> table = tcp_table();
-  return std::any_of(table.begin(), table.end(), [&](const TcpEnd& end) {
+  return std::ranges::any_of(tcp_table(), [&](const TcpSocketInfo& end) {
     const bool ours = end.local_port == port_ || end.remote_port == port_;
     return ours && has_bytes_in_flight(end);
   });

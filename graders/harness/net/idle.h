@@ -21,13 +21,13 @@ namespace octet::grading {
 class IdleWatch {
  public:
   /// Shorter with the thread sanitizer, whose own thread wakes ten times a second.
-  static std::chrono::milliseconds usual_window() {
+  static std::chrono::milliseconds default_window() {
     return std::chrono::milliseconds(thread_sanitized() ? 50 : 150);
   }
-  static constexpr std::chrono::seconds soon{10};  // later timers do not count
+  static constexpr std::chrono::seconds timer_horizon{10};  // later timers do not count
 
   /// `port` is that of the server; 0 if the process has no connections.
-  IdleWatch(pid_t pid, std::uint16_t port, std::chrono::milliseconds window = usual_window());
+  IdleWatch(pid_t pid, std::uint16_t port, std::chrono::milliseconds window = default_window());
 
   /// Takes a sample. True if the process has been idle for at least the window. Call it repeatedly
   /// while waiting. After it returns true, look for the expected bytes once more.
@@ -38,12 +38,12 @@ class IdleWatch {
 
   /// True if all threads were asleep in nearly all of many samples: the server wakes now and then
   /// and rests otherwise. A server that is only waiting for a CPU is not asleep.
-  bool is_ticking() const { return is_ticking_; }
+  bool is_mostly_asleep() const { return is_mostly_asleep_; }
 
  private:
-  bool slept_on();
+  bool is_still_asleep();
   void count(bool asleep);
-  bool something_will_wake_it() const;
+  bool has_pending_wakeup() const;
 
   pid_t pid_;
   std::uint16_t port_;
@@ -52,7 +52,7 @@ class IdleWatch {
   std::chrono::steady_clock::time_point asleep_since_;
   int samples_ = 0;  // in the current batch
   int asleep_ = 0;   // samples of this batch with all threads asleep
-  bool is_ticking_ = false;
+  bool is_mostly_asleep_ = false;
 };
 
 }  // namespace octet::grading

@@ -30,7 +30,7 @@ void interleave(int allocation, const std::function<void()>& first,
   std::atomic<bool> has_ended = false;
   std::thread thread([&] {
     int allocations = 0;
-    const OnAllocation stop([&] {
+    const AllocationHook stop([&] {
       if (++allocations != allocation) return;
       is_turn = true;
       while (!has_begun || (!has_ended && !main_thread_sleeps())) std::this_thread::yield();

@@ -15,8 +15,8 @@ namespace {
 
 class LocalLoop final : public Loop {
  public:
-  LocalLoop() { Clock::follow(&virtual_time_); }
-  ~LocalLoop() override { Clock::follow(nullptr); }
+  LocalLoop() { Clock::use_virtual_time(&virtual_time_); }
+  ~LocalLoop() override { Clock::use_virtual_time(nullptr); }
 
   asio::io_context& io() override { return io_; }
 
@@ -35,17 +35,17 @@ class LocalLoop final : public Loop {
 
   void move_clock(Clock::duration by) override {
     virtual_time_ += by.count();
-    has_looked_ = false;
-    kick(io_, [this] { has_looked_ = true; });
+    timers_checked_ = false;
+    check_timers(io_, [this] { timers_checked_ = true; });
   }
 
-  bool has_looked() override { return has_looked_; }
+  bool timers_checked() override { return timers_checked_; }
   pid_t process() override { return getpid(); }
 
  private:
-  AllocationWatch spoils_freed_memory_;
+  AllocationWatch poisons_freed_memory_;
   std::atomic<std::int64_t> virtual_time_ = Clock::duration(std::chrono::hours(1)).count();
-  bool has_looked_ = true;
+  bool timers_checked_ = true;
   asio::io_context io_;
 };
 
@@ -60,13 +60,13 @@ std::unique_ptr<Loop> make_loop() {
   return std::make_unique<LocalLoop>();
 }
 
-void kick(asio::io_context& io, std::function<void()> looked) {
+void check_timers(asio::io_context& io, std::function<void()> on_checked) {
   wake_every_loop();
   // A new timer before all others makes the loop check them, too.
   const auto first = std::make_shared<Timer>(io, Clock::time_point{});
-  first->async_wait([first, &io, looked = std::move(looked)](const asio::error_code&) {
+  first->async_wait([first, &io, on_checked = std::move(on_checked)](const asio::error_code&) {
     // The due timers come after this one in the queue, and a posted handler comes after them.
-    asio::post(io, looked);
+    asio::post(io, on_checked);
   });
 }
 

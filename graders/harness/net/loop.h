@@ -25,10 +25,10 @@ class Loop {
   /// Whether anything is left that may run later.
   virtual bool has_work() = 0;
 
-  /// Moves the clock for every event loop of its process. has_looked() is true when the handlers of
-  /// its due timers have run.
+  /// Moves the clock for every event loop of its process. timers_checked() is true when the
+  /// handlers of its due timers have run.
   virtual void move_clock(Clock::duration by) = 0;
-  virtual bool has_looked() = 0;
+  virtual bool timers_checked() = 0;
 
   /// The process of the solution. Its first thread runs this loop.
   virtual pid_t process() = 0;
@@ -38,11 +38,11 @@ class Loop {
 std::unique_ptr<Loop> make_loop();
 
 /// Makes every event loop of this process check its timers after Clock has moved. Otherwise Asio
-/// would sleep until it believes that a timer is due. Calls `looked` on the loop `io` after the
+/// would sleep until it believes that a timer is due. Calls `on_checked` on the loop `io` after the
 /// handlers of its due timers. Other loops may still run theirs.
 ///
 /// The threads of the other loops have to be asleep when the clock moves. A thread that is about to
 /// sleep could miss this call.
-void kick(asio::io_context& io, std::function<void()> looked);
+void check_timers(asio::io_context& io, std::function<void()> on_checked);
 
 }  // namespace octet::grading

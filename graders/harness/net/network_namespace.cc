@@ -16,7 +16,7 @@
 namespace octet::grading {
 namespace {
 
-void must(bool works, const char* what) {
+void check_syscall(bool works, const char* what) {
   if (!works) throw std::system_error(errno, std::generic_category(), what);
 }
 
@@ -26,7 +26,8 @@ void make_network() {
   const std::string user = std::to_string(geteuid());
   const std::string group = std::to_string(getegid());
   const bool is_root = geteuid() == 0;
-  must(unshare(is_root ? CLONE_NEWNET : CLONE_NEWUSER | CLONE_NEWNET) == 0, "make a network");
+  check_syscall(unshare(is_root ? CLONE_NEWNET : CLONE_NEWUSER | CLONE_NEWNET) == 0,
+                "make a network");
   if (is_root) return;
   std::ofstream("/proc/self/setgroups") << "deny";
   std::ofstream("/proc/self/uid_map") << user + " " + user + " 1";
@@ -42,7 +43,7 @@ void enter_network_namespace() {
   loopback.ifr_name[0] = 'l';
   loopback.ifr_name[1] = 'o';
   loopback.ifr_flags = IFF_UP;
-  must(ioctl(any.number(), SIOCSIFFLAGS, &loopback) == 0, "start the loopback");
+  check_syscall(ioctl(any.number(), SIOCSIFFLAGS, &loopback) == 0, "start the loopback");
 }
 
 }  // namespace octet::grading

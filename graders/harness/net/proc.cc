@@ -76,7 +76,7 @@ std::uint64_t flags(std::string_view stat) {
 class ActAsOwner {
  public:
   explicit ActAsOwner(pid_t pid) {
-    prctl(PR_GET_PDEATHSIG, &at_parents_end_);
+    prctl(PR_GET_PDEATHSIG, &parent_death_signal_);
     struct stat owned{};
     if (geteuid() != 0 || stat(fmt::format("/proc/{}", pid).c_str(), &owned) != 0) return;
     setfsgid(owned.st_gid);
@@ -85,13 +85,13 @@ class ActAsOwner {
   ~ActAsOwner() {
     setfsuid(geteuid());
     setfsgid(getegid());
-    prctl(PR_SET_PDEATHSIG, at_parents_end_);  // a change of the user clears it
+    prctl(PR_SET_PDEATHSIG, parent_death_signal_);  // a change of the user clears it
   }
   ActAsOwner(const ActAsOwner&) = delete;
   ActAsOwner& operator=(const ActAsOwner&) = delete;
 
  private:
-  int at_parents_end_ = 0;
+  int parent_death_signal_ = 0;
 };
 
 std::string descriptors(pid_t pid) {
@@ -100,7 +100,7 @@ std::string descriptors(pid_t pid) {
 
 /// Its descriptors that lead to this file.
 std::vector<int> descriptors_to(pid_t pid, const std::string& file) {
-  const ActAsOwner eyes(pid);
+  const ActAsOwner as_owner(pid);
   std::vector<int> found = numbers_in(descriptors(pid));
   std::erase_if(found, [&](int descriptor) {
     std::error_code gone;
@@ -126,9 +126,8 @@ std::vector<ThreadState> threads_of(pid_t pid) {
   return threads;
 }
 
-bool is_ending(pid_t pid) {
-  const std::vector<int> threads = numbers_in(fmt::format("/proc/{}/task", pid));
-  return std::all_of(threads.begin(), threads.end(), [&](int id) {
+bool is_exiting(pid_t pid) {
+  return std::ranges::all_of(numbers_in(fmt::format("/proc/{}/task", pid)), [&](int id) {
     return (flags(try_read_file(fmt::format("/proc/{}/task/{}/stat", pid, id)).value_or("")) &
             exiting) != 0;
   });
@@ -145,20 +144,20 @@ std::vector<int> timerfds_of(pid_t pid) {
   return descriptors_to(pid, "anon_inode:[timerfd]");
 }
 
-bool timer_due(pid_t pid, std::chrono::nanoseconds soon) {
+bool timer_due(pid_t pid, std::chrono::nanoseconds within) {
   const std::vector<int> timers = timerfds_of(pid);
-  const ActAsOwner eyes(pid);
+  const ActAsOwner as_owner(pid);
   for (const int descriptor : timers) {
     const std::string info =
         try_read_file(fmt::format("/proc/{}/fdinfo/{}", pid, descriptor)).value_or("");
     const auto left = time_left(value(info, "it_value"));
-    if (left > std::chrono::nanoseconds(0) && left < soon) return true;
+    if (left > std::chrono::nanoseconds(0) && left < within) return true;
   }
   return false;
 }
 
 std::vector<int> descriptors_of(pid_t pid) {
-  const ActAsOwner eyes(pid);
+  const ActAsOwner as_owner(pid);
   return numbers_in(descriptors(pid));
 }
 

@@ -22,7 +22,7 @@ std::vector<ThreadState> threads_of(pid_t pid);
 
 /// True if the process has ended or is ending: its connections may be closed, although waitpid()
 /// does not return it yet.
-bool is_ending(pid_t pid);
+bool is_exiting(pid_t pid);
 
 /// The CPU time of all its threads so far.
 std::chrono::nanoseconds cpu_time_of(pid_t pid);
@@ -30,8 +30,8 @@ std::chrono::nanoseconds cpu_time_of(pid_t pid);
 /// The descriptors of its timerfds. Each event loop of Asio has one, and sleeps until it expires.
 std::vector<int> timerfds_of(pid_t pid);
 
-/// True if one of its timerfds expires within `soon`.
-bool timer_due(pid_t pid, std::chrono::nanoseconds soon);
+/// True if one of its timerfds expires within `within`.
+bool timer_due(pid_t pid, std::chrono::nanoseconds within);
 
 /// Its open descriptors in ascending order.
 std::vector<int> descriptors_of(pid_t pid);

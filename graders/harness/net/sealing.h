@@ -19,7 +19,7 @@ class SealedServer {
 
   /// The process of the server, and the one that the test has started for it, such as a jail.
   virtual pid_t pid() = 0;
-  virtual pid_t started() = 0;
+  virtual pid_t child_pid() = 0;
 
   /// Makes the server and returns its port. Fails the test if the server does not start.
   virtual std::uint16_t start(const StartServer& start) = 0;
@@ -28,9 +28,9 @@ class SealedServer {
 
   /// Runs what a test has put on the server's event loop beside the server. That stays in the
   /// judge. Returns false if nothing was ready.
-  virtual bool run_beside() = 0;
+  virtual bool poll_local() = 0;
 
-  /// Takes the status of started(), and returns that of the server.
+  /// Takes the status of child_pid(), and returns that of the server.
   virtual int ended(int status) = 0;
 };
 

@@ -37,12 +37,12 @@ constexpr auto max_idle_cpu = 1s;
 constexpr auto settle_window = 50ms;
 
 /// The process of the server may have written anything there, also a text without an end.
-std::string said_by(const HostedState& state) {
+std::string exit_message(const HostedState& state) {
   return {state.message.data(), strnlen(state.message.data(), state.message.size())};
 }
 
-std::string describe_end(int status, const HostedState& state) {
-  if (state.message[0] != '\0') return said_by(state);
+std::string describe_exit(int status, const HostedState& state) {
+  if (state.message[0] != '\0') return exit_message(state);
   if (WIFSIGNALED(status)) {
     return fmt::format("it was killed by {}", signal_name(WTERMSIG(status)));
   }
@@ -73,7 +73,7 @@ ServerProcess::ServerProcess(StartServer start, Options options)
   depend_on(Need::sockets);
   this->start(start);
   Watchdog watchdog(*this);
-  while (!answered(ready)) watchdog.wait_or_give_up(control_, POLLIN, name_ + " did not start");
+  while (!answered(ready)) watchdog.wait_or_fail(control_, POLLIN, name_ + " did not start");
   if (!sealed_) port_ = state_->port;
   expect_own_port();
   log_step(fmt::format("{} starts", name_));
@@ -81,7 +81,7 @@ ServerProcess::ServerProcess(StartServer start, Options options)
 
 /// A solution could name the port of a server that belongs to the test.
 void ServerProcess::expect_own_port() {
-  for (const TcpEnd& end : tcp_table()) {
+  for (const TcpSocketInfo& end : tcp_table()) {
     const bool is_named = end.remote_port == 0 && end.local_port == port_;
     if (!is_named || has_socket(pid_, end.inode)) continue;
     if (ended()) return;  // its sockets are gone, and the test will say why
@@ -96,13 +96,13 @@ void ServerProcess::start(const StartServer& start) {
   }
   control_ = ends[0];
   Descriptor memory;
-  state_ = share_state(memory);
+  state_ = make_hosted_state(memory);
   if (sealing != nullptr) {
     sealed_ = sealing->serve_in_worker(*this, ends[1], memory.number(), memory_limit_);
     pid_ = sealed_->pid();
-    started_ = sealed_->started();
+    child_pid_ = sealed_->child_pid();
   } else {
-    pid_ = started_ = fork();
+    pid_ = child_pid_ = fork();
     if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "fork");
     if (pid_ == 0) host(start, *state_, ends[1], memory_limit_);
   }
@@ -113,7 +113,7 @@ void ServerProcess::start(const StartServer& start) {
 ServerProcess::~ServerProcess() {
   if (!ended()) {
     kill(pid_, SIGKILL);
-    waitpid(started_, nullptr, 0);
+    waitpid(child_pid_, nullptr, 0);
   }
   if (control_ >= 0) close(control_);
 }
@@ -137,15 +137,15 @@ void ServerProcess::advance(Clock::duration by) {
                        std::chrono::duration<double, std::milli>(by).count()));
   settle();
   state_->clock += by.count();
-  look_at_clock();
+  sync_clock();
   settle();
 }
 
-void ServerProcess::look_at_clock() {
-  command(grading::look_at_clock);
+void ServerProcess::sync_clock() {
+  command(grading::sync_clock);
   Watchdog watchdog(*this);
-  while (!answered(grading::look_at_clock)) {
-    watchdog.wait_or_give_up(control_, POLLIN, name_ + " did not react when the clock moved");
+  while (!answered(grading::sync_clock)) {
+    watchdog.wait_or_fail(control_, POLLIN, name_ + " did not react when the clock moved");
   }
 }
 
@@ -155,48 +155,43 @@ void ServerProcess::stop() {
   if (sealed_) sealed_->stop();
   Watchdog watchdog(*this);
   while (!ended()) {
-    const auto over = watchdog.wait(-1, 0);
-    if (!over || *over == Watchdog::Reason::ended) continue;
-    give_up(*over, fmt::format("after stop() the event loop of {} still has work to do: an "
-                               "operation was not cancelled",
-                               name_));
+    const auto reason = watchdog.wait(-1, 0);
+    if (!reason || *reason == Watchdog::Reason::ended) continue;
+    give_up(*reason, fmt::format("after stop() the event loop of {} still has work to do: an "
+                                 "operation was not cancelled",
+                                 name_));
   }
   if (!state_->finished) give_up(Watchdog::Reason::ended, fmt::format("{} did not stop", name_));
 }
 
 std::optional<std::string> ServerProcess::ended() {
   int status = 0;
-  const int wait_if_ending = is_ending(pid_) ? 0 : WNOHANG;
-  if (!status_ && waitpid(started_, &status, wait_if_ending) == started_) {
+  const int wait_if_ending = is_exiting(pid_) ? 0 : WNOHANG;
+  if (!status_ && waitpid(child_pid_, &status, wait_if_ending) == child_pid_) {
     status_ = sealed_ ? sealed_->ended(status) : status;
   }
   if (!status_) return std::nullopt;
-  return describe_end(*status_, *state_);
+  return describe_exit(*status_, *state_);
 }
 
 void ServerProcess::settle() {
   do {
     wait_until_idle();
-  } while (sealed_ && sealed_->run_beside());
-}
-
-void ServerProcess::wait_until_idle() {
-  Watchdog watchdog(*this, settle_window);
-  while (!watchdog.server_is_ticking()) {
-    const auto over = watchdog.wait(-1, 0);
-    if (over == Watchdog::Reason::idle) return;
-    if (over) give_up(*over, fmt::format("{} does not come to rest", name_));
-  }
+  } while (sealed_ && sealed_->poll_local());
 }
 
 void ServerProcess::expect_idle() {
+  wait_until_idle(max_idle_cpu);
+}
+
+void ServerProcess::wait_until_idle(std::optional<std::chrono::nanoseconds> max_cpu) {
   Watchdog watchdog(*this, settle_window);
   const auto cpu = cpu_time_of(pid_);
-  while (!watchdog.server_is_ticking()) {
-    const auto over = watchdog.wait(-1, 0);
-    if (over == Watchdog::Reason::idle) return;
-    if (over) give_up(*over, fmt::format("{} does not come to rest", name_));
-    if (cpu_time_of(pid_) - cpu > max_idle_cpu) {
+  while (!watchdog.server_is_mostly_asleep()) {
+    const auto reason = watchdog.wait(-1, 0);
+    if (reason == Watchdog::Reason::idle) return;
+    if (reason) give_up(*reason, fmt::format("{} does not come to rest", name_));
+    if (max_cpu && cpu_time_of(pid_) - cpu > *max_cpu) {
       fail(
           fmt::format("{} keeps the CPU busy although nothing happens: a loop polls instead "
                       "of waiting",
@@ -209,10 +204,7 @@ void ServerProcess::pause() {
   is_paused_ = true;
   kill(pid_, SIGSTOP);
   const auto running = [](const ThreadState& thread) { return thread.state != 'T'; };
-  for (;;) {
-    const auto threads = threads_of(pid_);
-    if (std::none_of(threads.begin(), threads.end(), running) || ended()) return;
-  }
+  while (std::ranges::any_of(threads_of(pid_), running) && !ended()) continue;
 }
 
 void ServerProcess::resume() {
@@ -246,26 +238,26 @@ std::size_t ServerProcess::open_descriptors() const {
 }
 
 std::size_t ServerProcess::memory() {
-  look_at_clock();
-  return memory_.taken_by(pid_);
+  sync_clock();
+  return memory_.used_by(pid_);
 }
 
 std::size_t ServerProcess::peak_memory() const {
-  return memory_.peak_taken_by(pid_);
+  return memory_.peak_used_by(pid_);
 }
 
 std::size_t ServerProcess::largest_allocation() {
-  look_at_clock();
+  sync_clock();
   return state_->largest_allocation;
 }
 
 std::int64_t ServerProcess::live_allocations() {
-  look_at_clock();
+  sync_clock();
   return state_->live_allocations;
 }
 
 void ServerProcess::give_up(Watchdog::Reason why, const std::string& what) {
-  if (state_->not_written) fail(said_by(*state_));
+  if (state_->not_written) fail(exit_message(*state_));
   if (why == Watchdog::Reason::ended) fail(fmt::format("{}: {}", what, *ended()));
   fail(fmt::format("{}; {} {}", what, name_, describe(why)));
 }

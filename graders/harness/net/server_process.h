@@ -103,8 +103,8 @@ class ServerProcess {
  private:
   void start(const StartServer& start);
   void expect_own_port();
-  void wait_until_idle();
-  void look_at_clock();
+  void wait_until_idle(std::optional<std::chrono::nanoseconds> max_cpu = {});
+  void sync_clock();
   bool answered(char request);
 
   std::string name_;
@@ -113,7 +113,7 @@ class ServerProcess {
   bool is_paused_ = false;  // by the test
   std::uint16_t port_ = 0;
   pid_t pid_ = -1;
-  pid_t started_ = -1;  // our child: the server, or a jail around it
+  pid_t child_pid_ = -1;  // our child: the server, or a jail around it
   int control_ = -1;
   std::shared_ptr<HostedState> state_;
   std::optional<int> status_;  // from waitpid(), once the process has ended

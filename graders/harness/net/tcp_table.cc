@@ -29,7 +29,7 @@ struct Request {
 };
 
 /// A question to the kernel about its TCP sockets (sock_diag(7), as ss(8) asks).
-Request question(std::uint16_t flags) {
+Request diag_request(std::uint16_t flags) {
   Request request;
   request.header.nlmsg_len = sizeof request;
   request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
@@ -57,7 +57,7 @@ std::uint64_t bytes_received(const nlmsghdr& message, const inet_diag_msg& found
   return 0;
 }
 
-TcpEnd parse(const nlmsghdr& message) {
+TcpSocketInfo parse(const nlmsghdr& message) {
   const auto& found = *static_cast<const inet_diag_msg*>(NLMSG_DATA(&message));
   return {.local_port = ntohs(found.id.idiag_sport),
           .remote_port = ntohs(found.id.idiag_dport),
@@ -70,7 +70,7 @@ TcpEnd parse(const nlmsghdr& message) {
 
 /// The netlink socket of this process. A forked process must not share it, or it would get the
 /// answers to other questions.
-int kernel() {
+int netlink_socket() {
   static pid_t owner = 0;
   static int descriptor = -1;
   if (owner != getpid()) {
@@ -83,14 +83,14 @@ int kernel() {
 }
 
 /// Sends the request and calls `use` with each TCP end of the answer. False if there is none.
-bool ask(const Request& request, const std::function<void(const TcpEnd&)>& use) {
-  if (send(kernel(), &request, sizeof request, 0) < 0) {
+bool query_kernel(const Request& request, const std::function<void(const TcpSocketInfo&)>& use) {
+  if (send(netlink_socket(), &request, sizeof request, 0) < 0) {
     throw std::system_error(errno, std::generic_category(), "sock_diag: send");
   }
-  const bool many = (request.header.nlmsg_flags & NLM_F_DUMP) != 0;
+  const bool is_dump = (request.header.nlmsg_flags & NLM_F_DUMP) != 0;
   alignas(nlmsghdr) static std::array<char, 64 << 10> buffer;
   for (;;) {
-    const ssize_t size = recv(kernel(), buffer.data(), buffer.size(), 0);
+    const ssize_t size = recv(netlink_socket(), buffer.data(), buffer.size(), 0);
     if (size < 0) throw std::system_error(errno, std::generic_category(), "sock_diag: recv");
     auto left = static_cast<unsigned>(size);
     for (auto* message = reinterpret_cast<const nlmsghdr*>(buffer.data()); NLMSG_OK(message, left);
@@ -98,22 +98,22 @@ bool ask(const Request& request, const std::function<void(const TcpEnd&)>& use) 
       if (message->nlmsg_type == NLMSG_DONE) return true;
       if (message->nlmsg_type == NLMSG_ERROR) return false;
       use(parse(*message));
-      if (!many) return true;
+      if (!is_dump) return true;
     }
   }
 }
 
 /// Asks for the end on 127.0.0.1 with these ports. If it does not exist, the kernel answers with
 /// the listener of the local port.
-std::optional<TcpEnd> find(std::uint16_t local_port, std::uint16_t remote_port) {
-  Request request = question(0);
+std::optional<TcpSocketInfo> find(std::uint16_t local_port, std::uint16_t remote_port) {
+  Request request = diag_request(0);
   inet_diag_sockid& id = request.body.id;
   id.idiag_sport = htons(local_port);
   id.idiag_dport = htons(remote_port);
   id.idiag_src[0] = id.idiag_dst[0] = htonl(INADDR_LOOPBACK);
   id.idiag_cookie[0] = id.idiag_cookie[1] = INET_DIAG_NOCOOKIE;
-  std::optional<TcpEnd> found;
-  ask(request, [&](const TcpEnd& end) { found = end; });
+  std::optional<TcpSocketInfo> found;
+  query_kernel(request, [&](const TcpSocketInfo& end) { found = end; });
   return found;
 }
 
@@ -123,7 +123,7 @@ bool waits_for_accept(std::uint16_t port) {
   return at && at->state == listening && at->unread > 0;
 }
 
-bool bytes_travel(const TcpEnd& from, const TcpEnd& to) {
+bool is_in_transit(const TcpSocketInfo& from, const TcpSocketInfo& to) {
   return from.unacknowledged > 0 && to.unread == 0;
 }
 
@@ -144,38 +144,38 @@ int state_of(int socket) {
 
 }  // namespace
 
-std::vector<TcpEnd> tcp_table() {
-  std::vector<TcpEnd> ends;
-  ask(question(NLM_F_DUMP), [&](const TcpEnd& end) { ends.push_back(end); });
+std::vector<TcpSocketInfo> tcp_table() {
+  std::vector<TcpSocketInfo> ends;
+  query_kernel(diag_request(NLM_F_DUMP), [&](const TcpSocketInfo& end) { ends.push_back(end); });
   return ends;
 }
 
-std::optional<TcpEnd> find_tcp_end(std::uint16_t local_port, std::uint16_t remote_port) {
+std::optional<TcpSocketInfo> find_tcp_socket(std::uint16_t local_port, std::uint16_t remote_port) {
   const auto found = find(local_port, remote_port);
   return found && found->state != listening ? found : std::nullopt;
 }
 
-std::optional<TcpEnd> tcp_end_of(int socket) {
+std::optional<TcpSocketInfo> tcp_socket_of(int socket) {
   const std::uint16_t local_port = port_of(socket, &getsockname);
   if (local_port == 0) return std::nullopt;
   const std::uint16_t remote_port = port_of(socket, &getpeername);
-  if (remote_port != 0) return find_tcp_end(local_port, remote_port);
+  if (remote_port != 0) return find_tcp_socket(local_port, remote_port);
   // getpeername() does not work while the socket is connecting.
   if (state_of(socket) != syn_sent) return std::nullopt;
-  const std::vector<TcpEnd> table = tcp_table();
-  const auto found = std::find_if(table.begin(), table.end(), [&](const TcpEnd& end) {
+  const std::vector<TcpSocketInfo> table = tcp_table();
+  const auto found = std::find_if(table.begin(), table.end(), [&](const TcpSocketInfo& end) {
     return end.state == syn_sent && end.local_port == local_port;
   });
   return found == table.end() ? std::nullopt : std::optional(*found);
 }
 
-bool has_bytes_in_flight(const TcpEnd& end) {
+bool has_bytes_in_flight(const TcpSocketInfo& end) {
   if (end.state == listening) return false;
   if (end.state == syn_sent) return !waits_for_accept(end.remote_port);
   if (end.state == syn_received) return !waits_for_accept(end.local_port);
-  const auto other = find_tcp_end(end.remote_port, end.local_port);
+  const auto other = find_tcp_socket(end.remote_port, end.local_port);
   // The other end has disappeared without closing, so a reset is in flight.
-  return !other || bytes_travel(end, *other) || bytes_travel(*other, end);
+  return !other || is_in_transit(end, *other) || is_in_transit(*other, end);
 }
 
 }  // namespace octet::grading

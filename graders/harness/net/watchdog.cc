@@ -15,7 +15,7 @@ constexpr int max_polls = 7'500;  // 30 s, if nobody stops this process meanwhil
 
 // More than any correct answer takes, even with sanitizers. This is the server's own CPU
 // time, so a busy machine makes no difference.
-constexpr auto enough_cpu = 3s;
+constexpr auto max_busy_cpu = 3s;
 
 }  // namespace
 
@@ -31,12 +31,12 @@ std::optional<Watchdog::Reason> Watchdog::wait(int socket, short events) {
   if (server_->ended()) return Reason::ended;
   if (server_->has_paused_itself()) return Reason::paused;
   if (watch_.sample()) return Reason::idle;
-  if (cpu_time_of(server_->pid()) - cpu_ > enough_cpu) return Reason::busy;
+  if (cpu_time_of(server_->pid()) - cpu_ > max_busy_cpu) return Reason::busy;
   if (++polls_ > max_polls) return Reason::stuck;
   return std::nullopt;
 }
 
-void Watchdog::wait_or_give_up(int socket, short events, const std::string& what) {
+void Watchdog::wait_or_fail(int socket, short events, const std::string& what) {
   if (reason_) server_->give_up(*reason_, what);
   reason_ = wait(socket, events);
 }

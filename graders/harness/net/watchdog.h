@@ -13,7 +13,7 @@ class ServerProcess;
 /// Waits for a server until waiting is pointless.
 ///
 ///     Watchdog watchdog(server);
-///     while (!it_happened()) watchdog.wait_or_give_up(socket, POLLIN, "it did not happen");
+///     while (!it_happened()) watchdog.wait_or_fail(socket, POLLIN, "it did not happen");
 class Watchdog {
  public:
   enum class Reason {
@@ -25,7 +25,7 @@ class Watchdog {
   };
 
   explicit Watchdog(ServerProcess& server,
-                    std::chrono::milliseconds window = IdleWatch::usual_window());
+                    std::chrono::milliseconds window = IdleWatch::default_window());
 
   /// Waits a moment, or until `events` (of poll(2)) occur on the socket, which may be -1. Returns
   /// the reason if it is time to give up. The event may have happened just before, so look once
@@ -34,10 +34,10 @@ class Watchdog {
 
   /// Waits in the same way. If the last call has found a reason to give up, fails the test instead,
   /// and says `what` has happened. So the caller has looked once more.
-  void wait_or_give_up(int socket, short events, const std::string& what);
+  void wait_or_fail(int socket, short events, const std::string& what);
 
   /// True if the server was asleep at nearly every look of about the last second.
-  bool server_is_ticking() const { return watch_.is_ticking(); }
+  bool server_is_mostly_asleep() const { return watch_.is_mostly_asleep(); }
 
   /// Notes that something happened, so the work and the sleep of the server until now do not count.
   void progress();
@@ -47,7 +47,7 @@ class Watchdog {
   IdleWatch watch_;
   std::chrono::nanoseconds cpu_;
   int polls_ = 0;                 // since the last progress
-  std::optional<Reason> reason_;  // what the last wait_or_give_up() has found
+  std::optional<Reason> reason_;  // what the last wait_or_fail() has found
 };
 
 }  // namespace octet::grading

@@ -70,7 +70,7 @@ void Wire::connect() {
       if (server_->ended()) server_->give_up(Watchdog::Reason::ended, refused);
       fail(refused);
     }
-    watchdog.wait_or_give_up(socket_.number(), POLLOUT, what);
+    watchdog.wait_or_fail(socket_.number(), POLLOUT, what);
   }
 }
 
@@ -92,14 +92,14 @@ void Wire::close() {
   socket_.close();
 }
 
-void Wire::fail_at_end(Input how, const std::string& what) {
+void Wire::fail_disconnected(ReadResult how, const std::string& what) {
   // A process that is about to end may lose its connections first.
   Watchdog watchdog(*server_);
-  std::optional<Watchdog::Reason> over;
-  while (!over) over = watchdog.wait(-1, 0);
-  if (over == Watchdog::Reason::ended) server_->give_up(*over, what);
+  std::optional<Watchdog::Reason> reason;
+  while (!reason) reason = watchdog.wait(-1, 0);
+  if (reason == Watchdog::Reason::ended) server_->give_up(*reason, what);
   fail(fmt::format("{}; {} {} the connection", what, server_->name(),
-                   how == Input::reset ? "reset" : "closed"));
+                   how == ReadResult::reset ? "reset" : "closed"));
 }
 
 }  // namespace octet::grading

@@ -88,27 +88,27 @@ class Wire {
   std::size_t unread_by_server() const;
   std::size_t written_by_server() const;
   /// The bytes that the server has written and that were not received here yet.
-  std::size_t unreceived() const { return written_by_server() - taken_; }
+  std::size_t unreceived() const { return written_by_server() - received_; }
 
  private:
-  enum class Input { bytes, nothing, end, reset };
+  enum class ReadResult { bytes, nothing, end, reset };
 
   void connect();
-  std::size_t push(std::string_view bytes);
-  void send_quietly(std::string_view bytes);
-  Input take(std::size_t max);
-  void take_until(const std::string& what, std::size_t max, const std::function<bool()>& enough);
-  std::string hand_out(std::size_t count);
+  std::size_t write_some(std::string_view bytes);
+  void write_all(std::string_view bytes);
+  ReadResult read_some(std::size_t max);
+  void read_until(const std::string& what, std::size_t max, const std::function<bool()>& done);
+  std::string consume(std::size_t count);
   std::string describe_received() const;
-  [[noreturn]] void fail_at_end(Input how, const std::string& what);
+  [[noreturn]] void fail_disconnected(ReadResult how, const std::string& what);
 
   ServerProcess* server_;
   std::string name_;
   Descriptor socket_;
   std::uint16_t port_ = 0;
-  std::uint64_t sent_ = 0;   // number of bytes; the end of sending counts as one
-  std::uint64_t taken_ = 0;  // number of bytes received
-  std::string buffer_;       // received and not returned yet
+  std::uint64_t sent_ = 0;      // number of bytes; the end of sending counts as one
+  std::uint64_t received_ = 0;  // number of bytes received
+  std::string buffer_;          // received and not returned yet
   bool was_reset_ = false;
 };
 

@@ -16,38 +16,37 @@
 namespace octet::grading {
 namespace {
 
-constexpr std::size_t unlimited = 64 << 10;  // bytes of one recv
+constexpr std::size_t read_chunk_size = 64 << 10;  // bytes of one recv
 
 }  // namespace
 
-Wire::Input Wire::take(std::size_t max) {
-  std::array<char, unlimited> chunk;
+Wire::ReadResult Wire::read_some(std::size_t max) {
+  std::array<char, read_chunk_size> chunk;
   const ssize_t size = ::recv(socket_.number(), chunk.data(), std::min(max, chunk.size()), 0);
   if (size > 0) {
     buffer_.append(chunk.data(), static_cast<std::size_t>(size));
-    taken_ += static_cast<std::uint64_t>(size);
-    return Input::bytes;
+    received_ += static_cast<std::uint64_t>(size);
+    return ReadResult::bytes;
   }
-  if (size == 0) return Input::end;
-  if (errno == EAGAIN || errno == EINTR) return Input::nothing;
+  if (size == 0) return ReadResult::end;
+  if (errno == EAGAIN || errno == EINTR) return ReadResult::nothing;
   was_reset_ = true;
-  return Input::reset;
+  return ReadResult::reset;
 }
 
-/// Receives at most `max` bytes until enough() is true. `what` describes them in a failure.
-void Wire::take_until(const std::string& what, std::size_t max,
-                      const std::function<bool()>& enough) {
+/// Receives at most `max` bytes until done() is true. `what` describes them in a failure.
+void Wire::read_until(const std::string& what, std::size_t max, const std::function<bool()>& done) {
   Watchdog watchdog(*server_);
-  while (!enough()) {
-    const Input input = take(max - buffer_.size());
-    if (input == Input::bytes) {
+  while (!done()) {
+    const ReadResult input = read_some(max - buffer_.size());
+    if (input == ReadResult::bytes) {
       watchdog.progress();
       continue;
     }
     const std::string waited =
         fmt::format("{} waited for {}; {}", name_, what, describe_received());
-    if (input != Input::nothing) fail_at_end(input, waited);
-    watchdog.wait_or_give_up(socket_.number(), POLLIN, waited);
+    if (input != ReadResult::nothing) fail_disconnected(input, waited);
+    watchdog.wait_or_fail(socket_.number(), POLLIN, waited);
   }
 }
 
@@ -56,7 +55,7 @@ std::string Wire::describe_received() const {
   return fmt::format("{} came: {}", count_of(buffer_.size(), "byte"), show(buffer_));
 }
 
-std::string Wire::hand_out(std::size_t count) {
+std::string Wire::consume(std::size_t count) {
   std::string bytes = buffer_.substr(0, count);
   buffer_.erase(0, count);
   log_step(fmt::format("{} receives {}", name_, show(bytes)));
@@ -64,17 +63,17 @@ std::string Wire::hand_out(std::size_t count) {
 }
 
 std::string Wire::receive(std::size_t count) {
-  take_until(count_of(count, "byte"), count, [&] { return buffer_.size() >= count; });
-  return hand_out(count);
+  read_until(count_of(count, "byte"), count, [&] { return buffer_.size() >= count; });
+  return consume(count);
 }
 
 std::string Wire::receive_until(std::string_view delimiter) {
   std::size_t end = std::string::npos;
-  take_until(fmt::format("bytes up to {}", show(delimiter)), std::string::npos, [&] {
+  read_until(fmt::format("bytes up to {}", show(delimiter)), std::string::npos, [&] {
     end = buffer_.find(delimiter);
     return end != std::string::npos;
   });
-  return hand_out(end + delimiter.size());
+  return consume(end + delimiter.size());
 }
 
 void Wire::expect(std::string_view bytes) {
@@ -82,72 +81,72 @@ void Wire::expect(std::string_view bytes) {
     const std::size_t size = std::min(buffer_.size(), bytes.size());
     return std::string_view(buffer_).substr(0, size) == bytes.substr(0, size);
   };
-  take_until(show(bytes), bytes.size(),
+  read_until(show(bytes), bytes.size(),
              [&] { return buffer_.size() >= bytes.size() || !as_expected(); });
   if (!as_expected()) {
     fail(fmt::format("{} expected {}; {}", name_, show(bytes),
                      difference(buffer_, bytes.substr(0, buffer_.size()))));
   }
-  hand_out(bytes.size());
+  consume(bytes.size());
 }
 
 void Wire::expect_silence() {
   server_->settle();
-  const Input input = buffer_.empty() ? take(unlimited) : Input::bytes;
+  const ReadResult input = buffer_.empty() ? read_some(read_chunk_size) : ReadResult::bytes;
   switch (input) {
-    case Input::nothing:
+    case ReadResult::nothing:
       return log_step(fmt::format("{} receives nothing more", name_));
-    case Input::bytes:
+    case ReadResult::bytes:
       fail(fmt::format("{} expected nothing to come; {}", name_, describe_received()));
     default:
-      fail_at_end(input, fmt::format("{} expected nothing to happen", name_));
+      fail_disconnected(input, fmt::format("{} expected nothing to happen", name_));
   }
 }
 
 void Wire::expect_close_after(std::string_view rest) {
   Watchdog watchdog(*server_);
-  const auto wanted = [&] {
+  const auto expectation = [&] {
     return rest.empty() ? fmt::format("{} waited for the connection to close", name_)
                         : fmt::format("{} waited for {} and then for the connection to close",
                                       name_, show(rest));
   };
   for (;;) {
-    const Input input = take(unlimited);
-    if (input == Input::bytes) {
+    const ReadResult input = read_some(read_chunk_size);
+    if (input == ReadResult::bytes) {
       watchdog.progress();
       const std::string_view came = buffer_;
       if (came.size() <= rest.size() && came == rest.substr(0, came.size())) continue;
-      fail(fmt::format("{}; {}", wanted(), difference(came, rest)));
+      fail(fmt::format("{}; {}", expectation(), difference(came, rest)));
     }
-    if (input == Input::end && buffer_ == rest) break;
-    if (input == Input::reset && rest.empty() && buffer_.empty()) break;
-    if (input != Input::nothing) {
-      fail_at_end(input, fmt::format("{}; {}", wanted(), describe_received()));
+    if (input == ReadResult::end && buffer_ == rest) break;
+    if (input == ReadResult::reset && rest.empty() && buffer_.empty()) break;
+    if (input != ReadResult::nothing) {
+      fail_disconnected(input, fmt::format("{}; {}", expectation(), describe_received()));
     }
-    watchdog.wait_or_give_up(
+    watchdog.wait_or_fail(
         socket_.number(), POLLIN,
-        fmt::format("{}; {}, and it stays open", wanted(), describe_received()));
+        fmt::format("{}; {}, and it stays open", expectation(), describe_received()));
   }
-  if (!rest.empty()) hand_out(rest.size());
-  if (const auto end = server_->ended()) server_->give_up(Watchdog::Reason::ended, wanted());
+  if (!rest.empty()) consume(rest.size());
+  if (const auto end = server_->ended()) server_->give_up(Watchdog::Reason::ended, expectation());
   log_step(fmt::format("{} sees the server close the connection", name_));
 }
 
 std::string Wire::receive_all() {
   Watchdog watchdog(*server_);
   for (;;) {
-    const Input input = take(unlimited);
-    if (input == Input::end || input == Input::reset) break;
-    if (input == Input::bytes) {
+    const ReadResult input = read_some(read_chunk_size);
+    if (input == ReadResult::end || input == ReadResult::reset) break;
+    if (input == ReadResult::bytes) {
       watchdog.progress();
       continue;
     }
-    watchdog.wait_or_give_up(socket_.number(), POLLIN,
-                             fmt::format("{} waited for the connection to close; {}, and it "
-                                         "stays open",
-                                         name_, describe_received()));
+    watchdog.wait_or_fail(socket_.number(), POLLIN,
+                          fmt::format("{} waited for the connection to close; {}, and it "
+                                      "stays open",
+                                      name_, describe_received()));
   }
-  return hand_out(buffer_.size());
+  return consume(buffer_.size());
 }
 
 }  // namespace octet::grading

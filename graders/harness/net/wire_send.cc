@@ -16,7 +16,7 @@
 /// How a wire sends, and how much of it the server has read.
 namespace octet::grading {
 
-std::size_t Wire::push(std::string_view bytes) {
+std::size_t Wire::write_some(std::string_view bytes) {
   const ssize_t size = ::send(socket_.number(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
   if (size >= 0) {
     sent_ += static_cast<std::uint64_t>(size);
@@ -24,36 +24,36 @@ std::size_t Wire::push(std::string_view bytes) {
   }
   if (errno == EAGAIN || errno == EINTR) return 0;
   if (errno == EPIPE || errno == ECONNRESET) {
-    fail_at_end(Input::reset, fmt::format("{} could not send {}", name_, show(bytes)));
+    fail_disconnected(ReadResult::reset, fmt::format("{} could not send {}", name_, show(bytes)));
   }
   throw std::system_error(errno, std::generic_category(), "send");
 }
 
-void Wire::send_quietly(std::string_view bytes) {
+void Wire::write_all(std::string_view bytes) {
   Watchdog watchdog(*server_);
   std::size_t sent = 0;
   while (sent < bytes.size()) {
-    const std::size_t size = push(bytes.substr(sent));
+    const std::size_t size = write_some(bytes.substr(sent));
     sent += size;
     if (size > 0) {
       watchdog.progress();
       continue;
     }
-    watchdog.wait_or_give_up(socket_.number(), POLLOUT,
-                             fmt::format("{} wanted to send {} and could send only {}: the server "
-                                         "reads no more",
-                                         name_, count_of(bytes.size(), "byte"), sent));
+    watchdog.wait_or_fail(socket_.number(), POLLOUT,
+                          fmt::format("{} wanted to send {} and could send only {}: the server "
+                                      "reads no more",
+                                      name_, count_of(bytes.size(), "byte"), sent));
   }
 }
 
 void Wire::send(std::string_view bytes) {
   log_step(fmt::format("{} sends {}", name_, show(bytes)));
-  send_quietly(bytes);
+  write_all(bytes);
 }
 
 std::size_t Wire::send_until_full(std::string_view bytes) {
   Watchdog watchdog(*server_);
-  std::optional<Watchdog::Reason> over;  // what the last wait has found
+  std::optional<Watchdog::Reason> reason;  // what the last wait has found
   std::size_t sent = 0;
   while (sent < bytes.size()) {
     const ssize_t size =
@@ -61,13 +61,13 @@ std::size_t Wire::send_until_full(std::string_view bytes) {
     if (size >= 0) {
       sent += static_cast<std::size_t>(size);
       watchdog.progress();
-      over.reset();
+      reason.reset();
       continue;
     }
     if (errno != EAGAIN && errno != EINTR) break;  // the server ended the connection
-    if (over == Watchdog::Reason::idle) break;
-    if (over) server_->give_up(*over, fmt::format("{} had sent {}", name_, sent));
-    over = watchdog.wait(socket_.number(), POLLOUT);
+    if (reason == Watchdog::Reason::idle) break;
+    if (reason) server_->give_up(*reason, fmt::format("{} had sent {}", name_, sent));
+    reason = watchdog.wait(socket_.number(), POLLOUT);
   }
   sent_ += sent;
   log_step(fmt::format("{} sends as much as it can: {} of {} bytes", name_, sent, bytes.size()));
@@ -79,11 +79,11 @@ void Wire::send_cut(std::string_view bytes, const std::vector<std::size_t>& cuts
       fmt::format("{} sends {} in {}", name_, show(bytes), count_of(cuts.size() + 1, "piece")));
   std::size_t from = 0;
   for (const std::size_t cut : cuts) {
-    send_quietly(bytes.substr(from, cut - from));
+    write_all(bytes.substr(from, cut - from));
     wait_until_read();
     from = cut;
   }
-  send_quietly(bytes.substr(from));
+  write_all(bytes.substr(from));
 }
 
 void Wire::send_in_pieces(std::string_view bytes, std::size_t size) {
@@ -97,47 +97,47 @@ std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
   Watchdog watchdog(*server_);
   std::size_t sent = 0;
   while (sent < bytes.size() || buffer_.size() < count) {
-    const std::size_t pushed = sent < bytes.size() ? push(bytes.substr(sent)) : 0;
+    const std::size_t pushed = sent < bytes.size() ? write_some(bytes.substr(sent)) : 0;
     sent += pushed;
-    const Input input = buffer_.size() < count ? take(count - buffer_.size()) : Input::nothing;
-    if (pushed > 0 || input == Input::bytes) {
+    const ReadResult input =
+        buffer_.size() < count ? read_some(count - buffer_.size()) : ReadResult::nothing;
+    if (pushed > 0 || input == ReadResult::bytes) {
       watchdog.progress();
       continue;
     }
     const std::string what = fmt::format("{} sent {} of {} bytes and received {} of {}", name_,
                                          sent, bytes.size(), buffer_.size(), count);
-    if (input == Input::end || input == Input::reset) fail_at_end(input, what);
-    watchdog.wait_or_give_up(socket_.number(), sent < bytes.size() ? POLLIN | POLLOUT : POLLIN,
-                             what);
+    if (input == ReadResult::end || input == ReadResult::reset) fail_disconnected(input, what);
+    watchdog.wait_or_fail(socket_.number(), sent < bytes.size() ? POLLIN | POLLOUT : POLLIN, what);
   }
-  return hand_out(count);
+  return consume(count);
 }
 
 void Wire::wait_until_read() {
-  constexpr int quick_looks = 50;
+  constexpr int spin_count = 50;
   Watchdog watchdog(*server_);
-  for (int look = 0;; ++look) {
-    const auto end = find_tcp_end(server_->port(), port_);
+  for (int attempt = 0;; ++attempt) {
+    const auto end = find_tcp_socket(server_->port(), port_);
     if (!end || (end->received >= sent_ && end->unread == 0)) return;
-    if (look < quick_looks) {
+    if (attempt < spin_count) {
       sched_yield();
       continue;
     }
-    watchdog.wait_or_give_up(-1, 0,
-                             fmt::format("{} waited for the server to read: {} left unread", name_,
-                                         count_of(end->unread, "byte")));
+    watchdog.wait_or_fail(-1, 0,
+                          fmt::format("{} waited for the server to read: {} left unread", name_,
+                                      count_of(end->unread, "byte")));
   }
 }
 
 std::size_t Wire::unread_by_server() const {
-  const auto end = find_tcp_end(server_->port(), port_);
+  const auto end = find_tcp_socket(server_->port(), port_);
   return end ? end->unread : 0;
 }
 
 std::size_t Wire::written_by_server() const {
-  const auto here = find_tcp_end(port_, server_->port());
-  const auto there = find_tcp_end(server_->port(), port_);
-  return taken_ + (here ? here->unread : 0) + (there ? there->unacknowledged : 0);
+  const auto here = find_tcp_socket(port_, server_->port());
+  const auto there = find_tcp_socket(server_->port(), port_);
+  return received_ + (here ? here->unread : 0) + (there ? there->unacknowledged : 0);
 }
 
 }  // namespace octet::grading

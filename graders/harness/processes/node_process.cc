@@ -23,7 +23,7 @@ using asio::ip::tcp;
 /// on it.
 class SlowDisk final : public Disk {
  public:
-  explicit SlowDisk(const NodePlan& plan) : file_(plan.data, plan.protocol) {}
+  explicit SlowDisk(const NodeSpec& spec) : file_(spec.data, spec.protocol) {}
 
   std::vector<Bytes> read() const override { return file_.read(); }
   void write(std::span<const AnyEffect> writes) override {
@@ -35,39 +35,39 @@ class SlowDisk final : public Disk {
   FileDisk file_;
 };
 
-octet::tcp::RunnerOptions options_of(const NodePlan& plan) {
+octet::tcp::RunnerOptions options_of(const NodeSpec& spec) {
   octet::tcp::RunnerOptions options{
-      .id = plan.id, .protocol = plan.protocol, .listen = {}, .peers = plan.nodes};
-  options.listen = options.peers.extract(plan.id).mapped();
+      .id = spec.id, .protocol = spec.protocol, .listen = {}, .peers = spec.nodes};
+  options.listen = options.peers.extract(spec.id).mapped();
   return options;
 }
 
 class HostedNode {
  public:
-  HostedNode(asio::io_context& io, const NodePlan& plan)
-      : runner_(io, options_of(plan), plan.make(), std::make_unique<SlowDisk>(plan)),
-        door_(io, {asio::ip::address_v4::loopback(), 0}),
-        test_(io) {
+  HostedNode(asio::io_context& io, const NodeSpec& spec)
+      : runner_(io, options_of(spec), spec.make(), std::make_unique<SlowDisk>(spec)),
+        acceptor_(io, {asio::ip::address_v4::loopback(), 0}),
+        control_(io) {
     runner_.on_output = [this](const Bytes& output) { send_output(output); };
     runner_.start();
     asio::co_spawn(io, [this] { return serve(); }, octet::tcp::rethrow);
   }
 
-  std::uint16_t port() const { return door_.local_endpoint().port(); }
+  std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
 
  private:
   asio::awaitable<void> serve() {
-    test_ = co_await door_.async_accept(asio::use_awaitable);
-    octet::tcp::FrameReader frames(test_);
+    control_ = co_await acceptor_.async_accept(asio::use_awaitable);
+    octet::tcp::FrameReader frames(control_);
     while (const auto frame = co_await frames.next()) {
-      ControlMessage said;
-      decode(*frame, said);
-      std::visit([this](const auto& what) { handle(what); }, said);
+      ControlMessage message;
+      decode(*frame, message);
+      std::visit([this](const auto& what) { handle(what); }, message);
     }
   }
 
-  void handle(const GiveInput& what) { runner_.input(what.input); }
-  void handle(const CutOff& what) {
+  void handle(const InjectInput& what) { runner_.input(what.input); }
+  void handle(const BlockPeers& what) {
     runner_.heal();
     for (const NodeId peer : what.from) runner_.cut(peer);
   }
@@ -77,19 +77,19 @@ class HostedNode {
     std::string frame;
     octet::tcp::append_frame(frame, output);
     asio::error_code gone;
-    asio::write(test_, asio::buffer(frame), gone);
+    asio::write(control_, asio::buffer(frame), gone);
   }
 
   octet::tcp::Runner runner_;
-  tcp::acceptor door_;
-  tcp::socket test_;
+  tcp::acceptor acceptor_;
+  tcp::socket control_;
 };
 
 }  // namespace
 
-StartServer start_node(NodePlan plan) {
-  return [plan = std::move(plan)](asio::io_context& io) -> HostedServer {
-    auto node = std::make_shared<HostedNode>(io, plan);
+StartServer start_node(NodeSpec spec) {
+  return [spec = std::move(spec)](asio::io_context& io) -> HostedServer {
+    auto node = std::make_shared<HostedNode>(io, spec);
     const std::uint16_t port = node->port();
     return {.server = std::move(node), .port = port, .stop = [&io] { io.stop(); }};
   };

@@ -15,7 +15,7 @@
 namespace octet::grading {
 
 /// What a node needs to run in its own process.
-struct NodePlan {
+struct NodeSpec {
   NodeId id;
   std::string protocol;  // nodes of other protocols are refused
   std::function<std::unique_ptr<AnyNode>()> make;
@@ -25,17 +25,17 @@ struct NodePlan {
 
 /// Messages of the test to a node: an input of the application, or the nodes from which it is cut
 /// off.
-struct GiveInput {
+struct InjectInput {
   Bytes input;
 };
-struct CutOff {
+struct BlockPeers {
   std::vector<NodeId> from;  // all other links are restored
 };
-using ControlMessage = std::variant<GiveInput, CutOff>;
+using ControlMessage = std::variant<InjectInput, BlockPeers>;
 
 /// Starts the node in its process, for ServerProcess. The test uses the server's port: it sends
 /// ControlMessage and receives the node's outputs, each as a frame. Only the first connection is
 /// served.
-StartServer start_node(NodePlan plan);
+StartServer start_node(NodeSpec spec);
 
 }  // namespace octet::grading

@@ -30,13 +30,13 @@ asio::ip::address_v4 own_address() {
 
 /// The first free port from there on. It is below the ports that the system gives to connections.
 /// Otherwise a connection might take the port of a node that is down.
-tcp::endpoint free_from(asio::io_context& io, std::uint16_t port) {
+tcp::endpoint first_free_endpoint(asio::io_context& io, std::uint16_t port) {
   const tcp::endpoint endpoint(own_address(), port);
   try {
     const tcp::acceptor listens(io, endpoint);
     return endpoint;
   } catch (const std::system_error&) {
-    return free_from(io, static_cast<std::uint16_t>(port + 1));
+    return first_free_endpoint(io, static_cast<std::uint16_t>(port + 1));
   }
 }
 
@@ -53,19 +53,19 @@ Processes::Processes(Options options, Random random)
   depend_on(Need::sockets);
   std::uint16_t port = 20'000;
   for (const NodeId id : options_.nodes) {
-    nodes_[id] = free_from(io_, static_cast<std::uint16_t>(port + 1));
+    nodes_[id] = first_free_endpoint(io_, static_cast<std::uint16_t>(port + 1));
     port = nodes_[id].port();
   }
 }
 
 void Processes::start(NodeId id) {
-  NodePlan plan{.id = id,
+  NodeSpec spec{.id = id,
                 .protocol = options_.protocol,
                 .make = [id, &make = options_.make] { return make(id); },
                 .nodes = nodes_,
                 .data = folder_.path() / std::to_string(id.value)};
   processes_[id] = std::make_unique<ServerProcess>(
-      start_node(std::move(plan)), ServerProcess::Options{.name = options_.name(id)});
+      start_node(std::move(spec)), ServerProcess::Options{.name = options_.name(id)});
   connect_control(id);
   ++incarnations_[id];
   options_.on_start(id);
@@ -88,13 +88,13 @@ void Processes::pause(const std::vector<NodeId>& nodes) {
 
 void Processes::cut(const std::vector<NodeId>& these, const std::vector<NodeId>& those) {
   log_step(fmt::format("cut off {}", names(these)));
-  for (const NodeId id : these) send(id, CutOff{those});
+  for (const NodeId id : these) send(id, BlockPeers{those});
 }
 
 void Processes::heal_all() {
   for (const auto& [id, process] : processes_) {
     process->resume();
-    send(id, CutOff{});
+    send(id, BlockPeers{});
   }
   std::vector<NodeId> down;
   for (const auto& [id, endpoint] : nodes_) {
@@ -158,7 +158,7 @@ bool Processes::run_until(const std::function<bool()>& condition,
   return false;
 }
 
-std::vector<NodeId> some(std::vector<NodeId> of, std::size_t count, Random& random) {
+std::vector<NodeId> sample_nodes(std::vector<NodeId> of, std::size_t count, Random& random) {
   for (std::size_t i = 0; i < count; ++i) std::swap(of[i], of[i + random.below(of.size() - i)]);
   of.resize(count);
   return of;

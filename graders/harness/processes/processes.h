@@ -44,7 +44,7 @@ class Processes {
   std::chrono::nanoseconds now() const {
     return std::chrono::steady_clock::now().time_since_epoch();
   }
-  void input(NodeId id, const Bytes& input) { send(id, GiveInput{input}); }
+  void input(NodeId id, const Bytes& input) { send(id, InjectInput{input}); }
 
   /// Kills these nodes with SIGKILL. The outcome of their unanswered inputs stays unknown.
   void kill(const std::vector<NodeId>& nodes);
@@ -83,6 +83,6 @@ class Processes {
 };
 
 /// Returns `count` random elements.
-std::vector<NodeId> some(std::vector<NodeId> of, std::size_t count, Random& random);
+std::vector<NodeId> sample_nodes(std::vector<NodeId> of, std::size_t count, Random& random);
 
 }  // namespace octet::grading

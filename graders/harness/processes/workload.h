@@ -10,8 +10,8 @@
 namespace octet::grading {
 
 /// Keeps a store of real processes busy with calls while a nemesis injects faults. A derived class
-/// makes the calls and checks their results. `What` and `Output` are as in Calls.
-template <class What, class Output>
+/// makes the calls and checks their results. `Request` and `Output` are as in Calls.
+template <class Request, class Output>
 class Workload {
  public:
   virtual ~Workload() = default;
@@ -58,7 +58,7 @@ class Workload {
   virtual void scale_timeouts(int factor) = 0;
   virtual void check_after_round() const {}
 
-  Calls<Processes, What, Output>& calls() { return calls_; }
+  Calls<Processes, Request, Output>& calls() { return calls_; }
 
   /// Fails the test after 30 seconds. Requires that all faults are over.
   void wait_until(const std::function<bool()>& condition, const std::string& what) {
@@ -101,7 +101,7 @@ class Workload {
   std::vector<NodeId> clients_;
   std::string rule_;
   Processes processes_;
-  Calls<Processes, What, Output> calls_{processes_};
+  Calls<Processes, Request, Output> calls_{processes_};
   bool is_slow_ = false;
   std::size_t first_counted_ = 0;            // the first call after the last fault
   std::map<NodeId, std::size_t> completed_;  // of the calls since then

@@ -84,11 +84,6 @@ bool has_timed_out(const SandboxResult& result, const Limits& limits) {
          is_out_of_cpu(result, limits);
 }
 
-std::string killed(int signal, const Report& report, const SandboxResult& result) {
-  if (signal == SIGABRT) return aborted(report, result);
-  return "killed by " + signal_name(signal);
-}
-
 /// Why the end of the process is a failure. Empty if it is not.
 std::string abnormal_exit(const Report& report, const SandboxResult& result, const Limits& limits) {
   if (result.hit_handler_limit) {
@@ -114,21 +109,24 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
     return fmt::format("used all of its {} of CPU time: probably an endless loop",
                        seconds_of(limits.cpu));
   }
-  if (WIFSIGNALED(result.status)) return killed(WTERMSIG(result.status), report, result);
+  if (WIFSIGNALED(result.status)) {
+    const int signal = WTERMSIG(result.status);
+    return signal == SIGABRT ? aborted(report, result) : "killed by " + signal_name(signal);
+  }
   const int status = WEXITSTATUS(result.status);
   if (is_sanitizer_report(result)) return "a sanitizer found: " + abort_message(result);
   if (!report.finished || status != finished_exit) {
     return fmt::format("the solution ended the process: exit({})", status);
   }
-  if (result.left_behind > 0) {
-    return count_of(result.left_behind, "process was", "processes were") +
+  if (result.leaked_processes > 0) {
+    return count_of(result.leaked_processes, "process was", "processes were") +
            " still running after the test had ended";
   }
   return {};
 }
 
 /// Removes the line "Failed" with which GoogleTest begins a message that is no comparison.
-std::string in_plain_words(std::string message, const Limits& limits) {
+std::string clean_message(std::string message, const Limits& limits) {
   constexpr std::string_view filler = "Failed\n";
   if (message.starts_with(filler)) message.erase(0, filler.size());
   if (message.starts_with(out_of_memory)) {
@@ -170,7 +168,7 @@ std::vector<std::string> trace_of(const Report& report, const std::vector<std::s
 }
 
 /// The outermost function of the solution in a trace: the one that did not return.
-std::string function_called(const std::vector<std::string>& trace) {
+std::string outermost_function(const std::vector<std::string>& trace) {
   std::string function;
   for (const std::string& frame : trace) {
     const std::size_t at = frame.rfind(" at ");
@@ -196,21 +194,21 @@ std::string printed_by(const SandboxResult& result) {
   return printable(text + error.substr(0, begin_of_abort_message(error, result)));
 }
 
-bool shows(const Outcome& outcome, std::uint64_t bytes) {
+bool contains_poison(const Outcome& outcome, std::uint64_t bytes) {
   const auto has_number = [&](const std::string& text) { return poison::is_in(text, bytes); };
   return std::ranges::any_of(outcome.messages, has_number) ||
          std::ranges::any_of(outcome.steps, has_number);
 }
 
 void look_for_memory_errors(const Report& report, Outcome& outcome) {
-  const bool shows_freed = shows(outcome, poison::freed);
+  const bool shows_freed = contains_poison(outcome, poison::freed);
   outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
   const auto explain = [&](std::uint64_t bytes, const char* source) {
     outcome.messages.push_back(
         fmt::format("the number {} or {} comes from {}", bytes, bytes >> 32, source));
   };
   if (shows_freed) explain(poison::freed, "freed memory");
-  if (shows(outcome, poison::uninitialised))
+  if (contains_poison(outcome, poison::uninitialised))
     explain(poison::uninitialised, "an uninitialised variable");
 }
 
@@ -218,7 +216,7 @@ void look_for_memory_errors(const Report& report, Outcome& outcome) {
 /// A run that had failed before can be replayed up to that failure, so it has no such handler.
 std::uint64_t fatal_handler(const Report& report) {
   if (report.finished) return 0;
-  if (report.known.length > 0) return std::numeric_limits<std::uint64_t>::max();
+  if (report.failure_before_shrinking.length > 0) return std::numeric_limits<std::uint64_t>::max();
   return report.progress.in_handler ? report.progress.handlers : 0;
 }
 
@@ -284,13 +282,14 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
                    const std::vector<std::string>& worker) {
   Outcome outcome;
   report.failures.visit([&](const Report::Message& message) {
-    outcome.messages.push_back(in_plain_words(printable(message.get()), limits));
+    outcome.messages.push_back(clean_message(printable(message.get()), limits));
   });
   if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
-    outcome.messages.push_back(in_plain_words(reason, limits) + position_in_run(report));
+    outcome.messages.push_back(clean_message(reason, limits) + position_in_run(report));
   }
-  if (!report.finished && report.known.length > 0) {
-    outcome.messages.insert(outcome.messages.begin(), printable(report.known.get()));
+  if (!report.finished && report.failure_before_shrinking.length > 0) {
+    outcome.messages.insert(outcome.messages.begin(),
+                            printable(report.failure_before_shrinking.get()));
     outcome.messages.back().insert(0, "then, in a run with fewer faults: ");
   }
   outcome.passed = outcome.messages.empty();
@@ -306,7 +305,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
     if (message.starts_with(out_of_memory)) outcome.exhausted = first_lines(message, 1);
   }
   if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits);
-  if (has_timed_out(result, limits)) outcome.endless = function_called(outcome.trace);
+  if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(outcome.trace);
   report.steps.visit(
       [&](const Report::Line& line) { outcome.steps.push_back(printable(line.get())); });
   outcome.steps_left_out = report.steps.left_out();
@@ -327,16 +326,17 @@ Outcome run_test(TestInvocation invocation, const Limits& limits) try {
   if (fatal == 0 || invocation.verdict_only) return outcome;
   invocation.fatal_handler = fatal;
   Outcome rerun;
-  const bool is_told = run_test_process(invocation, limits, rerun) == 0 && !rerun.passed;
-  if (is_told) add_counterexample(std::move(rerun), outcome);
+  const bool is_reproduced = run_test_process(invocation, limits, rerun) == 0 && !rerun.passed;
+  if (is_reproduced) add_counterexample(std::move(rerun), outcome);
   return outcome;
 } catch (const std::runtime_error& fault) {
   return no_result(fault.what());
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out, printed,
-                                   trace_file, events, fingerprint, endless, seconds, cpu_seconds,
-                                   work, violation, exhausted, no_result, suspects_memory)
+                                   trace_file, events, fingerprint, hung_function, seconds,
+                                   cpu_seconds, work, violation, exhausted, no_result,
+                                   suspects_memory)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

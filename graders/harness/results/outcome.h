@@ -24,7 +24,7 @@ struct Outcome {
   std::string trace_file = {};             // the trace of the failing run, if there is one
   std::uint64_t events = 0;                // of that run; 0 if there is none
   std::uint64_t fingerprint = 0;           // equal with every seed if the test is not randomised
-  std::string endless = {};                // the function that did not return, if one did not
+  std::string hung_function = {};          // the function that did not return, if one did not
   bool suspects_memory = false;            // the address sanitizer may explain the failure
   Violation violation = {};                // of the first message
   std::string exhausted = {};              // the message about the limit on memory or output

@@ -22,7 +22,7 @@ namespace octet::grading {
 struct Report {
   /// A list that counts all entries and keeps only the first and the last ones.
   template <class Entry, std::size_t head, std::size_t tail>
-  struct Ends {
+  struct HeadTailBuffer {
     std::atomic<std::size_t> count;
     std::array<Entry, head + tail> entries;
 
@@ -71,15 +71,16 @@ struct Report {
 
   std::atomic<pid_t> test_process;
   std::atomic<std::uintptr_t> load_address;
-  Ends<Line, first_steps, 200> steps;
-  Ends<Message, 8, 8> failures;
+  HeadTailBuffer<Line, first_steps, 200> steps;
+  HeadTailBuffer<Message, 8, 8> failures;
   Line property;  // of the first failure, like the next two (violation.h)
-  Ends<std::uint32_t, 8, 8> nodes;
-  Ends<Line, 8, 8> values;
-  Ends<Crash, 4, 1> crashes;
-  Message uncaught;        // the exception that ended the process through std::terminate
-  sim::Progress progress;  // of a run in the simulator
-  Message known;  // a failure that is being shrunk; it counts if the process dies meanwhile
+  HeadTailBuffer<std::uint32_t, 8, 8> nodes;
+  HeadTailBuffer<Line, 8, 8> values;
+  HeadTailBuffer<Crash, 4, 1> crashes;
+  Message uncaught;                  // the exception that ended the process through std::terminate
+  sim::Progress progress;            // of a run in the simulator
+  Message failure_before_shrinking;  // a failure that is being shrunk; it counts if the process
+                                     // dies meanwhile
   Message trace_file;
   std::atomic<std::uint64_t> events;       // of the simulated run that the steps show
   std::atomic<std::uint64_t> fingerprint;  // of the first run of each simulation
@@ -90,7 +91,7 @@ struct Report {
 
   // In sealed mode, a process of its own runs the solution (graders/harness/sealed/).
   std::atomic<pid_t> worker;            // that process; 0 in other modes
-  std::atomic<bool> is_worker_at_work;  // the test process waits for it
+  std::atomic<bool> is_worker_running;  // the test process waits for it
   Crash worker_crash;                   // as that process says, which may lie
   std::uintptr_t worker_load_address;
   Allocations allocations;  // of that process, in its own report

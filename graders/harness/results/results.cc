@@ -113,7 +113,7 @@ std::string grade_command(const Results& results, std::string_view options) {
                      flag_of(results.solution));
 }
 
-std::string again_command(const Results& results, const TestResult& result) {
+std::string rerun_command(const Results& results, const TestResult& result) {
   const char* const sanitizer = result.outcome.suspects_memory ? " --sanitizer address" : "";
   return grade_command(results, fmt::format("--test {} --seed {}{}", result.registered.name(),
                                             result.seed, sanitizer));
@@ -144,7 +144,7 @@ std::string full_output(const Results& results, const TestResult& result) {
   if (!result.outcome.printed.empty()) {
     text += fmt::format("it printed:\n{}\n", last_lines(result.outcome.printed, printed_lines));
   }
-  return text + "run it again: " + again_command(results, result) + "\n";
+  return text + "run it again: " + rerun_command(results, result) + "\n";
 }
 
 }  // namespace octet::grading

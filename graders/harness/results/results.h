@@ -71,7 +71,7 @@ std::vector<std::string> numbered_steps(const Outcome& outcome);
 std::string grade_command(const Results& results, std::string_view options);
 
 /// The command that runs this test again with its seed.
-std::string again_command(const Results& results, const TestResult& result);
+std::string rerun_command(const Results& results, const TestResult& result);
 
 /// The command that prints a run of the simulator step by step.
 std::string replay_command(int stage, std::string_view solution, const TestInvocation& invocation);

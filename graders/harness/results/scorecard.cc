@@ -13,9 +13,9 @@ namespace {
 constexpr int bar_width = 20;
 constexpr std::size_t max_step_lines = 60;
 
-class Paint {
+class Palette {
  public:
-  explicit Paint(bool colour) : colour_(colour) {}
+  explicit Palette(bool colour) : colour_(colour) {}
   std::string good(std::string_view text) const { return in("32", text); }
   std::string bad(std::string_view text) const { return in("31", text); }
   std::string strong(std::string_view text) const { return in("1", text); }
@@ -30,9 +30,7 @@ class Paint {
 
 std::string bar(Points points) {
   const int filled = bar_width * points.score / points.max;
-  std::string text;
-  for (int i = 0; i < bar_width; ++i) text += i < filled ? '#' : '.';
-  return text;
+  return std::string(filled, '#') + std::string(bar_width - filled, '.');
 }
 
 /// The first selected test of a part, or null.
@@ -42,7 +40,7 @@ const TestResult* first_test(const Results& results, const Part& part) {
   return first == results.tests.end() ? nullptr : &*first;
 }
 
-std::string parts_table(const Results& results, const Paint& paint) {
+std::string parts_table(const Results& results, const Palette& palette) {
   std::string text;
   std::size_t width = 0;
   for (const TestResult& result : results.tests) {
@@ -63,7 +61,7 @@ std::string parts_table(const Results& results, const Paint& paint) {
                                   ? bar(points)
                                   : fmt::format("{:{}}", to_string(state), bar_width);
     text += fmt::format("  {:3} {:{}}  {} {:3}/{}{}\n", part.id, part.title, width,
-                        points.score == points.max ? paint.good(drawn) : drawn, points.score,
+                        points.score == points.max ? palette.good(drawn) : drawn, points.score,
                         points.max, part.challenge ? "  challenge" : "");
   }
   return text;
@@ -71,7 +69,7 @@ std::string parts_table(const Results& results, const Paint& paint) {
 
 /// Whether to print this failure. Failures of challenges are printed only if nothing else was
 /// graded.
-bool is_told(const Results& results, const TestResult& result) {
+bool is_reported(const Results& results, const TestResult& result) {
   const bool has_ended = result.seeds_run > 0 || result.seeds_left == 0;
   return has_ended && !result.passed() && !result.outcome.no_result &&
          result.state == PartState::compiled &&
@@ -84,7 +82,7 @@ std::vector<const TestResult*> failures(const Results& results) {
   std::vector<const TestResult*> all;
   std::vector<const TestResult*> runs;
   for (const TestResult& result : results.tests) {
-    if (!is_told(results, result) || !missing_code(result).empty()) continue;
+    if (!is_reported(results, result) || !missing_code(result).empty()) continue;
     all.push_back(&result);
     if (result.outcome.events > 0) runs.push_back(&result);
   }
@@ -98,7 +96,7 @@ std::vector<const TestResult*> failures(const Results& results) {
   return all;
 }
 
-std::string challenges_hint(const Results& results, const Paint& paint) {
+std::string challenges_hint(const Results& results, const Palette& palette) {
   std::string parts;
   for (const Part& part : results.stage->parts) {
     const Points points = results.points_of(part);
@@ -106,8 +104,8 @@ std::string challenges_hint(const Results& results, const Paint& paint) {
     if (first_test(results, part)->state == PartState::compiled) parts += " --part " + part.id;
   }
   if (parts.empty() || results.only_challenges()) return {};
-  return "\n" + paint.faint("failures of challenges: " + grade_command(results, parts.substr(1))) +
-         "\n";
+  return "\n" +
+         palette.faint("failures of challenges: " + grade_command(results, parts.substr(1))) + "\n";
 }
 
 std::string indented(std::string_view text, std::string_view by) {
@@ -130,11 +128,11 @@ std::string counterexample_block(const TestResult& result) {
   return text;
 }
 
-std::string failed_test(const Results& results, const TestResult& result, const Paint& paint) {
+std::string failed_test(const Results& results, const TestResult& result, const Palette& palette) {
   std::string text =
-      fmt::format("\n{}  0/{}  part {}\n", paint.bad("FAILED " + result.registered.name()),
+      fmt::format("\n{}  0/{}  part {}\n", palette.bad("FAILED " + result.registered.name()),
                   result.registered.test.points, result.registered.part->id);
-  text += fmt::format("    {}\n", paint.strong(result.registered.test.claim));
+  text += fmt::format("    {}\n", palette.strong(result.registered.test.claim));
   text += indented(failure_text(result), "    ");
   text += counterexample_block(result);
   if (!result.outcome.printed.empty()) {
@@ -146,20 +144,20 @@ std::string failed_test(const Results& results, const TestResult& result, const 
                         replay_command(results.stage->number, results.solution,
                                        {.test = result.registered.name(), .seed = result.seed}));
   }
-  return text + fmt::format("    again: {}\n", again_command(results, result));
+  return text + fmt::format("    again: {}\n", rerun_command(results, result));
 }
 
 /// One block for all tests in which the same function does not return.
-std::string failed_tests(const Results& results, const Paint& paint) {
+std::string failed_tests(const Results& results, const Palette& palette) {
   const std::vector<const TestResult*> all = failures(results);
   std::string text;
   for (auto each = all.begin(); each != all.end(); ++each) {
-    const std::string& endless = (*each)->outcome.endless;
+    const std::string& hung_function = (*each)->outcome.hung_function;
     const auto is_same = [&](const TestResult* other) {
-      return !endless.empty() && other->outcome.endless == endless;
+      return !hung_function.empty() && other->outcome.hung_function == hung_function;
     };
     if (std::any_of(all.begin(), each, is_same)) continue;
-    text += failed_test(results, **each, paint);
+    text += failed_test(results, **each, palette);
     std::string others;
     for (auto other = each + 1; other != all.end(); ++other) {
       if (is_same(*other)) others += " " + (*other)->registered.name();
@@ -170,24 +168,24 @@ std::string failed_tests(const Results& results, const Paint& paint) {
 }
 
 /// One line per place where code is missing, instead of one block per test that needs it.
-std::string missing_locations(const Results& results, const Paint& paint) {
+std::string missing_locations(const Results& results, const Palette& palette) {
   std::vector<std::string> locations;
   std::map<std::string, std::string> tests;
   for (const TestResult& result : results.tests) {
     const std::string location = missing_code(result);
-    if (location.empty() || !is_told(results, result)) continue;
+    if (location.empty() || !is_reported(results, result)) continue;
     if (tests[location].empty()) locations.push_back(location);
     tests[location] += " " + result.registered.name();
   }
   std::string text;
   for (const std::string& location : locations) {
-    text += fmt::format("  {} {}\n", location, paint.faint("for" + tests[location]));
+    text += fmt::format("  {} {}\n", location, palette.faint("for" + tests[location]));
   }
   return text.empty() ? text : "\nNot written yet:\n" + text;
 }
 
 /// One line for each compile error, with the parts that it stops.
-std::string compile_errors(const Results& results, const Paint& paint) {
+std::string compile_errors(const Results& results, const Palette& palette) {
   std::map<std::string, std::string> parts;
   for (const Part& part : results.stage->parts) {
     const TestResult* const first = first_test(results, part);
@@ -195,21 +193,21 @@ std::string compile_errors(const Results& results, const Paint& paint) {
   }
   std::string text;
   for (const auto& [error, ids] : parts) {
-    text += fmt::format("\n{}\n    {}", paint.bad("NOT GRADED" + ids), error);
+    text += fmt::format("\n{}\n    {}", palette.bad("NOT GRADED" + ids), error);
   }
   return text;
 }
 
 /// One block for each fault of the machine.
-std::string machine_faults(const Results& results, const Paint& paint) {
+std::string machine_faults(const Results& results, const Palette& palette) {
   std::map<std::string, std::size_t> tests;
   for (const TestResult& result : results.tests) {
     if (result.outcome.no_result) ++tests[failure_text(result)];
   }
   std::string text;
   for (const auto& [fault, count] : tests) {
-    text +=
-        fmt::format("\n{} for {}\n    {}", paint.bad("NO RESULT"), count_of(count, "test"), fault);
+    text += fmt::format("\n{} for {}\n    {}", palette.bad("NO RESULT"), count_of(count, "test"),
+                        fault);
   }
   return text;
 }
@@ -232,7 +230,7 @@ std::string where_to_begin(const Results& results, const TestResult& first) {
       "  edit  {}\n"
       "  then  {}\n",
       results.stage->number, results.stage->name, first.registered.part->page, missing_code(first),
-      again_command(results, first));
+      rerun_command(results, first));
 }
 
 /// Names the next part, if all parts before it have every point.
@@ -261,21 +259,21 @@ std::string more_seeds(const Results& results) {
   return "\nEach test had one seed. Others may still find mistakes: add --seeds 20\n";
 }
 
-std::string hidden_points(const Stage& stage, const Paint& paint) {
+std::string hidden_points(const Stage& stage, const Palette& palette) {
   std::string text;
   for (const Part& part : stage.parts) {
     if (part.hidden_points == 0) continue;
-    text += paint.faint(fmt::format("  {} of part {} {} graded by tests that you do not have",
-                                    count_of(part.hidden_points, "point", "points"), part.id,
-                                    part.hidden_points == 1 ? "is" : "are")) +
+    text += palette.faint(fmt::format("  {} of part {} {} graded by tests that you do not have",
+                                      count_of(part.hidden_points, "point", "points"), part.id,
+                                      part.hidden_points == 1 ? "is" : "are")) +
             "\n";
   }
   return text;
 }
 
-std::string total(const Results& results, const Paint& paint) {
+std::string total(const Results& results, const Palette& palette) {
   if (!results.machine_fault().empty()) {
-    return machine_faults(results, paint) +
+    return machine_faults(results, palette) +
            "\nno result: this machine could not judge every test; see ./lab doctor\n";
   }
   std::string text = results.only_challenges()
@@ -284,22 +282,22 @@ std::string total(const Results& results, const Paint& paint) {
   if (!results.only_challenges() && results.bonus() > 0) {
     text += fmt::format(" + {} bonus", results.bonus());
   }
-  return "\n" + (results.has_full_marks() ? paint.good(text) : paint.strong(text)) + "\n";
+  return "\n" + (results.has_full_marks() ? palette.good(text) : palette.strong(text)) + "\n";
 }
 
 }  // namespace
 
 std::string scorecard(const Results& results, ScorecardStyle style) {
-  const Paint paint(style.colour);
-  std::string text = paint.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
-                                              results.stage->name, results.solution)) +
-                     "\n" + parts_table(results, paint) + hidden_points(*results.stage, paint);
+  const Palette palette(style.colour);
+  std::string text = palette.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
+                                                results.stage->name, results.solution)) +
+                     "\n" + parts_table(results, palette) + hidden_points(*results.stage, palette);
   if (const TestResult* const first = first_if_untouched(results)) {
-    return text + where_to_begin(results, *first) + total(results, paint);
+    return text + where_to_begin(results, *first) + total(results, palette);
   }
-  return text + failed_tests(results, paint) + missing_locations(results, paint) +
-         compile_errors(results, paint) + next_part(results) + challenges_hint(results, paint) +
-         unfinished_tests(results) + more_seeds(results) + total(results, paint);
+  return text + failed_tests(results, palette) + missing_locations(results, palette) +
+         compile_errors(results, palette) + next_part(results) + challenges_hint(results, palette) +
+         unfinished_tests(results) + more_seeds(results) + total(results, palette);
 }
 
 std::string listing(const std::vector<RegisteredTest>& tests) {

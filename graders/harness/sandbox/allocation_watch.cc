@@ -9,23 +9,24 @@
 namespace octet::grading {
 namespace {
 
-constexpr std::size_t refused_above = 1 << 30;
+constexpr std::size_t max_allocation = 1 << 30;
 
-Allocations of_this_process;
-Allocations* noted = &of_this_process;
-thread_local const std::function<void()>* allocating = nullptr;
+Allocations local_counters;
+Allocations* active_counters = &local_counters;
+thread_local const std::function<void()>* allocation_hook = nullptr;
 
-Allocations& of_the_solution() {
-  return current_invocation().worker.empty() ? *noted : sealed::WorkerProcess::mine().allocations();
+Allocations& solution_counters() {
+  return current_invocation().worker.empty() ? *active_counters
+                                             : sealed::WorkerProcess::current().allocations();
 }
 
 }  // namespace
 
-void note_allocations_in(Allocations& counters) {
-  noted = &counters;
+void record_allocations_in(Allocations& counters) {
+  active_counters = &counters;
 }
 
-AllocationWatch::AllocationWatch() : allocations_(of_the_solution()) {
+AllocationWatch::AllocationWatch() : allocations_(solution_counters()) {
   allocations_.largest = 0;
   allocations_.live = 0;
   allocations_.are_watched = true;
@@ -43,31 +44,31 @@ std::int64_t AllocationWatch::live() const {
   return allocations_.live;
 }
 
-OnAllocation::OnAllocation(std::function<void()> then) : then_(std::move(then)) {
-  allocating = &then_;
+AllocationHook::AllocationHook(std::function<void()> hook) : hook_(std::move(hook)) {
+  allocation_hook = &hook_;
 }
 
-OnAllocation::~OnAllocation() {
-  allocating = nullptr;
+AllocationHook::~AllocationHook() {
+  allocation_hook = nullptr;
 }
 
 void note_allocation(std::size_t size) {
-  if (allocating != nullptr) {
-    const auto* const then = std::exchange(allocating, nullptr);  // it may allocate, too
-    (*then)();
-    allocating = then;
+  if (allocation_hook != nullptr) {
+    const auto* const hook = std::exchange(allocation_hook, nullptr);  // it may allocate, too
+    (*hook)();
+    allocation_hook = hook;
   }
-  if (!noted->are_watched.load(std::memory_order_relaxed)) return;
-  std::size_t largest = noted->largest.load();
-  while (size > largest && !noted->largest.compare_exchange_weak(largest, size)) {
+  if (!active_counters->are_watched.load(std::memory_order_relaxed)) return;
+  std::size_t largest = active_counters->largest.load();
+  while (size > largest && !active_counters->largest.compare_exchange_weak(largest, size)) {
   }
-  if (size > refused_above) throw std::bad_alloc();
-  ++noted->live;
+  if (size > max_allocation) throw std::bad_alloc();
+  ++active_counters->live;
 }
 
 bool note_deallocation() {
-  if (!noted->are_watched.load(std::memory_order_relaxed)) return false;
-  --noted->live;
+  if (!active_counters->are_watched.load(std::memory_order_relaxed)) return false;
+  --active_counters->live;
   return true;
 }
 

@@ -36,19 +36,19 @@ class AllocationWatch {
 };
 
 /// Makes this process note its allocations in memory that another one can see.
-void note_allocations_in(Allocations& counters);
+void record_allocations_in(Allocations& counters);
 
 /// While it lives, calls a function at the beginning of each allocation of its thread. So a test
 /// can stop a solution at a certain place. With a sanitizer, it does nothing.
-class OnAllocation {
+class AllocationHook {
  public:
-  explicit OnAllocation(std::function<void()> then);
-  ~OnAllocation();
-  OnAllocation(const OnAllocation&) = delete;
-  OnAllocation& operator=(const OnAllocation&) = delete;
+  explicit AllocationHook(std::function<void()> hook);
+  ~AllocationHook();
+  AllocationHook(const AllocationHook&) = delete;
+  AllocationHook& operator=(const AllocationHook&) = delete;
 
  private:
-  std::function<void()> then_;
+  std::function<void()> hook_;
 };
 
 /// For operator new: tells the AllocationWatch, if there is one. Throws std::bad_alloc if it

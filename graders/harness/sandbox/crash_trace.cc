@@ -67,7 +67,7 @@ void handle(int signal) {
 }
 
 /// A stack overflow leaves no room for a handler on the same stack.
-void use_own_stack_for_handlers() {
+void install_alternate_stack() {
   static std::array<char, 128 << 10> memory;
   stack_t stack{};
   stack.ss_sp = memory.data();
@@ -89,7 +89,7 @@ std::string output_of(const std::string& command) {
 /// The command that names the functions of the program that `worker` runs, or of this program. A
 /// student has shaped the first one, so addr2line reads it in the jail in which it ran. There it
 /// may be another user, who cannot find the program, and so gets it as a descriptor.
-std::string name_functions(const std::vector<std::string>& worker) {
+std::string addr2line_command(const std::vector<std::string>& worker) {
   if (worker.empty()) return fmt::format("addr2line -Cfip -e /proc/{}/exe", getpid());
   std::string command = "env -u TMPDIR";  // the jail would share that folder
   for (const std::string& word : std::span(worker).first(worker.size() - 1)) {
@@ -117,11 +117,11 @@ bool is_harness(std::string_view location) {
                                                        "runtime/type_erasure/",
                                                        "runtime/undefined_behaviour.cc"};
   return std::any_of(locations.begin(), locations.end(),
-                     [&](std::string_view machinery) { return location.starts_with(machinery); });
+                     [&](std::string_view prefix) { return location.starts_with(prefix); });
 }
 
 /// "f() at /tree/stage1-sockets/starter/f.cc:12" as a frame of the tree, or nothing.
-std::string frame_of_tree(std::string_view line) {
+std::string project_frame(std::string_view line) {
   constexpr std::string_view inlined = " (inlined by) ";
   if (line.starts_with(inlined)) line.remove_prefix(inlined.size());
   const std::size_t at = line.rfind(" at ");
@@ -143,7 +143,7 @@ std::string frame_of_tree(std::string_view line) {
 void install_crash_handlers() {
   std::array<void*, 1> frame;
   backtrace(frame.data(), 1);  // the first call loads a library, which a handler must not do
-  use_own_stack_for_handlers();
+  install_alternate_stack();
   for (const int signal : {SIGABRT, SIGXCPU, SIGQUIT, SIGSYS}) handle(signal);
   if (sanitized()) return;
   for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP}) handle(signal);
@@ -155,7 +155,7 @@ std::vector<std::string> symbolise(const Report::Crash& crash, std::uintptr_t lo
   const auto max = static_cast<int>(crash.addresses.size());
   const auto depth = static_cast<std::size_t>(std::clamp(crash.depth, 0, max));
   if (depth == 0) return {};
-  std::string command = name_functions(worker);
+  std::string command = addr2line_command(worker);
   for (std::size_t i = 0; i < depth; ++i) {
     command += fmt::format(" {:#x}", crash.addresses[i] - load_address);
   }
@@ -164,7 +164,7 @@ std::vector<std::string> symbolise(const Report::Crash& crash, std::uintptr_t lo
   constexpr std::size_t max_frames = 100;  // a function can be inlined any number of times
   for (std::size_t begin = 0; begin < output.size() && frames.size() < max_frames;) {
     const std::size_t end = std::min(output.find('\n', begin), output.size());
-    std::string frame = frame_of_tree(std::string_view(output).substr(begin, end - begin));
+    std::string frame = project_frame(std::string_view(output).substr(begin, end - begin));
     const bool repeated = !frames.empty() && frames.back() == frame;
     if (!frame.empty() && !repeated) frames.push_back(std::move(frame));
     begin = end + 1;

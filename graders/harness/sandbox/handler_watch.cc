@@ -4,7 +4,7 @@
 #include "graders/harness/sandbox/process_tree.h"
 
 namespace octet::grading {
-void HandlerWatch::look(bool is_quiet) {
+void HandlerWatch::sample(bool is_quiet) {
   const volatile sim::Progress& progress = report_.progress;
   const pid_t worker = report_.worker;
   const std::chrono::nanoseconds now =
@@ -16,7 +16,7 @@ void HandlerWatch::look(bool is_quiet) {
     handler_ = handler;
     began_ = now;
   }
-  at_work_ = handler == 0 ? std::chrono::nanoseconds() : now - began_;
+  cpu_time_ = handler == 0 ? std::chrono::nanoseconds() : now - began_;
   // On a busy machine a process that has work waits for a CPU, and does not sleep.
   const auto all_sleep = [&] { return is_asleep(process_) && (worker == 0 || is_asleep(worker)); };
   if (handler != 0 && is_quiet && used < interval / 10 && all_sleep()) asleep_ += interval;

@@ -17,15 +17,15 @@ class HandlerWatch {
   /// The process shares the memory of `report`.
   HandlerWatch(pid_t process, const Report& report) : process_(process), report_(report) {}
 
-  /// How often to call look().
+  /// How often to call sample().
   static constexpr std::chrono::milliseconds interval{100};
 
   /// Looks at the process. `is_quiet` says that nothing came from it for a whole interval, so it
   /// does not wait for its supervisor.
-  void look(bool is_quiet);
+  void sample(bool is_quiet);
 
   /// The CPU time that the current handler has used.
-  std::chrono::nanoseconds at_work() const { return at_work_; }
+  std::chrono::nanoseconds cpu_time() const { return cpu_time_; }
   /// The time that all handlers have slept.
   std::chrono::nanoseconds asleep() const { return asleep_; }
 
@@ -35,7 +35,7 @@ class HandlerWatch {
   std::uint64_t handler_ = 0;          // the one that ran at the last look
   std::chrono::nanoseconds began_{};   // CPU time of the process when it was first seen
   std::chrono::nanoseconds before_{};  // CPU time at the last look
-  std::chrono::nanoseconds at_work_{};
+  std::chrono::nanoseconds cpu_time_{};
   std::chrono::nanoseconds asleep_{};
 };
 

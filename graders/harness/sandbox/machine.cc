@@ -37,7 +37,7 @@ void probe_sockets() {
       connect(client.number(), address, size) != 0) {
     throw std::system_error(errno, std::generic_category(), "TCP does not work on 127.0.0.1");
   }
-  if (tcp_end_of(client.number())) return;
+  if (tcp_socket_of(client.number())) return;
   throw std::runtime_error("the kernel does not list its TCP connections (tcp_diag)");
 }
 

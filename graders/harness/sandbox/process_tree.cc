@@ -72,7 +72,8 @@ std::vector<pid_t> living_children(pid_t parent) {
     const Status status = status_of(entry->d_name);
     const bool dead = status.state == 'Z' || status.state == 'X';
     // In this order: a killed process takes the signal, and then begins to end.
-    if (status.parent != parent || dead || is_killed(entry->d_name) || is_ending(process)) continue;
+    if (status.parent != parent || dead || is_killed(entry->d_name) || is_exiting(process))
+      continue;
     children.push_back(process);
   }
   return children;

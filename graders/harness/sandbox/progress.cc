@@ -14,7 +14,7 @@ constexpr auto clear_line = "\r\x1b[K";
 
 Progress::Progress(const std::vector<RegisteredTest>& tests)
     : terminal_(isatty(STDERR_FILENO) != 0), total_(tests.size()) {
-  for (const RegisteredTest& registered : tests) ++parts_[registered.part].open;
+  for (const RegisteredTest& registered : tests) ++remaining_[registered.part];
 }
 
 Progress::~Progress() {
@@ -27,9 +27,7 @@ void Progress::show(const RegisteredTest& started) {
 
 void Progress::finish(const TestResult& result) {
   ++done_;
-  OfPart& part = parts_[result.registered.part];
-  part.score += result.score();
-  if (--part.open > 0 || terminal_) return;
+  if (--remaining_[result.registered.part] > 0 || terminal_) return;
   fmt::print(stderr, "part {} done, {} of {} tests so far\n", result.registered.part->id, done_,
              total_);
 }

@@ -19,14 +19,10 @@ class Progress {
   void finish(const TestResult& result);
 
  private:
-  struct OfPart {
-    int open = 0;
-    int score = 0;
-  };
   bool terminal_;
   std::size_t total_;
   std::size_t done_ = 0;
-  std::map<const Part*, OfPart> parts_;
+  std::map<const Part*, int> remaining_;  // tests of each part
 };
 
 }  // namespace octet::grading

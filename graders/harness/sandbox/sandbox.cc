@@ -27,9 +27,9 @@
 namespace octet::grading {
 namespace {
 
-using Steady = std::chrono::steady_clock;
+using SteadyClock = std::chrono::steady_clock;
 
-[[noreturn]] void give_up(const char* what) {
+[[noreturn]] void throw_errno(const char* what) {
   throw std::system_error(errno, std::generic_category(), what);
 }
 
@@ -40,7 +40,7 @@ struct Pipe {
 
 Pipe make_pipe() {
   std::array<int, 2> ends;
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) give_up("pipe");
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw_errno("pipe");
   return {Descriptor(ends[0]), Descriptor(ends[1])};
 }
 
@@ -50,7 +50,7 @@ void limit(__rlimit_resource resource, rlim_t soft, rlim_t hard) {
 }
 
 void set_limits(const Limits& limits) {
-  const int share = limits.is_sealed ? share_of_judge : 1;
+  const int share = limits.is_sealed ? judge_cpu_factor : 1;
   const auto cpu = static_cast<rlim_t>(limits.cpu.count() * share);
   limit(RLIMIT_CPU, cpu, cpu + 1);  // first SIGXCPU, which tells where; then SIGKILL
   limit(RLIMIT_CORE, 0, 0);
@@ -80,17 +80,17 @@ void keep_only(int kept) {
   fcntl(kept, F_SETFD, 0);
 }
 
-[[noreturn]] void become(std::vector<std::string> arguments, const Pipe& out, const Pipe& err,
-                         int keep, pid_t supervisor, const TemporaryFolder& folder,
-                         const Limits& limits) {
+[[noreturn]] void exec_child(std::vector<std::string> arguments, const Pipe& out, const Pipe& err,
+                             int keep, pid_t supervisor, const TemporaryFolder& folder,
+                             const Limits& limits) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != supervisor) _exit(127);
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  const int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
-  if (nothing < 0) _exit(127);  // it would read the grader's input
-  dup2(nothing, 0);
+  const int dev_null = open("/dev/null", O_RDONLY | O_CLOEXEC);
+  if (dev_null < 0) _exit(127);  // it would read the grader's input
+  dup2(dev_null, 0);
   dup2(out.write.number(), 1);
   dup2(err.write.number(), 2);
   keep_only(keep);
@@ -107,10 +107,10 @@ void keep_only(int kept) {
 }
 
 /// Watches one child until it is dead.
-class Watch {
+class ChildMonitor {
  public:
-  Watch(pid_t child, Pipe out, Pipe err, Descriptor signals, std::optional<TemporaryFolder>& folder,
-        const Report& report, const Limits& limits)
+  ChildMonitor(pid_t child, Pipe out, Pipe err, Descriptor signals,
+               std::optional<TemporaryFolder>& folder, const Report& report, const Limits& limits)
       : child_(child),
         report_(report),
         out_(std::move(out)),
@@ -127,14 +127,14 @@ class Watch {
 
   SandboxResult run() {
     while (!dead_) {
-      handlers_.look(!wait_for_something());
+      handlers_.sample(!poll_events());
       drain(out_.read, result_.standard_output);
       drain(err_.read, result_.standard_error);
       stop_if_over_limits();
       reap();
     }
-    result_.wall_seconds = std::chrono::duration<double>(Steady::now() - start_).count();
-    result_.left_behind = living_children(getpid()).size();
+    result_.wall_seconds = std::chrono::duration<double>(SteadyClock::now() - start_).count();
+    result_.leaked_processes = living_children(getpid()).size();
     kill_descendants();
     drain(out_.read, result_.standard_output);
     drain(err_.read, result_.standard_error);
@@ -143,7 +143,7 @@ class Watch {
 
  private:
   /// Returns false if nothing has happened for an interval of the watch.
-  bool wait_for_something() {
+  bool poll_events() {
     std::array<pollfd, 3> sources{{{out_.read.number(), POLLIN, 0},
                                    {err_.read.number(), POLLIN, 0},
                                    {signals_.number(), POLLIN, 0}}};
@@ -175,20 +175,20 @@ class Watch {
       result_.hit_output_limit = true;
       kill(child_, SIGKILL);
     }
-    if (is_stopping_ && Steady::now() >= deadline_) kill(child_, SIGKILL);
+    if (is_stopping_ && SteadyClock::now() >= deadline_) kill(child_, SIGKILL);
     if (is_stopping_) return;
-    result_.hit_handler_limit = handlers_.at_work() >= limits_.handler;
+    result_.hit_handler_limit = handlers_.cpu_time() >= limits_.handler;
     result_.hit_sleep_limit = handlers_.asleep() >= limits_.sleep;
     // On a busy machine, a test that could run may wait long for a CPU. That time does not
     // count.
     result_.hit_wall_limit =
-        Steady::now() >= deadline_ && Steady::now() - waited_for_cpu(child_) >= deadline_;
+        SteadyClock::now() >= deadline_ && SteadyClock::now() - waited_for_cpu(child_) >= deadline_;
     is_stopping_ = result_.hit_handler_limit || result_.hit_sleep_limit || result_.hit_wall_limit;
     if (!is_stopping_) return;
     // First SIGQUIT, whose handler notes where the process hangs, and SIGKILL if that does not end
     // it.
-    kill(report_.is_worker_at_work ? report_.worker.load() : child_, SIGQUIT);
-    deadline_ = Steady::now() + std::chrono::seconds(5);
+    kill(report_.is_worker_running ? report_.worker.load() : child_, SIGQUIT);
+    deadline_ = SteadyClock::now() + std::chrono::seconds(5);
   }
 
   void reap() {
@@ -222,14 +222,14 @@ class Watch {
   std::optional<TemporaryFolder>& folder_;
   HandlerWatch handlers_;
   const Limits& limits_;
-  Steady::time_point start_ = Steady::now();
-  Steady::time_point deadline_ = start_ + limits_.wall;
+  SteadyClock::time_point start_ = SteadyClock::now();
+  SteadyClock::time_point deadline_ = start_ + limits_.wall;
   bool is_stopping_ = false;
   bool dead_ = false;
   SandboxResult result_;
 };
 
-Descriptor take_signals() {
+Descriptor open_signalfd() {
   sigset_t signals;
   sigemptyset(&signals);
   for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&signals, signal);
@@ -242,15 +242,16 @@ Descriptor take_signals() {
 SandboxResult run_in_sandbox(const std::vector<std::string>& arguments, int keep,
                              const Report& report, const Limits& limits) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);
-  Descriptor signals = take_signals();
+  Descriptor signals = open_signalfd();
   Pipe out = make_pipe();
   Pipe err = make_pipe();
   std::optional<TemporaryFolder> folder(std::in_place);
   const pid_t supervisor = getpid();
   const pid_t child = fork();
-  if (child < 0) give_up("fork");
-  if (child == 0) become(arguments, out, err, keep, supervisor, *folder, limits);
-  return Watch(child, std::move(out), std::move(err), std::move(signals), folder, report, limits)
+  if (child < 0) throw_errno("fork");
+  if (child == 0) exec_child(arguments, out, err, keep, supervisor, *folder, limits);
+  return ChildMonitor(child, std::move(out), std::move(err), std::move(signals), folder, report,
+                      limits)
       .run();
 }
 

@@ -28,7 +28,7 @@ struct Limits {
 
 /// In sealed mode, the test process may use this many times the CPU time of the solution's
 /// process. It runs no untrusted code, and changing between two processes takes time.
-inline constexpr int share_of_judge = 6;
+inline constexpr int judge_cpu_factor = 6;
 
 /// How a program in the sandbox ended.
 struct SandboxResult {
@@ -40,7 +40,7 @@ struct SandboxResult {
   bool paused_itself = false;  // with SIGSTOP; it was killed
   double cpu_seconds = 0;
   double wall_seconds = 0;
-  std::size_t left_behind = 0;  // processes that still ran after it; they were killed
+  std::size_t leaked_processes = 0;  // processes that still ran after it; they were killed
   CappedText standard_output;
   CappedText standard_error;
 };

@@ -23,25 +23,25 @@ std::size_t memory_of(pid_t process) {
 }  // namespace
 
 SolutionMemory::SolutionMemory()
-    : before_(current_invocation().worker.empty() ? memory_of(getpid()) : 0) {
+    : baseline_(current_invocation().worker.empty() ? memory_of(getpid()) : 0) {
   depend_on(Need::memory_counters);
 }
 
 std::size_t SolutionMemory::taken() const {
-  return taken_by(solution_process());
+  return used_by(solution_process());
 }
 
-std::size_t SolutionMemory::taken_by(pid_t server) const {
-  return beyond_start(memory_of(server));
+std::size_t SolutionMemory::used_by(pid_t server) const {
+  return above_baseline(memory_of(server));
 }
 
-std::size_t SolutionMemory::peak_taken_by(pid_t server) const {
+std::size_t SolutionMemory::peak_used_by(pid_t server) const {
   const std::size_t max = bytes_of(server, "status", "VmHWM");
-  return beyond_start(max - std::min(max, bytes_of(server, "status", "RssFile")));
+  return above_baseline(max - std::min(max, bytes_of(server, "status", "RssFile")));
 }
 
-std::size_t SolutionMemory::beyond_start(std::size_t bytes) const {
-  return sanitized() ? 0 : bytes - std::min(bytes, before_);
+std::size_t SolutionMemory::above_baseline(std::size_t bytes) const {
+  return sanitized() ? 0 : bytes - std::min(bytes, baseline_);
 }
 
 }  // namespace octet::grading

@@ -21,16 +21,16 @@ class SolutionMemory {
 
   /// The same for a server, which has a process of its own (net/server_process.h), and the most
   /// that it has had at any time.
-  std::size_t taken_by(pid_t server) const;
-  std::size_t peak_taken_by(pid_t server) const;
+  std::size_t used_by(pid_t server) const;
+  std::size_t peak_used_by(pid_t server) const;
 
   /// Some of it may belong to the test or to the memory's management.
   static constexpr std::size_t tolerance = std::size_t{4} << 20;
 
  private:
-  std::size_t beyond_start(std::size_t bytes) const;
+  std::size_t above_baseline(std::size_t bytes) const;
 
-  std::size_t before_;  // in this process, and so in each one that it forks
+  std::size_t baseline_;  // in this process, and so in each one that it forks
 };
 
 }  // namespace octet::grading

@@ -11,7 +11,6 @@
 #include <array>
 #include <cstdlib>
 #include <exception>
-#include <memory>
 #include <system_error>
 
 #include "graders/harness/graded_test.h"
@@ -30,18 +29,18 @@ namespace octet::grading {
 
 namespace {
 
-TestInvocation order_of_this_process;
+TestInvocation this_invocation;
 
 /// Gives each repetition the next seed.
-class Seeds : public testing::EmptyTestEventListener {
+class SeedListener : public testing::EmptyTestEventListener {
   void OnTestIterationStart(const testing::UnitTest&, int iteration) override {
-    order_of_this_process.seed = first_ + static_cast<std::uint64_t>(iteration);
+    this_invocation.seed = first_ + static_cast<std::uint64_t>(iteration);
   }
-  const std::uint64_t first_ = order_of_this_process.seed;
+  const std::uint64_t first_ = this_invocation.seed;
 };
 
 /// Puts every failed expectation into the report; GoogleTest itself prints nothing.
-class Recorder : public testing::EmptyTestEventListener {
+class FailureRecorder : public testing::EmptyTestEventListener {
   void OnTestPartResult(const testing::TestPartResult& result) override {
     if (result.passed()) return;
     std::string text = result.skipped() ? "the test was skipped: " : "";
@@ -54,21 +53,21 @@ class Recorder : public testing::EmptyTestEventListener {
   }
 };
 
-struct Watched {
+struct WatchedDescriptor {
   int descriptor = -1;
   const char* name = "";
   dev_t device = 0;
   ino_t inode = 0;
 };
 
-std::array<Watched, 4> watched{{{0, "standard input"},
-                                {1, "standard output"},
-                                {2, "standard error"},
-                                {-1, "an internal descriptor"}}};
+std::array<WatchedDescriptor, 4> watched{{{0, "standard input"},
+                                          {1, "standard output"},
+                                          {2, "standard error"},
+                                          {-1, "an internal descriptor"}}};
 
 void watch_descriptors() {
   watched.back().descriptor = open("/dev/null", O_RDONLY | O_CLOEXEC);
-  for (Watched& each : watched) {
+  for (WatchedDescriptor& each : watched) {
     struct stat now{};
     fstat(each.descriptor, &now);
     each.device = now.st_dev;
@@ -108,11 +107,11 @@ void run_with_googletest(const std::string& test) {
   std::array<char*, 2> arguments{name.data(), nullptr};
   testing::InitGoogleTest(&count, arguments.data());
   testing::GTEST_FLAG(filter) = test;
-  testing::GTEST_FLAG(repeat) = static_cast<int>(order_of_this_process.seeds);
+  testing::GTEST_FLAG(repeat) = static_cast<int>(this_invocation.seeds);
   testing::TestEventListeners& listeners = testing::UnitTest::GetInstance()->listeners();
   delete listeners.Release(listeners.default_result_printer());
-  listeners.Append(new Recorder);
-  listeners.Append(new Seeds);
+  listeners.Append(new FailureRecorder);
+  listeners.Append(new SeedListener);
   const int status = RUN_ALL_TESTS();
   if (status != 0 || testing::UnitTest::GetInstance()->test_to_run_count() == 1) return;
   report()->failures.add().set("there is no such test");
@@ -120,7 +119,7 @@ void run_with_googletest(const std::string& test) {
 
 /// The servers of a test need a network that nothing else uses. Only a machine that cannot make a
 /// complete jail may refuse it.
-void leave_network(const std::vector<std::string>& worker) {
+void isolate_network(const std::vector<std::string>& worker) {
   try {
     enter_network_namespace();
   } catch (const std::system_error&) {
@@ -130,7 +129,7 @@ void leave_network(const std::vector<std::string>& worker) {
 
 /// Sanitizers look for leaks and races at an ordinary exit. Everywhere else the process ends at
 /// once: threads that still run would race with the destruction of globals.
-[[noreturn]] void leave() {
+[[noreturn]] void exit_finished() {
   if (sanitized()) std::exit(finished_exit);
   _exit(finished_exit);
 }
@@ -139,7 +138,7 @@ void leave_network(const std::vector<std::string>& worker) {
 
 std::string lost_descriptors() {
   std::string lost;
-  for (const Watched& each : watched) {
+  for (const WatchedDescriptor& each : watched) {
     struct stat now{};
     const bool same =
         fstat(each.descriptor, &now) == 0 && now.st_dev == each.device && now.st_ino == each.inode;
@@ -149,11 +148,12 @@ std::string lost_descriptors() {
 }
 
 const TestInvocation& current_invocation() {
-  return order_of_this_process;
+  return this_invocation;
 }
 
 pid_t solution_process() {
-  return current_invocation().worker.empty() ? getpid() : sealed::WorkerProcess::mine().process();
+  return current_invocation().worker.empty() ? getpid()
+                                             : sealed::WorkerProcess::current().process();
 }
 
 void watch_this_process(int report_descriptor) {
@@ -166,8 +166,8 @@ void watch_this_process(int report_descriptor) {
 }
 
 void run_in_this_process(const TestInvocation& invocation) {
-  if (sealing != nullptr) leave_network(invocation.worker);
-  order_of_this_process = invocation;
+  if (sealing != nullptr) isolate_network(invocation.worker);
+  this_invocation = invocation;
   int descriptor = invocation.report_descriptor;
   if (descriptor < 0) make_report(descriptor);
   watch_this_process(descriptor);
@@ -178,13 +178,13 @@ void run_in_this_process(const TestInvocation& invocation) {
 
   // If the test has forked and the child returns here too, the child must not report a result.
   if (getpid() != report()->test_process) _exit(0);
-  const std::string lost = lost_descriptors() + sealed::WorkerProcess::stop_mine();
+  const std::string lost = lost_descriptors() + sealed::WorkerProcess::stop_current();
   if (!lost.empty()) {
     report()->failures.add().set("the solution closed or replaced " + lost +
                                  ", which belongs to the grader");
   }
   report()->finished = true;
-  leave();
+  exit_finished();
 }
 
 }  // namespace octet::grading

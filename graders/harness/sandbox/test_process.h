@@ -26,7 +26,7 @@ struct TestInvocation {
   std::vector<std::string> worker = {};  // the command that runs the solution; empty: this program
 };
 
-/// The order with which this test process was started. Empty in other processes.
+/// The invocation with which this test process was started. Empty in other processes.
 const TestInvocation& current_invocation();
 
 /// The process that runs the solution: this one, or in sealed mode another one. Tests measure and

@@ -15,11 +15,11 @@ namespace octet::sealed {
 /// refer to the memory of a solution; another process gets copies.
 class Arena {
  public:
-  /// While it lives, decoding takes memory from this lender.
+  /// While it lives, decoding takes memory from this arena.
   class Scope {
    public:
-    explicit Scope(Arena& arena) : before_(std::exchange(now_, &arena)) {}
-    ~Scope() { now_ = before_; }
+    explicit Scope(Arena& arena) : before_(std::exchange(current_, &arena)) {}
+    ~Scope() { current_ = before_; }
     Scope(const Scope&) = delete;
     Scope& operator=(const Scope&) = delete;
 
@@ -27,7 +27,7 @@ class Arena {
     Arena* before_;
   };
 
-  static Arena& now() { return *now_; }
+  static Arena& current() { return *current_; }
 
   template <class T>
   T& allocate() {
@@ -39,7 +39,7 @@ class Arena {
   void clear() { values_.clear(); }
 
  private:
-  static thread_local inline Arena* now_ = nullptr;
+  static thread_local inline Arena* current_ = nullptr;
   std::vector<std::shared_ptr<void>> values_;
 };
 
@@ -54,7 +54,7 @@ inline void CEREAL_SAVE_FUNCTION_NAME(octet::codec::Writer& writer, const std::s
 }
 
 inline void CEREAL_LOAD_FUNCTION_NAME(octet::codec::Reader& reader, std::string_view& text) {
-  auto& owner = octet::sealed::Arena::now().allocate<std::string>();
+  auto& owner = octet::sealed::Arena::current().allocate<std::string>();
   reader(owner);
   text = owner;
 }
@@ -67,7 +67,7 @@ void CEREAL_SAVE_FUNCTION_NAME(octet::codec::Writer& writer, const std::span<con
 
 template <class T>
 void CEREAL_LOAD_FUNCTION_NAME(octet::codec::Reader& reader, std::span<const T>& values) {
-  auto& owner = octet::sealed::Arena::now().allocate<std::vector<T>>();
+  auto& owner = octet::sealed::Arena::current().allocate<std::vector<T>>();
   reader(owner);
   values = owner;
 }

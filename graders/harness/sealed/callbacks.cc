@@ -22,8 +22,8 @@ std::uint32_t count_callbacks() {
   return static_cast<std::uint32_t>(all_callbacks.size());
 }
 
-void keep_callbacks(std::uint32_t first_ones) {
-  std::fill(all_callbacks.begin() + first_ones, all_callbacks.end(), nullptr);
+void drop_callbacks_after(std::uint32_t count) {
+  std::fill(all_callbacks.begin() + count, all_callbacks.end(), nullptr);
 }
 
 void run_callback(std::string_view call) {

@@ -27,7 +27,7 @@ std::uint32_t add_callback(Callback function);
 std::uint32_t count_callbacks();
 
 /// Forgets all functions after the first ones. What they use may be gone, so they never run again.
-void keep_callbacks(std::uint32_t first_ones);
+void drop_callbacks_after(std::uint32_t count);
 
 /// Runs the function that the worker calls, and keeps what it throws: that cannot go through the
 /// solution.

@@ -18,7 +18,7 @@ namespace octet::sealed {
 /// The frames of one side. Each replaces the one before.
 struct alignas(4096) Channel::Slot {
   std::atomic<std::uint32_t> sent;        // the number of frames; the receiver sleeps on it
-  std::atomic<std::uint32_t> is_awaited;  // the receiver sleeps
+  std::atomic<std::uint32_t> has_waiter;  // the receiver sleeps
   std::atomic<std::uint64_t> size;
   char frame[max_frame];
 };
@@ -57,14 +57,14 @@ void Channel::send(std::string_view frame) {
   std::memcpy(out_.frame, frame.data(), frame.size());
   out_.size = frame.size();
   ++out_.sent;
-  if (out_.is_awaited != 0) wake(out_.sent);
+  if (out_.has_waiter != 0) wake(out_.sent);
 }
 
 bool Channel::receive(std::string& frame, std::chrono::milliseconds within) {
   if (in_.sent == received_) {
-    in_.is_awaited = 1;
+    in_.has_waiter = 1;
     if (in_.sent == received_) sleep_while(in_.sent, received_, within);
-    in_.is_awaited = 0;
+    in_.has_waiter = 0;
     if (in_.sent == received_) return false;
   }
   received_ = in_.sent;

@@ -22,12 +22,12 @@ class RemoteLoop final : public grading::Loop {
  public:
   RemoteLoop() {
     call_worker(LoopFunction::open);
-    process_ = WorkerProcess::mine().process();
-    forgot_at_once_ = std::exchange(WorkerProcess::mine().forgets_at_once, true);
+    process_ = WorkerProcess::current().process();
+    released_eagerly_ = std::exchange(WorkerProcess::current().releases_eagerly, true);
   }
   ~RemoteLoop() override {
-    WorkerProcess::mine().forgets_at_once = forgot_at_once_;
-    keep_callbacks(callbacks_before_);
+    WorkerProcess::current().releases_eagerly = released_eagerly_;
+    drop_callbacks_after(callbacks_before_);
     call_worker(LoopFunction::close);
   }
 
@@ -35,12 +35,12 @@ class RemoteLoop final : public grading::Loop {
   int run(int max) override { return call_worker<int>(LoopFunction::run, max); }
   bool has_work() override { return call_worker(LoopFunction::has_work); }
   void move_clock(Clock::duration by) override { call_worker(LoopFunction::move_clock, by); }
-  bool has_looked() override { return call_worker(LoopFunction::has_looked); }
+  bool timers_checked() override { return call_worker(LoopFunction::timers_checked); }
   pid_t process() override { return process_; }
 
  private:
   pid_t process_ = -1;
-  bool forgot_at_once_ = false;  // before this loop
+  bool released_eagerly_ = false;  // before this loop
   const std::uint32_t callbacks_before_ = count_callbacks();
   asio::io_context io_;  // stands for the loop in calls
 };
@@ -51,60 +51,60 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
  public:
   ServerWorker(grading::ServerProcess& server, int control, int state, std::size_t memory_limit)
       : WorkerProcess(grading::current_invocation().worker, {control, state}), server_(server) {
-    wait_until_begun();
-    const Override this_one(*this);
+    wait_until_ready();
+    const Override as_current(*this);
     call_worker(LoopFunction::serve, memory_limit);
     is_listening_ = true;
   }
 
   pid_t pid() override { return process(); }
-  pid_t started() override { return WorkerProcess::started(); }
-  int ended(int status) override { return explain(status); }
+  pid_t child_pid() override { return WorkerProcess::child_pid(); }
+  int ended(int status) override { return import_exit_status(status); }
 
   std::uint16_t start(const grading::StartServer& start) override {
-    const Override this_one(*this);
+    const Override as_current(*this);
     problem_ = "did not start";
-    beside_ = start(io_);
-    let_go();
+    local_ = start(io_);
+    resume_loop();
     problem_ = "does not come to rest";
-    return beside_.port;
+    return local_.port;
   }
 
   void stop() override {
-    const Override this_one(*this);
+    const Override as_current(*this);
     is_listening_ = true;
     problem_ = "did not stop";
-    call_worker(LoopFunction::forget);  // first come the calls of the test that were late
-    beside_.stop();
-    let_go();
+    call_worker(LoopFunction::release);  // first come the calls of the test that were late
+    local_.stop();
+    resume_loop();
   }
 
-  bool run_beside() override {
-    const Override this_one(*this);
+  bool poll_local() override {
+    const Override as_current(*this);
     if (io_.stopped()) io_.restart();
     const bool ran = io_.poll() > 0;
-    let_go();
+    resume_loop();
     return ran;
   }
 
  private:
-  void exchange_or_end(std::string_view frame) override {
-    if (problem_ == nullptr) return WorkerProcess::exchange_or_end(frame);
+  void exchange_or_exit(std::string_view frame) override {
+    if (problem_ == nullptr) return WorkerProcess::exchange_or_exit(frame);
     if (!std::exchange(is_listening_, true)) server_.command(grading::serve_judge);
     send(frame);
     grading::Watchdog watchdog(server_);
     constexpr std::chrono::milliseconds moment{10};
     while (!receive(moment)) {
-      const auto over = watchdog.wait(-1, 0);
-      if (!over) continue;
+      const auto reason = watchdog.wait(-1, 0);
+      if (!reason) continue;
       if (receive({})) return;  // just now
-      server_.give_up(*over, server_.name() + " " + problem_);
+      server_.give_up(*reason, server_.name() + " " + problem_);
     }
   }
 
   /// Lets its event loop go on.
-  void let_go() {
-    if (is_listening_) exchange_or_end({});
+  void resume_loop() {
+    if (is_listening_) exchange_or_exit({});
     is_listening_ = false;
   }
 
@@ -112,17 +112,17 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
   const char* problem_ = nullptr;  // if it does not answer now; null before it is a server
   bool is_listening_ = false;
   asio::io_context io_;
-  grading::HostedServer beside_;  // with stubs of the objects in the worker
+  grading::HostedServer local_;  // with stubs of the objects in the worker
 };
 
 /// Holds back the request of the second function until the first one has made its own. The worker
 /// gets both in one frame.
 void interleave_in_worker(int allocation, const std::function<void()>& first,
                           const std::function<void()>& second) {
-  call_worker(LoopFunction::forget);
+  call_worker(LoopFunction::release);
   std::pair<Bytes, Bytes> replies;
-  WorkerProcess::mine().stands_in = [&](std::string_view of_second) -> std::string_view {
-    WorkerProcess::mine().stands_in = [&](std::string_view of_first) -> std::string_view {
+  WorkerProcess::current().interceptor = [&](std::string_view of_second) -> std::string_view {
+    WorkerProcess::current().interceptor = [&](std::string_view of_first) -> std::string_view {
       replies = call_worker<std::pair<Bytes, Bytes>>(LoopFunction::interleave, allocation,
                                                      Bytes(of_first), Bytes(of_second));
       return replies.first;

@@ -9,7 +9,7 @@
 
 /// What the judge and the worker say to each other.
 ///
-/// A request is the number of a function, the objects that the judge has forgotten, and the
+/// A request is the number of a function, the objects that the judge has released, and the
 /// arguments. The reply begins with a byte that says how the function ended.
 namespace octet::sealed {
 
@@ -20,16 +20,16 @@ using FunctionNumber = std::uint16_t;
 using ObjectId = std::uint32_t;
 
 /// How a function ended.
-enum class End : std::uint8_t {
-  returned,            // with a result
-  not_written,         // it threw NotWritten, ...
-  decode_error,        // ... DecodeError,
-  out_of_memory,       // ... std::bad_alloc,
-  invalid_argument,    // ... std::invalid_argument,
-  threw,               // ... another std::exception, with what() and a description,
-  threw_no_exception,  // ... or something else, with a description
-  chooses,             // it has not ended: its handler has called Context::choose(), ...
-  calls_back           // ... or a function of the judge (callbacks.h)
+enum class ReplyStatus : std::uint8_t {
+  returned,          // with a result
+  not_written,       // it threw NotWritten, ...
+  decode_error,      // ... DecodeError,
+  out_of_memory,     // ... std::bad_alloc,
+  invalid_argument,  // ... std::invalid_argument,
+  threw,             // ... another std::exception, with what() and a description,
+  threw_unknown,     // ... or something else, with a description
+  chooses,           // it has not ended: its handler has called Context::choose(), ...
+  calls_back         // ... or a function of the judge (callbacks.h)
 };
 
 /// The functions of every node. They come first in each table.
@@ -42,9 +42,9 @@ enum class LoopFunction : FunctionNumber {
   run,
   has_work,
   move_clock,
-  has_looked,
+  timers_checked,
   close,
-  forget,      // only what the judge has forgotten
+  release,     // only what the judge has released
   serve,       // becomes the process of a server
   interleave,  // two requests at the same time (graders/harness/net/interleave.h)
   count
@@ -63,8 +63,7 @@ struct Query {
 struct Observation {
   std::optional<Bytes> state = {};
   std::optional<Bytes> view = {};
-  bool is_last_view =
-      false;  // it shows the last view that the judge got, which does not come again
+  bool is_last_view = false;  // the judge already has this view, so it is not sent again
   std::optional<std::string> view_json = {};
 };
 
@@ -82,7 +81,7 @@ struct Event {
   bool is_for_copy = false;  // it happens to a copy of the node
   Query query = {};
 };
-struct Handled {
+struct EventReply {
   ObjectId copy = 0;  // if the event was for one
   bool is_decoded = false;
   std::vector<AnyEffect> effects = {};
@@ -90,20 +89,20 @@ struct Handled {
 };
 
 /// A copy of a node, and whether the two are equal. Nothing if their comparison threw.
-struct Copied {
+struct CopyReply {
   ObjectId copy = 0;
   std::optional<bool> is_equal = {};
   Observation observation = {};
 };
 
 /// What a function has thrown.
-struct Thrown {
+struct ExceptionInfo {
   std::string what = {};
   std::string description = {};
 };
 
 /// The judge's answer to a handler that chooses.
-struct Chosen {
+struct ChoiceReply {
   std::uint64_t value = 0;
   std::optional<std::string> error = {};  // what choose() threw
 };

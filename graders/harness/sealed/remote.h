@@ -93,14 +93,14 @@ struct Call {
   static_assert((can_be_argument<Parameters> && ...) && can_be_result<Result>,
                 "a function of api/solution.h takes and returns values that runtime/codec/bytes.h "
                 "can encode, or objects of its abstract classes");
-  static_assert(!(is_changed<Parameters> || ...) || std::is_void_v<Result>,
+  static_assert(!(is_in_out<Parameters> || ...) || std::is_void_v<Result>,
                 "a function of api/solution.h that changes an argument returns nothing");
 
   static Result with(Bytes request, Parameters... arguments) {
     codec::Writer writer(request);
     (write_argument(writer, arguments), ...);
-    const std::string_view reply = ask(request);
-    if constexpr ((is_changed<Parameters> || ...)) {
+    const std::string_view reply = round_trip(request);
+    if constexpr ((is_in_out<Parameters> || ...)) {
       codec::Reader reader(reply);
       (read_back<Parameters>(reader, arguments), ...);
     } else {
@@ -110,7 +110,7 @@ struct Call {
 
   template <class Parameter, class T>
   static void read_back(codec::Reader& reader, T& argument) {
-    if constexpr (is_changed<Parameter>) reader(argument);
+    if constexpr (is_in_out<Parameter>) reader(argument);
   }
 };
 
@@ -143,8 +143,8 @@ std::unique_ptr<AnyNode> make_node(FunctionNumber number, const Arguments&... ar
   Bytes request = begin_request(number);
   codec::Writer writer(request);
   (writer(arguments), ...);
-  return std::make_unique<RemoteNode>(RemoteObject(detail::Decoder<ObjectId>::from(ask(request))),
-                                      &view_from<View>);
+  return std::make_unique<RemoteNode>(
+      RemoteObject(detail::Decoder<ObjectId>::from(round_trip(request))), &view_from<View>);
 }
 
 }  // namespace octet::sealed

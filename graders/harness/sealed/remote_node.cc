@@ -15,17 +15,17 @@ bool RemoteNode::handle(Event event, Environment& environment, std::vector<AnyEf
   event.wall_clock = environment.wall_clock();
   event.is_for_copy = node_.use_count() > 1;
   event.query = std::exchange(query_, {});
-  seen_ = {};
+  cached_ = {};
   Bytes request = begin_request(static_cast<FunctionNumber>(NodeFunction::handle), node_->id());
   codec::Writer writer(request);
   writer(event);
-  Handled handled;
-  decode(ask(request, environment), handled);
+  EventReply handled;
+  decode(round_trip(request, environment), handled);
   if (event.is_for_copy) node_ = std::make_shared<RemoteObject>(handled.copy);
   original_.reset();
   effects.insert(effects.end(), std::make_move_iterator(handled.effects.begin()),
                  std::make_move_iterator(handled.effects.end()));
-  take(std::move(handled.observation));
+  cache(std::move(handled.observation));
   return handled.is_decoded;
 }
 
@@ -59,31 +59,31 @@ RemoteNode::RemoteNode(const RemoteNode& original)
       query_(original.query_) {}
 
 std::unique_ptr<AnyNode> RemoteNode::clone() const {
-  if (!is_made()) make({});
+  if (!is_materialized()) materialize({});
   return std::unique_ptr<AnyNode>(new RemoteNode(*this));
 }
 
-void RemoteNode::make(const Query& query) const {
-  Copied copied = call_worker<Copied>(NodeFunction::copy, original_->id(), query);
+void RemoteNode::materialize(const Query& query) const {
+  CopyReply copied = call_worker<CopyReply>(NodeFunction::copy, original_->id(), query);
   node_ = std::make_shared<RemoteObject>(copied.copy);
   is_equal_ = copied.is_equal;
-  take(std::move(copied.observation));
+  cache(std::move(copied.observation));
 }
 
 bool RemoteNode::equals(const AnyNode& other) const {
   const auto* const same = dynamic_cast<const RemoteNode*>(&other);
   if (same == nullptr) return false;
   for (const RemoteNode* const node : {this, same}) {
-    if (!node->is_made()) node->make({});
+    if (!node->is_materialized()) node->materialize({});
   }
   if (same->node_ == original_ && is_equal_) return *is_equal_;
   return call_worker<bool>(NodeFunction::equals, node_->id(), same->node_->id());
 }
 
-void RemoteNode::take(Observation observation) const {
-  seen_.state = seen_.state || observation.state;
-  seen_.view = seen_.view || observation.view || observation.is_last_view;
-  seen_.view_json = seen_.view_json || observation.view_json;
+void RemoteNode::cache(Observation observation) const {
+  cached_.state = cached_.state || observation.state;
+  cached_.view = cached_.view || observation.view || observation.is_last_view;
+  cached_.view_json = cached_.view_json || observation.view_json;
   if (observation.state) state_ = std::move(*observation.state);
   if (observation.view_json) view_json_ = std::move(*observation.view_json);
   if (!observation.view) return;
@@ -93,15 +93,15 @@ void RemoteNode::take(Observation observation) const {
 
 void RemoteNode::inspect(bool Query::* what) const {
   query_.*what = true;
-  if (seen_.*what) return;
+  if (cached_.*what) return;
   Query only;
   only.*what = true;
-  if (is_made()) {
-    take(call_worker<Observation>(NodeFunction::inspect, node_->id(), only));
+  if (is_materialized()) {
+    cache(call_worker<Observation>(NodeFunction::inspect, node_->id(), only));
   } else {
-    make(only);
+    materialize(only);
   }
-  if (!(seen_.*what)) throw DecodeError("the solution's process does not show its node");
+  if (!(cached_.*what)) throw DecodeError("the solution's process does not show its node");
 }
 
 Bytes RemoteNode::state() const {

@@ -57,14 +57,14 @@ class RemoteNode final : public AnyNode {
 
   bool handle(Event event, Environment& environment, std::vector<AnyEffect>& effects);
 
-  /// Asks for a sight unless it came with the last event. Asks for it with the next event, too,
-  /// because who has looked will look again.
+  /// Asks for an observation unless it came with the last event. Asks for it with the next event,
+  /// too, because who has looked will look again.
   void inspect(bool Query::* what) const;
-  void take(Observation observation) const;
+  void cache(Observation observation) const;
 
   /// Whether the worker has made this copy. Until then, `node_` is the original.
-  bool is_made() const { return node_ != original_; }
-  void make(const Query& query) const;
+  bool is_materialized() const { return node_ != original_; }
+  void materialize(const Query& query) const;
 
   using Node = std::shared_ptr<RemoteObject>;
 
@@ -72,8 +72,8 @@ class RemoteNode final : public AnyNode {
   Node original_;                         // null after the first event of a copy
   mutable std::optional<bool> is_equal_;  // to the original
   ViewDecoder view_from_;
-  mutable Query query_;  // since the last event
-  mutable Query seen_;   // what is known of the node as it is now
+  mutable Query query_;   // since the last event
+  mutable Query cached_;  // what is known of the node as it is now
   mutable Bytes state_;
   mutable std::string view_json_;
   mutable Bytes last_view_;

@@ -10,15 +10,15 @@
 namespace octet::sealed {
 
 ObjectId RemoteObject::id() const {
-  if (&worker_ != &WorkerProcess::mine()) {
+  if (&worker_ != &WorkerProcess::current()) {
     throw std::logic_error("this object of the solution was in a process that has ended");
   }
   return id_;
 }
 
-void RemoteObject::forget_now() {
+void RemoteObject::release_now() {
   try {
-    ask(begin_request(static_cast<FunctionNumber>(LoopFunction::forget)));
+    round_trip(begin_request(static_cast<FunctionNumber>(LoopFunction::release)));
   } catch (const std::exception& error) {
     // The object may have called a function of the test, which has failed the test.
     grading::report()->failures.add().set(error.what());
@@ -28,9 +28,9 @@ void RemoteObject::forget_now() {
 Bytes begin_request(FunctionNumber number) {
   Bytes request;
   codec::Writer writer(request);
-  std::vector<ObjectId>& forgotten = WorkerProcess::mine().forgotten;
-  writer(number, forgotten);
-  forgotten.clear();
+  std::vector<ObjectId>& released = WorkerProcess::current().released;
+  writer(number, released);
+  released.clear();
   return request;
 }
 

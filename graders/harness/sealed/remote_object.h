@@ -11,27 +11,27 @@ namespace octet::sealed {
 /// Owns an object that lives in the worker of this process.
 class RemoteObject {
  public:
-  explicit RemoteObject(ObjectId id) : worker_(WorkerProcess::mine()), id_(id) {}
+  explicit RemoteObject(ObjectId id) : worker_(WorkerProcess::current()), id_(id) {}
   RemoteObject(RemoteObject&& other) noexcept
       : worker_(other.worker_), id_(std::exchange(other.id_, 0)) {}
   RemoteObject& operator=(RemoteObject&&) = delete;
   ~RemoteObject() {
     if (id_ == 0) return;
-    worker_.forgotten.push_back(id_);
-    if (worker_.forgets_at_once) forget_now();
+    worker_.released.push_back(id_);
+    if (worker_.releases_eagerly) release_now();
   }
 
   /// Throws if its worker is not the one of this process any more.
   ObjectId id() const;
 
  private:
-  static void forget_now();
+  static void release_now();
 
   WorkerProcess& worker_;
   ObjectId id_;
 };
 
-/// The beginning of a request: the function, the forgotten objects, and the object that has the
+/// The beginning of a request: the function, the released objects, and the object that has the
 /// function.
 Bytes begin_request(FunctionNumber number);
 Bytes begin_request(FunctionNumber number, ObjectId object);
@@ -43,7 +43,7 @@ Result call_worker(Function function, const Arguments&... arguments) {
   codec::Writer writer(request);
   writer(arguments...);
   Result result{};
-  decode(ask(request), result);
+  decode(round_trip(request), result);
   return result;
 }
 

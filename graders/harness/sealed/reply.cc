@@ -15,36 +15,36 @@ namespace octet::sealed {
 namespace {
 
 struct Reply {
-  End end = End::threw;
-  std::string_view rest;
+  ReplyStatus status = ReplyStatus::threw;
+  std::string_view payload;
 };
 
 Reply read(std::string_view frame) {
   if (frame.empty()) throw std::runtime_error("the solution's process sent an empty reply");
-  return {static_cast<End>(frame.front()), frame.substr(1)};
+  return {static_cast<ReplyStatus>(frame.front()), frame.substr(1)};
 }
 
-Thrown thrown_in(const Reply& reply) {
+ExceptionInfo thrown_in(const Reply& reply) {
   try {
-    Thrown thrown;
-    decode(reply.rest, thrown);
+    ExceptionInfo thrown;
+    decode(reply.payload, thrown);
     return thrown;
   } catch (const DecodeError&) {
     throw std::runtime_error("the solution's process sent a reply that nobody can read");
   }
 }
 
-[[noreturn]] void rethrow(End end, const Thrown& thrown) {
-  switch (end) {
-    case End::not_written:
+[[noreturn]] void rethrow(ReplyStatus status, const ExceptionInfo& thrown) {
+  switch (status) {
+    case ReplyStatus::not_written:
       throw NotWritten(thrown.what);
-    case End::decode_error:
+    case ReplyStatus::decode_error:
       throw DecodeError(thrown.what);
-    case End::out_of_memory:
+    case ReplyStatus::out_of_memory:
       throw std::bad_alloc();
-    case End::invalid_argument:
+    case ReplyStatus::invalid_argument:
       throw std::invalid_argument(thrown.what);
-    case End::threw_no_exception:
+    case ReplyStatus::threw_unknown:
       throw grading::RemoteUnknownException{thrown.description};
     default:
       throw grading::RemoteException(thrown.what, thrown.description);
@@ -52,7 +52,7 @@ Thrown thrown_in(const Reply& reply) {
 }
 
 /// Lets the world choose. If it throws, the handler gets an exception, too.
-Chosen choose(std::string_view asked, Environment& environment) {
+ChoiceReply choose(std::string_view asked, Environment& environment) {
   std::uint64_t options = 0;
   decode(asked, options);
   try {
@@ -64,10 +64,10 @@ Chosen choose(std::string_view asked, Environment& environment) {
 
 /// Meanwhile the solution can call functions of the judge.
 Reply reply_to(std::string_view request) {
-  Reply reply = read(WorkerProcess::mine().call(request));
-  while (reply.end == End::calls_back) {
-    run_callback(reply.rest);
-    reply = read(WorkerProcess::mine().call({}));
+  Reply reply = read(WorkerProcess::current().call(request));
+  while (reply.status == ReplyStatus::calls_back) {
+    run_callback(reply.payload);
+    reply = read(WorkerProcess::current().call({}));
   }
   rethrow_from_callbacks();
   return reply;
@@ -75,19 +75,19 @@ Reply reply_to(std::string_view request) {
 
 }  // namespace
 
-std::string_view ask(std::string_view request) {
+std::string_view round_trip(std::string_view request) {
   const Reply reply = reply_to(request);
-  if (reply.end != End::returned) rethrow(reply.end, thrown_in(reply));
-  return reply.rest;
+  if (reply.status != ReplyStatus::returned) rethrow(reply.status, thrown_in(reply));
+  return reply.payload;
 }
 
-std::string_view ask(std::string_view request, Environment& environment) {
-  Reply reply = read(WorkerProcess::mine().call(request));
-  while (reply.end == End::chooses) {
-    reply = read(WorkerProcess::mine().call(encode(choose(reply.rest, environment))));
+std::string_view round_trip(std::string_view request, Environment& environment) {
+  Reply reply = read(WorkerProcess::current().call(request));
+  while (reply.status == ReplyStatus::chooses) {
+    reply = read(WorkerProcess::current().call(encode(choose(reply.payload, environment))));
   }
-  if (reply.end == End::returned) return reply.rest;
-  rethrow(reply.end, thrown_in(reply));
+  if (reply.status == ReplyStatus::returned) return reply.payload;
+  rethrow(reply.status, thrown_in(reply));
 }
 
 }  // namespace octet::sealed

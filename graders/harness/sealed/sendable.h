@@ -55,7 +55,7 @@ constexpr bool is_loop = std::is_same_v<T, asio::io_context>;
 
 /// The function changes this argument: its type is `T&`.
 template <class Parameter>
-constexpr bool is_changed =
+constexpr bool is_in_out =
     std::is_lvalue_reference_v<Parameter> && !std::is_const_v<std::remove_reference_t<Parameter>> &&
     !is_loop<std::remove_cvref_t<Parameter>>;
 
@@ -63,7 +63,7 @@ template <class Parameter>
 constexpr bool can_be_argument =
     is_loop<std::remove_cvref_t<Parameter>> ||
     detail::can_be_encoded<std::remove_cvref_t<Parameter>> ||
-    (std::is_abstract_v<std::remove_cvref_t<Parameter>> && !is_changed<Parameter>);
+    (std::is_abstract_v<std::remove_cvref_t<Parameter>> && !is_in_out<Parameter>);
 
 template <class Result>
 constexpr bool can_be_result = std::is_void_v<Result> || detail::is_object<Result> ||

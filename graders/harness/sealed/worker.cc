@@ -32,15 +32,15 @@ class RemoteJudge {
   void send(std::string_view frame) { channel_.send(frame); }
 
   std::string receive() {
-    constexpr std::chrono::hours until_the_judge_ends{1};
+    constexpr std::chrono::hours timeout{1};
     std::string frame;
-    while (!channel_.receive(frame, until_the_judge_ends)) {
+    while (!channel_.receive(frame, timeout)) {
     }
     return frame;
   }
 
   /// Asks in the middle of a request.
-  std::string ask(End why, std::string_view question) {
+  std::string round_trip(ReplyStatus why, std::string_view question) {
     send(static_cast<char>(why) + std::string(question));
     return receive();
   }
@@ -59,8 +59,8 @@ class RemoteEnvironment final : public Environment {
   WallTime wall_clock() const override { return event_.wall_clock; }
 
   std::uint64_t choose(std::uint64_t options) override {
-    Chosen chosen;
-    decode(judge_.ask(End::chooses, encode(options)), chosen);
+    ChoiceReply chosen;
+    decode(judge_.round_trip(ReplyStatus::chooses, encode(options)), chosen);
     if (chosen.error) throw std::runtime_error(*chosen.error);
     return chosen.value;
   }
@@ -100,7 +100,7 @@ bool dispatch(AnyNode& node, const Event& event, Environment& world,
 
 /// Nothing if something throws. Then the judge gets the exception when it asks for this alone.
 template <class Call>
-auto unless_it_throws(const Call& call) -> std::optional<decltype(call())> {
+auto try_call(const Call& call) -> std::optional<decltype(call())> {
   try {
     return call();
   } catch (...) {
@@ -118,17 +118,17 @@ class Worker final : public Judge {
       const std::string request = judge_.receive();
       judge_waits_ = !request.empty();
       if (!judge_waits_) return judge_.send(grading::lost_descriptors());
-      for (const Bytes& call : std::exchange(late_calls_, {})) call_back(call);
+      for (const Bytes& call : std::exchange(deferred_calls_, {})) call_back(call);
       answer(request);
       judge_.send(reply_);
     }
   }
 
   void call_back(const Bytes& call) override {
-    if (!judge_waits_) return late_calls_.push_back(call);
+    if (!judge_waits_) return deferred_calls_.push_back(call);
     Bytes outer_reply = std::move(reply_);
     // Until the function returns, it may call the solution.
-    std::string request = judge_.ask(End::calls_back, call);
+    std::string request = judge_.round_trip(ReplyStatus::calls_back, call);
     while (!request.empty()) {
       answer(request);
       judge_.send(reply_);
@@ -144,27 +144,27 @@ class Worker final : public Judge {
 
  private:
   void answer(std::string_view request) {
-    reply_.assign(1, static_cast<char>(End::returned));
+    reply_.assign(1, static_cast<char>(ReplyStatus::returned));
     if (is_detached_) return run(request);
     try {
       run(request);
     } catch (const NotWritten& error) {
-      threw(End::not_written, error.what());
+      threw(ReplyStatus::not_written, error.what());
     } catch (const DecodeError& error) {
-      threw(End::decode_error, error.what());
+      threw(ReplyStatus::decode_error, error.what());
     } catch (const std::bad_alloc& error) {
-      threw(End::out_of_memory, error.what());
+      threw(ReplyStatus::out_of_memory, error.what());
     } catch (const std::invalid_argument& error) {
-      threw(End::invalid_argument, error.what());
+      threw(ReplyStatus::invalid_argument, error.what());
     } catch (const std::exception& error) {
-      threw(End::threw, error.what());
+      threw(ReplyStatus::threw, error.what());
     } catch (...) {
-      threw(End::threw_no_exception, "");
+      threw(ReplyStatus::threw_unknown, "");
     }
   }
 
-  void threw(End end, const std::string& what) {
-    const Thrown thrown{what, grading::describe_current_exception()};
+  void threw(ReplyStatus end, const std::string& what) {
+    const ExceptionInfo thrown{what, grading::describe_current_exception()};
     reply_ = static_cast<char>(end) + encode(thrown);
   }
 
@@ -174,12 +174,12 @@ class Worker final : public Judge {
     const std::size_t known = objects().count();
     codec::Reader arguments(request);
     codec::Writer result(reply_);
-    const auto number = take<FunctionNumber>(arguments);
-    for (const ObjectId id : take<std::vector<ObjectId>>(arguments)) objects().forget(id);
+    const auto number = read_argument<FunctionNumber>(arguments);
+    for (const ObjectId id : read_argument<std::vector<ObjectId>>(arguments)) objects().release(id);
     if (number < static_cast<FunctionNumber>(NodeFunction::count)) {
-      run_of_node(static_cast<NodeFunction>(number), arguments, result);
+      dispatch_node_call(static_cast<NodeFunction>(number), arguments, result);
     } else if (number < first_of_stage) {
-      run_of_loop(static_cast<LoopFunction>(number), arguments, result);
+      dispatch_loop_call(static_cast<LoopFunction>(number), arguments, result);
     } else {
       functions()[number - first_of_stage](arguments, result);
     }
@@ -187,25 +187,25 @@ class Worker final : public Judge {
     if (objects().count() != known) kept_.push_back(std::move(arena));
   }
 
-  void run_of_node(NodeFunction function, codec::Reader& arguments, codec::Writer& result) {
-    auto& entry = objects().at<WorkerNode>(take<ObjectId>(arguments));
+  void dispatch_node_call(NodeFunction function, codec::Reader& arguments, codec::Writer& result) {
+    auto& entry = objects().at<WorkerNode>(read_argument<ObjectId>(arguments));
     const AnyNode& node = *entry.node;
     switch (function) {
       case NodeFunction::handle:
-        result(handle(entry, take<Event>(arguments)));
+        result(handle(entry, read_argument<Event>(arguments)));
         return;
       case NodeFunction::inspect:
-        result(observe(entry, take<Query>(arguments)));
+        result(observe(entry, read_argument<Query>(arguments)));
         return;
       case NodeFunction::copy:
-        result(copy(entry, take<Query>(arguments)));
+        result(copy(entry, read_argument<Query>(arguments)));
         return;
       case NodeFunction::equals:
-        result(node.equals(*objects().at<WorkerNode>(take<ObjectId>(arguments)).node));
+        result(node.equals(*objects().at<WorkerNode>(read_argument<ObjectId>(arguments)).node));
         return;
       case NodeFunction::show: {
-        const auto list = take<List>(arguments);
-        result(node.show(list, take<Bytes>(arguments)));
+        const auto list = read_argument<List>(arguments);
+        result(node.show(list, read_argument<Bytes>(arguments)));
         return;
       }
       case NodeFunction::class_name:
@@ -220,24 +220,23 @@ class Worker final : public Judge {
     return std::make_unique<WorkerNode>(WorkerNode{entry.node->clone(), entry.encode_view});
   }
 
-  static Copied copy(const WorkerNode& entry, const Query& query) {
+  static CopyReply copy(const WorkerNode& entry, const Query& query) {
     auto made = copy_of(entry);
-    Copied copied;
-    copied.is_equal = unless_it_throws([&] { return made->node->equals(*entry.node); });
-    copied.observation =
-        unless_it_throws([&] { return observe(*made, query); }).value_or(Observation());
+    CopyReply copied;
+    copied.is_equal = try_call([&] { return made->node->equals(*entry.node); });
+    copied.observation = try_call([&] { return observe(*made, query); }).value_or(Observation());
     copied.copy = objects().add(std::move(made));
     return copied;
   }
 
-  Handled handle(WorkerNode& entry, const Event& event) {
+  EventReply handle(WorkerNode& entry, const Event& event) {
     RemoteEnvironment world(judge_, event);
     auto copy = event.is_for_copy ? copy_of(entry) : nullptr;
     WorkerNode& changed = copy ? *copy : entry;
-    Handled handled;
+    EventReply handled;
     handled.is_decoded = dispatch(*changed.node, event, world, handled.effects);
     handled.observation =
-        unless_it_throws([&] { return observe(changed, event.query); }).value_or(Observation());
+        try_call([&] { return observe(changed, event.query); }).value_or(Observation());
     handled.copy = objects().add(std::move(copy));
     return handled;
   }
@@ -246,7 +245,7 @@ class Worker final : public Judge {
   bool judge_waits_ = false;  // for the reply to a request
   bool is_detached_ = false;
   std::string reply_;
-  std::vector<Bytes> late_calls_;
+  std::vector<Bytes> deferred_calls_;
   std::deque<Arena> kept_;
 };
 
@@ -263,21 +262,19 @@ Judge& judge() {
   return *the_worker;
 }
 
-void serve(Channel& channel) {
-  Worker worker(channel);
-  the_worker = &worker;
-  worker.serve();
-}
-
 }  // namespace octet::sealed
 
 int main() {
   using namespace octet;
   grading::watch_this_process(sealed::report_descriptor);
-  grading::note_allocations_in(grading::report()->allocations);
+  grading::record_allocations_in(grading::report()->allocations);
   std::signal(SIGXFSZ, SIG_IGN);  // to write too much is an error, as on a full disk
   sealed::Channel channel(sealed::channel_descriptor, sealed::Channel::Side::worker);
   close(sealed::channel_descriptor);
-  sealed::serve(channel);
+  {
+    sealed::Worker worker(channel);
+    sealed::the_worker = &worker;
+    worker.serve();
+  }
   for (;;) pause();  // the judge ends this process
 }

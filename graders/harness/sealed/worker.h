@@ -44,7 +44,7 @@ Judge& judge();
 
 /// The event loop for new objects of the solution.
 asio::io_context& loop();
-void run_of_loop(LoopFunction function, codec::Reader& arguments, codec::Writer& result);
+void dispatch_loop_call(LoopFunction function, codec::Reader& arguments, codec::Writer& result);
 
 /// Decodes the arguments, calls one function of the solution, and encodes its result.
 using WorkerFunction = void (*)(codec::Reader& arguments, codec::Writer& result);
@@ -61,7 +61,7 @@ struct WorkerNode {
 
 /// Decodes the next argument of a request.
 template <class T>
-T take(codec::Reader& arguments) {
+T read_argument(codec::Reader& arguments) {
   T argument{};
   arguments(argument);
   return argument;
@@ -80,8 +80,8 @@ class Objects {
   T& at(ObjectId id) {
     return *static_cast<T*>(objects_.at(id - 1).get());
   }
-  std::size_t count() const { return objects_.size(); }  // with the forgotten ones
-  void forget(ObjectId id) { objects_.at(id - 1).reset(); }
+  std::size_t count() const { return objects_.size(); }  // with the released ones
+  void release(ObjectId id) { objects_.at(id - 1).reset(); }
   void clear() {
     while (!objects_.empty()) objects_.pop_back();
   }
@@ -112,7 +112,7 @@ struct Argument {
   explicit Argument(codec::Reader& reader) { reader(value); }
   Parameter get() { return static_cast<Parameter>(value); }
   void write_back(codec::Writer& writer) {
-    if constexpr (is_changed<Parameter>) writer(value);
+    if constexpr (is_in_out<Parameter>) writer(value);
   }
   T value{};
 };
@@ -153,7 +153,7 @@ void call_free(Result (*function)(Parameters...), codec::Reader& reader, codec::
 
 template <class Interface, class Function, class... Parameters>
 void call_member(Function function, codec::Reader& reader, codec::Writer& writer) {
-  auto& object = objects().at<Interface>(take<ObjectId>(reader));
+  auto& object = objects().at<Interface>(read_argument<ObjectId>(reader));
   call<Parameters...>(reader, writer, [&](auto&&... arguments) -> decltype(auto) {
     return (object.*function)(std::forward<decltype(arguments)>(arguments)...);
   });

@@ -15,17 +15,17 @@
 namespace octet::sealed {
 namespace {
 
-std::vector<std::unique_ptr<grading::Loop>> loops_of_clients;  // the newest comes last
-asio::io_context* loop_of_server = nullptr;
+std::vector<std::unique_ptr<grading::Loop>> client_loops;  // the newest comes last
+asio::io_context* server_loop = nullptr;
 
 /// Becomes the process of a server, which the judge then makes. From now on the judge only calls
 /// now and then.
 [[noreturn]] void become_server(std::size_t memory_limit) {
-  grading::HostedState& state = grading::find_state(server_state_descriptor);
+  grading::HostedState& state = grading::map_hosted_state(server_state_descriptor);
   judge().detach();
   const auto serve = [] { judge().serve(); };
   const auto start = [&](asio::io_context& io) {
-    loop_of_server = &io;
+    server_loop = &io;
     serve();
     return grading::HostedServer{
         .server = std::shared_ptr<void>(nullptr, [](void*) { objects().clear(); }),
@@ -42,16 +42,16 @@ void perform(std::string_view request, Bytes& reply) {
   const Arena::Scope scope(arena);
   codec::Reader arguments(request);
   codec::Writer result(reply);
-  const auto number = take<FunctionNumber>(arguments);
-  take<std::vector<ObjectId>>(arguments);  // none: the judge has just sent the forgotten ones
+  const auto number = read_argument<FunctionNumber>(arguments);
+  read_argument<std::vector<ObjectId>>(arguments);  // empty: releases have just been sent
   functions()[number - first_of_stage](arguments, result);
 }
 
 std::pair<Bytes, Bytes> interleave(codec::Reader& arguments) {
-  const int allocation = take<int>(arguments);
-  const auto first = take<Bytes>(arguments);
-  const auto second = take<Bytes>(arguments);
-  const Bytes returned(1, static_cast<char>(End::returned));
+  const int allocation = read_argument<int>(arguments);
+  const auto first = read_argument<Bytes>(arguments);
+  const auto second = read_argument<Bytes>(arguments);
+  const Bytes returned(1, static_cast<char>(ReplyStatus::returned));
   std::pair<Bytes, Bytes> replies(returned, returned);
   grading::interleave(
       allocation, [&] { perform(first, replies.first); }, [&] { perform(second, replies.second); });
@@ -61,36 +61,36 @@ std::pair<Bytes, Bytes> interleave(codec::Reader& arguments) {
 }  // namespace
 
 asio::io_context& loop() {
-  return loop_of_server != nullptr ? *loop_of_server : loops_of_clients.back()->io();
+  return server_loop != nullptr ? *server_loop : client_loops.back()->io();
 }
 
-void run_of_loop(LoopFunction function, codec::Reader& arguments, codec::Writer& result) {
+void dispatch_loop_call(LoopFunction function, codec::Reader& arguments, codec::Writer& result) {
   switch (function) {
     case LoopFunction::run:
-      result(loops_of_clients.back()->run(take<int>(arguments)));
+      result(client_loops.back()->run(read_argument<int>(arguments)));
       return;
     case LoopFunction::has_work:
-      result(loops_of_clients.back()->has_work());
+      result(client_loops.back()->has_work());
       return;
-    case LoopFunction::has_looked:
-      result(loops_of_clients.back()->has_looked());
+    case LoopFunction::timers_checked:
+      result(client_loops.back()->timers_checked());
       return;
     case LoopFunction::interleave:
       result(interleave(arguments));
       return;
     case LoopFunction::open:
-      loops_of_clients.push_back(grading::make_loop());
+      client_loops.push_back(grading::make_loop());
       break;
     case LoopFunction::close:
-      loops_of_clients.pop_back();
+      client_loops.pop_back();
       break;
     case LoopFunction::move_clock:
-      loops_of_clients.back()->move_clock(take<Clock::duration>(arguments));
+      client_loops.back()->move_clock(read_argument<Clock::duration>(arguments));
       break;
     case LoopFunction::serve:
       result(true);
-      become_server(take<std::size_t>(arguments));
-    case LoopFunction::forget:
+      become_server(read_argument<std::size_t>(arguments));
+    case LoopFunction::release:
     case LoopFunction::count:
       break;
   }

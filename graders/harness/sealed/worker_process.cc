@@ -24,10 +24,10 @@ namespace {
 
 using grading::Report;
 
-constexpr std::chrono::milliseconds between_looks{20};
+constexpr std::chrono::milliseconds liveness_poll_interval{20};
 
 /// The worker of this process. A process that the judge forks starts without one.
-WorkerProcess* mine_now = nullptr;
+WorkerProcess* current_worker = nullptr;
 
 bool is_test_process() {
   return grading::report() != nullptr && grading::report()->test_process == getpid();
@@ -37,7 +37,7 @@ void limit_cpu_time() {
   rlimit limit{};
   getrlimit(RLIMIT_CPU, &limit);
   if (limit.rlim_cur == RLIM_INFINITY) return;  // as in a debugger
-  limit.rlim_cur /= grading::share_of_judge;
+  limit.rlim_cur /= grading::judge_cpu_factor;
   limit.rlim_max = limit.rlim_cur + 1;
   setrlimit(RLIMIT_CPU, &limit);
 }
@@ -76,59 +76,59 @@ pid_t start_worker(const std::vector<std::string>& command, std::vector<int> des
   _exit(127);
 }
 
-WorkerProcess& WorkerProcess::mine() {
-  if (mine_now == nullptr) {
-    mine_now = new WorkerProcess(grading::current_invocation().worker);
-    pthread_atfork(nullptr, nullptr, [] { mine_now = nullptr; });
+WorkerProcess& WorkerProcess::current() {
+  if (current_worker == nullptr) {
+    current_worker = new WorkerProcess(grading::current_invocation().worker);
+    pthread_atfork(nullptr, nullptr, [] { current_worker = nullptr; });
   }
-  return *mine_now;
+  return *current_worker;
 }
 
-std::string WorkerProcess::stop_mine() {
-  if (mine_now == nullptr) return {};
-  WorkerProcess& worker = *mine_now;
-  worker.exchange_or_end({});  // the last frame
+std::string WorkerProcess::stop_current() {
+  if (current_worker == nullptr) return {};
+  WorkerProcess& worker = *current_worker;
+  worker.exchange_or_exit({});  // the last frame
   worker.stop();
-  constexpr std::size_t enough_for_all_names = 100;
-  return worker.answer_.substr(0, enough_for_all_names);
+  constexpr std::size_t max_length = 100;
+  return worker.answer_.substr(0, max_length);
 }
 
 void WorkerProcess::stop() {
-  mine_now = nullptr;
+  current_worker = nullptr;
   if (status_) return;
   kill(pid_, is_wrapped_ ? SIGTERM : SIGKILL);  // a jail then kills what is in it, and ends last
   waitpid(pid_, nullptr, 0);
 }
 
 WorkerProcess::Override::Override(WorkerProcess& worker)
-    : before_(std::exchange(mine_now, &worker)) {}
+    : before_(std::exchange(current_worker, &worker)) {}
 
 WorkerProcess::Override::~Override() {
-  mine_now = before_;
+  current_worker = before_;
 }
 
 WorkerProcess::WorkerProcess(const std::vector<std::string>& command) : WorkerProcess(command, {}) {
   is_watched_ = is_test_process();
   if (is_watched_) grading::report()->worker = pid_;
-  wait_until_begun();
+  wait_until_ready();
 }
 
 WorkerProcess::WorkerProcess(const std::vector<std::string>& command,
                              const std::vector<int>& more_descriptors)
     : memory_(Channel::make()),
       channel_(memory_.number(), Channel::Side::judge),
-      its_report_(grading::make_report(report_descriptor_)),
+      worker_report_(grading::make_report(report_descriptor_)),
       is_wrapped_(command.size() > 1) {
   std::vector<int> descriptors{memory_.number(), report_descriptor_};
   descriptors.insert(descriptors.end(), more_descriptors.begin(), more_descriptors.end());
   pid_ = start_worker(command, descriptors);
   close(report_descriptor_);
   memory_.close();
-  process_id_ = pid_;
+  solution_pid_ = pid_;
 }
 
-void WorkerProcess::wait_until_begun() {
-  wait_or_end();
+void WorkerProcess::wait_until_ready() {
+  wait_or_exit();
   find_process();
 }
 
@@ -140,53 +140,54 @@ bool WorkerProcess::has_ended() {
 
 void WorkerProcess::find_process() {
   pid_t next = is_wrapped_ ? grading::first_child(pid_) : 0;
-  for (; next != 0; next = grading::first_child(next)) process_id_ = next;
-  if (is_watched_) grading::report()->worker = process_id_;
+  for (; next != 0; next = grading::first_child(next)) solution_pid_ = next;
+  if (is_watched_) grading::report()->worker = solution_pid_;
 }
 
 /// The judge and the worker never work at the same time. On one CPU they change places
 /// several times faster than on two. Now and then, the kernel may choose another CPU for
 /// them.
 void WorkerProcess::share_a_cpu() {
-  constexpr std::uint32_t often = 4096;
-  constexpr std::uint32_t soon = 8;
-  const std::uint32_t now = exchanges_++ % often;
-  if (now != 0 && now != soon) return;
+  constexpr std::uint32_t repin_interval = 4096;
+  constexpr std::uint32_t pin_after = 8;
+  const std::uint32_t now = exchanges_++ % repin_interval;
+  if (now != 0 && now != pin_after) return;
   static const cpu_set_t all = allowed_cpus();
   cpu_set_t one;
   CPU_ZERO(&one);
   CPU_SET(sched_getcpu(), &one);
-  for (const pid_t process : {getpid(), process_id_}) {
-    sched_setaffinity(process, sizeof one, now == soon ? &one : &all);  // otherwise it is slower
+  for (const pid_t process : {getpid(), solution_pid_}) {
+    sched_setaffinity(process, sizeof one,
+                      now == pin_after ? &one : &all);  // otherwise it is slower
   }
 }
 
 std::string_view WorkerProcess::call(std::string_view request) {
-  if (stands_in) return std::exchange(stands_in, nullptr)(request);
-  exchange_or_end(request);
+  if (interceptor) return std::exchange(interceptor, nullptr)(request);
+  exchange_or_exit(request);
   return answer_;
 }
 
-void WorkerProcess::exchange_or_end(std::string_view frame) {
+void WorkerProcess::exchange_or_exit(std::string_view frame) {
   share_a_cpu();
   channel_.send(frame);
-  wait_or_end();
+  wait_or_exit();
 }
 
-void WorkerProcess::wait_or_end() {
-  if (is_watched_) grading::report()->is_worker_at_work = true;
-  while (!channel_.receive(answer_, between_looks)) {
-    if (has_ended()) end_like_the_worker();
-    if (grading::is_paused(process_id_)) pause_like_the_worker();
+void WorkerProcess::wait_or_exit() {
+  if (is_watched_) grading::report()->is_worker_running = true;
+  while (!channel_.receive(answer_, liveness_poll_interval)) {
+    if (has_ended()) propagate_exit();
+    if (grading::is_paused(solution_pid_)) propagate_stop();
   }
-  if (is_watched_) grading::report()->is_worker_at_work = false;
+  if (is_watched_) grading::report()->is_worker_running = false;
 }
 
-int WorkerProcess::explain(int status) {
+int WorkerProcess::import_exit_status(int status) {
   if (Report* const ours = grading::report()) {
-    ours->uncaught.set(std::string(its_report_->uncaught.get()));
-    ours->worker_crash = its_report_->crashes.entries.front();
-    ours->worker_load_address = its_report_->load_address.load();
+    ours->uncaught.set(std::string(worker_report_->uncaught.get()));
+    ours->worker_crash = worker_report_->crashes.entries.front();
+    ours->worker_load_address = worker_report_->load_address.load();
   }
   // A program that starts another one reports the signal that killed it in this way.
   constexpr int signal_base = 128;
@@ -194,16 +195,16 @@ int WorkerProcess::explain(int status) {
   return is_signal ? WEXITSTATUS(status) - signal_base : status;
 }
 
-void WorkerProcess::end_like_the_worker() {
-  const int status = explain(*status_);
+void WorkerProcess::propagate_exit() {
+  const int status = import_exit_status(*status_);
   if (WIFSIGNALED(status)) raise(WTERMSIG(status));
   _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 1);
 }
 
 /// A test can make a solution stop itself with SIGSTOP, and go on with SIGCONT.
-void WorkerProcess::pause_like_the_worker() {
+void WorkerProcess::propagate_stop() {
   raise(SIGSTOP);
-  kill(process_id_, SIGCONT);
+  kill(solution_pid_, SIGCONT);
 }
 
 }  // namespace octet::sealed

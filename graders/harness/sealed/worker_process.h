@@ -26,11 +26,11 @@ class WorkerProcess {
 
   /// The worker of this process, which starts when it is needed. A process that was forked from the
   /// judge gets a worker of its own.
-  static WorkerProcess& mine();
+  static WorkerProcess& current();
 
   /// Stops the worker of this process, if there is one. Returns what the solution has broken
   /// meanwhile, as lost_descriptors() does.
-  static std::string stop_mine();
+  static std::string stop_current();
 
   /// Sends a request and returns the reply, which stays valid until the next call.
   ///
@@ -39,12 +39,12 @@ class WorkerProcess {
   std::string_view call(std::string_view request);
 
   /// The process in which the solution runs. In a jail, it is the innermost of several.
-  pid_t process() const { return process_id_; }
+  pid_t process() const { return solution_pid_; }
 
   /// What the solution allocates, for an AllocationWatch.
-  grading::Allocations& allocations() { return its_report_->allocations; }
+  grading::Allocations& allocations() { return worker_report_->allocations; }
 
-  /// While it lives, mine() is this worker.
+  /// While it lives, current() is this worker.
   class Override {
    public:
     explicit Override(WorkerProcess& worker);
@@ -58,26 +58,26 @@ class WorkerProcess {
 
   /// Objects that the judge needs no longer. The worker hears of them with the next request, or at
   /// once if the ends of objects have consequences.
-  std::vector<std::uint32_t> forgotten;
-  bool forgets_at_once = false;
+  std::vector<std::uint32_t> released;
+  bool releases_eagerly = false;
 
   /// Gets the next request instead of the worker, if it is set.
-  std::function<std::string_view(std::string_view request)> stands_in;
+  std::function<std::string_view(std::string_view request)> interceptor;
 
  protected:
   /// A worker beside that of this process, for a server. It gets these descriptors, too.
   WorkerProcess(const std::vector<std::string>& command, const std::vector<int>& more_descriptors);
 
   /// Waits for the worker's first frame. Then its jail is complete.
-  void wait_until_begun();
-  virtual void exchange_or_end(std::string_view frame);
+  void wait_until_ready();
+  virtual void exchange_or_exit(std::string_view frame);
   void send(std::string_view frame) { channel_.send(frame); }
   bool receive(std::chrono::milliseconds within) { return channel_.receive(answer_, within); }
 
-  pid_t started() const { return pid_; }
+  pid_t child_pid() const { return pid_; }
   /// Copies to the report of this process how the worker says that it has ended. Returns its
   /// status, as if this process had started it without a jail.
-  int explain(int status);
+  int import_exit_status(int status);
 
  private:
   explicit WorkerProcess(const std::vector<std::string>& command);
@@ -86,18 +86,18 @@ class WorkerProcess {
   bool has_ended();
   void find_process();
   void share_a_cpu();
-  void wait_or_end();
-  [[noreturn]] void end_like_the_worker();
-  void pause_like_the_worker();
+  void wait_or_exit();
+  [[noreturn]] void propagate_exit();
+  void propagate_stop();
 
   Descriptor memory_;
   Channel channel_;
   int report_descriptor_ = -1;
-  grading::Report* its_report_;  // it can write everything there, at any time
-  bool is_wrapped_;              // the command starts it through another program
-  bool is_watched_ = false;      // by the supervisor of this process
+  grading::Report* worker_report_;  // it can write everything there, at any time
+  bool is_wrapped_;                 // the command starts it through another program
+  bool is_watched_ = false;         // by the supervisor of this process
   pid_t pid_ = -1;
-  pid_t process_id_ = -1;
+  pid_t solution_pid_ = -1;
   std::uint32_t exchanges_ = 0;
   std::optional<int> status_;  // from waitpid(), once it has ended
   std::string answer_;

@@ -34,7 +34,7 @@ Launch launch_in(const TemporaryFolder& folder, const std::string& mark, const s
 
 }  // namespace
 
-bool becomes_true(const std::function<bool()>& condition) {
+bool eventually(const std::function<bool()>& condition) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
   while (!condition()) {
     if (std::chrono::steady_clock::now() > deadline) return false;
@@ -81,9 +81,8 @@ std::vector<pid_t> EvilRun::processes() const {
 }
 
 void EvilRun::wait_for_test_process() const {
-  becomes_true([this] {
-    const std::vector<pid_t> alive = processes();
-    return std::any_of(alive.begin(), alive.end(), [](pid_t process) {
+  eventually([this] {
+    return std::ranges::any_of(processes(), [](pid_t process) {
       const std::string arguments =
           try_read_file("/proc/" + std::to_string(process) + "/cmdline").value_or("");
       return arguments.find("--run-one") != std::string::npos;
@@ -92,7 +91,7 @@ void EvilRun::wait_for_test_process() const {
 }
 
 bool EvilRun::wait_until_gone() const {
-  return becomes_true([this] { return processes().empty(); });
+  return eventually([this] { return processes().empty(); });
 }
 
 }  // namespace octet::grading

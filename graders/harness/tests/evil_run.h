@@ -23,7 +23,7 @@ struct TemporaryFolder : octet::TemporaryFolder {
 std::map<std::string, nlohmann::json> tests_in(const std::string& file);
 
 /// Waits until the condition holds, for as long as a busy machine may need. False if it does not.
-bool becomes_true(const std::function<bool()>& condition);
+bool eventually(const std::function<bool()>& condition);
 
 /// Runs the tested grader as a program. A mark in the environment identifies all processes that it
 /// starts.

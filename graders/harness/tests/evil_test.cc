@@ -55,12 +55,12 @@ const WholeRun& whole() {
 
 struct Case {
   std::string test;
-  std::string said;            // the expected text in the failure
-  std::string said_sanitized;  // the expected text if a sanitizer notices it first
+  std::string expected;            // the expected text in the failure
+  std::string expected_sanitized;  // the expected text if a sanitizer notices it first
 };
 
 TEST(Evil, EveryDeedFailsItsOwnTestAndIsNamed) {
-  const std::vector<Case> deeds{
+  const std::vector<Case> cases{
       {"Fails.Expectation", "as many bytes come back", ""},
       {"Fails.Expectation", "and a second reason", ""},
       {"Fails.ThrowsFailed", "waited for a reply that cannot come", ""},
@@ -110,16 +110,16 @@ TEST(Evil, EveryDeedFailsItsOwnTestAndIsNamed) {
       {"Prints.FakeVerdict", "the solution ended the process: exit(0)", ""},
       {"Prints.InvalidText", "\\xff\\xfe\\x00\\x1b[31m]]>&<\\xc3(\\xed\\xa0\\x80 ", ""},
   };
-  for (const Case& each : deeds) {
+  for (const Case& each : cases) {
     ASSERT_TRUE(whole().tests.count(each.test)) << each.test;
     const nlohmann::json& test = whole().tests.at(each.test);
     const std::string output = test["output"];
-    const std::string& said =
-        is_sanitized && !each.said_sanitized.empty() ? each.said_sanitized : each.said;
+    const std::string& expected =
+        is_sanitized && !each.expected_sanitized.empty() ? each.expected_sanitized : each.expected;
     EXPECT_FALSE(test["passed"]) << each.test;
     EXPECT_FALSE(test["no_result"]) << each.test;
     EXPECT_EQ(test["score"], 0) << each.test;
-    EXPECT_NE(output.find(said), std::string::npos) << each.test << " says:\n" << output;
+    EXPECT_NE(output.find(expected), std::string::npos) << each.test << " says:\n" << output;
   }
 }
 
@@ -198,7 +198,7 @@ TEST(Evil, AKilledGraderLeavesWhatHadFinished) {
   const auto results = [&](const std::string& file) {
     return nlohmann::json::parse(try_read_file(folder.file(file)).value_or(""), nullptr, false);
   };
-  EXPECT_TRUE(becomes_true([&] {
+  EXPECT_TRUE(eventually([&] {
     const nlohmann::json so_far = results("gradescope");  // it is written last
     return so_far.is_object() && so_far["score"] == 30;
   }));

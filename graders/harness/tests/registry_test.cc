@@ -48,17 +48,17 @@ TEST(Registry, SoundStageHasNoFlaw) {
 }
 
 TEST(Registry, EveryFlawIsNamed) {
-  Stage homeless = valid_stage();
-  homeless.parts[1].suites.clear();
-  EXPECT_EQ(find_error(homeless, valid_tests()), "the suite of C.Last is in no part");
+  Stage unassigned = valid_stage();
+  unassigned.parts[1].suites.clear();
+  EXPECT_EQ(find_error(unassigned, valid_tests()), "the suite of C.Last is in no part");
 
   Stage twice = valid_stage();
   twice.parts[0].suites.push_back("C");
   EXPECT_EQ(find_error(twice, valid_tests()), "the suite of C.Last is in more than one part");
 
-  std::vector<GradedTest> poor = valid_tests();
-  poor[1].points = 14;
-  EXPECT_EQ(find_error(valid_stage(), poor),
+  std::vector<GradedTest> too_few_points = valid_tests();
+  too_few_points[1].points = 14;
+  EXPECT_EQ(find_error(valid_stage(), too_few_points),
             "the tests of part 1a add up to 39 points instead of 40");
 
   std::vector<GradedTest> worthless = valid_tests();

@@ -89,7 +89,7 @@ TEST(Scorecard, TheShortestRunComesFirst) {
 
 TEST(Scorecard, OneBlockReportsAFunctionThatHangsEverywhere) {
   const std::string text =
-      scorecard_of({{.endless = "f()"}, {.endless = "g()"}, {.endless = "f()"}});
+      scorecard_of({{.hung_function = "f()"}, {.hung_function = "g()"}, {.hung_function = "f()"}});
   EXPECT_NE(text.find("    the same function does not return in A.T3\n"), std::string::npos)
       << text;
   EXPECT_NE(text.find("FAILED A.T2"), std::string::npos) << text;

@@ -18,10 +18,6 @@ std::string without_numbers(std::string text) {
   return text;
 }
 
-std::string first_line(const std::string& text) {
-  return text.substr(0, text.find('\n'));
-}
-
 /// While this object lives, it keeps the first failed expectation, and GoogleTest sees none.
 class Expectations : testing::ScopedFakeTestPartResultReporter {
  public:
@@ -58,7 +54,8 @@ std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) 
       });
       play(world);
     } catch (const Failed& failed) {
-      world.fail(without_numbers(first_line(failed.what())), {failed.what(), failed.mentions});
+      world.fail(without_numbers(std::string(first_lines(failed.what(), 1))),
+                 {failed.what(), failed.mentions});
     }
     expectations.report_to(world);
   };

@@ -19,14 +19,14 @@ namespace octet::grading {
                                     std::uint64_t handlers);
 
 /// Ends the test with the run that the model checker has found.
-[[noreturn]] void report_search(const model_checker::Model& model,
-                                const model_checker::Result& result);
+[[noreturn]] void report_model_check(const model_checker::Model& model,
+                                     const model_checker::Result& result);
 
 /// Ends the test because the same events had different effects in two runs. These are the traces of
 /// two more runs, which usually show the difference.
 [[noreturn]] void report_difference(const trace::Trace& first, const trace::Trace& second);
 
-/// Writes the trace of a run that passed, if the test order asks for it.
+/// Writes the trace of a run that passed, if the invocation asks for it.
 void keep_passing(const Experiment& experiment, const sim::Plan& plan);
 
 }  // namespace octet::grading

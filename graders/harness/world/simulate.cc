@@ -33,7 +33,8 @@ void note_fingerprint(std::uint64_t of_first_run) {
 }
 
 /// Repeats the run and compares. If the runs differ, every verdict would depend on luck.
-void check_repeats(const Experiment& experiment, const sim::Plan& plan, const sim::World& world) {
+void check_determinism(const Experiment& experiment, const sim::Plan& plan,
+                       const sim::World& world) {
   const std::uint64_t first = world.fingerprint();
   note_fingerprint(first);
   if (fingerprint(experiment, plan) == first) return;
@@ -48,9 +49,9 @@ void run_once(const Experiment& experiment, const sim::Plan& plan, bool is_first
   sim::work_so_far() = {.runs = 1};
   experiment.play(world);
   if (report() != nullptr) report()->work += sim::work_so_far();
-  const bool is_told = current_invocation().fatal_handler != 0 && !world.failure().empty();
-  if (is_told) report_unfinished(experiment, plan, handlers);
-  if (is_first) check_repeats(experiment, plan, world);
+  const bool is_crash_replay = current_invocation().fatal_handler != 0 && !world.failure().empty();
+  if (is_crash_replay) report_unfinished(experiment, plan, handlers);
+  if (is_first) check_determinism(experiment, plan, world);
   if (!world.failure().empty()) report_failure(experiment, plan, world);
 }
 

@@ -35,6 +35,12 @@ struct Trial {
 /// The first run is repeated. The test fails if the same events have different effects then.
 void simulate(const Trial& trial, const std::function<void(sim::World&)>& play);
 
+/// Simulates a scenario that has more arguments than its world.
+template <class Scenario, class First, class... Others>
+void simulate(const Trial& trial, Scenario scenario, First first, Others... others) {
+  simulate(trial, [=](sim::World& world) { scenario(world, first, others...); });
+}
+
 /// Runs a scenario once, with this test's seed, and writes no trace. For nodes with so much state
 /// that a trace, which shows the state after each event, would be too large.
 void simulate_untraced(const sim::WorldOptions& options,

@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -9,7 +8,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::log_step;
@@ -85,16 +84,16 @@ std::vector<Request> unanswered(const RegisterPair& pair) {
 
 /// Any message may be the next one to arrive. One request may give up too early.
 void interleave(RegisterPair& pair, ChoiceEnumerator& choice) {
-  bool all_patient = true;
+  bool none_timed_out = true;
   for (auto open = unanswered(pair); !open.empty(); open = unanswered(pair)) {
     const std::size_t messages = pair.in_flight();
-    const bool may_give_up = all_patient || messages == 0;
-    const std::size_t chosen = choice.choose(messages + (may_give_up ? open.size() : 0));
+    const bool may_time_out = none_timed_out || messages == 0;
+    const std::size_t chosen = choice.choose(messages + (may_time_out ? open.size() : 0));
     if (chosen < messages) {
       pair.deliver(chosen);
     } else {
       pair.report_timeout(open[chosen - messages]);
-      all_patient = false;
+      none_timed_out = false;
     }
   }
 }
@@ -107,9 +106,9 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
   for (const auto& [at, kind] : scenario.concurrent) start(pair, at, kind);
   interleave(pair, choice);
   // Messages that are still in flight are lost, or they arrive before or between the last reads.
-  const std::size_t leftovers = pair.in_flight() == 0 ? 0 : choice.choose(3);
-  if (leftovers == 0) pair.drop_all();
-  if (leftovers == 1) pair.deliver_all();
+  const std::size_t late_delivery = pair.in_flight() == 0 ? 0 : choice.choose(3);
+  if (late_delivery == 0) pair.drop_all();
+  if (late_delivery == 1) pair.deliver_all();
   const Side first = choice.choose(2) == 0 ? left : right;
   for (const Side at : {first, other(first), first}) run_alone(pair, at, Kind::read);
   return pair;
@@ -157,12 +156,12 @@ GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 1,
        true},
   };
   for (const Scenario& scenario : scenarios) {
-    for (const auto& [of_left, of_right] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
+    for (const auto& [left_votes, right_votes] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
       expect_every_run_to_be_linearizable(
-          scenario, {.left_votes = of_left, .right_votes = of_right, .is_logged = false});
+          scenario, {.left_votes = left_votes, .right_votes = right_votes, .is_logged = false});
     }
   }
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -11,15 +11,15 @@
 #include "graders/stage1-sockets/cap/random_runs.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::log_step;
 
 const Answer not_available = {.available = false};
-const Answer done = {.available = true};
+const Answer write_ok = {.available = true};
 
-Answer reads(std::string value) {
+Answer read_ok(std::string value) {
   return {.available = true, .value = std::move(value)};
 }
 
@@ -42,10 +42,11 @@ std::vector<Answer> answers_to_script(RegisterPair::Options options, std::uint64
     if (random.below(2) == 0) {
       last = i % 4 == 3 ? "" : "value " + std::to_string(i);
       answers.push_back(pair.write(at, last));
-      EXPECT_EQ(answers.back(), done) << "a write at the " << name(at) << " without a partition";
+      EXPECT_EQ(answers.back(), write_ok)
+          << "a write at the " << name(at) << " without a partition";
     } else {
       answers.push_back(pair.read(at));
-      EXPECT_EQ(answers.back(), reads(last)) << "a read at the " << name(at);
+      EXPECT_EQ(answers.back(), read_ok(last)) << "a read at the " << name(at);
     }
     if (testing::Test::HasFailure()) break;
   }
@@ -90,11 +91,11 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
   for (const Side side : {left, right}) {
     for (const RegisterPair::Options& options : {available, RegisterPair::Options{}}) {
       RegisterPair pair(options);
-      EXPECT_EQ(pair.write(side, "before"), done);
+      EXPECT_EQ(pair.write(side, "before"), write_ok);
       pair.cut();
-      const bool goes_on = options.choice == Choice::availability;
-      EXPECT_EQ(pair.read(other(side)), goes_on ? reads("before") : not_available);
-      EXPECT_EQ(pair.write(side, "during"), goes_on ? done : not_available);
+      const bool stays_available = options.choice == Choice::availability;
+      EXPECT_EQ(pair.read(other(side)), stays_available ? read_ok("before") : not_available);
+      EXPECT_EQ(pair.write(side, "during"), stays_available ? write_ok : not_available);
       EXPECT_NE(pair.read(other(side)).value, "during") << "no message crosses the partition";
     }
   }
@@ -106,11 +107,11 @@ GRADED_TEST(
   for (const Side majority : {left, right}) {
     const Side minority = other(majority);
     RegisterPair pair(consistent_with_majority(majority));
-    EXPECT_EQ(pair.write(minority, "before"), done);
+    EXPECT_EQ(pair.write(minority, "before"), write_ok);
     pair.cut();
     for (const std::string value : {"first", "second"}) {
-      EXPECT_EQ(pair.write(majority, value), done) << "a majority of the votes must answer";
-      EXPECT_EQ(pair.read(majority), reads(value));
+      EXPECT_EQ(pair.write(majority, value), write_ok) << "a majority of the votes must answer";
+      EXPECT_EQ(pair.read(majority), read_ok(value));
       EXPECT_EQ(pair.read(minority), not_available) << "a minority cannot know the newest value";
       EXPECT_EQ(pair.write(minority, "refused " + value), not_available);
     }
@@ -118,18 +119,18 @@ GRADED_TEST(
     for (const Side side : {minority, majority, minority}) {
       EXPECT_TRUE(pair.read(side).available) << "the partition is over";
     }
-    EXPECT_EQ(pair.write(minority, "after"), done);
+    EXPECT_EQ(pair.write(minority, "after"), write_ok);
     for (const Side side : {majority, minority}) pair.read(side);
     EXPECT_TRUE(pair.is_linearizable())
         << "each read must return the last write that was acknowledged, or a refused one that took "
            "effect later";
   }
-  RegisterPair equals({.left_votes = 2, .right_votes = 2});
-  EXPECT_EQ(equals.write(left, "before"), done);
-  equals.cut();
+  RegisterPair tied({.left_votes = 2, .right_votes = 2});
+  EXPECT_EQ(tied.write(left, "before"), write_ok);
+  tied.cut();
   for (const Side side : {left, right}) {
-    EXPECT_EQ(equals.read(side), not_available) << "half of the votes is not a majority";
-    EXPECT_EQ(equals.write(side, "refused"), not_available);
+    EXPECT_EQ(tied.read(side), not_available) << "half of the votes is not a majority";
+    EXPECT_EQ(tied.write(side, "refused"), not_available);
   }
 }
 
@@ -137,7 +138,7 @@ GRADED_TEST(
 /// answer. Messages in flight are lost.
 void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   RegisterPair pair({.choice = Choice::availability, .left_votes = 2});  // votes change nothing
-  EXPECT_EQ(pair.write(other(side), "old"), done);
+  EXPECT_EQ(pair.write(other(side), "old"), write_ok);
   const Request write = pair.begin(side, "new");
   for (int i = 0; i < messages && !pair.answer(write); ++i) {
     ASSERT_GT(pair.in_flight(), 0U) << "every message was delivered, so the write must be answered";
@@ -147,13 +148,13 @@ void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   pair.drop_all();
   pair.cut();
   if (was_acknowledged) {
-    EXPECT_EQ(pair.read(other(side)), reads("new"))
+    EXPECT_EQ(pair.read(other(side)), read_ok("new"))
         << "the write was acknowledged before the partition, so both copies must include it";
   } else {
     pair.report_timeout(write);
   }
-  EXPECT_EQ(pair.answer(write), done) << "with availability a replica accepts every write";
-  EXPECT_EQ(pair.read(side), reads("new")) << "a replica must return its own last write";
+  EXPECT_EQ(pair.answer(write), write_ok) << "with availability a replica accepts every write";
+  EXPECT_EQ(pair.read(side), read_ok("new")) << "a replica must return its own last write";
 }
 
 /// Writes on both sides of the partition. Returns the newest of these writes.
@@ -166,8 +167,9 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
       // A write gets a new version even if the replica holds its value already, or if it is empty.
       const std::string value =
           round > 5 ? "" : name(side) + (" " + std::to_string(round * 10 + int(i)));
-      EXPECT_EQ(pair.write(side, value), done) << "with availability both sides must accept writes";
-      EXPECT_EQ(pair.read(side), reads(value)) << "a replica must return its own last write";
+      EXPECT_EQ(pair.write(side, value), write_ok)
+          << "with availability both sides must accept writes";
+      EXPECT_EQ(pair.read(side), read_ok(value)) << "a replica must return its own last write";
       EXPECT_LT(before, pair.stored(side).version)
           << "each write must have a newer version than the one before it";
     }
@@ -182,7 +184,7 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
 void expect_an_exchange_while_requests_wait(Side newer) {
   RegisterPair pair({.choice = Choice::availability});
   pair.cut();
-  EXPECT_EQ(pair.write(newer, "new"), done);
+  EXPECT_EQ(pair.write(newer, "new"), write_ok);
   for (const Side side : {left, right}) pair.begin(side);
   pair.heal();
   pair.exchange();
@@ -217,11 +219,11 @@ GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 1,
             << "after the partition and exchange() the " << name(side)
             << " must hold the newest write, \"" << newest.value << "\"; it holds \""
             << pair.stored(side).value << '"';
-        EXPECT_EQ(pair.read(side), reads(newest.value));
+        EXPECT_EQ(pair.read(side), read_ok(newest.value));
       }
     }
-    EXPECT_EQ(pair.write(left, "whole"), done);
-    EXPECT_EQ(pair.read(right), reads("whole"));
+    EXPECT_EQ(pair.write(left, "whole"), write_ok);
+    EXPECT_EQ(pair.read(right), read_ok("whole"));
   }
   expect_random_runs_to_hold(Choice::availability);
 }
@@ -240,10 +242,10 @@ void expect_the_newer_write_to_stay(Random& random) {
     }
   }
   pair.cut();
-  EXPECT_EQ(pair.write(left, "newer"), done);
+  EXPECT_EQ(pair.write(left, "newer"), write_ok);
   pair.heal();
   pair.deliver_all();
-  EXPECT_EQ(pair.read(left), reads("newer"))
+  EXPECT_EQ(pair.read(left), read_ok("newer"))
       << "late messages of the older write must not undo the newer one";
 }
 
@@ -253,20 +255,20 @@ void expect_a_reply_to_match_only_its_own_query(bool descending_ids) {
   pair.begin(right);
   if (pair.in_flight() > 0) pair.deliver(0);
   pair.cut();
-  EXPECT_EQ(pair.write(left, "new"), done);
+  EXPECT_EQ(pair.write(left, "new"), write_ok);
   pair.heal();
-  EXPECT_EQ(pair.read(right), reads("new")) << "the first QueryReply is older than this read";
+  EXPECT_EQ(pair.read(right), read_ok("new")) << "the first QueryReply is older than this read";
 }
 
 /// A write loses all but its first messages. So the peer may hold it, and its own replica may not.
 void expect_a_write_to_replace_a_partial_one(Side side, int messages) {
   RegisterPair pair({});
-  const Request half = pair.begin(other(side), "half");
+  const Request partial = pair.begin(other(side), "half");
   for (int i = 0; i < messages && pair.in_flight() > 0; ++i) pair.deliver(0);
   pair.drop_all();
-  pair.report_timeout(half);
+  pair.report_timeout(partial);
   pair.read(side);
-  EXPECT_EQ(pair.write(side, "whole"), done);
+  EXPECT_EQ(pair.write(side, "whole"), write_ok);
   pair.read(side);
   EXPECT_TRUE(pair.is_linearizable())
       << "a write must replace the value that a client has read before it (1e.1, 1e.4)";
@@ -277,7 +279,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   const Side majority = right;
   const Side minority = left;
   RegisterPair pair(consistent_with_majority(majority));
-  EXPECT_EQ(pair.write(minority, "old"), done);
+  EXPECT_EQ(pair.write(minority, "old"), write_ok);
   const Request slow = pair.begin(minority);
   ASSERT_GT(pair.in_flight(), 0U) << "a minority must ask its peer before it answers";
   pair.deliver(0);
@@ -287,7 +289,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   EXPECT_EQ(*pair.answer(slow), not_available);
 
   pair.cut();
-  EXPECT_EQ(pair.write(majority, "new"), done);
+  EXPECT_EQ(pair.write(majority, "new"), write_ok);
   pair.heal();
   const Request next = pair.begin(minority);
   pair.deliver_duplicate(0);
@@ -295,7 +297,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
                                   << " has arrived";
   pair.deliver_all();
   ASSERT_TRUE(pair.answer(next)) << "every message was delivered, so the request must be answered";
-  EXPECT_EQ(*pair.answer(next), reads("new"));
+  EXPECT_EQ(*pair.answer(next), read_ok("new"));
 
   log_step("late silence is reported, and later messages are reordered and duplicated");
   pair.report_timeout(next);
@@ -307,12 +309,13 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
     pair.deliver_shuffled(random);
     ASSERT_TRUE(pair.answer(write) && pair.answer(read))
         << "every message was delivered, so both requests must be answered";
-    EXPECT_EQ(pair.read(majority), reads("write " + std::to_string(i)));
+    EXPECT_EQ(pair.read(majority), read_ok("write " + std::to_string(i)));
   }
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_the_newer_write_to_stay(random);
   }
-  for (const bool fall : {false, true}) expect_a_reply_to_match_only_its_own_query(fall);
+  for (const bool descending : {false, true})
+    expect_a_reply_to_match_only_its_own_query(descending);
   for (const Side side : {left, right}) {
     for (const int messages : {1, 2, 3, 4}) expect_a_write_to_replace_a_partial_one(side, messages);
   }
@@ -320,4 +323,4 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

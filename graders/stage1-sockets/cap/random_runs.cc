@@ -3,12 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <string>
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::fail;
@@ -107,4 +106,4 @@ void expect_random_runs_to_hold(Choice choice) {
   }
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -7,7 +7,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::fail;
@@ -123,8 +123,8 @@ void RegisterPair::deliver(std::size_t index) {
   apply_effects(to, effects);
   expect_response<Query, QueryReply>(to, message, effects);
   // No client waits for the answer to an Update of exchange().
-  const auto* offer = std::get_if<Update>(&message);
-  if (offer && offer->request != 0) expect_response<Update, UpdateAck>(to, message, effects);
+  const auto* update = std::get_if<Update>(&message);
+  if (update && update->request != 0) expect_response<Update, UpdateAck>(to, message, effects);
 }
 
 void RegisterPair::drop(std::size_t index) {
@@ -206,11 +206,11 @@ Answer RegisterPair::finish(Request request) {
 void RegisterPair::apply_effects(Side from, const RegisterEffects& effects) {
   for (const PeerMessage& message : effects.to_peer) {
     if (const auto* reply = std::get_if<QueryReply>(&message)) record_version(reply->stored);
-    if (const auto* offer = std::get_if<Update>(&message)) record_version(offer->stored);
+    if (const auto* update = std::get_if<Update>(&message)) record_version(update->stored);
     if (!cut_) in_flight_.push_back({other(from), message});
     if (cut_ && is_logged_) log_step("lost: " + text(message) + " of the " + name(from));
   }
-  for (const auto& [number, given] : effects.to_clients) record({from, number}, given);
+  for (const auto& [number, response] : effects.to_clients) record({from, number}, response);
 }
 
 void RegisterPair::record_version(const Versioned& sent) {
@@ -238,4 +238,4 @@ void RegisterPair::record(Request request, const Answer& answer) {
   operation->ended = ++step_;
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

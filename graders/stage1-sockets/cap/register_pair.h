@@ -21,7 +21,7 @@ inline std::ostream& operator<<(std::ostream& out, const Answer& answer) {
 
 }  // namespace octet::sockets
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 enum Side { left, right };
 
@@ -128,4 +128,4 @@ class RegisterPair {
   std::map<Version, std::string> sent_;  // the values in all messages so far
 };
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

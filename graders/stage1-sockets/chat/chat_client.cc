@@ -5,22 +5,22 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/bytes.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 using grading::show;
 
-ChatClient::ChatClient(ServerProcess& server, std::string name, Wire::Options options, Nameless)
+ChatClient::ChatClient(ServerProcess& server, std::string name, Wire::Options options, SkipLogin)
     : name_(name),
       wire_(server, {.name = std::move(name), .receive_buffer = options.receive_buffer}) {}
 
 ChatClient::ChatClient(ServerProcess& server, std::string name, Wire::Options options)
-    : ChatClient(server, std::move(name), std::move(options), Nameless{}) {
+    : ChatClient(server, std::move(name), std::move(options), SkipLogin{}) {
   send_line("NAME " + name_);
   expect("WELCOME " + name_);
 }
 
 ChatClient ChatClient::without_name(ServerProcess& server, std::string name) {
-  return ChatClient(server, std::move(name), {}, Nameless{});
+  return ChatClient(server, std::move(name), {}, SkipLogin{});
 }
 
 void ChatClient::send_line(std::string_view line) {
@@ -95,4 +95,4 @@ std::vector<std::string> lines_of(std::string_view text) {
   return lines;
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

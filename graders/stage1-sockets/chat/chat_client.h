@@ -10,7 +10,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/wire.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 using grading::fail;
 using grading::log_step;
@@ -52,8 +52,8 @@ class ChatClient {
   void expect_only(const std::string& room, const std::string& members);
 
  private:
-  struct Nameless {};
-  ChatClient(ServerProcess& server, std::string name, Wire::Options options, Nameless);
+  struct SkipLogin {};
+  ChatClient(ServerProcess& server, std::string name, Wire::Options options, SkipLogin);
 
   std::string name_;
   Wire wire_;
@@ -67,4 +67,4 @@ ChatClient& add_member(ChatClients& users, ServerProcess& server, const std::str
 
 std::vector<std::string> lines_of(std::string_view text);
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -8,7 +7,7 @@
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::Random;
@@ -44,7 +43,7 @@ void send_interleaved(ChatClients& users, const std::vector<std::string>& bytes,
 /// order.
 void expect_every_line(const ChatClient& listener, std::string_view received,
                        const ChatClients& senders,
-                       const std::vector<std::vector<std::string>>& said) {
+                       const std::vector<std::vector<std::string>>& sent_lines) {
   std::vector<std::size_t> next(senders.size(), 0);
   for (const std::string& line : lines_of(received)) {
     std::size_t who = 0;
@@ -54,7 +53,7 @@ void expect_every_line(const ChatClient& listener, std::string_view received,
     if (who == senders.size()) {
       fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) + '"');
     }
-    const auto& lines = said[who];
+    const auto& lines = sent_lines[who];
     if (next[who] < lines.size() && line + "\n" == lines[next[who]]) {
       ++next[who];
       continue;
@@ -76,19 +75,20 @@ void expect_short_lines_to_stay_whole() {
   bob.join("d", {&ann});
   std::string received;
   int line = 0;
-  const auto say_1000 = [&] {
-    std::string said;
+  const auto send_batch = [&] {
+    std::string sent_lines;
     std::string echoes;
     for (int i = 0; i < 1000; ++i, ++line) {
-      said += "SAY d " + std::to_string(line) + "\n";
+      sent_lines += "SAY d " + std::to_string(line) + "\n";
       echoes += "MSG d a " + std::to_string(line) + "\n";
     }
-    ann.wire().send(said);
+    ann.wire().send(sent_lines);
     ann.wire().expect(echoes);
     received += echoes;
   };
-  constexpr std::size_t some = 50'000;  // bytes that the system does not take
-  while (received.size() < bob.wire().written_by_server() + some && line < 300'000) say_1000();
+  constexpr std::size_t backlog_bytes = 50'000;  // bytes that the system does not take
+  while (received.size() < bob.wire().written_by_server() + backlog_bytes && line < 300'000)
+    send_batch();
   if (bob.wire().receive(received.size()) == received) return;
   fail("b expected all " + std::to_string(line) +
        " short lines whole and in order; some are lost or damaged");
@@ -102,53 +102,51 @@ GRADED_TEST(Chat, LinesStayWholeAndInOrder, 2,
   for (const char* name : {"ann", "bob"}) add_member(users, server, name);
   add_member(users, server, "cat", {.receive_buffer = 4096});
   std::vector<std::string> bytes(users.size());
-  std::vector<std::vector<std::string>> said(users.size());
+  std::vector<std::vector<std::string>> sent_lines(users.size());
   std::size_t total = 0;
   for (std::size_t who = 0; who < users.size(); ++who) {
     for (std::size_t line = 0; line < 12; ++line) {
       const std::size_t length = line % 4 == 0 ? 400'000 + random.below(200'000) : random.below(50);
       const std::string text = long_text(who, line, length);
       bytes[who] += "SAY den " + text + "\n";
-      said[who].push_back(message(*users[who], text));
-      total += said[who].back().size();
+      sent_lines[who].push_back(message(*users[who], text));
+      total += sent_lines[who].back().size();
     }
   }
   send_interleaved(users, bytes, random);
   // The users read one after the other, so the server has to queue the lines of the last ones.
-  for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, said);
+  for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, sent_lines);
   for (auto& user : users) user->expect_only("den", "ann bob cat");
 
   log_step("each user sends 100 short lines at once");
+  total = 0;
   for (std::size_t who = 0; who < users.size(); ++who) {
     bytes[who].clear();
-    said[who].clear();
+    sent_lines[who].clear();
     for (std::size_t line = 0; line < 100; ++line) {
       const std::string text = std::to_string(line);
       bytes[who] += "SAY den " + text + "\n";
-      said[who].push_back(message(*users[who], text));
+      sent_lines[who].push_back(message(*users[who], text));
+      total += sent_lines[who].back().size();
     }
   }
-  total = 0;
-  for (const auto& lines : said) {
-    for (const std::string& line : lines) total += line.size();
-  }
   for (std::size_t who = 0; who < users.size(); ++who) users[who]->wire().send(bytes[who]);
-  for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, said);
+  for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, sent_lines);
   expect_short_lines_to_stay_whole();
 }
 
 /// Fails the test unless the user has received all of ann's lines in order, and each LEFT once.
-void expect_all(ChatClient& user, std::vector<std::string> said, std::vector<std::string> leaves,
-                const std::string& members) {
+void expect_messages_and_leaves(ChatClient& user, std::vector<std::string> sent_lines,
+                                std::vector<std::string> leaves, const std::string& members) {
   std::vector<std::string> messages;
   std::vector<std::string> left;
   for (const std::string& line : user.receive_pending("den", members)) {
     (line.starts_with("LEFT ") ? left : messages).push_back(line);
   }
-  std::sort(left.begin(), left.end());
-  std::sort(leaves.begin(), leaves.end());
-  if (messages != said) {
-    fail(user.name() + " expected the " + std::to_string(said.size()) +
+  std::ranges::sort(left);
+  std::ranges::sort(leaves);
+  if (messages != sent_lines) {
+    fail(user.name() + " expected the " + std::to_string(sent_lines.size()) +
          " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
          " lines, or another order");
   }
@@ -170,12 +168,12 @@ GRADED_TEST(Chat, DisconnectDuringABroadcast, 2,
       add_member(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
       ann.expect("JOINED den m" + std::to_string(i));
     }
-    std::vector<std::string> said;
+    std::vector<std::string> sent_lines;
     std::string sent;
     for (int i = 0; i < 12; ++i) {
       const std::string text(4000, static_cast<char>('a' + i));
       sent += "SAY den " + text + "\n";
-      said.push_back("MSG den m0-ann " + text);
+      sent_lines.push_back("MSG den m0-ann " + text);
     }
     // The server is paused. So it meets all of this at once when it goes on.
     server.pause();
@@ -198,9 +196,9 @@ GRADED_TEST(Chat, DisconnectDuringABroadcast, 2,
     }
     server.resume();
     server.settle();
-    expect_all(ann, said, leaves, staying);
+    expect_messages_and_leaves(ann, sent_lines, leaves, staying);
     for (auto& member : members) {
-      if (member) expect_all(*member, said, leaves, staying);
+      if (member) expect_messages_and_leaves(*member, sent_lines, leaves, staying);
     }
     members.clear();
     server.settle();
@@ -209,4 +207,4 @@ GRADED_TEST(Chat, DisconnectDuringABroadcast, 2,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

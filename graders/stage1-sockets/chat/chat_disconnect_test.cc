@@ -10,7 +10,7 @@
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 /// One way for a member to end.
@@ -62,7 +62,7 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 2,
     bob.join("alone");
     disconnect.perform(bob);
     std::vector<std::string> received = {ann.receive(), ann.receive()};
-    std::sort(received.begin(), received.end());
+    std::ranges::sort(received);
     if (received != std::vector<std::string>{"LEFT den bob", "LEFT two bob"}) {
       fail("ann expected LEFT den bob and LEFT two bob, and received \"" + received[0] +
            "\" and \"" + received[1] + "\"; bob had ended by " + disconnect.name);
@@ -74,7 +74,7 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 2,
 }
 
 /// Makes the server write a lot to a member that does not read, so that a write is in flight.
-void write_a_lot(ChatClient& ann) {
+void fill_send_buffer(ChatClient& ann) {
   for (int i = 0; i < 70; ++i) {
     const std::string text(64 << 10, static_cast<char>('a' + i % 26));
     ann.send_line("SAY den " + text);
@@ -91,7 +91,7 @@ void expect_one_to_get_the_name(ServerProcess& server) {
   for (ChatClient* client : {&first, &second}) client->send_line("NAME dan");
   server.resume();
   std::vector<std::string> received = {first.receive(), second.receive()};
-  std::sort(received.begin(), received.end());
+  std::ranges::sort(received);
   if (received[0].starts_with("ERROR ") && received[1] == "WELCOME dan") return;
   fail("expected one WELCOME and one ERROR for the same name; the clients received \"" +
        received[0] + "\" and \"" + received[1] + '"');
@@ -134,7 +134,7 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
     auto bob = std::make_unique<ChatClient>(server, "bob",
                                             Wire::Options{.receive_buffer = is_abrupt ? 4096 : 0});
     bob->join("den", {&ann});
-    if (is_abrupt) write_a_lot(ann);
+    if (is_abrupt) fill_send_buffer(ann);
     disconnect.perform(*bob);
     ann.expect("LEFT den bob");
 
@@ -166,9 +166,9 @@ void expect_no_room_leak() {
   int rooms = 0;
   grading::expect_no_leak(server, "empty rooms (1a.7)", [&] {
     const std::string room = "room-with-a-long-name-" + std::to_string(++rooms);
-    const std::string in_and_out = "JOIN " + room + "\nLEAVE " + room + "\n";
-    user.wire().send(in_and_out + "JOIN only\nWHO " + room + "\nSAY " + room + " x\n" + in_and_out +
-                     "LEAVE only\nWHO none\n");
+    const std::string join_and_leave = "JOIN " + room + "\nLEAVE " + room + "\n";
+    user.wire().send(join_and_leave + "JOIN only\nWHO " + room + "\nSAY " + room + " x\n" +
+                     join_and_leave + "LEAVE only\nWHO none\n");
     user.expect({"JOINED " + room + " walker", "LEFT " + room + " walker"});
     user.wire().receive_until("MEMBERS none\n");
   });
@@ -177,14 +177,14 @@ void expect_no_room_leak() {
 void expect_the_server_to_close_in_time() {
   ServerProcess server(chat_server(), {.name = "a server whose clients never end their side"});
   ChatClient first(server, "first");  // a server may open descriptors for its first client
-  std::string said = "NAME cat\n";
+  std::string commands = "NAME cat\n";
   std::string received = "WELCOME cat\n";
   for (int i = 0; i < 1500; ++i) {
-    said += "WHO none\n";
+    commands += "WHO none\n";
     received += "MEMBERS none\n";
   }
   for (const std::string& last : {std::string("QUIT\n"), std::string(5000, 'x')}) {
-    expect_lingering_close(server, said + last, received);
+    expect_lingering_close(server, commands + last, received);
   }
 }
 
@@ -206,16 +206,16 @@ GRADED_TEST(Chat, NoLeaks, 1,
             "connections that ended leave no descriptors and no memory behind (1a.7)") {
   ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
-  const auto visit = [&](int visitors) {
+  const auto churn_clients = [&](int count) {
     ChatClients users;
-    for (int i = 0; i < visitors; ++i) {
+    for (int i = 0; i < count; ++i) {
       users.push_back(std::make_unique<ChatClient>(server, "guest" + std::to_string(i)));
       const std::string room = "room" + std::to_string(i / 5);
       users.back()->send_line("JOIN " + room);
       users.back()->send_line("SAY " + room + " " + text);
       users.back()->receive();
     }
-    for (int i = 0; i < visitors; ++i) {
+    for (int i = 0; i < count; ++i) {
       if (i % 3 == 0) users[static_cast<std::size_t>(i)]->wire().reset();
       if (i % 3 == 1) users[static_cast<std::size_t>(i)]->wire().close();
       if (i % 3 == 2) users[static_cast<std::size_t>(i)]->send_line("QUIT");
@@ -223,9 +223,9 @@ GRADED_TEST(Chat, NoLeaks, 1,
     users.clear();
     server.settle();
   };
-  visit(20);
+  churn_clients(20);
   const std::size_t descriptors = server.open_descriptors();
-  for (int batch = 0; batch < 3; ++batch) visit(20);
+  for (int batch = 0; batch < 3; ++batch) churn_clients(20);
   EXPECT_EQ(server.open_descriptors(), descriptors)
       << "the server must close connections that have ended";
   EXPECT_LT(server.memory(), memory_limit / 2)
@@ -245,7 +245,7 @@ GRADED_TEST(Chat, NoLeaks, 1,
   ServerProcess full(chat_server(), {.name = "a server that waits for a descriptor"});
   full.settle();
   full.limit_descriptors(0);
-  Wire outside(full, {.name = "client that was not accepted"});
+  Wire unaccepted(full, {.name = "client that was not accepted"});
   full.settle();
   full.stop();
   expect_the_server_to_close_in_time();
@@ -254,4 +254,4 @@ GRADED_TEST(Chat, NoLeaks, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -5,14 +5,14 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 constexpr std::size_t max_text = 4000;
 constexpr std::size_t max_bytes = 64 << 20;  // more than the buffers of any system hold
 
 /// The text of line `number`. Lengths differ, so a server that counts lines instead of bytes fails.
-std::string to_string(int number) {
+std::string line_text(int number) {
   std::string text = std::to_string(number) + ":";
   text.resize(max_text - static_cast<std::size_t>(number) * 37 % 500,
               static_cast<char>('a' + number % 26));
@@ -23,13 +23,13 @@ std::string to_string(int number) {
 
 void Flood::send_round(std::initializer_list<ChatClient*> readers) {
   const std::size_t start = text_.size();
-  std::string said;
+  std::string commands;
   for (int i = 0; i < lines_per_round; ++i) {
-    const std::string text = to_string(lines_++);
-    said += "SAY den " + text + "\n";
+    const std::string text = line_text(lines_++);
+    commands += "SAY den " + text + "\n";
     text_ += "MSG den " + sender_->name() + " " + text + "\n";
   }
-  sender_->wire().send(said);
+  sender_->wire().send(commands);
   for (ChatClient* reader : readers) expect_round(*reader, std::string_view(text_).substr(start));
 }
 
@@ -41,7 +41,7 @@ void Flood::expect_round(ChatClient& reader, std::string_view expected) {
          at = received.find("LEFT ")) {
       while (received.find('\n', at) == received.npos) received += reader.wire().receive(1);
       const std::size_t end = received.find('\n', at);
-      note_leave(reader, received.substr(at, end - at), text_.size() - expected.size() + at);
+      record_leave(reader, received.substr(at, end - at), text_.size() - expected.size() + at);
       received.erase(at, end + 1 - at);
     }
   }
@@ -51,7 +51,7 @@ void Flood::expect_round(ChatClient& reader, std::string_view expected) {
        " or a later one is lost or damaged");
 }
 
-void Flood::note_leave(const ChatClient& reader, const std::string& line, std::size_t position) {
+void Flood::record_leave(const ChatClient& reader, const std::string& line, std::size_t position) {
   leaves_.push_back(line);
   if (positions_.try_emplace(line, position).first->second == position) return;
   fail("all members must see \"" + line + "\" at the same position among the lines of " +
@@ -82,7 +82,7 @@ std::vector<int> Flood::numbers_of(const ChatClient& user, std::string_view rece
     if (line.starts_with("LEFT den ")) continue;
     const int number = line.starts_with(start) ? std::atoi(line.c_str() + start.size()) : -1;
     const bool is_next = number > (numbers.empty() ? -1 : numbers.back()) && number < lines_;
-    if (!is_next || line != start + to_string(number)) {
+    if (!is_next || line != start + line_text(number)) {
       fail("expected whole lines in order, each once; " + user.name() + " received \"" +
            line.substr(0, 40) + "\" (" + std::to_string(line.size()) + " bytes)");
     }
@@ -91,4 +91,4 @@ std::vector<int> Flood::numbers_of(const ChatClient& user, std::string_view rece
   return numbers;
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

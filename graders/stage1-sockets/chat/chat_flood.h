@@ -10,7 +10,7 @@
 #include "graders/harness/net/server_process.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 /// Numbered lines that one user sends to the room "den", and what the members receive. Create it
 /// when all members have joined.
@@ -45,7 +45,7 @@ class Flood {
  private:
   std::size_t backlog_of(const ChatClient& slow) const;
   void expect_round(ChatClient& reader, std::string_view expected);
-  void note_leave(const ChatClient& reader, const std::string& line, std::size_t position);
+  void record_leave(const ChatClient& reader, const std::string& line, std::size_t position);
 
   ChatClient* sender_;
   int lines_ = 0;
@@ -54,4 +54,4 @@ class Flood {
   std::map<std::string, std::size_t> positions_;  // of each LEFT: the bytes of text_ before it
 };
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

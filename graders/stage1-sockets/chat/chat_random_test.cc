@@ -4,12 +4,13 @@
 #include <string>
 #include <vector>
 
+#include <fmt/ranges.h>
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::Random;
@@ -38,7 +39,7 @@ class ChatModel {
     act(name, room, "JOIN " + room, is_new ? "JOINED " + room + " " + name : "");
   }
 
-  void talk(const std::string& name, const std::string& room, const std::string& text) {
+  void say(const std::string& name, const std::string& room, const std::string& text) {
     const bool is_member = rooms_[room].contains(name);
     act(name, room, "SAY " + room + " " + text,
         is_member ? "MSG " + room + " " + name + " " + text : "");
@@ -77,22 +78,18 @@ class ChatModel {
   void check() {
     for (auto& [name, user] : users_) {
       for (const auto& [room, members] : rooms_) {
-        std::string expected;
-        for (const std::string& member : members) {
-          expected += (expected.empty() ? "" : " ") + member;
-        }
-        user->expect_only(room, expected);
+        user->expect_only(room, fmt::format("{}", fmt::join(members, " ")));
       }
     }
   }
 
  private:
-  /// Sends a line. All members receive `follows`. If it is empty, the sender gets an ERROR.
+  /// Sends a line. All members receive `broadcast`. If it is empty, the sender gets an ERROR.
   void act(const std::string& name, const std::string& room, const std::string& line,
-           const std::string& follows) {
+           const std::string& broadcast) {
     users_.at(name)->send_line(line);
-    if (follows.empty()) return users_.at(name)->expect_error(line);
-    for (const std::string& member : rooms_[room]) users_.at(member)->expect(follows);
+    if (broadcast.empty()) return users_.at(name)->expect_error(line);
+    for (const std::string& member : rooms_[room]) users_.at(member)->expect(broadcast);
   }
 
   static void expect_in_any_order(ChatClient& user, const std::vector<std::string>& lines) {
@@ -125,7 +122,7 @@ GRADED_TEST(
     } else if (choice < 6) {
       model.join(name, room);
     } else if (choice < 15) {
-      model.talk(name, room, all_texts[random.below(all_texts.size())] + std::to_string(step));
+      model.say(name, room, all_texts[random.below(all_texts.size())] + std::to_string(step));
     } else if (choice < 18) {
       model.leave(name, room);
     } else {
@@ -141,4 +138,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -1,8 +1,6 @@
 #include <algorithm>
 #include <functional>
-#include <memory>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "graders/harness/graded_test.h"
@@ -10,7 +8,7 @@
 #include "graders/stage1-sockets/chat/chat_flood.h"
 #include "graders/stage1-sockets/servers.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 /// More than may wait for one member by default: twice the limit and a few lines, because a
@@ -21,24 +19,24 @@ constexpr std::size_t overflow_bytes = 2 * ChatConfig().max_queued_bytes + (32 <
 /// them wait inside the server. `members` are in the room "den".
 std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string& members) {
   server.settle();
-  const std::size_t outside = slow.wire().unreceived();
+  const std::size_t kernel_bytes = slow.wire().unreceived();
   // This leaves the last bytes unread: the system may count bytes in flight twice.
-  constexpr std::size_t doubtful = 16 << 10;
+  constexpr std::size_t unread_margin = 16 << 10;
   std::string received;
   for (;;) {
     server.settle();
-    const std::size_t there = slow.wire().unreceived();
-    if (there <= doubtful) break;
-    received += slow.wire().receive(there - doubtful);
+    const std::size_t readable = slow.wire().unreceived();
+    if (readable <= unread_margin) break;
+    received += slow.wire().receive(readable - unread_margin);
   }
   for (const std::string& line : slow.receive_pending("den", members)) received += line + '\n';
-  EXPECT_LT(received.size(), outside + overflow_bytes)
-      << "bytes that wait for " << slow.name() << "; the system holds " << outside
+  EXPECT_LT(received.size(), kernel_bytes + overflow_bytes)
+      << "bytes that wait for " << slow.name() << "; the system holds " << kernel_bytes
       << " of them, and the server must not queue more than max_queued_bytes";
   return received;
 }
 
-void expect_all_of(const Flood& flood, ChatClient& user) {
+void expect_whole_flood(const Flood& flood, ChatClient& user) {
   if (user.wire().receive(flood.text().size()) == flood.text()) return;
   fail(user.name() + " expected all " + std::to_string(flood.lines()) +
        " lines whole and in order; some are lost or damaged");
@@ -47,26 +45,25 @@ void expect_all_of(const Flood& flood, ChatClient& user) {
 /// Checks the lines that a slow member got before the server reset its connection. The last line
 /// may be cut.
 void expect_prefix(const Flood& flood, ChatClient& user) {
-  std::string came = user.wire().receive_all();
+  std::string received = user.wire().receive_all();
   // After a reset, only the user's own buffer is left, which has at most 8 KB. After an ordinary
   // close, the server's buffer follows. Its size varies, but it has more than 16 KB.
-  EXPECT_LT(came.size(), 16u << 10) << "the server must reset the connection of " << user.name()
-                                    << "; it has closed it in the ordinary way";
-  came.erase(came.rfind('\n') + 1);
-  flood.numbers_of(user, came);
+  EXPECT_LT(received.size(), 16u << 10) << "the server must reset the connection of " << user.name()
+                                        << "; it has closed it in the ordinary way";
+  received.erase(received.rfind('\n') + 1);
+  flood.numbers_of(user, received);
 }
 
 /// Fails the test unless a slow member missed exactly those lines that the declared policy drops.
-void expect_what_the_policy_leaves(const Flood& flood, ChatClient& slow,
-                                   std::string_view received) {
+void expect_drops_match_policy(const Flood& flood, ChatClient& slow, std::string_view received) {
   const std::vector<int> numbers = flood.numbers_of(slow, received);
   log_step(slow.name() + " receives " + std::to_string(numbers.size()) + " of " +
            std::to_string(flood.lines()) + " lines");
   // The system has taken the first lines under every policy. So this looks at the last ones. They
   // fit into half of a queue, and they do not fit into the free part of a full one.
   constexpr int last = 10;
-  const auto newest = std::count_if(numbers.begin(), numbers.end(),
-                                    [&](int number) { return number >= flood.lines() - last; });
+  const auto newest =
+      std::ranges::count_if(numbers, [&](int number) { return number >= flood.lines() - last; });
   if (chat_slow_consumer_policy() == SlowConsumer::drop_oldest) {
     EXPECT_EQ(newest, last) << "with drop_oldest " << slow.name() << " must get the last " << last
                             << " lines";
@@ -94,7 +91,7 @@ void expect_several_to_be_disconnected_at_once() {
     }
     server.settle();  // ann's queue is empty
   }
-  std::sort(leaves.begin(), leaves.end());
+  std::ranges::sort(leaves);
   EXPECT_EQ(leaves, (std::vector<std::string>{"LEFT den bob", "LEFT den cat", "LEFT den dan"}))
       << "ann must receive one LEFT for each member that does not read";
   ann.expect_only("den", "ann");
@@ -147,7 +144,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   log_step("the queues of bob and cat are full; ann continues to send");
   flood.send_round({&ann, &dan});
   std::vector<std::string> leaves = flood.leaves();
-  std::sort(leaves.begin(), leaves.end());
+  std::ranges::sort(leaves);
   const std::vector<std::string> seen = {"LEFT den bob", "LEFT den bob", "LEFT den cat",
                                          "LEFT den cat", "LEFT two bob"};
   EXPECT_EQ(leaves, disconnects ? seen : std::vector<std::string>())
@@ -170,7 +167,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
     ann.expect_only("den", "ann bob cat dan");
     for (ChatClient* slow : {&bob, &cat}) {
       const std::string received = catch_up(server, *slow, "ann bob cat dan");
-      expect_what_the_policy_leaves(flood, *slow, received);
+      expect_drops_match_policy(flood, *slow, received);
       slow->expect_only("den", "ann bob cat dan");
     }
   }
@@ -203,7 +200,7 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
       << "at most max_queued_bytes wait for bob, so he must stay";
   server.advance(almost_a_minute);
-  expect_all_of(flood, bob);
+  expect_whole_flood(flood, bob);
   bob.expect_only("den", "ann bob");
   ann.expect_only("den", "ann bob");
   expect_a_line_to_fill_the_queue();
@@ -249,7 +246,7 @@ GRADED_TEST(
     ann.expect("LEFT den bob");
     server.advance(almost_a_minute);
     ann.expect_only("den", "ann");
-    expect_all_of(flood, bob);
+    expect_whole_flood(flood, bob);
     bob.expect("MSG den bob I do not read");
     disconnect.expect_final_lines(bob);
   }
@@ -289,10 +286,10 @@ void cause_notices(ServerProcess&, ChatClient& ann, ChatClient& bob) {
   bob.send_line("JOIN " + room);
   bob.send_line("SAY den here");
   ann.expect("MSG den bob here");
-  std::string visits;
-  for (int i = 0; i < 500; ++i) visits += "JOIN " + room + "\nLEAVE " + room + "\n";
+  std::string joins_and_leaves;
+  for (int i = 0; i < 500; ++i) joins_and_leaves += "JOIN " + room + "\nLEAVE " + room + "\n";
   for (int round = 0; round < 20; ++round) {  // each has 43 KB of notices
-    ann.wire().send(visits + "WHO none\n");
+    ann.wire().send(joins_and_leaves + "WHO none\n");
     ann.wire().receive_until("MEMBERS none\n");
   }
 }
@@ -308,8 +305,8 @@ GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
   }
   std::string requests;
   for (int i = 0; i < 100'000; ++i) requests += "WHO den\n";
-  ChatClient greedy(server, "greedy", {.receive_buffer = 4096});
-  const std::size_t sent = greedy.wire().send_until_full(requests);
+  ChatClient non_reader(server, "greedy", {.receive_buffer = 4096});
+  const std::size_t sent = non_reader.wire().send_until_full(requests);
   server.settle();
   EXPECT_GT(sent, 0u);
   EXPECT_LT(server.memory(), memory_limit)
@@ -324,4 +321,4 @@ GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -11,7 +11,7 @@
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 GRADED_TEST(Chat, BroadcastReachesEveryMember, 2,
@@ -210,12 +210,12 @@ GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
 /// that she receives between his JOINED and his LEFT.
 void expect_no_gap(ServerProcess& server, ChatClient& ann, ChatClient& bob, bool ann_is_first) {
   const auto while_ann_talks = [&](std::string_view line) {
-    std::string talk;
-    for (int i = 0; i < 20; ++i) talk += "SAY den " + std::to_string(i) + "\n";
+    std::string say;
+    for (int i = 0; i < 20; ++i) say += "SAY den " + std::to_string(i) + "\n";
     server.pause();
-    if (ann_is_first) ann.wire().send(talk);
+    if (ann_is_first) ann.wire().send(say);
     bob.send_line(line);
-    if (!ann_is_first) ann.wire().send(talk);
+    if (!ann_is_first) ann.wire().send(say);
     server.resume();
     server.settle();
   };
@@ -259,4 +259,4 @@ GRADED_TEST(Chat, NothingBeforeJoinOrAfterLeave, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

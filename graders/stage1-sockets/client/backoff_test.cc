@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
@@ -9,7 +8,7 @@
 #include "graders/harness/random.h"
 #include "stage1-sockets/api/solution.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::log_step;
@@ -152,4 +151,4 @@ GRADED_TEST(Backoff, JitterSpreadsClients, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -7,7 +7,7 @@
 #include "graders/stage1-sockets/client/client_fixture.h"
 #include "graders/stage1-sockets/frames.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using End = ClientFixture::End;
@@ -87,7 +87,7 @@ GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 1,
                   fixture.outcome(request_ids[i])->status == Reply::Status::ok)
           << "this request was not sent, so it must wait for the next connection";
     }
-    fixture.expect_that_it_still_works("after all");
+    fixture.expect_round_trip("after all");
     if (testing::Test::HasFailure()) return;
   }
   for (const Disconnect& disconnect : disconnect_kinds()) {
@@ -113,11 +113,11 @@ void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u);
   disconnect.perform(fixture.peer, 0);
-  fixture.peer.read_again();
+  fixture.peer.resume_reading();
   fixture.settle();
   EXPECT_EQ(fixture.outcome(large), lost)
       << "a part of this request was sent, and its connection has ended";
-  fixture.expect_that_it_still_works("after half a request");
+  fixture.expect_round_trip("after half a request");
 }
 
 GRADED_TEST(Client, NoRequestIsSentTwice, 1,
@@ -142,14 +142,14 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 1,
   }
   fixture.advance(fixture.max_backoff());
   fixture.answer_until_ended(request_ids);
-  int lost_ones = 0;
+  int lost_count = 0;
   for (const std::size_t request_id : request_ids) {
     ASSERT_TRUE(fixture.has_ended(request_id)) << "request " << request_id << " must end";
-    if (fixture.outcome(request_id) == lost) ++lost_ones;
+    if (fixture.outcome(request_id) == lost) ++lost_count;
   }
-  EXPECT_GT(lost_ones, 3)
+  EXPECT_GT(lost_count, 3)
       << "the server received these requests and never replied, so they must end as lost";
-  fixture.expect_that_it_still_works("after all");
+  fixture.expect_round_trip("after all");
 }
 
 void expect_closed(ClientFixture& fixture, std::size_t open_request, End how) {
@@ -185,12 +185,12 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       const std::size_t open = fixture.request("before a retry", hours(1));
       fixture.settle();
       fixture.advance(std::chrono::nanoseconds(1));
-      fixture.peer.listen_again();
+      fixture.peer.resume_listening();
       expect_closed(fixture, open, how);
     }
     {
       ClientFixture fixture({}, 0);
-      fixture.peer.ignore_attempts();
+      fixture.peer.fill_accept_queue();
       const std::size_t open = fixture.request("while connecting", hours(1));
       fixture.settle();
       expect_closed(fixture, open, how);
@@ -207,14 +207,14 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
     }
     {
       ClientFixture fixture;
-      fixture.expect_that_it_still_works("before a pause without requests");
+      fixture.expect_round_trip("before a pause without requests");
       fixture.peer.close(0);
       fixture.settle();
       fixture.end(how);
       fixture.expect_no_work_left();
     }
     ClientFixture idle;
-    idle.expect_that_it_still_works("before it is idle");
+    idle.expect_round_trip("before it is idle");
     idle.end(how);
     idle.expect_no_work_left();
     EXPECT_FALSE(idle.peer.is_open(0)) << "a closed client must end its connection";
@@ -268,4 +268,4 @@ GRADED_TEST(Client, HandlersMayReenter, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

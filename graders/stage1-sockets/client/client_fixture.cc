@@ -5,7 +5,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::fail;
@@ -15,7 +15,7 @@ constexpr int handlers_per_poll = 1000;
 
 constexpr int steps_per_backoff = 20;
 
-constexpr std::size_t max_quote = 100;  // of a request in its reply
+constexpr std::size_t max_echoed_bytes = 100;  // of a request in its reply
 
 }  // namespace
 
@@ -65,12 +65,12 @@ std::size_t ClientFixture::request_oversized(Clock::duration timeout) {
   return request(std::string(oversized_body_bytes(), 'x'), timeout);
 }
 
-void ClientFixture::expect_the_next_to_arrive(const std::string& why,
-                                              const std::function<void()>& meanwhile) {
+void ClientFixture::expect_next_request_succeeds(const std::string& why,
+                                                 const std::function<void()>& meanwhile) {
   const std::size_t next = request("the next", std::chrono::hours(1));
   settle();
   if (meanwhile) meanwhile();
-  peer.read_again();
+  peer.resume_reading();
   answer_until_ended({next});
   EXPECT_EQ(outcome(next), ok("answer to the next")) << why;
 }
@@ -124,14 +124,14 @@ void ClientFixture::answer_until_ended(const std::vector<std::size_t>& requests)
   };
   for (int step = 0; step < 100 && !all_ended(); ++step) {
     for (const ScriptedPeer::Request& received : peer.take_requests()) {
-      peer.reply(received, "answer to " + received.body.substr(0, max_quote));
+      peer.reply(received, "answer to " + received.body.substr(0, max_echoed_bytes));
     }
     settle();
     if (!all_ended()) advance(std::chrono::milliseconds(250));
   }
 }
 
-void ClientFixture::expect_that_it_still_works(const std::string& body) {
+void ClientFixture::expect_round_trip(const std::string& body) {
   log_step("does the client still work?");
   const std::size_t probe = request(body, 10 * config_.backoff.cap);
   const auto received = await_request();
@@ -147,4 +147,4 @@ void ClientFixture::expect_no_work_left() {
                                    "socket or a retry is still waiting";
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -26,7 +26,7 @@ inline std::ostream& operator<<(std::ostream& out, const Reply& reply) {
 
 }  // namespace octet::sockets
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 using grading::log_step;
 using std::chrono::hours;
@@ -68,8 +68,8 @@ class ClientFixture {
 
   /// Makes a request that has to wait, and lets the server read again. Fails the test with `why`
   /// unless the request gets its reply. `meanwhile` happens while it waits.
-  void expect_the_next_to_arrive(const std::string& why,
-                                 const std::function<void()>& meanwhile = {});
+  void expect_next_request_succeeds(const std::string& why,
+                                    const std::function<void()>& meanwhile = {});
 
   enum class End { close, destroy };
   void end(End how);
@@ -89,7 +89,7 @@ class ClientFixture {
   void answer_until_ended(const std::vector<std::size_t>& requests);
 
   /// Makes a request, replies to it, and fails the test unless the client reports that reply.
-  void expect_that_it_still_works(const std::string& body);
+  void expect_round_trip(const std::string& body);
 
   /// Fails the test unless the event loop has no work left.
   void expect_no_work_left();
@@ -107,4 +107,4 @@ class ClientFixture {
   std::unique_ptr<AnyClient> client_;
 };
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -8,7 +8,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 /// The connection ends while one request is half sent. Another one waits behind it.
@@ -17,7 +17,7 @@ void expect_an_unsent_request_to_wait() {
   ClientFixture fixture({.max_payload = huge_payload});
   fixture.request_oversized(hours(1));
   fixture.settle();
-  fixture.expect_the_next_to_arrive(
+  fixture.expect_next_request_succeeds(
       "this request was not sent, so it must wait for the next connection",
       [&] { fixture.peer.reset(fixture.peer.newest()); });
 }
@@ -30,7 +30,7 @@ void expect_a_deadline_to_stay() {
   const std::size_t request_id =
       fixture.request("never answered", fixture.max_backoff() + seconds(2));
   fixture.settle();
-  fixture.peer.listen_again();
+  fixture.peer.resume_listening();
   fixture.advance(fixture.max_backoff());
   const ScriptedPeer::Request received = fixture.await_request();
   fixture.advance(seconds(1));
@@ -49,15 +49,15 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
     request_ids.push_back(fixture.request("patient " + std::to_string(i), hours(1)));
     fixture.advance(milliseconds(300));
   }
-  const std::size_t impatient = fixture.request("impatient", seconds(1));
+  const std::size_t short_deadline = fixture.request("impatient", seconds(1));
   fixture.advance(seconds(20));
-  EXPECT_EQ(fixture.outcome(impatient), timed_out);
+  EXPECT_EQ(fixture.outcome(short_deadline), timed_out);
   for (const std::size_t request_id : request_ids) {
     EXPECT_FALSE(fixture.has_ended(request_id))
         << "this request must wait: it was not sent, and its deadline has not come; it ended as "
         << *fixture.outcome(request_id);
   }
-  fixture.peer.listen_again();
+  fixture.peer.resume_listening();
   fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
       << "the client must connect again within the cap of its delays";
@@ -103,13 +103,13 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
 void expect_a_broken_write_to_count_once(ClientConfig config) {
   log_step("the server does not read, and each connection ends in the middle of a request");
   config.max_payload = huge_payload;
-  const auto declared = make_backoff(config.backoff, config.seed);
+  const auto backoff = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
   fixture.request_oversized(hours(1000));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u);
   for (std::uint64_t attempt = 1; attempt <= 4; ++attempt) {
-    expect_delay_in_range(fixture, declared->range(attempt), attempt, oversized_body_bytes());
+    expect_delay_in_range(fixture, backoff->range(attempt), attempt, oversized_body_bytes());
   }
 }
 
@@ -149,16 +149,16 @@ std::vector<InterveningEvent> intervening_events() {
            4}};
 }
 
-void expect_k_to_stay(const ClientConfig& config, const InterveningEvent& event) {
-  const auto declared = make_backoff(config.backoff, config.seed);
+void expect_no_backoff_reset(const ClientConfig& config, const InterveningEvent& event) {
+  const auto backoff = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
   fixture.request("the first", hours(1000));
   fixture.await_request();
-  for (const std::uint64_t k : {1, 2}) expect_delay_in_range(fixture, declared->range(k), k);
+  for (const std::uint64_t k : {1, 2}) expect_delay_in_range(fixture, backoff->range(k), k);
   log_step(event.name);
   event.perform(fixture);
   for (const std::uint64_t k : {event.next_failure, event.next_failure + 1}) {
-    expect_delay_in_range(fixture, declared->range(k), k);
+    expect_delay_in_range(fixture, backoff->range(k), k);
   }
 }
 
@@ -178,16 +178,16 @@ void expect_refusals_to_count(std::uint64_t failures, std::uint64_t seed) {
   // The delays are so long that none is zero by chance.
   const ClientConfig config = {.backoff = {.base = hours(100), .cap = hours(100'000)},
                                .seed = seed};
-  const auto declared = make_backoff(config.backoff, seed);
+  const auto backoff = make_backoff(config.backoff, seed);
   Clock::duration timeout = nanoseconds(1);
-  for (std::uint64_t k = 1; k < failures; ++k) timeout += declared->range(k).max;
+  for (std::uint64_t k = 1; k < failures; ++k) timeout += backoff->range(k).max;
   ClientFixture fixture(config);
   fixture.peer.stop_listening();
   fixture.request("times out during the last pause", timeout);
   fixture.settle();
-  for (std::uint64_t k = 1; k < failures; ++k) fixture.advance(declared->range(k).max);
-  fixture.peer.listen_again();
-  const DelayRange range = declared->range(failures);
+  for (std::uint64_t k = 1; k < failures; ++k) fixture.advance(backoff->range(k).max);
+  fixture.peer.resume_listening();
+  const DelayRange range = backoff->range(failures);
   const Clock::duration early = std::max(range.min - nanoseconds(1), nanoseconds(1));
   fixture.advance(early);
   fixture.request("comes during the last pause", Clock::duration::max());
@@ -206,7 +206,7 @@ void refuse_attempts(ClientFixture& fixture, int count) {
   fixture.request("something to send meanwhile", hours(1000));
   for (int i = 0; i < count; ++i) fixture.advance(fixture.max_backoff());
   const std::size_t accepted = fixture.peer.accepted();
-  fixture.peer.listen_again();
+  fixture.peer.resume_listening();
   fixture.advance(fixture.max_backoff());
   if (fixture.peer.accepted() == accepted + 1) return;
   grading::fail("the client must connect again within the cap of its delays; after " +
@@ -241,35 +241,34 @@ void expect_no_thundering_herd() {
     client->request("another", hours(1000), [](const Reply&) {});
   }
   advance(range.min);
-  std::size_t most_in_one_slice = peer.accepted() - clients;
+  std::size_t peak_per_slice = peer.accepted() - clients;
   for (int slice = 0; slice < slices; ++slice) {
     const std::size_t before = peer.accepted();
     advance((range.max - range.min) / slices + nanoseconds(1));
-    most_in_one_slice = std::max(most_in_one_slice, peer.accepted() - before);
+    peak_per_slice = std::max(peak_per_slice, peer.accepted() - before);
   }
   EXPECT_EQ(peer.accepted(), 2 * clients)
       << "range(1).max has passed, so every client must have connected again";
-  EXPECT_LT(most_in_one_slice, clients)
-      << "the clients must not all connect again at the same time";
+  EXPECT_LT(peak_per_slice, clients) << "the clients must not all connect again at the same time";
 }
 
 GRADED_TEST(Client, ReconnectsBackOff, 1,
             "the client waits within range(k) after failure k, and only a reply resets k (1d.4)") {
   ClientConfig config = {.backoff = {.base = milliseconds(50), .cap = seconds(1)},
                          .seed = grading::seed()};
-  const auto declared = make_backoff(config.backoff, config.seed);
+  const auto backoff = make_backoff(config.backoff, config.seed);
   {
     ClientFixture fixture(config);
     fixture.request("the first", hours(1000));
     fixture.settle();
     ASSERT_EQ(fixture.peer.accepted(), 1u);
     for (std::uint64_t attempt = 1; attempt <= 6; ++attempt) {
-      expect_delay_in_range(fixture, declared->range(attempt), attempt);
+      expect_delay_in_range(fixture, backoff->range(attempt), attempt);
     }
     log_step("at least 60 more attempts fail");
     refuse_attempts(fixture, 60);
     for (std::uint64_t attempt = 68; attempt <= 69; ++attempt) {
-      expect_delay_in_range(fixture, declared->range(attempt), attempt);
+      expect_delay_in_range(fixture, backoff->range(attempt), attempt);
     }
     log_step("the server sends one reply and then ends the connection");
     const auto requests = fixture.peer.take_requests();
@@ -277,10 +276,10 @@ GRADED_TEST(Client, ReconnectsBackOff, 1,
     fixture.peer.reply(requests.back(), "hello");
     fixture.settle();
     for (std::uint64_t attempt = 1; attempt <= 3; ++attempt) {
-      expect_delay_in_range(fixture, declared->range(attempt), attempt);
+      expect_delay_in_range(fixture, backoff->range(attempt), attempt);
     }
   }
-  for (const InterveningEvent& event : intervening_events()) expect_k_to_stay(config, event);
+  for (const InterveningEvent& event : intervening_events()) expect_no_backoff_reset(config, event);
   expect_a_broken_write_to_count_once(config);
   expect_a_pause_after_a_timeout(config);
   log_step("the delays are no whole milliseconds");
@@ -290,4 +289,4 @@ GRADED_TEST(Client, ReconnectsBackOff, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -4,20 +4,20 @@
 #include "graders/stage1-sockets/client/client_fixture.h"
 
 /// When the client must not connect (1d.5).
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 void expect_no_connection_without_a_request() {
   ClientFixture fixture;
   fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u) << "the client must not connect before the first request";
-  fixture.expect_that_it_still_works("the first");
+  fixture.expect_round_trip("the first");
   log_step("the connection ends, and the client has nothing to send");
   fixture.peer.close(fixture.peer.newest());
   for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
       << "the client must not connect again if it has nothing to send";
-  fixture.expect_that_it_still_works("the second");
+  fixture.expect_round_trip("the second");
   fixture.request("lost", hours(1));
   fixture.await_request();
   const std::size_t accepted = fixture.peer.accepted();
@@ -36,11 +36,11 @@ void expect_no_connection_for_an_ended_request() {
   fixture.settle();
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(request_id), timed_out);
-  fixture.peer.listen_again();
+  fixture.peer.resume_listening();
   for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u)
       << "the client must not connect again if its only request has timed out";
-  fixture.expect_that_it_still_works("after that");
+  fixture.expect_round_trip("after that");
 }
 
 GRADED_TEST(Client, OneAttemptAtATime, 1,
@@ -48,7 +48,7 @@ GRADED_TEST(Client, OneAttemptAtATime, 1,
   expect_no_connection_without_a_request();
   expect_no_connection_for_an_ended_request();
   ClientFixture fixture({}, 0);
-  fixture.peer.ignore_attempts();
+  fixture.peer.fill_accept_queue();
   for (int i = 1; i <= 10; ++i) {
     fixture.request("waits " + std::to_string(i), seconds(i));
     fixture.settle();
@@ -67,4 +67,4 @@ GRADED_TEST(Client, OneAttemptAtATime, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

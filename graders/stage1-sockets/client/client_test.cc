@@ -4,7 +4,6 @@
 // (scripted_peer.h).
 
 #include <algorithm>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -12,7 +11,7 @@
 #include "graders/stage1-sockets/client/client_fixture.h"
 #include "graders/stage1-sockets/client/random_requests.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 std::string body(std::size_t request) {
@@ -26,7 +25,7 @@ std::size_t answer_in_reverse(ClientFixture& fixture) {
   fixture.settle();
   for (auto requests = fixture.peer.take_requests(); !requests.empty();
        requests = fixture.peer.take_requests()) {
-    std::reverse(requests.begin(), requests.end());
+    std::ranges::reverse(requests);
     answered += requests.size();
     for (const ScriptedPeer::Request& request : requests) {
       fixture.peer.reply(request, "answer to " + request.body);
@@ -46,7 +45,7 @@ void expect_short_requests_to_stay_whole() {
     request_ids.push_back(fixture.request(std::to_string(i), hours(1)));
     if (i % 10 == 1) fixture.settle();
   }
-  fixture.peer.read_again();
+  fixture.peer.resume_reading();
   fixture.answer_until_ended(request_ids);
   for (std::size_t i = 1; i <= 50; ++i) {
     ASSERT_EQ(fixture.outcome(request_ids[i]), ok("answer to " + std::to_string(i)));
@@ -62,7 +61,7 @@ void expect_an_early_reply_to_leave_frames_whole() {
   ASSERT_EQ(fixture.peer.accepted(), 1u);
   fixture.peer.reply(0, fixture.peer.next_number(0), "I know enough");
   fixture.settle();
-  fixture.expect_the_next_to_arrive(
+  fixture.expect_next_request_succeeds(
       "the server must find the next frame behind the request that has its reply");
 }
 
@@ -120,7 +119,7 @@ void expect_a_deadline_to_leave_frames_whole() {
   fixture.settle();
   fixture.advance(seconds(1));
   EXPECT_EQ(fixture.outcome(large), timed_out);
-  fixture.expect_the_next_to_arrive(
+  fixture.expect_next_request_succeeds(
       "the server must find the next frame behind the request that timed out");
 }
 
@@ -132,13 +131,13 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 1,
     ClientFixture fixture;
     fixture.peer.stop_listening();
     expect_exact_deadlines(fixture);
-    fixture.peer.listen_again();
-    fixture.expect_that_it_still_works("after refused connections");
+    fixture.peer.resume_listening();
+    fixture.expect_round_trip("after refused connections");
   }
   {
     log_step("the server does not react to attempts");
     ClientFixture fixture({}, 0);
-    fixture.peer.ignore_attempts();
+    fixture.peer.fill_accept_queue();
     expect_exact_deadlines(fixture);
   }
   ClientFixture fixture;
@@ -148,10 +147,10 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 1,
   EXPECT_FALSE(fixture.has_ended(unanswered));
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(unanswered), timed_out);
-  const std::size_t endless = fixture.request("no deadline", Clock::duration::max());
+  const std::size_t no_deadline = fixture.request("no deadline", Clock::duration::max());
   fixture.advance(hours(1));
-  EXPECT_FALSE(fixture.has_ended(endless))
-      << "this request has no deadline, and it has ended as " << *fixture.outcome(endless);
+  EXPECT_FALSE(fixture.has_ended(no_deadline))
+      << "this request has no deadline, and it has ended as " << *fixture.outcome(no_deadline);
   const std::size_t at_once = fixture.request("no time at all", seconds(0));
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(at_once), timed_out);
@@ -190,7 +189,7 @@ GRADED_TEST(Client, ALateReplyIsIgnored, 1,
     ASSERT_TRUE(fixture.has_ended(request_id));
     EXPECT_TRUE(*fixture.outcome(request_id) == ok("right") || *fixture.outcome(request_id) == lost)
         << "the request must end as ok or lost; it has ended as " << *fixture.outcome(request_id);
-    fixture.expect_that_it_still_works("after number + " + std::to_string(offset));
+    fixture.expect_round_trip("after number + " + std::to_string(offset));
   }
 }
 
@@ -222,16 +221,16 @@ GRADED_TEST(Client, AReplyAtTheDeadlineCountsOnce, 1,
     const std::size_t request_id = fixture.request("close call " + std::to_string(i), seconds(1));
     const ScriptedPeer::Request received = fixture.await_request();
     ASSERT_FALSE(fixture.has_ended(request_id));
-    const bool tick_first = i % 2 == 0;
-    if (tick_first) fixture.peer.reply(received, "just in time");
+    const bool reply_first = i % 2 == 0;
+    if (reply_first) fixture.peer.reply(received, "just in time");
     fixture.advance(seconds(1));
-    if (!tick_first) fixture.peer.reply(received, "just too late");
+    if (!reply_first) fixture.peer.reply(received, "just too late");
     fixture.settle();
     ASSERT_TRUE(fixture.has_ended(request_id)) << "its deadline has come";
     const Reply& outcome = *fixture.outcome(request_id);
-    EXPECT_TRUE(outcome == timed_out || (tick_first && outcome == ok("just in time")))
+    EXPECT_TRUE(outcome == timed_out || (reply_first && outcome == ok("just in time")))
         << "the request has ended as " << outcome;
-    fixture.expect_that_it_still_works("after a close call");
+    fixture.expect_round_trip("after a close call");
   }
   for (const bool at_the_deadline : {false, true}) {
     expect_a_reply_to_keep_the_connection(at_the_deadline);
@@ -266,7 +265,7 @@ GRADED_TEST(
   for (std::size_t i = 0; i < 5; ++i) fixture.request("late " + body(i), seconds(1));
   fixture.advance(seconds(1));
   fixture.peer.take_requests();
-  fixture.expect_that_it_still_works("after five timeouts");
+  fixture.expect_round_trip("after five timeouts");
   const std::size_t flooded = fixture.request("a short question", hours(1));
   fixture.peer.reply(fixture.await_request(), std::string(1000 - 7, 'z'));
   fixture.settle();
@@ -276,4 +275,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

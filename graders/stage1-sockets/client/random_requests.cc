@@ -7,29 +7,31 @@
 #include "graders/harness/random.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 void expect_random_requests_to_end_correctly() {
   constexpr std::size_t max_waiting = 4;
   log_step("a client with a max_waiting of 4 meets random events");
   grading::Random random(grading::seed(), "random requests");
-  const auto time_up_to = [&](nanoseconds most) { return most * (1 + random.below(997)) / 997; };
+  const auto time_up_to = [&](nanoseconds max_time) {
+    return max_time * (1 + random.below(997)) / 997;
+  };
   ClientFixture fixture(
       {.backoff = {milliseconds(3), milliseconds(31)}, .max_waiting = max_waiting});
-  std::size_t made = 0;  // the body of a request is its index
+  std::size_t request_count = 0;  // the body of a request is its index
   std::set<std::size_t> open;
   std::vector<ScriptedPeer::Request> unanswered;
   for (int step = 0; step < 600; ++step) {
-    std::map<std::size_t, std::optional<Reply>> due;
+    std::map<std::size_t, std::optional<Reply>> expected;
     const std::uint64_t event = random.below(20);
     if (event < 8) {
-      if (open.size() == max_waiting) due[made] = lost;
-      open.insert(fixture.request(std::to_string(made++), time_up_to(milliseconds(100))));
+      if (open.size() == max_waiting) expected[request_count] = lost;
+      open.insert(fixture.request(std::to_string(request_count++), time_up_to(milliseconds(100))));
     } else if (event < 13 && !unanswered.empty()) {
       grading::shuffle(unanswered, random);
       const ScriptedPeer::Request& chosen = unanswered.back();
       fixture.peer.reply(chosen, "answer to " + chosen.body);
-      due[std::stoul(chosen.body)] = ok("answer to " + chosen.body);
+      expected[std::stoul(chosen.body)] = ok("answer to " + chosen.body);
       unanswered.pop_back();
     } else if (event == 13 && fixture.peer.accepted() > 0) {
       fixture.peer.close(fixture.peer.newest());
@@ -39,7 +41,8 @@ void expect_random_requests_to_end_correctly() {
     fixture.settle();
     for (const auto& request : fixture.peer.take_requests()) unanswered.push_back(request);
     for (const auto& request : unanswered) {
-      if (!fixture.peer.is_open(request.connection)) due.emplace(std::stoul(request.body), lost);
+      if (!fixture.peer.is_open(request.connection))
+        expected.emplace(std::stoul(request.body), lost);
     }
     // The fixture checks the deadlines. After a timeout, the client may end the connection, even
     // with requests that the server has not received yet.
@@ -49,14 +52,14 @@ void expect_random_requests_to_end_correctly() {
     const bool may_lose = std::ranges::any_of(open, is_late);
     for (const std::size_t request_id : open) {
       if (is_late(request_id) || (may_lose && fixture.outcome(request_id) == lost)) continue;
-      ASSERT_EQ(fixture.outcome(request_id), due[request_id])
+      ASSERT_EQ(fixture.outcome(request_id), expected[request_id])
           << "the outcome of request " << request_id << " after the last event (1d.1, 1d.3, 1d.7)";
     }
     std::erase_if(open, [&](std::size_t request_id) { return fixture.has_ended(request_id); });
   }
   fixture.advance(seconds(1));
   fixture.peer.take_requests();
-  fixture.expect_that_it_still_works("after random events");
+  fixture.expect_round_trip("after random events");
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

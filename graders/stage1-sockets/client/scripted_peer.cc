@@ -19,24 +19,24 @@
 #include "graders/harness/net/tcp_table.h"
 #include "graders/stage1-sockets/frames.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::fail;
 using grading::log_step;
 
-constexpr int state_syn_sent = 2;  // of TcpEnd
+constexpr int state_syn_sent = 2;  // of TcpSocketInfo
 constexpr std::size_t header_bytes = 4;
 constexpr std::size_t number_bytes = 8;
 constexpr int receive_buffer = 128 << 10;
 
-[[noreturn]] void system_failed(const char* what) {
+[[noreturn]] void throw_errno(const char* what) {
   throw std::system_error(errno, std::generic_category(), what);
 }
 
 Descriptor new_socket() {
   Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!socket.is_open()) system_failed("socket");
+  if (!socket.is_open()) throw_errno("socket");
   return socket;
 }
 
@@ -46,19 +46,19 @@ Descriptor bound_socket(std::uint16_t port) {
   const int on = 1;
   setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   const Endpoint at(asio::ip::address_v4::loopback(), port);
-  if (bind(socket.number(), at.data(), sizeof(sockaddr_in)) != 0) system_failed("bind");
+  if (bind(socket.number(), at.data(), sizeof(sockaddr_in)) != 0) throw_errno("bind");
   return socket;
 }
 
 std::uint16_t local_port(int socket) {
   Endpoint at;
   socklen_t size = sizeof(sockaddr_in);
-  if (getsockname(socket, at.data(), &size) != 0) system_failed("getsockname");
+  if (getsockname(socket, at.data(), &size) != 0) throw_errno("getsockname");
   return at.port();
 }
 
 /// The number in the beginning of a request.
-std::uint64_t number_in(std::string_view bytes) {
+std::uint64_t parse_request_number(std::string_view bytes) {
   std::uint64_t number = 0;
   std::memcpy(&number, bytes.data() + header_bytes, number_bytes);
   return be64toh(number);
@@ -78,9 +78,9 @@ std::string shown(const std::string& body) {
 std::uint32_t oversized_body_bytes() {
   std::uint32_t smallest = 0, usual = 0, largest_send_buffer = 4 << 20;
   std::ifstream("/proc/sys/net/ipv4/tcp_wmem") >> smallest >> usual >> largest_send_buffer;
-  constexpr std::uint32_t reached_with_small_receivers = 16 << 20;
+  constexpr std::uint32_t max_send_buffer = 16 << 20;
   const std::uint32_t held =
-      3 * std::min(largest_send_buffer, reached_with_small_receivers) + 8 * receive_buffer;
+      3 * std::min(largest_send_buffer, max_send_buffer) + 8 * receive_buffer;
   // header() knows the lengths of these payloads.
   const std::uint32_t payload = held < 16 << 20 ? 16 << 20 : 50 << 20;
   return payload - std::uint32_t{number_bytes};
@@ -94,7 +94,7 @@ ScriptedPeer::ScriptedPeer(int backlog)
 void ScriptedPeer::listen(int backlog) {
   listener_ = bound_socket(port_);
   setsockopt(listener_.number(), SOL_SOCKET, SO_RCVBUF, &receive_buffer, sizeof receive_buffer);
-  if (::listen(listener_.number(), backlog) != 0) system_failed("listen");
+  if (::listen(listener_.number(), backlog) != 0) throw_errno("listen");
 }
 
 void ScriptedPeer::stop_listening() {
@@ -102,28 +102,28 @@ void ScriptedPeer::stop_listening() {
   listener_.close();
 }
 
-void ScriptedPeer::listen_again() {
+void ScriptedPeer::resume_listening() {
   log_step("the server accepts connections again");
   listen(16);
 }
 
-void ScriptedPeer::ignore_attempts() {
+void ScriptedPeer::fill_accept_queue() {
   log_step("the server's queue is full: attempts to connect get no answer");
-  ignores_ = true;
+  accept_queue_full_ = true;
   while (attempts_in_flight() == 0) {
     const int filler = fillers_.emplace_back(new_socket()).number();
     if (connect(filler, endpoint().data(), sizeof(sockaddr_in)) != 0 && errno != EINPROGRESS) {
-      system_failed("connect");
+      throw_errno("connect");
     }
     pollfd established = {.fd = filler, .events = POLLOUT, .revents = 0};
-    constexpr int long_for_loopback_ms = 50;
-    poll(&established, 1, long_for_loopback_ms);
+    constexpr int connect_timeout_ms = 50;
+    poll(&established, 1, connect_timeout_ms);
   }
   fillers_.pop_back();
 }
 
 std::size_t ScriptedPeer::attempts_in_flight() const {
-  const auto waits = [this](const grading::TcpEnd& end) {
+  const auto waits = [this](const grading::TcpSocketInfo& end) {
     return end.remote_port == port_ && end.state == state_syn_sent;
   };
   return static_cast<std::size_t>(std::ranges::count_if(grading::tcp_table(), waits));
@@ -131,12 +131,12 @@ std::size_t ScriptedPeer::attempts_in_flight() const {
 
 void ScriptedPeer::stop_reading() {
   log_step("the server reads no more");
-  reads_ = false;
+  is_reading_ = false;
 }
 
-void ScriptedPeer::read_again() {
+void ScriptedPeer::resume_reading() {
   log_step("the server reads again");
-  reads_ = true;
+  is_reading_ = true;
 }
 
 void ScriptedPeer::expect(std::string body) {
@@ -145,33 +145,33 @@ void ScriptedPeer::expect(std::string body) {
 }
 
 bool ScriptedPeer::pump() {
-  bool something = !ignores_ && listener_.is_open() && accept_all();
+  bool progressed = !accept_queue_full_ && listener_.is_open() && accept_all();
   for (std::size_t i = 0; i < connections_.size(); ++i) {
     if (!is_open(i)) continue;
-    something |= write_all(connections_[i]);
-    if (reads_) something |= read_all(i);
+    progressed |= write_all(connections_[i]);
+    if (is_reading_) progressed |= read_all(i);
   }
-  return something;
+  return progressed;
 }
 
 bool ScriptedPeer::accept_all() {
-  bool something = false;
+  bool progressed = false;
   for (;;) {
     const int socket = accept4(listener_.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
-    if (socket < 0) return something;
+    if (socket < 0) return progressed;
     connections_.push_back({.socket = Descriptor(socket)});
     log_step("the server accepts connection " + std::to_string(newest()));
-    something = true;
+    progressed = true;
   }
 }
 
 bool ScriptedPeer::read_all(std::size_t index) {
-  bool something = false;
+  bool progressed = false;
   static char buffer[64 << 10];
   for (;;) {
     const ssize_t count = recv(socket_of(index), buffer, sizeof buffer, 0);
     if (count < 0 && errno == EAGAIN) break;
-    something = true;
+    progressed = true;
     if (count > 0) {
       connections_[index].received.append(buffer, static_cast<std::size_t>(count));
       continue;
@@ -182,14 +182,14 @@ bool ScriptedPeer::read_all(std::size_t index) {
     return true;
   }
   parse_requests(index);
-  return something;
+  return progressed;
 }
 
 /// Takes the requests that have come completely.
 void ScriptedPeer::parse_requests(std::size_t index) {
   std::string& bytes = connections_[index].received;
   for (Expected* next = match_request(bytes); next != nullptr; next = match_request(bytes)) {
-    const std::uint64_t number = number_in(bytes);
+    const std::uint64_t number = parse_request_number(bytes);
     log_step("the server receives request " + std::to_string(number) + " on connection " +
              std::to_string(index) + ": " + shown(next->body));
     if (std::exchange(next->is_received, true)) {
@@ -208,14 +208,14 @@ void ScriptedPeer::parse_requests(std::size_t index) {
 /// The request with which these bytes begin, or null if more of it has to come.
 ScriptedPeer::Expected* ScriptedPeer::match_request(std::string_view bytes) {
   constexpr std::size_t body_at = header_bytes + number_bytes;
-  constexpr std::size_t enough = 100;  // to tell two requests from each other
+  constexpr std::size_t prefix_bytes = 100;  // to tell two requests from each other
   if (bytes.empty()) return nullptr;
   const std::string_view body = bytes.substr(std::min(body_at, bytes.size()));
-  const auto may_be = [&](const Expected& request) {
+  const auto matches_prefix = [&](const Expected& request) {
     return is_either_a_prefix(bytes.substr(0, header_bytes), request.header) &&
-           is_either_a_prefix(body.substr(0, enough), request.body);
+           is_either_a_prefix(body.substr(0, prefix_bytes), request.body);
   };
-  const auto request = std::ranges::find_if(expected_, may_be);
+  const auto request = std::ranges::find_if(expected_, matches_prefix);
   if (request == expected_.end()) {
     fail("expected a frame with a number and the body of a request; the client sends " +
          grading::show(bytes));
@@ -227,19 +227,19 @@ ScriptedPeer::Expected* ScriptedPeer::match_request(std::string_view bytes) {
 }
 
 bool ScriptedPeer::write_all(Connection& connection) {
-  bool something = false;
+  bool progressed = false;
   while (!connection.unsent.empty()) {
     const ssize_t count = ::send(connection.socket.number(), connection.unsent.data(),
                                  connection.unsent.size(), MSG_NOSIGNAL);
-    if (count <= 0) return something;
+    if (count <= 0) return progressed;
     connection.unsent.erase(0, static_cast<std::size_t>(count));
-    something = true;
+    progressed = true;
   }
-  return something;
+  return progressed;
 }
 
 void ScriptedPeer::expect_one_connection() const {
-  if (!reads_) return;  // it may have ended one that is open here
+  if (!is_reading_) return;  // it may have ended one that is open here
   const auto open = std::ranges::count_if(connections_, &Descriptor::is_open, &Connection::socket);
   if (open > 1) fail(fmt::format("expected at most one connection; the client has {}", open));
 }
@@ -248,7 +248,7 @@ std::uint64_t ScriptedPeer::next_number(std::size_t connection) const {
   char bytes[header_bytes + number_bytes];
   const ssize_t count = recv(socket_of(connection), bytes, sizeof bytes, MSG_PEEK);
   if (count != ssize_t{sizeof bytes}) fail("expected the client to send a request");
-  return number_in({bytes, sizeof bytes});
+  return parse_request_number({bytes, sizeof bytes});
 }
 
 void ScriptedPeer::reply(std::size_t connection, std::uint64_t number, std::string_view body) {
@@ -285,4 +285,4 @@ void ScriptedPeer::reset(std::size_t connection) {
   connections_[connection].socket.close();
 }
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -11,7 +11,7 @@
 #include "runtime/descriptor.h"
 #include "stage1-sockets/api/solution.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 
 /// A server that does only what the test says, step by step. It uses non-blocking sockets and no
 /// event loop. It reads everything that comes, and it replies to nothing by itself.
@@ -32,20 +32,20 @@ class ScriptedPeer {
 
   Endpoint endpoint() const { return {asio::ip::address_v4::loopback(), port_}; }
 
-  /// Refuses connections until listen_again().
+  /// Refuses connections until resume_listening().
   void stop_listening();
-  void listen_again();
+  void resume_listening();
 
   /// Fills the queue of the listener, so that every further attempt to connect gets no answer. From
   /// now on the server accepts nothing.
-  void ignore_attempts();
+  void fill_accept_queue();
   /// The number of attempts that wait for an answer now.
   std::size_t attempts_in_flight() const;
 
-  /// Stops reading until read_again(). Until then the server does not notice that the client ends a
-  /// connection.
+  /// Stops reading until resume_reading(). Until then the server does not notice that the client
+  /// ends a connection.
   void stop_reading();
-  void read_again();
+  void resume_reading();
 
   /// From now on, a request with this body may come once.
   void expect(std::string body);
@@ -101,8 +101,8 @@ class ScriptedPeer {
   Descriptor listener_;
   Descriptor reserved_;  // never listens, but keeps the port while nobody does
   std::uint16_t port_ = 0;
-  bool ignores_ = false;
-  bool reads_ = true;
+  bool accept_queue_full_ = false;
+  bool is_reading_ = true;
   std::vector<Descriptor> fillers_;
   std::vector<Connection> connections_;
   std::vector<Request> requests_;
@@ -114,4 +114,4 @@ class ScriptedPeer {
 /// server has read everything, what is left does not fit either.
 std::uint32_t oversized_body_bytes();
 
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -8,7 +8,7 @@
 #include "graders/stage1-sockets/servers.h"
 
 /// How connections end, stall and delay each other. echo_test.cc is about the replies.
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::difference;
@@ -19,7 +19,7 @@ using grading::Wire;
 using namespace std::chrono_literals;
 
 constexpr std::size_t kilobyte = 1 << 10;
-constexpr std::size_t big = 256 * kilobyte;  // a payload larger than any socket buffer
+constexpr std::size_t large_payload = 256 * kilobyte;  // a payload larger than any socket buffer
 
 /// The longest pause that a server may make after a failure (rules 1a.2, 1a.8).
 constexpr auto max_backoff = 10s;
@@ -32,8 +32,9 @@ void expect_descriptors(ServerProcess& server, std::size_t at_most) {
        std::to_string(server.open_descriptors()) + ", although every connection has ended");
 }
 
-void expect_same(std::string_view came, std::string_view expected) {
-  if (came != expected) fail("the replies differ from the frames: " + difference(came, expected));
+void expect_same(std::string_view received, std::string_view expected) {
+  if (received != expected)
+    fail("the replies differ from the frames: " + difference(received, expected));
 }
 
 /// A short string keeps its bytes inside itself. So when a queue of strings grows, it may
@@ -55,8 +56,8 @@ GRADED_TEST(Echo, SlowReaders, 2,
   expect_served(server, "first client");
   Wire left(server, {.name = "left", .receive_buffer = 32 * kilobyte});
   Wire right(server, {.name = "right", .receive_buffer = 32 * kilobyte});
-  const std::string to_left = numbered_frames(count, big);
-  const std::string to_right = numbered_frames(count, big + 1);
+  const std::string to_left = numbered_frames(count, large_payload);
+  const std::string to_right = numbered_frames(count, large_payload + 1);
   const std::size_t sent_left = left.send_until_full(to_left);
   const std::size_t sent_right = right.send_until_full(to_right);
   server.expect_idle();
@@ -70,10 +71,10 @@ GRADED_TEST(Echo, SlowReaders, 2,
 /// replies or stop reading. Returns what was sent.
 std::string send_until_replies_queue(ServerProcess& server, Wire& wire) {
   constexpr std::size_t payload = 16 * kilobyte;
-  constexpr std::size_t batch = 4;     // frames between two checks of the server
-  constexpr std::size_t most = 4'000;  // more than any socket buffers hold
+  constexpr std::size_t batch = 4;           // frames between two checks of the server
+  constexpr std::size_t max_frames = 4'000;  // more than any socket buffers hold
   std::string sent;
-  for (std::size_t i = 0; i < most; ++i) {
+  for (std::size_t i = 0; i < max_frames; ++i) {
     const std::string next = numbered_frame(i, payload);
     wire.send(next);
     sent += next;
@@ -129,7 +130,8 @@ GRADED_TEST(Echo, IncompleteFrameAtTheEnd, 1,
   server.settle();
   const std::size_t at_start = server.open_descriptors();
   const std::vector<std::string> tails{header(10) + "four", header(10), header(10).substr(0, 2),
-                                       header(1), header(big) + std::string(big - 1, 'x')};
+                                       header(1),
+                                       header(large_payload) + std::string(large_payload - 1, 'x')};
   for (const std::string& tail : tails) {
     Wire alone(server, {.name = "client with a tail"});
     alone.send(tail);
@@ -149,7 +151,7 @@ GRADED_TEST(Echo, IncompleteFrameAtTheEnd, 1,
 
   for (int i = 0; i < 100; ++i) {
     Wire wire(server, {.name = "client that ends inside a large frame"});
-    wire.send(header(big) + std::string(big - 1, 'x'));
+    wire.send(header(large_payload) + std::string(large_payload - 1, 'x'));
     wire.shut_down_sending();
     wire.expect_close();
   }
@@ -167,7 +169,7 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   stalled.expect_silence();
   Wire silent(server, {.name = "client that says nothing"});
   Wire non_reader(server, {.name = "client that does not read", .receive_buffer = 32 * kilobyte});
-  const std::string frames = numbered_frames(60, big);
+  const std::string frames = numbered_frames(60, large_payload);
   const std::size_t sent = non_reader.send_until_full(frames);
   Wire ended(server, {.name = "client that ends its side only"});
   ended.shut_down_sending();
@@ -181,14 +183,12 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   server.advance(almost_a_minute);
   stalled.send("and six");
   stalled.expect(header(10) + "fourand si");
-  silent.send(frame("at last"));
-  silent.expect(frame("at last"));
+  expect_echo(silent, "at last");
   expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
   log_step("each pause counts by itself");
   const std::size_t sent_again = non_reader.send_until_full(frames);
   server.advance(almost_a_minute);
-  silent.send(frame("once more"));
-  silent.expect(frame("once more"));
+  expect_echo(silent, "once more");
   expect_same(non_reader.send_and_receive(frames.substr(sent_again), frames.size()), frames);
   expect_pauses_to_be_allowed(server, frame("in pieces"), frame("in pieces"));
 }
@@ -226,8 +226,7 @@ GRADED_TEST(Echo, Resets, 1,
             "behind (1a.7, 1a.8)") {
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
-  bystander.send(frame("here"));
-  bystander.expect(frame("here"));
+  expect_echo(bystander, "here");
   const std::size_t at_start = server.open_descriptors();
 
   for (int round = 0; round < 5; ++round) {
@@ -237,7 +236,7 @@ GRADED_TEST(Echo, Resets, 1,
 
     Wire full(server, {.name = "client that resets with replies in flight",
                        .receive_buffer = 32 * kilobyte});
-    full.send_until_full(numbered_frames(20, big));
+    full.send_until_full(numbered_frames(20, large_payload));
     full.reset();
 
     server.pause();
@@ -249,8 +248,7 @@ GRADED_TEST(Echo, Resets, 1,
     server.resume();
     expect_served(server, "newcomer");
   }
-  bystander.send(frame("still here"));
-  bystander.expect(frame("still here"));
+  expect_echo(bystander, "still here");
   expect_descriptors(server, at_start);
   server.expect_idle();
   expect_no_connection_leak(echo_server(), frame("hello"), frame("hello"));
@@ -275,10 +273,10 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
   Wire stalled(server, {.name = "client that stalls in a frame"});
   stalled.send_cut(header(10) + "four", {6});
   Wire non_reader(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
-  non_reader.send_until_full(numbered_frames(40, big));
+  non_reader.send_until_full(numbered_frames(40, large_payload));
   Wire ended(server, {.name = "client that ends its side and never reads",
                       .receive_buffer = 32 * kilobyte});
-  ended.send_until_full(numbered_frames(40, big));
+  ended.send_until_full(numbered_frames(40, large_payload));
   ended.shut_down_sending();
   Wire gone(server, {.name = "client that resets"});
   gone.reset();
@@ -290,4 +288,4 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

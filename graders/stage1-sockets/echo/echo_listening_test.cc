@@ -2,7 +2,6 @@
 #include <unistd.h>
 
 #include <cstdint>
-#include <string>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/wire.h"
@@ -12,7 +11,7 @@
 #include "runtime/descriptor.h"
 
 /// Where the server listens, and how it goes on after a failed accept.
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::log_step;
@@ -23,7 +22,7 @@ using namespace std::chrono_literals;
 constexpr auto max_accept_backoff = 10s;  // after a failed accept
 
 /// The server must not give up, and its pause must not grow beyond the limit.
-void expect_a_long_shortage_to_end() {
+void expect_accept_after_long_exhaustion() {
   ServerProcess server(echo_server(), {.name = "a server that has no descriptor for a day"});
   server.settle();  // its other threads may open descriptors, too
   server.limit_descriptors(0);
@@ -58,16 +57,14 @@ GRADED_TEST(Echo, DescriptorExhaustion, 1,
             "(1a.8, 1a.9)") {
   ServerProcess server(echo_server());
   Wire early(server, {.name = "early client"});
-  early.send(frame("before"));
-  early.expect(frame("before"));
+  expect_echo(early, "before");
 
   log_step("the server may open no more descriptors");
   server.limit_descriptors(0);
   Wire waiting(server, {.name = "waiting client"});
   waiting.send(frame("let me in"));
   server.settle();
-  early.send(frame("meanwhile"));
-  early.expect(frame("meanwhile"));
+  expect_echo(early, "meanwhile");
   log_step("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
   server.advance(max_accept_backoff);
@@ -77,8 +74,7 @@ GRADED_TEST(Echo, DescriptorExhaustion, 1,
   log_step("the server may open one more descriptor");
   server.limit_descriptors(1);
   Wire last(server, {.name = "client with the last descriptor"});
-  last.send(frame("in"));
-  last.expect(frame("in"));
+  expect_echo(last, "in");
   Wire outside(server, {.name = "client outside"});
   server.settle();
   last.close();
@@ -86,9 +82,9 @@ GRADED_TEST(Echo, DescriptorExhaustion, 1,
   // A server that accepts `outside` uses the last descriptor again, so it may pause a second time.
   for (int pause = 0; pause < 2; ++pause) server.advance(max_accept_backoff);
   expect_served(server, "client after that");
-  expect_a_long_shortage_to_end();
+  expect_accept_after_long_exhaustion();
   expect_the_given_port();
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

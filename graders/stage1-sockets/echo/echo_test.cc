@@ -12,7 +12,7 @@
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::log_step;
@@ -25,8 +25,7 @@ GRADED_TEST(Echo, EveryFrameComesBack, 1,
             "the server returns every frame unchanged and in order, even empty ones (1a.1, 1a.3)") {
   ServerProcess server(echo_server());
   Wire wire(server);
-  wire.send(frame("hello"));
-  wire.expect(frame("hello"));
+  expect_echo(wire, "hello");
   expect_served(server, "client with half a frame");
 
   std::string every_byte;
@@ -35,8 +34,7 @@ GRADED_TEST(Echo, EveryFrameComesBack, 1,
                             frame(header(5)) + frame("last");
   wire.send(bytes);
   wire.expect(bytes);
-  wire.send(frame(""));
-  wire.expect(frame(""));
+  expect_echo(wire, "");
   wire.expect_silence();
 }
 
@@ -61,7 +59,7 @@ GRADED_TEST(Echo, EveryCut, 2, "the replies are the same however TCP cuts the st
   for (int round = 0; round < 20; ++round) {
     std::vector<std::size_t> cuts;
     for (int i = 0; i < 5; ++i) cuts.push_back(1 + random.below(bytes.size() - 1));
-    std::sort(cuts.begin(), cuts.end());
+    std::ranges::sort(cuts);
     wire.send_cut(bytes, cuts);
     wire.expect(bytes);
   }
@@ -106,12 +104,11 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
 
   server.settle();
   const std::size_t descriptors = server.open_descriptors();
-  Wire chatty(server, {.name = "client that announces too much and goes on"});
-  chatty.send(header(default_max_payload + 1));
-  chatty.send_until_full(std::string(32 * megabyte, 'x'));
+  Wire flooder(server, {.name = "client that announces too much and goes on"});
+  flooder.send(header(default_max_payload + 1));
+  flooder.send_until_full(std::string(32 * megabyte, 'x'));
   EXPECT_LT(server.peak_memory(), 32 * megabyte) << "the server must discard these bytes";
-  bystander.send(frame("still here"));
-  bystander.expect(frame("still here"));
+  expect_echo(bystander, "still here");
   expect_served(server, "newcomer");
 
   log_step(
@@ -126,7 +123,7 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
   log_step(
       "neither client ends its side, and one goes on; the server must close within 10 seconds");
   for (int second = 0; second < 10; ++second) {
-    chatty.send_until_full("x");
+    flooder.send_until_full("x");
     server.advance(1s);
   }
   EXPECT_LE(server.open_descriptors(), descriptors)
@@ -141,4 +138,4 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

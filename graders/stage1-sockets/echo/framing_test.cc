@@ -10,7 +10,7 @@
 #include "graders/stage1-sockets/frames.h"
 #include "stage1-sockets/api/solution.h"
 
-namespace octet::sockets::trial {
+namespace octet::sockets::grader {
 namespace {
 
 using grading::AllocationWatch;
@@ -122,7 +122,7 @@ GRADED_TEST(Framing, EveryCut, 2,
   for (int round = 0; round < 100; ++round) {
     std::vector<std::size_t> cuts;
     for (int i = 0; i < 12; ++i) cuts.push_back(random.below(bytes.size()));
-    std::sort(cuts.begin(), cuts.end());
+    std::ranges::sort(cuts);
     expect_decoded(bytes, cuts, frames);
   }
 }
@@ -193,7 +193,7 @@ GRADED_TEST(Framing, LimitIsExact, 1,
 
 GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
             "the decoder refuses a length above the limit before it takes memory (1a.2)") {
-  constexpr std::size_t modest = 1 << 20;
+  constexpr std::size_t max_allocation = 1 << 20;
   for (const std::uint32_t length :
        {default_max_payload + 1, 0x7fffffffU, 0x80000000U, 0x80000001U, 0xfffffffcU, 0xffffffffU}) {
     log_step("the decoder is fed a good frame, a length of " + std::to_string(length) +
@@ -206,7 +206,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
     drain(*decoder, frames);
     ASSERT_EQ(describe(frames), describe({"good"}));
     ASSERT_TRUE(decoder->too_long()) << "the length is above the limit; it is unsigned";
-    ASSERT_LE(watch.largest(), modest)
+    ASSERT_LE(watch.largest(), max_allocation)
         << "the decoder must not request more than 1 MB of memory at once";
   }
   log_step("the limit is 4294967295, and a frame of that length begins");
@@ -216,12 +216,13 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
   EXPECT_FALSE(decoder->next().has_value())
       << "the frame is incomplete; did the sum of header and length overflow?";
   EXPECT_FALSE(decoder->too_long());
-  EXPECT_LE(watch.largest(), modest) << "the decoder must take no memory for an announced length";
+  EXPECT_LE(watch.largest(), max_allocation)
+      << "the decoder must take no memory for an announced length";
 }
 
 GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
             "the decoder frees the bytes of frames that it has returned (1a.2)") {
-  constexpr std::size_t modest = 4 << 20;
+  constexpr std::size_t max_allocation = 4 << 20;
   constexpr int chunks = 1024;
   const std::string payload(1000, 's');
   std::string chunk;
@@ -237,9 +238,9 @@ GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
     while (decoder->next()) ++frames;
   }
   EXPECT_EQ(frames, 30U * chunks);
-  EXPECT_LE(watch.largest(), modest)
+  EXPECT_LE(watch.largest(), max_allocation)
       << "the decoder must not request more than 4 MB of memory at once";
 }
 
 }  // namespace
-}  // namespace octet::sockets::trial
+}  // namespace octet::sockets::grader

@@ -6,7 +6,6 @@ namespace octet::grading {
 namespace {
 
 using namespace std::chrono_literals;
-using namespace std::string_literals;
 
 /// Fails the test unless the key exists for no command.
 void expect_gone(StoreFixture& keys, const std::string& key) {
@@ -186,13 +185,12 @@ GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
 }
 
 /// A server may refuse a time that does not fit its clock, or keep it. It must not shorten it.
-void expect_refused_or_honoured(const std::string& command, const std::string& key,
-                                const std::string& time) {
+void expect_refused_or_honoured(const std::string& command, const std::string& time) {
   StoreFixture keys;
   keys.expect("SET k old", ok());
-  const Words words = command == "SET EX"   ? Words{"SET", key, "new", "EX", time}
-                      : command == "SET PX" ? Words{"SET", key, "new", "PX", time}
-                                            : Words{command, key, time};
+  const Words words = command == "SET EX"   ? Words{"SET", "k", "new", "EX", time}
+                      : command == "SET PX" ? Words{"SET", "k", "new", "PX", time}
+                                            : Words{command, "k", time};
   const RespValue reply = keys.run(words);
   if (!is_error(reply) && reply != ok() && reply != integer(1)) {
     fail("expected success or an error that starts with ERR; " + shown(words) + " replies " +
@@ -214,7 +212,7 @@ GRADED_TEST(Commands, HugeTimesDoNotWrapAround, 1,
     for (const char* time : {"10000000000", "9223372037", "18446744074", "9223372036854",
                              "9223372036855", "18446744073710", "9223372036854775",
                              "9223372036854776", "18446744073709552", "9223372036854775807"}) {
-      expect_refused_or_honoured(command, "k", time);
+      expect_refused_or_honoured(command, time);
     }
   }
   for (const char* command : {"EXPIRE", "PEXPIRE"}) {

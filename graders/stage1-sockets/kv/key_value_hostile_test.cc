@@ -12,7 +12,7 @@ namespace {
 /// The server answers the command before the malformed bytes, sends an error, and closes.
 void expect_error_then_close(ServerProcess& server, const std::string& malformed) {
   KeyValueClient client(server, {.name = "client that sends " + escaped(malformed)});
-  client.wire().send(encode_command(Words("PING")) + malformed);
+  client.wire().send(encode_command("PING") + malformed);
   client.receive("+PONG\r\n");
   client.receive_error();
   client.wire().expect_close();
@@ -28,7 +28,7 @@ void expect_error(ServerProcess& server, const std::string& bytes) {
 /// The server may ignore a command without words, as Redis does, or refuse it.
 void expect_error_or_silence(ServerProcess& server, const std::string& bytes) {
   KeyValueClient client(server, {.name = "client that sends " + escaped(bytes)});
-  client.wire().send(bytes + encode_command(Words("PING")));
+  client.wire().send(bytes + encode_command("PING"));
   client.wire().shut_down_sending();
   const std::string replies = client.wire().receive_all();
   if (replies != "+PONG\r\n" && !replies.starts_with("-ERR ")) {
@@ -40,13 +40,13 @@ void expect_error_or_silence(ServerProcess& server, const std::string& bytes) {
 /// Fails the test unless this value comes next. It compares all bytes at once, which is faster.
 void receive_large(KeyValueClient& client, const std::string& value) {
   const std::string expected = encode_bulk(value);
-  const std::string came = client.wire().receive(expected.size());
-  if (came != expected) fail("expected the value unchanged: " + difference(came, expected));
+  const std::string received = client.wire().receive(expected.size());
+  if (received != expected) fail("expected the value unchanged: " + difference(received, expected));
 }
 
 /// Fails the test unless the reply to `last` comes, and then the end of the connection.
 void expect_the_last_reply(KeyValueClient& client, const std::string& last) {
-  if (last == encode_command(Words("QUIT"))) {
+  if (last == encode_command("QUIT")) {
     client.receive("+OK\r\n");
   } else {
     client.receive_error();
@@ -82,13 +82,13 @@ void expect_all_replies_before_the_close(ServerProcess& server, const std::strin
   receive_large(slow, value);
   expect_the_last_reply(slow, last);
   const std::string few(20'000, 'v');
-  sockets::trial::expect_lingering_close(server, encode_command(Words{"ECHO", few}) + last,
-                                         encode_bulk(few));
+  sockets::grader::expect_lingering_close(server, encode_command(Words{"ECHO", few}) + last,
+                                          encode_bulk(few));
 }
 
 GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
             "bytes that are not RESP get an error, and only their connection ends (1b.5, 1b.8)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "bystander"});
   other.expect("SET k 1", "+OK\r\n");
   for (const char* malformed :
@@ -108,37 +108,34 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
   }
   for (const char* bytes : {"*0\r\n", "*-1\r\n"}) expect_error_or_silence(server, bytes);
   other.expect("GET k", "$1\r\n1\r\n");
-  for (const std::string& last : {std::string("*abc\r\n"), encode_command(Words("QUIT"))}) {
+  for (const std::string& last : {std::string("*abc\r\n"), encode_command("QUIT")}) {
     expect_all_replies_before_the_close(server, last);
     expect_the_last_reply_to_queue(server, last);
   }
 
   ServerProcess strict(
-      sockets::trial::kv_server(
+      sockets::grader::kv_server(
           {.limits = {.max_bulk = 10, .max_items = 2000, .max_line = 100, .max_value = 4096}}),
       {.name = "a server with limits of 10 bytes, 2000 items, 100 bytes in a line and 4096 in a "
                "value"});
   expect_error_then_close(strict, "*2\r\n$4\r\nECHO\r\n$11\r\n");
   expect_error_then_close(strict, "*2001\r\n");
-  std::string too_large = "*2000\r\n";
-  for (int i = 0; i < 1500; ++i) too_large += "$10\r\n0123456789\r\n";
+  const std::string too_large = "*2000\r\n" + repeated("$10\r\n0123456789\r\n", 1500);
   expect_error_then_close(strict, too_large);
-  KeyValueClient patient(strict, {.name = "client whose pieces are each within the limits"});
-  patient.wire().send_in_pieces(too_large.substr(0, 12'000), 500);
-  patient.receive_error();
+  KeyValueClient fragmented(strict, {.name = "client whose pieces are each within the limits"});
+  fragmented.wire().send_in_pieces(too_large.substr(0, 12'000), 500);
+  fragmented.receive_error();
   expect_error_then_close(strict, "*" + std::string(200, '0'));
   expect_error(strict, std::string(200, 'x'));
-  KeyValueClient modest(strict, {.name = "client with many commands within the limits"});
-  for (int i = 0; i < 300; ++i) modest.expect("ECHO 0123456789", "$10\r\n0123456789\r\n");
+  KeyValueClient within_limits(strict, {.name = "client with many commands within the limits"});
+  for (int i = 0; i < 300; ++i) within_limits.expect("ECHO 0123456789", "$10\r\n0123456789\r\n");
 }
 
 /// A few bytes can request hundreds of megabytes. `k` holds one megabyte.
 void expect_bounded_replies(ServerProcess& server, KeyValueClient& client) {
   KeyValueClient non_reader(server, {.name = "client that requests 400 MB and does not read",
                                      .receive_buffer = 32 * kibibyte});
-  std::string commands;
-  for (int i = 0; i < 400; ++i) commands += encode_command(Words("GET k"));
-  non_reader.wire().send(commands);
+  non_reader.wire().send(repeated(encode_command("GET k"), 400));
   server.settle();
   const std::size_t memory = server.memory();
   if (memory > 100 * mebibyte) {
@@ -151,11 +148,10 @@ void expect_bounded_replies(ServerProcess& server, KeyValueClient& client) {
 
 /// Each read brings only a few commands, and their replies are short.
 void expect_reading_to_stop() {
-  ServerProcess server(sockets::trial::kv_server(), {.name = "a second server"});
+  ServerProcess server(sockets::grader::kv_server(), {.name = "a second server"});
   KeyValueClient busy(server, {.name = "client that sends 120 MB of commands and does not read",
                                .receive_buffer = 32 * kibibyte});
-  std::string echoes;
-  for (int i = 0; i < 256; ++i) echoes += encode_command(Words{"ECHO", std::string(16'000, 'e')});
+  const std::string echoes = repeated(encode_command(Words{"ECHO", std::string(16'000, 'e')}), 256);
   for (int i = 0; i < 30 && busy.wire().send_until_full(echoes) == echoes.size(); ++i) continue;
   EXPECT_LE(server.memory(), 100 * mebibyte) << "the server must stop reading from this client";
 }
@@ -168,21 +164,20 @@ void expect_waiting_commands_to_run(ServerProcess& server, KeyValueClient& clien
   client.expect("SET n 4 EX 1", "+OK\r\n");
   KeyValueClient slow(server,
                       {.name = "slow client that ends its side", .receive_buffer = 32 * kibibyte});
-  std::string commands;
-  for (int i = 0; i < count; ++i) commands += encode_command(Words("GET k"));
-  slow.wire().send(commands + encode_command(Words("INCR n")));
+  const std::string commands = repeated(encode_command("GET k"), count);
+  slow.wire().send(commands + encode_command("INCR n"));
   slow.wire().shut_down_sending();
   server.settle();
   client.send("GET n");
   const bool has_run = client.wire().receive(7) == "$1\r\n5\r\n";
-  server.advance(sockets::trial::almost_a_minute);
+  server.advance(sockets::grader::almost_a_minute);
   for (int i = 0; i < count; ++i) receive_large(slow, value);
   slow.wire().expect_close_after(has_run ? ":5\r\n" : ":1\r\n");
 }
 
 GRADED_TEST(KeyValue, LargeValuesAndSlowReaders, 1,
             "large values arrive complete, and a slow reader costs bounded memory (1b.1, 1a.6)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   const std::string largest(sockets::RespLimits().max_bulk, 'x');
   client.expect({"SET", "largest", largest}, "+OK\r\n");
@@ -193,9 +188,7 @@ GRADED_TEST(KeyValue, LargeValuesAndSlowReaders, 1,
   client.expect({"SET", "k", value}, "+OK\r\n");
   KeyValueClient slow(server,
                       {.name = "client that does not read", .receive_buffer = 32 * kibibyte});
-  std::string commands;
-  for (int i = 0; i < 6; ++i) commands += encode_command(Words("GET k"));
-  slow.wire().send(commands);
+  slow.wire().send(repeated(encode_command("GET k"), 6));
   receive_large(slow, value);
   client.expect("PING", "+PONG\r\n");
   client.send("GET k");

@@ -65,7 +65,7 @@ void expect_errors_in_one_line(KeyValueClient& client) {
        {Words{forged}, Words{"NO\r+OK"}, Words{"NO\n+OK"}, Words{"NO", forged},
         Words{std::string(300'000, 'x')}, Words{"SET", "k", "v", forged},
         Words{"SET", "k", "v", "EX", forged}, Words{"INCRBY", "k", forged}}) {
-    client.wire().send(encode_command(command) + encode_command(Words("PING")));
+    client.wire().send(encode_command(command) + encode_command("PING"));
     client.receive_error();
     client.receive("+PONG\r\n");
   }
@@ -74,19 +74,19 @@ void expect_errors_in_one_line(KeyValueClient& client) {
 
 /// A line that starts with a letter is an inline command or an error. It must not be ignored.
 void expect_a_reply_to_an_inline_command(ServerProcess& server) {
-  Wire typist(server, {.name = "client that types its commands"});
-  typist.send("PING\r\n");
-  const std::string reply = typist.receive_until("\r\n");
+  Wire inline_client(server, {.name = "client that types its commands"});
+  inline_client.send("PING\r\n");
+  const std::string reply = inline_client.receive_until("\r\n");
   if (reply.starts_with("-ERR ")) return;
   if (reply != "+PONG\r\n") fail("expected PONG or an error; the server sent " + escaped(reply));
-  typist.send_cut("ECHO hello\r\n", {7});
-  typist.expect("$5\r\nhello\r\n");
+  inline_client.send_cut("ECHO hello\r\n", {7});
+  inline_client.expect("$5\r\nhello\r\n");
 }
 
 GRADED_TEST(
     KeyValue, AWrongCommandHarmsNoOther, 1,
     "each command in a pipeline gets one reply, a wrong command one error line (1b.3, 1b.4)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.wire().send(pipeline({"PING", "NONSENSE a b", "ECHO one", "GET", "SET k 1 FOO", "INCR k",
                                "MSET a", Words{""}, "ECHO two", "GETT k", "GET k"}));
@@ -111,12 +111,12 @@ GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 1,
   const Conversation conversation;
   const std::string bytes = pipeline(conversation.commands);
   {
-    ServerProcess server(sockets::trial::kv_server());
+    ServerProcess server(sockets::grader::kv_server());
     Wire wire(server);
     wire.send_cut(bytes, inside_line_ends(bytes));
     wire.expect(conversation.replies);
   }
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   Wire wire(server);
   wire.send_in_pieces(bytes, 1);
   wire.expect(conversation.replies);
@@ -126,12 +126,12 @@ GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 1,
 GRADED_TEST(
     KeyValue, TenThousandCommandsInOneWrite, 1,
     "the server answers a long pipeline completely, even after the client ends its side (1b.3)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   Wire wire(server);
   std::string replies;
   std::string commands;
   for (int i = 1; i <= 10'000; ++i) {
-    commands += encode_command(Words("INCR n"));
+    commands += encode_command("INCR n");
     replies += ":" + std::to_string(i) + "\r\n";
   }
   wire.send(commands + "*2\r\n$3\r\nGET\r\n$1");
@@ -141,7 +141,7 @@ GRADED_TEST(
 
 GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
             "half a command delays no other command and takes no memory in advance (1b.3, 1b.5)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient half(server, {.name = "client with half a command"});
   KeyValueClient other(server, {.name = "other client"});
   half.wire().send(pipeline({"PING", "SET k 1"}) + "*2\r\n$3\r\nGET\r\n$1\r");
@@ -157,22 +157,21 @@ GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
   other.expect("GET k", "$1\r\n2\r\n");
   EXPECT_LT(server.largest_allocation(), 8'000'000u)
       << "two of 8000000 bytes have come, and the server requested memory for all of them";
-  Wire wordy(server, {.name = "client that announces a million words"});
-  wordy.send("*1000000\r\n$3\r\nDEL\r\n");
-  wordy.expect_silence();
+  Wire huge_array(server, {.name = "client that announces a million words"});
+  huge_array.send("*1000000\r\n$3\r\nDEL\r\n");
+  huge_array.expect_silence();
   EXPECT_LT(server.largest_allocation(), 8'000'000u) << "only one of these words has come";
   half.wire().reset();
   other.expect("GET k", "$1\r\n2\r\n");
-  sockets::trial::expect_pauses_to_be_allowed(server, encode_command(Words("PING")), "+PONG\r\n");
+  sockets::grader::expect_pauses_to_be_allowed(server, encode_command("PING"), "+PONG\r\n");
 }
 
 GRADED_TEST(KeyValue, ConcurrentIncrements, 1,
             "each command is atomic: no increment of two connections is lost (1b.6)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient first(server, {.name = "first"});
   KeyValueClient second(server, {.name = "second"});
-  std::string increments;
-  for (int i = 0; i < 1000; ++i) increments += encode_command(Words("INCR n"));
+  const std::string increments = repeated(encode_command("INCR n"), 1000);
   server.pause();
   first.wire().send(increments);
   second.wire().send(increments);
@@ -183,14 +182,14 @@ GRADED_TEST(KeyValue, ConcurrentIncrements, 1,
     replies.push_back(second.wire().receive_until("\r\n"));
   }
   first.expect("GET n", "$4\r\n2000\r\n");
-  std::sort(replies.begin(), replies.end());
+  std::ranges::sort(replies);
   EXPECT_EQ(std::unique(replies.begin(), replies.end()), replies.end())
       << "expected 2000 different results; two increments got the same one";
 }
 
 GRADED_TEST(KeyValue, ExpiryNeedsNoTimer, 1,
             "a key is gone at its expiry time, and stop() ends every timer (1b.9, 1a.7)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.expect("SET a 1 EX 1", "+OK\r\n");
   client.expect("SET b 2 PX 2500", "+OK\r\n");
@@ -213,7 +212,7 @@ GRADED_TEST(KeyValue, ExpiryNeedsNoTimer, 1,
 GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
             "the server answers QUIT with OK, closes only that connection, and forgets clients "
             "that have left (1b.6, 1a.7)") {
-  ServerProcess server(sockets::trial::kv_server());
+  ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "other client"});
   other.expect("SET k 1", "+OK\r\n");
   KeyValueClient client(server);
@@ -229,8 +228,8 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   other.send("QUITE");
   other.receive_error();
   other.expect("PING", "+PONG\r\n");
-  sockets::trial::expect_no_connection_leak(sockets::trial::kv_server(), encode_command("PING"),
-                                            "+PONG\r\n");
+  sockets::grader::expect_no_connection_leak(sockets::grader::kv_server(), encode_command("PING"),
+                                             "+PONG\r\n");
 }
 
 }  // namespace

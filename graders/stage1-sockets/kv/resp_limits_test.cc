@@ -16,13 +16,7 @@ using sockets::RespLimits;
 
 using namespace std::string_literals;
 
-const RespLimits small = {.max_bulk = 10, .max_items = 3, .max_line = 40, .max_depth = 2};
-
-std::string repeated(std::string_view text, std::size_t times) {
-  std::string all;
-  for (std::size_t i = 0; i < times; ++i) all += text;
-  return all;
-}
+const RespLimits small_limits = {.max_bulk = 10, .max_items = 3, .max_line = 40, .max_depth = 2};
 
 /// A value inside `depth` arrays.
 RespValue nested(std::size_t depth) {
@@ -44,10 +38,10 @@ std::vector<std::string> numbers_too_large(char type, std::size_t limit) {
 }
 
 /// Feeds the bytes and returns the largest amount of memory that the decoder requested at once.
-std::size_t largest_allocation(DecoderFixture& decoding, std::string_view bytes) {
+std::size_t largest_allocation(DecoderFixture& decoder, std::string_view bytes) {
   const AllocationWatch watch;
   try {
-    decoding.feed(bytes);
+    decoder.feed(bytes);
   } catch (const std::bad_alloc&) {
     fail(fmt::format("fed {}, the decoder requested {} bytes of memory at once", escaped(bytes),
                      watch.largest()));
@@ -55,9 +49,9 @@ std::size_t largest_allocation(DecoderFixture& decoding, std::string_view bytes)
   return watch.largest();
 }
 
-void expect_cheap(std::string_view bytes, std::size_t at_most) {
-  DecoderFixture decoding;
-  const std::size_t largest = largest_allocation(decoding, bytes);
+void expect_bounded_allocation(std::string_view bytes, std::size_t at_most) {
+  DecoderFixture decoder;
+  const std::size_t largest = largest_allocation(decoder, bytes);
   if (largest > at_most) {
     fail(
         fmt::format("expected the decoder to request at most {} bytes of memory at once; it "
@@ -134,32 +128,34 @@ GRADED_TEST(Resp, LimitsHold, 1,
   const std::string ten(10, 'x');
   const std::string line(36, 'x');
   const RespValue three = list({ok(), ok(), ok()});
-  DecoderFixture(small).expect("$10\r\n" + ten + "\r\n+OK\r\n", {bulk(ten), ok()});
-  DecoderFixture(small).expect("*3\r\n$10\r\n" + ten + "\r\n$0\r\n\r\n$-1\r\n+OK\r\n",
-                               {list({bulk(ten), bulk(""), null()}), ok()});
-  DecoderFixture(small).expect("*1\r\n*1\r\n:1\r\n+OK\r\n", {nested(2), ok()});
-  DecoderFixture(small).expect(
-      "*3\r\n*3\r\n+OK\r\n+OK\r\n+OK\r\n:1\r\n*3\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n",
-      {list({three, integer(1), three}), ok()});
-  DecoderFixture(small).expect("+" + line + "\r\n+OK\r\n", {RespValue::make_simple(line), ok()});
-  DecoderFixture(small).expect(":-9223372036854775808\r\n+OK\r\n",
-                               {integer(-9223372036854775807 - 1), ok()});
-  for (const std::string& header : numbers_too_large('$', small.max_bulk)) {
-    DecoderFixture(small).expect_refused("+OK\r\n" + header, {ok()});
-    DecoderFixture(small).expect_refused("*2\r\n:1\r\n" + header);
+  DecoderFixture(small_limits).expect("$10\r\n" + ten + "\r\n+OK\r\n", {bulk(ten), ok()});
+  DecoderFixture(small_limits)
+      .expect("*3\r\n$10\r\n" + ten + "\r\n$0\r\n\r\n$-1\r\n+OK\r\n",
+              {list({bulk(ten), bulk(""), null()}), ok()});
+  DecoderFixture(small_limits).expect("*1\r\n*1\r\n:1\r\n+OK\r\n", {nested(2), ok()});
+  DecoderFixture(small_limits)
+      .expect("*3\r\n*3\r\n+OK\r\n+OK\r\n+OK\r\n:1\r\n*3\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n",
+              {list({three, integer(1), three}), ok()});
+  DecoderFixture(small_limits)
+      .expect("+" + line + "\r\n+OK\r\n", {RespValue::make_simple(line), ok()});
+  DecoderFixture(small_limits)
+      .expect(":-9223372036854775808\r\n+OK\r\n", {integer(-9223372036854775807 - 1), ok()});
+  for (const std::string& header : numbers_too_large('$', small_limits.max_bulk)) {
+    DecoderFixture(small_limits).expect_refused("+OK\r\n" + header, {ok()});
+    DecoderFixture(small_limits).expect_refused("*2\r\n:1\r\n" + header);
   }
-  for (const std::string& header : numbers_too_large('*', small.max_items)) {
-    DecoderFixture(small).expect_refused("+OK\r\n" + header, {ok()});
-    DecoderFixture(small).expect_refused("*2\r\n:1\r\n" + header);
+  for (const std::string& header : numbers_too_large('*', small_limits.max_items)) {
+    DecoderFixture(small_limits).expect_refused("+OK\r\n" + header, {ok()});
+    DecoderFixture(small_limits).expect_refused("*2\r\n:1\r\n" + header);
   }
   for (const char type : {'+', '-', ':', '$', '*'}) {
-    DecoderFixture(small).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
+    DecoderFixture(small_limits).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
   }
-  DecoderFixture(small).expect_refused("+" + std::string(44, 'x') + "\r\n");
-  DecoderFixture in_pieces(small);
+  DecoderFixture(small_limits).expect_refused("+" + std::string(44, 'x') + "\r\n");
+  DecoderFixture in_pieces(small_limits);
   in_pieces.expect("+" + line, {});
   in_pieces.expect_refused("12345678");
-  DecoderFixture(small).expect_refused(repeated("*1\r\n", 4));
+  DecoderFixture(small_limits).expect_refused(repeated("*1\r\n", 4));
   expect_nesting_to_end_at_the_limit();
   expect_values_to_end_at_the_limit();
 }
@@ -169,25 +165,26 @@ GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
   const std::size_t items = RespLimits().max_items;
   DecoderFixture().expect(encode_command(Words("GET key")), {list({bulk("GET"), bulk("key")})});
   const std::size_t bulk_size = RespLimits().max_bulk;
-  expect_cheap(fmt::format("${}\r\nx", bulk_size), mebibyte);
-  expect_cheap(fmt::format("*2\r\n$3\r\nGET\r\n${}\r\nx", bulk_size), mebibyte);
-  expect_cheap("*2147483647\r\n", 64 * kibibyte);
-  expect_cheap("$2147483647\r\n", 64 * kibibyte);
-  expect_cheap("*1\r\n$9223372036854775807\r\n", 64 * kibibyte);
-  expect_cheap(fmt::format("*{}\r\n$1\r\nx\r\n", items), mebibyte);
-  expect_cheap(repeated(fmt::format("*{}\r\n", items), RespLimits().max_depth), mebibyte);
-  expect_cheap("+" + std::string(mebibyte, 'x'), 4 * mebibyte);
+  expect_bounded_allocation(fmt::format("${}\r\nx", bulk_size), mebibyte);
+  expect_bounded_allocation(fmt::format("*2\r\n$3\r\nGET\r\n${}\r\nx", bulk_size), mebibyte);
+  expect_bounded_allocation("*2147483647\r\n", 64 * kibibyte);
+  expect_bounded_allocation("$2147483647\r\n", 64 * kibibyte);
+  expect_bounded_allocation("*1\r\n$9223372036854775807\r\n", 64 * kibibyte);
+  expect_bounded_allocation(fmt::format("*{}\r\n$1\r\nx\r\n", items), mebibyte);
+  expect_bounded_allocation(repeated(fmt::format("*{}\r\n", items), RespLimits().max_depth),
+                            mebibyte);
+  expect_bounded_allocation("+" + std::string(mebibyte, 'x'), 4 * mebibyte);
 }
 
 GRADED_TEST(Resp, DecodedValuesAreFreed, 1,
             "the decoder frees the bytes of values that it has returned (1b.5)") {
   const std::string value = encode_bulk(std::string(8000, 'x'));
   const std::string stream = repeated(value, 2000);
-  DecoderFixture decoding;
+  DecoderFixture decoder;
   const AllocationWatch watch;
   std::size_t values = 0;
   for (std::size_t begin = 0; begin < stream.size(); begin += 9000) {
-    values += decoding.feed(std::string_view(stream).substr(begin, 9000)).size();
+    values += decoder.feed(std::string_view(stream).substr(begin, 9000)).size();
   }
   EXPECT_EQ(values, 2000U) << "values of 8000 bytes, fed in pieces of 9000";
   EXPECT_LE(watch.largest(), mebibyte)

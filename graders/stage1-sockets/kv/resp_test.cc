@@ -44,15 +44,14 @@ std::vector<Encoded> confusable_values() {
 std::vector<Encoded> tricky_texts() {
   std::string every_byte;
   for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);
-  std::string line_ends;
-  for (int i = 0; i < 1000; ++i) line_ends += "\r\n";
+  const std::string line_ends = repeated("\r\n", 1000);
   const std::vector<std::string> texts = {
       "a\r\n$3\r\nb", "*foo",      "\r",      "\n",       "\r\n",     "\n\r",
       "\0"s,          "\0\r\n\0"s, "$-1\r\n", "*-1\r",    "*1\r\n$4", "+OK\r\n+",
       "-ERR\r\n",     ":1",        "end\r",   every_byte, line_ends};
-  std::vector<Encoded> coded;
-  for (const std::string& text : texts) coded.push_back({bulk(text), encode_bulk(text)});
-  return coded;
+  std::vector<Encoded> encoded;
+  for (const std::string& text : texts) encoded.push_back({bulk(text), encode_bulk(text)});
+  return encoded;
 }
 
 std::vector<Encoded> all_values() {
@@ -77,9 +76,9 @@ struct Stream {
   std::vector<std::size_t> ends = {};
 
   explicit Stream(const std::vector<Encoded>& all) {
-    for (const Encoded& coded : all) {
-      values.push_back(coded.value);
-      bytes += coded.bytes;
+    for (const Encoded& encoded : all) {
+      values.push_back(encoded.value);
+      bytes += encoded.bytes;
       ends.push_back(bytes.size());
     }
   }
@@ -95,13 +94,13 @@ struct Stream {
 
   /// Feeds the stream in these pieces. Each value must come with the piece that completes it.
   void expect_decoded(const std::vector<std::size_t>& cuts) const {
-    DecoderFixture decoding;
+    DecoderFixture decoder;
     std::size_t begin = 0;
     for (std::size_t i = 0; i <= cuts.size(); ++i) {
       const std::size_t end = i < cuts.size() ? cuts[i] : bytes.size();
       if (i > 0) log_step("so far the decoder was fed " + escaped(bytes.substr(0, begin)));
-      decoding.expect(std::string_view(bytes).substr(begin, end - begin),
-                      complete_between(begin, end));
+      decoder.expect(std::string_view(bytes).substr(begin, end - begin),
+                     complete_between(begin, end));
       begin = end;
     }
   }
@@ -120,10 +119,10 @@ Stream long_stream() {
 
 /// The decoder must return each value with its last byte, not with the byte after it.
 void expect_decoded_byte_by_byte(const Stream& stream) {
-  DecoderFixture decoding;
+  DecoderFixture decoder;
   for (std::size_t i = 0; i < stream.bytes.size(); ++i) {
     const auto expected = stream.complete_between(i, i + 1);
-    if (decoding.feed(std::string_view(stream.bytes).substr(i, 1)) == expected) continue;
+    if (decoder.feed(std::string_view(stream.bytes).substr(i, 1)) == expected) continue;
     fail("fed byte by byte, after " + escaped(stream.bytes.substr(0, i + 1)) +
          "\nexpected the last byte to complete " + shown(expected));
   }

@@ -10,16 +10,16 @@ namespace octet::grading {
 namespace {
 
 constexpr std::size_t max_shown_bytes = 120;  // bytes, then the middle is left out
-constexpr std::size_t items_shown = 12;
+constexpr std::size_t max_shown_items = 12;
 
 using Kind = RespValue::Kind;
 
 std::string joined(const std::vector<RespValue>& values) {
   std::string text;
-  for (std::size_t i = 0; i < values.size() && i < items_shown; ++i) {
+  for (std::size_t i = 0; i < values.size() && i < max_shown_items; ++i) {
     text += (i == 0 ? "" : ", ") + shown(values[i]);
   }
-  if (values.size() > items_shown) text += fmt::format(", ... {} in all", values.size());
+  if (values.size() > max_shown_items) text += fmt::format(", ... {} in all", values.size());
   return text;
 }
 
@@ -54,6 +54,12 @@ std::string encode_command(const Words& command) {
 
 std::string encode_bulk(std::string_view text) {
   return fmt::format("${}\r\n{}\r\n", text.size(), text);
+}
+
+std::string repeated(std::string_view text, std::size_t times) {
+  std::string all;
+  for (std::size_t i = 0; i < times; ++i) all += text;
+  return all;
 }
 
 std::string escaped(std::string_view bytes) {

@@ -12,11 +12,12 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
+#include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::causal::trial {
+namespace octet::causal::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -27,10 +28,10 @@ using sim::Envelope;
 using sim::World;
 
 /// Three times as long as any message takes that the test does not delay.
-constexpr Duration soon = 30ms;
+constexpr Duration settle_time = 30ms;
 
 const auto kind =
-    BroadcastGroup::kind_of<Input, Output>(make_causal_broadcast, /*all_in_one_order=*/false);
+    BroadcastGroup::kind_of<Input, Output>(make_causal_broadcast, /*is_total_order=*/false);
 
 GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
             "a member delivers its own broadcast at once, and the others deliver the same text "
@@ -50,7 +51,7 @@ GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
         EXPECT_TRUE(world.outputs<Output>(members.back()) == expected)
             << "a member must deliver its own broadcast at once, but not this one of "
             << text.size() << " bytes";
-        world.run_for(soon);
+        world.run_for(settle_time);
       }
       for (const NodeId id : members) {
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
@@ -62,20 +63,19 @@ GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
 }
 
 /// Member 0 sends "one", member 1 answers "two", and member 2 answers "three". At member 3 the text
-/// of member i arrives as number `places[i]`.
-void play_chain(World& world, const std::vector<int>& places) {
+/// of member i arrives as number `arrival_order[i]`.
+void play_chain(World& world, const std::vector<int>& arrival_order) {
   const auto members = members_of_size(4);
   BroadcastGroup group(world, members, kind);
-  const auto delay_of = [&](std::size_t i) { return 1s + places[i] * 100ms; };
+  const auto delay_of = [&](std::size_t i) { return 1s + arrival_order[i] * 100ms; };
   const std::vector<std::string> texts = {"one", "two", "three"};
   std::vector<Duration> arrivals;
   for (std::size_t i = 0; i < texts.size(); ++i) {
     // From all members, since each may pass on what it gets.
-    world.delay([at = members[3]](const Envelope& m) { return m.to == at; },
-                delay_of(i) - world.now());
+    world.delay(grading::sent_to(members[3]), delay_of(i) - world.now());
     group.broadcast(members[i], texts[i]);
-    arrivals.push_back(delay_of(i) + soon);
-    world.run_for(soon);
+    arrivals.push_back(delay_of(i) + settle_time);
+    world.run_for(settle_time);
   }
   EXPECT_EQ(group.delivered(members[3]), 0U) << "delivered texts; no text has arrived there yet";
   Duration due{};
@@ -94,24 +94,25 @@ void play_chain(World& world, const std::vector<int>& places) {
 GRADED_TEST(
     Causal, CausalChainsInEveryOrder, 2,
     "a question and its answers are delivered in causal order, however they arrive (2e.1, 2e.3)") {
-  std::vector<int> places = {0, 1, 2};
+  std::vector<int> arrival_order = {0, 1, 2};
   do {
     simulate({}, [&](World& world) {
       grading::log_step(fmt::format("the question and its answers arrive as numbers {}, {}, {}",
-                                    places[0] + 1, places[1] + 1, places[2] + 1));
-      play_chain(world, places);
+                                    arrival_order[0] + 1, arrival_order[1] + 1,
+                                    arrival_order[2] + 1));
+      play_chain(world, arrival_order);
     });
-  } while (std::ranges::next_permutation(places).found);
+  } while (std::ranges::next_permutation(arrival_order).found);
 }
 
 /// One member sends four texts at once, which arrive in this order.
-void play_sequence(World& world, const std::vector<int>& places) {
+void play_sequence(World& world, const std::vector<int>& arrival_order) {
   BroadcastGroup group(world, members_of_size(2), kind);
-  for (std::size_t i = 0; i < places.size(); ++i) {
-    world.heal().delay([](const Envelope&) { return true; }, places[i] * 20ms);
+  for (std::size_t i = 0; i < arrival_order.size(); ++i) {
+    world.heal().delay([](const Envelope&) { return true; }, arrival_order[i] * 20ms);
     group.broadcast(group.members().front(), fmt::format("text {}", i + 1));
   }
-  world.run_for(3 * 20ms + soon);
+  world.run_for(3 * 20ms + settle_time);
   EXPECT_EQ(group.missing(), "");
 }
 
@@ -120,17 +121,17 @@ void play_long_sequence(World& world) {
   BroadcastGroup group(world, members_of_size(2), kind);
   for (int i = 1; i <= 300; ++i)
     group.broadcast(group.members().front(), fmt::format("text {}", i));
-  world.run_for(soon);
+  world.run_for(settle_time);
   EXPECT_EQ(group.missing(), "");
 }
 
 GRADED_TEST(Causal, FifoOrderPerSender, 1,
             "broadcasts of one member are delivered in the order of sending, however they arrive "
             "(2e.1, 2e.3)") {
-  std::vector<int> places = {0, 1, 2, 3};
+  std::vector<int> arrival_order = {0, 1, 2, 3};
   do {
-    simulate({}, [&](World& world) { play_sequence(world, places); });
-  } while (std::ranges::next_permutation(places).found);
+    simulate({}, [&](World& world) { play_sequence(world, arrival_order); });
+  } while (std::ranges::next_permutation(arrival_order).found);
   simulate({}, play_long_sequence);
   simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
@@ -143,7 +144,7 @@ GRADED_TEST(Causal, DeliveriesAreNotCounted, 1,
       for (int round = 1; round <= 3; ++round) {
         for (const NodeId id : group.members()) {
           group.broadcast(id, fmt::format("{}/{}", id.value, round));
-          world.run_for(soon);
+          world.run_for(settle_time);
           EXPECT_EQ(group.missing(), "");
         }
       }
@@ -158,16 +159,16 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
     simulate({}, [&](World& world) {
       BroadcastGroup group(world, members, kind);
       const NodeId late = members[i];
-      const NodeId answers = members[(i + 1) % 4];
+      const NodeId responder = members[(i + 1) % 4];
       const NodeId at = members[(i + 2) % 4];
       const NodeId other = members[(i + 3) % 4];
-      world.delay([&](const Envelope& m) { return m.from == late && m.to != answers; }, 10min);
+      world.delay([&](const Envelope& m) { return m.from == late && m.to != responder; }, 10min);
       group.broadcast(late, "late");
-      world.run_for(soon);
-      group.broadcast(answers, "answer");
-      world.run_for(soon);
+      world.run_for(settle_time);
+      group.broadcast(responder, "answer");
+      world.run_for(settle_time);
       group.broadcast(other, "unrelated");
-      world.run_for(soon);
+      world.run_for(settle_time);
       EXPECT_TRUE(group.has_delivered(at, "unrelated"))
           << "\"unrelated\" must be delivered by now, since it has arrived and depends on nothing";
       world.run_for(10min);
@@ -184,15 +185,15 @@ GRADED_TEST(
     simulate({}, [&](World& world) {
       BroadcastGroup group(world, members, kind);
       const NodeId late = members[i];
-      const NodeId answers = members[(i + 1) % 4];
+      const NodeId responder = members[(i + 1) % 4];
       const NodeId holds_back = members[(i + 2) % 4];
-      world.delay([&](const Envelope& m) { return m.from == late && m.to != answers; }, 1s);
+      world.delay([&](const Envelope& m) { return m.from == late && m.to != responder; }, 1s);
       group.broadcast(late, "late");
-      world.run_for(soon);
-      group.broadcast(answers, "answer");
-      world.run_for(soon);
+      world.run_for(settle_time);
+      group.broadcast(responder, "answer");
+      world.run_for(settle_time);
       group.broadcast(holds_back, "new");
-      world.run_for(soon);
+      world.run_for(settle_time);
       for (const NodeId id : members) {
         EXPECT_TRUE(group.has_delivered(id, "new"))
             << "process " << mention(id)
@@ -205,19 +206,19 @@ GRADED_TEST(
 }
 
 /// Returns the total size of all members' states while one broadcast is still missing.
-std::size_t memory_after(World& world, bool all_twice) {
+std::size_t measure_state_bytes(World& world, bool duplicate_all) {
   BroadcastGroup group(world, members_of_size(4), kind);
   world.delay([](const Envelope&) { return true; }, 1min);
   group.broadcast(group.members().back(), "missing");
   world.heal();
   group.broadcast(group.members().back(), "waits for it");
   // Most of these are held back, and their duplicates arrive meanwhile.
-  if (all_twice) world.duplicate([](const Envelope&) { return true; });
+  if (duplicate_all) world.duplicate([](const Envelope&) { return true; });
   for (int i = 0; i < 15; ++i) {
     group.broadcast(group.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
   }
   world.run_for(1s).heal();
-  if (all_twice) world.duplicate([](const Envelope&) { return true; }, 200ms);
+  if (duplicate_all) world.duplicate([](const Envelope&) { return true; }, 200ms);
   for (int i = 0; i < 30; ++i) {
     const NodeId who = group.members()[static_cast<std::size_t>(i % 3)];
     group.broadcast(who, fmt::format("text {}", i) + std::string(1'000, '.'));
@@ -236,15 +237,15 @@ GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
   const sim::WorldOptions options = {.network = {.max_latency = 100ms}, .max_events = 100'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
     sim::World without(world.seed(), {.network = {.max_latency = 100ms}});
-    const std::size_t once = memory_after(without, false);
-    const std::size_t twice = memory_after(world, true);
+    const std::size_t once = measure_state_bytes(without, false);
+    const std::size_t twice = measure_state_bytes(world, true);
     EXPECT_LE(twice, once + 3'000)
         << "bytes in the states of all members; without duplicates there are " << once;
   });
 }
 
 /// Random members send texts, and some of these are answered at once.
-void converse(World& world, std::size_t size, Duration deadline) {
+void run_conversation(World& world, std::size_t size, Duration deadline) {
   BroadcastGroup group(world, members_of_size(size), kind);
   Random random(world.seed(), "conversation");
   const auto broadcast = [&](NodeId who, const std::string& text) {
@@ -278,7 +279,7 @@ GRADED_TEST(Causal, RandomFaults, 2,
   for (const std::size_t size : {2U, 3U, 5U}) {
     const sim::NetworkOptions network = {.max_latency = 300ms, .duplication = 20_percent};
     simulate({.options = {.network = network, .max_events = 100'000}, .runs = 8},
-             [&](World& world) { converse(world, size, 650ms); });
+             [&](World& world) { run_conversation(world, size, 650ms); });
   }
   for (const std::size_t size : {3U, 7U}) {
     const sim::NetworkOptions network = {
@@ -287,11 +288,11 @@ GRADED_TEST(Causal, RandomFaults, 2,
         .nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
     simulate(
         {.options = {.network = network, .max_events = 100'000}, .faults = schedule, .runs = 8},
-        [&](World& world) { converse(world, size, 30s); });
+        [&](World& world) { run_conversation(world, size, 30s); });
   }
   for (const std::size_t size : {3U, 4U, 9U})
     simulate({.runs = 12}, [&](World& world) { broadcast_at_random(world, size, 40, kind); });
 }
 
 }  // namespace
-}  // namespace octet::causal::trial
+}  // namespace octet::causal::grader

@@ -9,7 +9,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 namespace {
 
 using Kind = Event::Kind;
@@ -69,18 +69,18 @@ Execution without(Execution execution, std::size_t left_out) {
   return execution;
 }
 
-[[noreturn]] void report_smallest(Execution execution, const Checker& checker) {
+[[noreturn]] void shrink_and_report(Execution execution, const Checker& checker) {
   for (std::size_t i = 0; i < execution.size();) {
     Execution smaller = without(execution, i);
-    const bool has_a_flaw = !checker(smaller).violation.empty();
-    if (has_a_flaw) execution = std::move(smaller);
-    i = has_a_flaw ? 0 : i + 1;
+    const bool still_fails = !checker(smaller).violation.empty();
+    if (still_fails) execution = std::move(smaller);
+    i = still_fails ? 0 : i + 1;
   }
-  const Stamped stamped = checker(execution);
+  const CheckResult result = checker(execution);
   for (std::size_t i = 0; i < execution.size(); ++i) {
-    grading::log_step(fmt::format("{}: {}", text(execution[i]), stamped.stamps[i]));
+    grading::log_step(fmt::format("{}: {}", text(execution[i]), result.stamps[i]));
   }
-  grading::fail(stamped.violation);
+  grading::fail(result.violation);
 }
 
 }  // namespace
@@ -91,7 +91,7 @@ std::string text(const Event& event) {
                      event.kind == Kind::send ? "sends" : "receives", event.message);
 }
 
-std::vector<std::set<std::size_t>> pasts_of(const Execution& execution) {
+std::vector<std::set<std::size_t>> causal_pasts(const Execution& execution) {
   std::vector<std::set<std::size_t>> pasts(execution.size());
   for (std::size_t i = 0; i < execution.size(); ++i) {
     for (std::size_t earlier = i; earlier-- > 0;) {
@@ -106,17 +106,17 @@ std::vector<std::set<std::size_t>> pasts_of(const Execution& execution) {
 }
 
 void expect_sound_in_random_executions(const Checker& checker) {
-  constexpr std::size_t most_events = 42;
+  constexpr std::size_t max_events = 42;
   constexpr int executions_per_size = 4;
   Random random(grading::seed(), "executions");
   std::size_t concurrent_pairs = 0;
   std::size_t largest_past = 0;
-  for (std::size_t events = 2; events <= most_events; ++events) {
+  for (std::size_t events = 2; events <= max_events; ++events) {
     for (int i = 0; i < executions_per_size; ++i) {
       const Execution execution = random_execution(random, events);
-      if (!checker(execution).violation.empty()) report_smallest(execution, checker);
+      if (!checker(execution).violation.empty()) shrink_and_report(execution, checker);
       std::size_t earlier = 0;
-      for (const auto& past : pasts_of(execution)) {
+      for (const auto& past : causal_pasts(execution)) {
         concurrent_pairs += earlier++ - past.size();
         largest_past = std::max(largest_past, past.size());
       }
@@ -126,4 +126,4 @@ void expect_sound_in_random_executions(const Checker& checker) {
   EXPECT_GT(largest_past, 15U) << "events before one event: too few for a meaningful test";
 }
 
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

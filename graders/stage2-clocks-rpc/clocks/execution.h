@@ -12,7 +12,7 @@
 
 /// Executions of several processes, and their happened-before relation. No logical clock is used
 /// here.
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 
 struct Event {
   enum class Kind { local, send, receive };
@@ -33,17 +33,17 @@ inline constexpr std::int64_t max_skew_us = 500;
 std::string text(const Event& event);
 
 /// Returns, for each event, the events that happened before it.
-std::vector<std::set<std::size_t>> pasts_of(const Execution& execution);
+std::vector<std::set<std::size_t>> causal_pasts(const Execution& execution);
 
 /// The stamps that a solution's clocks gave to an execution.
-struct Stamped {
+struct CheckResult {
   std::vector<std::string> stamps;  // one for each event, as the counterexample shows it
   std::string violation;            // what is wrong with them, or ""
 };
-using Checker = std::function<Stamped(const Execution&)>;
+using Checker = std::function<CheckResult(const Execution&)>;
 
-/// Judges random executions of many shapes, short ones first. If one has a flaw, it removes events
-/// while the rest still has one. Then the test fails and tells the smallest execution.
+/// Checks random executions of many shapes, short ones first. If one fails, it removes events
+/// while the rest still fails. Then the test fails and reports the smallest execution.
 void expect_sound_in_random_executions(const Checker& checker);
 
 /// Returns the stamps that a solution's clocks give to the events. make(process) creates the clock
@@ -64,4 +64,4 @@ std::vector<Stamp> stamps_of(const Execution& execution, Make make, StampEvent s
   return stamps;
 }
 
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

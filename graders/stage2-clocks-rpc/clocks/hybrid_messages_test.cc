@@ -9,7 +9,7 @@
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
 
 /// Hybrid clocks and the messages between them.
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 namespace {
 
 using grading::log_step;
@@ -38,7 +38,7 @@ void expect_no_trace_of_refused(Random& random) {
   log_step("--- two processes do the same, but one also gets messages that are too far ahead");
   HybridProcess one({.max_ahead_us = limit});
   HybridProcess same({.max_ahead_us = limit});
-  same.set_logging(HybridProcess::Tells::what_fails);
+  same.set_logging(HybridProcess::LogLevel::failures);
   const auto about_noon = [&] { return noon_us + static_cast<std::int64_t>(random.below(limit)); };
   const std::vector<std::uint16_t> counters = {0, 1, 2, 3, UINT16_MAX - 1, UINT16_MAX};
   const auto counter = [&] { return counters[random.below(counters.size())]; };
@@ -75,7 +75,7 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
 }
 
 std::string find_violation(const Execution& execution, const std::vector<HybridStamp>& stamps) {
-  const auto pasts = pasts_of(execution);
+  const auto pasts = causal_pasts(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
       if (!pasts[j].contains(i) || stamps[i] < stamps[j]) continue;
@@ -99,7 +99,7 @@ std::string find_violation(const Execution& execution, const std::vector<HybridS
   return {};
 }
 
-Stamped check_hybrid(const Execution& execution) {
+CheckResult check_hybrid(const Execution& execution) {
   bool refused = false;
   const HybridConfig config{.max_ahead_us = max_skew_us};
   const auto stamps = stamps_of<HybridStamp>(
@@ -110,14 +110,14 @@ Stamped check_hybrid(const Execution& execution) {
         refused = refused || !stamp;
         return stamp.value_or(HybridStamp());
       });
-  Stamped stamped;
+  CheckResult result;
   for (std::size_t i = 0; i < stamps.size(); ++i) {
-    stamped.stamps.push_back(fmt::format("{}, its clock shows {}", text(stamps[i]),
-                                         text(HybridStamp{execution[i].clock_us})));
+    result.stamps.push_back(fmt::format("{}, its clock shows {}", text(stamps[i]),
+                                        text(HybridStamp{execution[i].clock_us})));
   }
-  stamped.violation = refused ? "a message within the limit must be accepted, but it was refused"
-                              : find_violation(execution, stamps);
-  return stamped;
+  result.violation = refused ? "a message within the limit must be accepted, but it was refused"
+                             : find_violation(execution, stamps);
+  return result;
 }
 
 GRADED_TEST(Hybrid, ClockCondition, 1,
@@ -127,4 +127,4 @@ GRADED_TEST(Hybrid, ClockCondition, 1,
 }
 
 }  // namespace
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

@@ -6,7 +6,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 namespace {
 
 using grading::fail;
@@ -14,7 +14,7 @@ using grading::log_step;
 
 /// A clock may advance the time by itself when its counter is full. Its counter must reach at least
 /// this value, counting its own events and the counters of messages.
-constexpr std::int64_t least_full_counter = 1000;
+constexpr std::int64_t min_counter_limit = 1000;
 
 std::string time_text(std::int64_t time_us) {
   const std::int64_t after_noon = time_us - noon_us;
@@ -73,11 +73,11 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
   ++events_;
   const HybridStamp known = message == nullptr ? last_ : std::max(last_, *message);
   const int counted = last_.counter + (message == nullptr ? 0 : message->counter);
-  const bool may_be_full = counted + 1 >= least_full_counter;
-  const std::int64_t most = std::max(now_us, known.time_us) +
-                            (may_be_full ? 1 + (events_ + counted) / least_full_counter : 0);
-  const bool sound = known < stamp && now_us <= stamp.time_us && stamp.time_us <= most;
-  if (logs_ == Tells::every_event || (logs_ == Tells::what_fails && !sound)) {
+  const bool may_be_full = counted + 1 >= min_counter_limit;
+  const std::int64_t max_time_us = std::max(now_us, known.time_us) +
+                                   (may_be_full ? 1 + (events_ + counted) / min_counter_limit : 0);
+  const bool sound = known < stamp && now_us <= stamp.time_us && stamp.time_us <= max_time_us;
+  if (log_level_ == LogLevel::every_event || (log_level_ == LogLevel::failures && !sound)) {
     log_step(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
                          message == nullptr ? "" : " " + text(*message), text(stamp)));
   }
@@ -89,7 +89,7 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
                      text(known), text(stamp)));
   if (stamp.time_us < now_us)
     fail("the time of a stamp must not be below the physical time, but it is");
-  if (stamp.time_us > most)
+  if (stamp.time_us > max_time_us)
     fail(
         "the time of the stamp must not be ahead of every clock and stamp that the process knows, "
         "but it is");
@@ -98,4 +98,4 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
   last_ = stamp;
 }
 
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

@@ -6,7 +6,7 @@
 
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 
 inline constexpr std::int64_t second_us = 1'000'000;
 inline constexpr std::int64_t hour_us = 3600 * second_us;
@@ -31,8 +31,8 @@ class HybridProcess {
   /// Restarts the process with its last stamp.
   void restart();
 
-  enum class Tells { every_event, what_fails, nothing };
-  void set_logging(Tells logs) { logs_ = logs; }
+  enum class LogLevel { every_event, failures, nothing };
+  void set_logging(LogLevel log_level) { log_level_ = log_level; }
 
  private:
   void check(const char* what, const HybridStamp* message, std::int64_t now_us,
@@ -41,8 +41,8 @@ class HybridProcess {
   HybridConfig config_;
   HybridStamp last_;
   std::unique_ptr<AnyHybridClock> clock_;
-  Tells logs_ = Tells::every_event;
+  LogLevel log_level_ = LogLevel::every_event;
   std::int64_t events_ = 0;
 };
 
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

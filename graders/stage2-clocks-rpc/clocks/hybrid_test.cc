@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <cstdint>
 #include <vector>
@@ -7,15 +6,15 @@
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
 
 /// The hybrid clock of one process.
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 namespace {
 
 using grading::fail;
 using grading::log_step;
 
-using Tells = HybridProcess::Tells;
+using LogLevel = HybridProcess::LogLevel;
 
-constexpr std::uint16_t full = UINT16_MAX;
+constexpr std::uint16_t max_counter = UINT16_MAX;
 
 void expect_physical(const HybridStamp& stamp, std::int64_t now_us) {
   if (stamp == HybridStamp{.time_us = now_us, .counter = 0}) return;
@@ -43,9 +42,10 @@ GRADED_TEST(Hybrid, StampsFollowThePhysicalClock, 1,
 }
 
 /// A process after 1 + `more_events` events at this time.
-HybridProcess process_at(std::int64_t time_us, int more_events, Tells logs = Tells::every_event) {
+HybridProcess process_at(std::int64_t time_us, int more_events,
+                         LogLevel log_level = LogLevel::every_event) {
   HybridProcess process;
-  process.set_logging(logs);
+  process.set_logging(log_level);
   for (int i = 0; i <= more_events; ++i) process.tick(time_us);
   return process;
 }
@@ -56,8 +56,8 @@ struct ReceiveCase {
   std::int64_t now_us;
 };
 
-void receive_and_go_on(const ReceiveCase& at, Tells logs) {
-  HybridProcess process = process_at(noon_us, at.own_counter, logs);
+void receive_then_tick(const ReceiveCase& at, LogLevel log_level) {
+  HybridProcess process = process_at(noon_us, at.own_counter, log_level);
   process.receive(at.message, at.now_us);
   process.tick(at.now_us);
 }
@@ -65,9 +65,9 @@ void receive_and_go_on(const ReceiveCase& at, Tells logs) {
 /// Of many cases, the counterexample shows only the one that fails.
 void expect_sound_receive(const ReceiveCase& at) {
   try {
-    receive_and_go_on(at, Tells::nothing);
+    receive_then_tick(at, LogLevel::nothing);
   } catch (const grading::Failed&) {
-    receive_and_go_on(at, Tells::every_event);
+    receive_then_tick(at, LogLevel::every_event);
     throw;  // it failed the first time
   }
 }
@@ -75,7 +75,7 @@ void expect_sound_receive(const ReceiveCase& at) {
 GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
             "the stamp of a receive is above the message's stamp and the last stamp of its process "
             "(2a.5)") {
-  const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000, full};
+  const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000, max_counter};
   for (const int own_counter : {0, 5, 9}) {
     for (const std::int64_t message_at : {-1000, -1, 0, 1, 1000}) {
       for (const std::uint16_t counter : counters) {
@@ -90,7 +90,7 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
 GRADED_TEST(Hybrid, TheCounterResets, 1,
             "the counter returns to 0 each time the physical time moves ahead (2a.7)") {
   HybridProcess process;
-  process.set_logging(Tells::what_fails);
+  process.set_logging(LogLevel::failures);
   log_step("one event in each microsecond; every third one receives an older message");
   for (std::int64_t now = noon_us; now < noon_us + 70'000; ++now) {
     const bool receives = now % 3 == 0;
@@ -107,31 +107,30 @@ GRADED_TEST(Hybrid, TheCounterResets, 1,
 GRADED_TEST(
     Hybrid, DriftIsBounded, 1,
     "stamps stay close to the physical time, even after 100,000 events at one instant (2a.6)") {
-  constexpr std::int64_t few_us = 200;
+  constexpr std::int64_t max_drift_us = 200;
   log_step("the physical clock shows the same time for 100,000 events");
   HybridProcess process;
-  process.set_logging(Tells::what_fails);
-  HybridStamp last;
-  for (int i = 0; i < 100'000; ++i) last = process.tick(noon_us);
-  expect_physical(process.tick(noon_us + few_us), noon_us + few_us);
+  process.set_logging(LogLevel::failures);
+  for (int i = 0; i < 100'000; ++i) process.tick(noon_us);
+  expect_physical(process.tick(noon_us + max_drift_us), noon_us + max_drift_us);
   log_step(
       "two processes pass a message back and forth 100,000 times, while their physical clocks "
       "stand still");
   HybridProcess left;
   HybridProcess right;
-  left.set_logging(Tells::what_fails);
-  right.set_logging(Tells::what_fails);
+  left.set_logging(LogLevel::failures);
+  right.set_logging(LogLevel::failures);
   HybridStamp message = left.tick(noon_us);
   for (int i = 0; i < 50'000; ++i) {
     message = left.receive(right.receive(message, noon_us), noon_us);
   }
-  EXPECT_LE(message.time_us, noon_us + few_us);
+  EXPECT_LE(message.time_us, noon_us + max_drift_us);
 }
 
 GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
             "stamps still increase when the counter has reached its largest value (2a.8)") {
-  const std::uint16_t nearly_full = full - 1;
-  for (const std::uint16_t counter : {nearly_full, full}) {
+  const std::uint16_t below_max = max_counter - 1;
+  for (const std::uint16_t counter : {below_max, max_counter}) {
     for (const std::int64_t now : {-5, 0}) {
       log_step("--- the message has the largest counter, or almost");
       HybridProcess process;
@@ -145,12 +144,12 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
       HybridProcess both;
       both.receive({noon_us, counter}, noon_us + now);
       both.receive({noon_us, counter}, noon_us + now);
-      both.receive({noon_us, full}, noon_us + now);
+      both.receive({noon_us, max_counter}, noon_us + now);
     }
   }
   log_step("--- 140,000 events while the physical time stands still");
   HybridProcess busy;
-  busy.set_logging(Tells::what_fails);
+  busy.set_logging(LogLevel::failures);
   for (int i = 0; i < 140'000; ++i) busy.tick(noon_us);
 }
 
@@ -188,7 +187,7 @@ GRADED_TEST(Hybrid, StampsSurviveARestart, 1,
     process.tick(now);
   }
   log_step("--- the counter was full");
-  HybridProcess process({}, {noon_us, full});
+  HybridProcess process({}, {noon_us, max_counter});
   process.tick(noon_us - 1);
   log_step("--- the last stamp is a day ahead, further than any message is allowed to be");
   HybridProcess late({}, {noon_us + 24 * hour_us, 0});
@@ -197,4 +196,4 @@ GRADED_TEST(Hybrid, StampsSurviveARestart, 1,
 }
 
 }  // namespace
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

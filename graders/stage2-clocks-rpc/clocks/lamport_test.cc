@@ -15,7 +15,7 @@
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 namespace {
 
 using grading::fail;
@@ -30,10 +30,10 @@ class LamportProcess {
  public:
   explicit LamportProcess(NodeId id) : id_(id), clock_(make_lamport_clock(id)) {}
 
-  LamportStamp tick() { return after("takes a step", clock_->tick()); }
+  LamportStamp tick() { return check_stamp("takes a step", clock_->tick()); }
 
   LamportStamp receive(const LamportStamp& message) {
-    const LamportStamp stamp = after("receives " + text(message), clock_->receive(message));
+    const LamportStamp stamp = check_stamp("receives " + text(message), clock_->receive(message));
     if (stamp.time <= message.time) {
       fail(fmt::format("the time of a receive must be above {}, the time of its send, but it is {}",
                        message.time, stamp.time));
@@ -42,7 +42,7 @@ class LamportProcess {
   }
 
  private:
-  LamportStamp after(const std::string& what, LamportStamp stamp) {
+  LamportStamp check_stamp(const std::string& what, LamportStamp stamp) {
     log_step(fmt::format("process {} {}: {}", id_.value, what, text(stamp)));
     if (stamp.process != id_) {
       fail(
@@ -105,24 +105,24 @@ GRADED_TEST(
   }
 }
 
-Stamped check_lamport(const Execution& execution) {
+CheckResult check_lamport(const Execution& execution) {
   const auto stamps = stamps_of<LamportStamp>(
       execution, make_lamport_clock,
       [](AnyLamportClock& clock, const Event&, const LamportStamp* message) {
         return message == nullptr ? clock.tick() : clock.receive(*message);
       });
-  Stamped stamped;
-  for (const LamportStamp& stamp : stamps) stamped.stamps.push_back(text(stamp));
-  const auto pasts = pasts_of(execution);
+  CheckResult result;
+  for (const LamportStamp& stamp : stamps) result.stamps.push_back(text(stamp));
+  const auto pasts = causal_pasts(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
       if (!pasts[j].contains(i) || stamps[i].time < stamps[j].time) continue;
-      stamped.violation = fmt::format(
+      result.violation = fmt::format(
           "\"{}\" happened before \"{}\", so its time must be smaller, but {} is not below {}",
           text(execution[i]), text(execution[j]), stamps[i].time, stamps[j].time);
     }
   }
-  return stamped;
+  return result;
 }
 
 GRADED_TEST(Lamport, ClockCondition, 2,
@@ -189,4 +189,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

@@ -13,7 +13,7 @@
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::clocks::trial {
+namespace octet::clocks::grader {
 namespace {
 
 using grading::fail;
@@ -21,7 +21,7 @@ using grading::log_step;
 
 using Entries = std::map<NodeId, std::uint64_t>;
 
-constexpr std::uint64_t huge = UINT64_MAX;
+constexpr std::uint64_t max_count = UINT64_MAX;
 
 std::string text(const VectorStamp& stamp) {
   std::string entries;
@@ -52,7 +52,7 @@ void expect_order(const VectorStamp& left, const VectorStamp& right, Order expec
                    text(expected), text(right), text(got)));
 }
 
-void expect_both_ways(const Entries& left, const Entries& right, Order expected) {
+void expect_symmetric(const Entries& left, const Entries& right, Order expected) {
   const Order mirrored = expected == Order::before  ? Order::after
                          : expected == Order::after ? Order::before
                                                     : expected;
@@ -63,38 +63,38 @@ void expect_both_ways(const Entries& left, const Entries& right, Order expected)
 GRADED_TEST(Vector, ComparisonHasFourResults, 1,
             "compare() tells whether a stamp is before, after, equal to or concurrent with another "
             "(2a.4)") {
-  expect_both_ways({{1, 1}}, {{1, 2}}, Order::before);
-  expect_both_ways({{1, 3}, {5, 4}}, {{1, 3}, {5, 4}}, Order::equal);
-  expect_both_ways({{1, 3}, {5, 4}}, {{1, 3}, {5, 5}}, Order::before);
-  expect_both_ways({{1, 3}, {5, 4}}, {{1, 4}, {5, 4}}, Order::before);
-  expect_both_ways({{1, 3}, {5, 4}}, {{1, 4}, {5, 5}}, Order::before);
-  expect_both_ways({{1, 3}, {5, 4}}, {{1, 4}, {5, 3}}, Order::concurrent);
-  expect_both_ways({{1, 1}, {2, 9}, {3, 1}}, {{1, 2}, {2, 1}, {3, 2}}, Order::concurrent);
-  expect_both_ways({{7, huge - 1}}, {{7, huge}}, Order::before);
+  expect_symmetric({{1, 1}}, {{1, 2}}, Order::before);
+  expect_symmetric({{1, 3}, {5, 4}}, {{1, 3}, {5, 4}}, Order::equal);
+  expect_symmetric({{1, 3}, {5, 4}}, {{1, 3}, {5, 5}}, Order::before);
+  expect_symmetric({{1, 3}, {5, 4}}, {{1, 4}, {5, 4}}, Order::before);
+  expect_symmetric({{1, 3}, {5, 4}}, {{1, 4}, {5, 5}}, Order::before);
+  expect_symmetric({{1, 3}, {5, 4}}, {{1, 4}, {5, 3}}, Order::concurrent);
+  expect_symmetric({{1, 1}, {2, 9}, {3, 1}}, {{1, 2}, {2, 1}, {3, 2}}, Order::concurrent);
+  expect_symmetric({{7, max_count - 1}}, {{7, max_count}}, Order::before);
   for (int bits = 1; bits < 64; ++bits)
-    expect_both_ways({{7, 1}}, {{7, (std::uint64_t{1} << bits) + 5}}, Order::before);
-  expect_both_ways({{7, 1}}, {{7, std::uint64_t{1} << 32}}, Order::before);
-  expect_both_ways({{7, 1}, {9, huge}}, {{7, huge}, {9, 1}}, Order::concurrent);
+    expect_symmetric({{7, 1}}, {{7, (std::uint64_t{1} << bits) + 5}}, Order::before);
+  expect_symmetric({{7, 1}}, {{7, std::uint64_t{1} << 32}}, Order::before);
+  expect_symmetric({{7, 1}, {9, max_count}}, {{7, max_count}, {9, 1}}, Order::concurrent);
 }
 
 GRADED_TEST(Vector, AMissingEntryIsZero, 1,
             "a process without an entry counts as 0, on either side (2a.4)") {
   log_step("entries that only one side has");
-  expect_both_ways({{1, 1}, {2, 1}}, {{2, 1}, {3, 1}, {4, 1}}, Order::concurrent);
-  expect_both_ways({}, {}, Order::equal);
-  expect_both_ways({}, {{4, 1}}, Order::before);
-  expect_both_ways({{1, 1}}, {{2, 1}}, Order::concurrent);
-  expect_both_ways({{2, 1}}, {{1, 1}, {2, 1}}, Order::before);
-  expect_both_ways({{2, 1}}, {{2, 1}, {3, 1}}, Order::before);
-  expect_both_ways({{2, 2}}, {{2, 1}, {3, 1}}, Order::concurrent);
-  expect_both_ways({{1, 5}, {9, 1}}, {{1, 6}}, Order::concurrent);
-  expect_both_ways({{4'000'000'000, 1}}, {{3, 1}, {4'000'000'000, 1}}, Order::before);
+  expect_symmetric({{1, 1}, {2, 1}}, {{2, 1}, {3, 1}, {4, 1}}, Order::concurrent);
+  expect_symmetric({}, {}, Order::equal);
+  expect_symmetric({}, {{4, 1}}, Order::before);
+  expect_symmetric({{1, 1}}, {{2, 1}}, Order::concurrent);
+  expect_symmetric({{2, 1}}, {{1, 1}, {2, 1}}, Order::before);
+  expect_symmetric({{2, 1}}, {{2, 1}, {3, 1}}, Order::before);
+  expect_symmetric({{2, 2}}, {{2, 1}, {3, 1}}, Order::concurrent);
+  expect_symmetric({{1, 5}, {9, 1}}, {{1, 6}}, Order::concurrent);
+  expect_symmetric({{4'000'000'000, 1}}, {{3, 1}, {4'000'000'000, 1}}, Order::before);
   log_step("entries of 0");
-  expect_both_ways({}, {{1, 0}}, Order::equal);
-  expect_both_ways({{1, 0}, {2, 3}}, {{2, 3}, {8, 0}}, Order::equal);
-  expect_both_ways({{1, 0}}, {{2, 1}}, Order::before);
-  expect_both_ways({{1, 0}, {2, 1}}, {{1, 1}, {2, 0}}, Order::concurrent);
-  expect_both_ways({{2, 1}, {3, 0}}, {{2, 2}}, Order::before);
+  expect_symmetric({}, {{1, 0}}, Order::equal);
+  expect_symmetric({{1, 0}, {2, 3}}, {{2, 3}, {8, 0}}, Order::equal);
+  expect_symmetric({{1, 0}}, {{2, 1}}, Order::before);
+  expect_symmetric({{1, 0}, {2, 1}}, {{1, 1}, {2, 0}}, Order::concurrent);
+  expect_symmetric({{2, 1}, {3, 0}}, {{2, 2}}, Order::before);
 }
 
 /// An entry of 0 may be missing.
@@ -140,16 +140,16 @@ class VectorProcess {
  public:
   explicit VectorProcess(NodeId id) : id_(id), clock_(make_vector_clock(id)) {}
 
-  VectorStamp tick() { return after("takes a step", clock_->tick()); }
+  VectorStamp tick() { return check_stamp("takes a step", clock_->tick()); }
 
   VectorStamp receive(const VectorStamp& message) {
-    const VectorStamp stamp = after("receives " + text(message), clock_->receive(message));
+    const VectorStamp stamp = check_stamp("receives " + text(message), clock_->receive(message));
     expect_order(message, stamp, Order::before);
     return stamp;
   }
 
  private:
-  VectorStamp after(const std::string& what, VectorStamp stamp) {
+  VectorStamp check_stamp(const std::string& what, VectorStamp stamp) {
     log_step(fmt::format("process {} {}: {}", id_.value, what, text(stamp)));
     if (last_) expect_order(*last_, stamp, Order::before);
     last_ = stamp;
@@ -207,15 +207,15 @@ GRADED_TEST(
   b.receive({{{7, (std::uint64_t{1} << 40) + 5}}});
 }
 
-Stamped check_vector(const Execution& execution) {
+CheckResult check_vector(const Execution& execution) {
   const auto stamps =
       stamps_of<VectorStamp>(execution, make_vector_clock,
                              [](AnyVectorClock& clock, const Event&, const VectorStamp* message) {
                                return message == nullptr ? clock.tick() : clock.receive(*message);
                              });
-  Stamped stamped;
-  for (const VectorStamp& stamp : stamps) stamped.stamps.push_back(text(stamp));
-  const auto pasts = pasts_of(execution);
+  CheckResult result;
+  for (const VectorStamp& stamp : stamps) result.stamps.push_back(text(stamp));
+  const auto pasts = causal_pasts(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
       Order expected = i == j ? Order::equal : Order::concurrent;
@@ -223,12 +223,12 @@ Stamped check_vector(const Execution& execution) {
       if (pasts[i].contains(j)) expected = Order::after;
       const Order got = compare_vectors(stamps[i], stamps[j]);
       if (got == expected) continue;
-      stamped.violation = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
-                                      text(execution[i]), text(expected), text(execution[j]),
-                                      text(stamps[i]), text(got), text(stamps[j]));
+      result.violation = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
+                                     text(execution[i]), text(expected), text(execution[j]),
+                                     text(stamps[i]), text(got), text(stamps[j]));
     }
   }
-  return stamped;
+  return result;
 }
 
 GRADED_TEST(Vector, StrongClockCondition, 2,
@@ -238,4 +238,4 @@ GRADED_TEST(Vector, StrongClockCondition, 2,
 }
 
 }  // namespace
-}  // namespace octet::clocks::trial
+}  // namespace octet::clocks::grader

@@ -10,13 +10,13 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::election::trial {
+namespace octet::election::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// In the order of the ring.
-const std::vector<NodeId> pool = {12, 3, 40, 7, 88, 21, 5, 4'000'000'000, 64, 1, 65'539, 30};
+const std::vector<NodeId> member_ids = {12, 3, 40, 7, 88, 21, 5, 4'000'000'000, 64, 1, 65'539, 30};
 
 Description name_of(const std::optional<NodeId>& leader) {
   return leader ? describe("process {}", *leader) : "no leader";
@@ -24,10 +24,12 @@ Description name_of(const std::optional<NodeId>& leader) {
 
 }  // namespace
 
-ElectionCluster::ElectionCluster(sim::World& world, Make make, std::size_t size, Duration max_delay)
+ElectionCluster::ElectionCluster(sim::World& world, NodeFactory make, std::size_t size,
+                                 Duration max_delay)
     : world_(world),
-      config_{.members = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)},
-              .max_delay = max_delay},
+      config_{
+          .members = {member_ids.begin(), member_ids.begin() + static_cast<std::ptrdiff_t>(size)},
+          .max_delay = max_delay},
       ranks_(config_.members) {
   std::ranges::sort(ranks_);
   world.drop([count = messages_](const sim::Envelope&) {
@@ -54,11 +56,11 @@ void ElectionCluster::on_output(NodeId id, const Elected& elected) {
                 describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
                          id, elected.leader));
   }
-  if (only_ && elected.leader != *only_) {
+  if (required_leader_ && elected.leader != *required_leader_) {
     world_.fail("only the highest process leads",
                 describe("process {} must follow process {}, the highest that is up all the time, "
                          "but follows process {} (2f.2)",
-                         id, *only_, elected.leader));
+                         id, *required_leader_, elected.leader));
   }
   if (std::ranges::count(ranks_, elected.leader) == 0) {
     world_.fail("the leader is a member",
@@ -68,7 +70,7 @@ void ElectionCluster::on_output(NodeId id, const Elected& elected) {
 }
 
 /// The processes that follow on the ring, up to the first one that is up.
-std::vector<NodeId> ElectionCluster::ahead_of(NodeId id) const {
+std::vector<NodeId> ElectionCluster::successors_of(NodeId id) const {
   const std::vector<NodeId>& ring = config_.members;
   auto next = std::ranges::find(ring, id);
   std::vector<NodeId> ahead;
@@ -82,7 +84,7 @@ std::vector<NodeId> ElectionCluster::ahead_of(NodeId id) const {
 void ElectionCluster::expect_messages_along_the_ring() {
   std::set<std::pair<NodeId, NodeId>> sent;
   world_.drop([this, sent](const sim::Envelope& message) mutable {
-    const std::vector<NodeId> ahead = ahead_of(message.from);
+    const std::vector<NodeId> ahead = successors_of(message.from);
     const bool is_answer = sent.contains({message.to, message.from});
     if (!is_answer && message.from != message.to && std::ranges::count(ahead, message.to) == 0) {
       world_.fail("messages follow the ring",
@@ -123,7 +125,8 @@ void ElectionCluster::expect_agreement(const std::string& what) {
         "all processes follow the highest that is up",
         describe("process {} must follow process {}, the highest that is up, {} after {}, but "
                  "follows {} (2f.1, 2f.5)",
-                 id, highest_up(), codec::duration_text(bound()), what, name_of(leader(id))));
+                 id, highest_up(), codec::duration_text(election_timeout()), what,
+                 name_of(leader(id))));
   }
 }
 
@@ -134,8 +137,8 @@ void ElectionCluster::expect_one_leader() {
     world_.fail("all processes follow the same leader",
                 describe("all processes must follow one leader {} after the last crash, but "
                          "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
-                         codec::duration_text(bound()), first, name_of(leader(first)), id,
-                         name_of(leader(id))));
+                         codec::duration_text(election_timeout()), first, name_of(leader(first)),
+                         id, name_of(leader(id))));
   }
 }
 
@@ -146,7 +149,7 @@ void ElectionCluster::expect_silence() {
   world_.fail(
       "messages stop",
       fmt::format("there must be no messages after an election, but there are {} in {} (2f.6)",
-                  messages() - before, codec::duration_text(bound())));
+                  messages() - before, codec::duration_text(election_timeout())));
 }
 
 std::vector<sim::NetworkOptions> latencies() {
@@ -155,4 +158,4 @@ std::vector<sim::NetworkOptions> latencies() {
           {.min_latency = 9'900us, .max_latency = 9'900us}};
 }
 
-}  // namespace octet::election::trial
+}  // namespace octet::election::grader

@@ -10,18 +10,19 @@
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/election.h"
 
-namespace octet::election::trial {
+namespace octet::election::grader {
 
-using Make = std::unique_ptr<AnyNode> (*)(const Config&);
+using NodeFactory = std::unique_ptr<AnyNode> (*)(const Config&);
 
 /// The processes of one election, and the leaders that their applications know. The ids have gaps
 /// and are not sorted along the ring.
 class ElectionCluster {
  public:
-  static constexpr Duration usual_delay = std::chrono::milliseconds(10);
+  static constexpr Duration default_delay = std::chrono::milliseconds(10);
 
   /// Adds `size` processes and lets them hold their first election.
-  ElectionCluster(sim::World& world, Make make, std::size_t size, Duration max_delay = usual_delay);
+  ElectionCluster(sim::World& world, NodeFactory make, std::size_t size,
+                  Duration max_delay = default_delay);
 
   /// By rank: 0 is the lowest id.
   NodeId id(std::size_t rank) const { return ranks_.at(rank); }
@@ -36,11 +37,11 @@ class ElectionCluster {
   std::vector<NodeId> up() const;
 
   /// Runs for the time limit of an election.
-  void run_for_an_election() { world_.run_for(bound()); }
+  void run_for_an_election() { world_.run_for(election_timeout()); }
 
   /// From now on no process crashes, so none may report another leader, not even for a moment.
   /// Without a leader, this check ends.
-  void expect_nobody_but(std::optional<NodeId> leader) { only_ = leader; }
+  void expect_only_leader(std::optional<NodeId> leader) { required_leader_ = leader; }
 
   /// From now on, a process may send only to the next one on the ring that is up, to those that it
   /// skips, and to those that have sent to it. No process crashes or restarts from now on.
@@ -58,21 +59,21 @@ class ElectionCluster {
   std::uint64_t messages() const { return *messages_; }
 
   Duration max_delay() const { return config_.max_delay; }
-  Duration bound() const { return 40 * static_cast<std::int64_t>(size()) * max_delay(); }
+  Duration election_timeout() const { return 40 * static_cast<std::int64_t>(size()) * max_delay(); }
 
  private:
   void on_output(NodeId id, const Elected& elected);
-  std::vector<NodeId> ahead_of(NodeId id) const;
+  std::vector<NodeId> successors_of(NodeId id) const;
 
   sim::World& world_;
   Config config_;
   std::vector<NodeId> ranks_;
   std::map<NodeId, NodeId> leaders_;
-  std::optional<NodeId> only_;
+  std::optional<NodeId> required_leader_;
   std::shared_ptr<std::uint64_t> messages_ = std::make_shared<std::uint64_t>(0);
 };
 
 /// Latencies below the usual delay: mixed, all short, all long.
 std::vector<sim::NetworkOptions> latencies();
 
-}  // namespace octet::election::trial
+}  // namespace octet::election::grader

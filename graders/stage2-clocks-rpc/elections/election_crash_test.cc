@@ -9,7 +9,7 @@
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::election::trial {
+namespace octet::election::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -23,7 +23,7 @@ struct CrashAt {
   std::size_t victim;
   std::uint64_t events;  // after this many events, in its next handler
   std::size_t effects;
-  bool comes_back;
+  bool restarts;
 };
 
 std::vector<CrashAt> all_crashes() {
@@ -41,24 +41,24 @@ std::vector<CrashAt> all_crashes() {
 }
 
 /// The initiator must have a new leader, if it is still up.
-void expect_an_answer(World& world, const ElectionCluster& cluster, NodeId initiator,
-                      NodeId old_leader) {
+void expect_new_leader(World& world, const ElectionCluster& cluster, NodeId initiator,
+                       NodeId old_leader) {
   if (!world.is_up(initiator) || cluster.leader(initiator) != old_leader) return;
   world.fail("an election ends in time",
              describe("process {} must have a new leader {} after its Elect, but it still follows "
                       "process {}, which was down all the time (2f.5)",
-                      initiator, codec::duration_text(cluster.bound()), old_leader));
+                      initiator, codec::duration_text(cluster.election_timeout()), old_leader));
 }
 
 /// One application notices that its leader is down, and asks for an election.
-void notice(World& world, ElectionCluster& cluster) {
+void detect_leader_failure(World& world, ElectionCluster& cluster) {
   for (const NodeId id : cluster.up()) {
     const auto leader = cluster.leader(id);
     if (!leader || !world.is_up(*leader)) return cluster.elect(id);
   }
 }
 
-void play_crash(World& world, Make make, const CrashAt& at) {
+void play_crash(World& world, NodeFactory make, const CrashAt& at) {
   ElectionCluster cluster(world, make, 4);
   const NodeId old_leader = cluster.highest_up();
   const NodeId victim = cluster.id(at.victim);
@@ -67,20 +67,20 @@ void play_crash(World& world, Make make, const CrashAt& at) {
   if (at.events == 0) world.crash_after_effects(victim, at.effects);
   cluster.elect(initiator);
   const std::uint64_t begin = world.events();
-  world.run_until([&] { return world.events() >= begin + at.events; }, cluster.bound());
+  world.run_until([&] { return world.events() >= begin + at.events; }, cluster.election_timeout());
   if (at.events > 0) world.crash_after_effects(victim, at.effects);
-  if (at.comes_back) {
-    world.run_until([&] { return !world.is_up(victim); }, cluster.bound());
+  if (at.restarts) {
+    world.run_until([&] { return !world.is_up(victim); }, cluster.election_timeout());
     world.crash(victim);  // it had no further handler to crash in
     world.run_for(15ms);
     cluster.restart(victim);
   }
   cluster.run_for_an_election();
-  if (at.comes_back) return cluster.expect_agreement("the restart");
-  expect_an_answer(world, cluster, initiator, old_leader);
+  if (at.restarts) return cluster.expect_agreement("the restart");
+  expect_new_leader(world, cluster, initiator, old_leader);
   cluster.expect_one_leader();
   world.crash(victim);
-  notice(world, cluster);
+  detect_leader_failure(world, cluster);
   cluster.run_for_an_election();
   cluster.expect_agreement("the Elect that followed the last crash");
   cluster.expect_silence();
@@ -94,29 +94,29 @@ void crash_some(World& world, const ElectionCluster& cluster, Random& random, st
 }
 
 /// Any processes are down. More crash during one election, and all restart after the next one.
-void play_crashes(World& world, Make make, Duration max_delay) {
+void play_crashes(World& world, NodeFactory make, Duration max_delay) {
   Random random(world.seed(), "crashes");
   ElectionCluster cluster(world, make, 3 + random.below(10), max_delay);
-  const auto anybody = [&] { return cluster.up()[random.below(cluster.up().size())]; };
+  const auto random_live_node = [&] { return cluster.up()[random.below(cluster.up().size())]; };
   for (int round = 0; round < 3; ++round) {
     const NodeId old_leader = cluster.highest_up();
     world.crash(old_leader);
     crash_some(world, cluster, random, 2 + random.below(8));
-    const NodeId initiator = random.below(2) == 0 ? anybody() : cluster.highest_up();
+    const NodeId initiator = random.below(2) == 0 ? random_live_node() : cluster.highest_up();
     cluster.elect(initiator);
     const std::uint64_t at = world.events() + random.below(6 * cluster.size());
-    world.run_until([&] { return world.events() >= at; }, cluster.bound());
+    world.run_until([&] { return world.events() >= at; }, cluster.election_timeout());
     if (random.below(2) == 0 && cluster.up().size() > 1) world.crash(cluster.highest_up());
     crash_some(world, cluster, random, 4);
     cluster.run_for_an_election();
-    expect_an_answer(world, cluster, initiator, old_leader);
+    expect_new_leader(world, cluster, initiator, old_leader);
     cluster.expect_one_leader();
     cluster.expect_silence();
-    cluster.expect_nobody_but(cluster.highest_up());
-    cluster.elect(anybody());
+    cluster.expect_only_leader(cluster.highest_up());
+    cluster.elect(random_live_node());
     cluster.run_for_an_election();
     cluster.expect_agreement("the Elect that followed the last crash");
-    cluster.expect_nobody_but(std::nullopt);
+    cluster.expect_only_leader(std::nullopt);
     for (const NodeId id : world.ids()) {
       if (!world.is_up(id)) cluster.restart(id);
     }
@@ -127,7 +127,7 @@ void play_crashes(World& world, Make make, Duration max_delay) {
 
 /// A process crashes before or after any of its effects: the initiator, the winner, or one between
 /// them. It stays down or restarts.
-void try_a_crash_at_any_step(Make make) {
+void try_a_crash_at_any_step(NodeFactory make) {
   simulate_each({.network = latencies()[0]}, all_crashes(),
                 [&](World& world, const CrashAt& at) { play_crash(world, make, at); });
   for (const Duration delay : {Duration(1'900us), Duration(3s)}) {
@@ -147,7 +147,7 @@ GRADED_TEST(Ring, ACrashAtAnyStep, 1,
   try_a_crash_at_any_step(make_ring);
 }
 
-void play_recovery(World& world, Make make, Duration after) {
+void play_recovery(World& world, NodeFactory make, Duration after) {
   ElectionCluster cluster(world, make, 5);
   const NodeId highest = cluster.highest_up();
   world.crash(highest);
@@ -160,7 +160,7 @@ void play_recovery(World& world, Make make, Duration after) {
 
 /// A pause breaks the timing assumption, so another process leads meanwhile. The next election must
 /// correct that.
-void play_pause(World& world, Make make, Duration after, std::size_t initiator) {
+void play_pause(World& world, NodeFactory make, Duration after, std::size_t initiator) {
   ElectionCluster cluster(world, make, 4);
   const NodeId highest = cluster.highest_up();
   cluster.elect(cluster.id(initiator));
@@ -174,14 +174,14 @@ void play_pause(World& world, Make make, Duration after, std::size_t initiator) 
   cluster.expect_agreement("the Elect after a pause of the highest");
 }
 
-struct Overtaking {
+struct SlowLink {
   std::size_t slow_from;
   std::size_t slow_to;
   Duration after;
 };
 
-std::vector<Overtaking> all_overtakings() {
-  std::vector<Overtaking> all;
+std::vector<SlowLink> all_slow_links() {
+  std::vector<SlowLink> all;
   for (const std::size_t from : {0U, 1U, 2U}) {
     for (const std::size_t to : {0U, 1U, 2U}) {
       if (from == to) continue;
@@ -192,7 +192,7 @@ std::vector<Overtaking> all_overtakings() {
 }
 
 /// One link is slow, so that old messages arrive after newer ones from other processes.
-void play_overtaking(World& world, Make make, const Overtaking& at) {
+void play_slow_link(World& world, NodeFactory make, const SlowLink& at) {
   ElectionCluster cluster(world, make, 3);
   const NodeId highest = cluster.highest_up();
   world.delay(
@@ -208,14 +208,14 @@ void play_overtaking(World& world, Make make, const Overtaking& at) {
   cluster.expect_agreement("the restart of the highest, over a slow link");
 }
 
-std::vector<Duration> moments() {
-  std::vector<Duration> moments;
-  for (Duration at = 0ms; at < 120ms; at += 3ms) moments.push_back(at);
-  moments.push_back(5s);
-  return moments;
+std::vector<Duration> fault_times() {
+  std::vector<Duration> fault_times;
+  for (Duration at = 0ms; at < 120ms; at += 3ms) fault_times.push_back(at);
+  fault_times.push_back(5s);
+  return fault_times;
 }
 
-void play_random_faults(World& world, Make make) {
+void play_random_faults(World& world, NodeFactory make) {
   ElectionCluster cluster(world, make, 5);
   for (int i = 0; i < 20; ++i) {
     const NodeId id = cluster.id(static_cast<std::size_t>(i) % cluster.size());
@@ -229,25 +229,25 @@ void play_random_faults(World& world, Make make) {
 
 /// The highest process restarts during or after an election; or it was only paused; or many
 /// processes crash and restart.
-void try_recoveries(Make make) {
+void try_recoveries(NodeFactory make) {
   const sim::WorldOptions options{.network = latencies()[0], .max_events = 100'000};
-  simulate_each(options, moments(),
+  simulate_each(options, fault_times(),
                 [&](World& world, Duration at) { play_recovery(world, make, at); });
   // Messages are quick, so a new leader is known while a process still waits for one that is down.
-  simulate_each({.network = latencies()[1]}, moments(),
+  simulate_each({.network = latencies()[1]}, fault_times(),
                 [&](World& world, Duration at) { play_recovery(world, make, at); });
   for (const std::size_t initiator : {0U, 2U}) {
-    simulate_each(options, moments(),
+    simulate_each(options, fault_times(),
                   [&](World& world, Duration at) { play_pause(world, make, at, initiator); });
   }
-  simulate_each({.network = latencies()[1]}, all_overtakings(),
-                [&](World& world, const Overtaking& at) { play_overtaking(world, make, at); });
+  simulate_each({.network = latencies()[1]}, all_slow_links(),
+                [&](World& world, const SlowLink& at) { play_slow_link(world, make, at); });
   const sim::RandomFaults schedule{.nodes = {3, 7, 12, 40, 88},
                                    .begin = 5s,
                                    .end = 8s,
                                    .longest = 500ms,
                                    .crashes = 8,
-                                   .torn_handlers = 8};
+                                   .handler_crashes = 8};
   simulate({.options = options, .faults = schedule, .runs = 30},
            [&](World& world) { play_random_faults(world, make); });
 }
@@ -263,4 +263,4 @@ GRADED_TEST(Ring, RecoveredProcessTakesOver, 1,
 }
 
 }  // namespace
-}  // namespace octet::election::trial
+}  // namespace octet::election::grader

@@ -4,7 +4,6 @@
 // lets them crash at any step. The processes are in election_cluster.h.
 
 #include <algorithm>
-#include <string>
 #include <vector>
 
 #include "graders/harness/graded_test.h"
@@ -14,7 +13,7 @@
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::election::trial {
+namespace octet::election::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -47,34 +46,36 @@ std::vector<Initiators> all_initiators() {
   return all;
 }
 
-void hold(World& world, ElectionCluster& cluster, const Initiators& by) {
-  for (std::size_t i = 0; i < by.down; ++i) world.crash(cluster.highest_up());
-  cluster.expect_nobody_but(cluster.highest_up());
-  for (const std::size_t rank : by.ranks) cluster.elect(cluster.id(rank));
-  if (by.again) world.run_for(5 * cluster.max_delay() / 2);
-  for (const std::size_t rank : by.ranks) {
-    if (by.again) cluster.elect(cluster.id(rank));
+void run_election(World& world, ElectionCluster& cluster, const Initiators& initiators) {
+  for (std::size_t i = 0; i < initiators.down; ++i) world.crash(cluster.highest_up());
+  cluster.expect_only_leader(cluster.highest_up());
+  for (const std::size_t rank : initiators.ranks) cluster.elect(cluster.id(rank));
+  if (initiators.again) world.run_for(5 * cluster.max_delay() / 2);
+  for (const std::size_t rank : initiators.ranks) {
+    if (initiators.again) cluster.elect(cluster.id(rank));
   }
   cluster.run_for_an_election();
 }
 
 /// Any process may start the election, several may at once, and the highest ones may be down.
-void try_every_initiator(Make make) {
+void try_every_initiator(NodeFactory make) {
   for (const sim::NetworkOptions& network : latencies()) {
-    simulate_each({.network = network}, all_initiators(), [&](World& world, const Initiators& by) {
-      ElectionCluster cluster(world, make, by.size);
-      hold(world, cluster, by);
-      cluster.expect_agreement("the Elect");
-    });
+    simulate_each({.network = network}, all_initiators(),
+                  [&](World& world, const Initiators& initiators) {
+                    ElectionCluster cluster(world, make, initiators.size);
+                    run_election(world, cluster, initiators);
+                    cluster.expect_agreement("the Elect");
+                  });
   }
   // All timers have to follow max_delay.
   const sim::NetworkOptions slow{.min_latency = 990ms, .max_latency = 990ms};
-  simulate_each({.network = slow}, all_initiators(), [&](World& world, const Initiators& by) {
-    log_step("max_delay is 1 s");
-    ElectionCluster cluster(world, make, by.size, 1s);
-    hold(world, cluster, by);
-    cluster.expect_agreement("the Elect, with a max_delay of 1 s");
-  });
+  simulate_each({.network = slow}, all_initiators(),
+                [&](World& world, const Initiators& initiators) {
+                  log_step("max_delay is 1 s");
+                  ElectionCluster cluster(world, make, initiators.size, 1s);
+                  run_election(world, cluster, initiators);
+                  cluster.expect_agreement("the Elect, with a max_delay of 1 s");
+                });
 }
 
 GRADED_TEST(
@@ -89,14 +90,15 @@ GRADED_TEST(
   try_every_initiator(make_ring);
 }
 
-/// An election sends at most `most_messages(members)` messages, and then none.
-void try_message_count(Make make, std::uint64_t (*most_messages)(std::uint64_t members)) {
-  const auto play = [&](World& world, const Initiators& by) {
-    ElectionCluster cluster(world, make, by.size);
+/// An election sends at most `max_messages(members)` messages, and then none.
+void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint64_t members)) {
+  const auto play = [&](World& world, const Initiators& initiators) {
+    ElectionCluster cluster(world, make, initiators.size);
     const std::uint64_t before = cluster.messages();
-    hold(world, cluster, by);
-    EXPECT_LE(cluster.messages() - before, most_messages(by.size) * (by.again ? 2 : 1))
-        << "messages for one election (or two, after a second Elect) of " << by.size
+    run_election(world, cluster, initiators);
+    EXPECT_LE(cluster.messages() - before,
+              max_messages(initiators.size) * (initiators.again ? 2 : 1))
+        << "messages for one election (or two, after a second Elect) of " << initiators.size
         << " processes (2f.6)";
     cluster.expect_agreement("the Elect");
     cluster.expect_silence();
@@ -105,12 +107,12 @@ void try_message_count(Make make, std::uint64_t (*most_messages)(std::uint64_t m
 }
 
 /// Each process sends to the next one on the ring that is up.
-void try_ring_routing(Make make) {
-  const auto play = [&](World& world, const Initiators& by) {
-    ElectionCluster cluster(world, make, by.size);
-    for (std::size_t i = 0; i < by.down; ++i) world.crash(cluster.highest_up());
+void try_ring_routing(NodeFactory make) {
+  const auto play = [&](World& world, const Initiators& initiators) {
+    ElectionCluster cluster(world, make, initiators.size);
+    for (std::size_t i = 0; i < initiators.down; ++i) world.crash(cluster.highest_up());
     cluster.expect_messages_along_the_ring();
-    for (const std::size_t rank : by.ranks) cluster.elect(cluster.id(rank));
+    for (const std::size_t rank : initiators.ranks) cluster.elect(cluster.id(rank));
     cluster.run_for_an_election();
   };
   simulate_each({.network = latencies()[0]}, all_initiators(), play);
@@ -146,7 +148,7 @@ Description check_leader(const Snapshot& at) {
 
 /// Some designs need more messages than others, so the model checker may end before all follow a
 /// leader.
-void expect_leaders(Make make, const Config& config) {
+void expect_leaders(NodeFactory make, const Config& config) {
   grading::simulate({.options = {.network = latencies()[0]}}, [&](World& world) {
     for (const NodeId id : model_members) world.add(id, [&] { return make(config); });
     world.run_for(40 * 3 * config.max_delay);
@@ -158,8 +160,8 @@ void expect_leaders(Make make, const Config& config) {
 }
 
 /// Model checking: three processes, a crash at any step, every order of messages and timers.
-void check_model(Make make) {
-  const Config config{.members = model_members, .max_delay = ElectionCluster::usual_delay};
+void check_model(NodeFactory make) {
+  const Config config{.members = model_members, .max_delay = ElectionCluster::default_delay};
   expect_leaders(make, config);
   model_checker::Model model{.nodes = model_members,
                              .make = [&](NodeId) { return make(config); },
@@ -183,4 +185,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::election::trial
+}  // namespace octet::election::grader

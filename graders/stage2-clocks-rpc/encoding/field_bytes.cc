@@ -9,12 +9,13 @@ namespace octet::grading {
 using fields::Kind;
 
 std::string hex(std::string_view bytes) {
-  constexpr std::size_t most = 40;
+  constexpr std::size_t max_shown_bytes = 40;
   std::string text;
-  for (const char byte : bytes.substr(0, most)) {
+  for (const char byte : bytes.substr(0, max_shown_bytes)) {
     text += fmt::format("{}{:02X}", text.empty() ? "" : " ", static_cast<unsigned char>(byte));
   }
-  return bytes.size() <= most ? text : fmt::format("{} ... ({} bytes)", text, bytes.size());
+  return bytes.size() <= max_shown_bytes ? text
+                                         : fmt::format("{} ... ({} bytes)", text, bytes.size());
 }
 
 std::string from_hex(std::string_view text) {
@@ -40,8 +41,8 @@ std::string text(const Fields& fields) {
   return "[" + shown + "]";
 }
 
-const std::vector<Piece>& all_pieces() {
-  static const std::vector<Piece> pieces = {
+const std::vector<EncodedField>& sample_fields() {
+  static const std::vector<EncodedField> samples = {
       {{1, Kind::number, {0}}, from_hex("04 00")},
       {{2, Kind::bytes, {}, {"hi"}}, from_hex("09 02 68 69")},
       {{3, Kind::numbers, {1, 300}}, from_hex("0E 02 01 AC 02")},
@@ -54,24 +55,24 @@ const std::vector<Piece>& all_pieces() {
       {{31, Kind::number, {1}}, from_hex("7C 01")},
       {{32, Kind::number, {2}}, from_hex("80 01 02")},
       {{fields::max_tag, Kind::number, {9}}, from_hex("FC FF FF FF 0F 09")}};
-  return pieces;
+  return samples;
 }
 
-std::vector<Piece> some_pieces(Random& random) {
-  std::vector<Piece> some = all_pieces();
-  std::erase_if(some, [&](const Piece&) { return random.below(2) == 0; });
+std::vector<EncodedField> random_samples(Random& random) {
+  std::vector<EncodedField> some = sample_fields();
+  std::erase_if(some, [&](const EncodedField&) { return random.below(2) == 0; });
   return some;
 }
 
-Fields fields_of(const std::vector<Piece>& pieces) {
+Fields fields_of(const std::vector<EncodedField>& samples) {
   Fields fields;
-  for (const Piece& piece : pieces) fields.push_back(piece.field);
+  for (const EncodedField& sample : samples) fields.push_back(sample.field);
   return fields;
 }
 
-std::string bytes_of(const std::vector<Piece>& pieces) {
+std::string bytes_of(const std::vector<EncodedField>& samples) {
   std::string bytes;
-  for (const Piece& piece : pieces) bytes += piece.bytes;
+  for (const EncodedField& sample : samples) bytes += sample.bytes;
   return bytes;
 }
 

@@ -30,15 +30,15 @@ std::string text(const Field& field);
 std::string text(const Fields& fields);
 
 /// A field with its bytes. A message is some of them with rising tags, and "00".
-struct Piece {
+struct EncodedField {
   Field field;
   std::string bytes;
 };
 /// All kinds, in the order of their tags. None has tag 8.
-const std::vector<Piece>& all_pieces();
-std::vector<Piece> some_pieces(Random& random);
+const std::vector<EncodedField>& sample_fields();
+std::vector<EncodedField> random_samples(Random& random);
 
-Fields fields_of(const std::vector<Piece>& pieces);
-std::string bytes_of(const std::vector<Piece>& pieces);  // without the end
+Fields fields_of(const std::vector<EncodedField>& samples);
+std::string bytes_of(const std::vector<EncodedField>& samples);  // without the end
 
 }  // namespace octet::grading

@@ -38,7 +38,7 @@ std::vector<Reader> Reader::messages(fields::Tag tag) {
   return readers;
 }
 
-std::string written(const Fields& fields) {
+std::string write_fields(const Fields& fields) {
   Writer writer;
   for (const Field& field : fields) {
     if (field.kind == Kind::number) writer.number(field.tag, field.numbers[0]);
@@ -49,10 +49,10 @@ std::string written(const Fields& fields) {
   return writer.finish();
 }
 
-Found found(std::string_view bytes, const Fields& wanted) {
-  const std::vector<char> exactly(bytes.begin(), bytes.end());
-  Reader reader(std::string_view(exactly.data(), exactly.size()));
-  Found result;
+ReadResult read_fields(std::string_view bytes, const Fields& wanted) {
+  const std::vector<char> exact_buffer(bytes.begin(), bytes.end());
+  Reader reader(std::string_view(exact_buffer.data(), exact_buffer.size()));
+  ReadResult result;
   for (const Field& field : wanted) read(reader, field.tag, field.kind, result.fields);
   result.well_formed = reader.finish();
   return result;
@@ -61,7 +61,7 @@ Found found(std::string_view bytes, const Fields& wanted) {
 void expect_malformed_inside(std::string_view bytes, std::string_view why) {
   const std::vector<std::string> inner = {std::string(bytes)};
   const std::string outer =
-      written({{1, fields::Kind::bytes, {}, inner}, {2, fields::Kind::blocks, {}, inner}});
+      write_fields({{1, fields::Kind::bytes, {}, inner}, {2, fields::Kind::blocks, {}, inner}});
   Reader reader(outer);
   std::optional<Reader> alone = reader.message(1);
   std::vector<Reader> listed = reader.messages(2);
@@ -78,10 +78,10 @@ void expect_malformed_inside(std::string_view bytes, std::string_view why) {
 
 void expect_malformed(std::string_view bytes, std::string_view why, const Fields& before,
                       const Fields& next) {
-  std::vector<Fields> questions = {{}, before};
-  for (const Field& field : next) questions.emplace_back(before).push_back(field);
-  for (const Fields& wanted : questions) {
-    const Found got = found(bytes, wanted);
+  std::vector<Fields> read_sets = {{}, before};
+  for (const Field& field : next) read_sets.emplace_back(before).push_back(field);
+  for (const Fields& wanted : read_sets) {
+    const ReadResult got = read_fields(bytes, wanted);
     if (got.well_formed) {
       fail(fmt::format("{} is malformed, {}, but finish() returns true after reading {}",
                        hex(bytes), why, text(wanted)));

@@ -51,15 +51,15 @@ class Reader {
 };
 
 /// Returns the bytes that the solution writes for these fields.
-std::string written(const Fields& fields);
+std::string write_fields(const Fields& fields);
 
 /// The fields of `wanted` that the solution reads from the bytes, and whether it finds the message
 /// well-formed. The memory of the bytes has exactly their size.
-struct Found {
+struct ReadResult {
   Fields fields;
   bool well_formed = false;
 };
-Found found(std::string_view bytes, const Fields& wanted);
+ReadResult read_fields(std::string_view bytes, const Fields& wanted);
 
 /// Puts these bytes into fields of a message. Only their own readers may find them malformed.
 void expect_malformed_inside(std::string_view bytes, std::string_view why);

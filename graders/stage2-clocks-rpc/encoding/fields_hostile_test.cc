@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 
-#include <cstdint>
 #include <new>
 #include <string>
 #include <utility>
@@ -59,10 +58,10 @@ constexpr Malformed malformed[] = {
 /// Puts each of them among some fields that are right.
 void expect_malformed_anywhere(Random& random) {
   for (const auto& [bytes, why] : malformed) {
-    std::vector<Piece> before = some_pieces(random);
-    const auto place =
-        std::ranges::find_if(before, [](const Piece& piece) { return piece.field.tag > 8; });
-    const std::vector<Piece> rest(place, before.end());
+    std::vector<EncodedField> before = random_samples(random);
+    const auto place = std::ranges::find_if(
+        before, [](const EncodedField& sample) { return sample.field.tag > 8; });
+    const std::vector<EncodedField> rest(place, before.end());
     before.erase(place, before.end());
     expect_malformed(bytes_of(before) + from_hex(bytes) + bytes_of(rest) + '\0', why,
                      fields_of(before),
@@ -93,8 +92,8 @@ GRADED_TEST(Fields, OnlyCanonicalEncodings, 1,
   for (const char* end : {"01", "02", "03", "80 00"})
     expect_malformed(from_hex(end), "since its end is not the byte 00");
   log_step("a tag is not above the one before");
-  for (const Piece& first : all_pieces()) {
-    for (const Piece& second : all_pieces()) {
+  for (const EncodedField& first : sample_fields()) {
+    for (const EncodedField& second : sample_fields()) {
       if (second.field.tag > first.field.tag) break;
       expect_malformed(first.bytes + second.bytes + '\0', "since its tags do not increase",
                        {first.field});
@@ -103,10 +102,10 @@ GRADED_TEST(Fields, OnlyCanonicalEncodings, 1,
   expect_malformed(from_hex("04 01 05 00 00"), "since a tag occurs twice",
                    {{1, Kind::number, {1}}});
   log_step("a field has another kind than the caller asks for");
-  for (const auto& [field, bytes] : all_pieces()) {
+  for (const auto& [field, bytes] : sample_fields()) {
     for (const Kind kind : {Kind::number, Kind::bytes, Kind::numbers, Kind::blocks}) {
       if (kind == field.kind) continue;
-      const Found got = found(bytes + '\0', {{field.tag, kind}});
+      const ReadResult got = read_fields(bytes + '\0', {{field.tag, kind}});
       if (!got.well_formed && got.fields.empty()) continue;
       fail(fmt::format("{} is malformed for a caller that asks for kind {}, but {}", text(field),
                        static_cast<int>(kind),
@@ -116,7 +115,7 @@ GRADED_TEST(Fields, OnlyCanonicalEncodings, 1,
 }
 
 /// Tries the cut message twice: alone in memory, and followed by the rest, which must not be read.
-void expect_noticed(const std::string& whole, std::size_t kept) {
+void expect_truncation_detected(const std::string& whole, std::size_t kept) {
   const std::string_view cut = std::string_view(whole).substr(0, kept);
   expect_malformed(cut,
                    fmt::format("since only {1} of its {0} bytes are left", whole.size(), kept));
@@ -144,9 +143,9 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 1,
   fields::v2::Order back;
   EXPECT_TRUE(decode(reader, back) && back == order)
       << "the complete order must be read as it was written";
-  for (std::size_t kept = 0; kept < whole.size(); ++kept) expect_noticed(whole, kept);
-  std::vector<Piece> before;
-  for (const Piece& next : all_pieces()) {
+  for (std::size_t kept = 0; kept < whole.size(); ++kept) expect_truncation_detected(whole, kept);
+  std::vector<EncodedField> before;
+  for (const EncodedField& next : sample_fields()) {
     for (std::size_t kept = 0; kept < next.bytes.size(); ++kept) {
       expect_malformed(bytes_of(before) + next.bytes.substr(0, kept), "since its end is missing",
                        fields_of(before), {next.field});
@@ -157,12 +156,12 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 1,
 }
 
 /// A short message must not cost much memory or time.
-void expect_cheap(const std::string& bytes, const Fields& wanted) {
-  constexpr std::size_t plenty = 4096;
+void expect_bounded_allocation(const std::string& bytes, const Fields& wanted) {
+  constexpr std::size_t max_allocation = 4096;
   const AllocationWatch watch;
-  Found got;
+  ReadResult got;
   try {
-    got = found(bytes, wanted);
+    got = read_fields(bytes, wanted);
   } catch (const std::bad_alloc&) {
     fail(fmt::format("{} must cost little memory, but the reader asked for {} bytes", hex(bytes),
                      watch.largest()));
@@ -171,9 +170,9 @@ void expect_cheap(const std::string& bytes, const Fields& wanted) {
     fail(fmt::format("{} announces more than it has, but finish() returns true after reading {}",
                      hex(bytes), text(wanted)));
   }
-  if (watch.largest() > plenty) {
+  if (watch.largest() > max_allocation) {
     fail(fmt::format("{} must cost at most {} bytes of memory at once, but the reader asked for {}",
-                     hex(bytes), plenty, watch.largest()));
+                     hex(bytes), max_allocation, watch.largest()));
   }
 }
 
@@ -183,7 +182,7 @@ GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 1,
   for (const auto& [kind, bytes] : {std::pair(Kind::bytes, "0D 04 01 00 01 00 00"),
                                     {Kind::numbers, "0E 04 01 00 01 00 00"},
                                     {Kind::blocks, "0F 02 01 00 01 00 00"}}) {
-    EXPECT_TRUE(found(from_hex(bytes), {{3, kind}}).well_formed)
+    EXPECT_TRUE(read_fields(from_hex(bytes), {{3, kind}}).well_formed)
         << bytes << " announces exactly what it has";
   }
   // From 5 to the largest number of 64 bits. Some are small numbers if they are cut to 32 bits.
@@ -195,22 +194,22 @@ GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 1,
     for (const auto& [kind, begin] :
          {std::pair(Kind::bytes, "0D"), {Kind::numbers, "0E"}, {Kind::blocks, "0F"}}) {
       const std::string bytes = from_hex(fmt::format("{} {} 01 00 01 00", begin, count));
-      expect_cheap(bytes, {});
-      expect_cheap(bytes, {{3, kind}});
+      expect_bounded_allocation(bytes, {});
+      expect_bounded_allocation(bytes, {{3, kind}});
     }
     // A reader that takes this length for -1 goes back by one byte. There it finds a valid length
     // of 1.
     for (const char* rest : {"01 00 01 00", "61 00"}) {
       const std::string inside = from_hex(fmt::format("0F 02 {} {}", count, rest));
-      expect_cheap(inside, {});
-      expect_cheap(inside, {{3, Kind::blocks}});
+      expect_bounded_allocation(inside, {});
+      expect_bounded_allocation(inside, {{3, Kind::blocks}});
     }
   }
 }
 
 /// A message inside `depth` others, each as bytes or as the only block of a list.
-std::string nested(int depth, Kind kind, std::string message = written({})) {
-  for (int i = 0; i < depth; ++i) message = written({{1, kind, {}, {message}}});
+std::string nested(int depth, Kind kind, std::string message = write_fields({})) {
+  for (int i = 0; i < depth; ++i) message = write_fields({{1, kind, {}, {message}}});
   return message;
 }
 
@@ -249,12 +248,12 @@ void expect_limit_of_depth(Kind kind) {
   }
 }
 
-void expect_no_depth_from_neighbours() {
+void expect_siblings_add_no_depth() {
   log_step("50 messages stand side by side, in a list and then in fields of their own");
   const std::string inner = nested(1, Kind::bytes);
   Fields all = {{1, Kind::blocks, {}, std::vector<std::string>(50, inner)}};
   for (fields::Tag tag = 2; tag <= 51; ++tag) all.push_back({tag, Kind::bytes, {}, {inner}});
-  const std::string bytes = written(all);
+  const std::string bytes = write_fields(all);
   Reader reader(bytes);
   int opened = 0;
   for (Reader& each : reader.messages(1)) opened += each.message(1) ? 1 : 0;
@@ -279,13 +278,13 @@ GRADED_TEST(Fields, NestingHasALimit, 1,
             "messages may be nested up to max_depth, and no deeper (2b.3)") {
   expect_limit_of_depth(Kind::bytes);
   expect_limit_of_depth(Kind::blocks);
-  expect_no_depth_from_neighbours();
+  expect_siblings_add_no_depth();
   for (const int depth : {0, max_depth}) {
     for (const Kind kind : {Kind::bytes, Kind::blocks})
       expect_no_message_in_another_kind(depth, kind);
   }
   log_step("an empty list in the innermost message contains no message, so it is allowed");
-  const std::string deepest = nested(max_depth, Kind::bytes, written({{1, Kind::blocks}}));
+  const std::string deepest = nested(max_depth, Kind::bytes, write_fields({{1, Kind::blocks}}));
   Reader innermost = descend(deepest, Kind::bytes, max_depth);
   EXPECT_TRUE(innermost.messages(1).empty());
   EXPECT_FALSE(innermost.message(2).has_value()) << "a missing field has no reader (2b.1)";

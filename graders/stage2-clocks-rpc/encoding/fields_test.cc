@@ -30,18 +30,18 @@ using namespace std::string_literals;
 
 /// The solution reads these fields from these bytes, and can skip them.
 void expect_round_trip(const Fields& fields, const std::string& bytes) {
-  const Found back = found(bytes, fields);
+  const ReadResult back = read_fields(bytes, fields);
   if (back.fields != fields) {
     fail(fmt::format("{}\nmust be read as {}\n   but it became {}", hex(bytes), text(fields),
                      text(back.fields)));
   }
-  if (back.well_formed && found(bytes, {}).well_formed) return;
+  if (back.well_formed && read_fields(bytes, {}).well_formed) return;
   fail(hex(bytes) + " is well-formed, but finish() returns false");
 }
 
 /// The solution writes these fields as these bytes, and reads them back.
-void expect_form(const Fields& fields, const std::string& bytes) {
-  const std::string got = written(fields);
+void expect_encoding(const Fields& fields, const std::string& bytes) {
+  const std::string got = write_fields(fields);
   if (got != bytes) {
     fail(fmt::format("{}\nmust be written as {}\n      but it became {}", text(fields), hex(bytes),
                      hex(got)));
@@ -61,12 +61,12 @@ void expect_signed(std::int64_t value, const std::string& bytes) {
 
 GRADED_TEST(Fields, WireFormat, 1,
             "every kind of field is written as the format defines it, byte for byte (2b.1)") {
-  expect_form({}, from_hex("00"));
-  for (const auto& [field, bytes] : all_pieces()) expect_form({field}, bytes + '\0');
+  expect_encoding({}, from_hex("00"));
+  for (const auto& [field, bytes] : sample_fields()) expect_encoding({field}, bytes + '\0');
   Random random(seed(), "messages");
   for (int i = 0; i < 100; ++i) {
-    const std::vector<Piece> pieces = some_pieces(random);
-    expect_form(fields_of(pieces), bytes_of(pieces) + '\0');
+    const std::vector<EncodedField> samples = random_samples(random);
+    expect_encoding(fields_of(samples), bytes_of(samples) + '\0');
   }
   expect_signed(0, "04 00 00");
   expect_signed(-1, "04 01 00");
@@ -94,7 +94,7 @@ GRADED_TEST(Fields, RoundTrip, 1,
       ASSERT_EQ(reader.signed_number(tag), value) << "read from " << hex(bytes);
     }
   }
-  expect_round_trip(numbers, written(numbers));
+  expect_round_trip(numbers, write_fields(numbers));
 
   std::string every_byte;
   for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);
@@ -104,7 +104,7 @@ GRADED_TEST(Fields, RoundTrip, 1,
                           {4, Kind::blocks, {}, {}},
                           {5, Kind::bytes, {}, {std::string(70'000, 'x')}},
                           {6, Kind::blocks, {}, std::vector<std::string>(300, "")}};
-  expect_round_trip(strings, written(strings));
+  expect_round_trip(strings, write_fields(strings));
 
   log_step("a field that is 0 or empty is present; a field that was not written is missing");
   Writer writer;
@@ -223,8 +223,8 @@ void expect_skipped(const Field& unknown) {
     Fields all = known;
     all.insert(all.begin() + static_cast<std::ptrdiff_t>(place), unknown);
     all[place].tag = static_cast<Tag>(10 * place + 5);
-    const std::string bytes = written(all);
-    const Found back = found(bytes, known);
+    const std::string bytes = write_fields(all);
+    const ReadResult back = read_fields(bytes, known);
     if (back.well_formed && back.fields == known) continue;
     fail(fmt::format("{}\nthe reader must return {} and skip {}, but it returns {}{}", hex(bytes),
                      text(known), text(all[place]), text(back.fields),

@@ -10,14 +10,13 @@
 #include "graders/stage2-clocks-rpc/gossip/replicas.h"
 
 /// Anti-entropy (Demers et al. 1987).
-namespace octet::gossip::anti_entropy::trial {
+namespace octet::gossip::anti_entropy::grader {
 namespace {
 
 using namespace std::chrono_literals;
 using grading::log_step;
 using grading::simulate;
 using grading::simulate_each;
-using grading::Trial;
 using sim::World;
 
 const sim::WorldOptions unreliable{.network = {.loss = 20_percent,
@@ -32,16 +31,17 @@ const sim::WorldOptions unreliable{.network = {.loss = 20_percent,
 GRADED_TEST(AntiEntropy, KeysAreIndependent, 1,
             "values put under different keys at different processes reach all processes (2g.4)") {
   simulate_each<std::size_t>(unreliable, {2, 3, 5, 7, 20}, [](World& world, std::size_t size) {
-    Replicas all(world, size);
+    Replicas replicas(world, size);
     for (std::size_t i = 0; i < size; ++i) {
-      for (std::size_t n = 0; n <= i; ++n) all.put(all.id(i), "key " + std::to_string(i), "new");
+      for (std::size_t n = 0; n <= i; ++n)
+        replicas.put(replicas.id(i), "key " + std::to_string(i), "new");
     }
-    all.put(all.id(0), "", "");
-    all.put(all.id(1), std::string("\0\xff", 2), std::string(40'000, 'x'));
-    all.expect_convergence("the last Put");
-    for (std::size_t i = 0; i < size; ++i) all.expect_value("key " + std::to_string(i), "new");
-    all.expect_value("", "");
-    all.expect_value(std::string("\0\xff", 2), std::string(40'000, 'x'));
+    replicas.put(replicas.id(0), "", "");
+    replicas.put(replicas.id(1), std::string("\0\xff", 2), std::string(40'000, 'x'));
+    replicas.expect_convergence("the last Put");
+    for (std::size_t i = 0; i < size; ++i) replicas.expect_value("key " + std::to_string(i), "new");
+    replicas.expect_value("", "");
+    replicas.expect_value(std::string("\0\xff", 2), std::string(40'000, 'x'));
   });
   simulate({}, [](World& world) {
     Replicas alone(world, 1);
@@ -50,29 +50,30 @@ GRADED_TEST(AntiEntropy, KeysAreIndependent, 1,
     alone.expect_value("key", "value");
   });
   simulate({}, [](World& world) {
-    Replicas all(world, 3);
-    for (std::size_t i = 0; i < 300; ++i) all.put(all.id(i % 3), std::to_string(i), "one of many");
-    all.expect_convergence("the Puts of 300 keys");
+    Replicas replicas(world, 3);
+    for (std::size_t i = 0; i < 300; ++i)
+      replicas.put(replicas.id(i % 3), std::to_string(i), "one of many");
+    replicas.expect_convergence("the Puts of 300 keys");
   });
 }
 
 /// In each round, each key has one writer. Values repeat, so equal values may have different ages.
 void play_random_puts(World& world, std::size_t size) {
   constexpr Duration interval = 3'700us;
-  Replicas all(world, size, interval);
+  Replicas replicas(world, size, interval);
   Random random(world.seed(), "puts");
   const std::vector<std::string> words = {"", "a", "ab"};
   for (int round = 0; round < 25; ++round) {
     std::map<std::string, std::string> newest;
     for (const std::string& key : words) {
-      const NodeId writer = all.id(random.below(size));
+      const NodeId writer = replicas.id(random.below(size));
       for (std::uint64_t left = random.below(2) == 0 ? 1 : random.below(6); left > 0; --left) {
         newest[key] = words[random.below(words.size())];
-        all.put(writer, key, newest[key]);
+        replicas.put(writer, key, newest[key]);
       }
     }
-    world.run_for(all.intervals() * interval);
-    for (const auto& [key, value] : newest) all.expect_value(key, value);
+    world.run_for(replicas.intervals() * interval);
+    for (const auto& [key, value] : newest) replicas.expect_value(key, value);
   }
 }
 
@@ -80,18 +81,18 @@ GRADED_TEST(
     AntiEntropy, TheNewestWins, 1,
     "a Put replaces every value that its process has seen, even if clocks are wrong (2g.4)") {
   simulate_each<std::size_t>(unreliable, {2, 3, 5}, [](World& world, std::size_t size) {
-    Replicas all(world, size);
-    world.jump_clock(all.id(0), 1h);
-    world.jump_clock(all.id(1), -1h);
-    for (int i = 0; i < 5; ++i) all.put(all.id(0), "key", "first " + std::to_string(i));
-    all.expect_convergence("the first Puts");
+    Replicas replicas(world, size);
+    world.jump_clock(replicas.id(0), 1h);
+    world.jump_clock(replicas.id(1), -1h);
+    for (int i = 0; i < 5; ++i) replicas.put(replicas.id(0), "key", "first " + std::to_string(i));
+    replicas.expect_convergence("the first Puts");
     for (int i = 0; i < 6; ++i) {
-      const NodeId writer = all.id(size - 1 - static_cast<std::size_t>(i) % size);
+      const NodeId writer = replicas.id(size - 1 - static_cast<std::size_t>(i) % size);
       const std::string value = "round " + std::to_string(i);
-      all.put(writer, "key", value);
-      all.put(writer, "other " + std::to_string(i), "");
-      all.expect_convergence("the next Put");
-      all.expect_value("key", value);
+      replicas.put(writer, "key", value);
+      replicas.put(writer, "other " + std::to_string(i), "");
+      replicas.expect_convergence("the next Put");
+      replicas.expect_value("key", value);
     }
   });
   simulate_each<std::size_t>({.network = {.min_latency = 10us, .max_latency = 300us}}, {2, 3, 4},
@@ -101,14 +102,14 @@ GRADED_TEST(
 /// One process puts new values, and a duplicate of every message arrives much later.
 void play_late_duplicates(World& world, std::size_t size) {
   world.duplicate([](const sim::Envelope&) { return true; }, 7 * Replicas::interval);
-  Replicas all(world, size);
+  Replicas replicas(world, size);
   std::map<std::string, int> rounds;  // in which each value was put
   std::map<NodeId, std::string> shown;
   world.always("a process never shows an older value again (2g.4)", [&] {
     for (std::size_t i = 0; i < size; ++i) {
-      const auto values = all.values(all.id(i));
+      const auto values = replicas.values(replicas.id(i));
       if (!values.contains("key")) continue;
-      std::string& before = shown.try_emplace(all.id(i), values.at("key")).first->second;
+      std::string& before = shown.try_emplace(replicas.id(i), values.at("key")).first->second;
       if (rounds[values.at("key")] < rounds[before])
         return "a process must not go back from " + quote(before) + " to the older value " +
                quote(values.at("key"));
@@ -119,26 +120,27 @@ void play_late_duplicates(World& world, std::size_t size) {
   for (int i = 1; i <= 30; ++i) {
     const std::string value = i == 15 ? "" : std::to_string(i);
     rounds[value] = i;
-    all.put(all.id(0), "key", value);
+    replicas.put(replicas.id(0), "key", value);
     world.run_for((value.empty() ? 10 : 2) * Replicas::interval);
   }
-  all.expect_convergence("the last Put");
-  all.expect_value("key", "30");
+  replicas.expect_convergence("the last Put");
+  replicas.expect_value("key", "30");
 }
 
 GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
             "one of the concurrent values wins everywhere, and no old value returns (2g.4)") {
   simulate({.options = unreliable, .runs = 10}, [](World& world) {
-    Replicas all(world, 5);
+    Replicas replicas(world, 5);
     for (int round = 0; round < 4; ++round) {
       std::set<std::string> values;
-      for (std::size_t i = 0; i < all.size(); ++i) {
-        const std::string value = std::to_string(round) + " of " + std::to_string(all.id(i).value);
-        all.put(all.id(i), "key", value);
+      for (std::size_t i = 0; i < replicas.size(); ++i) {
+        const std::string value =
+            std::to_string(round) + " of " + std::to_string(replicas.id(i).value);
+        replicas.put(replicas.id(i), "key", value);
         values.insert(value);
       }
-      all.expect_convergence("concurrent Puts");
-      const std::string winner = all.values(all.id(0)).at("key");
+      replicas.expect_convergence("concurrent Puts");
+      const std::string winner = replicas.values(replicas.id(0)).at("key");
       EXPECT_TRUE(values.contains(winner)) << quote(winner) << " is not among the latest values";
     }
   });
@@ -148,64 +150,67 @@ GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
 GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
             "a process that was isolated catches up, and the others get its values (2g.5)") {
   simulate_each<std::size_t>(unreliable, {2, 3, 7, 12}, [](World& world, std::size_t size) {
-    Replicas all(world, size);
-    const NodeId alone = all.id(size / 2);
+    Replicas replicas(world, size);
+    const NodeId alone = replicas.id(size / 2);
     world.isolate(alone);
     log_step("process " + std::to_string(alone.value) + " is isolated for 20 s");
-    all.put(all.id(0), "old", "yes");
-    all.put(alone, "mine", "yes");
-    for (int i = 0; i < 5; ++i) all.put(all.id(0), "key", "value " + std::to_string(i));
+    replicas.put(replicas.id(0), "old", "yes");
+    replicas.put(alone, "mine", "yes");
+    for (int i = 0; i < 5; ++i) replicas.put(replicas.id(0), "key", "value " + std::to_string(i));
     world.run_for(20s);
     world.heal();
-    all.expect_convergence("the network has healed");
-    all.expect_value("old", "yes");
-    all.expect_value("mine", "yes");
-    all.expect_value("key", "value 4");
+    replicas.expect_convergence("the network has healed");
+    replicas.expect_value("old", "yes");
+    replicas.expect_value("mine", "yes");
+    replicas.expect_value("key", "value 4");
   });
   simulate_each<std::size_t>(unreliable, {4, 7}, [](World& world, std::size_t size) {
-    Replicas all(world, size);
+    Replicas replicas(world, size);
     log_step("a partition into two halves, and a Put in each");
-    world.partition({{all.id(0), all.id(1)}, {all.id(2), all.id(3)}});
-    all.put(all.id(0), "left", "yes");
-    all.put(all.id(2), "right", "yes");
+    world.partition({{replicas.id(0), replicas.id(1)}, {replicas.id(2), replicas.id(3)}});
+    replicas.put(replicas.id(0), "left", "yes");
+    replicas.put(replicas.id(2), "right", "yes");
     world.run_for(10s);
     world.heal();
-    world.pause(all.id(1));
+    world.pause(replicas.id(1));
     world.run_for(10s);
-    world.resume(all.id(1));
-    all.expect_convergence("the network has healed");
-    all.expect_value("left", "yes");
-    all.expect_value("right", "yes");
+    world.resume(replicas.id(1));
+    replicas.expect_convergence("the network has healed");
+    replicas.expect_value("left", "yes");
+    replicas.expect_value("right", "yes");
   });
   simulate({}, [](World& world) {
-    Replicas all(world, 2);
-    world.isolate(all.id(0));
+    Replicas replicas(world, 2);
+    world.isolate(replicas.id(0));
     log_step("two processes are partitioned for half an hour");
-    all.put(all.id(0), "mine", "yes");
-    all.put(all.id(1), "yours", "yes");
+    replicas.put(replicas.id(0), "mine", "yes");
+    replicas.put(replicas.id(1), "yours", "yes");
     world.run_for(30min);
     world.heal();
-    all.expect_convergence("the network has healed");
-    all.expect_value("mine", "yes");
-    all.expect_value("yours", "yes");
+    replicas.expect_convergence("the network has healed");
+    replicas.expect_value("mine", "yes");
+    replicas.expect_value("yours", "yes");
   });
   simulate_each<std::size_t>({}, {2, 0, 1, 3, 4}, [](World& world, std::size_t place) {
-    Replicas all(world, 5);
-    const NodeId hub = all.id(place);
+    Replicas replicas(world, 5);
+    const NodeId hub = replicas.id(place);
     log_step("only the links of one process work: process " + std::to_string(hub.value));
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      for (std::size_t j = 0; j < all.size(); ++j) {
-        if (i != j && all.id(i) != hub && all.id(j) != hub) world.cut_one_way(all.id(i), all.id(j));
+    for (std::size_t i = 0; i < replicas.size(); ++i) {
+      for (std::size_t j = 0; j < replicas.size(); ++j) {
+        if (i != j && replicas.id(i) != hub && replicas.id(j) != hub)
+          world.cut_one_way(replicas.id(i), replicas.id(j));
       }
     }
-    for (std::size_t i = 0; i < all.size(); ++i) all.put(all.id(i), std::to_string(i), "yes");
+    for (std::size_t i = 0; i < replicas.size(); ++i)
+      replicas.put(replicas.id(i), std::to_string(i), "yes");
     // Each of the 4 others compares with the hub in at least 1 of 4 intervals. So the hub has their
     // news, and they have its news, in all but 8 * 0.75^130 < 1e-15 of all runs.
     world.run_for(200 * Replicas::interval);
-    all.expect_convergence("200 intervals");
-    for (std::size_t i = 0; i < all.size(); ++i) all.expect_value(std::to_string(i), "yes");
+    replicas.expect_convergence("200 intervals");
+    for (std::size_t i = 0; i < replicas.size(); ++i)
+      replicas.expect_value(std::to_string(i), "yes");
   });
 }
 
 }  // namespace
-}  // namespace octet::gossip::anti_entropy::trial
+}  // namespace octet::gossip::anti_entropy::grader

@@ -9,7 +9,7 @@
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::gossip::anti_entropy::trial {
+namespace octet::gossip::anti_entropy::grader {
 namespace {
 
 Description shown(const std::map<std::string, std::string>& values, const std::string& key) {
@@ -80,4 +80,4 @@ void Replicas::expect_value(const std::string& key, const std::string& value) {
   }
 }
 
-}  // namespace octet::gossip::anti_entropy::trial
+}  // namespace octet::gossip::anti_entropy::grader

@@ -1,14 +1,12 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
-#include <vector>
 
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/gossip.h"
 
-namespace octet::gossip::anti_entropy::trial {
+namespace octet::gossip::anti_entropy::grader {
 
 /// Processes that keep their data equal by anti-entropy.
 class Replicas {
@@ -42,4 +40,4 @@ class Replicas {
   Config config_;
 };
 
-}  // namespace octet::gossip::anti_entropy::trial
+}  // namespace octet::gossip::anti_entropy::grader

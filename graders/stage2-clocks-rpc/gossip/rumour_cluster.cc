@@ -11,7 +11,7 @@
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::gossip::rumour::trial {
+namespace octet::gossip::rumour::grader {
 namespace {
 
 Description shown(const std::string& rumour) {
@@ -32,38 +32,39 @@ RumourCluster::RumourCluster(sim::World& world, const Options& options) : world_
   });
   for (const NodeId id : config_.members) {
     world.add(id, [config = config_] { return make_rumour(config); });
-    world.listen<Output>(
-        id, [this, id](const Output& output) { ++heard_[id][std::get<Delivered>(output).rumour]; });
+    world.listen<Output>(id, [this, id](const Output& output) {
+      ++deliveries_[id][std::get<Delivered>(output).rumour];
+    });
   }
 }
 
 void RumourCluster::broadcast(NodeId id, const std::string& rumour) {
-  told_.push_back(rumour);
+  broadcasts_.push_back(rumour);
   sent_before_ = sent_->size();
   world_.input(id, Input(Broadcast{rumour}));
 }
 
-std::int64_t RumourCluster::rounds_to_hear() const {
+std::int64_t RumourCluster::max_spread_rounds() const {
   return 10 * static_cast<std::int64_t>(std::bit_width(size()) + 1);
 }
 
-bool RumourCluster::has_heard(NodeId id, const std::string& rumour) const {
-  const auto by = heard_.find(id);
-  return by != heard_.end() && by->second.contains(rumour);
+bool RumourCluster::has_delivered(NodeId id, const std::string& rumour) const {
+  const auto by = deliveries_.find(id);
+  return by != deliveries_.end() && by->second.contains(rumour);
 }
 
 std::size_t RumourCluster::count_reached(const std::string& rumour) const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(config_.members, [&](NodeId id) { return has_heard(id, rumour); }));
+      std::ranges::count_if(config_.members, [&](NodeId id) { return has_delivered(id, rumour); }));
 }
 
-void RumourCluster::expect_heard_by_all(const std::string& rumour) {
-  const auto all_heard = [&] { return count_reached(rumour) == size(); };
-  if (world_.run_until(all_heard, rounds_to_hear() * config_.round_interval)) return;
+void RumourCluster::expect_delivered_by_all(const std::string& rumour) {
+  const auto all_delivered = [&] { return count_reached(rumour) == size(); };
+  if (world_.run_until(all_delivered, max_spread_rounds() * config_.round_interval)) return;
   world_.fail(
       "all processes hear a rumour",
       describe("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
-               size(), shown(rumour), rounds_to_hear(), count_reached(rumour)));
+               size(), shown(rumour), max_spread_rounds(), count_reached(rumour)));
 }
 
 void RumourCluster::expect_a_full_round(NodeId id) {
@@ -87,7 +88,7 @@ void RumourCluster::expect_a_full_round(NodeId id) {
 }
 
 void RumourCluster::expect_a_round_in_time(NodeId id) {
-  const auto check = [this, id, before = sent_before_, rumour = told_.back()] {
+  const auto check = [this, id, before = sent_before_, rumour = broadcasts_.back()] {
     for (std::size_t i = before; i < sent_->size(); ++i) {
       if (sent_->at(i).from == id) return;
     }
@@ -109,10 +110,10 @@ void RumourCluster::expect_spreading(const std::string& rumour, std::size_t othe
                shown(rumour), count_reached(rumour), size()));
 }
 
-void RumourCluster::expect_heard_once() const {
-  for (const auto& [id, rumours] : heard_) {
+void RumourCluster::expect_delivered_once() const {
+  for (const auto& [id, rumours] : deliveries_) {
     for (const auto& [rumour, times] : rumours) {
-      if (std::ranges::count(told_, rumour) == 0) {
+      if (std::ranges::count(broadcasts_, rumour) == 0) {
         world_.fail(
             "a rumour was told",
             describe("process {} reports {}, but no application told it", id, shown(rumour)));
@@ -175,4 +176,4 @@ void RumourCluster::expect_fanout(NodeId id) const {
   }
 }
 
-}  // namespace octet::gossip::rumour::trial
+}  // namespace octet::gossip::rumour::grader

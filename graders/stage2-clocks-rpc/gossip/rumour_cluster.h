@@ -9,7 +9,7 @@
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/gossip.h"
 
-namespace octet::gossip::rumour::trial {
+namespace octet::gossip::rumour::grader {
 
 /// The processes of one group, and the rumours and messages of each.
 class RumourCluster {
@@ -31,12 +31,12 @@ class RumourCluster {
 
   /// How many rounds a rumour may take to reach all processes: at most 10 (2 + log2 n). Our
   /// solution needs a third of that in all but one of 10^6 runs.
-  std::int64_t rounds_to_hear() const;
+  std::int64_t max_spread_rounds() const;
   /// How many rounds after the last Broadcast messages must have stopped.
   static constexpr std::int64_t rounds_to_silence = 200;
 
   /// Runs until all processes have heard the rumour. Fails the run when that takes too many rounds.
-  void expect_heard_by_all(const std::string& rumour);
+  void expect_delivered_by_all(const std::string& rumour);
   /// Runs for two rounds after a Broadcast. This process must begin a round within round_interval,
   /// and send to `fanout` others in it.
   void expect_a_full_round(NodeId id);
@@ -47,7 +47,7 @@ class RumourCluster {
   void expect_spreading(const std::string& rumour, std::size_t others);
 
   /// Checks that no process reports a rumour twice, or an unknown one.
-  void expect_heard_once() const;
+  void expect_delivered_once() const;
   /// Checks that no process sends messages any more.
   void expect_silence();
   /// Checks that no process sends more than `fanout` messages in a round, besides answers, or sends
@@ -61,16 +61,16 @@ class RumourCluster {
     Duration at;
   };
 
-  bool has_heard(NodeId id, const std::string& rumour) const;
+  bool has_delivered(NodeId id, const std::string& rumour) const;
   std::size_t count_reached(const std::string& rumour) const;
   void expect_fanout(NodeId id) const;
 
   sim::World& world_;
   Config config_;
-  std::vector<std::string> told_;
+  std::vector<std::string> broadcasts_;
   std::size_t sent_before_ = 0;  // messages before the last Broadcast
-  std::map<NodeId, std::map<std::string, int>> heard_;
+  std::map<NodeId, std::map<std::string, int>> deliveries_;
   std::shared_ptr<std::vector<Message>> sent_ = std::make_shared<std::vector<Message>>();
 };
 
-}  // namespace octet::gossip::rumour::trial
+}  // namespace octet::gossip::rumour::grader

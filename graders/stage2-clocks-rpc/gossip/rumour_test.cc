@@ -13,30 +13,26 @@
 #include "graders/stage2-clocks-rpc/gossip/rumour_cluster.h"
 
 /// Rumour spreading (Demers et al. 1987).
-namespace octet::gossip::rumour::trial {
+namespace octet::gossip::rumour::grader {
 namespace {
 
 using namespace std::chrono_literals;
 using grading::simulate;
 using grading::simulate_each;
-using grading::Trial;
 using sim::World;
 
-struct Case {
-  std::size_t size;
-  std::size_t fanout;
-};
+using Options = RumourCluster::Options;
 
 void expect_rules_hold(World& world, RumourCluster& cluster) {
   world.run_for(RumourCluster::rounds_to_silence * RumourCluster::round);
-  cluster.expect_heard_once();
+  cluster.expect_delivered_once();
   cluster.expect_silence();
 }
 
-void play_one_rumour(World& world, const Case& of) {
-  RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
-  cluster.broadcast(cluster.id(of.size / 2), "tea at four");
-  cluster.expect_heard_by_all("tea at four");
+void play_one_rumour(World& world, const Options& options) {
+  RumourCluster cluster(world, options);
+  cluster.broadcast(cluster.id(options.size / 2), "tea at four");
+  cluster.expect_delivered_by_all("tea at four");
   expect_rules_hold(world, cluster);
 }
 
@@ -50,9 +46,9 @@ GRADED_TEST(Rumour, ReachesEveryProcess, 1,
             "with 20% of the messages lost, each process hears a rumour once, within "
             "10 (2 + log2 n) rounds (2g.1)") {
   const sim::WorldOptions lossy{.network = {.loss = 20_percent}, .max_events = 200'000};
-  const std::vector<Case> cases = {{1, 2},  {2, 1},  {2, 2},  {3, 1},   {3, 2},
-                                   {5, 2},  {7, 3},  {7, 2},  {20, 2},  {20, 3},
-                                   {60, 2}, {20, 1}, {60, 1}, {200, 1}, {200, 2}};
+  const std::vector<Options> cases = {{1, 2},  {2, 1},  {2, 2},  {3, 1},   {3, 2},
+                                      {5, 2},  {7, 3},  {7, 2},  {20, 2},  {20, 3},
+                                      {60, 2}, {20, 1}, {60, 1}, {200, 1}, {200, 2}};
   simulate_each(lossy, cases, play_one_rumour);
   // A large fanout does not help a small group. One run in 25 loses these two messages.
   simulate({}, [](World& world) {
@@ -67,10 +63,10 @@ void play_stream(World& world) {
   world.drop(
       [](const sim::Envelope&) { return true; });  // the RumourCluster still sees each message
   RumourCluster cluster(world, {.size = 5, .fanout = 2});
-  const NodeId teller = cluster.id(0);
+  const NodeId origin = cluster.id(0);
   for (int i = 0; i < 200; ++i) {
-    cluster.broadcast(teller, std::to_string(i));
-    cluster.expect_a_round_in_time(teller);
+    cluster.broadcast(origin, std::to_string(i));
+    cluster.expect_a_round_in_time(origin);
     world.run_for(RumourCluster::round / 4);
   }
   world.run_for(2 * RumourCluster::round);
@@ -79,50 +75,51 @@ void play_stream(World& world) {
 
 GRADED_TEST(Rumour, TheFanoutIsKept, 1,
             "in each round a process sends to `fanout` different members, never to itself (2g.3)") {
-  simulate_each<Case>({}, {{3, 1}, {12, 2}, {12, 3}, {20, 1}}, [](World& world, const Case& of) {
-    RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
-    for (const char* rumour : {"one", "two", "three", "four"})
-      cluster.broadcast(cluster.id(0), rumour);
-    cluster.broadcast(cluster.id(1), "five");
-    cluster.expect_heard_by_all("one");
-    cluster.expect_heard_by_all("five");
-    world.run_for(10 * RumourCluster::round);
-    cluster.expect_fanout();
-  });
+  simulate_each<Options>({}, {{3, 1}, {12, 2}, {12, 3}, {20, 1}},
+                         [](World& world, const Options& options) {
+                           RumourCluster cluster(world, options);
+                           for (const char* rumour : {"one", "two", "three", "four"})
+                             cluster.broadcast(cluster.id(0), rumour);
+                           cluster.broadcast(cluster.id(1), "five");
+                           cluster.expect_delivered_by_all("one");
+                           cluster.expect_delivered_by_all("five");
+                           world.run_for(10 * RumourCluster::round);
+                           cluster.expect_fanout();
+                         });
   // A fanout of at least half the group: the first round must reach `fanout` different members.
-  simulate_each<Case>({}, {{4, 3}, {5, 4}, {6, 9}, {7, 6}, {20, 12}},
-                      [](World& world, const Case& of) {
-                        RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
-                        for (const char* rumour : {"one", "two", "three"}) {
-                          cluster.broadcast(cluster.id(of.size - 1), rumour);
-                          cluster.expect_a_full_round(cluster.id(of.size - 1));
-                          world.run_for(RumourCluster::rounds_to_silence * RumourCluster::round);
-                        }
-                        cluster.expect_fanout();
-                      });
+  simulate_each<Options>({}, {{4, 3}, {5, 4}, {6, 9}, {7, 6}, {20, 12}},
+                         [](World& world, const Options& options) {
+                           RumourCluster cluster(world, options);
+                           for (const char* rumour : {"one", "two", "three"}) {
+                             cluster.broadcast(cluster.id(options.size - 1), rumour);
+                             cluster.expect_a_full_round(cluster.id(options.size - 1));
+                             world.run_for(RumourCluster::rounds_to_silence * RumourCluster::round);
+                           }
+                           cluster.expect_fanout();
+                         });
   simulate({}, play_stream);
   simulate({}, [](World& world) {
     RumourCluster cluster(world, {.size = 12, .fanout = 1, .round_interval = 7s});
     cluster.broadcast(cluster.id(0), "slowly");
     world.run_for(1min);
-    cluster.expect_heard_by_all("slowly");
+    cluster.expect_delivered_by_all("slowly");
     cluster.expect_fanout();
   });
 }
 
+void play_late_duplicates(World& world, const Options& options) {
+  // Set before the RumourCluster adds its own rule, which only counts messages.
+  world.duplicate([](const sim::Envelope&) { return true; }, 30 * RumourCluster::round);
+  RumourCluster cluster(world, options);
+  cluster.broadcast(cluster.id(0), "tea at four");
+  cluster.expect_delivered_by_all("tea at four");
+  expect_rules_hold(world, cluster);
+}
+
 GRADED_TEST(Rumour, TrafficStops, 1,
             "messages stop after every process has heard, even if late duplicates arrive (2g.2)") {
-  simulate_each<Case>({.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}, {5, 100}},
-                      [](World& world, const Case& of) {
-                        // Set before the RumourCluster adds its own rule, which only counts
-                        // messages.
-                        world.duplicate([](const sim::Envelope&) { return true; },
-                                        30 * RumourCluster::round);
-                        RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
-                        cluster.broadcast(cluster.id(0), "tea at four");
-                        cluster.expect_heard_by_all("tea at four");
-                        expect_rules_hold(world, cluster);
-                      });
+  simulate_each<Options>({.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}, {5, 100}},
+                         play_late_duplicates);
   // With this fanout, the formula for the number of rounds gives less than one.
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
     play_one_rumour(world, {.size = 33, .fanout = 32});
@@ -139,32 +136,32 @@ void play_second_rumour(World& world, std::int64_t rounds_later) {
     return message.from == from && ++sent <= 2;
   });
   cluster.broadcast(cluster.id(0), "second");
-  cluster.expect_heard_by_all("second");
+  cluster.expect_delivered_by_all("second");
 }
 
 void play_300_rumours(World& world) {
   RumourCluster cluster(world, {.size = 3, .fanout = 2});
   for (int i = 0; i < 300; ++i) cluster.broadcast(cluster.id(0), std::to_string(i));
-  for (int i = 0; i < 300; ++i) cluster.expect_heard_by_all(std::to_string(i));
+  for (int i = 0; i < 300; ++i) cluster.expect_delivered_by_all(std::to_string(i));
   expect_rules_hold(world, cluster);
 }
 
 /// Random processes tell new and old rumours. Each message arrives again after the next silence.
-void play_random_rumours(World& world, const RumourCluster::Options& options) {
+void play_random_rumours(World& world, const Options& options) {
   world.duplicate([](const sim::Envelope&) { return true; }, 300 * options.round_interval);
   RumourCluster cluster(world, options);
   Random random(world.seed(), "rumours");
   for (int i = 1; i <= 60; ++i) {
-    const NodeId teller = cluster.id(random.below(cluster.size()));
+    const NodeId origin = cluster.id(random.below(cluster.size()));
     std::vector<std::string> rumours(1 + random.below(3));
     for (std::string& rumour : rumours) {
       rumour = std::to_string(random.below(300));
-      cluster.broadcast(teller, rumour);
+      cluster.broadcast(origin, rumour);
     }
-    for (const std::string& rumour : rumours) cluster.expect_heard_by_all(rumour);
+    for (const std::string& rumour : rumours) cluster.expect_delivered_by_all(rumour);
     if (i % 20 == 0) world.run_for(250 * options.round_interval);
   }
-  cluster.expect_heard_once();
+  cluster.expect_delivered_once();
 }
 
 GRADED_TEST(
@@ -182,15 +179,13 @@ GRADED_TEST(
     for (std::size_t i = 0; i < rumours.size(); ++i)
       cluster.broadcast(cluster.id(2 * i), rumours[i]);
     cluster.broadcast(cluster.id(3), "tea");  // told twice, but the same rumour
-    for (const std::string& rumour : rumours) {
-      cluster.expect_heard_by_all(rumour);
-    }
+    for (const std::string& rumour : rumours) cluster.expect_delivered_by_all(rumour);
     expect_rules_hold(world, cluster);
     cluster.broadcast(cluster.id(4), "late");
     world.run_for(150ms);
     cluster.broadcast(cluster.id(4), "later");
-    cluster.expect_heard_by_all("late");
-    cluster.expect_heard_by_all("later");
+    cluster.expect_delivered_by_all("late");
+    cluster.expect_delivered_by_all("later");
     expect_rules_hold(world, cluster);
   });
   simulate({}, [](World& world) {
@@ -206,16 +201,16 @@ GRADED_TEST(
   std::iota(later.begin(), later.end(), 1);
   simulate_each({}, later, play_second_rumour);
   simulate({}, play_300_rumours);
-  simulate_each<RumourCluster::Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
-                                        {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumours);
-  simulate(Trial{.options = options}, [](World& world) {
+  simulate_each<Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
+                         {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumours);
+  simulate({.options = options}, [](World& world) {
     RumourCluster cluster(world, {.size = 3, .fanout = 2});
     const std::string large(50'000, 'x');
     cluster.broadcast(cluster.id(1), large);
-    cluster.expect_heard_by_all(large);
+    cluster.expect_delivered_by_all(large);
     expect_rules_hold(world, cluster);
   });
 }
 
 }  // namespace
-}  // namespace octet::gossip::rumour::trial
+}  // namespace octet::gossip::rumour::grader

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "graders/harness/random.h"
+#include "graders/harness/world/filters.h"
 #include "runtime/describe.h"
 
 namespace octet::grading {
@@ -17,19 +18,19 @@ BroadcastGroup::BroadcastGroup(sim::World& world, const std::vector<NodeId>& mem
     world_.listen_to_bytes(id,
                            [this, id](const Bytes& bytes) { deliver(id, kind_.output(bytes)); });
   }
-  const char* rule = kind_.all_in_one_order
+  const char* rule = kind_.is_total_order
                          ? "all members deliver in one order, and dependencies first"
                          : "all members deliver each text once, and dependencies first";
-  world_.always(rule, [this] { return problem_; });
+  world_.always(rule, [this] { return violation_; });
 }
 
 void BroadcastGroup::broadcast(NodeId who, const std::string& text) {
-  auto& known = known_[who];
+  auto& past = causal_past_[who];
   std::size_t chain = 1;
-  for (const std::size_t each : known) chain = std::max(chain, texts_[each].chain + 1);
-  index_[text].push_back(texts_.size());
-  texts_.push_back({.from = who, .text = text, .known = known.size(), .chain = chain});
-  known.push_back(texts_.size() - 1);
+  for (const std::size_t each : past) chain = std::max(chain, messages_[each].chain + 1);
+  index_[text].push_back(messages_.size());
+  messages_.push_back({.from = who, .text = text, .past = past.size(), .chain = chain});
+  past.push_back(messages_.size() - 1);
   world_.input_bytes(who, kind_.input(text));
 }
 
@@ -38,19 +39,20 @@ void BroadcastGroup::on_delivery(std::function<void(NodeId, const Delivery&)> li
 }
 
 void BroadcastGroup::deliver(NodeId at, const Delivery& delivery) {
-  if (problem_.empty()) problem_ = check_delivery(at, delivery);
-  if (!problem_.empty()) return;
-  const std::size_t text = next_of(at, delivery).value();
-  known_[at].push_back(text);
+  if (violation_.empty()) violation_ = check_delivery(at, delivery);
+  if (!violation_.empty()) return;
+  const std::size_t text = next_undelivered(at, delivery).value();
+  causal_past_[at].push_back(text);
   delivered_[at].insert(text);
   if (delivered(at) > order_.size()) order_.push_back(text);
   if (listener_) listener_(at, delivery);
 }
 
 /// Of equal texts of one sender, a member must deliver the earliest one first.
-std::optional<std::size_t> BroadcastGroup::next_of(NodeId at, const Delivery& delivery) const {
+std::optional<std::size_t> BroadcastGroup::next_undelivered(NodeId at,
+                                                            const Delivery& delivery) const {
   for (const std::size_t text : index_.at(delivery.text)) {
-    if (texts_[text].from == delivery.from && !delivered_.at(at).contains(text)) return text;
+    if (messages_[text].from == delivery.from && !delivered_.at(at).contains(text)) return text;
   }
   return std::nullopt;
 }
@@ -61,8 +63,8 @@ Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) 
     return describe("process {} delivers {}, but no member has sent that text", at,
                     quote(delivery.text));
   }
-  if (const auto next = next_of(at, delivery)) return out_of_order(at, *next);
-  const auto sender = [this](std::size_t text) { return texts_[text].from; };
+  if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
+  const auto sender = [this](std::size_t text) { return messages_[text].from; };
   if (std::ranges::count(found->second, delivery.from, sender) == 0) {
     return describe("process {} delivers {} as from process {}, but process {} sent it", at,
                     quote(delivery.text), delivery.from, sender(found->second[0]));
@@ -74,29 +76,29 @@ Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) 
 void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
   arrived_[at].push_back(arrived);
   for (const std::size_t text : arrived_[at]) {
-    if (delivered_[at].contains(text) || !out_of_order(at, text).empty()) continue;
+    if (delivered_[at].contains(text) || !check_order(at, text).empty()) continue;
     world_.fail("a broadcast waits only for its dependencies",
                 describe("process {} must deliver {} from process {}, which has arrived and "
                          "whose dependencies are delivered, but it waits (2e.3)",
-                         at, quote(texts_[text].text), texts_[text].from));
+                         at, quote(messages_[text].text), messages_[text].from));
   }
 }
 
-Description BroadcastGroup::out_of_order(NodeId at, std::size_t index) const {
-  const Text& text = texts_[index];
-  for (std::size_t i = 0; i < text.known; ++i) {
-    const Text& before = texts_[known_.at(text.from)[i]];
-    if (delivered_.at(at).contains(known_.at(text.from)[i])) continue;
+Description BroadcastGroup::check_order(NodeId at, std::size_t index) const {
+  const Message& text = messages_[index];
+  for (std::size_t i = 0; i < text.past; ++i) {
+    const Message& before = messages_[causal_past_.at(text.from)[i]];
+    if (delivered_.at(at).contains(causal_past_.at(text.from)[i])) continue;
     return describe(
         "process {} must deliver {} before {}, which depends on it, but delivers {} "
         "first",
         at, quote(before.text), quote(text.text), quote(text.text));
   }
   const std::size_t place = delivered(at);
-  if (!kind_.all_in_one_order || place >= order_.size() || order_[place] == index) return "";
+  if (!kind_.is_total_order || place >= order_.size() || order_[place] == index) return "";
   return describe(
       "process {} must deliver {} as its text {}, like another process, but delivers {}", at,
-      quote(texts_[order_[place]].text), place + 1, quote(text.text));
+      quote(messages_[order_[place]].text), place + 1, quote(text.text));
 }
 
 bool BroadcastGroup::has_delivered(NodeId at, const std::string& text) const {
@@ -105,8 +107,8 @@ bool BroadcastGroup::has_delivered(NodeId at, const std::string& text) const {
 }
 
 Description BroadcastGroup::missing() const {
-  for (std::size_t i = 0; i < texts_.size(); ++i) {
-    const Text& text = texts_[i];
+  for (std::size_t i = 0; i < messages_.size(); ++i) {
+    const Message& text = messages_[i];
     for (const NodeId member : members_) {
       if (delivered_.at(member).contains(i)) continue;
       return describe("process {} has not delivered {} from process {}", member, quote(text.text),
@@ -117,9 +119,7 @@ Description BroadcastGroup::missing() const {
 }
 
 std::size_t BroadcastGroup::longest_chain() const {
-  std::size_t longest = 0;
-  for (const Text& text : texts_) longest = std::max(longest, text.chain);
-  return longest;
+  return messages_.empty() ? 0 : std::ranges::max_element(messages_, {}, &Message::chain)->chain;
 }
 
 void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
@@ -134,8 +134,8 @@ void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
     for (const NodeId at : group.members()) {
       Duration delay = std::chrono::milliseconds(random.below(5) == 0 ? random.below(900) : 0);
       if (one_lags) delay = i < 2 && at == group.members().back() ? 3s : 0s;
-      world.delay([at](const sim::Envelope& message) { return message.to == at; }, delay);
-      if (kind.all_in_one_order) continue;
+      world.delay(sent_to(at), delay);
+      if (kind.is_total_order) continue;
       world.at(world.now() + delay + 30ms, [&group, at, i] { group.expect_no_waiting(at, i); });
     }
     const NodeId who = group.members()[random.below(size)];

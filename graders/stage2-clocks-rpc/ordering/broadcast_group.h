@@ -17,7 +17,7 @@ namespace octet::grading {
 
 /// Members that send each other texts. After every event this class checks what they deliver. Each
 /// text must have been sent by the named member, must be delivered once, and only after every text
-/// that its sender had sent or delivered before it. With `all_in_one_order`, all members must also
+/// that its sender had sent or delivered before it. With `is_total_order`, all members must also
 /// deliver in the same order.
 class BroadcastGroup {
  public:
@@ -31,12 +31,12 @@ class BroadcastGroup {
     std::function<std::unique_ptr<AnyNode>(const std::vector<NodeId>& members)> make;
     std::function<Bytes(const std::string& text)> input;
     std::function<Delivery(const Bytes& output)> output;
-    bool all_in_one_order = false;
+    bool is_total_order = false;
   };
 
   /// Returns the protocol of the members that `make` creates. Each list has one alternative.
   template <class Input, class Output, class Make>
-  static Kind kind_of(Make make, bool all_in_one_order) {
+  static Kind kind_of(Make make, bool is_total_order) {
     const auto input = [](const std::string& text) {
       return encode(Input(std::variant_alternative_t<0, Input>{text}));
     };
@@ -46,7 +46,7 @@ class BroadcastGroup {
       return Delivery{std::get<0>(delivered).from, std::get<0>(delivered).text};
     };
     return {[make](const std::vector<NodeId>& members) { return make({members}); }, input, output,
-            all_in_one_order};
+            is_total_order};
   }
 
   /// Adds the members to the world.
@@ -60,7 +60,7 @@ class BroadcastGroup {
   void on_delivery(std::function<void(NodeId at, const Delivery&)> listener);
 
   const std::vector<NodeId>& members() const { return members_; }
-  std::size_t broadcast_count() const { return texts_.size(); }
+  std::size_t broadcast_count() const { return messages_.size(); }
   std::size_t delivered(NodeId at) const { return delivered_.at(at).size(); }
   bool has_delivered(NodeId at, const std::string& text) const;
 
@@ -75,33 +75,33 @@ class BroadcastGroup {
   std::size_t longest_chain() const;
 
  private:
-  struct Text {
+  struct Message {
     NodeId from;
     std::string text;
-    std::size_t known = 0;  // how many texts its sender had sent or delivered
+    std::size_t past = 0;   // how many texts its sender had sent or delivered
     std::size_t chain = 1;  // length of the longest chain that ends here
   };
 
   void deliver(NodeId at, const Delivery& delivery);
-  std::optional<std::size_t> next_of(NodeId at, const Delivery& delivery) const;
+  std::optional<std::size_t> next_undelivered(NodeId at, const Delivery& delivery) const;
   Description check_delivery(NodeId at, const Delivery& delivery) const;
-  Description out_of_order(NodeId at, std::size_t text) const;
+  Description check_order(NodeId at, std::size_t text) const;
 
   sim::World& world_;
   std::vector<NodeId> members_;
   Kind kind_;
   std::function<void(NodeId, const Delivery&)> listener_;
-  std::vector<Text> texts_;
+  std::vector<Message> messages_;
   std::map<std::string, std::vector<std::size_t>> index_;  // of each text, each time it was sent
   std::map<NodeId, std::vector<std::size_t>> arrived_;
-  std::map<NodeId, std::vector<std::size_t>> known_;   // sent or delivered, in order
-  std::map<NodeId, std::set<std::size_t>> delivered_;  // has an entry for each member
-  std::vector<std::size_t> order_;                     // of the member that has delivered most
-  Description problem_;
+  std::map<NodeId, std::vector<std::size_t>> causal_past_;  // sent or delivered, in order
+  std::map<NodeId, std::set<std::size_t>> delivered_;       // has an entry for each member
+  std::vector<std::size_t> order_;                          // of the member that has delivered most
+  Description violation_;
 };
 
 /// Random members send short texts in bursts, and many texts are equal. Each has its own delay to
-/// each member. In the end all must be delivered; without `all_in_one_order`, as early as possible.
+/// each member. In the end all must be delivered; without `is_total_order`, as early as possible.
 void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
                          const BroadcastGroup::Kind& kind);
 

@@ -1,20 +1,19 @@
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::mutual_exclusion::trial {
+namespace octet::mutual_exclusion::grader {
 
 LockClients::LockClients(sim::World& world, const std::vector<NodeId>& members)
     : world_(world), members_(members) {
   for (const NodeId id : members_) {
     world_.add(id, [this] { return make_mutual_exclusion({members_}); });
-    world_.listen<Output>(id, [this, id](const Output&) { entered(id); });
+    world_.listen<Output>(id, [this, id](const Output&) { on_entered(id); });
   }
-  world_.always("at most one process is inside (2d.5)", [this] { return problem_; });
+  world_.always("at most one process is inside (2d.5)", [this] { return violation_; });
 }
 
 void LockClients::request(NodeId who) {
@@ -28,31 +27,31 @@ void LockClients::release(NodeId who) {
 }
 
 void LockClients::enter(NodeId who) {
-  constexpr Duration enough = std::chrono::minutes(1);  // even if a message is delayed
+  constexpr Duration timeout = std::chrono::minutes(1);  // even if a message is delayed
   request(who);
-  if (world_.run_until([&] { return inside_ == who; }, enough)) return;
+  if (world_.run_until([&] { return inside_ == who; }, timeout)) return;
   world_.fail("every request is granted",
               describe("process {} must enter, since no process is inside (2d.7)", who));
 }
 
-void LockClients::run_workload(Duration stay, std::size_t times, Duration pause) {
-  workload_ = {stay, times, pause};
+void LockClients::run_workload(Duration hold_time, std::size_t times, Duration pause) {
+  workload_ = {hold_time, times, pause};
 }
 
-void LockClients::entered(NodeId who) {
-  if (!problem_.empty()) return;
+void LockClients::on_entered(NodeId who) {
+  if (!violation_.empty()) return;
   if (inside_) {
-    problem_ =
+    violation_ =
         describe("only process {} may be inside now, but process {} enters, too", *inside_, who);
   } else if (!waiting_.contains(who)) {
-    problem_ =
+    violation_ =
         describe("only a process with a request may enter, but process {} enters without one", who);
   }
-  if (!problem_.empty()) return;
+  if (!violation_.empty()) return;
   inside_ = who;
   waiting_.erase(who);
   entries_.push_back(who);
-  if (workload_) world_.at(world_.now() + workload_->stay, [this, who] { leave(who); });
+  if (workload_) world_.at(world_.now() + workload_->hold_time, [this, who] { leave(who); });
 }
 
 void LockClients::leave(NodeId who) {
@@ -62,4 +61,4 @@ void LockClients::leave(NodeId who) {
   world_.at(world_.now() + workload_->pause, [this, who] { request(who); });
 }
 
-}  // namespace octet::mutual_exclusion::trial
+}  // namespace octet::mutual_exclusion::grader

@@ -3,13 +3,12 @@
 #include <cstddef>
 #include <optional>
 #include <set>
-#include <string>
 #include <vector>
 
 #include "runtime/description.h"
 #include "runtime/sim/world.h"
 
-namespace octet::mutual_exclusion::trial {
+namespace octet::mutual_exclusion::grader {
 
 /// Processes with applications that use their lock. After every event this class checks that at
 /// most one application is inside, and that it had made a request.
@@ -26,9 +25,9 @@ class LockClients {
   /// Makes a request and waits until the process is inside.
   void enter(NodeId who);
 
-  /// From now on every application that enters releases after `stay`. It requests again after
+  /// From now on every application that enters releases after `hold_time`. It requests again after
   /// `pause`, until it has entered `times` times.
-  void run_workload(Duration stay, std::size_t times = 1, Duration pause = {});
+  void run_workload(Duration hold_time, std::size_t times = 1, Duration pause = {});
 
   const std::vector<NodeId>& members() const { return members_; }
   std::optional<NodeId> inside() const { return inside_; }
@@ -36,12 +35,12 @@ class LockClients {
 
  private:
   struct Workload {
-    Duration stay;
+    Duration hold_time;
     std::size_t times;
     Duration pause;
   };
 
-  void entered(NodeId who);
+  void on_entered(NodeId who);
   void leave(NodeId who);
 
   sim::World& world_;
@@ -50,7 +49,7 @@ class LockClients {
   std::optional<NodeId> inside_;
   std::vector<NodeId> entries_;
   std::optional<Workload> workload_;
-  Description problem_;
+  Description violation_;
 };
 
-}  // namespace octet::mutual_exclusion::trial
+}  // namespace octet::mutual_exclusion::grader

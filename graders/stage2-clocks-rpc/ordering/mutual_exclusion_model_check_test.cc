@@ -12,7 +12,7 @@
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::mutual_exclusion::trial {
+namespace octet::mutual_exclusion::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -40,21 +40,21 @@ class LockModel final : public AnyNode {
   }
 
   bool start(std::span<const Bytes> records, Environment& world, AnyEffects& effects) override {
-    const bool known = after(process_->start(records, world, effects), effects);
-    if (known) effects.push_back(at_any_time(requests));
-    return known;
+    const bool handled = observe(process_->start(records, world, effects), effects);
+    if (handled) effects.push_back(timer_effect(request_timer));
+    return handled;
   }
   bool deliver(std::string_view message, NodeId from, Environment& world,
                AnyEffects& effects) override {
-    return after(process_->deliver(message, from, world, effects), effects);
+    return observe(process_->deliver(message, from, world, effects), effects);
   }
   bool fire(std::string_view timer, Environment& world, AnyEffects& effects) override {
-    if (timer == requests) return request(world, effects);
-    if (timer == releases) return release(world, effects);
-    return after(process_->fire(timer, world, effects), effects);
+    if (timer == request_timer) return request(world, effects);
+    if (timer == release_timer) return release(world, effects);
+    return observe(process_->fire(timer, world, effects), effects);
   }
   bool input(std::string_view bytes, Environment& world, AnyEffects& effects) override {
-    return after(process_->input(bytes, world, effects), effects);
+    return observe(process_->input(bytes, world, effects), effects);
   }
 
   Bytes state() const override { return process_->state() + encode(view_); }
@@ -66,32 +66,32 @@ class LockModel final : public AnyNode {
   std::string view_json() const override { return process_->view_json(); }
   std::string_view class_name() const override { return process_->class_name(); }
   Shown show(List list, std::string_view bytes) const override {
-    if (bytes == requests) return {"ApplicationRequests", "{}"};
-    if (bytes == releases) return {"ApplicationReleases", "{}"};
+    if (bytes == request_timer) return {"ApplicationRequests", "{}"};
+    if (bytes == release_timer) return {"ApplicationReleases", "{}"};
     return process_->show(list, bytes);
   }
 
  private:
   // No timer of a node begins like this: it would be the 256th kind in its list.
-  static constexpr std::string_view requests = "\xff requests";
-  static constexpr std::string_view releases = "\xff releases";
+  static constexpr std::string_view request_timer = "\xff requests";
+  static constexpr std::string_view release_timer = "\xff releases";
 
-  static AnyEffect at_any_time(std::string_view what) {
+  static AnyEffect timer_effect(std::string_view what) {
     return {.kind = AnyEffect::Kind::set_timer, .bytes = Bytes(what)};
   }
 
   /// Hands the outputs of a handler to the application, and returns the handler's result.
-  bool after(bool known, AnyEffects& effects) {
+  bool observe(bool handled, AnyEffects& effects) {
     view_.uses_timers |=
         std::ranges::count(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind) > 0;
     const auto entries = std::ranges::count(effects, AnyEffect::Kind::emit, &AnyEffect::kind);
-    if (entries == 0) return known;
+    if (entries == 0) return handled;
     view_.entered_unasked |= !view_.waits || entries > 1;
     view_.waits = false;
     view_.is_inside = true;
     ++view_.entered;
-    effects.push_back(at_any_time(releases));
-    return known;
+    effects.push_back(timer_effect(release_timer));
+    return handled;
   }
 
   bool request(Environment& world, AnyEffects& effects) {
@@ -101,9 +101,9 @@ class LockModel final : public AnyNode {
 
   bool release(Environment& world, AnyEffects& effects) {
     view_.is_inside = false;
-    const bool known = input(encode(Input(Release{})), world, effects);
-    if (view_.entered < times_) effects.push_back(at_any_time(requests));
-    return known;
+    const bool handled = input(encode(Input(Release{})), world, effects);
+    if (view_.entered < times_) effects.push_back(timer_effect(request_timer));
+    return handled;
   }
 
   std::unique_ptr<AnyNode> process_;
@@ -172,4 +172,4 @@ GRADED_TEST(MutualExclusion, ModelCheck, 1,
 }
 
 }  // namespace
-}  // namespace octet::mutual_exclusion::trial
+}  // namespace octet::mutual_exclusion::grader

@@ -14,7 +14,7 @@
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::total_order::trial {
+namespace octet::total_order::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -25,10 +25,9 @@ using sim::Envelope;
 using sim::World;
 
 /// Much more than any algorithm needs, since messages take at most 10 ms.
-constexpr Duration enough = 2s;
+constexpr Duration settle_time = 2s;
 
-const auto kind =
-    BroadcastGroup::kind_of<Input, Output>(make_total_order, /*all_in_one_order=*/true);
+const auto kind = BroadcastGroup::kind_of<Input, Output>(make_total_order, /*is_total_order=*/true);
 
 GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
             "every text is delivered, in groups of any size, even to a member alone (2d.4)") {
@@ -40,7 +39,7 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
       const auto members = members_of_size(size);
       for (const NodeId id : members) world.add(id, [&] { return make_total_order({members}); });
       for (const auto& text : texts) {
-        world.input(members.back(), Input(Multicast{text})).run_for(enough);
+        world.input(members.back(), Input(Multicast{text})).run_for(settle_time);
       }
       std::vector<Output> expected;
       for (const auto& text : texts) expected.emplace_back(Delivered{members.back(), text});
@@ -60,7 +59,7 @@ GRADED_TEST(TotalOrder, SilentMembersDoNotStopTheOthers, 1,
       BroadcastGroup group(world, members_of_size(size), kind);
       for (int i = 1; i <= 3; ++i) {
         group.broadcast(group.members().front(), fmt::format("news {}", i));
-        world.run_for(enough);
+        world.run_for(settle_time);
         EXPECT_EQ(group.missing(), "");
       }
     });
@@ -76,7 +75,7 @@ GRADED_TEST(
       for (int round = 1; round <= 3; ++round) {
         for (const NodeId id : group.members())
           group.broadcast(id, fmt::format("{}/{}", id.value, round));
-        world.run_for(enough);
+        world.run_for(settle_time);
       }
       EXPECT_EQ(group.missing(), "");
     });
@@ -95,7 +94,7 @@ void overtake(World& world, NodeId early, NodeId late, Duration by) {
     group.broadcast(late, fmt::format("late {}", i));
     world.run_for(50ms);
   }
-  world.run_for(by + enough);
+  world.run_for(by + settle_time);
   EXPECT_EQ(group.missing(), "");
 }
 
@@ -124,7 +123,7 @@ GRADED_TEST(TotalOrder, DuplicatedMessages, 1,
                         fmt::format("text {}", i));
         world.run_for(i % 2 == 0 ? 5ms : 400ms);
       }
-      world.run_for(enough);
+      world.run_for(settle_time);
       EXPECT_EQ(group.missing(), "");
     });
   }
@@ -152,7 +151,7 @@ GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
 }
 
 /// For ten seconds, random members send texts, and some of these are answered.
-void converse(World& world, std::size_t size) {
+void run_conversation(World& world, std::size_t size) {
   BroadcastGroup group(world, members_of_size(size), kind);
   Random random(world.seed(), "conversation");
   group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
@@ -181,7 +180,7 @@ GRADED_TEST(TotalOrder, RandomFaults, 1,
   for (const std::size_t size : {2U, 3U, 5U}) {
     const sim::RandomFaults schedule{.nodes = members_of_size(size), .pauses = 3};
     simulate({.options = options, .faults = schedule, .runs = 7},
-             [&](World& world) { converse(world, size); });
+             [&](World& world) { run_conversation(world, size); });
     simulate({.runs = 25}, [&](World& world) { broadcast_at_random(world, size, 6, kind); });
   }
   simulate({}, [](World& world) { broadcast_at_random(world, 2, 600, kind); });
@@ -189,4 +188,4 @@ GRADED_TEST(TotalOrder, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::total_order::trial
+}  // namespace octet::total_order::grader

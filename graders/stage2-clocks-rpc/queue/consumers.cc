@@ -9,11 +9,11 @@
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::queue::trial {
+namespace octet::queue::grader {
 namespace {
 
 /// Longer than a write takes, and much shorter than the visibility timeout.
-constexpr Duration moment = 5ms;
+constexpr Duration settle_time = 5ms;
 
 Description quoted(const std::string& body) {
   return body.size() > 40 ? fmt::format("{} bytes", body.size()) : quote(body);
@@ -30,14 +30,14 @@ Consumers::Consumers(sim::World& world, std::uint32_t max_deliveries, Duration t
   });
 }
 
-void Consumers::ask(const Input& input) {
+void Consumers::submit(const Input& input) {
   world_.input(id, input);
-  world_.run_for(moment);
+  world_.run_for(settle_time);
 }
 
 bool Consumers::enqueue(const std::string& body, std::uint64_t tag) {
   if (tag == 0) tag = ++last_tag_;
-  ask(Enqueue{tag, body});
+  submit(Enqueue{tag, body});
   if (accepted_.contains(tag)) return true;
   if (world_.is_up(id)) {
     world_.fail(
@@ -49,7 +49,7 @@ bool Consumers::enqueue(const std::string& body, std::uint64_t tag) {
 
 std::optional<Delivery> Consumers::receive() {
   const std::uint64_t tag = ++last_tag_;
-  ask(Receive{tag});
+  submit(Receive{tag});
   const auto answer = answered_.find(tag);
   if (answer != answered_.end()) return answer->second;
   if (world_.is_up(id))
@@ -59,7 +59,7 @@ std::optional<Delivery> Consumers::receive() {
 }
 
 void Consumers::acknowledge(std::uint64_t receipt) {
-  ask(Acknowledge{receipt});
+  submit(Acknowledge{receipt});
 }
 
 void Consumers::on_output(const Delivery& delivery) {
@@ -72,10 +72,6 @@ void Consumers::on_output(const Delivery& delivery) {
                     delivery.receipt));
   }
   answer(delivery.tag, delivery);
-}
-
-void Consumers::on_output(const Empty& empty) {
-  answer(empty.tag, std::nullopt);
 }
 
 void Consumers::answer(std::uint64_t tag, std::optional<Delivery> delivery) {
@@ -111,8 +107,8 @@ void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::s
 }
 
 void Consumers::restart() {
-  world_.run_for(moment);
+  world_.run_for(settle_time);
   world_.crash(id).restart(id);
 }
 
-}  // namespace octet::queue::trial
+}  // namespace octet::queue::grader

@@ -11,7 +11,7 @@
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/queue.h"
 
-namespace octet::queue::trial {
+namespace octet::queue::grader {
 
 using namespace std::chrono_literals;
 using grading::log_step;
@@ -21,7 +21,7 @@ using sim::World;
 
 inline constexpr Duration visibility_timeout = std::chrono::seconds(10);
 /// After this time a message must be visible again.
-inline constexpr Duration surely_visible = 2 * visibility_timeout + std::chrono::seconds(1);
+inline constexpr Duration max_redelivery_delay = 2 * visibility_timeout + std::chrono::seconds(1);
 
 /// The applications of one queue, and the answers that they got. Every call waits for the answer.
 class Consumers {
@@ -50,10 +50,10 @@ class Consumers {
  private:
   void on_output(const Accepted& accepted) { accepted_.insert(accepted.tag); }
   void on_output(const Delivery& delivery);
-  void on_output(const Empty& empty);
+  void on_output(const Empty& empty) { answer(empty.tag, std::nullopt); }
   void on_output(const DeadLetter& dead) { dead_.push_back(dead.body); }
   void answer(std::uint64_t tag, std::optional<Delivery> delivery);
-  void ask(const Input& input);
+  void submit(const Input& input);
 
   sim::World& world_;
   std::uint64_t last_tag_ = 0;
@@ -64,4 +64,4 @@ class Consumers {
   std::vector<std::string> dead_;
 };
 
-}  // namespace octet::queue::trial
+}  // namespace octet::queue::grader

@@ -10,60 +10,60 @@
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 #include "runtime/describe.h"
 
-/// A queue that delivers at least once.
-namespace octet::queue::trial {
+namespace octet::queue::grader {
 namespace {
 
 struct CrashAt {
-  std::size_t earlier;  // crashes before that; each changes which records survive the next crash
+  std::size_t
+      prior_crashes;  // crashes before that; each changes which records survive the next crash
   std::size_t step;
   std::size_t effects;  // after this many effects, or after all of them
-  bool at_once;         // false: after the disk has finished
+  bool mid_handler;     // false: after the disk has finished
 };
 
 /// The state of producers and consumers, and what the queue has promised them.
-struct Ledger {
-  Consumers users;
-  std::vector<std::string> promised = {};  // accepted and not acknowledged
-  std::optional<Delivery> in_hand = {};
+struct Workload {
+  Consumers queue;
+  std::vector<std::string> unacknowledged = {};  // accepted and not acknowledged
+  std::optional<Delivery> current_delivery = {};
 
   void enqueue(const std::string& body) {
-    if (users.enqueue(body)) promised.push_back(body);
+    if (queue.enqueue(body)) unacknowledged.push_back(body);
   }
-  void receive() { in_hand = users.receive(); }
+  void receive() { current_delivery = queue.receive(); }
   void acknowledge() {
-    if (!in_hand) return;
-    std::erase(promised, in_hand->body);
-    users.acknowledge(in_hand->receipt);
+    if (!current_delivery) return;
+    std::erase(unacknowledged, current_delivery->body);
+    queue.acknowledge(current_delivery->receipt);
   }
 };
 
-using Step = std::function<void(World&, Ledger&)>;
+using Step = std::function<void(World&, Workload&)>;
 
 std::vector<Step> workload_steps() {
   const auto enqueue = [](const char* body) {
-    return [body](World&, Ledger& ledger) { ledger.enqueue(body); };
+    return [body](World&, Workload& workload) { workload.enqueue(body); };
   };
-  const auto receive = [](World&, Ledger& ledger) { ledger.receive(); };
-  const auto acknowledge = [](World&, Ledger& ledger) { ledger.acknowledge(); };
-  const auto wait = [](World& world, Ledger&) { world.run_for(surely_visible); };
+  const auto receive = [](World&, Workload& workload) { workload.receive(); };
+  const auto acknowledge = [](World&, Workload& workload) { workload.acknowledge(); };
+  const auto wait = [](World& world, Workload&) { world.run_for(max_redelivery_delay); };
   return {enqueue("a"), enqueue("b"), receive, acknowledge, receive, enqueue("c"),
           receive,      wait,         receive, wait,        receive, acknowledge};
 }
 
 /// Receives all messages that are left. None of the promised ones may be missing.
-void empty_the_queue(World& world, Ledger& ledger) {
-  std::vector<std::string> came;
+void drain_queue(World& world, Workload& workload) {
+  std::vector<std::string> received;
   for (int i = 0; i < 10; ++i) {
-    while (const auto delivery = ledger.users.receive()) {
-      came.push_back(delivery->body);
-      ledger.users.acknowledge(delivery->receipt);
+    while (const auto delivery = workload.queue.receive()) {
+      received.push_back(delivery->body);
+      workload.queue.acknowledge(delivery->receipt);
     }
-    world.run_for(surely_visible);
+    world.run_for(max_redelivery_delay);
   }
-  for (const std::string& body : ledger.promised) {
-    const auto& dead = ledger.users.dead();
-    if (std::ranges::count(came, body) + std::ranges::count(dead, body) > 0) continue;
+  for (const std::string& body : workload.unacknowledged) {
+    const auto& dead = workload.queue.dead();
+    if (std::ranges::count(received, body) + std::ranges::count(dead, body) > 0) continue;
     world.fail("no accepted message is lost",
                describe("{} must be delivered, since it was accepted and never "
                         "acknowledged, but it is lost (2h.1)",
@@ -72,24 +72,24 @@ void empty_the_queue(World& world, Ledger& ledger) {
 }
 
 void play_workload(World& world, const CrashAt& at) {
-  Ledger ledger{Consumers(world, 2)};
-  for (std::size_t i = 0; i < at.earlier; ++i) ledger.users.restart();
+  Workload workload{Consumers(world, 2)};
+  for (std::size_t i = 0; i < at.prior_crashes; ++i) workload.queue.restart();
   const std::vector<Step> steps = workload_steps();
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    if (i == at.step && at.at_once) world.crash_after_effects(Consumers::id, at.effects);
-    steps[i](world, ledger);
+    if (i == at.step && at.mid_handler) world.crash_after_effects(Consumers::id, at.effects);
+    steps[i](world, workload);
     if (i == at.step) world.crash(Consumers::id).run_for(1s).restart(Consumers::id);
   }
-  empty_the_queue(world, ledger);
+  drain_queue(world, workload);
 }
 
 std::vector<CrashAt> all_crashes() {
   std::vector<CrashAt> all = {{0, 99, 0, false}};  // none
   for (std::size_t step = 0; step < workload_steps().size(); ++step) {
     all.push_back({0, step, 0, false});
-    for (std::size_t earlier = 0; earlier < 12; ++earlier) {
+    for (std::size_t prior_crashes = 0; prior_crashes < 12; ++prior_crashes) {
       for (const std::size_t effects : {0U, 1U, 2U, 3U}) {
-        all.push_back({earlier, step, effects, true});
+        all.push_back({prior_crashes, step, effects, true});
       }
     }
   }
@@ -101,19 +101,19 @@ GRADED_TEST(Queue, AcceptedIsNotLost, 1,
             "step (2h.1)") {
   simulate_each({}, all_crashes(), play_workload);
   simulate({}, [](World& world) {
-    Consumers users(world, 3);
+    Consumers queue(world, 3);
     const std::string binary("\0\r\n\xff", 4);
     const std::string large(300'000, 'x');
     const std::vector<std::string> bodies = {"", binary, large, binary, ""};
-    for (const std::string& body : bodies) users.enqueue(body);
-    users.restart();
+    for (const std::string& body : bodies) queue.enqueue(body);
+    queue.restart();
     for (const std::string& body : bodies) {
-      users.acknowledge(users.expect_delivery(body, "it was accepted before the crash").receipt);
+      queue.acknowledge(queue.expect_delivery(body, "it was accepted before the crash").receipt);
     }
-    users.restart();
-    world.run_for(surely_visible);
-    users.expect_nothing("all messages were acknowledged before the crash");
-    users.expect_dead({}, "all messages were acknowledged");
+    queue.restart();
+    world.run_for(max_redelivery_delay);
+    queue.expect_nothing("all messages were acknowledged before the crash");
+    queue.expect_dead({}, "all messages were acknowledged");
   });
 }
 
@@ -121,147 +121,148 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 1,
             "an unacknowledged message is hidden for visibility_timeout and visible within twice "
             "that (2h.2)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers users(world, 5);
-    users.expect_nothing("nothing was enqueued");
-    users.enqueue("a");
-    users.expect_delivery("a", "it is visible");
-    users.expect_nothing("it is hidden");
+    Consumers queue(world, 5);
+    queue.expect_nothing("nothing was enqueued");
+    queue.enqueue("a");
+    queue.expect_delivery("a", "it is visible");
+    queue.expect_nothing("it is hidden");
     world.run_for(visibility_timeout / 2);
     if (crashes) world.jump_clock(Consumers::id, 1h);
-    if (crashes) users.restart();
+    if (crashes) queue.restart();
     world.run_for(visibility_timeout / 2 - 1s);
-    users.expect_nothing("it is hidden for another second");
-    world.run_for(surely_visible - visibility_timeout + (crashes ? visibility_timeout / 2 : 0s));
-    users.expect_delivery("a", "it was not acknowledged in time (2h.2)");
-    users.enqueue("b");
-    users.expect_delivery("b", "it was never delivered");
-    if (crashes) users.restart();
-    users.enqueue("c");
-    users.expect_delivery("c", "it was never delivered, and a restart hides nothing new");
-    world.run_for(surely_visible);
-    users.expect_delivery("a", "it is visible again");
-    users.expect_delivery("b", "it is visible again");
-    users.expect_delivery("c", "it is visible again");
+    queue.expect_nothing("it is hidden for another second");
+    world.run_for(max_redelivery_delay - visibility_timeout +
+                  (crashes ? visibility_timeout / 2 : 0s));
+    queue.expect_delivery("a", "it was not acknowledged in time (2h.2)");
+    queue.enqueue("b");
+    queue.expect_delivery("b", "it was never delivered");
+    if (crashes) queue.restart();
+    queue.enqueue("c");
+    queue.expect_delivery("c", "it was never delivered, and a restart hides nothing new");
+    world.run_for(max_redelivery_delay);
+    queue.expect_delivery("a", "it is visible again");
+    queue.expect_delivery("b", "it is visible again");
+    queue.expect_delivery("c", "it is visible again");
   });
   simulate({}, [](World& world) {
-    Consumers users(world, 5);
-    users.enqueue("a");
-    users.expect_delivery("a", "it is visible");
-    bool is_back = false;
-    for (Duration passed{}; passed < surely_visible; passed += visibility_timeout / 4) {
+    Consumers queue(world, 5);
+    queue.enqueue("a");
+    queue.expect_delivery("a", "it is visible");
+    bool redelivered = false;
+    for (Duration passed{}; passed < max_redelivery_delay; passed += visibility_timeout / 4) {
       world.run_for(visibility_timeout / 4);
-      users.enqueue("work");
-      const auto delivery = users.receive();
-      if (delivery && delivery->body == "a") is_back = true;
-      if (delivery) users.acknowledge(delivery->receipt);
+      queue.enqueue("work");
+      const auto delivery = queue.receive();
+      if (delivery && delivery->body == "a") redelivered = true;
+      if (delivery) queue.acknowledge(delivery->receipt);
     }
-    EXPECT_TRUE(is_back) << "\"a\" was not acknowledged, so it must be delivered again, even "
-                            "on a busy queue (2h.2)";
+    EXPECT_TRUE(redelivered) << "\"a\" was not acknowledged, so it must be delivered again, even "
+                                "on a busy queue (2h.2)";
   });
   simulate({}, [](World& world) {
     log_step("visibility_timeout is an hour");
-    Consumers users(world, 5, 1h);
-    users.enqueue("a");
-    users.expect_delivery("a", "it is visible");
+    Consumers queue(world, 5, 1h);
+    queue.enqueue("a");
+    queue.expect_delivery("a", "it is visible");
     world.run_for(59min);
-    users.expect_nothing("it is hidden for another minute");
+    queue.expect_nothing("it is hidden for another minute");
     world.run_for(62min);
-    users.expect_delivery("a", "it was not acknowledged in time (2h.2)");
+    queue.expect_delivery("a", "it was not acknowledged in time (2h.2)");
   });
 }
 
 GRADED_TEST(Queue, OneReceiptPerDelivery, 1,
             "an acknowledgement ends the delivery of its receipt, and no other (2h.3)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers users(world, 9);
-    users.enqueue("a");
-    users.enqueue("b");
-    const auto first = users.expect_delivery("a", "it is visible");
-    users.acknowledge(first.receipt + 1'000);
-    for (int bit = 0; bit < 64; ++bit) users.acknowledge(first.receipt ^ (std::uint64_t{1} << bit));
-    users.acknowledge(0);
-    users.acknowledge(UINT64_MAX);
-    world.run_for(surely_visible);
+    Consumers queue(world, 9);
+    queue.enqueue("a");
+    queue.enqueue("b");
+    const auto first = queue.expect_delivery("a", "it is visible");
+    queue.acknowledge(first.receipt + 1'000);
+    for (int bit = 0; bit < 64; ++bit) queue.acknowledge(first.receipt ^ (std::uint64_t{1} << bit));
+    queue.acknowledge(0);
+    queue.acknowledge(UINT64_MAX);
+    world.run_for(max_redelivery_delay);
     if (!crashes) {
-      users.acknowledge(0);
-      users.acknowledge(first.receipt);
+      queue.acknowledge(0);
+      queue.acknowledge(first.receipt);
       log_step("that acknowledgement was too late");
     }
     const auto second =
-        users.expect_delivery("a", "its first delivery was not acknowledged (2h.3)");
-    users.acknowledge(first.receipt);
-    if (crashes) users.restart();
-    users.acknowledge(first.receipt);
-    world.run_for(surely_visible);
+        queue.expect_delivery("a", "its first delivery was not acknowledged (2h.3)");
+    queue.acknowledge(first.receipt);
+    if (crashes) queue.restart();
+    queue.acknowledge(first.receipt);
+    world.run_for(max_redelivery_delay);
     const auto third =
-        users.expect_delivery("a", "its second delivery was not acknowledged (2h.3)");
-    users.acknowledge(second.receipt);
-    users.acknowledge(third.receipt);
-    users.acknowledge(third.receipt);
-    if (crashes) users.restart();
-    const auto other = users.expect_delivery("b", "it was never delivered");
-    users.acknowledge(third.receipt);
-    world.run_for(surely_visible);
-    users.acknowledge(users.expect_delivery("b", "it was not acknowledged").receipt);
-    users.acknowledge(other.receipt);
-    world.run_for(surely_visible);
-    users.expect_nothing("both were acknowledged");
-    users.expect_dead({}, "both were acknowledged");
+        queue.expect_delivery("a", "its second delivery was not acknowledged (2h.3)");
+    queue.acknowledge(second.receipt);
+    queue.acknowledge(third.receipt);
+    queue.acknowledge(third.receipt);
+    if (crashes) queue.restart();
+    const auto other = queue.expect_delivery("b", "it was never delivered");
+    queue.acknowledge(third.receipt);
+    world.run_for(max_redelivery_delay);
+    queue.acknowledge(queue.expect_delivery("b", "it was not acknowledged").receipt);
+    queue.acknowledge(other.receipt);
+    world.run_for(max_redelivery_delay);
+    queue.expect_nothing("both were acknowledged");
+    queue.expect_dead({}, "both were acknowledged");
   });
 }
 
 /// Three messages are hidden and five wait, while so many pass that the log is rewritten.
 void keep_a_backlog(World& world) {
-  Consumers users(world, 9, 1min);
-  for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) users.enqueue(body);
-  users.expect_delivery("a", "it was accepted first");
-  const auto second = users.expect_delivery("b", "it was accepted next");
-  users.expect_delivery("c", "it was accepted next");
+  Consumers queue(world, 9, 1min);
+  for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) queue.enqueue(body);
+  queue.expect_delivery("a", "it was accepted first");
+  const auto second = queue.expect_delivery("b", "it was accepted next");
+  queue.expect_delivery("c", "it was accepted next");
   for (int i = 0; i < 200; ++i) {
-    users.enqueue(std::to_string(i + 5));
-    users.acknowledge(
-        users.expect_delivery(std::to_string(i), "it is the oldest visible one (2h.4)").receipt);
-    if (i % 3 == 2) users.restart();
+    queue.enqueue(std::to_string(i + 5));
+    queue.acknowledge(
+        queue.expect_delivery(std::to_string(i), "it is the oldest visible one (2h.4)").receipt);
+    if (i % 3 == 2) queue.restart();
   }
-  users.acknowledge(second.receipt);
+  queue.acknowledge(second.receipt);
   world.run_for(3min);
   for (const char* body : {"a", "c", "200"})
-    users.expect_delivery(body, "only b was acknowledged (2h.3, 2h.4)");
+    queue.expect_delivery(body, "only b was acknowledged (2h.3, 2h.4)");
 }
 
 GRADED_TEST(Queue, FifoOrder, 1,
             "of the visible messages, the one accepted first is delivered, even if it was hidden "
             "before (2h.4)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers users(world, 9);
-    for (const char* body : {"a", "b", "c", "d"}) users.enqueue(body);
-    users.expect_delivery("a", "it was accepted first");
-    const auto second = users.expect_delivery("b", "it was accepted next");
-    if (crashes) users.restart();
-    users.acknowledge(second.receipt);
-    world.run_for(surely_visible);
-    users.enqueue("e");
-    users.expect_delivery("a", "a message keeps its place when it is visible again (2h.4)");
+    Consumers queue(world, 9);
+    for (const char* body : {"a", "b", "c", "d"}) queue.enqueue(body);
+    queue.expect_delivery("a", "it was accepted first");
+    const auto second = queue.expect_delivery("b", "it was accepted next");
+    if (crashes) queue.restart();
+    queue.acknowledge(second.receipt);
+    world.run_for(max_redelivery_delay);
+    queue.enqueue("e");
+    queue.expect_delivery("a", "a message keeps its place when it is visible again (2h.4)");
     world.run_for(visibility_timeout / 2);
-    users.expect_delivery("c", "a is hidden and b was acknowledged");
-    world.run_for(surely_visible);
-    if (crashes) users.restart();
-    if (crashes) world.run_for(surely_visible);
+    queue.expect_delivery("c", "a is hidden and b was acknowledged");
+    world.run_for(max_redelivery_delay);
+    if (crashes) queue.restart();
+    if (crashes) world.run_for(max_redelivery_delay);
     for (const char* body : {"a", "c", "d", "e"}) {
-      users.acknowledge(
-          users.expect_delivery(body, "messages come in the order of acceptance (2h.4)").receipt);
+      queue.acknowledge(
+          queue.expect_delivery(body, "messages come in the order of acceptance (2h.4)").receipt);
     }
-    for (int i = 0; i < 12; ++i) users.enqueue(std::to_string(i));
+    for (int i = 0; i < 12; ++i) queue.enqueue(std::to_string(i));
     for (int i = 0; i < 12; ++i)
-      users.expect_delivery(std::to_string(i), "messages come in the order of acceptance (2h.4)");
+      queue.expect_delivery(std::to_string(i), "messages come in the order of acceptance (2h.4)");
   });
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     log_step("the application counts its tags down");
-    Consumers users(world, 9);
-    for (std::uint64_t tag = 1'000; tag > 990; --tag) users.enqueue(std::to_string(tag), tag);
-    if (crashes) users.restart();
+    Consumers queue(world, 9);
+    for (std::uint64_t tag = 1'000; tag > 990; --tag) queue.enqueue(std::to_string(tag), tag);
+    if (crashes) queue.restart();
     for (std::uint64_t tag = 1'000; tag > 990; --tag) {
-      users.expect_delivery(std::to_string(tag),
+      queue.expect_delivery(std::to_string(tag),
                             "messages come in the order of acceptance, whatever their tags (2h.4)");
     }
   });
@@ -269,4 +270,4 @@ GRADED_TEST(Queue, FifoOrder, 1,
 }
 
 }  // namespace
-}  // namespace octet::queue::trial
+}  // namespace octet::queue::grader

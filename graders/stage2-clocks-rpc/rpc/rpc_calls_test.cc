@@ -16,7 +16,7 @@
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Calls over a network without faults.
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using grading::simulate;
@@ -39,13 +39,13 @@ std::vector<NodeId> clients(std::size_t count) {
 void call_with_any_bytes(sim::World& world, std::size_t count) {
   RpcRun run(world, {.clients = clients(count)});
   for (const NodeId client : clients(count)) {
-    const std::string mine = fmt::format(" of {}", client.value);
-    for (const std::string& body : {binary(257) + mine, binary(30'000) + mine, "a" + mine}) {
+    const std::string suffix = fmt::format(" of {}", client.value);
+    for (const std::string& body : {binary(257) + suffix, binary(30'000) + suffix, "a" + suffix}) {
       run.call(client, body);
     }
     run.call(client, "");
   }
-  run.run_to_the_end(2s);
+  run.await_calls(2s);
   run.expect_all_returned();
   EXPECT_EQ(run.executions(), 4 * count) << "executions, one for each call";
 }
@@ -72,10 +72,10 @@ GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {});
     for (int i = 0; i < 3; ++i) run.call(7, "add 1");
-    run.run_to_the_end(2s);
+    run.await_calls(2s);
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("call {}", i), 1);
-      run.run_to_the_end(2s);
+      run.await_calls(2s);
     }
     run.expect_all_returned();
     EXPECT_EQ(run.executions_of("add 1"), 3) << "executions of three calls with equal bodies";
@@ -84,14 +84,14 @@ GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,
 
 /// The first call times out. The handler answers it while it executes the second one.
 void answer_the_previous_call(sim::World& world) {
-  const auto takes = [](std::uint64_t execution, std::string_view) {
+  const auto service_time = [](std::uint64_t execution, std::string_view) {
     return execution == 1 ? 2500ms : 1000ms;
   };
-  RpcRun run(world, {.call_timeout = 2s, .takes = takes});
+  RpcRun run(world, {.call_timeout = 2s, .service_time = service_time});
   run.call(caller, "too slow");
-  run.run_to_the_end(3s);
+  run.await_calls(3s);
   run.call(caller, "in time");
-  run.run_to_the_end(3s);
+  run.await_calls(3s);
   EXPECT_EQ(run.returned(), 1U) << "returned calls; the handler answered only the second in time";
 }
 
@@ -101,16 +101,16 @@ GRADED_TEST(Rpc, EachGetsItsOwnAnswer, 1,
     const auto later_ones_first = [](std::uint64_t execution, std::string_view) {
       return 500ms - 30ms * static_cast<int>(execution);
     };
-    RpcRun run(world, {.clients = clients(3), .takes = later_ones_first});
+    RpcRun run(world, {.clients = clients(3), .service_time = later_ones_first});
     for (int i = 0; i < 5; ++i) {
       for (const NodeId client : clients(3))
         run.call(client, fmt::format("{} of {}", i, client.value));
     }
-    run.run_to_the_end(10s);
+    run.await_calls(10s);
     run.expect_all_returned();
   });
   simulate({}, answer_the_previous_call);
 }
 
 }  // namespace
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

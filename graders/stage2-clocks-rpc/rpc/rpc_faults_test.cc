@@ -15,7 +15,7 @@
 #include "stage2-clocks-rpc/api/solution.h"
 
 /// All faults at once: at random, and in every order.
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using grading::simulate;
@@ -30,30 +30,31 @@ GRADED_TEST(Rpc, RandomFaults, 1,
                                          .max_events = 1'000'000},
                              .faults = {.nodes = {caller, 8},
                                         .crashes = 3,
-                                        .torn_handlers = 3,
+                                        .handler_crashes = 3,
                                         .pauses = 2,
                                         .partitions = 2,
                                         .jumps = 2,
                                         .slow_disks = 2},
                              .runs = 40};
   simulate(trial, [](sim::World& world) {
-    const auto takes = [](std::uint64_t execution, std::string_view) {
+    const auto service_time = [](std::uint64_t execution, std::string_view) {
       return 17ms * static_cast<int>(execution % 11);
     };
-    RpcRun run(world, {.clients = {caller, 8}, .takes = takes, .punctual = false});
+    RpcRun run(world,
+               {.clients = {caller, 8}, .service_time = service_time, .checks_deadline = false});
     for (int i = 0; i < 60; ++i) {
       run.call(caller, fmt::format("{} of 7", i));
       run.call(8, fmt::format("{} of 8", i));
       world.run_for(170ms);
     }
-    run.run_to_the_end(25s);
+    run.await_calls(25s);
     world.run_for(20s);
     EXPECT_GT(run.returned(), 20U) << "calls returned: too few for a meaningful test";
   });
 }
 
-constexpr std::uint64_t few = 1000;
-constexpr std::uint64_t many = 1'000'000'000;  // more than a pause has nanoseconds
+constexpr std::uint64_t max_enumerated_options = 1000;
+constexpr std::uint64_t min_unique_options = 1'000'000'000;  // more than a pause has nanoseconds
 
 /// No record of a node begins like this: it would be the 256th kind in its list. It has an owner of
 /// its own, so it stays when the node compacts its log.
@@ -68,8 +69,8 @@ class DistinctEnvironment final : public Environment {
   Time now() const override { return environment_.now(); }
   WallTime wall_clock() const override { return environment_.wall_clock(); }
   std::uint64_t choose(std::uint64_t options) override {
-    if (options <= few) return environment_.choose(options);
-    if (options < many) return mix(incarnation_) % options;
+    if (options <= max_enumerated_options) return environment_.choose(options);
+    if (options < min_unique_options) return mix(incarnation_) % options;
     return mix(mix(incarnation_) ^ ++drawn_) % options;
   }
 
@@ -103,10 +104,8 @@ class DistinctDraws final : public AnyNode {
 
   bool start(std::span<const Bytes> records, Environment& environment,
              std::vector<AnyEffect>& effects) override {
-    std::vector<Bytes> own;
-    for (const Bytes& record : records) {
-      if (record != restart_marker) own.push_back(record);
-    }
+    std::vector<Bytes> own(records.begin(), records.end());
+    std::erase(own, restart_marker);
     incarnation_ = records.size() - own.size() + 1;
     effects.push_back(
         {.kind = AnyEffect::Kind::persist, .bytes = restart_marker, .owner = "lives"});
@@ -227,7 +226,7 @@ void expect_both_return() {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {});
     for (const std::uint64_t tag : {1, 2}) run.call(caller, body_of(tag), tag);
-    run.run_to_the_end(2s);
+    run.await_calls(2s);
     run.expect_all_returned();
   });
 }
@@ -242,4 +241,4 @@ GRADED_TEST(Rpc, ModelCheck, 1,
 }
 
 }  // namespace
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

@@ -10,7 +10,7 @@
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Clients that crash and restart (2c.7).
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using grading::simulate;
@@ -26,7 +26,7 @@ void restart_client(RpcRun& run, sim::World& world, int incarnation) {
 /// call.
 void replay_old_messages(sim::World& world) {
   RpcRun run(world, {});
-  world.duplicate(to(caller), 1s);
+  world.duplicate(sent_to(caller), 1s);
   for (int incarnation = 1; incarnation <= 20; ++incarnation) {
     run.call(caller, fmt::format("call of life {}", incarnation), 1);
     world.run_for(990ms);
@@ -37,10 +37,10 @@ void replay_old_messages(sim::World& world) {
 
 /// Most incarnations make no call. Meanwhile, another client makes slow calls.
 void restart_many_times(sim::World& world) {
-  const auto takes = [](std::uint64_t, std::string_view body) {
+  const auto service_time = [](std::uint64_t, std::string_view body) {
     return body == "slow" ? 500ms : 0ms;
   };
-  RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
+  RpcRun run(world, {.clients = {caller, 8}, .service_time = service_time});
   Random random(world.seed(), "lives");
   for (int incarnation = 1; incarnation <= 1'100; ++incarnation) {
     if (incarnation % 100 == 1) run.call(8, "slow");
@@ -51,7 +51,7 @@ void restart_many_times(sim::World& world) {
     world.run_for(5ms);
     run.crash(caller);
   }
-  run.run_to_the_end(11s);
+  run.await_calls(11s);
   run.expect_all_returned();
 }
 
@@ -60,10 +60,10 @@ GRADED_TEST(
     "a restarted client's calls get their own replies, while old messages still arrive (2c.7)") {
   simulate({.runs = 5}, [](sim::World& world) {
     // Delayed messages of one incarnation arrive while the next incarnation waits for slow calls.
-    const auto takes = [](std::uint64_t, std::string_view body) {
+    const auto service_time = [](std::uint64_t, std::string_view body) {
       return (body.back() - '0') % 2 == 0 ? 700ms : 0ms;
     };
-    RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
+    RpcRun run(world, {.clients = {caller, 8}, .service_time = service_time});
     duplicate_everything(world);
     for (int incarnation = 1; incarnation <= 6; ++incarnation) {
       for (std::uint64_t tag = 1; tag <= 3; ++tag) {
@@ -71,7 +71,7 @@ GRADED_TEST(
         run.call(8, fmt::format("call {} beside life {}", tag, incarnation));
         world.run_for(incarnation % 3 == 0 ? 400ms : 30ms);
       }
-      run.run_to_the_end(10s);
+      run.await_calls(10s);
       run.expect_all_returned();
       restart_client(run, world, incarnation);
     }
@@ -86,7 +86,7 @@ GRADED_TEST(
 void answers_come_late(sim::World& world) {
   constexpr std::size_t calls = 3;
   constexpr int incarnations = 4;
-  RpcRun run(world, {.takes = [](std::uint64_t, std::string_view) { return 500ms; }});
+  RpcRun run(world, {.service_time = [](std::uint64_t, std::string_view) { return 500ms; }});
   for (int incarnation = 1; incarnation <= incarnations; ++incarnation) {
     for (std::uint64_t tag = 1; tag <= calls; ++tag) {
       run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
@@ -95,7 +95,7 @@ void answers_come_late(sim::World& world) {
     world.run_for(100ms);
     restart_client(run, world, incarnation);
   }
-  run.run_to_the_end(10s);
+  run.await_calls(10s);
   EXPECT_EQ(run.returned(), calls) << "returned calls; those of the last incarnation must return";
 }
 
@@ -107,7 +107,7 @@ GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
     const auto slow = [](std::uint64_t execution, std::string_view) {
       return 20ms * static_cast<int>(execution % 7);
     };
-    RpcRun run(world, {.takes = slow});
+    RpcRun run(world, {.service_time = slow});
     std::uint64_t requests = 0;
     world.delay(
         [&](const sim::Envelope& message) { return message.to == server && ++requests % 3 == 1; },
@@ -119,7 +119,7 @@ GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
       }
       if (incarnation < 8) restart_client(run, world, incarnation);
     }
-    run.run_to_the_end(10s);
+    run.await_calls(10s);
     world.run_for(20s);
     EXPECT_GE(run.returned(), 4U) << "returned calls; those of the last incarnation must return";
     EXPECT_GT(run.executions(), 4U) << "executions: too few for a meaningful test";
@@ -140,7 +140,7 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
       restart_client(run, world, incarnation);
     }
     run.call(caller, "the last call", 1);
-    run.run_to_the_end(10s);
+    run.await_calls(10s);
     world.run_for(70s);
     EXPECT_EQ(run.executions_of("the last call"), 1U)
         << "executions of the last call, after which the client does not crash";
@@ -149,4 +149,4 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
 }
 
 }  // namespace
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

@@ -9,60 +9,61 @@
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Client and server forget calls that have ended (2c.5).
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using grading::simulate;
 using namespace std::chrono_literals;
 
 /// Each client makes four calls at a time.
-void call_often(sim::World& world, RpcRun& run, int rounds) {
+void call_in_rounds(sim::World& world, RpcRun& run, int rounds) {
   for (int round = 0; round < rounds; ++round) {
     for (const NodeId client : {7, 8, 200}) {
       for (int i = 0; i < 4; ++i) run.call(client, fmt::format("{}", run.calls().size()));
     }
-    run.run_to_the_end(11s);
+    run.await_calls(11s);
   }
   world.run_for(1s);
 }
 
 /// A client may write a record for each call, if it removes old records from time to time.
-void fill_the_disk(sim::World& world) {
+void expect_bounded_log(sim::World& world) {
   constexpr std::size_t calls = 3'000;
   RpcRun run(world, {});
-  std::size_t most = 0;
+  std::size_t peak = 0;
   for (std::size_t i = 0; i < calls; ++i) {
     run.call(7, fmt::format("{}", i));
-    if (i % 10 == 9) run.run_to_the_end(11s);
-    most = std::max(most, world.durable_records(7).size());
+    if (i % 10 == 9) run.await_calls(11s);
+    peak = std::max(peak, world.durable_records(7).size());
   }
-  EXPECT_LE(most, 1'000U) << "records on a client's disk during " << calls << " calls (2c.5)";
+  EXPECT_LE(peak, 1'000U) << "records on a client's disk during " << calls << " calls (2c.5)";
 }
 
 /// The handler answers each call after its client has given up.
 void time_out_often(sim::World& world) {
   const auto too_slow = [](std::uint64_t, std::string_view) { return 400ms; };
-  RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 300ms, .takes = too_slow});
-  const auto remembered = [&] {
+  RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 300ms, .service_time = too_slow});
+  const auto state_bytes = [&] {
     return world.node(server).state().size() + world.node(7).state().size();
   };
-  call_often(world, run, 5);
-  const std::size_t before = remembered();
-  call_often(world, run, 60);
-  EXPECT_LT(remembered(), before + 1000)
+  call_in_rounds(world, run, 5);
+  const std::size_t before = state_bytes();
+  call_in_rounds(world, run, 60);
+  EXPECT_LT(state_bytes(), before + 1000)
       << "bytes of server and client state after 780 calls that timed out (2c.5); after 60 calls "
       << "they had " << before;
 }
 
 /// Sixty calls get large replies, in time or too late. Later calls show the server that they have
 /// ended.
-void keep_ten_replies(sim::World& world, Duration handler) {
-  RpcRun run(world, {.takes = [=](auto, auto body) { return body == "large" ? handler : 0s; },
-                     .result = [](auto, auto) { return std::string(2'000, 'x'); }});
+void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
+  RpcRun run(world,
+             {.service_time = [=](auto, auto body) { return body == "large" ? handler_time : 0s; },
+              .result = [](auto, auto) { return std::string(2'000, 'x'); }});
   for (int i = 0; i < 60; ++i) run.call(7, "large");
   for (int i = 0; i < 4; ++i) {
     run.call(7, "later");
-    run.run_to_the_end(11s);
+    run.await_calls(11s);
   }
   world.run_for(1min);
   for (const NodeId node : {server, caller}) {
@@ -78,21 +79,21 @@ GRADED_TEST(Rpc, MemoryIsBounded, 1,
     RpcRun run(world, {.clients = {7, 8, 200}});
     std::size_t messages = 0;
     world.drop([&messages](const sim::Envelope&) { return ++messages % 17 == 0; });
-    const auto remembered = [&](NodeId node) { return world.node(node).state().size(); };
-    call_often(world, run, 10);
-    const std::size_t of_server = remembered(server);
-    const std::size_t of_client = remembered(7);
-    call_often(world, run, 120);
-    EXPECT_LT(remembered(server), of_server + 1000)
-        << "bytes of server state after 1560 calls (2c.5); after 120 calls it had " << of_server;
-    EXPECT_LT(remembered(7), of_client + 400)
-        << "bytes of client state after 520 calls (2c.5); after 40 calls it had " << of_client;
+    const auto state_bytes = [&](NodeId node) { return world.node(node).state().size(); };
+    call_in_rounds(world, run, 10);
+    const std::size_t server_bytes = state_bytes(server);
+    const std::size_t client_bytes = state_bytes(7);
+    call_in_rounds(world, run, 120);
+    EXPECT_LT(state_bytes(server), server_bytes + 1000)
+        << "bytes of server state after 1560 calls (2c.5); after 120 calls it had " << server_bytes;
+    EXPECT_LT(state_bytes(7), client_bytes + 400)
+        << "bytes of client state after 520 calls (2c.5); after 40 calls it had " << client_bytes;
     EXPECT_GT(run.returned(), 1500U) << "calls returned: too few for a meaningful test";
   });
-  simulate({}, fill_the_disk);
+  simulate({}, expect_bounded_log);
   simulate({}, time_out_often);
-  for (const Duration handler : {0s, 30s})
-    simulate({}, [&](sim::World& world) { keep_ten_replies(world, handler); });
+  for (const Duration handler_time : {0s, 30s})
+    simulate({}, [&](sim::World& world) { expect_bounded_reply_cache(world, handler_time); });
 }
 
 GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
@@ -102,21 +103,21 @@ GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
     const auto slow_first = [](std::uint64_t execution, std::string_view) {
       return execution == 1 ? 12s : 0s;
     };
-    RpcRun run(world, {.call_timeout = 60s, .takes = slow_first});
+    RpcRun run(world, {.call_timeout = 60s, .service_time = slow_first});
     world.duplicate([](const sim::Envelope&) { return true; }, 2s);
-    std::size_t most = 0;
+    std::size_t peak = 0;
     for (int i = 0; i < 500; ++i) {
       run.call(7, fmt::format("{} ", i) + std::string(1000, 'x'));
       world.run_for(10ms);
-      if (i % 50 == 49) most = std::max(most, world.node(server).state().size());
+      if (i % 50 == 49) peak = std::max(peak, world.node(server).state().size());
     }
-    EXPECT_LT(most, 150'000U)
+    EXPECT_LT(peak, 150'000U)
         << "bytes of server state while one call is slow; each reply has about 1000 (2c.5)";
-    run.run_to_the_end(60s);
+    run.await_calls(60s);
     run.expect_all_returned();
     world.run_for(5s);
   });
 }
 
 }  // namespace
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

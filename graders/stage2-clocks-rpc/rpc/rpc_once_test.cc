@@ -12,7 +12,7 @@
 
 /// Duplicated requests: before, during and after the execution of their call. Then the outputs of
 /// calls that time out (2c.6).
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using grading::simulate;
@@ -24,7 +24,7 @@ GRADED_TEST(Rpc, DuplicateDuringExecution, 1,
     const auto slow = [](std::uint64_t execution, std::string_view) {
       return 5s + 100ms * static_cast<int>(execution);
     };
-    RpcRun run(world, {.clients = {7, 8}, .call_timeout = 60s, .takes = slow});
+    RpcRun run(world, {.clients = {7, 8}, .call_timeout = 60s, .service_time = slow});
     duplicate_everything(world);
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("{} of 7", i));
@@ -33,37 +33,37 @@ GRADED_TEST(Rpc, DuplicateDuringExecution, 1,
     world.run_for(4s);
     EXPECT_GT(world.delivered(), 8U)
         << "messages: no request was sent again, so the test means nothing";
-    run.run_to_the_end(70s);
+    run.await_calls(70s);
     run.expect_all_returned();
   });
 }
 
-void lose_replies(sim::World& world, RpcSetting setting, Duration lost) {
-  RpcRun run(world, std::move(setting));
+void lose_replies(sim::World& world, RpcOptions options, Duration lost) {
+  RpcRun run(world, std::move(options));
   run.call(7, "the first");
-  run.run_to_the_end(2s);
+  run.await_calls(2s);
   const std::uint64_t delivered = world.delivered();
-  world.drop(from(server));
+  world.drop(sent_by(server));
   for (int i = 0; i < 3; ++i) run.call(7, fmt::format("call {}", i));
   world.run_for(lost);
   EXPECT_GT(run.executions(), 1U) << "executions: no request arrived, so the test means nothing";
   EXPECT_GT(world.delivered(), delivered + 3)
       << "messages: no request was sent again, so the test means nothing";
   world.heal();
-  run.run_to_the_end(8s);
+  run.await_calls(8s);
   run.expect_all_returned();
 }
 
 /// The client knows that the server is up when the only reply is lost.
 void lose_the_reply_of_a_slow_call(sim::World& world) {
   const auto slow = [](std::uint64_t, std::string_view) { return 1s; };
-  RpcRun run(world, {.takes = slow});
+  RpcRun run(world, {.service_time = slow});
   run.call(7, "slow");
   world.run_for(500ms);
-  world.drop(from(server));
+  world.drop(sent_by(server));
   world.run_for(1s);
   world.heal();
-  run.run_to_the_end(8s);
+  run.await_calls(8s);
   run.expect_all_returned();
 }
 
@@ -80,7 +80,7 @@ GRADED_TEST(
 }
 
 /// Every fifth execution is slow, so that calls end in another order.
-Duration now_and_then_long(std::uint64_t execution, std::string_view) {
+Duration occasionally_slow(std::uint64_t execution, std::string_view) {
   return execution % 5 == 0 ? 150ms : 5ms * static_cast<int>(execution % 4);
 }
 
@@ -89,7 +89,7 @@ void call_from_many_clients(sim::World& world) {
   std::vector<NodeId> many_clients;
   for (std::uint32_t id = 100; id < 400; ++id) many_clients.emplace_back(id);
   RpcRun run(world, {.clients = many_clients});
-  world.duplicate(to(server), 5s);
+  world.duplicate(sent_to(server), 5s);
   for (const NodeId client : many_clients)
     run.call(client, fmt::format("call of {}", client.value));
   world.run_for(10s);
@@ -99,7 +99,8 @@ void call_from_many_clients(sim::World& world) {
 GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 1,
             "a duplicate that arrives hundreds of calls later is not executed (2c.2, 2c.5)") {
   simulate({.runs = 2}, [](sim::World& world) {
-    RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 20s, .takes = now_and_then_long});
+    RpcRun run(world,
+               {.clients = {7, 8, 200}, .call_timeout = 20s, .service_time = occasionally_slow});
     duplicate_everything(world);
     for (int i = 0; i < 100; ++i) {
       for (const NodeId client : {7, 8, 200}) {
@@ -107,7 +108,7 @@ GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 1,
       }
       world.run_for(25ms);
     }
-    run.run_to_the_end(70s);
+    run.await_calls(70s);
     run.expect_all_returned();
     world.run_for(70s);
   });
@@ -117,7 +118,7 @@ GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 1,
 GRADED_TEST(Rpc, AnOvertakenRequestDoesNothing, 1,
             "a delayed first request is not executed after its retry was (2c.2)") {
   simulate({.runs = 5}, [](sim::World& world) {
-    RpcRun run(world, {.takes = now_and_then_long});
+    RpcRun run(world, {.service_time = occasionally_slow});
     for (int i = 0; i < 20; ++i) {
       world.heal().delay(
           [is_first = true](const sim::Envelope& message) mutable {
@@ -127,71 +128,71 @@ GRADED_TEST(Rpc, AnOvertakenRequestDoesNothing, 1,
       run.call(7, fmt::format("call {}", i));
       world.run_for(i % 3 == 0 ? 20ms : 300ms);
     }
-    run.run_to_the_end(20s);
+    run.await_calls(20s);
     run.expect_all_returned();
     world.run_for(20s);
   });
 }
 
 /// The first call of each client is quick, so both know the server before the faults begin.
-RpcSetting two_clients(Duration handler) {
-  const auto takes = [handler](std::uint64_t execution, std::string_view) {
-    return execution > 2 ? handler : 0s;
+RpcOptions two_clients(Duration handler_time) {
+  const auto service_time = [handler_time](std::uint64_t execution, std::string_view) {
+    return execution > 2 ? handler_time : 0s;
   };
-  return {.clients = {7, 8}, .call_timeout = 2s, .takes = takes};
+  return {.clients = {7, 8}, .call_timeout = 2s, .service_time = service_time};
 }
 
 /// Each client makes three calls while requests or replies cannot arrive in time. At least
 /// `executions` of these calls are executed.
-void call_until_timeout(const std::function<void(sim::World&)>& break_network, Duration handler,
-                        std::size_t executions) {
+void call_until_timeout(const std::function<void(sim::World&)>& break_network,
+                        Duration handler_time, std::size_t executions) {
   simulate({.runs = 5}, [=](sim::World& world) {
-    RpcRun run(world, two_clients(handler));
+    RpcRun run(world, two_clients(handler_time));
     run.call(7, "the first");
     run.call(8, "the second");
-    run.run_to_the_end(3s);
+    run.await_calls(3s);
     run.expect_all_returned();
     break_network(world);
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("{} of 7", i));
       run.call(8, fmt::format("{} of 8", i));
     }
-    run.run_to_the_end(3s);
+    run.await_calls(3s);
     EXPECT_EQ(run.returned(), 2U) << "returned calls; no reply could arrive for the others";
     world.heal().run_for(60s);
     EXPECT_GE(run.executions(), 2 + executions)
         << "executions: no request arrived, so the test means nothing";
     run.call(7, "after the faults");
-    run.run_to_the_end(3s);
-    EXPECT_EQ(run.returned(), handler > 2s ? 2U : 3U)
+    run.await_calls(3s);
+    EXPECT_EQ(run.returned(), handler_time > 2s ? 2U : 3U)
         << "returned calls, after the network has recovered";
   });
 }
 
 GRADED_TEST(Rpc, AnExecutedCallIsUnknown, 1,
             "a client never reports NotExecuted for a call that was executed (2c.6)") {
-  call_until_timeout([](sim::World& world) { world.drop(from(server)); }, 0s, 2);
-  call_until_timeout([](sim::World& world) { world.delay(from(server), 5s); }, 0s, 2);
+  call_until_timeout([](sim::World& world) { world.drop(sent_by(server)); }, 0s, 2);
+  call_until_timeout([](sim::World& world) { world.delay(sent_by(server), 5s); }, 0s, 2);
   call_until_timeout([](sim::World&) {}, 5s, 2);
 }
 
 /// Each call times out on its own, even if newer calls keep coming.
 void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration timeout) {
   RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = timeout});
-  world.drop(to(server));
+  world.drop(sent_to(server));
   for (int i = 0; i < 20; ++i) {
     run.call(7, fmt::format("call {}", i));
     world.run_for(300ms);
   }
   EXPECT_TRUE(run.calls()[0].end)
       << "the first call must have ended, but it has no output after 6 s (2c.8)";
-  run.run_to_the_end(timeout + 2 * retry_interval);
+  run.await_calls(timeout + 2 * retry_interval);
 }
 
 GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
             "a client reports NotExecuted only if the call can never be executed later (2c.6)") {
-  call_until_timeout([](sim::World& world) { world.delay(to(server), 5s); }, 0s, 0);
-  call_until_timeout([](sim::World& world) { world.drop(to(server)); }, 0s, 0);
+  call_until_timeout([](sim::World& world) { world.delay(sent_to(server), 5s); }, 0s, 0);
+  call_until_timeout([](sim::World& world) { world.drop(sent_to(server)); }, 0s, 0);
   for (const Duration retry : {100ms, 730ms, 3s + 1ms}) {
     for (const Duration timeout : {55'555us, 2'000'500us})
       simulate({}, [&](sim::World& world) { time_out_repeatedly(world, retry, timeout); });
@@ -199,4 +200,4 @@ GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
 }
 
 }  // namespace
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

@@ -11,7 +11,7 @@
 #include "runtime/codec/json.h"
 
 /// Retries: often enough, not too often, and not forever (2c.1).
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using grading::simulate;
@@ -28,7 +28,7 @@ GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 1,
                run.call(300, fmt::format("{} of 300", i));
                world.run_for(50ms);
              }
-             run.run_to_the_end(251s);
+             run.await_calls(251s);
              run.expect_all_returned();
            });
 }
@@ -36,7 +36,7 @@ GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 1,
 /// All requests of one call are lost. The pauses between them must be right. The first request may
 /// leave late, because it waits for the disk. A message sent when the call times out is no request.
 void play_one_call(World& world, Duration retry_interval) {
-  constexpr Duration of_the_disk = 10ms;
+  constexpr Duration disk_latency = 10ms;
   const Duration call_timeout = 100 * retry_interval;
   grading::log_step(fmt::format("retry_interval is {}", codec::duration_text(retry_interval)));
   RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = call_timeout});
@@ -47,12 +47,12 @@ void play_one_call(World& world, Duration retry_interval) {
     return message.to == server;
   });
   run.call(7, "in vain");
-  run.run_to_the_end(2 * call_timeout);
+  run.await_calls(2 * call_timeout);
   EXPECT_GE(sent.size(), 9U) << "requests in 100 times retry_interval (2c.1)";
   for (std::size_t i = 1; i < sent.size(); ++i) {
-    EXPECT_GE(sent[i], sent[i - 1] + retry_interval - of_the_disk)
+    EXPECT_GE(sent[i], sent[i - 1] + retry_interval - disk_latency)
         << "pause " << i << " is too short (2c.1)";
-    EXPECT_LE(sent[i], sent[i - 1] + 10 * retry_interval + of_the_disk)
+    EXPECT_LE(sent[i], sent[i - 1] + 10 * retry_interval + disk_latency)
         << "pause " << i << " is too long (2c.1)";
   }
 }
@@ -72,7 +72,7 @@ void play_busy_client(World& world) {
   EXPECT_EQ(run.executions_of("the lost one"), 1U)
       << "executions of the call whose first request was lost 2 s ago; the retry is due within 1 "
          "s, even if the client makes other calls (2c.1)";
-  run.run_to_the_end(10s);
+  run.await_calls(10s);
   run.expect_all_returned();
 }
 
@@ -95,15 +95,15 @@ void play_ten_calls(World& world) {
     EXPECT_LE(requests - before, 3 * calls * 12)
         << "requests in 1.1 s for " << calls << " calls, with a retry_interval of 100 ms (2c.1)";
   }
-  run.run_to_the_end(10s);
+  run.await_calls(10s);
 }
 
 /// The replies to many calls are lost. A client may hold calls back, so only executed ones count.
 void play_many_calls(World& world) {
   RpcRun run(world, {});
   run.call(7, "the first one");
-  run.run_to_the_end(10s);
-  world.drop(from(server));
+  run.await_calls(10s);
+  world.drop(sent_by(server));
   for (int i = 0; i < 200; ++i) run.call(7, fmt::format("call {}", i));
   world.run_for(300ms).heal();
   const std::size_t executed = run.executions();
@@ -125,10 +125,10 @@ GRADED_TEST(Rpc, RetriesAreBounded, 1,
 
 /// Ten calls are slow while eighty others return. Their replies must not repeat the slow calls.
 void reply_to_many_others(World& world) {
-  const auto takes = [](std::uint64_t, std::string_view body) {
+  const auto service_time = [](std::uint64_t, std::string_view body) {
     return body.starts_with("slow") ? 8s : 0s;
   };
-  RpcRun run(world, {.takes = takes});
+  RpcRun run(world, {.service_time = service_time});
   std::size_t requests = 0;
   world.drop([&requests](const sim::Envelope& message) {
     requests += message.to == server ? 1 : 0;
@@ -148,10 +148,10 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
             "a slow handler and duplicated messages do not multiply requests and replies (2c.1)") {
   simulate({}, [](sim::World& world) {
     const auto slow = [](std::uint64_t, std::string_view) { return 8s; };
-    RpcRun run(world, {.takes = slow});
+    RpcRun run(world, {.service_time = slow});
     world.duplicate([](const sim::Envelope&) { return true; }, 50ms);
     for (int i = 0; i < 5; ++i) run.call(7, fmt::format("call {}", i));
-    run.run_to_the_end(60s);
+    run.await_calls(60s);
     EXPECT_GT(run.executions(), 0U);
     EXPECT_LT(world.delivered(), 3U * 5 * 100 * 4) << "messages for 5 calls in 10 s (2c.1)";
     const std::uint64_t delivered = world.delivered();
@@ -180,17 +180,17 @@ GRADED_TEST(Rpc, NothingIsLeftRunning, 1,
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {.clients = {7, 8}});
     for (int i = 0; i < 5; ++i) run.call(7, fmt::format("call {}", i));
-    run.run_to_the_end(5s);
+    run.await_calls(5s);
     run.expect_all_returned();
     expect_quiet(world, "with a reply");
-    world.drop(from(server));
+    world.drop(sent_by(server));
     for (int i = 5; i < 10; ++i) run.call(7, fmt::format("call {}", i));
-    run.run_to_the_end(60s);
+    run.await_calls(60s);
     EXPECT_EQ(run.returned(), 5U);
     expect_quiet(world, "without a reply");
-    world.heal().drop(to(server));
+    world.heal().drop(sent_to(server));
     for (int i = 10; i < 15; ++i) run.call(7, fmt::format("call {}", i));
-    run.run_to_the_end(60s);
+    run.await_calls(60s);
     expect_quiet(world, "while the server cannot be reached");
     run.call(8, "call 20");
     run.crash(8, 1s);
@@ -199,4 +199,4 @@ GRADED_TEST(Rpc, NothingIsLeftRunning, 1,
 }
 
 }  // namespace
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

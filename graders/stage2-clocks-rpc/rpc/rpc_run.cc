@@ -10,22 +10,22 @@
 #include "runtime/random.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::rpc::trial {
+namespace octet::rpc::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
-std::string name_of(const MadeCall& call) {
+std::string name_of(const CallRecord& call) {
   return fmt::format("call {} of client {}", call.number, call.node.value);
 }
 
 Description shown(std::string_view bytes) {
-  constexpr std::size_t most = 30;
-  if (bytes.size() <= most) return quote(bytes);
-  return fmt::format("\"{}...\" of {} bytes", bytes.substr(0, most), bytes.size());
+  constexpr std::size_t max_shown_bytes = 30;
+  if (bytes.size() <= max_shown_bytes) return quote(bytes);
+  return fmt::format("\"{}...\" of {} bytes", bytes.substr(0, max_shown_bytes), bytes.size());
 }
 
-bool has_returned(const MadeCall& call) {
+bool has_returned(const CallRecord& call) {
   return call.end && std::holds_alternative<Returned>(*call.end);
 }
 
@@ -39,15 +39,15 @@ std::int64_t in_ms(Duration time) {
 
 }  // namespace
 
-RpcRun::RpcRun(sim::World& world, RpcSetting setting)
-    : world_(world), setting_(std::move(setting)), calls_(world) {
+RpcRun::RpcRun(sim::World& world, RpcOptions options)
+    : world_(world), options_(std::move(options)), calls_(world) {
   world_.add(server, [] { return make_server({}); });
   world_.listen<ServerOutput>(
       server, [this](const ServerOutput& output) { execute(std::get<Execute>(output)); });
   const ClientConfig config{.server = server,
-                            .retry_interval = setting_.retry_interval,
-                            .call_timeout = setting_.call_timeout};
-  for (const NodeId client : setting_.clients) {
+                            .retry_interval = options_.retry_interval,
+                            .call_timeout = options_.call_timeout};
+  for (const NodeId client : options_.clients) {
     world_.add(client, [config] { return make_client(config); });
     world_.listen<ClientOutput>(
         client, [this, client](const ClientOutput& output) { on_output(client, output); });
@@ -59,18 +59,19 @@ void RpcRun::call(NodeId client, std::string body, std::uint64_t tag) {
   if (!world_.is_up(client)) return;
   if (tag == 0) tag = ++last_tag_;
   ++bodies_[body].made;
-  const std::uint64_t bar = world_.call(client.value, client, ClientInput(Call{tag, body}));
-  calls_.begin(client, tag, std::move(body), bar);
+  const std::uint64_t operation_id =
+      world_.call(client.value, client, ClientInput(Call{tag, body}));
+  calls_.begin(client, tag, std::move(body), operation_id);
 }
 
 void RpcRun::crash(NodeId client, Duration down) {
   world_.crash(client).run_for(down).restart(client);
 }
 
-void RpcRun::run_to_the_end(Duration within) {
+void RpcRun::await_calls(Duration within) {
   if (world_.run_until([this] { return calls_.open().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
-  const MadeCall& call = calls_[calls_.open().front()];
+  const CallRecord& call = calls_[calls_.open().front()];
   world_.fail("every call ends (2c.8)",
               fmt::format("{} must have ended, but it has no output after {} ms", name_of(call),
                           in_ms(world_.now() - call.at)));
@@ -86,7 +87,7 @@ std::size_t RpcRun::executions_of(const std::string& body) const {
 }
 
 void RpcRun::expect_all_returned() {
-  for (const MadeCall& call : calls_.all()) {
+  for (const CallRecord& call : calls_.all()) {
     if (has_returned(call)) continue;
     world_.fail(
         "calls return (2c.1)",
@@ -99,14 +100,15 @@ void RpcRun::execute(const Execute& execute) {
   ++bodies_[execute.body].executions;
   const bool is_new = tickets_.insert(execute.ticket).second;
   if (!is_new)
-    note(fmt::format("every execution needs a new ticket, but the server used ticket {} twice",
-                     execute.ticket));
-  note(check_executions(execute.body));
-  std::string result = setting_.result ? setting_.result(executions_, execute.body)
+    record_violation(fmt::format(
+        "every execution needs a new ticket, but the server used ticket {} twice", execute.ticket));
+  record_violation(check_executions(execute.body));
+  std::string result = options_.result ? options_.result(executions_, execute.body)
                                        : fmt::format("{}: {}", executions_, execute.body);
-  const Duration takes = setting_.takes ? setting_.takes(executions_, execute.body) : 0s;
-  if (takes == 0s) return answer(execute, std::move(result));
-  world_.at(world_.now() + takes,
+  const Duration service_time =
+      options_.service_time ? options_.service_time(executions_, execute.body) : 0s;
+  if (service_time == 0s) return answer(execute, std::move(result));
+  world_.at(world_.now() + service_time,
             [this, execute, result = std::move(result)] { answer(execute, result); });
 }
 
@@ -117,32 +119,32 @@ void RpcRun::answer(const Execute& execute, std::string result) {
 
 void RpcRun::on_output(NodeId client, const ClientOutput& output) {
   const auto ended = calls_.end(client, tag_of(output), output);
-  if (!ended) return note(check_stray_output(client, tag_of(output)));
-  const MadeCall& call = calls_[*ended];
+  if (!ended) return record_violation(check_stray_output(client, tag_of(output)));
+  const CallRecord& call = calls_[*ended];
   end_in_trace(call);
-  note(find_violation(call));
+  record_violation(find_violation(call));
   if (std::holds_alternative<NotExecuted>(output)) ++bodies_[call.what].not_executed;
-  note(check_executions(call.what));
+  record_violation(check_executions(call.what));
 }
 
-void RpcRun::end_in_trace(const MadeCall& call) {
+void RpcRun::end_in_trace(const CallRecord& call) {
   using trace::Outcome;
   if (const auto* returned = std::get_if<Returned>(&*call.end)) {
-    world_.end(call.bar, Outcome::ok, returned->result);
+    world_.end(call.operation_id, Outcome::ok, returned->result);
   } else {
     const bool is_certain = std::holds_alternative<NotExecuted>(*call.end);
-    world_.end(call.bar, is_certain ? Outcome::failed : Outcome::unknown);
+    world_.end(call.operation_id, is_certain ? Outcome::failed : Outcome::unknown);
   }
 }
 
-void RpcRun::note(Description violation) {
+void RpcRun::record_violation(Description violation) {
   if (violation_.empty()) violation_ = std::move(violation);
 }
 
 /// Says why no open call has this tag.
 std::string RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
   const auto& calls = calls_.all();
-  const auto latest = std::find_if(calls.rbegin(), calls.rend(), [&](const MadeCall& call) {
+  const auto latest = std::find_if(calls.rbegin(), calls.rend(), [&](const CallRecord& call) {
     return call.node == client && call.number == tag;
   });
   if (latest == calls.rend()) {
@@ -158,23 +160,23 @@ std::string RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
 }
 
 /// Says what is wrong with the end of a call, or "".
-Description RpcRun::find_violation(const MadeCall& call) const {
+Description RpcRun::find_violation(const CallRecord& call) const {
   const Duration waited = call.ended_at - call.at;
-  if (std::holds_alternative<Unknown>(*call.end) && waited < setting_.call_timeout) {
+  if (std::holds_alternative<Unknown>(*call.end) && waited < options_.call_timeout) {
     return fmt::format(
         "{} may be Unknown after {} ms at the earliest, but it was after {} ms (2c.6)",
-        name_of(call), in_ms(setting_.call_timeout), in_ms(waited));
+        name_of(call), in_ms(options_.call_timeout), in_ms(waited));
   }
-  if (setting_.punctual && waited > setting_.call_timeout + setting_.retry_interval) {
+  if (options_.checks_deadline && waited > options_.call_timeout + options_.retry_interval) {
     return fmt::format("{} must end within {} ms, but its output came after {} ms (2c.8)",
-                       name_of(call), in_ms(setting_.call_timeout + setting_.retry_interval),
+                       name_of(call), in_ms(options_.call_timeout + options_.retry_interval),
                        in_ms(waited));
   }
   const auto* returned = std::get_if<Returned>(&*call.end);
   return returned != nullptr ? check_result(call, returned->result) : "";
 }
 
-Description RpcRun::check_result(const MadeCall& call, const std::string& result) const {
+Description RpcRun::check_result(const CallRecord& call, const std::string& result) const {
   const std::vector<std::string>& results = bodies_.at(call.what).results;
   if (results.empty()) {
     return describe("{} returned {}, but the handler has not answered it (2c.3)", name_of(call),
@@ -187,37 +189,29 @@ Description RpcRun::check_result(const MadeCall& call, const std::string& result
 
 /// The handler may execute each call with this body once, except calls that ended as NotExecuted.
 Description RpcRun::check_executions(const std::string& body) const {
-  const OfBody& of = bodies_.at(body);
-  if (of.executions <= of.made - of.not_executed) return {};
-  if (of.made == 0)
+  const BodyStats& stats = bodies_.at(body);
+  if (stats.executions <= stats.made - stats.not_executed) return {};
+  if (stats.made == 0)
     return describe("the server asks the handler to execute {}, but no client made such a call",
                     shown(body));
-  if (of.not_executed > 0) {
+  if (stats.not_executed > 0) {
     return describe(
         "a call with the body {} ended as NotExecuted, but the handler executed it (2c.6)",
         shown(body));
   }
   return describe(
       "each call with the body {} may be executed once, but {} call{} led to {} executions (2c.2)",
-      shown(body), of.made, of.made == 1 ? "" : "s", of.executions);
-}
-
-sim::Filter from(NodeId node) {
-  return [node](const sim::Envelope& message) { return message.from == node; };
-}
-
-sim::Filter to(NodeId node) {
-  return [node](const sim::Envelope& message) { return message.to == node; };
+      shown(body), stats.made, stats.made == 1 ? "" : "s", stats.executions);
 }
 
 void duplicate_everything(sim::World& world) {
   constexpr std::array<Duration, 4> later = {30ms, 400ms, 5s, 60s};
   for (std::size_t i = 0; i < later.size(); ++i) {
-    const auto takes = [i, kinds = later.size()](const sim::Envelope& message) {
+    const auto filter = [i, kinds = later.size()](const sim::Envelope& message) {
       return hash_of(message.bytes) % kinds == i;
     };
-    world.duplicate(takes, later[i]);
+    world.duplicate(filter, later[i]);
   }
 }
 
-}  // namespace octet::rpc::trial
+}  // namespace octet::rpc::grader

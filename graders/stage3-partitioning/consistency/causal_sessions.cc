@@ -1,6 +1,5 @@
 #include "graders/stage3-partitioning/consistency/causal_sessions.h"
 
-#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -9,11 +8,11 @@
 #include "runtime/check.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 CausalSessions::CausalSessions(StoreCluster& store) : store_(store) {
-  store.check_each_end("a causal read shows all that its session depends on (3g.2)",
-                       [this](std::size_t request) { return end(request); });
+  store.check_on_completion("a causal read shows all that its session depends on (3g.2)",
+                            [this](std::size_t request) { return end(request); });
 }
 
 CausalSessions::Id CausalSessions::open() {
@@ -57,16 +56,17 @@ std::size_t CausalSessions::del(Id session, NodeId node, const std::string& key)
 std::size_t CausalSessions::write(Id session, Write write) {
   Session& writer = sessions_[session];
   write.replaces = writer.shown[write.key].writes;
-  write.past = writer.past;
+  write.dependencies = writer.dependencies;
   write.writer = session;
   writer.write = writes_.size();
   writes_.push_back(std::move(write));
   return *writer.write;
 }
 
-bool CausalSessions::is_free(Id session) const {
+bool CausalSessions::is_idle(Id session) const {
   const auto& request = sessions_[session].request;
-  return !request || store_.world().now() > store_.asked(*request).at + 2 * store_.settled();
+  return !request ||
+         store_.world().now() > store_.call_record(*request).at + 2 * store_.request_bound();
 }
 
 /// A write that is Unknown or Failed is not in the session's past, since no session came back with
@@ -76,19 +76,20 @@ Description CausalSessions::end(std::size_t request) {
   if (found == sessions_.end()) return "";
   Session& session = *found;
   session.request.reset();
-  const ClientCall& asked = store_.asked(request);
+  const ClientCall& asked = store_.call_record(request);
   const auto write = std::exchange(session.write, {});
   if (const auto* stored = std::get_if<Stored>(&*asked.end)) {
     session.text = stored->session;
-    session.past.insert(*write);
+    session.dependencies.insert(*write);
   }
   if (const auto* got = std::get_if<Got>(&*asked.end)) {
-    return show(static_cast<Id>(found - sessions_.begin()), std::get<Get>(asked.what).key, *got);
+    return check_read(static_cast<Id>(found - sessions_.begin()), std::get<Get>(asked.what).key,
+                      *got);
   }
   return "";
 }
 
-Description CausalSessions::show(Id id, const std::string& key, const Got& got) {
+Description CausalSessions::check_read(Id id, const std::string& key, const Got& got) {
   Session& session = sessions_[id];
   Writes shown;
   for (const std::string& value : got.values) {
@@ -100,11 +101,12 @@ Description CausalSessions::show(Id id, const std::string& key, const Got& got) 
   if (const Description missing = check_dependencies(session, key, shown); !missing.empty()) {
     return describe("session {} reads {} and gets {}, but {}", id, quote(key), got.values, missing);
   }
-  see_deletions(session, key, shown);
+  observe_deletions(session, key, shown);
   Session::Shown& last = session.shown[key] = {.context = got.context, .writes = shown};
   for (const std::size_t write : shown) {
-    session.past.insert(write);
-    session.past.insert(writes_[write].past.begin(), writes_[write].past.end());
+    session.dependencies.insert(write);
+    session.dependencies.insert(writes_[write].dependencies.begin(),
+                                writes_[write].dependencies.end());
     last.writes.insert(writes_[write].replaces.begin(), writes_[write].replaces.end());
   }
   session.text = got.session;
@@ -113,7 +115,7 @@ Description CausalSessions::show(Id id, const std::string& key, const Got& got) 
 
 Description CausalSessions::check_dependencies(const Session& session, const std::string& key,
                                                const Writes& shown) const {
-  for (const std::size_t write : session.past) {
+  for (const std::size_t write : session.dependencies) {
     if (writes_[write].key != key) continue;
     if (!shows(shown, write)) {
       return describe("it depends on {}, and must see that or a later value (3g.2)",
@@ -130,15 +132,16 @@ Description CausalSessions::check_dependencies(const Session& session, const std
 
 /// A session that is shown no value of a key that it depends on has seen the deletion, if there was
 /// only one.
-void CausalSessions::see_deletions(Session& session, const std::string& key, const Writes& shown) {
-  const Writes past = session.past;
-  for (const std::size_t write : past) {
+void CausalSessions::observe_deletions(Session& session, const std::string& key,
+                                       const Writes& shown) {
+  const Writes dependencies = session.dependencies;
+  for (const std::size_t write : dependencies) {
     if (writes_[write].key != key || !writes_[write].value || shown.contains(write)) continue;
     const Writes later = replacements_of(write);
     if (later.size() != 1 || writes_[*later.begin()].value) continue;
-    session.past.insert(*later.begin());
-    const Writes& earlier = writes_[*later.begin()].past;
-    session.past.insert(earlier.begin(), earlier.end());
+    session.dependencies.insert(*later.begin());
+    const Writes& earlier = writes_[*later.begin()].dependencies;
+    session.dependencies.insert(earlier.begin(), earlier.end());
   }
 }
 
@@ -160,9 +163,9 @@ bool CausalSessions::shows(const Writes& shown, std::size_t write) const {
 }
 
 Description CausalSessions::to_string(std::size_t write) const {
-  const auto& [key, value, replaces, past, writer] = writes_[write];
+  const auto& [key, value, replaces, dependencies, writer] = writes_[write];
   if (!value) return describe("the deletion of {} in session {}", quote(key), writer);
   return describe("{} that session {} wrote to {}", quote(*value), writer, quote(key));
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -10,7 +10,7 @@
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/description.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 /// Applications that use the causal level. This class knows what each session depends on,
 /// transitively and over all keys. Each read has to show that or something that replaced it, or has
@@ -29,7 +29,7 @@ class CausalSessions {
   Id copy_of(Id session);
 
   // Requests of a session that has none in flight. They return the number for
-  // StoreCluster::asked(). A write has the context of the session's latest read of that key.
+  // StoreCluster::call_record(). A write has the context of the session's latest read of that key.
 
   std::size_t get(Id session, NodeId node, const std::string& key);
   std::size_t put(Id session, NodeId node, const std::string& key, const std::string& value);
@@ -39,7 +39,7 @@ class CausalSessions {
   void forget_context(Id session, const std::string& key) { sessions_[session].shown.erase(key); }
 
   /// Whether the session has no request in flight. A request of a crashed node is not in flight.
-  bool is_free(Id session) const;
+  bool is_idle(Id session) const;
 
   std::size_t sessions() const { return sessions_.size(); }
 
@@ -49,14 +49,14 @@ class CausalSessions {
   struct Write {
     std::string key;
     std::optional<std::string> value;
-    Writes replaces = {};  // including what these had replaced
-    Writes past = {};      // what its session depended on
+    Writes replaces = {};      // including what these had replaced
+    Writes dependencies = {};  // what its session depended on
     Id writer = 0;
   };
 
   struct Session {
     std::string text = {};
-    Writes past = {};
+    Writes dependencies = {};
     struct Shown {
       std::string context = {};
       Writes writes = {};  // including what these had replaced
@@ -68,11 +68,11 @@ class CausalSessions {
 
   std::size_t write(Id session, Write write);
   Description end(std::size_t request);
-  Description show(Id id, const std::string& key, const Got& got);
+  Description check_read(Id id, const std::string& key, const Got& got);
   Description check_dependencies(const Session& session, const std::string& key,
                                  const Writes& shown) const;
   bool shows(const Writes& shown, std::size_t write) const;
-  void see_deletions(Session& session, const std::string& key, const Writes& shown);
+  void observe_deletions(Session& session, const std::string& key, const Writes& shown);
   Writes replacements_of(std::size_t write) const;
   Description to_string(std::size_t write) const;
 
@@ -82,4 +82,4 @@ class CausalSessions {
   std::vector<Session> sessions_;
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -4,23 +4,22 @@
 #include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// What a session has seen stays visible to it (3g.2).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
-
-using Id = CausalSessions::Id;
 
 /// Both sides have "old" values.
 void write_old(TwoSides& sides) {
   const Id writer = sides.sessions.open();
-  for (const std::string key : {"x", "y", "z"}) sides.write(writer, sides.here, key, "old " + key);
-  sides.world.run_for(sides.store.repaired());
+  for (const std::string key : {"x", "y", "z"})
+    sides.write(writer, sides.near_node, key, "old " + key);
+  sides.world.run_for(sides.store.repair_bound());
 }
 
 /// A session that has seen the old x writes a new one, on the near side alone.
 Id write_x(TwoSides& sides) {
   const Id writer = sides.sessions.open();
-  sides.read(writer, sides.here, "x");
-  sides.write(writer, sides.here, "x", "new x");
+  sides.read(writer, sides.near_node, "x");
+  sides.write(writer, sides.near_node, "x", "new x");
   return writer;
 }
 
@@ -29,104 +28,104 @@ Id write_x(TwoSides& sides) {
 void read_y_and_then_x(TwoSides& sides, NodeId node) {
   for (const bool knows_x : {false, true}) {
     const Id reader = sides.sessions.open();
-    if (knows_x) sides.read(reader, sides.there, "x");
+    if (knows_x) sides.read(reader, sides.far_node, "x");
     sides.read(reader, node, "y");
-    sides.try_to_read(reader, sides.there, "x");
+    sides.try_to_read(reader, sides.far_node, "x");
   }
 }
 
 /// A value depends on a sibling of the same key, which its writer has seen and not replaced.
 void depends_on_its_own_key(TwoSides& sides) {
-  sides.write(write_x(sides), sides.there, "x", "x, after the new x");
+  sides.write(write_x(sides), sides.far_node, "x", "x, after the new x");
   const Id reader = sides.sessions.open();
-  for (int time = 0; time < 2; ++time) sides.try_to_read(reader, sides.there, "x");
+  for (int time = 0; time < 2; ++time) sides.try_to_read(reader, sides.far_node, "x");
 }
 
 void many_other_keys(TwoSides& sides) {
-  sides.write(write_x(sides), sides.here, "y", "y, after x");
+  sides.write(write_x(sides), sides.near_node, "y", "y, after x");
   const Id reader = sides.sessions.open();
-  sides.read(reader, sides.here, "y");
+  sides.read(reader, sides.near_node, "y");
   const Id other = sides.sessions.open();
   for (int i = 0; i < 20; ++i) {
-    sides.write(other, sides.there, fmt::format("{}", i), "some value");
-    sides.read(reader, sides.there, fmt::format("{}", i));
-    sides.write(reader, sides.there, fmt::format("own {}", i), "some value");
+    sides.write(other, sides.far_node, fmt::format("{}", i), "some value");
+    sides.read(reader, sides.far_node, fmt::format("{}", i));
+    sides.write(reader, sides.far_node, fmt::format("own {}", i), "some value");
   }
-  sides.try_to_read(sides.sessions.copy_of(reader), sides.there, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  sides.try_to_read(sides.sessions.copy_of(reader), sides.far_node, "y");
+  sides.try_to_read(reader, sides.far_node, "x");
 }
 
 void a_chain(TwoSides& sides) {
   write_x(sides);
   const Id second = sides.sessions.open();
-  sides.read(second, sides.here, "x");
-  sides.write(second, sides.here, "y", "y, after x");
+  sides.read(second, sides.near_node, "x");
+  sides.write(second, sides.near_node, "y", "y, after x");
   const Id third = sides.sessions.open();
-  sides.read(third, sides.here, "y");
-  sides.write(third, sides.there, "z", "z, after y");
+  sides.read(third, sides.near_node, "y");
+  sides.write(third, sides.far_node, "z", "z, after y");
   const Id fourth = sides.sessions.open();
-  sides.read(fourth, sides.there, "z");
-  sides.try_to_read(sides.sessions.copy_of(fourth), sides.there, "y");
-  sides.try_to_read(fourth, sides.there, "x");
+  sides.read(fourth, sides.far_node, "z");
+  sides.try_to_read(sides.sessions.copy_of(fourth), sides.far_node, "y");
+  sides.try_to_read(fourth, sides.far_node, "x");
 }
 
 void a_deletion(TwoSides& sides) {
   const Id watcher = sides.sessions.open();
-  sides.read(watcher, sides.there, "x");
+  sides.read(watcher, sides.far_node, "x");
   const Id writer = sides.sessions.open();
-  sides.read(writer, sides.here, "x");
-  sides.remove(writer, sides.here, "x");
-  sides.write(writer, sides.there, "y", "y, after x is gone");
-  sides.try_to_read(writer, sides.there, "x");
-  read_y_and_then_x(sides, sides.there);
-  EXPECT_EQ(sides.read(watcher, sides.here, "x").values, Values());
-  sides.try_to_read(watcher, sides.there, "x");
+  sides.read(writer, sides.near_node, "x");
+  sides.remove(writer, sides.near_node, "x");
+  sides.write(writer, sides.far_node, "y", "y, after x is gone");
+  sides.try_to_read(writer, sides.far_node, "x");
+  read_y_and_then_x(sides, sides.far_node);
+  EXPECT_EQ(sides.read(watcher, sides.near_node, "x").values, Values());
+  sides.try_to_read(watcher, sides.far_node, "x");
 }
 
 /// A session that sees a deletion depends on what the deletion depended on.
 void a_deletion_that_depends(TwoSides& sides) {
   const Id reader = sides.sessions.open();
-  sides.read(reader, sides.there, "x");
+  sides.read(reader, sides.far_node, "x");
   const Id writer = sides.sessions.open();
-  sides.read(writer, sides.here, "z");
-  sides.write(writer, sides.here, "z", "new z");
-  sides.read(writer, sides.there, "x");
-  sides.remove(writer, sides.there, "x");
-  sides.world.run_for(sides.store.repaired());
-  sides.try_to_read(reader, sides.there, "x");
-  sides.try_to_read(reader, sides.there, "z");
+  sides.read(writer, sides.near_node, "z");
+  sides.write(writer, sides.near_node, "z", "new z");
+  sides.read(writer, sides.far_node, "x");
+  sides.remove(writer, sides.far_node, "x");
+  sides.world.run_for(sides.store.repair_bound());
+  sides.try_to_read(reader, sides.far_node, "x");
+  sides.try_to_read(reader, sides.far_node, "z");
 }
 
 /// Two siblings of y depend on different writes.
 void siblings_that_depend(TwoSides& sides) {
   const Id one = write_x(sides);
   const Id other = sides.sessions.open();
-  sides.read(other, sides.here, "z");
-  sides.write(other, sides.here, "z", "new z");
-  sides.write(one, sides.there, "y", "y, after x");
-  sides.write(other, sides.there, "y", "y, after z");
+  sides.read(other, sides.near_node, "z");
+  sides.write(other, sides.near_node, "z", "new z");
+  sides.write(one, sides.far_node, "y", "y, after x");
+  sides.write(other, sides.far_node, "y", "y, after z");
   const Id reader = sides.sessions.open();
-  sides.read(reader, sides.there, "y");
-  sides.try_to_read(sides.sessions.copy_of(reader), sides.there, "x");
-  sides.try_to_read(reader, sides.there, "z");
+  sides.read(reader, sides.far_node, "y");
+  sides.try_to_read(sides.sessions.copy_of(reader), sides.far_node, "x");
+  sides.try_to_read(reader, sides.far_node, "z");
 }
 
 /// The dependencies of a version are on disk with it.
 void nodes_that_crash(TwoSides& sides) {
-  sides.write(write_x(sides), sides.there, "y", "y, after x");
+  sides.write(write_x(sides), sides.far_node, "y", "y, after x");
   sides.world.run_for(100ms);
   for (const NodeId node : sides.far) sides.world.crash(node).restart(node);
-  read_y_and_then_x(sides, sides.there);
+  read_y_and_then_x(sides, sides.far_node);
 }
 
 /// The dependencies of a version move with it when copies are compared.
 void copies_that_are_repaired(TwoSides& sides) {
   const NodeId away = sides.far.at(1);
   sides.world.crash(away);
-  sides.write(write_x(sides), sides.there, "y", "y, after x");
-  sides.world.restart(away).run_for(sides.store.repaired());
+  sides.write(write_x(sides), sides.far_node, "y", "y, after x");
+  sides.world.restart(away).run_for(sides.store.repair_bound());
   sides.world.crash(sides.far.at(0));
-  read_y_and_then_x(sides, sides.there);
+  read_y_and_then_x(sides, sides.far_node);
   sides.world.restart(sides.far.at(0));
 }
 
@@ -134,15 +133,15 @@ void copies_that_are_repaired(TwoSides& sides) {
 void copies_that_reads_repair(TwoSides& sides) {
   const NodeId away = sides.far.at(1);
   sides.world.crash(away);
-  sides.write(write_x(sides), sides.there, "y", "y, after x");
+  sides.write(write_x(sides), sides.far_node, "y", "y, after x");
   sides.world.restart(away);
-  sides.store.read(sides.there, "y");
-  sides.world.run_for(sides.store.settled()).crash(sides.far.at(0));
-  read_y_and_then_x(sides, sides.there);
+  sides.store.read(sides.far_node, "y");
+  sides.world.run_for(sides.store.request_bound()).crash(sides.far.at(0));
+  read_y_and_then_x(sides, sides.far_node);
   sides.world.restart(sides.far.at(0));
 }
 
-std::string key_beside(const StoreCluster& store, const std::string& key) {
+std::string key_with_same_owners(const StoreCluster& store, const std::string& key) {
   for (int i = 0;; ++i) {
     const std::string other = fmt::format("{}", i);
     if (store.owners(other) == store.owners(key)) return other;
@@ -155,36 +154,36 @@ void fallbacks(World& world) {
   StoreCluster store(world, {.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
   CausalSessions sessions(store);
   const std::vector<NodeId> owners = store.owners("x");
-  const NodeId here = store.others("x").front();
-  const NodeId there = store.others("x").back();
-  const std::string y = key_beside(store, "x");
+  const NodeId near_node = store.others("x").front();
+  const NodeId far_node = store.others("x").back();
+  const std::string y = key_with_same_owners(store, "x");
   const Id writer = sessions.open();
-  store.stored(sessions.put(writer, here, "x", "old x"));
-  world.run_for(store.repaired());
-  cut(world, {owners[0], here}, {owners[1], owners[2], there});
-  store.got(sessions.get(writer, here, "x"));
-  store.stored(sessions.put(writer, here, "x", "new x"));
+  store.expect_stored(sessions.put(writer, near_node, "x", "old x"));
+  world.run_for(store.repair_bound());
+  cut(world, {owners[0], near_node}, {owners[1], owners[2], far_node});
+  store.expect_got(sessions.get(writer, near_node, "x"));
+  store.expect_stored(sessions.put(writer, near_node, "x", "new x"));
   for (const NodeId away : {owners[1], owners[2]}) world.crash(away);
-  store.stored(sessions.put(writer, there, y, "y, after x"));
+  store.expect_stored(sessions.put(writer, far_node, y, "y, after x"));
   const Id reader = sessions.open();
-  store.got(sessions.get(reader, there, y));
+  store.expect_got(sessions.get(reader, far_node, y));
   for (const NodeId back : {owners[1], owners[2]}) world.restart(back);
-  world.run_for(store.repaired());
+  world.run_for(store.repair_bound());
   const Id second = sessions.open();
-  store.got(sessions.get(second, there, y));
-  for (const Id session : {reader, second}) store.wait(sessions.get(session, there, "x"));
+  store.expect_got(sessions.get(second, far_node, y));
+  for (const Id session : {reader, second}) store.wait(sessions.get(session, far_node, "x"));
 }
 
 /// Three sessions read and write three keys. Most requests reach only one copy, so copies differ. A
 /// read that reaches all owners must succeed, unless fallbacks have taken writes.
 void roam_across_partitions(World& world) {
-  Setup setup = any_setup(world, world.seed() % 3 == 0);
+  Setup setup = random_setup(world, world.seed() % 3 == 0);
   setup.reads = setup.writes = 1;
   PartitionedStore store(world, setup);
   CausalSessions sessions(store);
   std::vector<Id> ids = {sessions.open(), sessions.open(), sessions.open()};
   for (int round = 0; round < 60; ++round) {
-    const std::string& key = keys_of_load[store.below(3)];
+    const std::string& key = workload_keys[store.below(3)];
     Id& id = ids[store.below(3)];
     const std::uint64_t what = store.below(16);
     const NodeId node = store.next_component(key, what < 2 ? setup.copies : 1, setup.sloppy);
@@ -193,14 +192,14 @@ void roam_across_partitions(World& world) {
     const std::size_t request = what < 10   ? sessions.get(id, node, key)
                                 : what < 15 ? sessions.put(id, node, key, std::to_string(round))
                                             : sessions.del(id, node, key);
-    if (what < 2 && !setup.sloppy) store.got(request);
+    if (what < 2 && !setup.sloppy) store.expect_got(request);
     store.wait(request);
   }
 }
 
 /// After healing, all sessions can read everything everywhere.
-void go_on(TwoSides& sides) {
-  sides.world.heal().run_for(sides.store.repaired());
+void heal_and_verify(TwoSides& sides) {
+  sides.world.heal().run_for(sides.store.repair_bound());
   for (Id session = 0; session < sides.sessions.sessions(); ++session) {
     for (const NodeId node : sides.store.nodes()) {
       for (const char* key : {"x", "y", "z"}) sides.read(session, node, key);
@@ -211,15 +210,15 @@ void go_on(TwoSides& sides) {
 GRADED_TEST(Causal, SessionGuarantees, 1,
             "a causal read never shows less than its session has seen or depends on, at any node "
             "and for any key (3g.2)") {
-  for (const auto play : {depends_on_its_own_key, many_other_keys, a_chain, a_deletion,
-                          a_deletion_that_depends, siblings_that_depend, nodes_that_crash,
-                          copies_that_are_repaired, copies_that_reads_repair}) {
+  for (const auto scenario : {depends_on_its_own_key, many_other_keys, a_chain, a_deletion,
+                              a_deletion_that_depends, siblings_that_depend, nodes_that_crash,
+                              copies_that_are_repaired, copies_that_reads_repair}) {
     simulate({}, [=](World& world) {
       TwoSides sides(world);
       write_old(sides);
-      sides.part();
-      play(sides);
-      go_on(sides);
+      sides.partition();
+      scenario(sides);
+      heal_and_verify(sides);
     });
   }
   simulate({}, fallbacks);
@@ -227,4 +226,4 @@ GRADED_TEST(Causal, SessionGuarantees, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -1,20 +1,18 @@
 #include "graders/stage3-partitioning/consistency/two_sides.h"
 
 /// When a causal read succeeds (3g.4).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
-
-using Id = CausalSessions::Id;
 
 /// All copies have the old values, and the near one also has a new x. The session depends on that.
 Id write_new(TwoSides& sides) {
   const Id writer = sides.sessions.open();
-  sides.write(writer, sides.here, "x", "old");
-  sides.write(writer, sides.here, "y", "y");
-  sides.world.run_for(sides.store.repaired());
-  sides.read(writer, sides.here, "x");
-  sides.part();
-  sides.write(writer, sides.here, "x", "new");
+  sides.write(writer, sides.near_node, "x", "old");
+  sides.write(writer, sides.near_node, "y", "y");
+  sides.world.run_for(sides.store.repair_bound());
+  sides.read(writer, sides.near_node, "x");
+  sides.partition();
+  sides.write(writer, sides.near_node, "x", "new");
   return writer;
 }
 
@@ -24,35 +22,35 @@ void a_slow_copy_has_it(World& world) {
   world.heal();
   const NodeId slow = sides.near.front();
   world.delay(sent_by(slow), 50ms);
-  EXPECT_EQ(sides.read(session, sides.there, "x").values, Values{"new"});
+  EXPECT_EQ(sides.read(session, sides.far_node, "x").values, Values{"new"});
 }
 
 void a_copy_is_reached_later(World& world) {
   TwoSides sides(world);
   const Id session = write_new(sides);
-  const std::size_t read = sides.sessions.get(session, sides.there, "x");
+  const std::size_t read = sides.sessions.get(session, sides.far_node, "x");
   world.run_for(sides.store.config().request_timeout / 3).heal();
-  EXPECT_EQ(sides.store.got(read).values, Values{"new"});
+  EXPECT_EQ(sides.store.expect_got(read).values, Values{"new"});
 }
 
 /// The session cannot read x. Everything else goes on.
 void no_copy_has_it(World& world) {
   TwoSides sides(world);
   const Id session = write_new(sides);
-  const std::size_t read = sides.sessions.get(session, sides.there, "x");
+  const std::size_t read = sides.sessions.get(session, sides.far_node, "x");
   const Id other = sides.sessions.open();
-  EXPECT_EQ(sides.read(other, sides.there, "x").values, Values{"old"});
-  EXPECT_EQ(sides.store.read(sides.there, "x").values, Values{"old"});
+  EXPECT_EQ(sides.read(other, sides.far_node, "x").values, Values{"old"});
+  EXPECT_EQ(sides.store.read(sides.far_node, "x").values, Values{"old"});
   sides.store.wait(read);
-  const Got y = sides.read(session, sides.there, "y");
+  const Got y = sides.read(session, sides.far_node, "y");
   EXPECT_EQ(y.values, Values{"y"});
   for (const Level ignores_it : {Level::eventual, Level::strong}) {
-    sides.store.got(sides.store.get(sides.there, "x", ignores_it, y.session));
+    sides.store.expect_got(sides.store.get(sides.far_node, "x", ignores_it, y.session));
   }
-  sides.write(session, sides.there, "x", "newest");
-  sides.try_to_read(session, sides.there, "x");
+  sides.write(session, sides.far_node, "x", "newest");
+  sides.try_to_read(session, sides.far_node, "x");
   world.heal();
-  EXPECT_EQ(sides.read(session, sides.there, "x").values, (Values{"new", "newest"}));
+  EXPECT_EQ(sides.read(session, sides.far_node, "x").values, (Values{"new", "newest"}));
 }
 
 /// The copy that is asked has the old value. It gets the new one before the request times out.
@@ -60,18 +58,18 @@ void a_copy_learns_of_it(World& world) {
   StoreCluster store(world, {.nodes = 5, .reads = 1, .writes = 1, .request_timeout = 30s});
   CausalSessions sessions(store);
   const std::vector<NodeId> owners = store.owners("x");
-  const NodeId here = store.others("x").front();
-  const NodeId there = store.others("x").back();
+  const NodeId near_node = store.others("x").front();
+  const NodeId far_node = store.others("x").back();
   const Id session = sessions.open();
-  store.stored(sessions.put(session, here, "x", "old"));
-  world.run_for(store.repaired());
-  store.got(sessions.get(session, here, "x"));
-  cut(world, {owners[0], here}, {owners[1], owners[2], there});
-  store.stored(sessions.put(session, here, "x", "new"));
-  const std::size_t read = sessions.get(session, there, "x");
+  store.expect_stored(sessions.put(session, near_node, "x", "old"));
+  world.run_for(store.repair_bound());
+  store.expect_got(sessions.get(session, near_node, "x"));
+  cut(world, {owners[0], near_node}, {owners[1], owners[2], far_node});
+  store.expect_stored(sessions.put(session, near_node, "x", "new"));
+  const std::size_t read = sessions.get(session, far_node, "x");
   world.run_for(1s).heal();
-  cut(world, {owners[0]}, {there});
-  EXPECT_EQ(store.got(read).values, Values{"new"});
+  cut(world, {owners[0]}, {far_node});
+  EXPECT_EQ(store.expect_got(read).values, Values{"new"});
 }
 
 /// Only a fallback has the write. All owners answer without it, long before the request times out.
@@ -86,10 +84,10 @@ void a_hint_has_it(World& world) {
   const NodeId fallback = store.others("x").front();
   const Id session = sessions.open();
   world.isolate(fallback);
-  store.stored(sessions.put(session, fallback, "x", "new"));
+  store.expect_stored(sessions.put(session, fallback, "x", "new"));
   const std::size_t read = sessions.get(session, store.owners("x").front(), "x");
   world.run_for(1s).heal();
-  EXPECT_EQ(store.got(read).values, Values{"new"});
+  EXPECT_EQ(store.expect_got(read).values, Values{"new"});
 }
 
 /// The session has seen two values. A read needs two copies, and each of them has one value.
@@ -100,10 +98,11 @@ void copies_have_it_together(World& world) {
   const std::vector<NodeId> others = store.others("x");
   const Id session = sessions.open();
   world.partition({{owners[0], others[0]}, {owners[1], others[1]}});
-  store.stored(sessions.put(session, others[0], "x", "one"));
-  store.stored(sessions.put(session, others[1], "x", "other"));
+  store.expect_stored(sessions.put(session, others[0], "x", "one"));
+  store.expect_stored(sessions.put(session, others[1], "x", "other"));
   world.heal().isolate(owners[2]);
-  EXPECT_EQ(store.got(sessions.get(session, others[0], "x")).values, (Values{"one", "other"}));
+  EXPECT_EQ(store.expect_got(sessions.get(session, others[0], "x")).values,
+            (Values{"one", "other"}));
 }
 
 /// A session has seen keys of all kinds.
@@ -113,14 +112,14 @@ void any_key(World& world) {
       "",       "x",    std::string("\0a", 2), std::string("\0b", 2),
       "\xff\n", ",=;:", std::string(2000, 'k')};
   const Id session = sides.sessions.open();
-  for (const std::string& key : keys) sides.write(session, sides.here, key, "value of " + key);
+  for (const std::string& key : keys) sides.write(session, sides.near_node, key, "value of " + key);
   for (const std::string& key : keys) {
-    EXPECT_EQ(sides.read(session, sides.there, key).values, Values{"value of " + key});
+    EXPECT_EQ(sides.read(session, sides.far_node, key).values, Values{"value of " + key});
   }
 }
 
 /// Requests with bytes that are no session, and a write that reaches too few copies.
-void rubbish(World& world) {
+void invalid_sessions(World& world) {
   StoreCluster store(world, {.nodes = 4});
   const NodeId node = store.nodes().back();
   const std::string session(40, '\xff');
@@ -131,8 +130,8 @@ void rubbish(World& world) {
         << "a causal request must end as Failed when its session comes from no earlier answer "
            "(3g.4)";
   }
-  store.stored(store.put(node, "x", "2", {}, Level::eventual, session));
-  EXPECT_EQ(store.got(store.get(node, "x", Level::strong, session)).values, Values{"2"});
+  store.expect_stored(store.put(node, "x", "2", {}, Level::eventual, session));
+  EXPECT_EQ(store.expect_got(store.get(node, "x", Level::strong, session)).values, Values{"2"});
   world.isolate(store.nodes().front());  // one copy is not W copies
   store.expect_failure(store.put(store.nodes().front(), "x", "3", {}, Level::causal));
 }
@@ -140,12 +139,12 @@ void rubbish(World& world) {
 GRADED_TEST(Causal, ReadsFindAFreshCopy, 1,
             "a causal read succeeds if it reaches a copy that is new enough in time, and otherwise "
             "ends as Failed (3g.4)") {
-  for (const auto play :
+  for (const auto scenario :
        {a_slow_copy_has_it, a_copy_is_reached_later, no_copy_has_it, a_copy_learns_of_it,
-        a_hint_has_it, copies_have_it_together, any_key, rubbish}) {
-    simulate({}, play);
+        a_hint_has_it, copies_have_it_together, any_key, invalid_sessions}) {
+    simulate({}, scenario);
   }
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -8,19 +8,19 @@
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// All levels during random faults (3g.1 to 3g.3).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Random requests of all levels. Each level writes keys of its own; eventual reads use all keys.
-class LevelsLoad {
+class MixedLevelWorkload {
  public:
-  LevelsLoad(StoreCluster& store, CausalSessions& sessions)
+  MixedLevelWorkload(StoreCluster& store, CausalSessions& sessions)
       : store_(store), sessions_(sessions), random_(store.world().seed(), "levels") {
     for (std::size_t i = 0; i < applications; ++i) sessions_.open();
   }
 
   /// Sends a request of each level.
-  void ask() {
+  void issue_requests() {
     strong();
     causal();
     eventual();
@@ -45,7 +45,7 @@ class LevelsLoad {
     const std::uint64_t kind = random_.below(16);
     const std::size_t first = sessions_.sessions() - applications;
     CausalSessions::Id session = first + random_.below(applications);
-    if (!sessions_.is_free(session)) return;
+    if (!sessions_.is_idle(session)) return;
     if (kind == 14) session = sessions_.open();
     if (kind == 15) session = sessions_.copy_of(session);
     if (kind < 8 || kind >= 14) sessions_.get(session, at, of);
@@ -89,7 +89,7 @@ void expect_shown(StoreCluster& store, const std::function<std::size_t()>& read,
                   const Values& values, const std::string& where) {
   Values shown;
   for (int attempt = 0; attempt < 10; ++attempt) {
-    shown = store.got(read()).values;
+    shown = store.expect_got(read()).values;
     if (shown == values) return;
   }
   EXPECT_EQ(shown, values) << where;
@@ -139,12 +139,12 @@ const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
                                      .max_events = 1'000'000};
 
 /// If there are fewer members than nodes, slots move during the faults.
-void ask_under_random_faults(const Setup& setup) {
+void run_under_random_faults(const Setup& setup) {
   const sim::RandomFaults schedule{.nodes = nodes_of_size(setup.nodes),
                                    .end = 6s,
                                    .longest = 1500ms,
                                    .crashes = 4,
-                                   .torn_handlers = 4,
+                                   .handler_crashes = 4,
                                    .pauses = 2,
                                    .cuts = 4,
                                    .partitions = 3,
@@ -156,16 +156,16 @@ void ask_under_random_faults(const Setup& setup) {
     StoreCluster store(world, setup);
     const StrongHistory history(store);
     CausalSessions sessions(store);
-    LevelsLoad load(store, sessions);
-    for (Duration at = 0ms; at < 6s; at += 40ms) world.at(at, [&] { load.ask(); });
+    MixedLevelWorkload load(store, sessions);
+    for (Duration at = 0ms; at < 6s; at += 40ms) world.at(at, [&] { load.issue_requests(); });
     if (setup.members > 0) {
-      const SlotMap last = keep_changing_maps(store, 1500ms, 6s);
+      const SlotMap last = schedule_map_changes(store, 1500ms, 6s);
       world.at(8s, [=, &store] { store.announce(last, store.nodes()); });
     }
     world.run_for(8s);
     write_siblings(store);
-    world.run_for(store.repaired());
-    done = store.done();
+    world.run_for(store.repair_bound());
+    done = store.success_count();
     expect_equal_reads(store, sessions);
     expect_siblings(store);
   });
@@ -176,11 +176,11 @@ GRADED_TEST(
     Levels, RandomFaults, 1,
     "under random faults strong requests stay linearizable and sessions causal, and afterwards all "
     "copies become equal (3g.1 to 3g.3)") {
-  ask_under_random_faults({.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
-  ask_under_random_faults({.nodes = 7, .copies = 5, .reads = 1, .writes = 1, .sloppy = true});
-  ask_under_random_faults(
+  run_under_random_faults({.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
+  run_under_random_faults({.nodes = 7, .copies = 5, .reads = 1, .writes = 1, .sloppy = true});
+  run_under_random_faults(
       {.nodes = 6, .members = 3, .partitions = 2, .reads = 1, .writes = 1, .sloppy = true});
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -5,24 +5,24 @@
 #include "runtime/check.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 using Kind = checker::Operation::Kind;
 
 /// The checker shows a missing key as an empty value, so each real value begins with "=".
-std::string described(const std::string& value) {
+std::string tagged(const std::string& value) {
   return "=" + value;
 }
 
 }  // namespace
 
 StrongHistory::StrongHistory(StoreCluster& store) : store_(store) {
-  store.check_each_end("strong requests are linearizable (3g.1)",
-                       [this](std::size_t request) { return end(request); });
+  store.check_on_completion("strong requests are linearizable (3g.1)",
+                            [this](std::size_t request) { return end(request); });
 }
 
-void StrongHistory::see_calls() {
+void StrongHistory::record_invocations() {
   for (std::size_t request = history_.size(); request < store_.requests(); ++request) {
     const auto invoke = [&](const auto& input, Kind kind, std::string argument) {
       history_.invoke(request, {input.key, kind, std::move(argument)});
@@ -30,17 +30,17 @@ void StrongHistory::see_calls() {
       history_.fail(request);
       if (kind == Kind::put) weakly_written_.insert(input.key);
     };
-    const Input& what = store_.asked(request).what;
+    const Input& what = store_.call_record(request).what;
     if (const auto* get = std::get_if<Get>(&what)) invoke(*get, Kind::get, "");
-    if (const auto* put = std::get_if<Put>(&what)) invoke(*put, Kind::put, described(put->value));
+    if (const auto* put = std::get_if<Put>(&what)) invoke(*put, Kind::put, tagged(put->value));
     if (const auto* del = std::get_if<Delete>(&what)) invoke(*del, Kind::put, "");
     OCTET_CHECK(history_.size() == request + 1, "a request is a Get, a Put or a Delete");
   }
 }
 
 Description StrongHistory::end(std::size_t request) {
-  see_calls();
-  const Output& end = *store_.asked(request).end;
+  record_invocations();
+  const Output& end = *store_.call_record(request).end;
   if (std::holds_alternative<Failed>(end)) history_.fail(request);
   if (!is_success(end) || history_.has_failed(request)) return "";
   const std::string& key = history_.key(request);
@@ -50,16 +50,16 @@ Description StrongHistory::end(std::size_t request) {
       return describe("a strong read must show one value at most, but shows {} for {} (3g.1)",
                       got->values.size(), quote(key));
     }
-    if (!got->values.empty()) value = described(got->values.front());
+    if (!got->values.empty()) value = tagged(got->values.front());
   }
   history_.ok(request, value);
   if (weakly_written_.contains(key)) return "";
-  return history_.why_not_linearizable(key, of_key(key));
+  return history_.why_not_linearizable(key, relevant_operations(key));
 }
 
 /// Leaves out requests that changed nothing visible: reads without an end, and unknown writes whose
 /// value nobody has read. They would cost the checker much time.
-checker::Operations StrongHistory::of_key(const std::string& key) const {
+checker::Operations StrongHistory::relevant_operations(const std::string& key) const {
   checker::Operations operations = history_.operations_on(key);
   std::set<std::string_view> read;
   for (const checker::Operation& each : operations) {
@@ -71,4 +71,4 @@ checker::Operations StrongHistory::of_key(const std::string& key) const {
   return operations;
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -8,7 +8,7 @@
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/description.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 /// All strong requests of a run, and how they ended. After each end the history of each key has to
 /// be linearizable; otherwise the run ends there (3g.1). Keys that weaker requests have written are
@@ -20,13 +20,13 @@ class StrongHistory {
   StrongHistory& operator=(const StrongHistory&) = delete;
 
  private:
-  void see_calls();
+  void record_invocations();
   Description end(std::size_t request);
-  checker::Operations of_key(const std::string& key) const;
+  checker::Operations relevant_operations(const std::string& key) const;
 
   const StoreCluster& store_;
   std::set<std::string> weakly_written_;
   checker::Recorder history_{"request"};  // weaker requests count as failed
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

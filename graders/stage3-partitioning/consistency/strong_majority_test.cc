@@ -4,7 +4,7 @@
 #include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// Levels that a request cannot reach (3g.4).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Writes until it succeeds, since a solution may have to wait for a lease to expire.
@@ -46,7 +46,7 @@ void expect_weaker_levels(StoreCluster& store, NodeId node) {
 
 /// R and W are 1, with sloppy quorums. Fewer than half of the copies and one other node are cut
 /// off.
-void a_few_are_cut_off(World& world, std::size_t nodes, std::uint32_t copies) {
+void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t copies) {
   StoreCluster store(world, {.nodes = nodes,
                              .partitions = static_cast<std::uint32_t>(nodes),
                              .copies = copies,
@@ -57,12 +57,12 @@ void a_few_are_cut_off(World& world, std::size_t nodes, std::uint32_t copies) {
   const NodeId outside = store.others("x").front();
   const NodeId other_side = store.others("x").back();
   store.write(outside, "x", "old", {}, Level::strong);
-  std::vector<NodeId> few = first_of(store.owners("x"), (copies - 1) / 2);
-  const NodeId owner = few.front();
-  few.push_back(outside);
-  world.cut_off(few);
+  std::vector<NodeId> minority = first_of(store.owners("x"), (copies - 1) / 2);
+  const NodeId owner = minority.front();
+  minority.push_back(outside);
+  world.cut_off(minority);
   write_with_a_majority(store, other_side);
-  for (const NodeId node : few) {
+  for (const NodeId node : minority) {
     expect_no_success(store, node);
     expect_weaker_levels(store, node);
   }
@@ -70,7 +70,7 @@ void a_few_are_cut_off(World& world, std::size_t nodes, std::uint32_t copies) {
     EXPECT_TRUE(value == "old" || value == "by a few")
         << "no write on this side has the value " << value;
   }
-  world.heal().run_for(store.settled());
+  world.heal().run_for(store.request_bound());
   write_with_a_majority(store, owner);
   store.read(outside, "x", Level::strong);
 }
@@ -85,11 +85,11 @@ void two_of_five(World& world, std::size_t messages) {
   const NodeId writer = store.others("x").front();
   const NodeId reader = store.others("x").back();
   store.write(writer, "x", "old", {}, Level::strong);
-  cut(world.run_for(store.settled()), {owners[0], owners[1]}, three);
-  let_pass(world, writer, three, 1);
+  cut(world.run_for(store.request_bound()), {owners[0], owners[1]}, three);
+  drop_after_first(world, writer, three, 1);
   store.wait(store.put(writer, "x", "new", {}, Level::strong));
   world.heal().partition({{reader, owners[0], owners[1], owners[2]}});
-  let_pass(world, reader, three, messages);
+  drop_after_first(world, reader, three, messages);
   store.wait(store.get(reader, "x", Level::strong));
   world.heal().cut_off({reader, owners[0], owners[1]});
   store.read(writer, "x", Level::strong);
@@ -105,8 +105,9 @@ void a_majority_is_enough(World& world) {
   store.read(node, "x", Level::strong);
   // Now every solution knows which copies it can reach.
   const std::size_t read = store.get(node, "x", Level::strong);
-  store.got(read);
-  EXPECT_LT(store.asked(read).ended_at - store.asked(read).at, store.config().request_timeout / 2)
+  store.expect_got(read);
+  EXPECT_LT(store.call_record(read).ended_at - store.call_record(read).at,
+            store.config().request_timeout / 2)
       << "two copies are enough and answer at once, so a strong read must not wait for the third "
          "(3e.6)";
 }
@@ -114,7 +115,7 @@ void a_majority_is_enough(World& world) {
 /// Each request reaches a bare majority of the owners, or one too few. Some are cut short: all
 /// owners but one get only their first message.
 void ask_any_majority(World& world) {
-  PartitionedStore store(world, any_setup(world, world.seed() % 2 == 0));
+  PartitionedStore store(world, random_setup(world, world.seed() % 2 == 0));
   const StrongHistory history(store);
   const std::size_t too_few = store.map().copies / 2;
   for (int round = 0; round < 40; ++round) {
@@ -122,9 +123,10 @@ void ask_any_majority(World& world) {
     const bool is_enough = store.below(8) > 0;
     const bool is_cut_short = is_enough && store.below(3) == 0;
     const NodeId node = store.next_component(key, too_few + (is_enough ? 1 : 0));
-    if (is_cut_short) let_pass(world, node, first_of(store.owners_here(key), too_few), 1);
+    if (is_cut_short)
+      drop_after_first(world, node, first_of(store.reachable_owners(key), too_few), 1);
     const std::size_t request = store.below(2) == 0 ? store.get(node, key, Level::strong)
-                                                    : store.any_write(node, key, Level::strong);
+                                                    : store.random_write(node, key, Level::strong);
     if (!is_enough) store.expect_failure(request);
     if (is_enough && !is_cut_short) store.expect_success(request);
     store.wait(request);
@@ -134,9 +136,9 @@ void ask_any_majority(World& world) {
 GRADED_TEST(Strong, AMajorityOrNothing, 1,
             "a strong request needs a majority of the owners, whatever R and W are; without one it "
             "never succeeds (3g.4)") {
-  simulate({}, a_few_are_cut_off, 5U, 3U);
-  simulate({}, a_few_are_cut_off, 7U, 5U);
-  simulate({}, a_few_are_cut_off, 7U, 4U);
+  simulate({}, isolate_a_minority, 5U, 3U);
+  simulate({}, isolate_a_minority, 7U, 5U);
+  simulate({}, isolate_a_minority, 7U, 4U);
   for (const std::size_t messages : {1U, 2U}) simulate({}, two_of_five, messages);
   simulate({}, a_majority_is_enough);
   simulate({.runs = 30}, ask_any_majority);
@@ -144,4 +146,4 @@ GRADED_TEST(Strong, AMajorityOrNothing, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

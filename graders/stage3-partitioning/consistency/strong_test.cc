@@ -6,13 +6,13 @@
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 
 /// Strong requests one after the other, some of which are cut short (3g.1).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Three copies, and two nodes without one. R and W are 1 with sloppy quorums, which strong
 /// requests must not use. Copies are not compared.
-struct Copies {
-  explicit Copies(World& in) : world(in) {}
+struct StrongFixture {
+  explicit StrongFixture(World& in) : world(in) {}
 
   World& world;
   StoreCluster store{world,
@@ -35,47 +35,47 @@ struct Copies {
 
 /// All copies can be reached again, so everything works. A write that was cut short may still win
 /// over the next one, but over none that comes when all copies are equal.
-void go_on(Copies& copies) {
+void heal_and_verify(StrongFixture& copies) {
   copies.world.heal();
-  copies.store.got(copies.read(copies.reader));
+  copies.store.expect_got(copies.read(copies.reader));
   copies.write("the next");
-  copies.store.got(copies.read(copies.reader));
-  copies.world.run_for(copies.store.repaired());
+  copies.store.expect_got(copies.read(copies.reader));
+  copies.world.run_for(copies.store.repair_bound());
   copies.write("the last");
-  EXPECT_EQ(copies.store.got(copies.read(copies.reader)).values, Values{"the last"});
+  EXPECT_EQ(copies.store.expect_got(copies.read(copies.reader)).values, Values{"the last"});
 }
 
 /// At most `a` has the write. One node reads with the answer of `a`, and then another node without
 /// it.
-void read_here_and_there(Copies& copies, NodeId one, NodeId other, std::size_t messages) {
+void read_from_two_quorums(StrongFixture& copies, NodeId one, NodeId other, std::size_t messages) {
   World& world = copies.world;
   world.heal();
   cut(world, {copies.a}, {copies.b, copies.c});
   cut(world, {copies.c}, {one});
-  let_pass(world, one, {copies.b}, messages);
+  drop_after_first(world, one, {copies.b}, messages);
   copies.store.wait(copies.read(one));
   world.heal().isolate(one);  // so its later messages do not help
   cut(world, {copies.a}, {copies.b, copies.c, other});
   copies.store.wait(copies.read(other));
-  go_on(copies);
+  heal_and_verify(copies);
 }
 
-void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::size_t of_the_write,
-                          std::size_t of_the_read) {
-  Copies copies(world);
+void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::size_t write_messages,
+                          std::size_t read_messages) {
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
   cut(world, {a}, {b, c});
-  let_pass(world, writer, {b, c}, of_the_write);
+  drop_after_first(world, writer, {b, c}, write_messages);
   store.wait(deletes ? store.del(writer, "x", {}, Level::strong)
                      : store.put(writer, "x", "new", {}, Level::strong));
-  if (writer_reads) return read_here_and_there(copies, writer, reader, of_the_read);
-  read_here_and_there(copies, reader, writer, of_the_read);
+  if (writer_reads) return read_from_two_quorums(copies, writer, reader, read_messages);
+  read_from_two_quorums(copies, reader, writer, read_messages);
 }
 
 /// The writing node crashes in the middle. Then reads use different majorities.
 void a_writer_crashes(World& world, Duration after) {
-  Copies copies(world);
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
   cut(world, {a}, {b, c});
@@ -84,15 +84,15 @@ void a_writer_crashes(World& world, Duration after) {
   for (const NodeId away : {b, a, c}) {
     world.heal();
     cut(world, {away}, store.nodes());
-    store.got(copies.read(reader));
+    store.expect_got(copies.read(reader));
   }
   world.restart(writer);
-  go_on(copies);
+  heal_and_verify(copies);
 }
 
 /// The copy that has missed the last write answers first.
 void a_copy_is_behind(World& world) {
-  Copies copies(world);
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
   cut(world, {c}, store.nodes());
@@ -100,23 +100,23 @@ void a_copy_is_behind(World& world) {
   world.heal();
   world.delay([&](const Envelope& message) { return message.from == a || message.from == b; },
               40ms);
-  EXPECT_EQ(store.got(copies.read(reader)).values, Values{"new"});
-  go_on(copies);
+  EXPECT_EQ(store.expect_got(copies.read(reader)).values, Values{"new"});
+  heal_and_verify(copies);
 }
 
 /// Writes a value that reaches only this copy.
-void write_to_one(Copies& copies, NodeId copy, const std::string& value) {
+void write_to_one(StrongFixture& copies, NodeId copy, const std::string& value) {
   auto& [world, store, history, a, b, c, writer, reader] = copies;
   const std::vector<NodeId> others = without({a, b, c}, {copy});
   cut(world, {copy}, others);
-  let_pass(world, writer, others, 1);
+  drop_after_first(world, writer, others, 1);
   store.wait(store.put(writer, "x", value, {}, Level::strong));
   world.heal();
 }
 
 /// A copy answers after a majority has, while the reader is writing back.
 void an_answer_is_late(World& world, Duration by) {
-  Copies copies(world);
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
   write_to_one(copies, b, "new");
@@ -127,12 +127,12 @@ void an_answer_is_late(World& world, Duration by) {
   world.heal().isolate(reader);
   cut(world, {a}, store.nodes());
   store.wait(copies.read(writer));
-  go_on(copies);
+  heal_and_verify(copies);
 }
 
 /// A copy that is far behind has a value that equals that of a write that was cut short.
 void values_are_equal(World& world) {
-  Copies copies(world);
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("same");
   cut(world, {c}, store.nodes());
@@ -144,13 +144,13 @@ void values_are_equal(World& world) {
   world.heal().isolate(reader);
   cut(world, {a}, store.nodes());
   store.wait(copies.read(writer));
-  go_on(copies);
+  heal_and_verify(copies);
 }
 
 /// A write reaches only `a`, and the node that wrote crashes. In its next incarnation the node
 /// writes again, while `a` is away. Then `a` answers some reads first, and others last.
 void write_across_a_restart(World& world) {
-  Copies copies(world);
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
   write_to_one(copies, a, "new");
@@ -160,34 +160,34 @@ void write_across_a_restart(World& world) {
     for (const NodeId away : {a, c, a}) {
       world.heal().isolate(away);
       world.delay(sent_by(late), 30ms);
-      store.got(copies.read(reader));
+      store.expect_got(copies.read(reader));
     }
   }
-  go_on(copies);
+  heal_and_verify(copies);
 }
 
 /// All messages of a request after the first ones are lost, for two retries.
 void messages_are_lost(World& world, bool writes, std::size_t messages) {
-  Copies copies(world);
+  StrongFixture copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
-  let_pass(world, writer, {a, b, c}, messages);
+  drop_after_first(world, writer, {a, b, c}, messages);
   const std::size_t request =
       writes ? store.put(writer, "x", "new", {}, Level::strong) : copies.read(writer);
   world.run_for(250ms).heal();
-  if (writes) store.stored(request);
-  if (!writes) store.got(request);
-  go_on(copies);
+  if (writes) store.expect_stored(request);
+  if (!writes) store.expect_got(request);
+  heal_and_verify(copies);
 }
 
 GRADED_TEST(Strong, NoNewOldInversion, 1,
             "once a strong read has shown a write that was cut short, no later strong read shows "
             "an older value (3g.1)") {
   for (const bool deletes : {false, true}) {
-    for (const std::size_t of_the_write : {0U, 1U, 2U, 3U}) {
-      for (const std::size_t of_the_read : {0U, 1U, 2U, 100U}) {
+    for (const std::size_t write_messages : {0U, 1U, 2U, 3U}) {
+      for (const std::size_t read_messages : {0U, 1U, 2U, 100U}) {
         for (const bool writer_reads : {false, true}) {
-          simulate({}, a_write_is_cut_short, deletes, writer_reads, of_the_write, of_the_read);
+          simulate({}, a_write_is_cut_short, deletes, writer_reads, write_messages, read_messages);
         }
       }
     }
@@ -203,4 +203,4 @@ GRADED_TEST(Strong, NoNewOldInversion, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

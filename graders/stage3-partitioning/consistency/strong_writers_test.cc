@@ -5,7 +5,7 @@
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 
 /// Concurrent strong writes (3g.1).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 using Requests = std::vector<std::size_t>;
@@ -56,7 +56,7 @@ void three_writers(World& world, bool deletes) {
   const auto [a, b, c] = std::array{owners[0], owners[1], owners[2]};
   const auto [first, second, third, reader] =
       std::array{others[0], others[1], others[2], others[3]};
-  const std::size_t many = many_keys().size();
+  const std::size_t key_count = many_keys().size();
   for (const char* before : {"1", "2", "3"}) {
     Requests requests;
     for (const std::string& key : many_keys()) {
@@ -66,18 +66,18 @@ void three_writers(World& world, bool deletes) {
   }
   cut(world, {a}, {b, c});
   cut(world, {b}, {c});
-  let_pass(world, first, {b, c}, many);
+  drop_after_first(world, first, {b, c}, key_count);
   for (const std::string& key : many_keys()) {
     deletes ? store.del(first, key, {}, Level::strong)
             : store.put(first, key, value(key, 0), {}, Level::strong);
   }
   world.run_for(50ms);
   cut(world, {second}, {a});
-  let_pass(world, second, {b}, many);
+  drop_after_first(world, second, {b}, key_count);
   write_all(store, second, 1);
   world.run_for(50ms);
   cut(world, {third}, {c});
-  let_pass(world, third, {a, b}, many);
+  drop_after_first(world, third, {a, b}, key_count);
   const Requests last = write_all(store, third, 2);
   world.run_for(50ms);
   cut(world, {reader}, {a});
@@ -87,7 +87,7 @@ void three_writers(World& world, bool deletes) {
   wait_for_all(store, read_all(store, reader));
   world.heal();
   wait_for_all(store, last);
-  for (const std::size_t read : read_all(store, reader)) store.got(read);
+  for (const std::size_t read : read_all(store, reader)) store.expect_got(read);
 }
 
 /// Nodes write in turn, two write at the same time, and one writes twice at the same time. What
@@ -102,13 +102,13 @@ void writers_in_turn(World& world) {
   };
   for (const NodeId node : store.nodes()) {
     for (const NodeId other : store.nodes()) {
-      for (int i = 0; i < 3; ++i) store.stored(put(node));
+      for (int i = 0; i < 3; ++i) store.expect_stored(put(node));
       store.read(node, "x", Level::strong);
-      store.stored(put(other));
+      store.expect_stored(put(other));
       EXPECT_EQ(store.read(node, "x", Level::strong).values, Values{fmt::format("{}", values)});
       wait_for_all(store, {put(node), put(other), store.get(node, "x", Level::strong)});
       store.read(node, "x", Level::strong);
-      for (int i = 0; i < 3; ++i) store.stored(put(node));
+      for (int i = 0; i < 3; ++i) store.expect_stored(put(node));
       store.remove(other, "x", {}, Level::strong);
       EXPECT_EQ(store.read(node, "x", Level::strong).values, Values());
     }
@@ -124,12 +124,12 @@ void write_after_an_old_answer(World& world, bool deletes, bool at_the_copy) {
   const NodeId next = at_the_copy ? owners[2] : store.others("x").back();
   world.isolate(owners[2]);
   for (const char* value : {"1", "2", "3"}) store.write(first, "x", value, {}, Level::strong);
-  world.run_for(store.settled())
+  world.run_for(store.request_bound())
       .heal()
       .delay(sent_by(owners[0]), 40ms)
       .delay(sent_by(owners[1]), 40ms);
-  store.stored(deletes ? store.del(next, "x", {}, Level::strong)
-                       : store.put(next, "x", "4", {}, Level::strong));
+  store.expect_stored(deletes ? store.del(next, "x", {}, Level::strong)
+                              : store.put(next, "x", "4", {}, Level::strong));
   store.read(first, "x", Level::strong);
 }
 
@@ -175,4 +175,4 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

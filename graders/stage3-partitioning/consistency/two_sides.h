@@ -5,7 +5,9 @@
 
 #include "graders/stage3-partitioning/consistency/causal_sessions.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
+
+using Id = CausalSessions::Id;
 
 /// A store with three copies of each key; reads and writes need one. Its nodes may be cut into two
 /// sides: the near side has one copy, the far side two, and each has a node without copies.
@@ -19,20 +21,19 @@ struct TwoSides {
   std::vector<NodeId> near = {store.owners("").at(0), store.others("").at(0)};
   std::vector<NodeId> far = {store.owners("").at(1), store.owners("").at(2),
                              store.others("").at(1)};
-  NodeId here = near.back();  // coordinates on the near side
-  NodeId there = far.back();
+  NodeId near_node = near.back();  // coordinates on the near side
+  NodeId far_node = far.back();
 
-  void part() { cut(world, near, far); }
+  void partition() { cut(world, near, far); }
 
-  using Id = CausalSessions::Id;
   Got read(Id session, NodeId node, const std::string& key) {
-    return store.got(sessions.get(session, node, key));
+    return store.expect_got(sessions.get(session, node, key));
   }
   void write(Id session, NodeId node, const std::string& key, const std::string& value) {
-    store.stored(sessions.put(session, node, key, value));
+    store.expect_stored(sessions.put(session, node, key, value));
   }
   void remove(Id session, NodeId node, const std::string& key) {
-    store.stored(sessions.del(session, node, key));
+    store.expect_stored(sessions.del(session, node, key));
   }
   /// The read may fail.
   const Output& try_to_read(Id session, NodeId node, const std::string& key) {
@@ -40,4 +41,4 @@ struct TwoSides {
   }
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

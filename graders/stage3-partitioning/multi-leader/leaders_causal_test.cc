@@ -4,7 +4,7 @@
 
 /// In causal mode no leader shows an effect without its cause (3d.4). leaders_checker.h checks that
 /// after every event. These tests bring messages into an order that provokes the mistake.
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 /// A Set or an Add, with a name that no other write has.
@@ -23,7 +23,7 @@ void receive_only(World& world, Group& group, NodeId id, const std::vector<NodeI
 /// Each leader sees the write of the one before it and then writes itself, so each write is a cause
 /// of the next. The last leader gets only the final effect at first, and may crash then. It is
 /// alone with it for this time.
-void follow_each_other(World& world, Group& group, int round, bool crash, Duration alone = {}) {
+void write_causal_chain(World& world, Group& group, int round, bool crash, Duration alone = {}) {
   const NodeId last = group.leaders().back();
   const NodeId writer = group[group.size() - 2];
   const std::size_t causes = round % 2 == 0 ? 1 : group.size() - 1;
@@ -94,13 +94,13 @@ GRADED_TEST(
     simulate(once, [&](World& world) {
       Group group(world, topology, {.causal = true});
       for (int round = 0; round < 8; ++round) {
-        follow_each_other(world, group, round, round % 3 == 0);
+        write_causal_chain(world, group, round, round % 3 == 0);
       }
     });
   }
   simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true, .sync_interval = 1min});
-    for (int round = 0; round < 4; ++round) follow_each_other(world, group, round, false, 2h);
+    for (int round = 0; round < 4; ++round) write_causal_chain(world, group, round, false, 2h);
   });
   simulate(once, [](World& world) {
     Group group(world, mesh(4), {.causal = true});
@@ -113,4 +113,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

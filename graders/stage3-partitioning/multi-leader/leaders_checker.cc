@@ -2,7 +2,7 @@
 
 #include "runtime/describe.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 constexpr const char* property = "what leaders show";
@@ -17,16 +17,17 @@ InvariantChecker::InvariantChecker(sim::World& world, const std::vector<NodeId>&
 }
 
 void InvariantChecker::check_now() {
-  if (const Description wrong = check_all(); !wrong.empty()) world_.fail(property, wrong);
+  if (const Description violation = check_all(); !violation.empty())
+    world_.fail(property, violation);
 }
 
 Description InvariantChecker::check_all() {
   for (auto& [id, leader] : leaders_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != leader.handled) {
-      if (Description wrong = check_node(id, leader); !wrong.empty()) return wrong;
+      if (Description violation = check_node(id, leader); !violation.empty()) return violation;
     }
-    settle(id, leader);
+    mark_durable(id, leader);
   }
   return "";
 }
@@ -34,23 +35,24 @@ Description InvariantChecker::check_all() {
 Description InvariantChecker::check_node(NodeId id, Leader& leader) {
   leader.handled = world_.handled(id);
   View view = world_.view<View>(id);
-  const bool is_new = leader.incarnation != world_.incarnation(id);
-  if (!is_new && view == leader.view) return "";
-  const auto [shown, wrong] = writes_.shown_in(view);
-  if (!wrong.empty())
-    return describe("leaders must show only what clients wrote, but leader {} shows {}", id, wrong);
-  if (Description lost = gone(id, leader, shown); !lost.empty()) return lost;
+  const bool has_restarted = leader.incarnation != world_.incarnation(id);
+  if (!has_restarted && view == leader.view) return "";
+  const auto [shown, violation] = writes_.shown_in(view);
+  if (!violation.empty())
+    return describe("leaders must show only what clients wrote, but leader {} shows {}", id,
+                    violation);
+  if (Description lost = check_no_lost_writes(id, leader, shown); !lost.empty()) return lost;
   if (config_.causal) {
     if (Description early = check_causality(id, shown); !early.empty()) return early;
   }
-  if (is_new) {
+  if (has_restarted) {
     leader.incarnation = world_.incarnation(id);
     leader.shown.reset();
     leader.arrived.clear();
   }
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (!shown[each] || leader.shown[each]) continue;
-    if (writes_.at(each) != id) certain_.set(each);
+    if (writes_.at(each) != id) must_survive_.set(each);
     leader.arrived[each] = world_.now();
   }
   leader.shown |= shown;
@@ -60,16 +62,17 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
 
 /// While a leader is up, a write disappears only when a later one replaces it. After a restart it
 /// shows everything that was on disk.
-Description InvariantChecker::gone(NodeId id, const Leader& leader,
-                                   const Writes::Numbers& shown) const {
-  const bool is_new = leader.incarnation != world_.incarnation(id);
-  const Description missing = writes_.missing(is_new ? leader.on_disk : leader.shown, shown);
+Description InvariantChecker::check_no_lost_writes(NodeId id, const Leader& leader,
+                                                   const Writes::Numbers& shown) const {
+  const bool has_restarted = leader.incarnation != world_.incarnation(id);
+  const Description missing = writes_.missing(has_restarted ? leader.on_disk : leader.shown, shown);
   if (missing.empty()) return "";
-  return is_new ? describe(
-                      "after a restart leader {} must still show {}, which was on its disk (3d.5)",
-                      id, missing)
-                : describe("a leader must not lose a write, but leader {} has lost {} (3d.1)", id,
-                           missing);
+  return has_restarted
+             ? describe(
+                   "after a restart leader {} must still show {}, which was on its disk (3d.5)", id,
+                   missing)
+             : describe("a leader must not lose a write, but leader {} has lost {} (3d.1)", id,
+                        missing);
 }
 
 Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& shown) const {
@@ -89,14 +92,14 @@ Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& 
 }
 
 /// A leader has two intervals to put an update on disk (3d.5).
-void InvariantChecker::settle(NodeId id, Leader& leader) {
+void InvariantChecker::mark_durable(NodeId id, Leader& leader) {
   if (leader.arrived.empty() || !world_.is_durable(id)) return;
   std::erase_if(leader.arrived, [&](const auto& entry) {
     if (world_.now() < entry.second + 2 * config_.sync_interval) return false;
     leader.on_disk.set(entry.first);
-    certain_.set(entry.first);
+    must_survive_.set(entry.first);
     return true;
   });
 }
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -8,7 +8,7 @@
 #include "runtime/description.h"
 #include "runtime/sim/world.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 
 /// Checks what all leaders show, after every event. The world fails when a leader shows something
 /// that no client wrote, loses a write, or (in causal mode) shows an effect without its cause.
@@ -30,7 +30,7 @@ class InvariantChecker {
 
   /// The writes that all leaders must show in the end: those that a second leader has shown, and
   /// those that their own leader has had long enough to put on disk. A crash may lose the others.
-  const Writes::Numbers& certain() const { return certain_; }
+  const Writes::Numbers& must_survive() const { return must_survive_; }
 
  private:
   struct Leader {
@@ -44,15 +44,16 @@ class InvariantChecker {
 
   Description check_all();
   Description check_node(NodeId id, Leader& leader);
-  Description gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const;
+  Description check_no_lost_writes(NodeId id, const Leader& leader,
+                                   const Writes::Numbers& shown) const;
   Description check_causality(NodeId id, const Writes::Numbers& shown) const;
-  void settle(NodeId id, Leader& leader);
+  void mark_durable(NodeId id, Leader& leader);
 
   sim::World& world_;
   Config config_;
   Writes writes_;
   std::map<NodeId, Leader> leaders_;
-  Writes::Numbers certain_;
+  Writes::Numbers must_survive_;
 };
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -1,7 +1,7 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Which of several writes to a key wins (3d.3).
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 /// Isolated leaders all write the same keys. For some keys they write different numbers of times,
@@ -20,7 +20,7 @@ void write_concurrently(World& world, Group& group) {
 }
 
 /// What the leaders agree on when the messages of one leader are delayed.
-View agreed_upon(World& world, const Topology& topology, std::size_t late) {
+View converged_view(World& world, const Topology& topology, std::size_t late) {
   Group group(world, topology);
   world.run_for(300ms);
   write_concurrently(world, group);
@@ -36,9 +36,9 @@ GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 1,
       std::vector<View> agreed;
       for (std::size_t late = 1; late < topology.leaders.size(); ++late) {
         World other(world.seed(), limited);
-        agreed.push_back(agreed_upon(other, topology, late));
+        agreed.push_back(converged_view(other, topology, late));
       }
-      agreed.push_back(agreed_upon(world, topology, 0));
+      agreed.push_back(converged_view(world, topology, 0));
       for (const View& each : agreed) {
         EXPECT_EQ(each, agreed.back())
             << "the same writes must lead to the same values in whatever order they arrive (3d.3)";
@@ -125,4 +125,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -9,7 +9,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 const std::vector<NodeId>& add_leaders(World& world, const Topology& topology,
@@ -57,9 +57,7 @@ constexpr Duration step = std::chrono::milliseconds(10);
 }  // namespace
 
 std::string to_string(const View& view) {
-  std::string text;
-  codec::write_json(text, view);
-  return grading::shortened(text, 300);
+  return grading::shortened(codec::to_json(view), 300);
 }
 
 Group::Group(World& world, Topology topology, Config config)
@@ -77,15 +75,15 @@ View Group::view(NodeId id) const {
 }
 
 void Group::set(NodeId at, const std::string& key) {
-  if (is_there(at)) write(checker_.writes().set(key, at, checker_.shown(at)));
+  if (is_available(at)) write(checker_.writes().set(key, at, checker_.shown(at)));
 }
 
 void Group::set(NodeId at, const std::string& key, const std::string& value) {
-  if (is_there(at)) write(checker_.writes().set(key, value, at, checker_.shown(at)));
+  if (is_available(at)) write(checker_.writes().set(key, value, at, checker_.shown(at)));
 }
 
 void Group::add(NodeId at, const std::string& counter) {
-  if (is_there(at)) write(checker_.writes().add(counter, at, checker_.shown(at)));
+  if (is_available(at)) write(checker_.writes().add(counter, at, checker_.shown(at)));
 }
 
 void Group::write_unchecked(NodeId at, const Input& write) {
@@ -93,7 +91,7 @@ void Group::write_unchecked(NodeId at, const Input& write) {
   world_.input(at, write);
 }
 
-bool Group::is_there(NodeId id) {
+bool Group::is_available(NodeId id) {
   checker_.check_now();  // what a restarted leader shows counts as seen when it writes
   return world_.is_up(id) && world_.failure().empty();
 }
@@ -102,7 +100,7 @@ void Group::write(Writes::Number number) {
   const NodeId at = checker_.writes().at(number);
   world_.input(at, checker_.writes().input(number));
   checker_.check_now();
-  if (!is_there(at) || checker_.shown(at)[number]) return;
+  if (!is_available(at) || checker_.shown(at)[number]) return;
   fail(describe(
       "a write must take effect at once at its leader, but after {} leader {} shows {} (3d.1)",
       checker_.writes().to_string(number), at, to_string(view(at))));
@@ -138,7 +136,8 @@ bool Group::agree() const {
 }
 
 Description Group::missing_at(NodeId id) const {
-  return checker_.writes().missing(checker_.certain(), checker_.writes().shown_in(view(id)).writes);
+  return checker_.writes().missing(checker_.must_survive(),
+                                   checker_.writes().shown_in(view(id)).writes);
 }
 
 Description Group::disagreement() const {
@@ -171,4 +170,4 @@ sim::Filter Group::on_links(sim::Filter filter) const {
   };
 }
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

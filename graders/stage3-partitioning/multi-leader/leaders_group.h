@@ -12,9 +12,9 @@
 #include "runtime/description.h"
 #include "stage3-partitioning/api/solution.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 
-using namespace partitioning::trial;
+using namespace partitioning::grader;
 
 /// Leaders in a world, their clients, and the links between them. Their views are checked after
 /// every event (leaders_checker.h). If a test waits for something that never comes, the world
@@ -66,7 +66,7 @@ class Group {
   const Config& config() const { return config_; }
 
  private:
-  bool is_there(NodeId id);
+  bool is_available(NodeId id);
   void write(Writes::Number number);
   void restrict_to_topology();
   sim::Filter on_links(sim::Filter filter) const;
@@ -84,14 +84,14 @@ class Group {
 /// {"values":{"x":"1"},"counters":{"hits":2}}.
 std::string to_string(const View& view);
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader
 
 namespace octet::multi_leader {
 
 /// GoogleTest looks beside a type for the function that prints it. This one is static, because a
 /// solution may have one of the same name.
 [[maybe_unused]] static void PrintTo(const View& view, std::ostream* out) {
-  *out << trial::to_string(view);
+  *out << grader::to_string(view);
 }
 
 }  // namespace octet::multi_leader

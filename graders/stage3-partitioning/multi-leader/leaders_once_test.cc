@@ -4,11 +4,11 @@
 
 /// Each update is applied once, however often it arrives, and whichever leader crashes (3d.2,
 /// 3d.5).
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 /// All leaders write, and many of their writes look alike.
-void write_alike(World& world, Group& group, int rounds) {
+void write_identical_adds(World& world, Group& group, int rounds) {
   for (int round = 0; round < rounds; ++round) {
     for (const NodeId id : group.leaders()) {
       group.write_unchecked(id, Add{"likes", 1});
@@ -33,10 +33,10 @@ void expect_quiescence(World& world, const Group& group) {
   world.run_for(intervals * group.config().sync_interval);
   const std::uint64_t messages = group.traffic().messages - before.messages;
   const std::uint64_t bytes = group.traffic().bytes - before.bytes;
-  const std::uint64_t most = intervals * 2 * group.links() * 8;  // both ways
-  EXPECT_LE(messages, most) << "too many messages in " << intervals
-                            << " intervals without a write, over " << group.links()
-                            << " links (3d.6)";
+  const std::uint64_t max_messages = intervals * 2 * group.links() * 8;  // both ways
+  EXPECT_LE(messages, max_messages)
+      << "too many messages in " << intervals << " intervals without a write, over "
+      << group.links() << " links (3d.6)";
   EXPECT_LE(bytes, messages * (50 + 20 * group.size()))
       << "too many bytes in " << messages << " messages while nothing is new (3d.6)";
 }
@@ -50,7 +50,7 @@ GRADED_TEST(MultiLeader, DuplicatesCountOnce, 1,
       Group group(world, topology, {.causal = size == 4, .sync_interval = size == 5 ? 2s : 100ms});
       group.duplicate([](const Envelope& each) { return each.bytes.size() % 2 == 0; }, 700ms);
       group.duplicate([](const Envelope& each) { return each.bytes.size() % 2 == 1; }, 0ms);
-      write_alike(world, group, 12);
+      write_identical_adds(world, group, 12);
       group.heal();
       const std::int64_t likes = 12 * 2 * static_cast<std::int64_t>(group.size());
       expect_likes(group, likes);
@@ -102,7 +102,7 @@ void crash_while_receiving(World& world, Group& group, NodeId id, std::size_t ef
 void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   constexpr int rounds = 4;
   const std::int64_t in_a_round = 2 * static_cast<std::int64_t>(group.size());
-  write_alike(world, group, rounds);
+  write_identical_adds(world, group, rounds);
   const View before = group.expect_agreement();
   world.drop(every_message);
   lose_power(world, group.leaders());
@@ -114,12 +114,12 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   group.set(group[0], "x", "after");
   group.heal();
   expect_likes(group, likes + rounds * in_a_round);
-  write_alike(world, group, 1);
+  write_identical_adds(world, group, 1);
   expect_likes(group, likes + (rounds + 1) * in_a_round);
 }
 
 /// Leaders restart after so many writes that a solution that compacts its log has done so.
-void restart_after_much(World& world) {
+void restart_after_compaction(World& world) {
   Group group(world, line(2));
   for (int i = 0; i < 500; ++i) {
     for (const NodeId id : group.leaders()) group.write_unchecked(id, Add{"likes", 1});
@@ -176,7 +176,7 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
     }
   }
   for (const bool causal : {false, true}) simulate(once, write_the_same_again, causal);
-  grading::simulate_untraced({}, restart_after_much);
+  grading::simulate_untraced({}, restart_after_compaction);
   for (const auto crash : {crash_while_writing, crash_while_receiving}) {
     for (const Topology& topology : {line(2), line(3), ring(4)}) {
       for (std::size_t effects = 0; effects < 6; ++effects) {
@@ -194,4 +194,4 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
 }
 
 }  // namespace
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

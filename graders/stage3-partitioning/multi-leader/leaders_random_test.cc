@@ -3,7 +3,7 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Several leaders during random faults.
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 /// As `unreliable`, with more messages lost.
@@ -35,7 +35,7 @@ GRADED_TEST(MultiLeader, RandomFaults, 1,
                                        .end = 8s,
                                        .longest = 2s,
                                        .crashes = 4,
-                                       .torn_handlers = 4,
+                                       .handler_crashes = 4,
                                        .cuts = 4,
                                        .partitions = 2,
                                        .drifts = 2,
@@ -53,4 +53,4 @@ GRADED_TEST(MultiLeader, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -6,7 +6,7 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// All leaders converge, however they are connected (3d.1, 3d.2).
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 /// Topologies of 1 to 7 leaders.
@@ -60,7 +60,7 @@ GRADED_TEST(MultiLeader, AnyTopology, 1,
 
 /// The last leader is isolated while it and the first one write. When it is back, the first one is
 /// down.
-void miss_each_other(World& world, Group& group) {
+void diverge_and_reconnect(World& world, Group& group) {
   const NodeId first = group.leaders().front();
   const NodeId last = group.leaders().back();
   world.isolate(last);
@@ -120,7 +120,7 @@ void lose_one_among_many(World& world) {
 
 /// Leaders miss 900 updates, more than fit well into one message. If the second leader is silent,
 /// it has no update at all, and also misses a large value. A Group would be slow with so many keys.
-void miss_much(World& world, bool is_silent) {
+void miss_many_updates(World& world, bool is_silent) {
   world.add(4, [] { return make_leader({.neighbours = {23}}); });
   world.add(23, [] { return make_leader({.neighbours = {4}}); }).isolate(4);
   View all;
@@ -159,7 +159,7 @@ GRADED_TEST(
     for (const Config& config : {Config{}, Config{.causal = true, .sync_interval = 30ms}}) {
       simulate(once, [=](World& world) {
         Group group(world, topology, config);
-        miss_each_other(world, group);
+        diverge_and_reconnect(world, group);
         const View shown = group.view(group.leaders().back());
         EXPECT_TRUE(shown.values.contains("x") && shown.values.contains("y"));
         world.restart(group.leaders().front());
@@ -174,9 +174,9 @@ GRADED_TEST(
   simulate(once, lose_one_among_many);
   simulate(once, miss_a_causal_chain);
   for (const bool is_silent : {false, true}) {
-    grading::simulate_untraced(limited, [=](World& world) { miss_much(world, is_silent); });
+    grading::simulate_untraced(limited, [=](World& world) { miss_many_updates(world, is_silent); });
   }
 }
 
 }  // namespace
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -6,7 +6,7 @@
 
 #include "graders/harness/random.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 Topology unconnected(const char* name, std::size_t size) {
@@ -75,4 +75,4 @@ Topology random_graph(std::size_t size, std::uint64_t seed) {
   return topology;
 }
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -6,7 +6,7 @@
 
 #include "runtime/node.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 
 /// Leaders and the links between them. The graph is connected.
 struct Topology {
@@ -30,4 +30,4 @@ Topology mesh(std::size_t size);
 /// A random tree, and some more links.
 Topology random_graph(std::size_t size, std::uint64_t seed);
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

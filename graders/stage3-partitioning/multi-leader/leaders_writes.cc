@@ -5,13 +5,13 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 namespace {
 
 Description in_quotes(const std::string& text) {
   std::string out;
   codec::write_json_string(out, grading::shortened(text, 60));
-  return describe_json(describe_json(out));
+  return describe_json(out);
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ Writes::Number Writes::add(const std::string& counter, NodeId at, const Numbers&
 
 Writes::Number Writes::append(Write write, const Numbers& shown) {
   const Number number = size();
-  OCTET_CHECK(number < most, "sets of writes have so many places");
+  OCTET_CHECK(number < max_writes, "sets of writes have so many places");
   const auto* set = std::get_if<Set>(&write.input);
   write.causes = shown;
   if (set != nullptr) keys_[set->key].sets.set(number);
@@ -50,8 +50,8 @@ Writes::Number Writes::append(Write write, const Numbers& shown) {
     write.causes |= causes(each);
     const auto* known = std::get_if<Set>(&input(each));
     if (set == nullptr || known == nullptr || set->key != known->key) continue;
-    write.beats |= writes_[each].beats;
-    write.beats.set(each);
+    write.overwrites |= writes_[each].overwrites;
+    write.overwrites.set(each);
   }
   writes_.push_back(std::move(write));
   return number;
@@ -65,7 +65,8 @@ Writes::Shown Writes::shown_in(const View& view) const {
     if (of_key != keys_.end() && of_key->second.by_value.contains(value)) {
       shown.writes.set(of_key->second.by_value.at(value));
     } else {
-      shown.wrong = describe("{} = {}, which no client wrote", in_quotes(key), in_quotes(value));
+      shown.violation =
+          describe("{} = {}, which no client wrote", in_quotes(key), in_quotes(value));
     }
   }
   for (const auto& [counter, sum] : view.counters) {
@@ -81,7 +82,7 @@ void Writes::decode(const std::string& counter, std::int64_t sum, Shown& shown) 
   for (std::size_t digit = 0; rest != 0; ++digit) {
     const std::int64_t bit = rest & 1;
     if (bit != 0 && (adds == adds_.end() || digit >= adds->second.size())) {
-      shown.wrong = describe(
+      shown.violation = describe(
           "{} for the counter {}, which cannot be the sum of different Adds: one has counted twice "
           "or was changed (3d.2)",
           sum, in_quotes(counter));
@@ -97,7 +98,7 @@ Description Writes::missing(const Numbers& these, const Numbers& shown) const {
     if (!these[each] || shown[each]) continue;
     const Numbers instead = shown_instead_of(each, shown);
     if (instead.none()) return to_string(each);
-    const Numbers earlier = instead & writes_[each].beats;
+    const Numbers earlier = instead & writes_[each].overwrites;
     for (Number other = 0; earlier.any() && other < size(); ++other) {
       if (!earlier[other]) continue;
       return describe("{} (it shows {}, which leader {} had seen and replaced)", to_string(each),
@@ -121,4 +122,4 @@ Description Writes::to_string(Number write) const {
   return describe("the {} that leader {} has added to {}", add.amount, leader, in_quotes(add.key));
 }
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -10,15 +10,15 @@
 #include "runtime/description.h"
 #include "stage3-partitioning/api/multi_leader.h"
 
-namespace octet::multi_leader::trial {
+namespace octet::multi_leader::grader {
 
 /// All writes of a run. A View tells which of them it shows: no two Sets write the same value, and
 /// the Adds to a counter are different powers of -2, so each sum comes from only one set of them.
 class Writes {
  public:
-  static constexpr std::size_t most = 1024;
+  static constexpr std::size_t max_writes = 1024;
   using Number = std::size_t;
-  using Numbers = std::bitset<most>;
+  using Numbers = std::bitset<max_writes>;
 
   /// Makes a new write for a leader that has shown the writes in `shown`.
   Number set(const std::string& key, NodeId at, const Numbers& shown);
@@ -32,11 +32,11 @@ class Writes {
   const Input& input(Number write) const { return writes_[write].input; }
   NodeId at(Number write) const { return writes_[write].at; }
 
-  /// The writes that a view shows: Adds, and the Sets that have won. `wrong` describes a value that
-  /// no client wrote.
+  /// The writes that a view shows: Adds, and the Sets that have won. `violation` describes a value
+  /// that no client wrote.
   struct Shown {
     Numbers writes;
-    Description wrong = {};
+    Description violation = {};
   };
   Shown shown_in(const View& view) const;
 
@@ -55,7 +55,7 @@ class Writes {
     NodeId at;
     Input input;
     Numbers causes = {};
-    Numbers beats = {};  // Sets of the same key that it replaces
+    Numbers overwrites = {};  // Sets of the same key that it replaces
   };
 
   struct Key {
@@ -73,4 +73,4 @@ class Writes {
   std::set<std::string> ignored_;
 };
 
-}  // namespace octet::multi_leader::trial
+}  // namespace octet::multi_leader::grader

@@ -20,7 +20,7 @@ Kind rendezvous() {
   return {"Rendezvous", &placement::make_rendezvous};
 }
 
-std::vector<std::string> odd_keys(Random& random) {
+std::vector<std::string> edge_case_keys(Random& random) {
   std::vector<std::string> keys = {
       "",  std::string(1, '\0'),   std::string(3, '\0'),    "\xff", "\x7f", "\x80",
       "a", std::string("a\0b", 3), std::string(1'000, 'x'), "ключ"};
@@ -29,11 +29,11 @@ std::vector<std::string> odd_keys(Random& random) {
     for (int byte = 0; byte < 12; ++byte) bytes += static_cast<char>(random.below(256));
     keys.push_back(bytes);
   }
-  for (const std::string& key : users(random, 16)) keys.push_back(key);
+  for (const std::string& key : user_keys(random, 16)) keys.push_back(key);
   return keys;
 }
 
-std::vector<std::string> users(Random& random, std::size_t count) {
+std::vector<std::string> user_keys(Random& random, std::size_t count) {
   const std::uint64_t first = random.below(1'000'000'000);
   std::vector<std::string> keys;
   keys.reserve(count);
@@ -44,7 +44,7 @@ std::vector<std::string> users(Random& random, std::size_t count) {
   return keys;
 }
 
-std::vector<NodeId> some_ids(Random& random, std::size_t count) {
+std::vector<NodeId> random_ids(Random& random, std::size_t count) {
   const auto first = static_cast<std::uint32_t>(1 + random.below(100));
   std::set<NodeId> ids = {first, first + (1U << 16), first + (1U << 24)};
   while (ids.size() < count) {
@@ -58,29 +58,29 @@ std::vector<NodeId> some_ids(Random& random, std::size_t count) {
   return shuffled;
 }
 
-std::vector<Member> some_members(Random& random, std::size_t count) {
+std::vector<Member> random_members(Random& random, std::size_t count) {
   std::vector<Member> members;
-  for (const NodeId id : some_ids(random, count)) {
+  for (const NodeId id : random_ids(random, count)) {
     members.push_back({id, static_cast<std::uint32_t>(1 + random.below(4))});
   }
   return members;
 }
 
-std::string text(NodeId id) {
+std::string to_text(NodeId id) {
   return fmt::format("node {}", id.value);
 }
 
-std::string text(const std::vector<NodeId>& ids) {
-  constexpr std::size_t enough = 8;
+std::string to_text(const std::vector<NodeId>& ids) {
+  constexpr std::size_t max_listed = 8;
   std::string all;
-  for (std::size_t i = 0; i < std::min(ids.size(), enough); ++i) {
-    all += (all.empty() ? "" : ", ") + text(ids[i]);
+  for (std::size_t i = 0; i < std::min(ids.size(), max_listed); ++i) {
+    all += (all.empty() ? "" : ", ") + to_text(ids[i]);
   }
-  if (ids.size() > enough) all += fmt::format(" and {} more", ids.size() - enough);
+  if (ids.size() > max_listed) all += fmt::format(" and {} more", ids.size() - max_listed);
   return ids.empty() ? "nobody" : all;
 }
 
-std::string shown(std::string_view key) {
+std::string quote_key(std::string_view key) {
   std::string text;
   for (const char byte : key.substr(0, 20)) {
     const auto value = static_cast<unsigned char>(byte);

@@ -19,7 +19,7 @@ void expect_moves(const Owners& before, const Owners& after, std::optional<NodeI
     if (now == owner || now == gainer || owner == loser) continue;
     fail(fmt::format(
         "only keys of that node may move when {}, but the key {} moves from {} to {} (3a.4)", what,
-        shown(key), text(owner), text(now)));
+        quote_key(key), to_text(owner), to_text(now)));
   }
 }
 
@@ -31,7 +31,7 @@ void expect_one_list(const Lists& lists) {
     fail(fmt::format(
         "all keys must have the same list, but that of the key {} is {}, and that of the key {} is "
         "{}; use the given hash function for all keys (3a.1)",
-        shown(first), text(expected), shown(key), text(list)));
+        quote_key(first), to_text(expected), quote_key(key), to_text(list)));
   }
 }
 
@@ -39,46 +39,47 @@ void expect_one_list(const Lists& lists) {
 
 void expect_no_other_moves(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
+    const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : sizes) {
-      std::vector<Member> members = some_members(random, size + 1);
-      const Member comer = members.back();
+      std::vector<Member> members = random_members(random, size + 1);
+      const Member added = members.back();
       members.pop_back();
-      const auto placement = placed(kind, hash, members);
+      const auto placement = make_placement(kind, hash, members);
       const Owners before = owners_of(*placement, keys);
-      placement->add(comer);
+      placement->add(added);
       const Owners with = owners_of(*placement, keys);
-      expect_moves(before, with, comer.id, {}, text(comer.id) + " is added");
-      placement->add({comer.id, comer.weight + 3});
+      expect_moves(before, with, added.id, {}, to_text(added.id) + " is added");
+      placement->add({added.id, added.weight + 3});
       const Owners heavier = owners_of(*placement, keys);
-      expect_moves(with, heavier, comer.id, {}, text(comer.id) + " gets more weight");
-      placement->add(comer);
+      expect_moves(with, heavier, added.id, {}, to_text(added.id) + " gets more weight");
+      placement->add(added);
       const Owners lighter = owners_of(*placement, keys);
-      expect_moves(heavier, lighter, {}, comer.id, text(comer.id) + " gets less weight");
-      const NodeId goer = members[random.below(size)].id;
-      placement->remove(goer);
-      expect_moves(lighter, owners_of(*placement, keys), {}, goer, text(goer) + " is removed");
+      expect_moves(heavier, lighter, {}, added.id, to_text(added.id) + " gets less weight");
+      const NodeId removed = members[random.below(size)].id;
+      placement->remove(removed);
+      expect_moves(lighter, owners_of(*placement, keys), {}, removed,
+                   to_text(removed) + " is removed");
     }
   });
 }
 
-void expect_lists_to_stay(const Kind& kind) {
+void expect_stable_list_order(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
+    const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : sizes) {
-      const std::vector<Member> members = some_members(random, size + 1);
-      const auto placement = placed(kind, hash, members);
+      const std::vector<Member> members = random_members(random, size + 1);
+      const auto placement = make_placement(kind, hash, members);
       const Lists before = lists_of(*placement, keys);
-      const NodeId goer = members[random.below(members.size())].id;
-      placement->remove(goer);
+      const NodeId removed = members[random.below(members.size())].id;
+      placement->remove(removed);
       for (const auto& [key, list] : lists_of(*placement, keys)) {
         std::vector<NodeId> expected = before.at(key);
-        std::erase(expected, goer);
+        std::erase(expected, removed);
         if (list == expected) continue;
         fail(
             fmt::format("the others must keep their order when {} is removed, but the list of the "
                         "key {} was {} and is now {} (3a.5)",
-                        text(goer), shown(key), text(before.at(key)), text(list)));
+                        to_text(removed), quote_key(key), to_text(before.at(key)), to_text(list)));
       }
     }
   });
@@ -86,9 +87,9 @@ void expect_lists_to_stay(const Kind& kind) {
 
 void expect_collisions_harmless(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
-    std::vector<Member> members = some_members(random, 5);
-    const auto placement = placed(kind, hash, members);
+    const std::vector<std::string> keys = edge_case_keys(random);
+    std::vector<Member> members = random_members(random, 5);
+    const auto placement = make_placement(kind, hash, members);
     const Lists all = lists_of(*placement, keys);
     if (hash == HashKind::always_0 || hash == HashKind::always_greatest) expect_one_list(all);
     for (std::size_t gone = 1; gone < members.size(); ++gone) {
@@ -101,7 +102,7 @@ void expect_collisions_harmless(const Kind& kind) {
         fail(
             fmt::format("the list of the key {} must have all {} members that are left of five, "
                         "but it is {} (3a.9)",
-                        shown(key), left.size(), text(list)));
+                        quote_key(key), left.size(), to_text(list)));
       }
     }
     for (const Member& member : std::views::reverse(members)) placement->add(member);

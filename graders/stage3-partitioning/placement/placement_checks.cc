@@ -15,12 +15,12 @@ void expect_empty(const AnyPlacement& placement, const std::string& when) {
   for (const std::string key : {"", "a", "user/7"}) {
     if (const auto owner = placement.owner(key)) {
       fail(fmt::format("without members a key has no owner, but {} the key {} belongs to {} (3a.2)",
-                       when, shown(key), text(*owner)));
+                       when, quote_key(key), to_text(*owner)));
     }
     if (const auto list = placement.preference_list(key, 3); !list.empty()) {
       fail(fmt::format(
           "without members a list is empty, but {} the list of the key {} has {} (3a.2)", when,
-          shown(key), text(list)));
+          quote_key(key), to_text(list)));
     }
   }
 }
@@ -31,14 +31,14 @@ void expect_members(const AnyPlacement& placement, const std::vector<NodeId>& me
     const NodeId owner = owner_of(placement, key);
     if (!contains(members, owner)) {
       fail(fmt::format("the key {} must belong to one of {}, but it belongs to {} (3a.2)",
-                       shown(key), text(members), text(owner)));
+                       quote_key(key), to_text(members), to_text(owner)));
     }
     const std::vector<NodeId> list = placement.preference_list(key, 1);
     if (list != std::vector{owner}) {
       fail(
           fmt::format("a list of one node must have the owner, but the key {} belongs to {} and "
                       "its list has {} (3a.5)",
-                      shown(key), text(owner), text(list)));
+                      quote_key(key), to_text(owner), to_text(list)));
     }
   }
 }
@@ -48,26 +48,26 @@ void expect_list(const AnyPlacement& placement, const std::string& key, std::siz
                  std::size_t members, const std::vector<NodeId>& all) {
   const std::vector<NodeId> list = placement.preference_list(key, nodes);
   const std::string got = fmt::format("of {} members the list of {} nodes for the key {} is {}",
-                                      members, nodes, shown(key), text(list));
+                                      members, nodes, quote_key(key), to_text(list));
   if (std::set(list.begin(), list.end()).size() != list.size()) {
     fail("a list must not have a node twice, but " + got + " (3a.5)");
   }
   const std::size_t expected = std::min(nodes, members);
   if (list.size() != expected) fail(fmt::format("{}, but it must have {} (3a.5)", got, expected));
-  const bool is_beginning =
+  const bool is_prefix =
       list.size() <= all.size() && std::equal(list.begin(), list.end(), all.begin());
-  if (is_beginning) return;
+  if (is_prefix) return;
   fail(fmt::format("{}, but it must be the beginning of the list of all, {} (3a.5)", got,
-                   text(all)));
+                   to_text(all)));
 }
 
 /// Nodes come, go and get other weights. One key is looked up before and after these changes, so a
 /// cache has it.
 void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
-  const std::vector<std::string> keys = odd_keys(random);
-  const std::vector<NodeId> ids = some_ids(random, 5);
+  const std::vector<std::string> keys = edge_case_keys(random);
+  const std::vector<NodeId> ids = random_ids(random, 5);
   std::vector<Member> members = {{ids[0]}};
-  const auto placement = placed(kind, hash, members);
+  const auto placement = make_placement(kind, hash, members);
   for (int round = 0; round < 60; ++round) {
     const std::string& key = keys[random.below(keys.size())];
     lists_of(*placement, {key});
@@ -81,7 +81,8 @@ void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
       }
     }
     const Lists changed = lists_of(*placement, {key});
-    expect_same(lists_of(*placed(kind, hash, members), {key}), changed, "after other changes");
+    expect_same(lists_of(*make_placement(kind, hash, members), {key}), changed,
+                "after other changes");
   }
 }
 
@@ -89,11 +90,11 @@ void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
 
 void expect_one_owner(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
+    const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : sizes) {
       const auto placement = kind.make(hash);
       expect_empty(*placement, "at first");
-      const std::vector<NodeId> ids = some_ids(random, size);
+      const std::vector<NodeId> ids = random_ids(random, size);
       for (const NodeId id : ids) placement->add({id});
       expect_members(*placement, ids, keys);
       for (const NodeId id : ids) placement->remove(id);
@@ -102,17 +103,18 @@ void expect_one_owner(const Kind& kind) {
   });
 }
 
-void expect_members_alone_to_decide(const Kind& kind) {
+void expect_history_independence(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
+    const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : sizes) {
-      std::vector<Member> members = some_members(random, size);
+      std::vector<Member> members = random_members(random, size);
       std::ranges::sort(members, {}, &Member::id);
-      const Lists expected = lists_of(*placed(kind, hash, members), keys);
-      expect_same(expected, lists_of(*placed(kind, hash, members), keys), "added again");
+      const Lists expected = lists_of(*make_placement(kind, hash, members), keys);
+      expect_same(expected, lists_of(*make_placement(kind, hash, members), keys), "added again");
 
       std::ranges::reverse(members);
-      expect_same(expected, lists_of(*placed(kind, hash, members), keys), "in reverse order");
+      expect_same(expected, lists_of(*make_placement(kind, hash, members), keys),
+                  "in reverse order");
     }
     change_members_at_random(kind, hash, random);
   });
@@ -120,12 +122,12 @@ void expect_members_alone_to_decide(const Kind& kind) {
 
 void expect_lists_of_different_nodes(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
+    const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : {4, 1, 2, 3, 5, 7, 70}) {
       if (size == 70 && hash != HashKind::usual) continue;
-      std::vector<Member> members = some_members(random, size);
+      std::vector<Member> members = random_members(random, size);
       if (size == 2 && hash == HashKind::usual) members[0].weight = 1'000;
-      const auto placement = placed(kind, hash, members);
+      const auto placement = make_placement(kind, hash, members);
       for (const auto& [key, all] : lists_of(*placement, keys)) {
         for (const std::size_t nodes : {size, size - 1, std::size_t{0}, std::size_t{1},
                                         std::size_t{2}, size + 1, 10 * size, SIZE_MAX}) {
@@ -136,7 +138,7 @@ void expect_lists_of_different_nodes(const Kind& kind) {
           fail(
               fmt::format("a list of all {} members must have each of them, but that of the key {} "
                           "is {}, without {} (3a.5)",
-                          size, shown(key), text(all), text(member.id)));
+                          size, quote_key(key), to_text(all), to_text(member.id)));
         }
       }
     }
@@ -153,13 +155,13 @@ Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& ke
     lists[key] = placement.preference_list(key, 100);
     if (lists[key].empty()) {
       fail(fmt::format("every key must have a list, but that of the key {} is empty (3a.5)",
-                       shown(key)));
+                       quote_key(key)));
     }
     if (const NodeId owner = owner_of(placement, key); owner != lists[key][0]) {
       fail(
           fmt::format("a list must begin with the owner, but the key {} belongs to {} and its list "
                       "begins with {} (3a.5)",
-                      shown(key), text(owner), text(lists[key][0])));
+                      quote_key(key), to_text(owner), to_text(lists[key][0])));
     }
   }
   return lists;
@@ -171,12 +173,12 @@ void expect_same(const Lists& expected, const Lists& got, const std::string& whe
     fail(
         fmt::format("the same members must give the same lists, but for the key {} they give "
                     "(3a.1):\n  added one by one   {}\n  {:<18} {}",
-                    shown(key), text(list), when, text(got.at(key))));
+                    quote_key(key), to_text(list), when, to_text(got.at(key))));
   }
 }
 
-std::unique_ptr<AnyPlacement> placed(const Kind& kind, HashKind hash,
-                                     const std::vector<Member>& members) {
+std::unique_ptr<AnyPlacement> make_placement(const Kind& kind, HashKind hash,
+                                             const std::vector<Member>& members) {
   auto placement = kind.make(hash);
   for (const Member& member : members) placement->add(member);
   return placement;

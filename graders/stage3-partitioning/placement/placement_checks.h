@@ -17,7 +17,7 @@ namespace octet::grading::placing {
 void expect_one_owner(const Kind& kind);
 
 /// The same members give the same lists, whatever happened before (3a.1).
-void expect_members_alone_to_decide(const Kind& kind);
+void expect_history_independence(const Kind& kind);
 
 /// Lists have the right length, and no node twice (3a.5).
 void expect_lists_of_different_nodes(const Kind& kind);
@@ -26,7 +26,7 @@ void expect_lists_of_different_nodes(const Kind& kind);
 void expect_no_other_moves(const Kind& kind);
 
 /// When a member is removed, the others keep their order in all lists (3a.5).
-void expect_lists_to_stay(const Kind& kind);
+void expect_stable_list_order(const Kind& kind);
 
 /// Members are removed one by one and added again. The lists always have all members that are there
 /// (3a.9).
@@ -38,7 +38,7 @@ void expect_collisions_harmless(const Kind& kind);
 template <class Placement>
 NodeId owner_of(const Placement& placement, const std::string& key) {
   if (const std::optional<NodeId> owner = placement.owner(key)) return *owner;
-  fail("every key must have an owner, but the key " + shown(key) + " has no owner (3a.2)");
+  fail("every key must have an owner, but the key " + quote_key(key) + " has no owner (3a.2)");
 }
 
 using Owners = std::map<std::string, NodeId>;
@@ -57,8 +57,8 @@ Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& ke
 void expect_same(const Lists& expected, const Lists& got, const std::string& when);
 
 /// A placement with these members, added in this order.
-std::unique_ptr<AnyPlacement> placed(const Kind& kind, HashKind hash,
-                                     const std::vector<Member>& members);
+std::unique_ptr<AnyPlacement> make_placement(const Kind& kind, HashKind hash,
+                                             const std::vector<Member>& members);
 
 /// Calls `check` with each kind of hash. A failure names the hash.
 void with_every_hash(const std::function<void(HashKind hash, Random&)>& check);

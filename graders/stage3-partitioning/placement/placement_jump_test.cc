@@ -20,7 +20,7 @@ std::uint32_t checked_bucket(std::uint64_t hash, std::uint32_t buckets) {
                    buckets, bucket));
 }
 
-std::vector<std::uint64_t> some_hashes(const char* stream, int count, std::uint64_t bits) {
+std::vector<std::uint64_t> random_hashes(const char* stream, int count, std::uint64_t bits) {
   Random random(seed(), stream);
   std::vector<std::uint64_t> hashes;
   for (int i = 0; i < count; ++i) hashes.push_back(random.next() & bits);
@@ -37,7 +37,7 @@ std::vector<std::uint32_t> buckets_of(const std::vector<std::uint64_t>& hashes,
 /// The shares of buckets for `hashes` random hashes, in which only `bits` differ from 0.
 std::vector<double> shares_of_buckets(std::uint32_t buckets, int hashes, std::uint64_t bits) {
   std::vector<double> shares(buckets);
-  for (const std::uint32_t bucket : buckets_of(some_hashes("hashes", hashes, bits), buckets)) {
+  for (const std::uint32_t bucket : buckets_of(random_hashes("hashes", hashes, bits), buckets)) {
     shares[bucket] += 1.0 * buckets / hashes;
   }
   return shares;
@@ -54,7 +54,7 @@ void expect_bucket_to_stay_or_be_new(std::uint64_t hash, std::uint32_t few, std:
 }
 
 void expect_lower_bits_to_count() {
-  for (const std::uint64_t hash : some_hashes("lower bits", 100, UINT64_MAX)) {
+  for (const std::uint64_t hash : random_hashes("lower bits", 100, UINT64_MAX)) {
     if (jump_bucket(hash, UINT32_MAX) != jump_bucket(hash ^ 0x7fff'ffff, UINT32_MAX)) return;
   }
   fail(
@@ -96,7 +96,7 @@ GRADED_TEST(Jump, MinimalMovement, 1,
     expect_bucket_to_stay_or_be_new(hash, 10, 1'000'000);
   }
   std::vector<double> from(10);
-  const std::vector<std::uint64_t> hashes = some_hashes("shares", 40'000, UINT64_MAX);
+  const std::vector<std::uint64_t> hashes = random_hashes("shares", 40'000, UINT64_MAX);
   const std::vector<std::uint32_t> before = buckets_of(hashes, 10);
   const std::vector<std::uint32_t> after = buckets_of(hashes, 11);
   for (std::size_t i = 0; i < hashes.size(); ++i) {
@@ -148,7 +148,7 @@ void expect_no_moves(const Owners& before, const Owners& now, const std::string&
   for (const auto& [key, owner] : before) {
     if (now.at(key) == owner) continue;
     fail(fmt::format("no key may move when {}, but the key {} moves from {} to {} (3a.8)", when,
-                     shown(key), text(owner), text(now.at(key))));
+                     quote_key(key), to_text(owner), to_text(now.at(key))));
   }
 }
 
@@ -163,8 +163,8 @@ void expect_refused(AnyJumpPlacement& placement, NodeId id, const std::vector<st
                   fmt::format("remove({}) returns false", id.value));
 }
 
-void play(AnyJumpPlacement& placement, const std::vector<NodeId>& ids,
-          const std::vector<std::string>& keys) {
+void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>& ids,
+                          const std::vector<std::string>& keys) {
   EXPECT_EQ(placement.owner("a"), std::nullopt) << "there are no nodes yet";
   EXPECT_FALSE(placement.remove(ids[0])) << "there is no node to remove";
   std::vector<Owners> with;  // with[n]: owners with the first n nodes
@@ -177,13 +177,13 @@ void play(AnyJumpPlacement& placement, const std::vector<NodeId>& ids,
       if (is_new || (with.size() > 2 && owner == with[with.size() - 2].at(key))) continue;
       fail(fmt::format(
           "only keys that go to {} may move when it is added, but the key {} moves to {} (3a.4)",
-          text(id), shown(key), text(owner)));
+          to_text(id), quote_key(key), to_text(owner)));
     }
   }
   for (std::size_t i = 0; i < ids.size(); ++i) {
     placement.add(ids[i]);
     expect_no_moves(with.back(), owners_of(placement, keys),
-                    text(ids[i]) + " is added a second time");
+                    to_text(ids[i]) + " is added a second time");
     if (i + 1 == ids.size()) continue;
     expect_refused(placement, ids[i], keys, "it is not the last node");
   }
@@ -204,25 +204,25 @@ GRADED_TEST(
     Jump, OnlyTheLastNodeGoes, 1,
     "only the last node can be removed, and its keys go back to their former owners (3a.4, 3a.8)") {
   with_every_hash([](HashKind hash, Random& random) {
-    const std::vector<std::string> keys = odd_keys(random);
+    const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : sizes) {
-      play(*placement::make_jump(hash), some_ids(random, size), keys);
+      add_and_remove_nodes(*placement::make_jump(hash), random_ids(random, size), keys);
     }
   });
   Random random(seed(), "shares");
-  const std::vector<NodeId> ids = some_ids(random, 10);
+  const std::vector<NodeId> ids = random_ids(random, 10);
   const auto placement = placement::make_jump(HashKind::usual);
   for (const NodeId id : ids) placement->add(id);
   // B(20000, 0.1, 0.085) = 5e-12, B(20000, 0.1, 0.115) = 4e-11, for ten nodes.
-  expect_shares(owners_of(*placement, users(random, 20'000)), equals(ids), 0.15);
+  expect_shares(owners_of(*placement, user_keys(random, 20'000)), with_equal_weights(ids), 0.15);
   const auto constant = placement::make_jump(HashKind::always_0);
   for (const NodeId id : ids) constant->add(id);
-  for (const auto& [key, owner] : owners_of(*constant, odd_keys(random))) {
+  for (const auto& [key, owner] : owners_of(*constant, edge_case_keys(random))) {
     if (owner == constant->owner("")) continue;
     fail(
         fmt::format("with a constant hash all keys must have one owner, but the keys {} and {} do "
                     "not; use the given hash function (3a.1)",
-                    shown(""), shown(key)));
+                    quote_key(""), quote_key(key)));
   }
 }
 

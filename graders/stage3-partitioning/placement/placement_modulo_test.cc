@@ -36,8 +36,8 @@ void expect_remainders(const AnyPlacement& placement, std::vector<NodeId> member
     fail(
         fmt::format("a key with the hash {} must belong to number {} % {} = {} of the members {}, "
                     "but it belongs to {} (3a.10)",
-                    hash, hash, members.size(), hash % members.size(), text(members),
-                    owner ? text(*owner) : "nobody"));
+                    hash, hash, members.size(), hash % members.size(), to_text(members),
+                    owner ? to_text(*owner) : "nobody"));
   }
 }
 
@@ -46,7 +46,7 @@ GRADED_TEST(
     "of n members in the order of their ids, number hash % n owns the key (3a.1, 3a.2, 3a.10)") {
   Random random(seed(), "modulo");
   for (const std::size_t size : {1, 2, 3, 4, 5, 7, 60}) {
-    std::vector<NodeId> members = some_ids(random, size);
+    std::vector<NodeId> members = random_ids(random, size);
     const auto placement = placement::make_modulo(HashKind::first_bytes);
     for (const NodeId id : members) placement->add({id});
     expect_remainders(*placement, members);
@@ -57,17 +57,17 @@ GRADED_TEST(
     expect_remainders(*placement, members);
   }
   expect_one_owner(modulo());
-  expect_members_alone_to_decide(modulo());
+  expect_history_independence(modulo());
   expect_lists_of_different_nodes(modulo());
 }
 
 GRADED_TEST(Modulo, SharesAreEvenAndNearlyAllMoves, 1,
             "shares are nearly equal, but an eleventh member moves 10 of 11 keys (3a.3, 3a.10)") {
   Random random(seed(), "modulo");
-  const std::vector<NodeId> members = some_ids(random, 11);
-  const std::vector<std::string> keys = users(random, 20'000);
-  const std::vector<Member> ten = equals({members.begin(), members.begin() + 10});
-  const auto placement = placed(modulo(), HashKind::usual, ten);
+  const std::vector<NodeId> members = random_ids(random, 11);
+  const std::vector<std::string> keys = user_keys(random, 20'000);
+  const std::vector<Member> ten = with_equal_weights({members.begin(), members.begin() + 10});
+  const auto placement = make_placement(modulo(), HashKind::usual, ten);
   const Owners before = owners_of(*placement, keys);
   // A node's count is binomial with mean 2,000. By Chernoff's bound it is 20 % off with probability
   // below 2 exp(-2000 * 0.2^2 / 3) = 6e-12, any of ten below 1e-10.

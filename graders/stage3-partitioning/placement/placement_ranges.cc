@@ -11,8 +11,9 @@ namespace octet::grading::placing {
 namespace {
 
 std::string bounds(const Range& range) {
-  return fmt::format("[{}, {}) of {}", shown(range.begin),
-                     range.end ? shown(*range.end) : std::string("no end"), text(range.owner));
+  return fmt::format("[{}, {}) of {}", quote_key(range.begin),
+                     range.end ? quote_key(*range.end) : std::string("no end"),
+                     to_text(range.owner));
 }
 
 std::string all_bounds(const std::vector<Range>& ranges) {
@@ -92,16 +93,16 @@ CheckedRanges::CheckedRanges(NodeId first_owner, Epochs epochs)
   const Range all_keys = {.begin = {}, .end = {}, .owner = first_owner};
   if (first.size() == 1 && has_same_bounds(first[0], all_keys)) return;
   fail(fmt::format("at first {} must have all keys in one range (3a.7), but the ranges are{}",
-                   text(first_owner), all_bounds(first)));
+                   to_text(first_owner), all_bounds(first)));
 }
 
 void CheckedRanges::split(std::string_view at, NodeId upper_owner) {
-  make({.call = fmt::format("split({}, {})", shown(at), upper_owner.value),
+  make({.call = fmt::format("split({}, {})", quote_key(at), upper_owner.value),
         .key = at,
         .make = [&](std::string_view key) { return map_->split(key, upper_owner); },
         .is_possible = !has_begin(at),
         .rule = fmt::format("leave the keys below with their owner and give the others to {}",
-                            text(upper_owner)),
+                            to_text(upper_owner)),
         .holds =
             [&](const auto& old, const auto& now) {
               return old.size() == 1 && now.size() == 2 && now[0].owner == old[0].owner &&
@@ -110,7 +111,7 @@ void CheckedRanges::split(std::string_view at, NodeId upper_owner) {
 }
 
 void CheckedRanges::merge(std::string_view at) {
-  make({.call = fmt::format("merge({})", shown(at)),
+  make({.call = fmt::format("merge({})", quote_key(at)),
         .key = at,
         .make = [&](std::string_view key) { return map_->merge(key); },
         .is_possible = has_begin(at) && !at.empty(),
@@ -123,11 +124,11 @@ void CheckedRanges::merge(std::string_view at) {
 }
 
 void CheckedRanges::move(std::string_view begin, NodeId to) {
-  make({.call = fmt::format("move({}, {})", shown(begin), to.value),
+  make({.call = fmt::format("move({}, {})", quote_key(begin), to.value),
         .key = begin,
         .make = [&](std::string_view key) { return map_->move(key, to); },
         .is_possible = has_begin(begin),
-        .rule = fmt::format("give this range to {}", text(to)),
+        .rule = fmt::format("give this range to {}", to_text(to)),
         .holds =
             [&](const auto& old, const auto& now) {
               return old.size() == 1 && now.size() == 1 && old[0].begin == begin &&
@@ -168,7 +169,7 @@ void CheckedRanges::look_up(const std::vector<std::string>& keys) const {
     const Range got = map_->range_of(key);
     if (is_in(key, got) && std::ranges::count(all, got) > 0) continue;
     fail(fmt::format("range_of({}) must be the range that has this key, but it is {} of{} (3a.7)",
-                     shown(key), with_epoch(got), all_bounds(all)));
+                     quote_key(key), with_epoch(got), all_bounds(all)));
   }
 }
 

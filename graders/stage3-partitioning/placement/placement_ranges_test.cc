@@ -143,7 +143,7 @@ GRADED_TEST(Ranges, EpochsRise, 1,
 }
 
 void change_at_random(Random& random) {
-  std::vector<std::string> keys = odd_keys(random);
+  std::vector<std::string> keys = edge_case_keys(random);
   for (const char* word : {"a", "aa", "ab", "b", "ba", "x"}) keys.emplace_back(word);
   CheckedRanges map(1, CheckedRanges::Epochs::checked);
   for (std::uint32_t i = 0; i < 60; ++i) {

@@ -10,7 +10,7 @@ namespace {
 GRADED_TEST(Rendezvous, DependsOnlyOnMembers, 1,
             "every key has one owner, which depends only on the members and the key (3a.1, 3a.2)") {
   expect_one_owner(rendezvous());
-  expect_members_alone_to_decide(rendezvous());
+  expect_history_independence(rendezvous());
 }
 
 GRADED_TEST(Rendezvous, SharesAreEven, 1, "ten nodes have nearly equal shares (3a.3)") {
@@ -32,18 +32,18 @@ GRADED_TEST(
     Rendezvous, ListsHaveDifferentNodes, 1,
     "a preference list has different nodes, and keeps their order when one is removed (3a.5)") {
   expect_lists_of_different_nodes(rendezvous());
-  expect_lists_to_stay(rendezvous());
+  expect_stable_list_order(rendezvous());
 }
 
 GRADED_TEST(Rendezvous, SharesFollowWeights, 1,
             "shares are proportional to weights, even after weights change (3a.6)") {
   Random random(seed(), "weights");
-  const std::vector<NodeId> ids = some_ids(random, 4);
+  const std::vector<NodeId> ids = random_ids(random, 4);
   // The node with weight 1 has a tenth, as in SharesAreEven. All others have more, and smaller
   // probabilities.
-  expect_shares_to_follow(rendezvous(), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}, {200, 400, 400, 1'000}},
-                          random, 0.15);
-  expect_shares_far_apart(rendezvous(), random);
+  expect_weighted_shares(rendezvous(), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}, {200, 400, 400, 1'000}},
+                         random, 0.15);
+  expect_shares_with_skewed_weights(rendezvous(), random);
 }
 
 GRADED_TEST(Rendezvous, TiedScores, 1,

@@ -9,28 +9,28 @@
 namespace octet::grading::placing {
 namespace {
 
-constexpr std::uint32_t few = 8;  // tokens, where balance does not matter
+constexpr std::uint32_t few_tokens = 8;  // tokens, where balance does not matter
 
 GRADED_TEST(HashRing, EveryKeyHasOneOwner, 1,
             "every key has exactly one owner, even a key after the last token (3a.2)") {
-  expect_one_owner(hash_ring(few));
+  expect_one_owner(hash_ring(few_tokens));
   expect_one_owner(hash_ring(1));
   Random random(seed(), "keys");
   const auto placement = placement::make_hash_ring(HashKind::usual, 1);
-  const std::vector<NodeId> alone = some_ids(random, 1);
+  const std::vector<NodeId> alone = random_ids(random, 1);
   placement->add({alone[0]});
-  for (const std::string& key : users(random, 200)) {
+  for (const std::string& key : user_keys(random, 200)) {
     if (placement->owner(key) == alone[0]) continue;
     fail(
         fmt::format("all keys must belong to {}, which has the only token of the ring, but the key "
                     "{} does not (3a.2)",
-                    text(alone[0]), shown(key)));
+                    to_text(alone[0]), quote_key(key)));
   }
 }
 
 GRADED_TEST(HashRing, DependsOnlyOnMembers, 1,
             "the same members give the same ring, whatever happened before (3a.1)") {
-  expect_members_alone_to_decide(hash_ring(few));
+  expect_history_independence(hash_ring(few_tokens));
 }
 
 GRADED_TEST(HashRing, VirtualNodesBalanceLoad, 1,
@@ -46,7 +46,7 @@ GRADED_TEST(HashRing, VirtualNodesBalanceLoad, 1,
 GRADED_TEST(
     HashRing, MinimalMovement, 1,
     "a new node takes its share, a removed node leaves its keys, and no other key moves (3a.4)") {
-  expect_no_other_moves(hash_ring(few));
+  expect_no_other_moves(hash_ring(few_tokens));
   // The part of the ring of one node of eleven is below 0.6 of its share with probability
   // B(2199, 0.6 / 11, 1 / 11) = 6e-11, above 1.5 with B(2199, 1.5 / 11, 1 / 11) = 5e-10. If not,
   // less than 0.4 or more than 2 of its share of keys come with B(8000, 0.6 / 11, 0.4 / 11) = 3e-13
@@ -57,27 +57,28 @@ GRADED_TEST(
 GRADED_TEST(
     HashRing, ListsHaveDifferentNodes, 1,
     "a preference list has different nodes, and keeps their order when one is removed (3a.5)") {
-  expect_lists_of_different_nodes(hash_ring(few));
+  expect_lists_of_different_nodes(hash_ring(few_tokens));
   expect_lists_of_different_nodes(hash_ring(1));
-  expect_lists_to_stay(hash_ring(few));
-  expect_lists_to_stay(hash_ring(1));
+  expect_stable_list_order(hash_ring(few_tokens));
+  expect_stable_list_order(hash_ring(1));
 }
 
 GRADED_TEST(HashRing, SharesFollowWeights, 1,
             "shares are nearly proportional to weights, even after weights change (3a.6)") {
   Random random(seed(), "weights");
-  const std::vector<NodeId> ids = some_ids(random, 4);
+  const std::vector<NodeId> ids = random_ids(random, 4);
   // The weights add up to 10, so the node with weight 1 is one of VirtualNodesBalanceLoad. All
   // others have more arcs and more keys, and smaller probabilities.
-  expect_shares_to_follow(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
+  expect_weighted_shares(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
   // The same numbers of tokens, or more, from large weights.
-  expect_shares_to_follow(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
-  expect_shares_far_apart(hash_ring(2'000), random);  // the lightest has 2,000 arcs of 128,000
+  expect_weighted_shares(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
+  expect_shares_with_skewed_weights(hash_ring(2'000),
+                                    random);  // the lightest has 2,000 arcs of 128,000
 }
 
 GRADED_TEST(HashRing, TokenCollisions, 1,
             "tokens at the same point keep their nodes, whichever nodes come and go (3a.9)") {
-  expect_collisions_harmless(hash_ring(few));
+  expect_collisions_harmless(hash_ring(few_tokens));
   expect_collisions_harmless(hash_ring(1));
 }
 

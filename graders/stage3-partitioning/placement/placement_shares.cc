@@ -17,26 +17,26 @@ void expect_shares(const Owners& owners, const std::vector<Member>& members, dou
     if (counts[id] >= low && counts[id] <= high) continue;
     fail(fmt::format(
         "{} must have about {:.0f} of {} keys, {:.0f} to {:.0f}, but it has {:.0f} (3a.3, 3a.6)",
-        text(id), fair, owners.size(), low, high, counts[id]));
+        to_text(id), fair, owners.size(), low, high, counts[id]));
   }
 }
 
-std::vector<Member> equals(const std::vector<NodeId>& ids) {
+std::vector<Member> with_equal_weights(const std::vector<NodeId>& ids) {
   std::vector<Member> members;
   for (const NodeId id : ids) members.push_back({id});
   return members;
 }
 
 void expect_even_shares(const Kind& kind, Random& random, double tolerance) {
-  const std::vector<Member> members = equals(some_ids(random, 10));
-  const auto placement = placed(kind, HashKind::usual, members);
-  expect_shares(owners_of(*placement, users(random, 20'000)), members, tolerance);
+  const std::vector<Member> members = with_equal_weights(random_ids(random, 10));
+  const auto placement = make_placement(kind, HashKind::usual, members);
+  expect_shares(owners_of(*placement, user_keys(random, 20'000)), members, tolerance);
 }
 
-void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
-                             const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
-                             double tolerance) {
-  const std::vector<std::string> keys = users(random, 20'000);
+void expect_weighted_shares(const Kind& kind, const std::vector<NodeId>& ids,
+                            const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
+                            double tolerance) {
+  const std::vector<std::string> keys = user_keys(random, 20'000);
   const auto placement = kind.make(HashKind::usual);
   for (const std::vector<std::uint32_t>& row : weights) {
     log_step(fmt::format("the weights are {}", fmt::join(row, ", ")));
@@ -47,12 +47,12 @@ void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
   }
 }
 
-void expect_shares_far_apart(const Kind& kind, Random& random) {
+void expect_shares_with_skewed_weights(const Kind& kind, Random& random) {
   log_step("nodes 11, 111 and 1 have the weights 1, 3 and 60");
   // The lightest has some 780 keys: B(50000, 1 / 64, 0.75 / 64) = 2e-12.
   const std::vector<Member> members = {{11, 1}, {111, 3}, {1, 60}};
-  const auto placement = placed(kind, HashKind::usual, members);
-  expect_shares(owners_of(*placement, users(random, 50'000)), members, 0.35);
+  const auto placement = make_placement(kind, HashKind::usual, members);
+  expect_shares(owners_of(*placement, user_keys(random, 50'000)), members, 0.35);
 }
 
 void expect_moved(const Owners& before, const Owners& after, double low, double high,
@@ -67,9 +67,10 @@ void expect_moved(const Owners& before, const Owners& after, double low, double 
 
 void expect_one_share_to_move(const Kind& kind, std::size_t key_count, double low, double high) {
   Random random(seed(), "moved");
-  const std::vector<NodeId> ids = some_ids(random, 11);
-  const std::vector<std::string> keys = users(random, key_count);
-  const auto placement = placed(kind, HashKind::usual, equals({ids.begin(), ids.end() - 1}));
+  const std::vector<NodeId> ids = random_ids(random, 11);
+  const std::vector<std::string> keys = user_keys(random, key_count);
+  const auto placement =
+      make_placement(kind, HashKind::usual, with_equal_weights({ids.begin(), ids.end() - 1}));
   const Owners of_ten = owners_of(*placement, keys);
   placement->add({ids.back()});
   const Owners of_eleven = owners_of(*placement, keys);

@@ -23,18 +23,18 @@ namespace octet::grading::placing {
 void expect_shares(const Owners& owners, const std::vector<Member>& members, double tolerance);
 
 /// These nodes as members with weight 1.
-std::vector<Member> equals(const std::vector<NodeId>& ids);
+std::vector<Member> with_equal_weights(const std::vector<NodeId>& ids);
 
 /// Ten random nodes share 20,000 random keys.
 void expect_even_shares(const Kind& kind, Random& random, double tolerance);
 
 /// The four nodes get the weights of each row in turn, and share 20,000 random keys.
-void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
-                             const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
-                             double tolerance);
+void expect_weighted_shares(const Kind& kind, const std::vector<NodeId>& ids,
+                            const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
+                            double tolerance);
 
 /// One node weighs sixty times as much as another. Their ids begin with the same digits.
-void expect_shares_far_apart(const Kind& kind, Random& random);
+void expect_shares_with_skewed_weights(const Kind& kind, Random& random);
 
 /// The part of the keys that have another owner must be `low` to `high`.
 void expect_moved(const Owners& before, const Owners& after, double low, double high,

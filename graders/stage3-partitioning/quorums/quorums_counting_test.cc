@@ -6,7 +6,7 @@
 #include "runtime/describe.h"
 
 /// What counts for R and W: copies on the disks of different nodes (3e.1).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Writes and deletes at one node. Each request replaces what is there and is Stored on slow disks;
@@ -50,14 +50,14 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 1,
   for (std::size_t effects = 0; effects < 6; ++effects) {
     simulate({}, [=](World& world) {
       StoreCluster store(world, {.nodes = 4, .members = 3, .reads = 1, .writes = 3});
-      const NodeId crash_point = store.owners("k").back();
-      world.crash_after_effects(crash_point, effects);
+      const NodeId victim = store.owners("k").back();
+      world.crash_after_effects(victim, effects);
       const std::size_t put = store.put(store.others("k").front(), "k", "a");
-      world.at(world.now() + 200ms, [&world, crash_point] { world.restart(crash_point); });
-      store.stored(put);
+      world.at(world.now() + 200ms, [&world, victim] { world.restart(victim); });
+      store.expect_stored(put);
       lose_power(world, store.nodes());
-      world.partition({{crash_point}});
-      EXPECT_EQ(store.read(crash_point, "k").values, Values{"a"});
+      world.partition({{victim}});
+      EXPECT_EQ(store.read(victim, "k").values, Values{"a"});
     });
   }
 }
@@ -171,8 +171,8 @@ void return_to_an_owner(World& world, std::size_t other) {
   world.run_for(350ms).heal().partition({{owners.front(), owners[other]}});
   grading::log_step(
       "no fallback can be reached, so the coordinator must ask the owners again (3e.7)");
-  store.stored(put);
-  store.got(get);
+  store.expect_stored(put);
+  store.expect_got(get);
 }
 
 struct SloppyCase {
@@ -188,32 +188,33 @@ GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 1,
   simulate({}, fallback_after_joining);
   simulate({}, read_two_fallbacks);
   for (const std::size_t other : {1U, 2U}) simulate({}, return_to_an_owner, other);
-  for (const SloppyCase& asks : {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1},
-                                 SloppyCase{2, 1, 0}, SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2},
-                                 SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1}, SloppyCase{3, 0, 3}}) {
+  for (const SloppyCase& test_case :
+       {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1}, SloppyCase{2, 1, 0},
+        SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2}, SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1},
+        SloppyCase{3, 0, 3}}) {
     simulate({.runs = 2}, [&](World& world) {
       StoreCluster store(world, {.nodes = 6,
                                  .partitions = 6,
-                                 .reads = asks.quorum,
-                                 .writes = asks.quorum,
+                                 .reads = test_case.quorum,
+                                 .writes = test_case.quorum,
                                  .sloppy = true});
-      std::vector<NodeId> reached = first_of(store.owners("k"), asks.owners);
-      const std::vector<NodeId> others = first_of(store.others("k"), asks.others);
+      std::vector<NodeId> reached = first_of(store.owners("k"), test_case.owners);
+      const std::vector<NodeId> others = first_of(store.others("k"), test_case.others);
       reached.insert(reached.end(), others.begin(), others.end());
       world.partition({reached});
-      if (reached.size() >= asks.quorum) store.read(reached.front(), "k");
+      if (reached.size() >= test_case.quorum) store.read(reached.front(), "k");
       for (const NodeId node : {reached.front(), reached.back()}) {
-        write_and_read(store, node, reached.size() >= asks.quorum);
+        write_and_read(store, node, reached.size() >= test_case.quorum);
       }
-      if (reached.size() < asks.quorum) return;
+      if (reached.size() < test_case.quorum) return;
       for (const NodeId node : reached) world.slow_disk(node, 50ms);
       store.write(reached.front(), "k", "the last");
       lose_power(world, reached);
-      EXPECT_GE(holders(store, reached, "the last"), asks.quorum)
+      EXPECT_GE(holders(store, reached, "the last"), test_case.quorum)
           << "the nodes that counted must have the value on disk (3e.7)";
     });
   }
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -5,7 +5,7 @@
 #include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// Requests that get no answer, or a wrong one.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// One copy is isolated, and the other two are enough.
@@ -15,11 +15,11 @@ void do_not_wait_for_all(World& world) {
   for (const NodeId node : {store.owners("k").front(), store.others("k").front()}) {
     for (const Level level : {Level::eventual, Level::causal}) {
       const std::size_t put = store.put(node, "k", fmt::format("{}", store.requests()), {}, level);
-      store.stored(put);
+      store.expect_stored(put);
       const std::size_t get = store.get(node, "k", level);
-      store.got(get);
+      store.expect_got(get);
       for (const std::size_t request : {put, get}) {
-        const ClientCall& asked = store.asked(request);
+        const ClientCall& asked = store.call_record(request);
         EXPECT_LT(asked.ended_at - asked.at, store.config().request_timeout / 2)
             << "two copies are enough and answer at once, so the request must not wait for the "
                "third (3e.6)";
@@ -51,8 +51,8 @@ void repeat_until_the_end(World& world) {
   const std::size_t put = store.put(node, "k", "a");
   const std::size_t get = store.get(node, "k");
   world.run_for(9s).heal();
-  store.stored(put);
-  store.got(get);
+  store.expect_stored(put);
+  store.expect_got(get);
 }
 
 /// Requests begin one after the other while no message arrives. Each has a time limit of its own:
@@ -70,8 +70,8 @@ void ask_one_after_the_other(World& world) {
   store.expect_failure(first);
   world.heal();
   store.wait(second);
-  store.got(get);
-  store.stored(put);
+  store.expect_got(get);
+  store.expect_stored(put);
 }
 
 GRADED_TEST(Quorums, RequestsTimeOut, 1,
@@ -90,7 +90,7 @@ GRADED_TEST(Quorums, RequestsTimeOut, 1,
     const std::size_t get = store.get(node, "k");
     const std::size_t del = store.del(node, "k");
     for (const std::size_t request : {put, get, del}) store.expect_failure(request);
-    world.heal().run_for(2 * store.settled());
+    world.heal().run_for(2 * store.request_bound());
     store.read(store.owners("k").front(), "k");
   });
   simulate({}, [](World& world) {
@@ -100,7 +100,7 @@ GRADED_TEST(Quorums, RequestsTimeOut, 1,
     const std::size_t put = store.put(node, "k", "a");
     const std::size_t get = store.get(node, "k");
     for (const std::size_t request : {put, get}) store.expect_failure(request);
-    world.heal().run_for(2 * store.settled());
+    world.heal().run_for(2 * store.request_bound());
     store.write(node, "k", "b");
     store.read(node, "k");
   });
@@ -127,7 +127,7 @@ void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<b
   for (const bool writes : next) requests.push_back(ask(writes));
   for (const std::size_t request : requests) {
     store.wait(request);
-    if (store.done() > 0)
+    if (store.success_count() > 0)
       fail(
           "a request succeeded that no copy has heard of, after a crash and a jump of the wall "
           "clock (3e.1)");
@@ -169,7 +169,7 @@ GRADED_TEST(Quorums, TakesEffectOnce, 1,
     world.drop(sent_to(node));
     const std::size_t put = store.put(node, "k", "a");
     world.run_for(350ms).heal();
-    store.stored(put);
+    store.expect_stored(put);
     EXPECT_EQ(store.read(node, "k").values, Values{"a"});
   });
   simulate({}, [](World& world) {  // the last owner gets the first write after the second
@@ -192,4 +192,4 @@ GRADED_TEST(Quorums, TakesEffectOnce, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

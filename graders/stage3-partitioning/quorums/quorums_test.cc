@@ -9,7 +9,7 @@
 #include "runtime/describe.h"
 
 /// How many copies a read and a write need, and what they return (3e.1).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 GRADED_TEST(Quorums, ReadAfterWrite, 1,
@@ -23,20 +23,21 @@ GRADED_TEST(Quorums, ReadAfterWrite, 1,
           world,
           {.nodes = nodes, .partitions = 4, .copies = copies, .reads = quorum, .writes = quorum});
       const Values keys = {"", "x", std::string("\0\xff\n", 3), std::string(2000, 'k')};
-      const Values ends = {"", "'s value", std::string("\0\0", 2), "\xff"};
+      const Values suffixes = {"", "'s value", std::string("\0\0", 2), "\xff"};
       std::vector<std::size_t> puts = {
           store.put(store.nodes().back(), "large", std::string(5000, 'v'))};
       for (const std::string& key : keys) {
         EXPECT_EQ(store.read(store.nodes().back(), key).values, Values());
-        for (const std::string& end : ends) {
+        for (const std::string& end : suffixes) {
           puts.push_back(store.put(store.nodes()[puts.size() % nodes], key, key + end));
         }
       }
-      for (const std::size_t put : puts) store.stored(put);
+      for (const std::size_t put : puts) store.expect_stored(put);
       std::vector<std::size_t> gets;
       for (const std::string& key : keys) gets.push_back(store.get(store.nodes().back(), key));
-      for (const std::size_t get : gets) EXPECT_EQ(store.got(get).values.size(), ends.size());
-      world.run_for(2 * store.settled());  // nothing ends twice
+      for (const std::size_t get : gets)
+        EXPECT_EQ(store.expect_got(get).values.size(), suffixes.size());
+      world.run_for(2 * store.request_bound());  // nothing ends twice
     });
   }
   grading::simulate_untraced({}, [](World& world) {
@@ -57,10 +58,10 @@ struct Case {
 };
 
 /// A put and a get at a node that reaches this many copies, and all nodes without one. It has a
-/// copy itself if `has_one`.
-void ask_with(World& world, StoreCluster& store, bool has_one, std::size_t copies) {
-  const std::string key = fmt::format("{} copies, {}", copies, has_one);
-  const NodeId node = has_one ? store.owners(key).front() : store.others(key).front();
+/// copy itself if `is_owner`.
+void put_and_get_reaching(World& world, StoreCluster& store, bool is_owner, std::size_t copies) {
+  const std::string key = fmt::format("{} copies, {}", copies, is_owner);
+  const NodeId node = is_owner ? store.owners(key).front() : store.others(key).front();
   std::vector<NodeId> reached = store.others(key);
   for (const NodeId owner : store.owners(key)) {
     if (reached.size() < store.others(key).size() + copies) reached.push_back(owner);
@@ -69,9 +70,9 @@ void ask_with(World& world, StoreCluster& store, bool has_one, std::size_t copie
   world.partition({reached});
   const std::size_t put = store.put(node, key, "a");
   const std::size_t get = store.get(node, key);
-  if (copies >= store.config().writes) store.stored(put);
+  if (copies >= store.config().writes) store.expect_stored(put);
   if (copies < store.config().writes) store.expect_failure(put);
-  if (copies >= store.config().reads) store.got(get);
+  if (copies >= store.config().reads) store.expect_got(get);
   if (copies < store.config().reads) store.expect_failure(get);
   world.heal();
   store.read(node, key);
@@ -97,17 +98,17 @@ void read_late_and_early(World& world, bool stale_is_last) {
 GRADED_TEST(Quorums, QuorumSizes, 1,
             "a strict write is Stored on W copies, and a read merges R copies; with fewer copies a "
             "request fails (3e.1, 3e.6)") {
-  for (const Case& asks : {Case{3, 1, 1}, Case{3, 1, 3}, Case{3, 3, 1}, Case{3, 2, 2},
-                           Case{3, 3, 3}, Case{5, 3, 3}, Case{5, 2, 4}}) {
+  for (const Case& test_case : {Case{3, 1, 1}, Case{3, 1, 3}, Case{3, 3, 1}, Case{3, 2, 2},
+                                Case{3, 3, 3}, Case{5, 3, 3}, Case{5, 2, 4}}) {
     simulate({}, [&](World& world) {
-      StoreCluster store(world, {.nodes = asks.copies + 2U,
-                                 .partitions = asks.copies + 2U,
-                                 .copies = asks.copies,
-                                 .reads = asks.reads,
-                                 .writes = asks.writes});
-      for (std::size_t copies = 0; copies <= asks.copies; ++copies) {
-        ask_with(world, store, false, copies);
-        if (copies > 0) ask_with(world, store, true, copies);
+      StoreCluster store(world, {.nodes = test_case.copies + 2U,
+                                 .partitions = test_case.copies + 2U,
+                                 .copies = test_case.copies,
+                                 .reads = test_case.reads,
+                                 .writes = test_case.writes});
+      for (std::size_t copies = 0; copies <= test_case.copies; ++copies) {
+        put_and_get_reaching(world, store, false, copies);
+        if (copies > 0) put_and_get_reaching(world, store, true, copies);
       }
     });
   }
@@ -115,4 +116,4 @@ GRADED_TEST(Quorums, QuorumSizes, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -7,7 +7,7 @@
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 Description in_quotes(std::string_view value) {
@@ -27,7 +27,7 @@ Description shows_unwritten(const std::string& value) {
 void SiblingChecker::begin(std::size_t request, const Input& asked) {
   const auto begin_one = [&](const auto& what) -> Key& {
     Key& key = keys_[what.key];
-    if (what.level == Level::strong) key.can_tell = false;
+    if (what.level == Level::strong) key.is_checkable = false;
     requests_[request] = {.key = what.key, .stored_before = key.stored.size()};
     return key;
   };
@@ -45,7 +45,7 @@ void SiblingChecker::begin(std::size_t request, const Input& asked) {
 SiblingChecker::WriteIndex SiblingChecker::begin_write(Key& key, std::optional<std::string> value,
                                                        const std::string& context) {
   const WriteIndex place = key.writes.size();
-  if (value && !key.by_value.emplace(*value, place).second) key.can_tell = false;
+  if (value && !key.by_value.emplace(*value, place).second) key.is_checkable = false;
   Write& write = key.writes.emplace_back(Write{std::move(value), std::vector<bool>(place)});
   if (context.empty()) return place;
   for (const WriteIndex seen : key.shown_with[context]) {
@@ -77,7 +77,7 @@ Description SiblingChecker::end(std::size_t number, const Output& how) {
 
 Description SiblingChecker::end_read(const Request& request, const Got& got) {
   Key& key = keys_.at(request.key);
-  if (!key.can_tell) return "";
+  if (!key.is_checkable) return "";
   if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes";
   std::set<WriteIndex> shown;
   for (const std::string& value : got.values) {
@@ -94,12 +94,12 @@ Description SiblingChecker::end_read(const Request& request, const Got& got) {
   return check(key, shown, quorums_overlap_ ? request.stored_before : 0);
 }
 
-Description SiblingChecker::whole(const std::string& name,
-                                  const std::vector<std::string>& values) const {
+Description SiblingChecker::check_final_values(const std::string& name,
+                                               const std::vector<std::string>& values) const {
   const auto place = keys_.find(name);
   if (place == keys_.end()) return values.empty() ? "" : "it shows a key that was never written";
   const Key& key = place->second;
-  if (!key.can_tell) return "";
+  if (!key.is_checkable) return "";
   std::set<WriteIndex> shown;
   for (const std::string& value : values) {
     const auto write = key.by_value.find(value);
@@ -155,4 +155,4 @@ std::vector<bool> SiblingChecker::explained(const Key& key, const std::set<Write
   return is_explained;
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -10,7 +10,7 @@
 #include "runtime/description.h"
 #include "stage3-partitioning/api/store.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 /// Checks the answers of one store against each other, as far as its applications can tell:
 ///
@@ -34,7 +34,8 @@ class SiblingChecker {
 
   /// What is wrong with these values of a key, as a sentence. They come from a read whose quorum
   /// meets all others, or from copies that have all been repaired.
-  Description whole(const std::string& key, const std::vector<std::string>& values) const;
+  Description check_final_values(const std::string& key,
+                                 const std::vector<std::string>& values) const;
 
  private:
   using WriteIndex = std::size_t;  // of a write, in the order in which writes began
@@ -51,7 +52,7 @@ class SiblingChecker {
     std::vector<WriteIndex> stored;  // in the order of their answers
     std::map<std::string, WriteIndex> by_value;
     std::map<std::string, std::set<WriteIndex>> shown_with;  // by context
-    bool can_tell = true;
+    bool is_checkable = true;
   };
   struct Request {
     std::string key;
@@ -70,4 +71,4 @@ class SiblingChecker {
   std::map<std::size_t, Request> requests_;
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

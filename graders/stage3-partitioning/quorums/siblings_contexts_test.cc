@@ -4,7 +4,7 @@
 #include "runtime/describe.h"
 
 /// What a context has seen: exactly what its reader was shown (3e.2 to 3e.4).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Of five nodes, three have copies and the other two coordinate.
@@ -16,7 +16,7 @@ struct Roles {
   NodeId reader;
 };
 
-void only(World& world, const std::vector<NodeId>& group) {
+void connect_only(World& world, const std::vector<NodeId>& group) {
   world.heal().partition({group});
 }
 
@@ -30,50 +30,50 @@ void expect_value(const Values& values, const std::string& value, const char* wh
 
 /// One node writes "a" to the first copy alone and "b" to the second alone. A client that has read
 /// the second copy writes "c". Then both copies are read, and a last write replaces everything.
-void write_past(World& world, bool restarts) {
+void write_with_partial_context(World& world, bool restarts) {
   StoreCluster store(world, {.nodes = 5, .members = 3, .writes = 1});
-  const Roles who(store);
-  only(world, {who.writer, who.copies[0]});
-  store.write(who.writer, "k", "a");
-  if (restarts) world.crash(who.writer).restart(who.writer);
-  only(world, {who.writer, who.copies[1]});
-  store.write(who.writer, "k", "b");
-  only(world, {who.reader, who.copies[1], who.copies[2]});
-  const Got seen = store.read(who.reader, "k");
+  const Roles roles(store);
+  connect_only(world, {roles.writer, roles.copies[0]});
+  store.write(roles.writer, "k", "a");
+  if (restarts) world.crash(roles.writer).restart(roles.writer);
+  connect_only(world, {roles.writer, roles.copies[1]});
+  store.write(roles.writer, "k", "b");
+  connect_only(world, {roles.reader, roles.copies[1], roles.copies[2]});
+  const Got seen = store.read(roles.reader, "k");
   expect_value(seen.values, "b", "a copy that answered has it (3e.1)");
-  store.write(who.reader, "k", "c", seen.context);
+  store.write(roles.reader, "k", "c", seen.context);
   world.run_for(50ms);
-  only(world, {who.reader, who.copies[0], who.copies[1]});
-  const Got all = store.read(who.reader, "k");
+  connect_only(world, {roles.reader, roles.copies[0], roles.copies[1]});
+  const Got all = store.read(roles.reader, "k");
   expect_value(all.values, "c", "the second copy has it (3e.1)");
   if (!has(seen.values, "a")) {
     expect_value(all.values, "a", "the writer of \"c\" had not been shown it (3e.2)");
   }
-  only(world, {who.writer, who.copies[0]});
-  store.write(who.writer, "k", "d", all.context);
-  only(world, {who.reader, who.copies[0], who.copies[1]});
-  EXPECT_EQ(store.read(who.reader, "k").values, Values{"d"})
+  connect_only(world, {roles.writer, roles.copies[0]});
+  store.write(roles.writer, "k", "d", all.context);
+  connect_only(world, {roles.reader, roles.copies[0], roles.copies[1]});
+  EXPECT_EQ(store.read(roles.reader, "k").values, Values{"d"})
       << "\"d\" was written with a context that had seen all others (3e.4)";
 }
 
 /// A node reads a key while its own write is still on the way to the copies. A write with the
-/// context of that read must not replace what the read has not shown; SiblingChecker check that.
+/// context of that read must not replace what the read has not shown; SiblingChecker checks that.
 void read_beside_a_write(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
-  const Roles who(store);
+  const Roles roles(store);
   world.delay(containing("SLOW"), 50ms);
-  const std::size_t put = store.put(who.writer, "k", "SLOW");
-  const std::string context = store.read(who.writer, "k").context;
-  store.stored(put);
-  store.write(who.reader, "k", "b", context);
-  store.read(who.reader, "k");
+  const std::size_t put = store.put(roles.writer, "k", "SLOW");
+  const std::string context = store.read(roles.writer, "k").context;
+  store.expect_stored(put);
+  store.write(roles.reader, "k", "b", context);
+  store.read(roles.reader, "k");
 }
 
 GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 1,
             "a context covers only what its reader was shown, not earlier versions of the same "
             "node in other copies (3e.2, 3e.3)") {
-  simulate({.runs = 2}, write_past, false);
-  simulate({.runs = 2}, write_past, true);
+  simulate({.runs = 2}, write_with_partial_context, false);
+  simulate({.runs = 2}, write_with_partial_context, true);
   simulate({}, read_beside_a_write);
 }
 
@@ -93,19 +93,19 @@ void write_at_the_same_time(World& world) {
 /// the node writes again, while that copy is away. Either copy may answer the next reads first.
 void write_across_a_restart(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
-  const Roles who(store);
+  const Roles roles(store);
   world.drop([&](const Envelope& sent) {
-    return sent.to != who.copies[0] && sent.bytes.find("HALF") != std::string_view::npos;
+    return sent.to != roles.copies[0] && sent.bytes.find("HALF") != std::string_view::npos;
   });
-  store.put(who.writer, "k", "HALF");
-  world.run_for(50ms).crash(who.writer).restart(who.writer);
-  only(world, {who.writer, who.copies[1], who.copies[2]});
-  store.write(who.writer, "k", "b");
-  for (const NodeId late : {who.copies[0], who.copies[1]}) {
-    only(world, {who.reader, who.copies[0], who.copies[1]});
+  store.put(roles.writer, "k", "HALF");
+  world.run_for(50ms).crash(roles.writer).restart(roles.writer);
+  connect_only(world, {roles.writer, roles.copies[1], roles.copies[2]});
+  store.write(roles.writer, "k", "b");
+  for (const NodeId late : {roles.copies[0], roles.copies[1]}) {
+    connect_only(world, {roles.reader, roles.copies[0], roles.copies[1]});
     world.delay(sent_by(late), 30ms);
     expect_value(
-        store.read(who.reader, "k").values, "b",
+        store.read(roles.reader, "k").values, "b",
         "it was Stored, and is another version than that of the former incarnation (3e.3)");
   }
 }
@@ -196,40 +196,40 @@ GRADED_TEST(Siblings, Deletions, 1,
   });
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
-    const Roles who(store);
-    store.write(who.writer, "k", "a");
+    const Roles roles(store);
+    store.write(roles.writer, "k", "a");
     world.run_for(50ms);
-    const Got shown = store.read(who.writer, "k");
-    only(world, {who.writer, who.copies[0], who.copies[1]});
-    store.remove(who.writer, "k", shown.context);
-    const Got nothing = store.read(who.writer, "k");
+    const Got shown = store.read(roles.writer, "k");
+    connect_only(world, {roles.writer, roles.copies[0], roles.copies[1]});
+    store.remove(roles.writer, "k", shown.context);
+    const Got nothing = store.read(roles.writer, "k");
     EXPECT_EQ(nothing.values, Values());
     // The third copy still has "a".
-    only(world, {who.reader, who.copies[1], who.copies[2]});
-    EXPECT_EQ(store.read(who.reader, "k").values, Values());
-    store.write(who.reader, "k", "b", nothing.context);
+    connect_only(world, {roles.reader, roles.copies[1], roles.copies[2]});
+    EXPECT_EQ(store.read(roles.reader, "k").values, Values());
+    store.write(roles.reader, "k", "b", nothing.context);
     for (const std::size_t one : {0U, 1U}) {
-      only(world, {who.reader, who.copies[one], who.copies[2]});
-      EXPECT_EQ(store.read(who.reader, "k").values, Values{"b"});
+      connect_only(world, {roles.reader, roles.copies[one], roles.copies[2]});
+      EXPECT_EQ(store.read(roles.reader, "k").values, Values{"b"});
     }
   });
   simulate({}, [](World& world) {  // only the first copy gets the deletion
     StoreCluster store(world, {.nodes = 5, .members = 3});
-    const Roles who(store);
-    store.write(who.writer, "k", "a");
+    const Roles roles(store);
+    store.write(roles.writer, "k", "a");
     world.run_for(50ms);
-    const Got shown = store.read(who.writer, "k");
-    only(world, {who.writer, who.copies[0]});
-    store.expect_failure(store.del(who.writer, "k", shown.context));
-    only(world, {who.reader, who.copies[0], who.copies[1]});
-    const Got seen = store.read(who.reader, "k");
+    const Got shown = store.read(roles.writer, "k");
+    connect_only(world, {roles.writer, roles.copies[0]});
+    store.expect_failure(store.del(roles.writer, "k", shown.context));
+    connect_only(world, {roles.reader, roles.copies[0], roles.copies[1]});
+    const Got seen = store.read(roles.reader, "k");
     EXPECT_TRUE(seen.values.empty() || seen.values == Values{"a"})
         << "the deletion was not Stored, so \"a\" may be there or not";
-    only(world, {who.writer, who.copies[1], who.copies[2]});
-    store.write(who.copies[1], "k", "b", seen.context);
-    EXPECT_EQ(store.read(who.copies[2], "k").values, Values{"b"});
+    connect_only(world, {roles.writer, roles.copies[1], roles.copies[2]});
+    store.write(roles.copies[1], "k", "b", seen.context);
+    EXPECT_EQ(store.read(roles.copies[2], "k").values, Values{"b"});
   });
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

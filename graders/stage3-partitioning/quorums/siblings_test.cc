@@ -3,17 +3,17 @@
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 /// Values whose writers had not seen each other (§4.4).
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Two writes with this context at these nodes, one after the other or at the same time.
 void write_two(StoreCluster& store, NodeId one, NodeId other, bool together, const Values& values,
                const std::string& context) {
   const std::size_t first = store.put(one, "k", values.front(), context);
-  if (!together) store.stored(first);
+  if (!together) store.expect_stored(first);
   const std::size_t second = store.put(other, "k", values.back(), context);
-  store.stored(first);
-  store.stored(second);
+  store.expect_stored(first);
+  store.expect_stored(second);
 }
 
 GRADED_TEST(Siblings, ConcurrentWritesAreKept, 1,
@@ -78,7 +78,8 @@ void write_one_after_the_other(World& world) {
     const Output& put = store.wait(store.put(writes, "k", value, got.context));
     if (!std::holds_alternative<Stored>(put)) ++unknown;
   }
-  EXPECT_GT(store.done(), 20U) << "too few requests succeeded for the test to mean anything (3e.6)";
+  EXPECT_GT(store.success_count(), 20U)
+      << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
 GRADED_TEST(Siblings, AWriteResolvesSiblings, 1,
@@ -91,7 +92,7 @@ GRADED_TEST(Siblings, AWriteResolvesSiblings, 1,
       for (const NodeId node : store.nodes()) {
         puts.push_back(store.put(node, "k", fmt::format("{} at {}", round, node.value)));
       }
-      for (const std::size_t put : puts) store.stored(put);
+      for (const std::size_t put : puts) store.expect_stored(put);
       for (std::size_t step = 0; step < store.nodes().size(); ++step) {
         const NodeId reads = store.nodes()[step];
         const NodeId writes = store.nodes()[(step + static_cast<std::size_t>(round)) % 5];
@@ -114,12 +115,13 @@ GRADED_TEST(Siblings, InvalidContextsFail, 1,
     store.write(store.nodes().front(), "k", "a");
     store.write(store.nodes().back(), "k", "b");
     const std::string context = store.read(store.nodes().back(), "k").context;
-    Values wrong = {context + "x", context.substr(0, context.size() - 1), context + context};
+    Values invalid_contexts = {context + "x", context.substr(0, context.size() - 1),
+                               context + context};
     for (std::size_t size = 5; size < 200; size = size * 3 / 2) {
-      std::string& bytes = wrong.emplace_back();
+      std::string& bytes = invalid_contexts.emplace_back();
       while (bytes.size() < size) bytes += static_cast<char>(random.below(256));
     }
-    for (const std::string& bytes : wrong) {
+    for (const std::string& bytes : invalid_contexts) {
       for (const NodeId node : {store.nodes().front(), store.nodes().back()}) {
         const std::size_t put =
             store.put(node, "k", fmt::format("wrong {}", store.requests()), bytes);
@@ -134,4 +136,4 @@ GRADED_TEST(Siblings, InvalidContextsFail, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -7,7 +7,7 @@
 #include "runtime/describe.h"
 
 /// A store whose slots move while clients use it.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Runs until these nodes serve no slots. The world fails when that takes too long.
@@ -43,22 +43,22 @@ void ask_empty_owner(World& world) {
 
 /// "old" is in all copies, and one slot has moved. Its old owner has not heard that the content has
 /// arrived.
-struct Promised {
-  Promised(World& in, bool writer_knows) : world(in) {
+struct UnconfirmedMove {
+  UnconfirmedMove(World& in, bool writer_knows) : world(in) {
     store.write(writer, "k", "old");
-    world.run_for(store.settled());
-    const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(2), heir}});
-    store.announce(map, {owners[2], heir});
+    world.run_for(store.request_bound());
+    const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(2), new_owner}});
+    store.announce(map, {owners[2], new_owner});
     if (writer_knows) store.announce(map, {writer});
-    world.run_until([&] { return !store.view(heir).slots.empty(); },
+    world.run_until([&] { return !store.view(new_owner).slots.empty(); },
                     40 * store.config().retry_interval);
-    world.isolate(owners[1]).cut_one_way(heir, owners[2]);
+    world.isolate(owners[1]).cut_one_way(new_owner, owners[2]);
   }
 
   World& world;
   StoreCluster store{world, {.nodes = 6, .members = 3, .repair_interval = 1h}};
   std::vector<NodeId> owners = store.owners("k");
-  NodeId heir = store.others("k").at(0);
+  NodeId new_owner = store.others("k").at(0);
   NodeId writer = store.others("k").at(1);
   NodeId reader = store.others("k").at(2);
 };
@@ -66,18 +66,18 @@ struct Promised {
 /// The new owner takes a write. If the old owner still answered reads, it and a copy that has
 /// missed the write would make a quorum.
 void ask_old_owner(World& world) {
-  Promised moved(world, true);
-  auto& [_, store, owners, heir, writer, reader] = moved;
+  UnconfirmedMove moved(world, true);
+  auto& [_, store, owners, new_owner, writer, reader] = moved;
   const std::string context = store.read(writer, "k").context;
   store.write(writer, "k", "new", context);
-  world.heal().isolate(owners[0]).cut_one_way(heir, owners[2]);
+  world.heal().isolate(owners[0]).cut_one_way(new_owner, owners[2]);
   EXPECT_EQ(store.read(reader, "k").values, Values{"new"});
 }
 
 /// The old owner is asked to store a write. If it did, it and one other copy would make a quorum.
 void write_to_old_owner(World& world) {
-  Promised moved(world, false);
-  world.isolate(moved.heir);
+  UnconfirmedMove moved(world, false);
+  world.isolate(moved.new_owner);
   moved.store.expect_failure(moved.store.put(moved.writer, "k", "in vain"));
 }
 
@@ -85,14 +85,14 @@ void write_to_old_owner(World& world) {
 void ask_both_owners(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3, .repair_interval = 1h});
   const std::vector<NodeId> owners = store.owners("k");
-  const NodeId heir = store.others("k").at(0);
+  const NodeId new_owner = store.others("k").at(0);
   const NodeId writer = store.others("k").at(1);
   world.isolate(owners[1]).isolate(owners[2]);
   world.delay(sent_from_to(owners[0], writer), store.config().request_timeout / 2);
   const std::size_t put = store.put(writer, "k", "a");
   world.run_for(store.config().retry_interval / 2);
-  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(0), heir}});
-  store.announce(map, {owners[0], heir, writer});
+  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(0), new_owner}});
+  store.announce(map, {owners[0], new_owner, writer});
   store.expect_failure(put);
 }
 
@@ -100,16 +100,16 @@ void ask_both_owners(World& world) {
 void move_a_deletion(World& world) {
   StoreCluster store(world, {.nodes = 4, .members = 3, .repair_interval = 1h});
   const std::vector<NodeId> owners = store.owners("k");
-  const NodeId heir = store.others("k").front();
+  const NodeId new_owner = store.others("k").front();
   store.write(owners[0], "k", "old");
-  world.run_for(store.settled()).isolate(owners[2]);
+  world.run_for(store.request_bound()).isolate(owners[2]);
   store.replace(owners[0], "k", std::nullopt);
-  world.run_for(store.settled());
-  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(1), heir}});
-  store.announce(map, {owners[1], heir});
+  world.run_for(store.request_bound());
+  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(1), new_owner}});
+  store.announce(map, {owners[1], new_owner});
   wait_until_empty(store, {owners[1]});
   world.heal().isolate(owners[0]);
-  EXPECT_EQ(store.read(heir, "k").values, Values());
+  EXPECT_EQ(store.read(new_owner, "k").values, Values());
 }
 
 /// Only the old owner gets the map, and there are no requests from which the new owner could learn.
@@ -119,7 +119,8 @@ void tell_only_the_old_owner(World& world) {
   const Slot slot = slots_of(store.map(), "k").front();
   store.announce(changed(store.map(), {{slot, store.others("k").front()}}), {old});
   wait_until_empty(store, {old});
-  EXPECT_FALSE(world.run_until([&] { return !store.view(old).slots.empty(); }, store.settled()))
+  EXPECT_FALSE(
+      world.run_until([&] { return !store.view(old).slots.empty(); }, store.request_bound()))
       << "the new owner must learn of the new map, but it gives the slot back (3e.8)";
 }
 
@@ -170,7 +171,7 @@ GRADED_TEST(SlotsMove, RandomFaults, 1,
                                    .end = 8s,
                                    .longest = 1s,
                                    .crashes = 4,
-                                   .torn_handlers = 3,
+                                   .handler_crashes = 3,
                                    .cuts = 3,
                                    .partitions = 2};
   std::size_t done = 0;
@@ -178,17 +179,17 @@ GRADED_TEST(SlotsMove, RandomFaults, 1,
                                 .max_events = 1'000'000};
   simulate({.options = lossy, .faults = schedule, .runs = 3}, [&](World& world) {
     StoreCluster store(world, {.nodes = 6, .members = 3, .partitions = 3});
-    const SlotMap last = keep_changing_maps(store, 2s, 8s);
-    keep_asking(store, 25ms, 8s);
+    const SlotMap last = schedule_map_changes(store, 2s, 8s);
+    schedule_requests(store, 25ms, 8s);
     world.run_for(9s);
     store.wait_for_all();
     store.announce(last, store.nodes());
     wait_until_empty(store, without(store.nodes(), last.owners));
-    expect_all_is_there(store);
-    done += store.done();
+    expect_no_lost_writes(store);
+    done += store.success_count();
   });
   EXPECT_GT(done, 150U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -9,7 +9,7 @@
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 template <class T>
@@ -23,7 +23,7 @@ trace::Outcome outcome_of(const Output& output) {
   return std::holds_alternative<Unknown>(output) ? trace::Outcome::unknown : trace::Outcome::ok;
 }
 
-[[noreturn]] void fail_by_its_end(const ClientCall& asked, const char* why) {
+[[noreturn]] void fail_with_outcome(const ClientCall& asked, const char* why) {
   fail(describe("{} at node {} {}, but it ended as {} (3e.1)", to_string(asked.what), asked.node,
                 why, codec::shown(*asked.end).name));
 }
@@ -77,17 +77,17 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
     : world_(world),
       config_(config_of(setup)),
       nodes_(nodes_of_size(setup.nodes)),
-      asked_(world),
-      rules_(!setup.sloppy && setup.reads + setup.writes > setup.copies) {
-  check_each_end("a read shows what was written", [this](std::size_t request) {
-    const ClientCall& asked = asked_[request];
-    const Description wrong = rules_.end(request, *asked.end);
-    if (wrong.empty()) return wrong;
-    return describe("node {} answered {}: {}", asked.node, to_string(asked.what), wrong);
+      calls_(world),
+      checker_(!setup.sloppy && setup.reads + setup.writes > setup.copies) {
+  check_on_completion("a read shows what was written", [this](std::size_t request) {
+    const ClientCall& asked = calls_[request];
+    const Description violation = checker_.end(request, *asked.end);
+    if (violation.empty()) return violation;
+    return describe("node {} answered {}: {}", asked.node, to_string(asked.what), violation);
   });
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return make_store_node(config); });
-    world.listen<Output>(id, [this, id](const Output& told) { on_output(id, told); });
+    world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
 }
 
@@ -95,90 +95,95 @@ void StoreCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
   for (const NodeId node : to) world_.input(node, Input(NewMap{map}));
 }
 
-void StoreCluster::check_each_end(std::string property,
-                                  std::function<Description(std::size_t)> check) {
+void StoreCluster::check_on_completion(std::string property,
+                                       std::function<Description(std::size_t)> check) {
   checks_.emplace_back(std::move(property), std::move(check));
 }
 
 std::size_t StoreCluster::get(NodeId node, const std::string& key, Level level,
                               const std::string& session) {
-  return ask(node, Get{asked_.next_number(node), key, level, session});
+  return invoke(node, Get{calls_.next_number(node), key, level, session});
 }
 
 std::size_t StoreCluster::put(NodeId node, const std::string& key, const std::string& value,
                               const std::string& context, Level level, const std::string& session) {
-  return ask(node, Put{asked_.next_number(node), key, value, context, level, session});
+  return invoke(node, Put{calls_.next_number(node), key, value, context, level, session});
 }
 
 std::size_t StoreCluster::del(NodeId node, const std::string& key, const std::string& context,
                               Level level, const std::string& session) {
-  return ask(node, Delete{asked_.next_number(node), key, context, level, session});
+  return invoke(node, Delete{calls_.next_number(node), key, context, level, session});
 }
 
 void StoreCluster::replace(NodeId node, const std::string& key,
                            const std::optional<std::string>& value) {
   const std::string context = read(node, key).context;
-  stored(value ? put(node, key, *value, context) : del(node, key, context));
+  expect_stored(value ? put(node, key, *value, context) : del(node, key, context));
 }
 
-std::size_t StoreCluster::ask(NodeId node, const Input& input) {
-  const auto lane = trace::ClientId(static_cast<std::uint32_t>(1000 + asked_.size()));
-  const std::uint64_t bar =
+std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
+  const auto lane = trace::ClientId(static_cast<std::uint32_t>(1000 + calls_.size()));
+  const std::uint64_t operation_id =
       std::visit([&](const auto& what) { return world_.call(lane, node, input, what); }, input);
-  const std::size_t request = asked_.begin(node, asked_.next_number(node), input, bar);
-  rules_.begin(request, input);
+  const std::size_t request = calls_.begin(node, calls_.next_number(node), input, operation_id);
+  checker_.begin(request, input);
   return request;
 }
 
 void StoreCluster::on_output(NodeId node, const Output& output) {
-  const auto request = asked_.end(node, number_of(output), output);
+  const auto request = calls_.end(node, number_of(output), output);
   if (!request) {
     world_.fail(
         "each request ends exactly once (3e.6)",
         describe("node {} answers {}, but has no such request in flight", node, to_string(output)));
     return;
   }
-  if (is_success(output)) ++done_;
-  std::visit([&](const auto& end) { world_.end(asked_[*request].bar, outcome_of(output), end); },
-             output);
+  if (is_success(output)) ++success_count_;
+  std::visit(
+      [&](const auto& end) { world_.end(calls_[*request].operation_id, outcome_of(output), end); },
+      output);
   for (const auto& [property, check] : checks_) {
-    if (const Description wrong = check(*request); !wrong.empty()) world_.fail(property, wrong);
+    if (const Description violation = check(*request); !violation.empty())
+      world_.fail(property, violation);
   }
 }
 
 const Output& StoreCluster::wait(std::size_t request) {
-  const Duration left = std::max(asked(request).at + settled() - world_.now(), Duration());
-  if (!world_.run_until([&] { return asked(request).end.has_value(); }, left)) {
+  const Duration left =
+      std::max(call_record(request).at + request_bound() - world_.now(), Duration());
+  if (!world_.run_until([&] { return call_record(request).end.has_value(); }, left)) {
     fail(fmt::format(
         "{} must end within its request_timeout of {}, and is still open after {} (3e.6)",
-        to_string(asked(request).what), codec::duration_text(config_.request_timeout),
-        codec::duration_text(settled())));
+        to_string(call_record(request).what), codec::duration_text(config_.request_timeout),
+        codec::duration_text(request_bound())));
   }
-  return *asked(request).end;
+  return *call_record(request).end;
 }
 
 void StoreCluster::wait_for_all() {
-  world_.run_for(settled());
-  for (std::size_t request = 0; request < asked_.size(); ++request) {
-    if (asked_.is_open(request)) wait(request);
+  world_.run_for(request_bound());
+  for (std::size_t request = 0; request < calls_.size(); ++request) {
+    if (calls_.is_open(request)) wait(request);
   }
 }
 
-Got StoreCluster::got(std::size_t request) {
+Got StoreCluster::expect_got(std::size_t request) {
   const auto* got = std::get_if<Got>(&wait(request));
-  if (got == nullptr) fail_by_its_end(asked(request), "reaches enough copies and must succeed");
+  if (got == nullptr)
+    fail_with_outcome(call_record(request), "reaches enough copies and must succeed");
   return *got;
 }
 
-Stored StoreCluster::stored(std::size_t request) {
+Stored StoreCluster::expect_stored(std::size_t request) {
   const auto* stored = std::get_if<Stored>(&wait(request));
-  if (stored == nullptr) fail_by_its_end(asked(request), "reaches enough copies and must succeed");
+  if (stored == nullptr)
+    fail_with_outcome(call_record(request), "reaches enough copies and must succeed");
   return *stored;
 }
 
 void StoreCluster::expect_failure(std::size_t request) {
   if (!is_success(wait(request))) return;
-  fail_by_its_end(asked(request), "reaches too few copies and must not succeed");
+  fail_with_outcome(call_record(request), "reaches too few copies and must not succeed");
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

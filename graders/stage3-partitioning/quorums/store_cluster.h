@@ -11,9 +11,9 @@
 #include "graders/stage3-partitioning/scenarios.h"
 #include "stage3-partitioning/api/solution.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
-using namespace partitioning::trial;
+using namespace partitioning::grader;
 
 /// Requests, as applications see them.
 using Calls = grading::Calls<sim::World, Input, Output>;
@@ -73,11 +73,13 @@ class StoreCluster {
   void announce(const SlotMap& map, const std::vector<NodeId>& to);
 
   /// How long a repair may take after all faults have ended (3f.4).
-  Duration repaired() const { return 6 * map().copies * config_.repair_interval + settled(); }
+  Duration repair_bound() const {
+    return 6 * map().copies * config_.repair_interval + request_bound();
+  }
   /// How long a request may take: its timeout, and some room for messages.
-  Duration settled() const { return config_.request_timeout + 2 * config_.retry_interval; }
+  Duration request_bound() const { return config_.request_timeout + 2 * config_.retry_interval; }
 
-  // Requests. Each function returns a number for asked().
+  // Requests. Each function returns a number for call_record().
 
   std::size_t get(NodeId node, const std::string& key, Level level = Level::eventual,
                   const std::string& session = {});
@@ -87,28 +89,28 @@ class StoreCluster {
   std::size_t del(NodeId node, const std::string& key, const std::string& context = {},
                   Level level = Level::eventual, const std::string& session = {});
 
-  const ClientCall& asked(std::size_t request) const { return asked_[request]; }
-  std::size_t requests() const { return asked_.size(); }
+  const ClientCall& call_record(std::size_t request) const { return calls_[request]; }
+  std::size_t requests() const { return calls_.size(); }
 
   /// Runs until the request has ended. The world fails when it does not end in time.
   const Output& wait(std::size_t request);
 
   /// Like wait(), and the world fails unless the request succeeds.
-  Got got(std::size_t request);
-  Stored stored(std::size_t request);
+  Got expect_got(std::size_t request);
+  Stored expect_stored(std::size_t request);
 
   // Requests that must succeed, from their beginning to their end.
 
   Got read(NodeId node, const std::string& key, Level level = Level::eventual) {
-    return got(get(node, key, level));
+    return expect_got(get(node, key, level));
   }
   void write(NodeId node, const std::string& key, const std::string& value,
              const std::string& context = {}, Level level = Level::eventual) {
-    stored(put(node, key, value, context, level));
+    expect_stored(put(node, key, value, context, level));
   }
   void remove(NodeId node, const std::string& key, const std::string& context = {},
               Level level = Level::eventual) {
-    stored(del(node, key, context, level));
+    expect_stored(del(node, key, context, level));
   }
   /// Reads the key, and replaces what it finds: with the value, or with a deletion if there is
   /// none.
@@ -121,23 +123,23 @@ class StoreCluster {
   void wait_for_all();
 
   /// Calls `check` with each request that ends. It returns what is wrong, or "".
-  void check_each_end(std::string property, std::function<Description(std::size_t)> check);
+  void check_on_completion(std::string property, std::function<Description(std::size_t)> check);
 
   /// How many requests have succeeded.
-  std::size_t done() const { return done_; }
-  const SiblingChecker& rules() const { return rules_; }
+  std::size_t success_count() const { return success_count_; }
+  const SiblingChecker& checker() const { return checker_; }
 
  private:
-  std::size_t ask(NodeId node, const Input& input);
+  std::size_t invoke(NodeId node, const Input& input);
   void on_output(NodeId node, const Output& output);
 
   sim::World& world_;
   Config config_;
   std::vector<NodeId> nodes_;
-  Calls asked_;
-  SiblingChecker rules_;
+  Calls calls_;
+  SiblingChecker checker_;
   std::vector<std::pair<std::string, std::function<Description(std::size_t)>>> checks_;
-  std::size_t done_ = 0;
+  std::size_t success_count_ = 0;
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -8,19 +8,20 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// How many of the latest reads of a key a write may take its context from.
-constexpr std::size_t contexts = 4;
+constexpr std::size_t max_contexts = 4;
 
-class Load {
+class RandomWorkload {
  public:
-  Load(StoreCluster& store, std::uint64_t seed) : store_(store), random_(seed, "requests") {}
+  RandomWorkload(StoreCluster& store, std::uint64_t seed)
+      : store_(store), random_(seed, "requests") {}
 
-  void ask() {
+  void issue_request() {
     const NodeId node = store_.nodes()[random_.below(store_.nodes().size())];
-    const std::string key = keys_of_load[random_.below(keys_of_load.size())];
+    const std::string key = workload_keys[random_.below(workload_keys.size())];
     const std::string context = some_context(key);
     const std::uint64_t kind = random_.below(10);
     if (kind < 5) {
@@ -36,8 +37,8 @@ class Load {
   std::string some_context(const std::string& key) {
     std::vector<std::string> late;
     const std::vector<std::size_t>& reads = reads_[key];
-    for (auto read = reads.rbegin(); read != reads.rend() && late.size() < contexts; ++read) {
-      const auto& end = store_.asked(*read).end;
+    for (auto read = reads.rbegin(); read != reads.rend() && late.size() < max_contexts; ++read) {
+      const auto& end = store_.call_record(*read).end;
       if (!end) continue;
       if (const auto* got = std::get_if<Got>(&*end)) late.push_back(got->context);
     }
@@ -52,21 +53,21 @@ class Load {
 
 }  // namespace
 
-void keep_asking(StoreCluster& store, Duration every, Duration until) {
+void schedule_requests(StoreCluster& store, Duration every, Duration until) {
   World& world = store.world();
-  const auto load = std::make_shared<Load>(store, world.seed());
+  const auto load = std::make_shared<RandomWorkload>(store, world.seed());
   for (Duration at = world.now(); at < until; at += every) {
-    world.at(at, [load] { load->ask(); });
+    world.at(at, [load] { load->issue_request(); });
   }
 }
 
-void expect_all_is_there(StoreCluster& store) {
-  for (const std::string& key : keys_of_load) {
+void expect_no_lost_writes(StoreCluster& store) {
+  for (const std::string& key : workload_keys) {
     for (const NodeId node : store.nodes()) {
       const Got got = store.read(node, key);
-      const Description wrong = store.rules().whole(key, got.values);
-      if (wrong.empty()) continue;
-      fail(describe("after all faults node {} reads key {}: {}", node, quote(key), wrong));
+      const Description violation = store.checker().check_final_values(key, got.values);
+      if (violation.empty()) continue;
+      fail(describe("after all faults node {} reads key {}: {}", node, quote(key), violation));
     }
   }
 }
@@ -79,7 +80,7 @@ SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& members) {
   return next;
 }
 
-SlotMap keep_changing_maps(StoreCluster& store, Duration every, Duration until) {
+SlotMap schedule_map_changes(StoreCluster& store, Duration every, Duration until) {
   World& world = store.world();
   grading::Random random(world.seed(), "maps");
   SlotMap map = store.map();
@@ -113,14 +114,14 @@ void answer_late(World& world, Level level, bool moved) {
   store.announce(changed(map, {}), {node});
   for (const std::size_t request : {put, get}) {
     store.wait(request);
-    const Duration took = store.asked(request).ended_at - store.asked(request).at;
+    const Duration took = store.call_record(request).ended_at - store.call_record(request).at;
     if (took <= timeout + 20ms) continue;  // its answer may wait for the disk
     fail(fmt::format("a request must end within its request_timeout of {}, but takes {} (3e.6)",
                      codec::duration_text(timeout), codec::duration_text(took)));
   }
 }
 
-Setup any_setup(const World& world, bool sloppy) {
+Setup random_setup(const World& world, bool sloppy) {
   grading::Random random(world.seed(), "setup");
   const auto copies = static_cast<std::uint32_t>(random.below(3) == 0 ? 3 : 1 + random.below(5));
   return {.nodes = copies + 2U,
@@ -137,9 +138,9 @@ Setup any_setup(const World& world, bool sloppy) {
 
 PartitionedStore::PartitionedStore(World& world, const Setup& setup)
     : StoreCluster(world, setup), random_(world.seed(), "islands"), latest_(map()) {
-  check_each_end("", [this](std::size_t request) {
-    if (const auto* got = std::get_if<Got>(&*asked(request).end)) {
-      contexts_[std::get<Get>(asked(request).what).key].push_back(got->context);
+  check_on_completion("", [this](std::size_t request) {
+    if (const auto* got = std::get_if<Got>(&*call_record(request).end)) {
+      contexts_[std::get<Get>(call_record(request).what).key].push_back(got->context);
     }
     return std::string();
   });
@@ -164,22 +165,22 @@ NodeId PartitionedStore::next_component(const std::string& key, std::size_t copi
   return component_[below(component_.size())];
 }
 
-std::vector<NodeId> PartitionedStore::owners_here(const std::string& key) const {
+std::vector<NodeId> PartitionedStore::reachable_owners(const std::string& key) const {
   return without(owners_of(latest_, key), without(nodes(), component_));
 }
 
-std::size_t PartitionedStore::any_write(NodeId node, const std::string& key, Level level) {
+std::size_t PartitionedStore::random_write(NodeId node, const std::string& key, Level level) {
   const Values& known = contexts_[key];
-  const std::size_t age = below(contexts + 1);
+  const std::size_t age = below(max_contexts + 1);
   const std::string context =
-      age < contexts && age < known.size() ? known[known.size() - 1 - age] : "";
+      age < max_contexts && age < known.size() ? known[known.size() - 1 - age] : "";
   if (below(4) == 0) return del(node, key, context, level);
   return put(node, key, fmt::format("value {}", requests()), context, level);
 }
 
 void PartitionedStore::expect_success(std::size_t request) {
-  if (std::holds_alternative<Get>(asked(request).what)) return (void)got(request);
-  stored(request);
+  if (std::holds_alternative<Get>(call_record(request).what)) return (void)expect_got(request);
+  expect_stored(request);
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -5,10 +5,10 @@
 #include "graders/stage3-partitioning/quorums/store_workload.h"
 
 /// The store as people run it: processes, sockets and files.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
-using grading::some;
+using grading::sample_nodes;
 
 bool has_copy(const SlotMap& map, NodeId node, slots::Partition partition) {
   for (std::uint32_t copy = 0; copy < map.copies; ++copy) {
@@ -23,11 +23,11 @@ SlotMap after_leaving(const SlotMap& map, NodeId node, grading::Random& random) 
   SlotMap next = changed(map, {});
   for (std::uint32_t slot = 0; slot < next.owners.size(); ++slot) {
     if (next.owners[slot] != node) continue;
-    std::vector<NodeId> fit;
+    std::vector<NodeId> candidates;
     for (const NodeId other : std::set(map.owners.begin(), map.owners.end())) {
-      if (!has_copy(next, other, partition_of(next, Slot{slot}))) fit.push_back(other);
+      if (!has_copy(next, other, partition_of(next, Slot{slot}))) candidates.push_back(other);
     }
-    next.owners[slot] = fit.at(random.below(fit.size()));
+    next.owners[slot] = candidates.at(random.below(candidates.size()));
   }
   return next;
 }
@@ -45,8 +45,9 @@ SlotMap after_joining(const SlotMap& map, NodeId node, grading::Random& random) 
 /// Nodes leave and join in turn.
 void change_members(StoreWorkload& store, grading::Random& random) {
   const std::vector<NodeId> outside = without(store.servers(), store.map().owners);
-  if (!outside.empty()) return store.use(after_joining(store.map(), outside.front(), random));
-  store.use(after_leaving(store.map(), some(store.servers(), 1, random).front(), random));
+  if (!outside.empty()) return store.announce(after_joining(store.map(), outside.front(), random));
+  store.announce(
+      after_leaving(store.map(), sample_nodes(store.servers(), 1, random).front(), random));
 }
 
 /// One fault of a round. When all nodes are killed at once, only their disks keep what was
@@ -59,7 +60,7 @@ void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& rand
     store.processes().run_for(std::chrono::milliseconds(random.below(30)));
     return store.processes().kill(nodes);
   }
-  const std::vector<NodeId> chosen = some(nodes, 2 + random.below(2), random);
+  const std::vector<NodeId> chosen = sample_nodes(nodes, 2 + random.below(2), random);
   if (round % 6 == 1) {
     store.processes().cut(chosen, without(nodes, chosen));
   } else if (round % 6 == 3) {
@@ -84,4 +85,4 @@ GRADED_TEST(StoreProcesses, KillsPausesAndMoves, 2,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

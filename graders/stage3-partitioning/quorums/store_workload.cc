@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 constexpr std::size_t applications = 3;        // at each node
@@ -27,7 +27,7 @@ void StoreWorkload::on_start(NodeId id) {
   for (std::size_t i = 0; i < applications; ++i) read(id, any_key());
 }
 
-void StoreWorkload::use(const SlotMap& map) {
+void StoreWorkload::announce(const SlotMap& map) {
   grading::log_step(fmt::format("map {}", static_cast<std::uint64_t>(map.epoch)));
   map_ = map;
   for (const NodeId id : servers()) {
@@ -52,7 +52,7 @@ void StoreWorkload::write(NodeId id, const std::string& key, const std::string& 
 }
 
 void StoreWorkload::invoke(NodeId id, const Input& input) {
-  rules_.begin(calls().begin(id, calls().next_number(id), input), input);
+  checker_.begin(calls().begin(id, calls().next_number(id), input), input);
   processes().input(id, encode(input));
 }
 
@@ -60,9 +60,9 @@ bool StoreWorkload::on_end(NodeId id, std::size_t call, const Output& output) {
   const Input& asked = calls()[call].what;
   const auto* get = std::get_if<Get>(&asked);
   const std::string key = get != nullptr ? get->key : std::get<Put>(asked).key;
-  if (const Description wrong = rules_.end(call, output); !wrong.empty()) {
+  if (const Description violation = checker_.end(call, output); !violation.empty()) {
     fail(describe("node {} answered a {} of {:?}: {}", id, get != nullptr ? "Get" : "Put", key,
-                  wrong));
+                  violation));
   }
 
   const auto* got = std::get_if<Got>(&output);
@@ -104,4 +104,4 @@ void StoreWorkload::scale_timeouts(int factor) {
   config_.retry_interval *= factor;
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -6,7 +6,7 @@
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 /// A store of real processes with strict quorums, and applications in the test that keep all nodes
 /// busy. Each application reads a key, and often writes it with the context of that read, or
@@ -18,7 +18,7 @@ class StoreWorkload : public grading::Workload<Input, Output> {
   const SlotMap& map() const { return map_; }
 
   /// Hands this map to all nodes that are up, and later to each node that starts.
-  void use(const SlotMap& map);
+  void announce(const SlotMap& map);
 
   /// Lets the applications finish. Then one of them writes at a node without a copy of the key, and
   /// all nodes are killed at the moment of its answer.
@@ -45,7 +45,7 @@ class StoreWorkload : public grading::Workload<Input, Output> {
   SlotMap map_;
   bool is_draining_ = false;  // applications start nothing new
   grading::Random random_;
-  SiblingChecker rules_{true};
+  SiblingChecker checker_{true};
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -8,7 +8,7 @@
 #include "stage3-partitioning/api/solution.h"
 
 /// Tests of plan(), which decides who owns which slot (3b.6).
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 using grading::log_step;
@@ -32,7 +32,7 @@ std::string to_string(const std::vector<NodeId>& members) {
 }
 
 /// `count` of twelve possible members, chosen at random and in random order.
-std::vector<NodeId> some_members(Random& random, std::size_t count) {
+std::vector<NodeId> random_members(Random& random, std::size_t count) {
   std::vector<NodeId> pool = {21, 4, 9, 37, 2, 50, 13, 1000, 77, 6, 31, 18};
   grading::shuffle(pool, random);
   return first_of(pool, count);
@@ -50,7 +50,8 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
   for (const NodeId id : members) shares.push_back(owned_by(map, id));
   const auto [least, most] = std::ranges::minmax(shares);
   EXPECT_LE(most, least + 1) << "shares must differ by at most one slot, but members "
-                             << to_string(members) << " own " << trial::to_string(map) << " (3b.6)";
+                             << to_string(members) << " own " << grader::to_string(map)
+                             << " (3b.6)";
   for (std::size_t first = 0; first < map.owners.size(); first += map.copies) {
     std::map<NodeId, std::size_t> copies;
     for (const NodeId id : members) copies[id] = 0;
@@ -62,7 +63,7 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
     const auto [fewest, many] = std::ranges::minmax(std::views::values(copies));
     EXPECT_LE(many, fewest + 1) << "the copies of partition " << first / map.copies
                                 << " must be spread evenly over " << to_string(members)
-                                << ", but the map is " << trial::to_string(map) << " (3b.6)";
+                                << ", but the map is " << grader::to_string(map) << " (3b.6)";
   }
 }
 
@@ -78,8 +79,8 @@ void plan_from_any_map(Random& random) {
   const auto up_to = [&](std::uint32_t most) {
     return static_cast<std::uint32_t>(1 + random.below(most));
   };
-  const std::vector<NodeId> members = some_members(random, up_to(6));
-  const std::vector<NodeId> owners = up_to(2) == 1 ? members : some_members(random, up_to(12));
+  const std::vector<NodeId> members = random_members(random, up_to(6));
+  const std::vector<NodeId> owners = up_to(2) == 1 ? members : random_members(random, up_to(12));
   const std::uint32_t copies = up_to(4);
   SlotMap map = of_one_owner(up_to(6), copies, 3);
   for (std::size_t i = 0; i < map.owners.size(); ++i) map.owners[i] = owners[i % owners.size()];
@@ -98,7 +99,7 @@ GRADED_TEST(Plan, SharesAreEqual, 1,
   for (const std::uint32_t copies : {1U, 2U, 3U, 5U}) {
     SlotMap map = of_one_owner(16 + copies, copies, 3);
     for (const std::size_t count : {1U, 4U, 3U, 7U, 2U, 10U, 12U, 1U, 5U, 6U, 4U}) {
-      const std::vector<NodeId> members = some_members(random, count);
+      const std::vector<NodeId> members = random_members(random, count);
       const SlotMap next = plan(map, members);
       ASSERT_EQ(number(next.epoch), number(map.epoch) + 1);
       ASSERT_EQ(next.copies, map.copies);
@@ -140,7 +141,7 @@ GRADED_TEST(Plan, FewSlotsMove, 1,
             "same (3b.6)") {
   Random random(grading::seed(), "members");
   for (const std::uint32_t copies : {1U, 3U}) {
-    std::vector<NodeId> members = some_members(random, 5);
+    std::vector<NodeId> members = random_members(random, 5);
     SlotMap map = plan(of_one_owner(64, copies, members.front()), members);
     for (int round = 0; round < 12; ++round) {
       EXPECT_EQ(moved(map, plan(map, members)), 0U)
@@ -161,21 +162,21 @@ GRADED_TEST(Plan, FewSlotsMove, 1,
       map = next;
     }
   }
-  const std::vector<NodeId> members = some_members(random, 6);
+  const std::vector<NodeId> members = random_members(random, 6);
   SlotMap uneven = of_one_owner(50, 1, members.front());
   for (NodeId& owner : uneven.owners) owner = random.below(3) == 0 ? members[2] : NodeId(999);
   EXPECT_EQ(moved(uneven, plan(uneven, members)), fewest_moves(uneven, members));
   // Several members come and go at once.
   for (int round = 0; round < 40; ++round) {
-    const std::vector<NodeId> next_members = some_members(random, 1 + random.below(12));
+    const std::vector<NodeId> next_members = random_members(random, 1 + random.below(12));
     const SlotMap next = plan(uneven, next_members);
     EXPECT_EQ(moved(uneven, next), fewest_moves(uneven, next_members))
         << "slots move when " << to_string(next_members) << " take over "
-        << trial::to_string(uneven) << " (3b.6)";
+        << grader::to_string(uneven) << " (3b.6)";
     uneven = next;
   }
   log_step("changes of members with one copy and with three");
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

@@ -6,12 +6,13 @@
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
-/// A client retries after `soon` when it gets NotOwner, and after `later` when it gets no answer.
-constexpr Duration soon = 20ms;
-constexpr Duration later = 200ms;
+/// A client retries after `redirect_delay` when it gets NotOwner, and after `reply_timeout` when it
+/// gets no answer.
+constexpr Duration redirect_delay = 20ms;
+constexpr Duration reply_timeout = 200ms;
 
 std::string client_name(std::uint64_t client) {
   return fmt::format("client {}", client);
@@ -90,9 +91,9 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 }
 
 void ShardCluster::wait_until_settled(const SlotMap& map) {
-  if (world_.run_until([&] { return unsettled(map).empty(); }, bound())) return;
+  if (world_.run_until([&] { return pending_move(map).empty(); }, bound())) return;
   fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
-                to_string(map), codec::duration_text(bound()), unsettled(map)));
+                to_string(map), codec::duration_text(bound()), pending_move(map)));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
@@ -101,7 +102,7 @@ void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
                 is_serving ? "serve" : "give away"));
 }
 
-Description ShardCluster::unsettled(const SlotMap& map) const {
+Description ShardCluster::pending_move(const SlotMap& map) const {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     const View view = this->view(id);
@@ -130,38 +131,40 @@ NodeId ShardCluster::owner(std::uint64_t client, const Operation& operation) {
 }
 
 std::size_t ShardCluster::call(std::uint64_t client, const Operation& operation) {
-  Application& its = application(client);
+  Application& state = application(client);
   const std::size_t number = history_.begin(client, operation);
-  const RequestId id{client, ++its.last_number};
-  its.call = number;
-  ++its.asked;
+  const RequestId id{client, ++state.last_number};
+  state.call = number;
+  ++state.asked;
   const NodeId server = owner(client, operation);
   if (world_.is_up(server)) ++unanswered_[{server, id}];
   const auto lane = trace::ClientId(static_cast<std::uint32_t>(client));
-  const std::uint64_t bar = world_.call(lane, server, Input(Request{id, operation}), operation);
-  calls_.push_back({.client = client, .id = id, .operation = operation, .bar = bar});
-  ask_again_in(client, later);
+  const std::uint64_t operation_id =
+      world_.call(lane, server, Input(Request{id, operation}), operation);
+  calls_.push_back(
+      {.client = client, .id = id, .operation = operation, .operation_id = operation_id});
+  schedule_retry(client, reply_timeout);
   return number;
 }
 
-void ShardCluster::ask_for(std::uint64_t client) {
-  Application& its = application(client);
-  const Called& called = calls_.at(*its.call);
-  ++its.asked;
-  ask_again_in(client, later);
-  hand_over(owner(client, called.operation), {called.id, called.operation});
+void ShardCluster::retry_request(std::uint64_t client) {
+  Application& state = application(client);
+  const CallRecord& called = calls_.at(*state.call);
+  ++state.asked;
+  schedule_retry(client, reply_timeout);
+  send_request(owner(client, called.operation), {called.id, called.operation});
 }
 
 /// Does nothing if the client has sent something by then.
-void ShardCluster::ask_again_in(std::uint64_t client, Duration time) {
+void ShardCluster::schedule_retry(std::uint64_t client, Duration time) {
   const std::uint64_t asked = application(client).asked;
   world_.at(world_.now() + time, [this, client, asked] {
-    const Application& its = application(client);
-    if (its.call && its.asked == asked) ask_for(client);
+    const Application& state = application(client);
+    if (state.call && state.asked == asked) retry_request(client);
   });
 }
 
-void ShardCluster::hand_over(NodeId server, const Request& request) {
+void ShardCluster::send_request(NodeId server, const Request& request) {
   if (!world_.is_up(server)) return;
   ++unanswered_[{server, request.id}];
   world_.input(server, Input(request));
@@ -178,24 +181,25 @@ void ShardCluster::on_output(NodeId server, const Output& output) {
                          name(server), id.number, client_name(id.client)));
     return;
   }
-  const auto asked = asked_.find({server, id});
-  if (asked != asked_.end()) asked->second = output;
+  const auto asked = direct_replies_.find({server, id});
+  if (asked != direct_replies_.end()) asked->second = output;
   const auto known = applications_.find(id.client);
   if (known == applications_.end()) return;
-  Application& its = known->second;
-  if (!its.call || calls_[*its.call].id != id) return;  // the client has gone on
-  if (const auto* done = std::get_if<Done>(&output)) return end(*its.call, done->result);
+  Application& state = known->second;
+  if (!state.call || calls_[*state.call].id != id) return;  // the client has gone on
+  if (const auto* done = std::get_if<Done>(&output)) return end(*state.call, done->result);
   const SlotMap& map = std::get<NotOwner>(output).map;
-  if (map.epoch > its.map.epoch) its.map = map;
-  ask_again_in(id.client, soon);
+  if (map.epoch > state.map.epoch) state.map = map;
+  schedule_retry(id.client, redirect_delay);
 }
 
 void ShardCluster::end(std::size_t call, const Result& result) {
-  Called& called = calls_[call];
+  CallRecord& called = calls_[call];
   application(called.client).call.reset();
   called.result = result;
-  std::visit([&](const auto& got) { world_.end(called.bar, trace::Outcome::ok, got); }, result);
-  if (!fits(called.operation, result)) {
+  std::visit([&](const auto& got) { world_.end(called.operation_id, trace::Outcome::ok, got); },
+             result);
+  if (!result_matches(called.operation, result)) {
     world_.fail("a result is what its operation gives",
                 fmt::format("a Get must return Found and a write Written, but {} gets {} for {}",
                             client_name(called.client), codec::shown(result).name,
@@ -216,16 +220,16 @@ bool ShardCluster::is_idle(std::uint64_t client) const {
 
 Result ShardCluster::wait_until_done(std::size_t call) {
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
-  const Called& called = calls_.at(call);
+  const CallRecord& called = calls_.at(call);
   fail(fmt::format("{} must be done after {} of retries, but {} still has no result (3b.7)",
                    to_string(called.operation), codec::duration_text(bound()),
                    client_name(called.client)));
 }
 
 Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation) {
-  std::optional<Output>& answer = asked_[{server, id}];
+  std::optional<Output>& answer = direct_replies_[{server, id}];
   answer.reset();
-  hand_over(server, {id, operation});
+  send_request(server, {id, operation});
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
     fail(describe("{} must answer {}, but it does not in {} (3b.5)", name(server),
                   to_string(operation), codec::duration_text(bound())));
@@ -242,17 +246,17 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
       fail(describe("{} must do {}, but it answers NotOwner for {} (3b.7)", name(server),
                     to_string(operation), codec::duration_text(bound())));
     }
-    world_.run_for(soon);
+    world_.run_for(redirect_delay);
   }
 }
 
-Found ShardCluster::write_much(NodeId server, const std::string& key, int large_values) {
+Found ShardCluster::force_compaction(NodeId server, const std::string& key, int large_values) {
   const auto put = [&](const std::string& value) {
-    return ask_until_done(server, {900, ++much_written_}, Put{key, value});
+    return ask_until_done(server, {900, ++filler_writes_}, Put{key, value});
   };
   for (int i = 0; i < 300; ++i) put("a");
   for (int i = 0; i < large_values; ++i) put(std::string(100'000, 'b'));
   return {"much", std::get<Written>(put("much")).version};
 }
 
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

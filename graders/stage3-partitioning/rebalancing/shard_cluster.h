@@ -13,7 +13,7 @@
 #include "runtime/description.h"
 #include "stage3-partitioning/api/solution.h"
 
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 
 /// Servers in a world, the operator that makes their maps, and their clients. A client sends a
 /// request to the owner in the latest map that it knows. It retries with the same id when it gets
@@ -44,7 +44,7 @@ class ShardCluster {
   /// Runs until each slot is served by its owner, and no other running server holds any of it.
   void wait_until_settled(const SlotMap& map);
   /// Describes a slot for which this does not hold yet, or returns "".
-  Description unsettled(const SlotMap& map) const;
+  Description pending_move(const SlotMap& map) const;
 
   /// Runs until the server serves slot 0, or until it no longer does.
   void wait_until_serving(NodeId server, bool is_serving = true);
@@ -64,14 +64,14 @@ class ShardCluster {
 
   /// Runs until the call is done.
   Result wait_until_done(std::size_t call);
-  Result done(std::uint64_t client, const Operation& operation) {
+  Result execute(std::uint64_t client, const Operation& operation) {
     return wait_until_done(call(client, operation));
   }
   std::uint64_t written(std::uint64_t client, const Operation& operation) {
-    return std::get<Written>(done(client, operation)).version;
+    return std::get<Written>(execute(client, operation)).version;
   }
   Found found(std::uint64_t client, const std::string& key) {
-    return std::get<Found>(done(client, Get{key}));
+    return std::get<Found>(execute(client, Get{key}));
   }
 
   /// Sends one request to this server and runs until it answers. Use keys that no client uses.
@@ -82,17 +82,17 @@ class ShardCluster {
 
   /// Writes a key so often that a solution that compacts its log does so. Each large value has
   /// 100 kB. Returns what the key has then. Clients must not use it afterwards.
-  Found write_much(NodeId server, const std::string& key, int large_values = 15);
+  Found force_compaction(NodeId server, const std::string& key, int large_values = 15);
 
   /// How many requests of clients are done.
-  std::size_t done() const { return done_; }
+  std::size_t done_count() const { return done_; }
 
  private:
-  struct Called {
+  struct CallRecord {
     std::uint64_t client = 0;
     RequestId id;
     Operation operation;
-    std::uint64_t bar = 0;  // in the trace
+    std::uint64_t operation_id = 0;  // in the trace
     std::optional<Result> result = {};
   };
   struct Application {
@@ -112,9 +112,9 @@ class ShardCluster {
   Observed& observe(NodeId server);
   Description check_map_epochs();
   Description check_single_owner();
-  void hand_over(NodeId server, const Request& request);
-  void ask_for(std::uint64_t client);
-  void ask_again_in(std::uint64_t client, Duration time);
+  void send_request(NodeId server, const Request& request);
+  void retry_request(std::uint64_t client);
+  void schedule_retry(std::uint64_t client, Duration time);
   void on_output(NodeId server, const Output& output);
   void end(std::size_t call, const Result& result);
   NodeId owner(std::uint64_t client, const Operation& operation);
@@ -125,13 +125,13 @@ class ShardCluster {
   SlotMap initial_map_;
   Duration retry_;
   ShardHistory history_;
-  std::vector<Called> calls_;
+  std::vector<CallRecord> calls_;
   std::map<std::uint64_t, Application> applications_;
   std::map<std::pair<NodeId, RequestId>, std::uint64_t> unanswered_;
-  std::map<std::pair<NodeId, RequestId>, std::optional<Output>> asked_;  // by ask()
+  std::map<std::pair<NodeId, RequestId>, std::optional<Output>> direct_replies_;  // by ask()
   std::map<NodeId, Observed> known_;
-  std::uint64_t much_written_ = 0;
+  std::uint64_t filler_writes_ = 0;
   std::size_t done_ = 0;
 };
 
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

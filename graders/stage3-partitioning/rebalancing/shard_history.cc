@@ -7,7 +7,7 @@
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 using Kind = checker::Operation::Kind;
@@ -29,9 +29,9 @@ checker::Invocation invocation_of(const Operation& operation) {
 }
 
 template <class Content>
-std::string as_text(const Content& content, std::size_t most) {
+std::string as_text(const Content& content, std::size_t max_length) {
   const Shown shown = codec::shown(content);
-  return grading::shortened(shown.name + shown.json, most);
+  return grading::shortened(shown.name + shown.json, max_length);
 }
 
 Description shown(const std::optional<std::string>& value) {
@@ -60,10 +60,10 @@ Description ShardHistory::problem(std::size_t call) const {
 /// Each write has its own version, which is at most the number of writes so far. A later write has
 /// a later version.
 std::string ShardHistory::check_versions(std::size_t index) const {
-  const Called& call = calls_[index];
+  const CallRecord& call = calls_[index];
   const std::uint64_t version = version_of(*call.result);
   std::uint64_t writes = 0;
-  for (const Called& other : calls_) {
+  for (const CallRecord& other : calls_) {
     if (key_of(other.what) != history_.key(index) || is_get(other.what)) continue;
     ++writes;
     if (&other == &call || !other.result || version_of(*other.result) != version) continue;
@@ -78,7 +78,7 @@ std::string ShardHistory::check_versions(std::size_t index) const {
         to_string(call.what), version, count_of(writes, "write of that key", "writes of that key"));
   }
   for (std::size_t i = 0; i < index; ++i) {
-    const Called& other = calls_[i];
+    const CallRecord& other = calls_[i];
     if (key_of(other.what) != history_.key(index) || !history_.precedes(i, index)) continue;
     const std::uint64_t before = version_of(*other.result);
     if (before < version || (before == version && is_get(call.what))) continue;
@@ -91,10 +91,10 @@ std::string ShardHistory::check_versions(std::size_t index) const {
 
 /// A read must find the value that the write with its version left.
 Description ShardHistory::check_value(std::size_t index) const {
-  const Called& call = calls_[index];
+  const CallRecord& call = calls_[index];
   if (!is_get(call.what)) return "";
   const auto& found = std::get<Found>(*call.result);
-  for (const Called& other : calls_) {
+  for (const CallRecord& other : calls_) {
     if (key_of(other.what) != history_.key(index) || is_get(other.what) || !other.result) continue;
     if (version_of(*other.result) != found.version) continue;
     const auto* put = std::get_if<Put>(&other.what);
@@ -111,7 +111,7 @@ Description ShardHistory::check_value(std::size_t index) const {
   return "";
 }
 
-bool fits(const Operation& operation, const Result& result) {
+bool result_matches(const Operation& operation, const Result& result) {
   return is_get(operation) == std::holds_alternative<Found>(result);
 }
 
@@ -132,4 +132,4 @@ std::string to_string(const Output& output) {
   return as_text(output, 200);
 }
 
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

@@ -10,7 +10,7 @@
 #include "runtime/description.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 
 /// All operations of the clients in a run, with their results. Keys must not expire.
 class ShardHistory {
@@ -27,7 +27,7 @@ class ShardHistory {
   Description problem(std::size_t call) const;
 
  private:
-  struct Called {
+  struct CallRecord {
     Operation what;
     std::optional<Result> result = {};
   };
@@ -35,12 +35,12 @@ class ShardHistory {
   std::string check_versions(std::size_t index) const;
   Description check_value(std::size_t index) const;
 
-  std::deque<Called> calls_;
+  std::deque<CallRecord> calls_;
   checker::Recorder history_{"request"};  // counts calls as calls_ does
 };
 
 /// Whether the result is of the right kind for this operation.
-bool fits(const Operation& operation, const Result& result);
+bool result_matches(const Operation& operation, const Result& result);
 
 const std::string& key_of(const Operation& operation);
 
@@ -49,7 +49,7 @@ std::string to_string(const Operation& operation);
 std::string to_string(const Result& result);
 std::string to_string(const Output& output);
 
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader
 
 namespace octet::rebalancing {
 
@@ -57,16 +57,16 @@ namespace octet::rebalancing {
 // because a solution may have some of the same name.
 
 [[maybe_unused]] static void PrintTo(const Found& found, std::ostream* out) {
-  *out << trial::to_string(Result(found));
+  *out << grader::to_string(Result(found));
 }
 [[maybe_unused]] static void PrintTo(const Written& written, std::ostream* out) {
-  *out << trial::to_string(Result(written));
+  *out << grader::to_string(Result(written));
 }
 [[maybe_unused]] static void PrintTo(const Done& done, std::ostream* out) {
-  *out << trial::to_string(Output(done));
+  *out << grader::to_string(Output(done));
 }
 [[maybe_unused]] static void PrintTo(const NotOwner& refused, std::ostream* out) {
-  *out << trial::to_string(Output(refused));
+  *out << grader::to_string(Output(refused));
 }
 
 }  // namespace octet::rebalancing

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include "runtime/describe.h"
 
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 
 SlotMap assigned_to(const std::vector<NodeId>& members, std::uint32_t slots) {
   SlotMap map{.epoch = Epoch{1}, .copies = 1, .owners = {}};
@@ -38,4 +38,4 @@ std::string to_string(const SlotMap& map) {
   return "{" + text + "}";
 }
 
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

@@ -12,9 +12,9 @@
 ///
 /// The helpers of this part's graders have their own namespace, because a solution may use the same
 /// names.
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 
-using namespace partitioning::trial;
+using namespace partitioning::grader;
 using slots::Epoch;
 using slots::Slot;
 using slots::SlotMap;
@@ -38,7 +38,7 @@ Description name(NodeId id);
 /// "{0: 21, 1: 4}".
 std::string to_string(const SlotMap& map);
 
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader
 
 namespace octet::slots {
 
@@ -46,7 +46,7 @@ namespace octet::slots {
 /// solution may have one of the same name.
 [[maybe_unused]] static void PrintTo(const SlotMap& map, std::ostream* out) {
   *out << "epoch " << static_cast<std::uint64_t>(map.epoch) << ", "
-       << rebalancing::trial::to_string(map);
+       << rebalancing::grader::to_string(map);
 }
 
 }  // namespace octet::slots

@@ -3,13 +3,14 @@
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// What a move costs, and what it must not delay (3b.7, 3b.8).
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 /// Counts the bytes that servers send each other from now on.
-class Sent {
+class TrafficMeter {
  public:
-  explicit Sent(World& world) : world_(world), begin_(world.now()), traffic_(measure(world)) {}
+  explicit TrafficMeter(World& world)
+      : world_(world), begin_(world.now()), traffic_(measure(world)) {}
 
   /// `content` bytes had to move. A server without an answer may send them again once per retry
   /// interval. The limit is twice that, and 5 kB per interval for other messages.
@@ -29,7 +30,7 @@ class Sent {
 /// Fills the slot with values of 2 kB. Returns the number of bytes.
 std::size_t fill(ShardCluster& cluster, Slot slot, int values) {
   for (int i = 0; i < values; ++i) {
-    cluster.done(1, Put{key_in(cluster.initial_map(), slot, i), std::string(2'000, 'v')});
+    cluster.execute(1, Put{key_in(cluster.initial_map(), slot, i), std::string(2'000, 'v')});
   }
   return static_cast<std::size_t>(values) * 2'000;
 }
@@ -71,7 +72,7 @@ GRADED_TEST(Shards, TrafficIsBounded, 1,
     const std::size_t content = fill(cluster, Slot{0}, 10);
     fill(cluster, Slot{1}, 10);
     fill(cluster, Slot{2}, 10);
-    const Sent sent(world);
+    const TrafficMeter sent(world);
     // The slow server needs five seconds to store the slot.
     const SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 9}});
     announce_around_a_slow_disk(world, cluster, map, 9, 5s);
@@ -81,7 +82,7 @@ GRADED_TEST(Shards, TrafficIsBounded, 1,
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 4), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
-    const Sent sent(world);
+    const TrafficMeter sent(world);
     SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 4}});
     announce_around_a_slow_disk(world, cluster, map, 4, 2s);
     // A hundred maps, in which another slot moves to and fro.
@@ -96,12 +97,12 @@ GRADED_TEST(Shards, TrafficIsBounded, 1,
   });
   // The new owner is down, and the retry interval is long.
   simulate(once, [](World& world) {
-    constexpr Duration slowly = 5s;
+    constexpr Duration long_retry = 5s;
     constexpr std::size_t retries = 20;
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), slowly);
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), long_retry);
     const auto traffic = measure(world.crash(4));
     cluster.announce(reassigned(cluster.initial_map(), {4}));
-    world.run_for(retries * slowly);
+    world.run_for(retries * long_retry);
     EXPECT_LE(traffic->messages, 10 * retries)
         << "too many messages in " << retries << " retry intervals to a server that is down (3b.8)";
   });
@@ -109,7 +110,7 @@ GRADED_TEST(Shards, TrafficIsBounded, 1,
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
-    const Sent sent(world);
+    const TrafficMeter sent(world);
     const SlotMap map = reassigned(cluster.initial_map(), {4});
     announce_around_a_slow_disk(world, cluster, map, 4, 2s);
     for (std::uint64_t i = 1; i <= 100; ++i) {
@@ -184,4 +185,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

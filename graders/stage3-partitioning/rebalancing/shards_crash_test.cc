@@ -1,7 +1,7 @@
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Crashes while a slot moves.
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 /// The place of a crash: in which handler of a move, and after how many of its effects.
@@ -12,9 +12,9 @@ struct CrashPoint {
 
 /// Slot 0 moves to and fro between two servers, once for each place where one of them may crash.
 /// Each move has its own key.
-class BackAndForth {
+class SlotMover {
  public:
-  explicit BackAndForth(World& world)
+  explicit SlotMover(World& world)
       : world_(world),
         cluster_(world, {21, 4}, assigned_to({21}, 2)),
         map_(cluster_.initial_map()) {}
@@ -94,7 +94,7 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 1,
             "the move ends (3b.1, 3b.4)") {
   const sim::WorldOptions options{.disk_latency = 5ms, .max_events = 100'000};
   simulate({.options = options}, [](World& world) {
-    BackAndForth slot(world);
+    SlotMover slot(world);
     expect_done_is_durable(world, slot.cluster());
     for (std::uint64_t handler = 0; handler < 6; ++handler) {
       for (std::size_t effects = 0; effects < 4; ++effects) {
@@ -129,4 +129,4 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 1,
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

@@ -6,7 +6,7 @@
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Values, versions, expiry times and retries, at one server and after a move (3b.3).
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 void write_and_read(ShardCluster& cluster, const std::string& key) {
@@ -35,7 +35,7 @@ class SingleServer {
     return cluster_.ask_until_done(6, {client, number}, operation);
   }
   /// Sends the request once. Any answer will do.
-  void in_vain(RequestId id, const Operation& operation) { cluster_.ask(6, id, operation); }
+  void send_once(RequestId id, const Operation& operation) { cluster_.ask(6, id, operation); }
 
  private:
   ShardCluster cluster_;
@@ -136,7 +136,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
         << "this is a new request (3b.3)";
     EXPECT_EQ(ask(902, 1, Append{"once", "b"}), Result(Written{2}))
         << "a retry must get its first answer even if other clients wrote since (3b.3)";
-    ask.in_vain({901, 1}, Append{"once", "a"});
+    ask.send_once({901, 1}, Append{"once", "a"});
     EXPECT_EQ(ask(903, 1, Get{"once"}), Result(Found{"abc", 3}))
         << "a retry that arrives after a later request must change nothing (3b.3)";
 
@@ -296,4 +296,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

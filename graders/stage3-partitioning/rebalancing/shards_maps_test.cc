@@ -3,10 +3,10 @@
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// How servers deal with maps in any order, and with delayed messages.
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
-constexpr std::uint32_t slots_of_tests = 6;
+constexpr std::uint32_t slot_count = 6;
 
 /// One key in each slot.
 std::vector<std::string> keys_of(const SlotMap& map) {
@@ -26,14 +26,14 @@ void expect_all(ShardCluster& cluster, const std::string& value) {
   }
 }
 
-void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& its,
+void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& expected_map,
                       std::uint64_t number, const Operation& what) {
   const Output output = cluster.ask(server, {902, number}, what);
   const auto* const refused = std::get_if<NotOwner>(&output);
   ASSERT_NE(refused, nullptr) << name(server)
                               << " must answer NotOwner, because it does not own that slot (3b.5)";
-  EXPECT_EQ(refused->map, its) << "NotOwner must have the latest map of " << name(server)
-                               << " (3b.5)";
+  EXPECT_EQ(refused->map, expected_map)
+      << "NotOwner must have the latest map of " << name(server) << " (3b.5)";
 }
 
 enum class Interruption { nothing, restart, compaction };
@@ -54,16 +54,17 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
   if (what == Interruption::restart) lose_power(world, cluster.servers());
   for (const SlotMap& map : {third, last}) cluster.announce(map);
   if (what == Interruption::compaction) {
-    for (const std::size_t stays : {8U, 9U}) cluster.write_much(last.owners[stays], keys[stays], 0);
+    for (const std::size_t stays : {8U, 9U})
+      cluster.force_compaction(last.owners[stays], keys[stays], 0);
   }
   if (what != Interruption::nothing) lose_power(world.run_for(20ms), cluster.servers());
   cluster.announce(second);
   world.heal();
-  for (std::uint64_t i = 0; i < 80 && !cluster.unsettled(last).empty(); ++i) {
+  for (std::uint64_t i = 0; i < 80 && !cluster.pending_move(last).empty(); ++i) {
     cluster.ask(21, {902, i}, Put{keys[8], "more often than servers retry"});
     world.run_for(cluster.bound() / 80);
   }
-  ASSERT_EQ(cluster.unsettled(last), "") << "all moves must end in 40 retry intervals (3b.7)";
+  ASSERT_EQ(cluster.pending_move(last), "") << "all moves must end in 40 retry intervals (3b.7)";
   const std::uint64_t events = world.run_for(10 * cluster.bound()).events();
   EXPECT_EQ(world.run_for(1min).events(), events)
       << "a server with nothing to give away must set no timer, but events go on (3b.8)";
@@ -77,7 +78,7 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
     simulate(once, [=](World& world) {
       const auto servers = ids_of_size(size);
-      ShardCluster cluster(world, servers, assigned_to({servers[0]}, slots_of_tests));
+      ShardCluster cluster(world, servers, assigned_to({servers[0]}, slot_count));
       append_to_all(cluster, "a");
       // All join, all but the first two leave, and they come back in another order.
       const SlotMap all = reassigned(cluster.initial_map(), servers);
@@ -110,7 +111,8 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
       for (const SlotMap& old : {few, cluster.initial_map(), all}) cluster.announce(old);
       lose_power(world, servers);
       world.run_for(cluster.bound());
-      EXPECT_EQ(cluster.unsettled(last), "") << "old maps and restarts must change nothing (3b.5)";
+      EXPECT_EQ(cluster.pending_move(last), "")
+          << "old maps and restarts must change nothing (3b.5)";
       for (const NodeId id : servers) {
         EXPECT_EQ(number(cluster.view(id).epoch), number(last.epoch)) << name(id);
       }
@@ -134,9 +136,9 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
         << "a request that got NotOwner must never take effect (3b.5)";
     // A slot that has left must not come back, even after the log was compacted.
     const std::string other = key_in(next, Slot{1});
-    cluster.write_much(4, other);
+    cluster.force_compaction(4, other);
     cluster.announce_and_settle(changed(next, {{Slot{1}, 21}}));
-    const Found much = cluster.write_much(21, other);
+    const Found much = cluster.force_compaction(21, other);
     for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
     expect_not_owner(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
     EXPECT_EQ(cluster.ask_until_done(21, {903, 2}, Get{other}), Result(much));
@@ -153,7 +155,7 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
 
 /// The slot has arrived at server 4, and server 21 does not know that when the next map comes. Then
 /// the two reach each other at once, or only later.
-void move_on(World& world, NodeId next, bool is_heard) {
+void move_on(World& world, NodeId next, bool heals_at_once) {
   ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
   SlotMap map = cluster.initial_map();
   const std::string key = key_in(map, Slot{0});
@@ -163,9 +165,9 @@ void move_on(World& world, NodeId next, bool is_heard) {
   world.isolate(4);
   const std::size_t call = cluster.call(1, Append{key, "b"});
   world.run_for(400ms);
-  if (is_heard) world.heal();
+  if (heals_at_once) world.heal();
   cluster.announce(map = reassigned(map, {next}));
-  world.run_for(is_heard ? 100ms : 3s).heal();
+  world.run_for(heals_at_once ? 100ms : 3s).heal();
   cluster.wait_until_done(call);
   cluster.wait_until_settled(map);
   EXPECT_EQ(cluster.found(2, key), (Found{"ab", 2}));
@@ -173,7 +175,7 @@ void move_on(World& world, NodeId next, bool is_heard) {
 
 /// The slot goes to server 4 for the second time, but nothing arrives there. Then a duplicate tells
 /// server 21 that the slot has arrived: it is from the first time.
-void hear_of_the_first_time(World& world) {
+void replay_an_old_ack(World& world) {
   ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
   SlotMap map = cluster.initial_map();
   const std::string key = key_in(map, Slot{0});
@@ -210,9 +212,9 @@ void compact_before_a_late_copy(World& world) {
   SlotMap map = cluster.initial_map();
   world.duplicate(sent_to(4), 20s);
   for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
-  cluster.write_much(4, key_in(map, Slot{1}));
+  cluster.force_compaction(4, key_in(map, Slot{1}));
   world.crash(4).restart(4).run_for(21s);
-  EXPECT_EQ(cluster.unsettled(map), "") << "copies of old messages must change nothing (3b.2)";
+  EXPECT_EQ(cluster.pending_move(map), "") << "copies of old messages must change nothing (3b.2)";
 }
 
 /// For hours, server 21 does not hear whether the slot has arrived at server 4.
@@ -252,20 +254,21 @@ GRADED_TEST(
       }
       for (const NodeId id : servers) world.crash(id).restart(id);
       world.run_for(2 * late);
-      EXPECT_EQ(cluster.unsettled(map), "") << "copies of old messages must change nothing (3b.2)";
+      EXPECT_EQ(cluster.pending_move(map), "")
+          << "copies of old messages must change nothing (3b.2)";
       EXPECT_EQ(cluster.found(2, key_in(map, Slot{0})), (Found{value, value.size()}));
     });
   }
   // The slot goes to server 4, and 21 does not learn that it has arrived. Then it comes back, or
   // goes on to server 9.
   for (const NodeId next : {21, 9}) {
-    for (const bool is_heard : {true, false}) simulate(once, move_on, next, is_heard);
+    for (const bool heals_at_once : {true, false}) simulate(once, move_on, next, heals_at_once);
   }
-  simulate(twice, hear_of_the_first_time);
+  simulate(twice, replay_an_old_ack);
   simulate(once, hear_an_old_answer);
   simulate(once, compact_before_a_late_copy);
   for (const bool arrives : {true, false}) simulate(once, move_without_an_answer, arrives);
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

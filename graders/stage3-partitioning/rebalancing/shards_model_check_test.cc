@@ -8,7 +8,7 @@
 #include "stage3-partitioning/api/solution.h"
 
 /// Bounded model checking of all orders of events while one slot moves.
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -33,7 +33,7 @@ Description check_single_owner(const Snapshot& at) {
 }
 
 /// If two Appends to the only key got the same version, one of them was lost.
-std::string one_is_lost(const Snapshot& at) {
+std::string check_no_lost_append(const Snapshot& at) {
   std::map<std::uint64_t, RequestId> written;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
@@ -50,7 +50,7 @@ std::string one_is_lost(const Snapshot& at) {
   return "";
 }
 
-std::string nobody_has_it(const Snapshot& at) {
+std::string check_slot_is_held(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->held.contains(Slot{0})) return "";
@@ -83,8 +83,8 @@ model_checker::Model one_slot(const std::vector<NodeId>& servers,
     model.inputs.push_back(append(id, 2));
   }
   model.invariant("a slot has one server at most (3b.2)", check_single_owner);
-  model.invariant("nothing acknowledged is lost (3b.1)", one_is_lost);
-  model.invariant("somebody has the content (3b.4)", nobody_has_it);
+  model.invariant("nothing acknowledged is lost (3b.1)", check_no_lost_append);
+  model.invariant("somebody has the content (3b.4)", check_slot_is_held);
   return model;
 }
 
@@ -101,19 +101,19 @@ GRADED_TEST(Shards, ModelCheck, 1,
              [](const Snapshot& at) { return count_done(at, 4) > 0 && count_done(at, 21) > 0; });
   there.goal("the old owner has crashed, and the slot moves",
              [](const Snapshot& at) { return !at.is_up(21) && serves(at, 4); });
-  check_to_all_goals(there, 30'000);
+  check_model(there, 30'000);
 
   const SlotMap third = reassigned(second, {21});
   model_checker::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
   back.goal("the slot moves", [](const Snapshot& at) { return serves(at, 4); });
-  check_to_all_goals(back, 30'000);
+  check_model(back, 30'000);
 
   model_checker::Model on =
       one_slot({21, 4, 9}, {{21, {second, reassigned(second, {9})}}, {4, {}}, {9, {}}});
   on.goal("the slot goes to the one", [](const Snapshot& at) { return serves(at, 4); });
   on.goal("the slot goes to the other", [](const Snapshot& at) { return serves(at, 9); });
-  check_to_all_goals(on, 30'000);
+  check_model(on, 30'000);
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

@@ -5,7 +5,7 @@
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Slots move during random faults.
-namespace octet::rebalancing::trial {
+namespace octet::rebalancing::grader {
 namespace {
 
 using grading::Random;
@@ -60,7 +60,7 @@ GRADED_TEST(Shards, RandomFaults, 1,
                                      .end = 8s,
                                      .longest = 1500ms,
                                      .crashes = 4,
-                                     .torn_handlers = 6,
+                                     .handler_crashes = 6,
                                      .pauses = 2,
                                      .cuts = 3,
                                      .partitions = 2,
@@ -78,13 +78,13 @@ GRADED_TEST(Shards, RandomFaults, 1,
         });
       }
       world.run_for(12s);
-      done += cluster.done();
+      done += cluster.done_count();
       cluster.announce_and_settle(workload->map());
-      for (int i = 0; i < 6; ++i) cluster.done(9, Append{fmt::format("key {}", i), "."});
+      for (int i = 0; i < 6; ++i) cluster.execute(9, Append{fmt::format("key {}", i), "."});
     });
     EXPECT_GT(done, 4 * 20U) << "too few requests are done for this test to mean anything";
   }
 }
 
 }  // namespace
-}  // namespace octet::rebalancing::trial
+}  // namespace octet::rebalancing::grader

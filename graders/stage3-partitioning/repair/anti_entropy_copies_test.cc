@@ -4,7 +4,7 @@
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// Copies are compared wherever they are.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Two of five nodes are left, each with a copy of every partition. Each has values that the other
@@ -23,7 +23,7 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
   }
   world.heal();
   // With many partitions, partners that are chosen at random may be unlucky in one.
-  if (partitions > 1) world.run_for(2 * store.repaired());
+  if (partitions > 1) world.run_for(2 * store.repair_bound());
   wait_until_equal(store);
 }
 
@@ -31,21 +31,21 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
 void move_a_copy(World& world) {
   StoreCluster store(world, {.nodes = 4, .reads = 1, .writes = 1});
   const auto owners = store.owners("x");
-  const NodeId heir = store.others("x").front();
+  const NodeId new_owner = store.others("x").front();
   store.write(owners[0], "deleted", "1");
   wait_until_equal(store);
   world.isolate(owners[2]);
   store.write(owners[0], "x", "1");
   store.write(owners[2], "y", "1");
   store.replace(owners[0], "deleted", std::nullopt);
-  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "x").back(), heir}});
+  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "x").back(), new_owner}});
   world.heal();
   store.announce(map, store.nodes());
-  world.run_for(store.repaired());
+  world.run_for(store.repair_bound());
   wait_until_equal(store);
   for (const auto& [key, values] :
        std::map<std::string, Values>{{"x", {"1"}}, {"y", {"1"}}, {"deleted", {}}}) {
-    wait_until_held(store, heir, key, values,
+    wait_until_held(store, new_owner, key, values,
                     "it now owns a slot of the partition, and the other copies have that (3f.4)");
   }
 }
@@ -54,7 +54,7 @@ void move_a_copy(World& world) {
 void move_a_copy_there_and_back(World& world) {
   StoreCluster store(world, {.nodes = 3, .members = 2, .copies = 2, .reads = 1, .writes = 1});
   const auto owners = store.owners("x");
-  const NodeId heir = store.others("x").front();
+  const NodeId new_owner = store.others("x").front();
   const Slot slot = slots_of(store.map(), "x").front();
   store.write(owners[0], "x", "1");
   wait_until_equal(store);
@@ -62,11 +62,11 @@ void move_a_copy_there_and_back(World& world) {
   const auto move_to = [&](NodeId node) {
     map = changed(map, {{slot, node}});
     store.announce(map, store.nodes());
-    world.run_for(store.repaired());
+    world.run_for(store.repair_bound());
   };
-  move_to(heir);
+  move_to(new_owner);
   world.isolate(owners[1]);
-  store.replace(heir, "x", "2");
+  store.replace(new_owner, "x", "2");
   move_to(owners[0]);
   world.heal();
   wait_until_equal(store);
@@ -77,20 +77,20 @@ void move_a_copy_there_and_back(World& world) {
 /// get the messages of their last comparisons a second time.
 void move_all_copies(World& world) {
   StoreCluster store(world, {.nodes = 6, .members = 3, .reads = 1, .writes = 1});
-  const std::vector<NodeId> heirs = store.others("x");
+  const std::vector<NodeId> new_owners = store.others("x");
   const std::vector<NodeId> owners = store.owners("x");
   world.isolate(owners.back());
   store.write(owners.front(), "early", "1");
-  world.run_for(store.settled()).heal().duplicate(every_message, store.repaired());
+  world.run_for(store.request_bound()).heal().duplicate(every_message, store.repair_bound());
   wait_until_equal(store);
   world.heal();
-  const SlotMap map = next_map(store.map(), heirs);
+  const SlotMap map = next_map(store.map(), new_owners);
   store.announce(map, store.nodes());
-  world.run_for(store.repaired());  // they have moved
-  world.isolate(heirs.back());
-  store.write(heirs.front(), "x", "1");
-  store.write(heirs.back(), "y", "1");
-  world.run_for(store.settled()).heal();
+  world.run_for(store.repair_bound());  // they have moved
+  world.isolate(new_owners.back());
+  store.write(new_owners.front(), "x", "1");
+  store.write(new_owners.back(), "y", "1");
+  world.run_for(store.request_bound()).heal();
   wait_until_equal(store);
 }
 
@@ -103,13 +103,14 @@ void share_nodes(World& world, std::size_t nodes, std::uint32_t copies, std::uin
   for (int i = 0; i < 20; ++i) {
     store.write(store.nodes().front(), "early" + std::to_string(i), "v");
   }
-  world.run_for(store.settled()).crash(away).heal();
+  world.run_for(store.request_bound()).crash(away).heal();
   world.run_for(1s).restart(away);
   wait_until_equal(store);
   for (int i = 0; i < 20; ++i) {
     const std::string key = "early" + std::to_string(i);
     for (const NodeId owner : store.owners(key)) {
-      EXPECT_EQ(held(store, owner, key), Values{"v"}) << name(owner) << " has a copy of " << key;
+      EXPECT_EQ(local_values(store, owner, key), Values{"v"})
+          << name(owner) << " has a copy of " << key;
     }
   }
 }
@@ -136,4 +137,4 @@ GRADED_TEST(AntiEntropy, AnyTwoCopiesConverge, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -3,11 +3,11 @@
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// What it costs to compare copies.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
-constexpr std::size_t many = 1000;
-constexpr std::uint64_t whole = many * 108;  // bytes of keys and values
+constexpr std::size_t key_count = 1000;
+constexpr std::uint64_t total_bytes = key_count * 108;  // bytes of keys and values
 
 std::string key_of(std::size_t number) {
   return fmt::format("key {:04}", number);
@@ -15,12 +15,12 @@ std::string key_of(std::size_t number) {
 
 void fill(World& world, StoreCluster& store) {
   std::vector<std::size_t> puts;
-  for (std::size_t i = 0; i < many; ++i) {
+  for (std::size_t i = 0; i < key_count; ++i) {
     puts.push_back(store.put(store.nodes()[i % 3], key_of(i),
                              std::string(100, static_cast<char>('a' + i % 26))));
   }
-  for (const std::size_t put : puts) store.stored(put);
-  world.run_for(store.repaired());
+  for (const std::size_t put : puts) store.expect_stored(put);
+  world.run_for(store.repair_bound());
   wait_until_equal(store);
 }
 
@@ -28,15 +28,15 @@ void fill(World& world, StoreCluster& store) {
 Traffic traffic_of_a_repair(World& world, const StoreCluster& store) {
   world.heal();
   const auto traffic = measure(world);
-  world.run_for(store.repaired());
+  world.run_for(store.repair_bound());
   wait_until_equal(store);
   return *traffic;
 }
 
-void expect_at_most(std::uint64_t bytes, std::uint64_t most, const std::string& when) {
-  if (bytes <= most) return;
+void expect_at_most(std::uint64_t bytes, std::uint64_t max_bytes, const std::string& when) {
+  if (bytes <= max_bytes) return;
   fail(fmt::format("{}, the nodes may send each other at most {} bytes, but send {} (3f.5)", when,
-                   most, bytes));
+                   max_bytes, bytes));
 }
 
 /// The bounds leave room for other trees than ours. With equal copies ours sends some 50 messages
@@ -45,34 +45,34 @@ void compare_many_keys(World& world) {
   StoreCluster store(world, {.nodes = 4});
   fill(world, store);
   const auto intervals =
-      static_cast<std::uint64_t>(store.repaired() / store.config().repair_interval);
+      static_cast<std::uint64_t>(store.repair_bound() / store.config().repair_interval);
 
   const std::vector<NodeId>& nodes = store.nodes();
 
   const Traffic idle = traffic_of_a_repair(world, store);
-  expect_at_most(idle.bytes, intervals * whole / 10, "while copies are equal");
+  expect_at_most(idle.bytes, intervals * total_bytes / 10, "while copies are equal");
   EXPECT_LE(idle.messages, intervals * 60) << "in " << intervals << " intervals (3f.5)";
   EXPECT_GT(idle.messages, 0U) << "copies must be compared, which takes messages (3f.4)";
 
   const NodeId last = nodes[2];
   world.isolate(last);
   store.replace(nodes[0], key_of(7), "another value");
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   const Traffic one = traffic_of_a_repair(world, store);
-  expect_at_most(one.bytes, 2 * idle.bytes + whole / 10, "when one of 1000 keys differs");
+  expect_at_most(one.bytes, 2 * idle.bytes + total_bytes / 10, "when one of 1000 keys differs");
 
   world.crash(last).restart_with_empty_disk(last);
   const Traffic all = traffic_of_a_repair(world, store);
-  expect_at_most(all.bytes, 2 * idle.bytes + 15 * whole, "when one copy has lost all keys");
-  EXPECT_EQ(held(store, last, key_of(7)), Values{"another value"});
+  expect_at_most(all.bytes, 2 * idle.bytes + 15 * total_bytes, "when one copy has lost all keys");
+  EXPECT_EQ(local_values(store, last, key_of(7)), Values{"another value"});
 
   const SlotMap map = changed(store.map(), {{Slot{1}, nodes[3]}});
   store.announce(map, nodes);
-  world.crash(nodes[0]).restart(nodes[0]).run_for(store.repaired());
+  world.crash(nodes[0]).restart(nodes[0]).run_for(store.repair_bound());
   const Traffic later = traffic_of_a_repair(world, store);
-  EXPECT_EQ(held(store, nodes[3], key_of(7)), Values{"another value"})
+  EXPECT_EQ(local_values(store, nodes[3], key_of(7)), Values{"another value"})
       << "the copy has moved to this node";
-  expect_at_most(later.bytes, intervals * whole / 10,
+  expect_at_most(later.bytes, intervals * total_bytes / 10,
                  "after one copy has moved and another node has restarted, with equal copies");
 }
 
@@ -83,4 +83,4 @@ GRADED_TEST(AntiEntropy, CostFollowsTheDifference, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -1,7 +1,7 @@
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// Comparing copies undoes nothing.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// How the copy that missed the deletion comes back, long after it. `to_one` means that only one
@@ -17,7 +17,7 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   if (how == Recovery::cut_off || how == Recovery::crashed_later) world.isolate(owners[2]);
   if (how == Recovery::crashed || how == Recovery::to_one) world.crash(owners[2]);
   store.replace(owners[0], "x", std::nullopt);
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   expect_to_stay(store, {owners[0], owners[1]}, "x", {});
   if (how == Recovery::without_last) world.crash(owners[2]);
   if (how == Recovery::to_one) world.crash(owners[1]);
@@ -28,10 +28,10 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   world.run_for(60 * store.config().repair_interval).heal();
   if (how == Recovery::without_last) world.restart_without_last(owners[2], 1);
   if (!world.is_up(owners[2])) world.restart(owners[2]);
-  world.run_for(store.repaired());
+  world.run_for(store.repair_bound());
   if (how == Recovery::to_one) world.restart(owners[1]);
   wait_until_equal(store);
-  EXPECT_EQ(held(store, owners[2], "y"), Values{"1"}) << "\"y\" was never deleted";
+  EXPECT_EQ(local_values(store, owners[2], "y"), Values{"1"}) << "\"y\" was never deleted";
 }
 
 /// A copy is away while a node writes in a hundred incarnations.
@@ -47,7 +47,7 @@ void restart_again_and_again(World& world) {
   }
   store.replace(owners[0], "x", std::nullopt);
   expect_to_stay(store, {owners[0]}, "x", {});
-  world.heal().run_for(store.repaired());
+  world.heal().run_for(store.repair_bound());
   wait_until_equal(store);
 }
 
@@ -74,7 +74,7 @@ GRADED_TEST(
       store.write(nodes[0], key, "OLD");
       store.write(nodes[2], key, "OLD too");
     }
-    world.run_for(store.settled()).heal();
+    world.run_for(store.request_bound()).heal();
     world.delay(containing("OLD"), 20s);
     world.run_for(3 * store.config().repair_interval).heal();  // their messages are in flight
     wait_until_equal(store);
@@ -87,9 +87,9 @@ GRADED_TEST(
     expect_to_stay(store, nodes, "replaced", {"new"});
     world.run_for(20s);
     wait_until_equal(store);
-    EXPECT_EQ(held(store, nodes[0], "both"), (Values{"OLD", "OLD too", "mine"}));
+    EXPECT_EQ(local_values(store, nodes[0], "both"), (Values{"OLD", "OLD too", "mine"}));
   });
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -3,7 +3,7 @@
 #include "runtime/describe.h"
 
 /// Copies that differ in exactly one way, so that nothing else reveals the difference.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Replaces what the node has for the key: with the value, or with a deletion if there is none.
@@ -22,7 +22,7 @@ struct Difference {
 
 std::vector<Difference> differences() {
   const std::string binary("\xff\0\n", 3);
-  const std::string alike_once(200, 'a');
+  const std::string long_prefix(200, 'a');
   return {
       {"a key that one has", {{"y", "1"}}, {{"x", "1"}}, {}},
       {"a key that one lacks", {{"y", "1"}}, {}, {{"x", "1"}}},
@@ -31,7 +31,7 @@ std::vector<Difference> differences() {
       {"the value of length 0", {}, {}, {{"x", ""}}},
       {"a binary key", {}, {}, {{binary, binary}}},
       {"a value", {{"x", "1"}, {"y", "1"}}, {{"x", "2"}}, {}},
-      {"the end of a long value", {{"x", alike_once + "a"}}, {}, {{"x", alike_once + "b"}}},
+      {"the end of a long value", {{"x", long_prefix + "a"}}, {}, {{"x", long_prefix + "b"}}},
       {"a sibling", {{"x", "1"}}, {{"x", "2"}}, {{"x", "3"}}},
       {"a deletion that one lacks", {{"x", "1"}}, {}, {{"x", std::nullopt}}},
       {"a deletion that one has", {{"x", "1"}}, {{"x", std::nullopt}}, {}},
@@ -43,14 +43,14 @@ std::vector<Difference> differences() {
       {"a key that ends where its value begins", {}, {{"ab", "c"}}, {{"a", "bc"}}}};
 }
 
-void make(StoreCluster& store, NodeId node, const Changes& changes) {
+void apply_changes(StoreCluster& store, NodeId node, const Changes& changes) {
   for (const Change& change : changes) store.replace(node, change.key, change.value);
 }
 
 /// A write with the context of one copy must replace everything: that copy has learnt all versions,
 /// even those whose values it already had.
-void expect_that_it_knows_all(World& world, StoreCluster& store, NodeId here, NodeId there,
-                              const Difference& difference) {
+void expect_complete_context(World& world, StoreCluster& store, NodeId here, NodeId there,
+                             const Difference& difference) {
   std::map<std::string, std::string> contexts;
   for (const Changes& changes : {difference.here, difference.there}) {
     for (const Change& change : changes) contexts[change.key];
@@ -75,10 +75,10 @@ void exchange_a_large_value(World& world) {
   for (const std::string key : {"x", "y", "z"}) {
     store.replace(owners.front(), key, std::string(key == "y" ? 1'500'000 : 1, 'v'));
   }
-  world.run_for(store.settled()).heal();
+  world.run_for(store.request_bound()).heal();
   wait_until_equal(store);
-  EXPECT_EQ(held(store, owners.back(), "y").size(), 1U);
-  EXPECT_EQ(held(store, owners.back(), "z"), Values{"v"});
+  EXPECT_EQ(local_values(store, owners.back(), "y").size(), 1U);
+  EXPECT_EQ(local_values(store, owners.back(), "z"), Values{"v"});
 }
 
 /// There are no requests, and nothing differs.
@@ -103,16 +103,16 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 1,
         StoreCluster store(world, {.nodes = copies + 1, .copies = copies, .reads = 1, .writes = 1});
         const NodeId here = store.owners("x").back();
         const NodeId there = store.owners("x").front();
-        make(store, there, difference.before);
+        apply_changes(store, there, difference.before);
         wait_until_equal(store);
         world.isolate(here);
-        make(store, here, difference.here);
-        make(store, there, difference.there);
-        world.run_for(store.settled()).heal();
+        apply_changes(store, here, difference.here);
+        apply_changes(store, there, difference.there);
+        world.run_for(store.request_bound()).heal();
         grading::log_step("the copies differ in " + difference.what);
-        world.run_for(store.repaired());  // even if a view does not show the difference
+        world.run_for(store.repair_bound());  // even if a view does not show the difference
         wait_until_equal(store);
-        expect_that_it_knows_all(world, store, here, there, difference);
+        expect_complete_context(world, store, here, there, difference);
       });
     }
   }
@@ -121,4 +121,4 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -5,7 +5,7 @@
 
 #include "graders/stage3-partitioning/repair/repairs.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 /// Every write needs as many nodes as there are copies, so a fallback has to replace each owner
 /// that is away. All nodes are in the map.
@@ -25,11 +25,11 @@ struct OwnerAway : StoreCluster {
       : StoreCluster(world, setup) {}
 
   const std::vector<NodeId> copies = owners("");
-  const std::vector<NodeId> outside = others("");
+  const std::vector<NodeId> non_owners = others("");
   const NodeId writer = copies.front();
   const NodeId away = copies.back();
   const Slot slot = slots_of(map(), "").back();  // of the owner that is away
-  const NodeId fallback = outside.front();       // if no other node is outside
+  const NodeId fallback = non_owners.front();    // if no other node is outside
 
   /// A key of this partition that begins with `begin`.
   std::string key(std::string begin) const {
@@ -38,19 +38,19 @@ struct OwnerAway : StoreCluster {
   }
 
   /// The owner leaves, and misses a write of the empty key.
-  void miss(const std::string& value) {
+  void miss_write(const std::string& value) {
     world().isolate(away);
     write(writer, "", value);
   }
 
-  void come_back() { cut(world().heal(), {away}, without(copies, {away})); }
+  void reconnect_owner() { cut(world().heal(), {away}, without(copies, {away})); }
 
   /// Heals everything and waits until no hints are left, even those that owners hold for each
   /// other.
-  void give_all_away() {
+  void drain_hints() {
     world().heal();
-    wait_until_given_away(*this);
+    wait_for_handoff(*this);
   }
 };
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -6,44 +6,44 @@
 #include "runtime/describe.h"
 
 /// Hints for slots that get a new owner, hints that arrive late, and hints that must not count.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 NodeId holder_of_the_hint(const OwnerAway& store) {
-  const std::vector<NodeId> hinted = hinted_at(store, store.slot, "");
+  const std::vector<NodeId> hinted = hint_holders(store, store.slot, "");
   if (hinted.empty()) fail("no node shows a hint for the slot, whose owner is away (3f.2)");
   return hinted.front();
 }
 
 /// After something has been hinted for a slot, the slot gets a new owner: the node that has the
 /// hint, or another node without a copy.
-void give_away_the_slot(World& world, bool to_the_stand_in) {
+void reassign_the_slot(World& world, bool to_the_fallback) {
   OwnerAway store(world, write_all(3, 5));
-  store.miss("hinted");
+  store.miss_write("hinted");
   const NodeId fallback = holder_of_the_hint(store);
-  std::vector<NodeId> others = store.outside;
+  std::vector<NodeId> others = store.non_owners;
   std::ranges::stable_partition(others,
-                                [&](NodeId node) { return (node == fallback) == to_the_stand_in; });
-  const NodeId heir = others.front();
-  const SlotMap map = changed(store.map(), {{store.slot, heir}});
+                                [&](NodeId node) { return (node == fallback) == to_the_fallback; });
+  const NodeId new_owner = others.front();
+  const SlotMap map = changed(store.map(), {{store.slot, new_owner}});
 
   const std::vector<NodeId> here = {store.away, others[0], others[1]};
   const std::vector<NodeId> there = {store.writer, store.copies[1]};
   // The node with the hint can reach the new owner, and no other one.
   const auto keep_apart = [&] {
     cut(world, there, here);
-    if (!to_the_stand_in) cut(world, {store.away}, {fallback});
+    if (!to_the_fallback) cut(world, {store.away}, {fallback});
   };
   world.heal();
   keep_apart();
-  cut(world, {store.away}, {heir});  // so the slot takes some intervals to move
+  cut(world, {store.away}, {new_owner});  // so the slot takes some intervals to move
   store.announce(map, here);
   world.run_for(3 * store.config().repair_interval).heal();
   keep_apart();
-  wait_until_held(store, heir, "", {"hinted"},
+  wait_until_held(store, new_owner, "", {"hinted"},
                   fmt::format("it now owns slot {}, and a fallback has a hint for that (3f.2)",
                               slots::number(store.slot)));
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// The slot has moved, but its old owner has not heard that the content has arrived. A fallback
@@ -51,43 +51,45 @@ void give_away_the_slot(World& world, bool to_the_stand_in) {
 void meet_the_old_owner(World& world) {
   OwnerAway store(world, write_all(3, 5));
   const NodeId old = store.copies[2];
-  store.miss("hinted");
+  store.miss_write("hinted");
   const NodeId fallback = holder_of_the_hint(store);
-  const NodeId heir = store.outside[store.outside[0] == fallback ? 1 : 0];
+  const NodeId new_owner = store.non_owners[store.non_owners[0] == fallback ? 1 : 0];
   world.heal();
-  cut(world, {store.writer, store.copies[1], fallback}, {old, heir});
-  const SlotMap map = changed(store.map(), {{store.slot, heir}});
-  store.announce(map, {old, heir});
-  world.run_until([&] { return store.view(heir).slots.contains(store.slot); },
+  cut(world, {store.writer, store.copies[1], fallback}, {old, new_owner});
+  const SlotMap map = changed(store.map(), {{store.slot, new_owner}});
+  store.announce(map, {old, new_owner});
+  world.run_until([&] { return store.view(new_owner).slots.contains(store.slot); },
                   40 * store.config().retry_interval);
-  world.cut_one_way(heir, old).heal_one_way(fallback, old).heal_one_way(old, fallback);
+  world.cut_one_way(new_owner, old).heal_one_way(fallback, old).heal_one_way(old, fallback);
   world.run_for(3 * store.config().repair_interval);
-  world.heal_one_way(fallback, heir).heal_one_way(heir, fallback).heal_one_way(heir, old);
-  wait_until_held(store, heir, "", {"hinted"},
+  world.heal_one_way(fallback, new_owner)
+      .heal_one_way(new_owner, fallback)
+      .heal_one_way(new_owner, old);
+  wait_until_held(store, new_owner, "", {"hinted"},
                   "it owns the slot, and the old owner must not confirm a hint (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// The fallback has left the map when the owner comes back.
 void let_the_fallback_leave(World& world, bool restarts) {
   OwnerAway store(world);
-  store.miss("hinted");
+  store.miss_write("hinted");
   SlotMap map = changed(store.map(), {});
   std::ranges::replace(map.owners, store.fallback, store.writer);
   store.announce(map, store.nodes());
   world.run_for(100 * store.config().retry_interval);
   if (restarts) lose_power(world, {store.fallback});
-  store.come_back();
+  store.reconnect_owner();
   wait_until_held(store, store.away, "", {"hinted"},
                   "its fallback has left the map and must still hand over the hint (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 GRADED_TEST(
     Hints, FollowTheSlot, 1,
     "a hint goes to the current owner of its slot, even from a node that has left the map (3f.2)") {
-  for (const bool to_the_stand_in : {false, true}) {
-    simulate({}, give_away_the_slot, to_the_stand_in);
+  for (const bool to_the_fallback : {false, true}) {
+    simulate({}, reassign_the_slot, to_the_fallback);
   }
   simulate({}, meet_the_old_owner);
   for (const bool restarts : {false, true}) simulate({}, let_the_fallback_leave, restarts);
@@ -107,7 +109,7 @@ GRADED_TEST(
       store.write(store.writer, key, "hinted");
     }
     world.heal();
-    cut(world, store.outside, {owner});
+    cut(world, store.non_owners, {owner});
     wait_until_equal(store);
     store.replace(store.writer, replaced, "new");
     store.replace(store.writer, deleted, std::nullopt);
@@ -115,7 +117,7 @@ GRADED_TEST(
     wait_until_equal(store);
     expect_to_stay(store, {owner}, replaced, {"new"});
     expect_to_stay(store, {owner}, deleted, {});
-    store.give_all_away();
+    store.drain_hints();
     wait_until_held(store, owner, both, {"hinted", "mine"},
                     "neither writer had seen the other value (3f.1)");
   });
@@ -127,9 +129,9 @@ void ask_one_copy(World& world, bool sloppy, Level level) {
   const std::vector<NodeId>& owners = store.copies;
   const std::string key = store.key("x");
   store.write(owners[0], key, "old", {}, level);
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   world.isolate(owners[1]).isolate(owners[2]);
-  for (const NodeId node : {owners[0], store.outside[0]}) {
+  for (const NodeId node : {owners[0], store.non_owners[0]}) {
     for (const std::size_t asked : {store.put(node, key, "new", {}, level),
                                     store.del(node, key, {}, level), store.get(node, key, level)}) {
       if (!is_success(store.wait(asked))) continue;
@@ -155,4 +157,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -5,19 +5,19 @@
 #include "runtime/describe.h"
 
 /// Fallbacks, and what happens to their hints.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
-void expect_hinted(const OwnerAway& store, const std::string& key, const std::string& although) {
-  if (!hinted_at(store, store.slot, key).empty()) return;
+void expect_hinted(const OwnerAway& store, const std::string& key, const std::string& reason) {
+  if (!hint_holders(store, store.slot, key).empty()) return;
   fail(describe("some node must show a hint of key {} for slot {}, since {}; none does (3f.2)",
-                in_quotes(key), slots::number(store.slot), although));
+                in_quotes(key), slots::number(store.slot), reason));
 }
 
-void hint_and_give_away(World& world, std::uint32_t copies, std::uint32_t others) {
+void hint_and_hand_off(World& world, std::uint32_t copies, std::uint32_t others) {
   OwnerAway store(world, write_all(copies, copies + others));
-  const NodeId writer = copies == 1 ? store.outside.front() : store.writer;
-  const NodeId other_writer = copies == 1 ? store.outside.back() : store.copies[1];
+  const NodeId writer = copies == 1 ? store.non_owners.front() : store.writer;
+  const NodeId other_writer = copies == 1 ? store.non_owners.back() : store.copies[1];
   const std::string deleted = store.key("deleted");
   const std::string two = store.key("two");
   const std::map<std::string, std::string> puts = {
@@ -26,7 +26,7 @@ void hint_and_give_away(World& world, std::uint32_t copies, std::uint32_t others
       {store.key(std::string(3000, 'k')), std::string(9000, 'v')},
       {two, "a"}};
   store.write(writer, deleted, "old");
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   const std::string context = store.read(store.away, deleted).context;
 
   world.isolate(store.away);
@@ -40,14 +40,14 @@ void hint_and_give_away(World& world, std::uint32_t copies, std::uint32_t others
   }
   store.write(other_writer, two, "b");
 
-  store.come_back();
+  store.reconnect_owner();
   const std::string why = "a fallback has a hint for it (3f.2)";
   for (const auto& [key, value] : puts) {
     const Values all = key == two ? Values{"a", "b"} : Values{value};
     wait_until_held(store, store.away, key, all, why);
   }
   wait_until_held(store, store.away, deleted, {}, why);
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// One node stands in for two owners. One of them comes back long before the other, whose
@@ -63,9 +63,9 @@ void one_after_the_other(World& world, std::size_t first) {
   world.isolate(away[0]).isolate(away[1]);
   for (const NodeId owner : away) store.write(nodes[0], key_of(owner), "v");
   world.heal().isolate(away[1]);
-  for (Duration at = 0ms; at < store.repaired(); at += 300ms) {
+  for (Duration at = 0ms; at < store.repair_bound(); at += 300ms) {
     world.at(world.now() + at, [&] {
-      const bool is_done = !held(store, away[0], key_of(away[0])).empty();
+      const bool is_done = !local_values(store, away[0], key_of(away[0])).empty();
       if (!is_done) store.put(nodes[0], key_of(away[1], std::to_string(store.requests())), "v");
     });
   }
@@ -73,7 +73,7 @@ void one_after_the_other(World& world, std::size_t first) {
                   "it is back and must not wait for another owner that is still away (3f.2)");
   world.heal();
   wait_until_held(store, away[1], key_of(away[1]), {"v"}, "it is back (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// A hint of 1.5 MB, and a short one behind it.
@@ -86,7 +86,7 @@ void hint_a_large_value(World& world) {
   store.write(store.fallback, behind, "short");
   world.heal();
   wait_until_held(store, store.away, behind, {"short"}, "a fallback has a hint for it (3f.2)");
-  wait_until_given_away(store);
+  wait_for_handoff(store);
   EXPECT_EQ(store.read(store.away, "").values, Values{large});
 }
 
@@ -96,7 +96,7 @@ void compare_what_was_hinted(World& world) {
       world, {.nodes = 3, .partitions = 3, .copies = 2, .reads = 1, .writes = 1, .sloppy = true});
   for (const NodeId owner : store.copies) world.isolate(owner);
   store.write(store.fallback, "", "hinted");
-  const bool is_first = !hinted_at(store, slots_of(store.map(), "").front(), "").empty();
+  const bool is_first = !hint_holders(store, slots_of(store.map(), "").front(), "").empty();
   const NodeId gets_it = store.copies[is_first ? 0 : 1];
   const NodeId other = store.copies[is_first ? 1 : 0];
   world.heal();
@@ -110,7 +110,7 @@ GRADED_TEST(Hints, HandoffToTheOwner, 1,
             "hints (3f.2)") {
   for (const std::size_t first : {1U, 2U}) simulate({}, one_after_the_other, first);
   for (const std::uint32_t copies : {1U, 3U}) {
-    for (const std::uint32_t others : {1U, 3U}) simulate({}, hint_and_give_away, copies, others);
+    for (const std::uint32_t others : {1U, 3U}) simulate({}, hint_and_hand_off, copies, others);
   }
   simulate({}, compare_what_was_hinted);
   grading::simulate_untraced({}, hint_a_large_value);
@@ -122,7 +122,7 @@ void write_many(OwnerAway& store, const std::string& begin, int keys) {
     const std::string key = store.key(begin + std::to_string(i));
     puts.push_back(store.put(store.writer, key, "v"));
   }
-  for (const std::size_t put : puts) store.stored(put);
+  for (const std::size_t put : puts) store.expect_stored(put);
 }
 
 /// The fallback has handed over some hints, then gets others, and crashes.
@@ -130,13 +130,13 @@ void restart_the_fallback(World& world, std::size_t after_effects) {
   OwnerAway store(world);
   world.isolate(store.away);
   write_many(store, "early", 40);
-  store.come_back();
-  store.give_all_away();
+  store.reconnect_owner();
+  store.drain_hints();
 
   world.isolate(store.away);
   write_many(store, "late", 5);
   world.crash(store.fallback).restart(store.fallback);
-  store.come_back();
+  store.reconnect_owner();
   for (int crash = 0; crash < 4; ++crash) {
     world.crash_after_effects(store.fallback, after_effects);
     world.run_for(2 * store.config().repair_interval);
@@ -146,7 +146,7 @@ void restart_the_fallback(World& world, std::size_t after_effects) {
     wait_until_held(store, store.away, store.key(begin), {"v"},
                     "its fallback was restarted and must still have the hint (3f.2)");
   }
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// The fallback gets a hint of the empty key for the second owner, and cannot hand it over.
@@ -174,7 +174,7 @@ void fill_the_log(World& world, bool with_hints) {
   store.replace(store.fallback, own, "first");
   const std::string gone = store.key("gone");
   store.write(store.writer, gone, "old");
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   // Later a fallback that knows nothing of the key may answer this read (3e.7).
   const std::string context = store.read(store.writer, gone).context;
   if (with_hints) hint_for_the_second_owner(world, store);
@@ -187,7 +187,7 @@ void fill_the_log(World& world, bool with_hints) {
   for (int i = 0; i < 12; ++i) store.replace(writer, keys[i], std::string(100'000, 'v'));
   for (const std::string& key : keys) store.replace(writer, key, "last");
   const std::string last = with_hints ? "first" : "last";
-  const View before = world.run_for(store.settled()).view<View>(store.fallback);
+  const View before = world.run_for(store.request_bound()).view<View>(store.fallback);
   world.isolate(store.fallback);
   for (int i = 0; i < 2; ++i) lose_power(world.run_for(20ms), {store.fallback});
   View after = store.view(store.fallback);
@@ -196,15 +196,15 @@ void fill_the_log(World& world, bool with_hints) {
         << "the fallback must keep its hints for slot " << slots::number(slot)
         << " when it compacts its log and restarts (3f.2)";
   }
-  EXPECT_EQ(held(store, store.fallback, own), Values{last})
+  EXPECT_EQ(local_values(store, store.fallback, own), Values{last})
       << "the fallback must keep its own copies when it compacts its log (3e.3)";
-  store.come_back();
+  store.reconnect_owner();
   for (const std::string& key : early) {
     wait_until_held(store, store.away, key, {"once"},
                     "its fallback was restarted and must still have the hint (3f.2)");
   }
   wait_until_held(store, store.away, gone, {}, "a deletion is a hint like any other (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 GRADED_TEST(Hints, SurviveARestart, 1,
@@ -220,24 +220,24 @@ void lose_answers(World& world, Duration repair_interval) {
   Setup setup = write_all(3, 4);
   setup.repair_interval = repair_interval;
   OwnerAway store(world, setup);
-  store.miss("hinted");
-  store.come_back();
+  store.miss_write("hinted");
+  store.reconnect_owner();
   world.cut_one_way(store.away, store.fallback);
-  world.run_for(store.repaired());
+  world.run_for(store.repair_bound());
   expect_hinted(store, "", "the owner has not confirmed it");
   world.heal_one_way(store.away, store.fallback);
   wait_until_held(store, store.away, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// The owner crashes when it has the value in memory, long before its slow disk has it.
 void crash_the_owner(World& world) {
   OwnerAway store(world);
-  store.miss("hinted");
+  store.miss_write("hinted");
   world.slow_disk(store.away, 300ms);
-  store.come_back();
-  const auto has_it = [&] { return held(store, store.away, "") == Values{"hinted"}; };
-  if (!world.run_until(has_it, store.repaired())) fail("no hint reaches the owner (3f.2)");
+  store.reconnect_owner();
+  const auto has_it = [&] { return local_values(store, store.away, "") == Values{"hinted"}; };
+  if (!world.run_until(has_it, store.repair_bound())) fail("no hint reaches the owner (3f.2)");
   if (world.is_durable(store.away)) return;  // this solution shows only what is on disk
   const std::size_t on_disk = world.durable_records(store.away).size();
   world.run_for(50ms).crash(store.away);  // an answer would have arrived by now
@@ -247,24 +247,24 @@ void crash_the_owner(World& world) {
   wait_until_held(
       store, store.away, "", {"hinted"},
       "it crashed before the value was on its disk, so the hint must still be there (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// A second value is hinted while the answer for the first one is in flight. It may be equal.
 void hint_more(World& world, const std::string& second) {
   OwnerAway store(world);
-  store.miss("first");
-  store.come_back();
+  store.miss_write("first");
+  store.reconnect_owner();
   world.delay(sent_by(store.away), 5s);
   wait_until_held(store, store.away, "", {"first"}, "a fallback has a hint for it (3f.2)");
   world.cut_one_way(store.fallback, store.away);
   store.replace(store.writer, "", second);
   world.run_for(6s);
   expect_hinted(store, "", "the owner has confirmed only an earlier version");
-  store.come_back();
+  store.reconnect_owner();
   wait_until_held(store, store.away, "", {second},
                   "that hint was newer than the one it has confirmed (3f.2)");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 /// The fallback has hints of one key for two owners, and only one of them confirms. If they miss
@@ -274,13 +274,13 @@ void confirm_one_of_two(World& world, bool same_write) {
                   {.nodes = 4, .partitions = 4, .writes = same_write ? 2U : 3U, .sloppy = true});
   if (same_write) world.isolate(store.copies[1]);
   if (!same_write) hint_for_the_second_owner(world, store);
-  store.miss("for the third");
-  world.run_for(store.settled());
-  if (same_write && hinted_at(store, store.slot, "").empty()) return;
+  store.miss_write("for the third");
+  world.run_for(store.request_bound());
+  if (same_write && hint_holders(store, store.slot, "").empty()) return;
   expect_hinted(store, "", "the write was Stored while the slot's owner was away");
-  world.heal().isolate(store.away).run_for(store.repaired());
+  world.heal().isolate(store.away).run_for(store.repair_bound());
   expect_hinted(store, "", "only the owner of another slot has confirmed that key");
-  store.give_all_away();
+  store.drain_hints();
 }
 
 GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 1,
@@ -293,4 +293,4 @@ GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 1,
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

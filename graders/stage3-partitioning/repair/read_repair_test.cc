@@ -9,7 +9,7 @@
 #include "runtime/describe.h"
 
 /// How reads update copies that are behind. Background comparisons are off in these tests.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// Reads each key at this node. All copies must then get all values, without another read.
@@ -22,7 +22,7 @@ void expect_repaired(StoreCluster& store, NodeId reader, Level level,
     for (const NodeId owner : store.owners(key)) {
       wait_until_held(store, owner, key, values,
                       describe("a read at {} has seen that it is behind (3f.6)", name(reader)),
-                      store.settled());
+                      store.request_bound());
     }
   }
 }
@@ -34,7 +34,7 @@ void miss_some(World& world, StoreCluster& store) {
   store.write(first, "replaced", "old");
   store.write(first, "deleted", "old");
   store.write(first, "both", "old");
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   const std::string replaced = store.read(first, "replaced").context;
   const std::string deleted = store.read(first, "deleted").context;
   const std::string both = store.read(first, "both").context;
@@ -45,7 +45,7 @@ void miss_some(World& world, StoreCluster& store) {
   store.write(first, "both", "one", both);
   store.write(last, "both", "other", both);
   store.write(last, "there", "new");
-  world.run_for(store.settled());
+  world.run_for(store.request_bound());
   world.heal();
 }
 
@@ -55,15 +55,15 @@ void repair_what_looks_equal(World& world, bool deletes) {
   StoreCluster store(world, {.nodes = 3, .writes = 1, .repair_interval = 1h});
   const auto owners = store.owners("x");
   const auto read_at = [&](NodeId node, NodeId other) {
-    world.run_for(store.settled()).heal().partition({{node, other}});
+    world.run_for(store.request_bound()).heal().partition({{node, other}});
     return store.read(node, "x");
   };
   if (deletes) world.isolate(owners[1]);
   store.write(owners[0], "x", "same");
   const std::string context = read_at(owners[0], owners[2]).context;
-  world.run_for(store.settled()).isolate(owners[0]);
-  store.stored(deletes ? store.del(owners[0], "x", context)
-                       : store.put(owners[0], "x", "same", context));
+  world.run_for(store.request_bound()).isolate(owners[0]);
+  store.expect_stored(deletes ? store.del(owners[0], "x", context)
+                              : store.put(owners[0], "x", "same", context));
   read_at(owners[0], owners[1]);
   const Got repaired = read_at(owners[1], owners[2]);
   EXPECT_EQ(repaired.values.empty(), deletes)
@@ -71,21 +71,21 @@ void repair_what_looks_equal(World& world, bool deletes) {
   store.write(owners[0], "x", "new", repaired.context);
   wait_until_held(store, owners[0], "x", {"new"},
                   "the context is from a repaired copy, which must know all versions (3f.6)",
-                  store.settled());
+                  store.request_bound());
 }
 
 /// Random writes reach few copies or fallbacks. A read reaches exactly R, so all of them answer it.
 void read_under_partitions(World& world, bool sloppy) {
-  PartitionedStore store(world, any_setup(world, sloppy));
+  PartitionedStore store(world, random_setup(world, sloppy));
   for (int round = 0; round < 12; ++round) {
     for (int i = 0; i < 2; ++i) {
-      store.wait(store.any_write(store.next_component("x", store.config().writes, sloppy), "x"));
+      store.wait(store.random_write(store.next_component("x", store.config().writes, sloppy), "x"));
     }
     const NodeId node = store.next_component("x", store.config().reads, sloppy);
     const auto* got = std::get_if<Got>(&store.wait(store.get(node, "x")));
-    world.run_for(store.settled());
-    for (const NodeId owner : store.owners_here("x")) {
-      const Values values = held(store, owner, "x");
+    world.run_for(store.request_bound());
+    for (const NodeId owner : store.reachable_owners("x")) {
+      const Values values = local_values(store, owner, "x");
       if (got == nullptr || values == got->values) continue;
       // A former fallback may have answered with its hints, too. Then it did not look behind.
       const auto has_it = [](const auto& slot) { return slot.second.contains("x"); };
@@ -144,7 +144,7 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 1,
       store.write(first, key, "OLD");
       contexts[key] = store.read(reader, key).context;
     }
-    world.run_for(store.settled());
+    world.run_for(store.request_bound());
     world.heal().delay(
         [=](const Envelope& sent) {
           return sent.to == last && sent.bytes.find("OLD") != std::string_view::npos;
@@ -153,7 +153,7 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 1,
     // The reader has to ask the copy that is behind. It may wait for the repair or not.
     world.isolate(second);
     for (const std::string& key : keys) store.get(reader, key);
-    world.run_for(store.settled());
+    world.run_for(store.request_bound());
     store.write(last, "replaced", "new", contexts["replaced"]);
     store.remove(last, "deleted", contexts["deleted"]);
     store.write(last, "both", "mine");
@@ -161,9 +161,9 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 1,
     expect_to_stay(store, {last}, "deleted", {});
     world.run_for(12s).heal();
     wait_until_held(store, last, "both", {"OLD", "mine"},
-                    "neither writer had seen the other value (3f.1)", store.settled());
+                    "neither writer had seen the other value (3f.1)", store.request_bound());
   });
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

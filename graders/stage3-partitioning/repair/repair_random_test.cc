@@ -4,7 +4,7 @@
 #include "runtime/describe.h"
 
 /// Repair after random faults.
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
@@ -18,17 +18,18 @@ const sim::RandomFaults schedule{.nodes = nodes_of_size(5),
                                  .end = 6s,
                                  .longest = 3s,
                                  .crashes = 5,
-                                 .torn_handlers = 5,
+                                 .handler_crashes = 5,
                                  .cuts = 4,
                                  .partitions = 3,
                                  .slow_disks = 2};
 
 /// Checks one copy of each key, since all copies are equal.
 void expect_nothing_lost(const StoreCluster& store) {
-  for (const std::string& key : keys_of_load) {
-    const Values values = held(store, store.owners(key).front(), key);
-    const Description wrong = store.rules().whole(key, values);
-    if (!wrong.empty()) fail(describe("after all repairs a copy is wrong: {} (3f.4)", wrong));
+  for (const std::string& key : workload_keys) {
+    const Values values = local_values(store, store.owners(key).front(), key);
+    const Description violation = store.checker().check_final_values(key, values);
+    if (!violation.empty())
+      fail(describe("after all repairs a copy is wrong: {} (3f.4)", violation));
   }
 }
 
@@ -37,11 +38,11 @@ void repair_after_random_faults(const Setup& setup) {
   std::size_t done = 0;
   simulate({.options = faulty_world, .faults = schedule, .runs = runs}, [&](World& world) {
     StoreCluster store(world, setup);
-    keep_asking(store, 40ms, 6s);
+    schedule_requests(store, 40ms, 6s);
     world.run_for(7s);
     store.wait_for_all();
-    done += store.done();
-    wait_until_given_away(store);
+    done += store.success_count();
+    wait_for_handoff(store);
     wait_until_equal(store);
     world.run_for(5s);  // messages from the time of faults that are still delayed
     wait_until_equal(store);
@@ -67,16 +68,16 @@ void repair_without_one(World& world, std::uint32_t copies, std::uint32_t partit
     for (std::size_t i = 0; i < each; ++i) {
       store.put(up[(away + 1) % 3], std::to_string(store.requests()), "v");
     }
-    for (std::size_t i = 0; i < each; ++i) store.stored(away * each + i);
+    for (std::size_t i = 0; i < each; ++i) store.expect_stored(away * each + i);
   }
   std::string unwritten;
   while (store.owners(unwritten).front() != store.nodes().back()) unwritten += '+';
-  for (Duration at = 0ms; copies == 1 && at < store.repaired(); at += 80ms) {
+  for (Duration at = 0ms; copies == 1 && at < store.repair_bound(); at += 80ms) {
     for (const NodeId node : up)
       world.at(world.now() + at, [&, node] { store.get(node, unwritten); });
   }
   // Partners that are chosen at random may be unlucky in one partition.
-  world.heal().run_for((copies == 1 ? 1 : 3) * store.repaired());
+  world.heal().run_for((copies == 1 ? 1 : 3) * store.repair_bound());
   for (const NodeId node : up) {
     View view = store.view(node);
     for (std::size_t put = 0; put < 3 * each; ++put) {
@@ -102,4 +103,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -8,17 +8,16 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::store::trial {
+namespace octet::store::grader {
 namespace {
 
 /// A view copies everything that a node holds, so tests do not look after every event.
 constexpr Duration step = 50ms;
 
 /// Without deleted keys.
-View::Keys there(const View::Keys& keys) {
-  View::Keys there = keys;
-  std::erase_if(there, [](const auto& entry) { return entry.second.empty(); });
-  return there;
+View::Keys live_keys(View::Keys keys) {
+  std::erase_if(keys, [](const auto& entry) { return entry.second.empty(); });
+  return keys;
 }
 
 struct Copy {
@@ -53,7 +52,8 @@ Description hints_left(const StoreCluster& store) {
   return "";
 }
 
-/// Runs until there is no complaint. Returns the last one if there is still one after `within`.
+/// Runs until `check` finds no violation. Returns the last one if there is still one after
+/// `within`.
 std::string wait(World& world, Duration within, const std::function<Description()>& check) {
   std::string last = check();
   for (const Duration end = world.now() + within; !last.empty() && world.now() < end;) {
@@ -66,7 +66,7 @@ std::string wait(World& world, Duration within, const std::function<Description(
 
 }  // namespace
 
-Values held(const StoreCluster& store, NodeId node, const std::string& key) {
+Values local_values(const StoreCluster& store, NodeId node, const std::string& key) {
   const View view = store.view(node);
   for (const Slot slot : slots_of(store.map(), key)) {
     const auto place = view.slots.find(slot);
@@ -80,7 +80,7 @@ Description difference(const StoreCluster& store) {
   for (const NodeId node : store.nodes()) {
     if (!store.world().is_up(node)) continue;
     for (const auto& [slot, keys] : store.view(node).slots) {
-      const Copy copy{node, there(keys)};
+      const Copy copy{node, live_keys(keys)};
       const auto [place, is_first] = first.try_emplace(partition_of(store.map(), slot), copy);
       if (is_first) continue;
       if (Description found = difference(place->second, copy); !found.empty()) return found;
@@ -89,7 +89,7 @@ Description difference(const StoreCluster& store) {
   return "";
 }
 
-std::vector<NodeId> hinted_at(const StoreCluster& store, Slot slot, const std::string& key) {
+std::vector<NodeId> hint_holders(const StoreCluster& store, Slot slot, const std::string& key) {
   std::vector<NodeId> nodes;
   for (const NodeId node : store.nodes()) {
     if (!store.world().is_up(node)) continue;
@@ -102,25 +102,25 @@ std::vector<NodeId> hinted_at(const StoreCluster& store, Slot slot, const std::s
 
 void wait_until_equal(const StoreCluster& store) {
   const Description found =
-      wait(store.world(), store.repaired(), [&] { return difference(store); });
+      wait(store.world(), store.repair_bound(), [&] { return difference(store); });
   if (found.empty()) return;
   fail(describe("all copies must be equal after {} without faults and requests, but {} (3f.4)",
-                codec::duration_text(store.repaired()), found));
+                codec::duration_text(store.repair_bound()), found));
 }
 
-void wait_until_given_away(const StoreCluster& store) {
+void wait_for_handoff(const StoreCluster& store) {
   const Description found =
-      wait(store.world(), store.repaired(), [&] { return hints_left(store); });
+      wait(store.world(), store.repair_bound(), [&] { return hints_left(store); });
   if (found.empty()) return;
   fail(describe("all hints must be handed over within {}, but {} (3f.2)",
-                codec::duration_text(store.repaired()), found));
+                codec::duration_text(store.repair_bound()), found));
 }
 
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
                      const Values& values, const Description& why, std::optional<Duration> within) {
-  const Duration bound = within.value_or(store.repaired());
+  const Duration bound = within.value_or(store.repair_bound());
   const std::string found = wait(store.world(), bound, [&]() -> Description {
-    const Values now = held(store, node, key);
+    const Values now = local_values(store, node, key);
     return now == values ? "" : to_string(now);
   });
   if (found.empty()) return;
@@ -133,7 +133,7 @@ void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
   store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> Description {
     for (const NodeId node : nodes) {
       if (!store.world().is_up(node)) continue;
-      const Values now = held(store, node, key);
+      const Values now = local_values(store, node, key);
       if (now == values) continue;
       if (values.empty()) {
         return describe("{} must not bring deleted keys back, but it has {} again for key {}",
@@ -154,7 +154,7 @@ Description name(NodeId node) {
 Description in_quotes(const std::string& key) {
   std::string text;
   codec::write_json_string(text, key);
-  return describe_json(describe_json(grading::shortened(text, 40)));
+  return describe_json(grading::shortened(text, 40));
 }
 
 Description to_string(const Values& values) {
@@ -164,4 +164,4 @@ Description to_string(const Values& values) {
   return grading::shortened("[" + text + "]", 100);
 }
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

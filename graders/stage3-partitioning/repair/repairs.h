@@ -9,21 +9,21 @@
 /// What copies and hints hold, seen from outside, and waiting until they hold the right values. A
 /// deleted key and one that was never written look alike here, since a solution may show deleted
 /// keys or not.
-namespace octet::store::trial {
+namespace octet::store::grader {
 
 /// The values of the key in the first copy that this node serves.
-Values held(const StoreCluster& store, NodeId node, const std::string& key);
+Values local_values(const StoreCluster& store, NodeId node, const std::string& key);
 
 /// How two copies of a partition differ, as a sentence; empty if none do. Nodes that are down do
 /// not count.
 Description difference(const StoreCluster& store);
 
 /// The nodes that hold a hint of the key for this slot.
-std::vector<NodeId> hinted_at(const StoreCluster& store, Slot slot, const std::string& key);
+std::vector<NodeId> hint_holders(const StoreCluster& store, Slot slot, const std::string& key);
 
 /// These run until the condition holds. The world fails when that takes too long.
 void wait_until_equal(const StoreCluster& store);
-void wait_until_given_away(const StoreCluster& store);
+void wait_for_handoff(const StoreCluster& store);
 /// By default within the time of a repair (3f.4).
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
                      const Values& values, const Description& why,
@@ -39,4 +39,4 @@ Description in_quotes(const std::string& key);
 /// ["a", "b"], or "nothing".
 Description to_string(const Values& values);
 
-}  // namespace octet::store::trial
+}  // namespace octet::store::grader

@@ -4,7 +4,7 @@
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// Which replica leads after a fail-over (3c.4).
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 struct Size {
@@ -15,7 +15,7 @@ struct Size {
 /// No replica may lead in this epoch. `why` continues the sentence.
 void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const char* why) {
   world.run_for(30 * replicas.config().retry_interval);
-  EXPECT_EQ(replicas.rules().leaders().count(epoch), 0U)
+  EXPECT_EQ(replicas.checker().leaders().count(epoch), 0U)
       << "nobody may lead in epoch " << number(epoch) << why;
 }
 
@@ -24,10 +24,10 @@ void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const
 /// retry.
 void lose_messages_while_busy(World& world, std::size_t silent, Duration after, bool old_crashes) {
   Replicas replicas(world, 3);
-  const NodeId old = replicas.begin();
-  const NodeId lags = replicas.others({old}).front();
-  world.isolate(lags);
-  replicas.put_done(old);
+  const NodeId old = replicas.bootstrap();
+  const NodeId behind = replicas.others({old}).front();
+  world.isolate(behind);
+  replicas.put_acknowledged(old);
   if (old_crashes) world.crash(old);
   const auto up = old_crashes ? replicas.others({old}) : replicas.ids();
   for (Duration at = 0ms; at < 4 * replicas.bound(); at += 45ms) {
@@ -40,9 +40,10 @@ void lose_messages_while_busy(World& world, std::size_t silent, Duration after, 
     });
   }
   world.heal();
-  const Epoch epoch = replicas.fail_over(lags);
+  const Epoch epoch = replicas.fail_over(behind);
   world.run_for(after).drop(sent_by(replicas.ids()[silent])).run_for(150ms).heal();
-  replicas.wait_until_applied(replicas.put_done(replicas.wait_for_leader(epoch, lags)), up);
+  replicas.wait_until_applied(replicas.put_acknowledged(replicas.wait_for_leader(epoch, behind)),
+                              up);
 }
 
 GRADED_TEST(
@@ -70,7 +71,7 @@ GRADED_TEST(
         informed.push_back(leader);
         const auto lagging = replicas.others(informed);
         cut(world, lagging, informed);
-        const Token token = replicas.put_done(leader);
+        const Token token = replicas.put_acknowledged(leader);
         world.crash(leader).heal();
         const NodeId old = leader;
         leader = replicas.elect(round % 2 == 0 ? lagging.back() : with.front());
@@ -86,13 +87,13 @@ GRADED_TEST(
 /// An isolated leader appends entries, and the others go on without it.
 void let_the_newer_log_be_shorter(World& world, std::size_t size, bool ask_the_longer) {
   Replicas replicas(world, size, {.min_copies = size / 2 + 1});
-  const NodeId first = replicas.begin();
+  const NodeId first = replicas.bootstrap();
   world.isolate(first);
   for (int i = 0; i < 8; ++i) replicas.put(first);
   world.run_for(500ms);
   const auto others = replicas.others({first});
   const NodeId second = replicas.elect(others.front());
-  const Token token = replicas.put_done(second);
+  const Token token = replicas.put_acknowledged(second);
   world.run_for(1s).crash(second).heal();
   const auto rest = replicas.others({first, second});
   const NodeId third = replicas.elect(ask_the_longer ? first : rest.back());
@@ -103,23 +104,23 @@ void let_the_newer_log_be_shorter(World& world, std::size_t size, bool ask_the_l
 }
 
 /// A replica that lags behind hears of the new leader, but gets no entries from it.
-void let_one_hear_of_it_only(World& world) {
+void learn_the_epoch_without_entries(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2, .max_entries = 1});
   const NodeId first = replicas.elect(replicas.ids().front());
   const auto followers = replicas.others({first});
   cut(world, {followers.back()}, {first, followers.front()});
   Token token;
-  for (int i = 0; i < 3; ++i) token = replicas.put_done(first);
+  for (int i = 0; i < 3; ++i) token = replicas.put_acknowledged(first);
   world.crash(first).heal();
   const NodeId second = replicas.elect(followers.back());
-  const NodeId lags = second == followers.back() ? followers.front() : followers.back();
+  const NodeId behind = second == followers.back() ? followers.front() : followers.back();
   auto messages = std::make_shared<int>(0);
   world.drop([=](const Envelope& message) {
-    return message.from == second && (message.to != lags || (*messages)++ > 0);
+    return message.from == second && (message.to != behind || (*messages)++ > 0);
   });
   world.run_for(500ms).crash(second).heal().restart(first);
-  replicas.elect(lags);
-  replicas.wait_until_applied(token, {first, lags});
+  replicas.elect(behind);
+  replicas.wait_until_applied(token, {first, behind});
   world.restart(second);
   replicas.expect_agreement();
 }
@@ -132,18 +133,18 @@ GRADED_TEST(FailOver, NewerBeatsLonger, 1,
       simulate(once, let_the_newer_log_be_shorter, size, ask_the_longer);
     }
   }
-  simulate(once, let_one_hear_of_it_only);
+  simulate(once, learn_the_epoch_without_entries);
 }
 
 /// The replicas that have the write cannot be reached by the one that runs the fail-over.
-void leave_out_the_one_that_has_it(World& world, const Size& size, Duration retry) {
+void partition_the_up_to_date_replicas(World& world, const Size& size, Duration retry) {
   Replicas replicas(world, size.replicas, {.min_copies = size.min_copies, .retry_interval = retry});
-  const NodeId leader = replicas.begin();
+  const NodeId leader = replicas.bootstrap();
   auto informed = first_of(replicas.others({leader}), size.min_copies - 1);
   informed.push_back(leader);
   const auto lagging = replicas.others(informed);
   cut(world, lagging, informed);
-  const Token token = replicas.put_done(leader);
+  const Token token = replicas.put_acknowledged(leader);
   world.duplicate(every_message, 30ms);
   const Epoch epoch = replicas.fail_over(lagging.front());
   expect_no_leader(world, replicas, epoch,
@@ -156,14 +157,14 @@ void leave_out_the_one_that_has_it(World& world, const Size& size, Duration retr
 }
 
 /// As many replicas are down as the rules allow.
-void ask_no_more_than_enough(World& world, const Size& size, std::size_t enough) {
+void fail_over_with_a_bare_quorum(World& world, const Size& size, std::size_t enough) {
   Replicas replicas(world, size.replicas, {.min_copies = size.min_copies});
-  const NodeId leader = replicas.begin();
-  const Token token = replicas.put_done(leader);
+  const NodeId leader = replicas.bootstrap();
+  const Token token = replicas.put_acknowledged(leader);
   const auto others = replicas.others({leader});
   const std::vector<NodeId> rest(others.end() - static_cast<std::ptrdiff_t>(enough), others.end());
   for (const NodeId id : replicas.others(rest)) world.crash(id);
-  replicas.put_done(replicas.elect(rest.back()));
+  replicas.put_acknowledged(replicas.elect(rest.back()));
   if (size.min_copies > 1) replicas.wait_until_applied(token, rest);
   for (const NodeId id : replicas.ids()) world.restart(id);
   replicas.expect_agreement();
@@ -172,37 +173,37 @@ void ask_no_more_than_enough(World& world, const Size& size, std::size_t enough)
 /// A promise for one epoch arrives when the replica already runs a fail-over for the next one.
 void let_an_answer_come_late(World& world) {
   Replicas replicas(world, 3);
-  const NodeId leader = replicas.begin();
+  const NodeId leader = replicas.bootstrap();
   const auto followers = replicas.others({leader});
-  const NodeId asks = followers.front();
-  const NodeId answers = followers.back();
-  cut(world, {asks}, {leader});
-  world.delay(sent_to(asks), 1s);
-  replicas.fail_over(asks);
-  world.run_for(200ms).cut_one_way(asks, answers);
-  const Token token = replicas.put_done(replicas.elect(leader));
-  const Epoch epoch = replicas.fail_over(asks);
+  const NodeId initiator = followers.front();
+  const NodeId responder = followers.back();
+  cut(world, {initiator}, {leader});
+  world.delay(sent_to(initiator), 1s);
+  replicas.fail_over(initiator);
+  world.run_for(200ms).cut_one_way(initiator, responder);
+  const Token token = replicas.put_acknowledged(replicas.elect(leader));
+  const Epoch epoch = replicas.fail_over(initiator);
   expect_no_leader(world, replicas, epoch,
                    ": the only promise that arrived was for an earlier epoch (3c.4)");
   world.heal();
-  replicas.elect(asks);
+  replicas.elect(initiator);
   replicas.wait_until_applied(token, replicas.ids());
   replicas.expect_agreement();
 }
 
 /// The old leader hears of the new epoch from another replica, before it is asked to promise. Its
 /// promise is needed.
-void hear_of_it_before_the_question(World& world) {
+void learn_the_epoch_before_the_fence(World& world) {
   Replicas replicas(world, 4, {.min_copies = 2});
-  const NodeId old = replicas.begin();
+  const NodeId old = replicas.bootstrap();
   const auto followers = replicas.others({old});
-  const NodeId asks = followers.front();
-  world.isolate(followers.back()).cut_one_way(asks, old);
-  const Epoch epoch = replicas.fail_over(asks);
+  const NodeId initiator = followers.front();
+  world.isolate(followers.back()).cut_one_way(initiator, old);
+  const Epoch epoch = replicas.fail_over(initiator);
   world.run_until([&] { return replicas.view(old).epoch == epoch; }, 1s);
   if (replicas.view(old).epoch == epoch) replicas.fail_over(old, epoch);  // it must ignore that
-  world.heal_one_way(asks, old);
-  replicas.put_done(replicas.wait_for_leader(epoch, asks));
+  world.heal_one_way(initiator, old);
+  replicas.put_acknowledged(replicas.wait_for_leader(epoch, initiator));
   world.heal();
   replicas.expect_agreement();
 }
@@ -211,14 +212,14 @@ void hear_of_it_before_the_question(World& world) {
 /// replica asks it for the same epoch.
 void promise_after_a_refusal(World& world) {
   Replicas replicas(world, 3);
-  const NodeId old = replicas.begin();
-  const NodeId asks = replicas.others({old}).front();
+  const NodeId old = replicas.bootstrap();
+  const NodeId initiator = replicas.others({old}).front();
   const NodeId third = replicas.others({old}).back();
-  world.run_for(50ms).isolate(third).drop(sent_by(asks));
-  const Epoch epoch = replicas.fail_over(asks);
+  world.run_for(50ms).isolate(third).drop(sent_by(initiator));
+  const Epoch epoch = replicas.fail_over(initiator);
   world.run_for(20ms).heal().isolate(third);
-  replicas.wait_for_leader(epoch, asks);
-  world.crash(old).heal().isolate(asks).restart(old);
+  replicas.wait_for_leader(epoch, initiator);
+  world.crash(old).heal().isolate(initiator).restart(old);
   replicas.fail_over(third, epoch);
   world.run_for(1s).heal();
   replicas.expect_agreement();
@@ -228,25 +229,25 @@ GRADED_TEST(FailOver, QuorumOfPromises, 1,
             "a replica leads when enough replicas have promised, and it needs no more than that "
             "(3c.4, 3c.10)") {
   for (const Size& size : {Size{3, 2}, Size{4, 2}, Size{5, 2}, Size{7, 2}, Size{7, 3}}) {
-    simulate(once, leave_out_the_one_that_has_it, size, 100ms);
+    simulate(once, partition_the_up_to_date_replicas, size, 100ms);
   }
-  simulate(once, leave_out_the_one_that_has_it, Size{3, 2}, long_retry);
+  simulate(once, partition_the_up_to_date_replicas, Size{3, 2}, long_retry);
   simulate(once, let_an_answer_come_late);
-  simulate(once, hear_of_it_before_the_question);
+  simulate(once, learn_the_epoch_before_the_fence);
   simulate(twice, promise_after_a_refusal);
-  simulate(once, ask_no_more_than_enough, Size{3, 1}, 2U);
-  simulate(once, ask_no_more_than_enough, Size{4, 1}, 3U);
-  simulate(once, ask_no_more_than_enough, Size{5, 1}, 3U);
-  simulate(once, ask_no_more_than_enough, Size{5, 2}, 4U);
-  simulate(once, ask_no_more_than_enough, Size{5, 3}, 3U);
-  simulate(once, ask_no_more_than_enough, Size{7, 4}, 4U);
+  simulate(once, fail_over_with_a_bare_quorum, Size{3, 1}, 2U);
+  simulate(once, fail_over_with_a_bare_quorum, Size{4, 1}, 3U);
+  simulate(once, fail_over_with_a_bare_quorum, Size{5, 1}, 3U);
+  simulate(once, fail_over_with_a_bare_quorum, Size{5, 2}, 4U);
+  simulate(once, fail_over_with_a_bare_quorum, Size{5, 3}, 3U);
+  simulate(once, fail_over_with_a_bare_quorum, Size{7, 4}, 4U);
 }
 
 GRADED_TEST(FailOver, OldEntriesAreNotSafe, 1,
             "a leader does not count copies of an entry from an earlier epoch (3c.3, 3c.4)") {
   simulate(twice, [](World& world) {
     Replicas replicas(world, 3, {.min_copies = 2, .max_entries = 1});
-    const NodeId first = replicas.begin();
+    const NodeId first = replicas.bootstrap();
     world.isolate(first);
     const std::size_t old = replicas.put(first);
     world.run_for(100ms).crash(first);
@@ -270,4 +271,4 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 1,
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

@@ -1,13 +1,13 @@
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// An epoch has one leader, and replicas refuse leaders of earlier epochs (3c.4 to 3c.6).
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 /// Both halves of a partition get the same epoch.
 void ask_both_halves(World& world, std::size_t size, std::size_t min_copies) {
   Replicas replicas(world, size, {.min_copies = min_copies});
-  replicas.begin();
+  replicas.bootstrap();
   const std::vector<NodeId> one = first_of(replicas.ids(), size / 2);
   const std::vector<NodeId> other = replicas.others(one);
   world.partition({one, other});
@@ -17,7 +17,7 @@ void ask_both_halves(World& world, std::size_t size, std::size_t min_copies) {
 }
 
 /// All replicas get the same epochs at the same time, repeatedly.
-void ask_everybody(World& world, std::size_t size) {
+void fail_over_everywhere(World& world, std::size_t size) {
   Replicas replicas(world, size, {.min_copies = size});
   for (std::uint64_t epoch = 1; epoch < 5; ++epoch) {
     for (int times = 0; times < 3; ++times) {
@@ -34,7 +34,7 @@ void ask_everybody(World& world, std::size_t size) {
 void ask_again_after_a_crash(World& world, bool crash_who_asked) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const auto& ids = replicas.ids();
-  replicas.begin();
+  replicas.bootstrap();
   world.isolate(ids[2]);
   const NodeId leader = replicas.elect(ids[0]);
   const NodeId crashes = crash_who_asked ? ids[0] : ids[1];
@@ -55,7 +55,7 @@ void ask_the_same_again(World& world) {
   const NodeId first = replicas.elect(replicas.ids().front());
   const auto followers = replicas.others({first});
   world.isolate(followers.back());
-  replicas.put_done(first);
+  replicas.put_acknowledged(first);
   world.crash(first).heal();
   const NodeId asked = followers.back();
   const NodeId second = replicas.elect(asked);
@@ -93,17 +93,17 @@ void let_a_better_log_come_late(World& world) {
 void delay_the_last_message(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const NodeId first = replicas.elect(replicas.ids().front());
-  const NodeId lags = replicas.others({first}).front();
+  const NodeId behind = replicas.others({first}).front();
   const NodeId has_it = replicas.others({first}).back();
-  world.isolate(lags);
-  replicas.put_done(first);
+  world.isolate(behind);
+  replicas.put_acknowledged(first);
   world.heal().isolate(first);
-  const Epoch epoch = replicas.fail_over(lags);
+  const Epoch epoch = replicas.fail_over(behind);
   world.run_until([&] { return replicas.view(has_it).epoch == epoch; }, replicas.bound());
-  world.heal().delay(sent_from_to(lags, has_it), 1s);
-  world.run_for(150ms).isolate(lags);
-  replicas.put_done(replicas.elect(first));
-  world.heal_one_way(lags, has_it).run_for(2s).heal();
+  world.heal().delay(sent_from_to(behind, has_it), 1s);
+  world.run_for(150ms).isolate(behind);
+  replicas.put_acknowledged(replicas.elect(first));
+  world.heal_one_way(behind, has_it).run_for(2s).heal();
   replicas.expect_agreement();
 }
 
@@ -114,7 +114,7 @@ void let_a_later_one_overtake(World& world) {
   const NodeId third = replicas.ids()[0];
   const NodeId early = replicas.ids()[1];
   const NodeId later = replicas.ids()[2];
-  replicas.begin();
+  replicas.bootstrap();
   world.cut_one_way(early, later).cut_one_way(early, third);
   replicas.fail_over(early);
   world.run_for(50ms);
@@ -130,24 +130,24 @@ void let_a_later_one_overtake(World& world) {
 
 /// The replica that gets the FailOver lets a better one lead. All messages arrive a second time
 /// when that one leads already.
-void ask_twice(World& world) {
+void duplicate_the_fail_over(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const NodeId first = replicas.elect(replicas.ids().front());
   const auto followers = replicas.others({first});
   world.isolate(followers.front());
-  replicas.put_done(first);
+  replicas.put_acknowledged(first);
   world.crash(first).heal().duplicate(every_message, 300ms);
   const NodeId leader = replicas.elect(followers.front());
-  replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
   world.run_for(500ms);
   EXPECT_TRUE(replicas.view(leader).role == Role::leader)
       << "a duplicated message must not depose the leader (3c.5)";
-  replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
 }
 
 /// The replicas make 130 promises, so that a solution that compacts its log has done so. Each time
 /// one of two replicas that have promised restarts, and the third one asks it for the same epoch.
-void ask_for_many(World& world) {
+void promise_across_compaction(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const auto& ids = replicas.ids();
   for (int i = 0; i < 130; ++i) {
@@ -164,14 +164,14 @@ void ask_for_many(World& world) {
 /// All replicas get an epoch that has a leader already.
 void repeat_a_known_epoch(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId leader = replicas.begin();
+  const NodeId leader = replicas.bootstrap();
   const Epoch epoch = replicas.view(leader).epoch;
   const std::size_t put = replicas.put(leader);
   for (const NodeId id : replicas.ids()) replicas.fail_over(id, epoch);
   EXPECT_EQ(replicas.view(leader).role, Role::leader)
       << "the leader must ignore an epoch that it already knows (3c.10)";
   replicas.acknowledged(put);
-  replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
 }
 
 GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
@@ -180,13 +180,13 @@ GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
   for (const std::size_t size : {2U, 3U, 4U, 5U}) {
     for (const std::size_t copies : {size, std::size_t{1}})
       simulate(once, ask_both_halves, size, copies);
-    simulate(twice, ask_everybody, size);
+    simulate(twice, fail_over_everywhere, size);
   }
   for (const bool who_asked : {false, true}) simulate(twice, ask_again_after_a_crash, who_asked);
   simulate(once, ask_the_same_again);
   simulate(once, repeat_a_known_epoch);
-  simulate(once, ask_twice);
-  grading::simulate_untraced({}, ask_for_many);
+  simulate(once, duplicate_the_fail_over);
+  grading::simulate_untraced({}, promise_across_compaction);
   simulate(twice, let_a_later_one_overtake);
   simulate(twice, let_a_better_log_come_late);
   simulate(twice, delay_the_last_message);
@@ -196,7 +196,7 @@ GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
 /// have restarted meanwhile.
 void let_the_old_leader_send(World& world, bool crash) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.begin();
+  const NodeId old = replicas.bootstrap();
   const auto others = replicas.others({old});
   cut(world, {old}, others);
   const NodeId leader = replicas.elect(others.front());
@@ -224,14 +224,14 @@ void let_the_old_leader_send(World& world, bool crash) {
 /// Messages of the old leader arrive when the others have gone on in a later epoch.
 void let_old_messages_come_late(World& world, std::size_t min_copies) {
   Replicas replicas(world, 5, {.min_copies = min_copies});
-  const NodeId old = replicas.begin();
+  const NodeId old = replicas.bootstrap();
   world.delay([=](const Envelope& message) { return message.from == old || message.to == old; },
               700ms);
   for (int i = 0; i < 3; ++i) replicas.put(old);
   world.run_for(150ms).crash(old);
   const NodeId leader = replicas.elect(replicas.others({old}).back());
   Token token;
-  for (int i = 0; i < 6; ++i) token = replicas.put_done(leader);
+  for (int i = 0; i < 6; ++i) token = replicas.put_acknowledged(leader);
   world.run_for(1s);
   EXPECT_EQ(replicas.view(leader).role, Role::leader)
       << "messages of an earlier epoch must not depose " << name(leader) << " (3c.5)";
@@ -245,19 +245,19 @@ void let_old_messages_come_late(World& world, std::size_t min_copies) {
 /// follower has another log.
 void let_old_answers_count(World& world, bool are_late) {
   Replicas replicas(world, 5, {.min_copies = 3});
-  const NodeId leader = replicas.begin();
+  const NodeId leader = replicas.bootstrap();
   const auto others = replicas.others({leader});
-  const NodeId answers = others.front();
-  world.partition({{leader, answers}, replicas.others({leader, answers})});
-  if (are_late) world.delay(sent_from_to(answers, leader), 3s);
+  const NodeId responder = others.front();
+  world.partition({{leader, responder}, replicas.others({leader, responder})});
+  if (are_late) world.delay(sent_from_to(responder, leader), 3s);
   for (int i = 0; i < 9; ++i) replicas.put(leader);
-  world.run_for(120ms).heal().cut_off({leader, answers});
+  world.run_for(120ms).heal().cut_off({leader, responder});
   const NodeId second = replicas.elect(others.back());
   world.heal();
   replicas.put_everywhere(second);
   if (replicas.elect(leader) != leader) return;
   cut(world, {leader, others[1]}, {others[0], others[2], others[3]});
-  world.heal_one_way(answers, leader);
+  world.heal_one_way(responder, leader);
   std::size_t put = 0;
   for (int i = 0; i < 9; ++i) put = replicas.put(leader);
   world.run_for(4s);
@@ -278,7 +278,7 @@ GRADED_TEST(FailOver, TheOldLeaderIsFenced, 1,
   for (const bool are_late : {false, true}) simulate(once, let_old_answers_count, are_late);
 }
 
-struct Absence {
+struct RejoinCase {
   std::size_t min_copies = 1;
   bool restart = false;  // the old leader restarts while it is isolated
   int newer = 0;         // number of writes that the next leader takes
@@ -287,16 +287,16 @@ struct Absence {
 };
 
 /// An isolated leader appends writes, and rejoins when another replica leads.
-void let_it_rejoin(World& world, const Absence& absence) {
+void let_it_rejoin(World& world, const RejoinCase& absence) {
   const auto [min_copies, restart, newer, again, alone] = absence;
   Replicas replicas(world, 3, {.min_copies = min_copies, .max_entries = 2});
-  const NodeId old = replicas.begin();
+  const NodeId old = replicas.bootstrap();
   world.isolate(old);
   for (int i = 0; i < alone; ++i) replicas.submit(old, Add{"alone", replicas.next_amount()});
   world.run_for(300ms);
   NodeId leader = replicas.elect(replicas.others({old}).front());
   Token token{};
-  for (int i = 0; i < newer; ++i) token = replicas.put_done(leader);
+  for (int i = 0; i < newer; ++i) token = replicas.put_acknowledged(leader);
   if (again) leader = replicas.elect(leader);
   if (restart) world.crash(old).restart(old);
   const std::size_t early = replicas.read(old, "alone", token);
@@ -316,7 +316,7 @@ void let_it_rejoin(World& world, const Absence& absence) {
         << " shows them (3c.6)";
   }
   if (restart) world.crash(old).restart(old).run_for(100ms);
-  replicas.put_done(replicas.elect(old));  // it may remember things from when it led before
+  replicas.put_acknowledged(replicas.elect(old));  // it may remember things from when it led before
   replicas.expect_agreement();
 }
 
@@ -327,7 +327,7 @@ GRADED_TEST(FailOver, ARejoiningLeaderTruncates, 1,
       for (const int newer : {0, 2, 9}) {
         for (const bool again : {false, true}) {
           for (const int alone : {1, 5}) {
-            simulate(once, let_it_rejoin, Absence{min_copies, restart, newer, again, alone});
+            simulate(once, let_it_rejoin, RejoinCase{min_copies, restart, newer, again, alone});
           }
         }
       }
@@ -336,4 +336,4 @@ GRADED_TEST(FailOver, ARejoiningLeaderTruncates, 1,
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

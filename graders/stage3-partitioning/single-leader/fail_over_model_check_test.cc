@@ -8,7 +8,7 @@
 #include "graders/stage3-partitioning/verdicts/verdicts.h"
 #include "runtime/describe.h"
 
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 using model_checker::GivenInput;
@@ -45,17 +45,17 @@ Description two_leaders(const Snapshot& at) {
 Description lost_write(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
-      const auto* const told = std::get_if<Acknowledged>(&output);
-      if (told == nullptr) continue;
+      const auto* const ack = std::get_if<Acknowledged>(&output);
+      if (ack == nullptr) continue;
       for (const NodeId other : at.nodes()) {
         const View* const view = at.view<View>(other);
         if (view == nullptr || view->role != Role::leader) continue;
-        if (view->epoch <= told->token.epoch || has(view->log, told->token)) continue;
+        if (view->epoch <= ack->token.epoch || has(view->log, ack->token)) continue;
         return describe(
             "{}, which leads in epoch {}, must have the write that {} acknowledged in epoch {} at "
             "index {}, but its log lacks it (3c.4)",
-            name(other), number(view->epoch), name(id), number(told->token.epoch),
-            number(told->token.index));
+            name(other), number(view->epoch), name(id), number(ack->token.epoch),
+            number(ack->token.index));
       }
     }
   }
@@ -74,17 +74,17 @@ model_checker::Model three_replicas(const std::vector<GivenInput>& inputs) {
 }
 
 /// Opens the model with the shortest run to a leader in epoch 1, and returns that leader.
-NodeId open_with_a_leader(model_checker::Model& model) {
+NodeId start_with_a_leader(model_checker::Model& model) {
   std::optional<NodeId> leader;
-  model_checker::Model way = model;
-  way.goal("somebody leads in epoch 1", [&](const Snapshot& at) {
+  model_checker::Model election = model;
+  election.goal("somebody leads in epoch 1", [&](const Snapshot& at) {
     for (const NodeId id : at.nodes()) {
       if (leads_in(at, id, 1)) leader = id;
     }
     return leader.has_value();
   });
   const model_checker::Result result =
-      model_checker::explore(way, {.max_states = 50'000, .until_goals = true});
+      model_checker::explore(election, {.max_states = 50'000, .until_goals = true});
   if (result.end != model_checker::Result::End::goals) {
     fail("a replica must lead after one got epoch 1, but in no order of messages does any: " +
          result.summary());
@@ -103,14 +103,14 @@ void check_one_epoch() {
     return somebody_leads_in(at, 1) &&
            std::ranges::any_of(at.nodes(), [&](NodeId id) { return !at.is_up(id); });
   });
-  check_to_all_goals(model, 60'000);
+  check_model(model, 60'000);
 }
 
 /// A write is in flight when the next epoch begins.
 void check_two_epochs() {
   const auto ids = ids_of_size(3);
   model_checker::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
-  const NodeId leader = open_with_a_leader(model);
+  const NodeId leader = start_with_a_leader(model);
   const NodeId next = leader == ids[2] ? ids[1] : ids[2];
   model.inputs.push_back(given(leader, Submit{1, Put{"x", "1"}}));
   model.inputs.push_back(given(next, FailOver{Epoch{2}}));
@@ -122,7 +122,7 @@ void check_two_epochs() {
              });
     });
   });
-  check_to_all_goals(model, 60'000);
+  check_model(model, 60'000);
 }
 
 GRADED_TEST(FailOver, ModelCheck, 1,
@@ -133,4 +133,4 @@ GRADED_TEST(FailOver, ModelCheck, 1,
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

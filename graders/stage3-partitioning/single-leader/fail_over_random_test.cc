@@ -4,7 +4,7 @@
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// Leaders and followers during random faults.
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 /// A client that reads at any replica, always with its latest token.
@@ -13,7 +13,7 @@ struct Session {
   std::optional<std::size_t> read = {};
 };
 
-void read_on(Replicas& replicas, NodeId at, Session& session) {
+void read_in_session(Replicas& replicas, NodeId at, Session& session) {
   if (session.read) {
     const auto* value = replicas.answer<Value>(*session.read);
     if (value != nullptr) session.seen = value->token;
@@ -24,7 +24,7 @@ void read_on(Replicas& replicas, NodeId at, Session& session) {
 
 /// The operator hands out fail-overs at any replica, and sometimes one epoch at two of them.
 /// Clients write and read anywhere. Nobody knows what is broken.
-void keep_busy(World& world, Replicas& replicas, Duration until) {
+void schedule_workload(World& world, Replicas& replicas, Duration until) {
   auto random = std::make_shared<grading::Random>(world.seed(), "clients");
   const auto any = [&replicas, random] {
     return replicas.ids()[random->below(replicas.ids().size())];
@@ -41,7 +41,7 @@ void keep_busy(World& world, Replicas& replicas, Duration until) {
       for (const NodeId id : replicas.ids()) {
         if (random->below(2) == 0) replicas.add(id);
       }
-      read_on(replicas, any(), *session);
+      read_in_session(replicas, any(), *session);
     });
   }
 }
@@ -50,12 +50,12 @@ void keep_busy(World& world, Replicas& replicas, Duration until) {
 /// Its disk keeps a random number of the records that are in flight. So this is repeated.
 void crash_at_a_new_epoch(World& world) {
   Replicas replicas(world, 3);
-  NodeId leader = replicas.begin();
+  NodeId leader = replicas.bootstrap();
   for (std::size_t round = 0; round < 60; ++round) {
     const NodeId follower = replicas.others({leader}).back();
     world.isolate(follower);
     leader = replicas.elect(leader);
-    replicas.put_done(leader);
+    replicas.put_acknowledged(leader);
     world.crash_after_effects(follower, 1 + round % 2).heal();
     world.run_until([&] { return !world.is_up(follower); }, replicas.bound());
     // The rules look at what it has recovered, before any message can mend that.
@@ -66,7 +66,7 @@ void crash_at_a_new_epoch(World& world) {
 
 /// Something happens every few messages: other links break, a replica restarts, the operator hands
 /// out an epoch, or clients write and read. The sizes are random, and the limits are small.
-void change_all_the_time(World& world) {
+void run_nemesis(World& world) {
   grading::Random random(world.seed(), "changes");
   const std::size_t size = random.below(3) == 0 ? 4 + random.below(2) : 3;
   Replicas replicas(world, size,
@@ -87,7 +87,7 @@ void change_all_the_time(World& world) {
     if (const NodeId from = any(), to = any(); what == 5 && from != to) world.cut_one_way(from, to);
     if (what >= 6 && what < 9) replicas.add(replicas.leader_of(epoch).value_or(any()));
     if (what == 9) replicas.add(any());
-    if (what > 9) read_on(replicas, any(), session);
+    if (what > 9) read_in_session(replicas, any(), session);
     world.run_for(std::chrono::milliseconds(random.below(20)));
   }
   world.heal();
@@ -98,7 +98,7 @@ GRADED_TEST(FailOver, RandomFaults, 1,
             "while messages are lost, links break and replicas crash, all rules hold, and "
             "afterwards work goes on (3c.1 to 3c.8)") {
   simulate(once, crash_at_a_new_epoch);
-  simulate({.options = limited, .runs = 60}, change_all_the_time);
+  simulate({.options = limited, .runs = 60}, run_nemesis);
   struct Group {
     std::size_t replicas;
     std::size_t min_copies;
@@ -110,7 +110,7 @@ GRADED_TEST(FailOver, RandomFaults, 1,
                                      .end = 5s,
                                      .longest = 1s,
                                      .crashes = 4,
-                                     .torn_handlers = 4,
+                                     .handler_crashes = 4,
                                      .pauses = 3,
                                      .cuts = 3,
                                      .partitions = 2,
@@ -119,10 +119,10 @@ GRADED_TEST(FailOver, RandomFaults, 1,
     std::size_t leaders = 0;
     simulate({.options = unreliable, .faults = schedule, .runs = 3}, [&](World& world) {
       Replicas replicas(world, size, {.min_copies = min_copies, .max_entries = 4});
-      keep_busy(world, replicas, 5s);
+      schedule_workload(world, replicas, 5s);
       world.run_for(6s);
       acknowledged += replicas.acknowledgements();
-      leaders += replicas.rules().leaders().size();
+      leaders += replicas.checker().leaders().size();
       world.run_for(3s);
       replicas.expect_agreement();
     });
@@ -132,4 +132,4 @@ GRADED_TEST(FailOver, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

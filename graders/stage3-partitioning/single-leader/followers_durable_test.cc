@@ -4,7 +4,7 @@
 #include "runtime/codec/json.h"
 
 /// When a leader may acknowledge a write (3c.1, 3c.8).
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 struct Setup {
@@ -34,7 +34,7 @@ void reach_one_too_few(World& world, const Setup& size) {
   Replicas replicas(world, size.replicas,
                     {.min_copies = size.min_copies, .retry_interval = size.retry_interval});
   const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
   const auto followers = replicas.others({leader});
   const std::size_t reached = size.min_copies > 1 ? size.min_copies - 2 : 0;
   for (std::size_t i = reached; i < followers.size(); ++i) {
@@ -56,7 +56,7 @@ void reach_one_too_few(World& world, const Setup& size) {
 void let_too_many_crash(World& world, const Setup& size) {
   Replicas replicas(world, size.replicas, {.min_copies = size.min_copies});
   const NodeId leader = replicas.elect(replicas.ids().back());
-  for (int i = 0; i < 3; ++i) replicas.put_done(leader);
+  for (int i = 0; i < 3; ++i) replicas.put_acknowledged(leader);
   world.run_for(1s);
   const auto followers = replicas.others({leader});
   for (std::size_t i = size.min_copies - 2; i < followers.size(); ++i) world.crash(followers[i]);
@@ -87,7 +87,7 @@ GRADED_TEST(Followers, WritesWaitForMinCopies, 1,
 void crash_when_acknowledged(World& world, bool leader_is_slow) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
   const auto followers = replicas.others({leader});
   cut(world, {followers.back()}, {leader, followers.front()});
   world.run_for(500ms);
@@ -118,9 +118,9 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
 /// Two replicas restart after a solution that compacts its log has done so. A former leader has
 /// followed all along, or (with few, large entries) was isolated, and may have to compare its log
 /// entry by entry.
-void crash_after_much(World& world, bool many_entries) {
+void crash_after_compaction(World& world, bool many_entries) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.begin();  // now any can lead
+  const NodeId old = replicas.bootstrap();  // now any can lead
   if (!many_entries) world.isolate(old);
   const NodeId leader = replicas.elect(replicas.others({old}).front());
   for (int i = 0; many_entries && i < 1'100; ++i) {
@@ -130,7 +130,7 @@ void crash_after_much(World& world, bool many_entries) {
   for (int i = 0; i < 12; ++i) {
     replicas.submit(leader, Put{"large", replicas.next_value() + std::string(100'000, 'v')});
   }
-  const Token token = replicas.put_done(leader);
+  const Token token = replicas.put_acknowledged(leader);
   replicas.wait_until_applied(token, replicas.others({old}));
   const Epoch epoch = replicas.view(leader).epoch;
   for (const NodeId id : replicas.others({old})) world.crash(id).restart(id);
@@ -149,11 +149,12 @@ GRADED_TEST(Followers, AcknowledgedIsDurable, 1,
             "an acknowledged write survives when the leader and its follower crash at that moment "
             "(3c.1, 3c.5)") {
   for (const bool many_entries : {false, true}) {
-    grading::simulate_untraced({}, [=](World& world) { crash_after_much(world, many_entries); });
+    grading::simulate_untraced({},
+                               [=](World& world) { crash_after_compaction(world, many_entries); });
   }
   simulate(once, crash_when_acknowledged, false);
   simulate(once, crash_when_acknowledged, true);
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

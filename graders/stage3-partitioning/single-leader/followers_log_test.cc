@@ -10,7 +10,7 @@
 #include "runtime/describe.h"
 
 /// How the leader's writes reach its followers (3c.2, 3c.3).
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 /// Keys and values with all kinds of bytes reach all replicas. Then the replicas become quiet.
@@ -83,7 +83,7 @@ void expect_next_leader_to_be_named(World& world, Replicas& replicas, NodeId old
   world.crash(old);
   const auto others = replicas.others({old});
   const NodeId next = replicas.elect(others.back());
-  replicas.wait_until_applied(replicas.put_done(next), others);
+  replicas.wait_until_applied(replicas.put_acknowledged(next), others);
   for (const NodeId id : replicas.others({old, next})) {
     EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id)).leader, next)
         << name(id) << " must name the leader that it follows now (3c.11)";
@@ -120,16 +120,16 @@ void ask_all_to_write(World& world, std::size_t size) {
 /// the fail-over reach it late.
 void name_the_leader_while_behind(World& world) {
   Replicas replicas(world, 3);
-  const NodeId old = replicas.begin();
-  const NodeId lags = replicas.others({old}).back();
-  world.isolate(lags);
-  replicas.put_done(old);
-  world.run_for(20ms).heal().drop(sent_by(lags)).delay(sent_to(lags), 1050ms);
+  const NodeId old = replicas.bootstrap();
+  const NodeId behind = replicas.others({old}).back();
+  world.isolate(behind);
+  replicas.put_acknowledged(old);
+  world.run_for(20ms).heal().drop(sent_by(behind)).delay(sent_to(behind), 1050ms);
   const NodeId leader = replicas.elect(old);
-  world.heal().drop(sent_by(lags)).run_for(500ms);
+  world.heal().drop(sent_by(behind)).run_for(500ms);
   for (int i = 0; i < 200; ++i) {
-    ASSERT_EQ(replicas.expect<NotLeader>(replicas.put(lags)).leader, leader)
-        << name(lags) << " must name the leader, from which it has received messages (3c.11)";
+    ASSERT_EQ(replicas.expect<NotLeader>(replicas.put(behind)).leader, leader)
+        << name(behind) << " must name the leader, from which it has received messages (3c.11)";
     world.run_for(4ms);
   }
 }
@@ -147,7 +147,7 @@ GRADED_TEST(Followers, ReplicasConverge, 1,
 }
 
 /// Some messages are delayed, others are duplicated.
-void disturb(World& world) {
+void delay_and_duplicate(World& world) {
   auto random = std::make_shared<grading::Random>(world.seed(), "late messages");
   world.delay([random](const Envelope&) { return random->below(3) == 0; }, 150ms);
   world.duplicate([random](const Envelope&) { return random->below(3) == 0; }, 400ms);
@@ -161,7 +161,7 @@ GRADED_TEST(Followers, InOrderAndOnce, 1,
       Replicas replicas(world, size, {.max_entries = 3});
       const NodeId leader = replicas.elect(replicas.ids().front());
       const NodeId last = replicas.others({leader}).back();
-      disturb(world);
+      delay_and_duplicate(world);
       for (int round = 0; round < 4; ++round) {
         for (int i = 0; i < 5; ++i) {
           replicas.add(leader);
@@ -182,16 +182,16 @@ GRADED_TEST(Followers, InOrderAndOnce, 1,
   }
 }
 
-/// Fails the world if a message has more than `most` values that contain `mark`.
-void limit_entries(World& world, const std::string& mark, std::size_t most) {
+/// Fails the world if a message has more than `max_entries` values that contain `mark`.
+void limit_entries(World& world, const std::string& mark, std::size_t max_entries) {
   world.drop([=, &world](const Envelope& message) {
     std::size_t entries = 0;
     for (auto at = message.bytes.find(mark); at != std::string_view::npos; ++entries) {
       at = message.bytes.find(mark, at + mark.size());
     }
-    if (entries <= most) return false;
+    if (entries <= max_entries) return false;
     world.fail("messages are small",
-               describe("a message may have {} entries, but {} sends {} (3c.9)", most,
+               describe("a message may have {} entries, but {} sends {} (3c.9)", max_entries,
                         name(message.from), entries));
     return false;
   });
@@ -199,27 +199,28 @@ void limit_entries(World& world, const std::string& mark, std::size_t most) {
 
 /// A follower misses 150 entries and a fail-over. Its replies arrive a second time when it has
 /// caught up.
-void catch_up(World& world, std::size_t most) {
+void catch_up(World& world, std::size_t max_entries) {
   constexpr std::size_t value_bytes = 200;
-  Replicas replicas(world, 3, {.min_copies = 2, .retry_interval = 200ms, .max_entries = most});
+  Replicas replicas(world, 3,
+                    {.min_copies = 2, .retry_interval = 200ms, .max_entries = max_entries});
   const NodeId leader = replicas.elect(replicas.ids().back());
   const NodeId away = replicas.others({leader}).front();
   const auto traffic = measure(world.isolate(away));
-  limit_entries(world, std::string(value_bytes * 3 / 4, '.'), most);
+  limit_entries(world, std::string(value_bytes * 3 / 4, '.'), max_entries);
   for (std::size_t i = 0; i < 150; ++i) {
     std::string value = replicas.next_value();
     value.resize(value_bytes, '.');
     replicas.submit(leader, Put{"x", value});
     if (i % 10 == 0) world.run_for(50ms);
   }
-  replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
   const NodeId next = replicas.elect(replicas.others({leader, away}).front());
-  const Token token = replicas.put_done(next);
-  world.join({away}).duplicate(sent_by(away), replicas.bound());
-  replicas.put_done(next);
+  const Token token = replicas.put_acknowledged(next);
+  world.reconnect({away}).duplicate(sent_by(away), replicas.bound());
+  replicas.put_acknowledged(next);
   replicas.wait_until_applied(token, {away});
-  EXPECT_LE(traffic->largest, 500 + most * (value_bytes + 100))
-      << "bytes in a message are too many for " << most << " entries with " << value_bytes
+  EXPECT_LE(traffic->largest, 500 + max_entries * (value_bytes + 100))
+      << "bytes in a message are too many for " << max_entries << " entries with " << value_bytes
       << " bytes each (3c.9)";
   world.heal().run_for(replicas.bound());
   replicas.put_everywhere(next);
@@ -229,8 +230,8 @@ void catch_up(World& world, std::size_t most) {
 GRADED_TEST(Followers, CatchUp, 1,
             "a follower that was away for long catches up soon, with at most max_entries entries "
             "per message (3c.9, 3c.12)") {
-  for (const std::size_t most : {10U, 3U}) simulate(once, catch_up, most);
+  for (const std::size_t max_entries : {10U, 3U}) simulate(once, catch_up, max_entries);
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

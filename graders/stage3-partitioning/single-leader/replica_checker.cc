@@ -6,7 +6,7 @@
 #include "runtime/describe.h"
 #include "runtime/random.h"
 
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 /// Differs for different writes.
@@ -37,7 +37,7 @@ const std::vector<Entry>* ReplicaChecker::log_with(Token place) const {
 }
 
 bool ReplicaChecker::is_lost(Token place, Epoch until) const {
-  return std::ranges::any_of(beginnings_, [&](const auto& beginning) {
+  return std::ranges::any_of(initial_logs_, [&](const auto& beginning) {
     const auto& [epoch, epochs] = beginning;
     if (epoch <= place.epoch || until < epoch) return false;
     const std::size_t at = place.index - Index{1};
@@ -64,15 +64,16 @@ Description ReplicaChecker::check_all() {
   for (auto& [id, known] : known_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != known.handled) {
-      if (Description wrong = check_node(id); !wrong.empty()) return wrong;
+      if (Description violation = check_node(id); !violation.empty()) return violation;
     }
     if (world_.is_durable(id)) known.durable_epoch = known.epoch;
     // A crash may still undo what is not on disk.
-    if (config_.min_copies == 1 || known.settled >= known.applied || !world_.is_durable(id)) {
+    if (config_.min_copies == 1 || known.committed >= known.applied || !world_.is_durable(id)) {
       continue;
     }
-    if (Description wrong = settle(id, known.applied); !wrong.empty()) return wrong;
-    known.settled = known.applied;
+    if (Description violation = mark_committed(id, known.applied); !violation.empty())
+      return violation;
+    known.committed = known.applied;
   }
   return "";
 }
@@ -83,24 +84,24 @@ Description ReplicaChecker::check_node(NodeId id) {
   if (known.incarnation != world_.incarnation(id)) {
     known.incarnation = world_.incarnation(id);
     known.is_new = true;
-    known.settled = {};
+    known.committed = {};
   }
   const View now = world_.view<View>(id);
-  const std::size_t same = common_length(known.log, now.log);
-  Description wrong = check_epoch(id, known, now);
-  if (wrong.empty()) wrong = check_applied(id, known, now);
-  if (wrong.empty()) wrong = check_log_change(id, known, now, same);
-  if (!wrong.empty()) return wrong;
-  remember(known, now, same);
-  wrong = check_writes(id, known, same);
-  if (wrong.empty()) wrong = check_values(id, known, now);
-  if (wrong.empty()) wrong = check_log_matching(id);
-  if (wrong.empty()) wrong = check_leader(id, known);
-  return wrong;
+  const std::size_t common_prefix = common_length(known.log, now.log);
+  Description violation = check_epoch(id, known, now);
+  if (violation.empty()) violation = check_applied(id, known, now);
+  if (violation.empty()) violation = check_log_change(id, known, now, common_prefix);
+  if (!violation.empty()) return violation;
+  remember(known, now, common_prefix);
+  violation = check_writes(id, known, common_prefix);
+  if (violation.empty()) violation = check_values(id, known, now);
+  if (violation.empty()) violation = check_log_matching(id);
+  if (violation.empty()) violation = check_leader(id, known);
+  return violation;
 }
 
-void ReplicaChecker::remember(Observed& known, const View& view, std::size_t same) {
-  if (view.applied < known.applied || same < number(known.applied)) {
+void ReplicaChecker::remember(Observed& known, const View& view, std::size_t common_prefix) {
+  if (view.applied < known.applied || common_prefix < number(known.applied)) {
     known.values = replay(view.log.first(number(view.applied)));
   } else {
     for (std::uint64_t at = number(known.applied); at < number(view.applied); ++at) {
@@ -111,13 +112,13 @@ void ReplicaChecker::remember(Observed& known, const View& view, std::size_t sam
   known.role = view.role;
   known.epoch = view.epoch;
   known.applied = view.applied;
-  known.settled = std::min(known.settled, known.applied);
-  for (const Entry& entry : std::span(known.log).subspan(same)) {
+  known.committed = std::min(known.committed, known.applied);
+  for (const Entry& entry : std::span(known.log).subspan(common_prefix)) {
     if (entry.write) known.writes.extract(key_of(*entry.write));
   }
-  known.log.resize(same);
-  known.digests.resize(same);
-  for (const Entry& entry : view.log.subspan(same)) {
+  known.log.resize(common_prefix);
+  known.digests.resize(common_prefix);
+  for (const Entry& entry : view.log.subspan(common_prefix)) {
     known.digests.push_back(digest(known.digests.empty() ? 0 : known.digests.back(), entry));
     known.log.push_back(entry);
   }
@@ -166,16 +167,16 @@ Description ReplicaChecker::check_applied(NodeId id, const Observed& known, cons
 }
 
 Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, const View& now,
-                                             std::size_t same) const {
-  for (std::size_t at = std::max<std::size_t>(same, 1); at < now.log.size(); ++at) {
+                                             std::size_t common_prefix) const {
+  for (std::size_t at = std::max<std::size_t>(common_prefix, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].epoch <= now.log[at].epoch) continue;
     return describe(
         "epochs must never decrease along a log, but {} has {} after an entry of epoch {} (3c.2)",
         name(id), to_string(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
   }
-  if (known.is_new || same == known.log.size()) return "";
-  const Description entry = to_string(known.log[same], Index{same + 1});
-  if (same < number(known.applied) && config_.min_copies > 1) {
+  if (known.is_new || common_prefix == known.log.size()) return "";
+  const Description entry = to_string(known.log[common_prefix], Index{common_prefix + 1});
+  if (common_prefix < number(known.applied) && config_.min_copies > 1) {
     return describe(
         "with min_copies above 1 an applied entry must stay in the log, but {} has removed {} "
         "(3c.3)",
@@ -190,8 +191,8 @@ Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, c
   return "";
 }
 
-Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t same) {
-  for (std::size_t at = same; at < known.log.size(); ++at) {
+Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t common_prefix) {
+  for (std::size_t at = common_prefix; at < known.log.size(); ++at) {
     const Entry& entry = known.log[at];
     if (!entry.write) continue;
     const std::string key = key_of(*entry.write);
@@ -235,13 +236,13 @@ Description ReplicaChecker::check_log_matching(NodeId id) const {
     std::size_t at = std::min(one.log.size(), other.log.size());
     while (at > 0 && one.log[at - 1].epoch != other.log[at - 1].epoch) --at;
     if (at == 0 || one.digests[at - 1] == other.digests[at - 1]) continue;
-    const std::size_t same = common_length(one.log, other.log);
-    const Index place{same + 1};
+    const std::size_t common_prefix = common_length(one.log, other.log);
+    const Index place{common_prefix + 1};
     return describe(
         "{} and {} both have an entry of epoch {} at index {}, so their logs must be equal up to "
         "there, but they have {} and {} (3c.2)",
         name(id), name(other_id), number(one.log[at - 1].epoch), at,
-        to_string(one.log[same], place), to_string(other.log[same], place));
+        to_string(one.log[common_prefix], place), to_string(other.log[common_prefix], place));
   }
   return "";
 }
@@ -255,14 +256,14 @@ Description ReplicaChecker::check_leader(NodeId id, const Observed& known) {
         name(leader->second), name(id), number(known.epoch));
   }
   if (!is_new) return "";
-  std::vector<Epoch>& beginning = beginnings_[known.epoch];
+  std::vector<Epoch>& beginning = initial_logs_[known.epoch];
   for (const Entry& entry : known.log) beginning.push_back(entry.epoch);
   return check_leader_completeness(id, known);
 }
 
 Description ReplicaChecker::check_leader_completeness(NodeId id, const Observed& known) const {
-  for (std::size_t at = 0; at < safe_.size(); ++at) {
-    const Safe& safe = safe_[at];
+  for (std::size_t at = 0; at < committed_.size(); ++at) {
+    const CommittedEntry& safe = committed_[at];
     if (safe.in >= known.epoch) continue;
     if (at < known.digests.size() && known.digests[at] == safe.digest) continue;
     return describe(
@@ -274,30 +275,30 @@ Description ReplicaChecker::check_leader_completeness(NodeId id, const Observed&
   return "";
 }
 
-Description ReplicaChecker::settle(NodeId id, Index index) {
+Description ReplicaChecker::mark_committed(NodeId id, Index index) {
   const Observed& known = known_.at(id);
   for (std::size_t at = 0; at < number(index); ++at) {
-    if (at < safe_.size()) {
-      if (safe_[at].digest == known.digests[at]) continue;
+    if (at < committed_.size()) {
+      if (committed_[at].digest == known.digests[at]) continue;
       return describe(
           "replicas must apply the same entries, but {} has applied or acknowledged {}, and {} had "
           "{} there (3c.3)",
-          name(id), to_string(known.log[at], Index{at + 1}), name(safe_[at].by),
-          to_string(safe_[at].entry, Index{at + 1}));
+          name(id), to_string(known.log[at], Index{at + 1}), name(committed_[at].by),
+          to_string(committed_[at].entry, Index{at + 1}));
     }
-    if (Description wrong = settled_too_early(id, at); !wrong.empty()) return wrong;
-    safe_.push_back({known.digests[at], known.log[at], id, known.epoch});
+    if (Description violation = check_replication(id, at); !violation.empty()) return violation;
+    committed_.push_back({known.digests[at], known.log[at], id, known.epoch});
     for (const auto& [epoch, leader] : leaders_) {
       const Observed& other = known_.at(leader);
       if (epoch <= known.epoch || other.epoch != epoch || other.role != Role::leader) continue;
-      if (Description wrong = check_leader_completeness(leader, other); !wrong.empty())
-        return wrong;
+      if (Description violation = check_leader_completeness(leader, other); !violation.empty())
+        return violation;
     }
   }
   return "";
 }
 
-Description ReplicaChecker::settled_too_early(NodeId id, std::size_t at) const {
+Description ReplicaChecker::check_replication(NodeId id, std::size_t at) const {
   const std::uint64_t digest = known_.at(id).digests[at];
   const auto replicas = std::ranges::count_if(known_, [&](const auto& each) {
     const auto& digests = each.second.digests;
@@ -311,4 +312,4 @@ Description ReplicaChecker::settled_too_early(NodeId id, std::size_t at) const {
       replicas == 1 ? "1 log" : fmt::format("{} logs", replicas));
 }
 
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

@@ -11,7 +11,7 @@
 #include "runtime/sim/world.h"
 #include "stage3-partitioning/api/single_leader.h"
 
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 
 /// Checks the views of all replicas after every event. An epoch has one leader, logs match (3c.2),
 /// and values follow from the log (3c.3). With min_copies above 1, an entry that was applied or
@@ -46,7 +46,7 @@ class ReplicaChecker {
   Description refused(const Write& write);
 
   /// This replica shows that all entries up to `index` are safe. Returns the broken rule, or "".
-  Description settle(NodeId id, Index index);
+  Description mark_committed(NodeId id, Index index);
 
  private:
   struct Observed {
@@ -57,7 +57,7 @@ class ReplicaChecker {
     Epoch epoch{};
     Epoch durable_epoch{};  // the latest one that it showed while no record was in flight
     Index applied{};
-    Index settled{};
+    Index committed{};
     std::vector<Entry> log = {};
     std::vector<std::uint64_t> digests = {};  // at each entry, of all entries up to it
     std::multiset<std::string> writes = {};   // in the log
@@ -65,7 +65,7 @@ class ReplicaChecker {
   };
 
   /// An entry that no fail-over may remove.
-  struct Safe {
+  struct CommittedEntry {
     std::uint64_t digest = 0;
     Entry entry;
     NodeId by;   // the replica that showed it first
@@ -73,27 +73,27 @@ class ReplicaChecker {
   };
 
   Description check_node(NodeId id);
-  void remember(Observed& known, const View& view, std::size_t same);
+  void remember(Observed& known, const View& view, std::size_t common_prefix);
   Description check_epoch(NodeId id, const Observed& known, const View& now) const;
   Description check_applied(NodeId id, const Observed& known, const View& now) const;
   Description check_log_change(NodeId id, const Observed& known, const View& now,
-                               std::size_t same) const;
-  Description check_writes(NodeId id, Observed& known, std::size_t same);
+                               std::size_t common_prefix) const;
+  Description check_writes(NodeId id, Observed& known, std::size_t common_prefix);
   Description check_values(NodeId id, const Observed& known, const View& now) const;
   Description check_log_matching(NodeId id) const;
   Description check_leader(NodeId id, const Observed& known);
   Description check_leader_completeness(NodeId id, const Observed& known) const;
-  Description settled_too_early(NodeId id, std::size_t at) const;
+  Description check_replication(NodeId id, std::size_t at) const;
 
   sim::World& world_;
   Config config_;
   std::map<NodeId, Observed> known_;
   std::map<Epoch, NodeId> leaders_;
   std::map<Epoch, std::vector<Epoch>>
-      beginnings_;  // epochs of the entries in each leader's first log
-  std::vector<Safe> safe_;
+      initial_logs_;  // epochs of the entries in each leader's first log
+  std::vector<CommittedEntry> committed_;
   std::map<std::string, std::size_t>
       submitted_;  // how often the write may be in a log; NotLeader takes one away
 };
 
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

@@ -1,15 +1,15 @@
 #include "graders/stage3-partitioning/single-leader/replica_model.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <system_error>
 
 #include "graders/harness/text.h"
 #include "runtime/describe.h"
+#include "runtime/parse.h"
 #include "runtime/untrusted_text.h"
 
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 void write(const Put& put, Values& values) {
@@ -17,16 +17,9 @@ void write(const Put& put, Values& values) {
 }
 
 /// Graders write no values that a solution may or may not take for a number.
-std::int64_t number_in(const std::string& value) {
-  std::int64_t number = 0;
-  const char* const end = value.data() + value.size();
-  const auto [stop, error] = std::from_chars(value.data(), end, number);
-  return error == std::errc() && stop == end ? number : 0;
-}
-
 void write(const Add& add, Values& values) {
   std::string& value = values[add.key];
-  const auto before = static_cast<std::uint64_t>(number_in(value));
+  const auto before = static_cast<std::uint64_t>(to_integer<std::int64_t>(value).value_or(0));
   const auto sum = static_cast<std::int64_t>(before + static_cast<std::uint64_t>(add.amount));
   value = std::to_string(sum);
 }
@@ -87,4 +80,4 @@ Description to_string(const std::optional<std::string>& value) {
   return value ? shown(*value) : "no value";
 }
 
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

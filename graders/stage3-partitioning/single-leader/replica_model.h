@@ -10,7 +10,7 @@
 #include "stage3-partitioning/api/single_leader.h"
 
 /// Logs as the tests see them: which values follow from one, and how failure messages show it.
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 
 using Values = std::map<std::string, std::string>;
 
@@ -46,7 +46,7 @@ std::string to_string(Token token);
 
 Description to_string(const std::optional<std::string>& value);
 
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader
 
 namespace octet::single_leader {
 

@@ -9,7 +9,7 @@
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 Config with_replicas(Config config, std::size_t size) {
@@ -26,7 +26,7 @@ std::uint64_t number_of(const Output& output) {
   return std::visit([](const auto& answer) { return answer.number; }, output);
 }
 
-Description words(const Request& request) {
+Description describe_request(const Request& request) {
   if (const auto* submit = std::get_if<Submit>(&request.what)) {
     return describe("[{}] at {}", to_string(submit->write), name(request.node));
   }
@@ -43,7 +43,7 @@ Description unexpected_answer(const Request& request, const Output& output) {
       std::holds_alternative<Acknowledged>(output) || std::holds_alternative<NotLeader>(output);
   if (is_for_a_write == std::holds_alternative<Submit>(request.what)) return "";
   return describe("only a {} may be answered {}, not {}", is_for_a_write ? "write" : "read",
-                  kind_of(output), words(request));
+                  kind_of(output), describe_request(request));
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ Description unexpected_answer(const Request& request, const Output& output) {
 Replicas::Replicas(World& world, std::size_t size, Config config)
     : world_(world),
       config_(with_replicas(std::move(config), size)),
-      rules_(world, add_replicas(world, config_)),
+      checker_(world, add_replicas(world, config_)),
       requests_(world) {
   for (const NodeId id : ids()) {
     world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
@@ -83,7 +83,7 @@ NodeId Replicas::wait_for_leader(Epoch epoch, NodeId asked) {
                number(epoch), name(asked), config().min_copies, codec::duration_text(bound())));
 }
 
-NodeId Replicas::begin() {
+NodeId Replicas::bootstrap() {
   const NodeId leader = elect(ids().front());
   put_everywhere(leader);
   return leader;
@@ -94,7 +94,7 @@ std::string Replicas::next_value() {
 }
 
 std::size_t Replicas::submit(NodeId at, const Write& write) {
-  rules_.submitted(write);
+  checker_.submitted(write);
   const std::uint64_t number = requests_.next_number(at);
   return ask(at, number, Submit{number, write});
 }
@@ -116,7 +116,7 @@ void Replicas::expect_value(std::size_t read) {
   world_.fail("reads wait only for their token",
               describe("{} must get a Value at once, because the replica has applied that "
                        "token, but it gets {} (3c.7)",
-                       words(asked), asked.end ? kind_of(*asked.end) : "no answer"));
+                       describe_request(asked), asked.end ? kind_of(*asked.end) : "no answer"));
 }
 
 bool Replicas::has_applied(NodeId id, Token token) const {
@@ -139,7 +139,7 @@ void Replicas::on_output(NodeId id, const Output& output) {
                  name(id), kind_of(output), number_of(output)));
   }
   const Request& request = requests_[*answered];
-  Description problem = rules_.check_all();
+  Description problem = checker_.check_all();
   if (problem.empty()) problem = unexpected_answer(request, output);
   if (problem.empty()) {
     problem = std::visit([&](const auto& answer) { return check_answer(request, answer); }, output);
@@ -151,39 +151,39 @@ Description Replicas::check_answer(const Request& request, const Acknowledged& a
   ++acknowledgements_;
   const auto& submit = std::get<Submit>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
-  const std::vector<Entry>* log = rules_.log_with(answer.token);
+  const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
   if (std::ranges::find(seen, submit.write, &Entry::write) == seen.end()) {
     return describe(
         "the token of an acknowledgement must have seen the write, but {} gets {}, which has not "
         "(3c.7)",
-        words(request), to_string(answer.token));
+        describe_request(request), to_string(answer.token));
   }
   return check_durable(request, answer.token);
 }
 
 /// A replica that passes on an answer of another replica may not have the entry yet.
 Description Replicas::check_durable(const Request& request, Token token) {
-  if (config_.min_copies == 1 || !has(rules_.log_of(request.node), token)) return "";
-  return rules_.settle(request.node, token.index);
+  if (config_.min_copies == 1 || !has(checker_.log_of(request.node), token)) return "";
+  return checker_.mark_committed(request.node, token.index);
 }
 
 /// In asynchronous mode an entry that was in one log only may be gone already.
 Description Replicas::check_token(const Request& request, Token token) {
-  if (config_.min_copies == 1 || rules_.log_with(token) != nullptr) return "";
+  if (config_.min_copies == 1 || checker_.log_with(token) != nullptr) return "";
   return describe(
       "a token must name an entry of a log, but {} gets {}, which no replica has (3c.7)",
-      words(request), to_string(token));
+      describe_request(request), to_string(token));
 }
 
 Description Replicas::check_answer(const Request& request, const NotLeader& answer) {
   const auto& submit = std::get<Submit>(request.what);
   if (answer.leader == request.node) {
     return "a replica that answers NotLeader must not name itself as the leader, but it does for " +
-           words(request);
+           describe_request(request);
   }
-  return rules_.refused(submit.write);
+  return checker_.refused(submit.write);
 }
 
 /// The value must be the right one at some entry between the token of the request and the token of
@@ -191,13 +191,13 @@ Description Replicas::check_answer(const Request& request, const NotLeader& answ
 Description Replicas::check_answer(const Request& request, const Value& answer) {
   const auto& read = std::get<Read>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
-  const std::vector<Entry>* log = rules_.log_with(answer.token);
+  const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
   if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
     return describe(
         "a read must show everything its token has seen, but {} gets {}, which has seen less "
         "(3c.7)",
-        words(request), to_string(answer.token));
+        describe_request(request), to_string(answer.token));
   }
   Values values = replay(std::span(*log).first(number(read.seen.index)));
   for (std::uint64_t at = number(read.seen.index);; ++at) {
@@ -205,9 +205,9 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
     if (at == number(answer.token.index)) break;
     apply((*log)[at], values);
   }
-  return describe("{} must get {}, as its log says, but gets {} with {} (3c.7)", words(request),
-                  to_string(value_of(values, read.key)), to_string(answer.value),
-                  to_string(answer.token));
+  return describe("{} must get {}, as its log says, but gets {} with {} (3c.7)",
+                  describe_request(request), to_string(value_of(values, read.key)),
+                  to_string(answer.value), to_string(answer.token));
 }
 
 Description Replicas::check_answer(const Request& request, const Lost&) {
@@ -215,11 +215,11 @@ Description Replicas::check_answer(const Request& request, const Lost&) {
   // A replica that has crashed since may have heard of any epoch.
   const bool is_up = world_.is_up(request.node);
   const Epoch heard_of = is_up ? view(request.node).epoch : Epoch{UINT64_MAX};
-  if (config_.min_copies == 1 && rules_.is_lost(read.seen, heard_of)) return "";
+  if (config_.min_copies == 1 && checker_.is_lost(read.seen, heard_of)) return "";
   return describe(
       "Lost is right only if a fail-over has removed the entry of the token, but {} gets it "
       "without that (3c.7)",
-      words(request));
+      describe_request(request));
 }
 
 Description Replicas::check_answer(const Request& request, const Busy&) {
@@ -230,18 +230,18 @@ Description Replicas::check_answer(const Request& request, const Busy&) {
   if (static_cast<std::size_t>(waiting) >= config_.max_waiting_reads) return "";
   return describe(
       "{} reads may wait at a replica, but {} is answered Busy when {} wait there (3c.7)",
-      config_.max_waiting_reads, words(request), waiting);
+      config_.max_waiting_reads, describe_request(request), waiting);
 }
 
 void Replicas::wait_for_answer(std::size_t number, const std::string& kind) {
   if (world_.run_until([&] { return request(number).end.has_value(); }, bound())) return;
   fail(describe("{} must be the answer to {}, but after {} there is none (3c.12)", kind,
-                words(request(number)), codec::duration_text(bound())));
+                describe_request(request(number)), codec::duration_text(bound())));
 }
 
 void Replicas::fail_with_answer(std::size_t number, const std::string& kind) const {
-  fail(describe("{} must be the answer to {}, but it is {}", kind, words(request(number)),
-                kind_of(*request(number).end)));
+  fail(describe("{} must be the answer to {}, but it is {}", kind,
+                describe_request(request(number)), kind_of(*request(number).end)));
 }
 
 void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
@@ -261,7 +261,7 @@ bool Replicas::has_in_log(NodeId id, std::size_t request) const {
 }
 
 void Replicas::expect_agreement() {
-  const NodeId leader = begin();
+  const NodeId leader = bootstrap();
   const View first = view(leader);
   for (const NodeId id : ids()) {
     const View now = view(id);
@@ -277,4 +277,4 @@ void Replicas::expect_agreement() {
   }
 }
 
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

@@ -12,9 +12,9 @@
 #include "runtime/description.h"
 #include "stage3-partitioning/api/solution.h"
 
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 
-using namespace partitioning::trial;
+using namespace partitioning::grader;
 
 /// A retry interval with which hours pass in few events. Some solutions time out only then.
 inline constexpr Duration long_retry = std::chrono::minutes(5);
@@ -36,7 +36,7 @@ class Replicas {
   const Config& config() const { return config_; }
   View view(NodeId id) const { return world_.view<View>(id); }
   std::vector<NodeId> others(const std::vector<NodeId>& than) const { return without(ids(), than); }
-  const ReplicaChecker& rules() const { return rules_; }
+  const ReplicaChecker& checker() const { return checker_; }
 
   /// Once the network is whole, everything that must happen happens within this time (3c.12).
   Duration bound() const { return 40 * config_.retry_interval; }
@@ -81,13 +81,13 @@ class Replicas {
   Value value(std::size_t number) { return expect<Value>(number); }
 
   /// Submits a put, waits for Acknowledged, and returns its token.
-  Token put_done(NodeId at) { return acknowledged(put(at)); }
+  Token put_acknowledged(NodeId at) { return acknowledged(put(at)); }
 
   /// Submits a put, and waits until all replicas have applied it.
-  void put_everywhere(NodeId at) { wait_until_applied(put_done(at), ids()); }
+  void put_everywhere(NodeId at) { wait_until_applied(put_acknowledged(at), ids()); }
   /// How most scenarios begin: a leader is elected, and all replicas apply a write. Returns the
   /// leader.
-  NodeId begin();
+  NodeId bootstrap();
 
   /// Runs until these replicas have applied everything up to this token.
   void wait_until_applied(Token token, const std::vector<NodeId>& by);
@@ -117,11 +117,11 @@ class Replicas {
 
   sim::World& world_;
   Config config_;
-  ReplicaChecker rules_;
+  ReplicaChecker checker_;
   std::uint64_t number_of_last_epoch_ = 0;
   std::uint64_t last_value_ = 0;
   Requests requests_;
   std::size_t acknowledgements_ = 0;
 };
 
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

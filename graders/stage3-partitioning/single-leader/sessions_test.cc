@@ -3,7 +3,7 @@
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// What reads return at each replica (3c.7).
-namespace octet::single_leader::trial {
+namespace octet::single_leader::grader {
 namespace {
 
 /// Reads with a token that the isolated replica has not applied. There must be no answer yet.
@@ -20,15 +20,15 @@ std::size_t read_without_answer(World& world, Replicas& replicas, NodeId at, Tok
 /// not.
 void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   Replicas replicas(world, size, {.min_copies = (size + 1) / 2, .retry_interval = retry});
-  const NodeId leader = replicas.begin();
-  const NodeId lags = replicas.others({leader}).back();
-  world.isolate(lags);
+  const NodeId leader = replicas.bootstrap();
+  const NodeId behind = replicas.others({leader}).back();
+  world.isolate(behind);
   const std::string value = replicas.next_value();
   const Token token = replicas.acknowledged(replicas.submit(leader, Put{"x", value}));
   EXPECT_EQ(replicas.value(replicas.read(leader, "x", token)).value, value);
-  EXPECT_EQ(replicas.value(replicas.read(lags, "x")).value, "value 1")
-      << "an empty token must get what " << name(lags) << " has (3c.7)";
-  const std::size_t read = read_without_answer(world, replicas, lags, token);
+  EXPECT_EQ(replicas.value(replicas.read(behind, "x")).value, "value 1")
+      << "an empty token must get what " << name(behind) << " has (3c.7)";
+  const std::size_t read = read_without_answer(world, replicas, behind, token);
   world.heal();
   EXPECT_EQ(replicas.value(read).value, value);
   for (const NodeId id : replicas.ids()) {
@@ -37,7 +37,7 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
 }
 
 /// A client reads at one replica after the other, while links break and leaders change.
-void read_here_and_there(World& world, std::size_t size) {
+void read_at_random_replicas(World& world, std::size_t size) {
   Replicas replicas(world, size, {.min_copies = size / 2 + 1});
   grading::Random random(world.seed(), "where to read");
   NodeId leader = replicas.elect(replicas.ids().front());
@@ -51,7 +51,7 @@ void read_here_and_there(World& world, std::size_t size) {
       leader = replicas.elect(at);
     }
     replicas.put(leader);
-    if (round % 3 == 0) seen = replicas.put_done(leader);
+    if (round % 3 == 0) seen = replicas.put_acknowledged(leader);
     const std::size_t read = replicas.read(at, "x", seen);
     const auto is_answered = [&] { return replicas.request(read).end.has_value(); };
     if (!world.run_until(is_answered, 300ms)) world.heal();
@@ -64,21 +64,21 @@ GRADED_TEST(Sessions, MonotonicReadsAndOwnWrites, 1,
             "before (3c.7)") {
   for (const std::size_t size : {2U, 3U, 5U}) simulate(once, read_where_it_lags, size, 100ms);
   simulate(once, read_where_it_lags, 3, long_retry);
-  for (const std::size_t size : {3U, 5U}) simulate(twice, read_here_and_there, size);
+  for (const std::size_t size : {3U, 5U}) simulate(twice, read_at_random_replicas, size);
 }
 
 /// In asynchronous mode an isolated leader acknowledges writes, and the others go on without it.
 void lose_what_was_seen(World& world, int newer) {
   Replicas replicas(world, 3, {.min_copies = 1, .max_waiting_reads = 1});
   const NodeId old = replicas.elect(replicas.ids().front());
-  const Token kept = replicas.put_done(old);
+  const Token kept = replicas.put_acknowledged(old);
   replicas.wait_until_applied(kept, replicas.ids());
   world.isolate(old);
-  replicas.put_done(old);
-  const Token gone = replicas.put_done(old);
+  replicas.put_acknowledged(old);
+  const Token gone = replicas.put_acknowledged(old);
   const auto others = replicas.others({old});
   const NodeId leader = replicas.elect(others.front());
-  for (int i = 0; i < newer; ++i) replicas.put_done(leader);
+  for (int i = 0; i < newer; ++i) replicas.put_acknowledged(leader);
   for (const NodeId id : others) {
     replicas.value(replicas.read(id, "x", kept));
     replicas.expect<Lost>(replicas.read(id, "x", gone));
@@ -88,7 +88,7 @@ void lose_what_was_seen(World& world, int newer) {
   replicas.expect<Lost>(replicas.read(old, "x", gone));
   world.isolate(old);
   const std::size_t alone = replicas.read(old, "x", gone);
-  replicas.read(old, "x", replicas.put_done(leader));
+  replicas.read(old, "x", replicas.put_acknowledged(leader));
   // Only a read that would have to wait gets Busy.
   if (replicas.request(alone).end) replicas.expect<Lost>(replicas.read(old, "x", gone));
 }
@@ -96,15 +96,15 @@ void lose_what_was_seen(World& world, int newer) {
 /// The token's entry is lost, and an entry of an earlier epoch is at its index in the new log.
 void lose_it_to_an_older_entry(World& world) {
   Replicas replicas(world, 3, {.min_copies = 1});
-  const NodeId first = replicas.begin();
+  const NodeId first = replicas.bootstrap();
   world.isolate(first);
-  for (int i = 0; i < 5; ++i) replicas.put_done(first);
+  for (int i = 0; i < 5; ++i) replicas.put_acknowledged(first);
   const NodeId second = replicas.elect(replicas.others({first}).front());
   world.heal().isolate(second);
-  const Token gone = replicas.put_done(second);
+  const Token gone = replicas.put_acknowledged(second);
   std::vector<std::size_t> reads;
   for (const NodeId id : replicas.others({second})) reads.push_back(replicas.read(id, "x", gone));
-  replicas.put_done(replicas.elect(first));
+  replicas.put_acknowledged(replicas.elect(first));
   for (const std::size_t read : reads) replicas.expect<Lost>(read);
 }
 
@@ -112,17 +112,17 @@ void lose_it_to_an_older_entry(World& world) {
 /// fail-over follows.
 void wait_for_different_entries(World& world) {
   Replicas replicas(world, 3, {.max_entries = 1});
-  const NodeId leader = replicas.begin();
-  const NodeId lags = replicas.others({leader}).back();
-  world.isolate(lags);
-  const Token early = replicas.put_done(leader);
+  const NodeId leader = replicas.bootstrap();
+  const NodeId behind = replicas.others({leader}).back();
+  world.isolate(behind);
+  const Token early = replicas.put_acknowledged(leader);
   const Token late = replicas.acknowledged(replicas.submit(leader, Put{"y", "LATE"}));
-  const std::size_t first = replicas.read(lags, "x", late);
-  const std::size_t second = replicas.read(lags, "x", early);
+  const std::size_t first = replicas.read(behind, "x", late);
+  const std::size_t second = replicas.read(behind, "x", early);
   world.heal().drop(containing("LATE"));
-  const auto has_applied = [&] { return replicas.view(lags).applied >= early.index; };
+  const auto has_applied = [&] { return replicas.view(behind).applied >= early.index; };
   if (world.run_until(has_applied, replicas.bound())) replicas.value(second);
-  world.heal().isolate(lags);
+  world.heal().isolate(behind);
   replicas.elect(leader);
   world.heal();
   for (const std::size_t read : {first, second}) replicas.value(read);
@@ -131,12 +131,12 @@ void wait_for_different_entries(World& world) {
 /// An isolated old leader has another entry at the index that the client has seen.
 void lag_with_another_log(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.begin();
+  const NodeId old = replicas.bootstrap();
   world.isolate(old);
   for (int i = 0; i < 6; ++i) replicas.put(old);
   const NodeId leader = replicas.elect(replicas.others({old}).front());
-  replicas.put_done(leader);
-  const Token token = replicas.put_done(leader);
+  replicas.put_acknowledged(leader);
+  const Token token = replicas.put_acknowledged(leader);
   const std::size_t read = read_without_answer(world, replicas, old, token);
   world.heal();
   replicas.value(read);
@@ -146,19 +146,19 @@ void lag_with_another_log(World& world) {
 /// at a follower that has nothing after it. Then the client reads at the isolated leader.
 void lag_in_a_later_epoch(World& world) {
   Replicas replicas(world, 5, {.min_copies = 3, .max_entries = 1});
-  const NodeId first = replicas.begin();
+  const NodeId first = replicas.bootstrap();
   const Index shared = replicas.view(first).applied;
   world.isolate(first);
   replicas.put(first);
   replicas.submit(first, Put{"y", "LATE"});
   const NodeId second = replicas.elect(replicas.others({first}).front());
-  const NodeId lags = replicas.others({first, second}).back();
-  world.heal().isolate(second).isolate(lags);
+  const NodeId behind = replicas.others({first, second}).back();
+  world.heal().isolate(second).isolate(behind);
   replicas.put(second);
-  replicas.put_done(replicas.elect(first));
+  replicas.put_acknowledged(replicas.elect(first));
   world.heal().isolate(second).drop(containing("LATE"));
-  world.run_until([&] { return replicas.view(lags).applied > shared; }, replicas.bound());
-  const Token seen = replicas.value(replicas.read(lags, "x")).token;
+  world.run_until([&] { return replicas.view(behind).applied > shared; }, replicas.bound());
+  const Token seen = replicas.value(replicas.read(behind, "x")).token;
   const std::size_t read = replicas.read(second, "x", seen);
   world.heal();
   replicas.value(read);
@@ -166,24 +166,25 @@ void lag_in_a_later_epoch(World& world) {
 
 /// A replica that lags behind gets three times as many reads as may wait.
 void read_too_often(World& world) {
-  constexpr std::size_t most = 5;
-  Replicas replicas(world, 3, {.max_waiting_reads = most});
+  constexpr std::size_t max_waiting = 5;
+  Replicas replicas(world, 3, {.max_waiting_reads = max_waiting});
   const NodeId leader = replicas.elect(replicas.ids().front());
-  const Token first = replicas.put_done(leader);
+  const Token first = replicas.put_acknowledged(leader);
   replicas.wait_until_applied(first, replicas.ids());
-  const NodeId lags = replicas.others({leader}).front();
+  const NodeId behind = replicas.others({leader}).front();
   for (int round = 0; round < 2; ++round) {
-    world.isolate(lags);
-    const Token token = replicas.put_done(leader);
+    world.isolate(behind);
+    const Token token = replicas.put_acknowledged(leader);
     std::vector<std::size_t> reads;
-    for (std::size_t i = 0; i < 3 * most; ++i) reads.push_back(replicas.read(lags, "x", token));
+    for (std::size_t i = 0; i < 3 * max_waiting; ++i)
+      reads.push_back(replicas.read(behind, "x", token));
     world.run_for(1s);
     const auto busy = std::ranges::count_if(
         reads, [&](std::size_t read) { return replicas.answer<Busy>(read) != nullptr; });
-    EXPECT_EQ(static_cast<std::size_t>(busy), 2 * most)
-        << "reads must be answered Busy, of " << reads.size() << " reads where " << most
+    EXPECT_EQ(static_cast<std::size_t>(busy), 2 * max_waiting)
+        << "reads must be answered Busy, of " << reads.size() << " reads where " << max_waiting
         << " may wait (3c.7)";
-    replicas.value(replicas.read(lags, "x", first));
+    replicas.value(replicas.read(behind, "x", first));
     world.heal();
     for (const std::size_t read : reads) {
       if (replicas.answer<Busy>(read) == nullptr) replicas.value(read);
@@ -203,4 +204,4 @@ GRADED_TEST(Sessions, LaggingOrLostTokens, 1,
 }
 
 }  // namespace
-}  // namespace octet::single_leader::trial
+}  // namespace octet::single_leader::grader

@@ -3,9 +3,9 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/model_check.h"
 
-namespace octet::partitioning::trial {
+namespace octet::partitioning::grader {
 
-void check_to_all_goals(const model_checker::Model& model, std::uint64_t max_states) {
+void check_model(const model_checker::Model& model, std::uint64_t max_states) {
   const model_checker::Result result = grading::model_check(model, {.max_states = max_states});
   for (const model_checker::Result::Goal& goal : result.goals) {
     EXPECT_TRUE(goal.reached || !result.is_complete())
@@ -14,4 +14,4 @@ void check_to_all_goals(const model_checker::Model& model, std::uint64_t max_sta
   }
 }
 
-}  // namespace octet::partitioning::trial
+}  // namespace octet::partitioning::grader

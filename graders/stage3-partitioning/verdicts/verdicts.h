@@ -4,10 +4,10 @@
 
 #include "runtime/model_checker/explore.h"
 
-namespace octet::partitioning::trial {
+namespace octet::partitioning::grader {
 
 /// A goal that was not reached fails the test only if the model checker has seen all states. A
 /// design with more states may need longer.
-void check_to_all_goals(const model_checker::Model& model, std::uint64_t max_states);
+void check_model(const model_checker::Model& model, std::uint64_t max_states);
 
-}  // namespace octet::partitioning::trial
+}  // namespace octet::partitioning::grader

@@ -7,7 +7,7 @@
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 AgreementChecker::AgreementChecker(sim::World& world, std::vector<NodeId> servers,
                                    Citations citations, Holds holds)
@@ -47,17 +47,17 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
                 describe("{} commits {}, but fewer than a majority of the servers have it ({})",
                          name(id), entry_at(committed), citations_.majority));
   }
-  ++times_[committed.command];
+  ++commit_counts_[committed.command];
   check_proposed(id, committed.command);
 }
 
 void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
-  if (times_[command] <= proposed_[command]) return;
+  if (commit_counts_[command] <= proposed_[command]) return;
   world_.fail(
       "only proposals are committed, once each",
       describe("{} is committed {}, as an output of {} shows, but was proposed only {}, not "
                "counting refused proposals",
-               in_quotes(command), count_of(times_[command], "time"), name(id),
+               in_quotes(command), count_of(commit_counts_[command], "time"), name(id),
                count_of(proposed_[command], "time")));
 }
 
@@ -83,4 +83,4 @@ std::optional<Committed> AgreementChecker::first_missing(
   return std::nullopt;
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -11,7 +11,7 @@
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/raft.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// Where a student reads the rules that every log has. A failure quotes one of these.
 struct Citations {
@@ -72,12 +72,12 @@ class AgreementChecker {
   Holds holds_;
   bool has_fixed_members_ = true;
   std::map<NodeId, Applied> reported_;
-  std::map<std::string, std::uint64_t> proposed_;  // how many times, minus the refusals
-  std::map<std::string, std::uint64_t> times_;     // how many times each command is committed
+  std::map<std::string, std::uint64_t> proposed_;       // how many times, minus the refusals
+  std::map<std::string, std::uint64_t> commit_counts_;  // how many times each command is committed
   std::vector<Committed> committed_;
   /// For each committed command, the term of the server that reported it first. A leader of an
   /// earlier term may have been elected before the commit, so it need not have the entry.
   std::vector<Term> committed_in_;
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

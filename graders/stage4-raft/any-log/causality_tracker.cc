@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 void CausalityTracker::receive(const AnyStep& step) {
   Terms& known = nodes_[step.id];
@@ -28,4 +28,4 @@ std::size_t CausalityTracker::have_joined(NodeId id, consensus::Term term) const
   return static_cast<std::size_t>(std::ranges::count_if(nodes_.at(id), has));
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

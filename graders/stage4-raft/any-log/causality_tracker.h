@@ -7,7 +7,7 @@
 #include "graders/stage4-raft/watched_node.h"
 #include "stage4-raft/api/log.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// What each node can know about the terms that the others have joined. It reads no message: a
 /// message tells whatever its sender could know. So a node that acts on a majority which it cannot
@@ -29,4 +29,4 @@ class CausalityTracker {
   std::unordered_map<std::uint64_t, Terms> messages_;  // by key_of()
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

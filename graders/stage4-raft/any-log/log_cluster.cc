@@ -9,7 +9,7 @@
 #include "runtime/describe.h"
 #include "runtime/random.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 LogCluster::LogCluster(World& world, const consensus::Config& config, std::size_t spares,
                        Citations citations)
@@ -183,4 +183,4 @@ void LogCluster::expect_agreement() {
   expect_to_catch_up(servers_);
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

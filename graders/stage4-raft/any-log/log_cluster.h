@@ -8,7 +8,7 @@
 #include "graders/stage4-raft/any-log/agreement.h"
 #include "graders/stage4-raft/servers.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// The servers of a replicated log in a world, and an application that proposes commands. It knows
 /// no protocol: each of the four adds what only its own servers promise.
@@ -33,7 +33,7 @@ class LogCluster {
   virtual Status status(NodeId id) const = 0;
 
   /// A number that changes when the server promises something that its status does not show.
-  virtual std::uint64_t promises(NodeId id) const = 0;
+  virtual std::uint64_t promise_fingerprint(NodeId id) const = 0;
 
   /// Without disks, a protocol survives only some crashes (may_lose_state() in servers.h).
   virtual bool has_disks() const { return true; }
@@ -131,4 +131,4 @@ class LogCluster {
   std::uint64_t last_command_ = 0;
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

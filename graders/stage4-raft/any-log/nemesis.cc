@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <memory>
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 void change_links(World& world, LogCluster& cluster, NodeId id, Random& random) {
@@ -46,7 +46,7 @@ std::optional<NodeId> wait_for_a_change(World& world, const LogCluster& cluster,
   const auto state = [&](NodeId id) {
     const Status now = world.is_up(id) ? cluster.status(id) : Status();
     return std::tuple(now.role, now.term, now.last_index,
-                      world.is_up(id) ? cluster.promises(id) : 0);
+                      world.is_up(id) ? cluster.promise_fingerprint(id) : 0);
   };
   std::map<NodeId, decltype(state({}))> before;
   std::map<NodeId, std::uint64_t> handled;  // a server that has handled nothing has not changed
@@ -109,4 +109,4 @@ void run_nemesis(World& world, LogCluster& cluster, Random& random, const Nemesi
   cluster.expect_agreement();
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

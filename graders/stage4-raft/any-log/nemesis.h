@@ -10,7 +10,7 @@
 
 /// A nemesis that injects faults when a server changes its state. Random faults at random times
 /// seldom hit the moment after a vote.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 template <class T>
 T one_of(Random& random, const std::vector<T>& all) {
@@ -47,4 +47,4 @@ struct NemesisOptions {
 void run_nemesis(World& world, LogCluster& cluster, Random& random,
                  const NemesisOptions& options = {});
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -2,11 +2,11 @@
 
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// The network fails for so short a time that nobody needs a new leader.
-void lose_messages(World& world, WatchedLog& cluster, bool only_replies) {
+void lose_messages(World& world, CheckedLogCluster& cluster, bool only_replies) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const Term term = cluster.status(leader).term;
   world.drop([=](const Envelope& sent) { return !only_replies || sent.to == leader; });
@@ -21,25 +21,25 @@ void lose_messages(World& world, WatchedLog& cluster, bool only_replies) {
 }
 
 /// No group is a majority, and each message arrives twice.
-void split_into_pairs(World& world, WatchedLog& cluster) {
+void split_into_pairs(World& world, CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   cluster.connect({{leader, rest[0]}, {rest[1], rest[2]}});
-  world.duplicate([](const Envelope&) { return true; });
+  world.duplicate(every_message);
   cluster.propose(leader);
   world.run_for(10 * cluster.election_timeout()).heal();
   cluster.expect_agreement();
 }
 
 /// Only the leader knows that its last command is committed.
-void commit_and_isolate(World& world, WatchedLog& cluster, NodeId leader) {
+void commit_and_isolate(World& world, CheckedLogCluster& cluster, NodeId leader) {
   const std::string command = cluster.propose(leader);
   world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(10));
   world.isolate(leader);
 }
 
 /// The leader fails, in five servers together with the `second` of the others.
-void replace_the_leader(World& world, WatchedLog& cluster, std::size_t second) {
+void replace_the_leader(World& world, CheckedLogCluster& cluster, std::size_t second) {
   for (int round = 0; round < 3; ++round) {
     const NodeId leader = cluster.wait_for_committing_leader();
     std::vector<NodeId> failed = {leader};
@@ -60,7 +60,8 @@ void replace_the_leader(World& world, WatchedLog& cluster, std::size_t second) {
 }
 
 /// A server misses many commands. Then it returns, and is the first to miss the leader.
-void leave_a_straggler(World& world, WatchedLog& cluster, std::size_t which, bool leader_stays) {
+void leave_a_straggler(World& world, CheckedLogCluster& cluster, std::size_t which,
+                       bool leader_stays) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId straggler = cluster.others({leader})[which];
   world.isolate(straggler);
@@ -79,13 +80,13 @@ void leave_a_straggler(World& world, WatchedLog& cluster, std::size_t which, boo
 
 /// A leader's commands reach one follower, and are overwritten. Much later that server leads again,
 /// and reaches one other follower. Then the first follower's replies arrive.
-void repeat_old_replies(World& world, WatchedLog& cluster) {
+void repeat_old_replies(World& world, CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   const Duration late = 6s;
   const Duration again = world.now() + late;
   cluster.connect({{leader, rest[0]}});
-  world.duplicate([=](const Envelope& sent) { return sent.to == leader; }, late);
+  world.duplicate(sent_to(leader), late);
   cluster.propose_many(leader, 8);
   world.run_for(60ms).heal();
   cluster.connect({cluster.others({leader, rest[0]})});
@@ -108,7 +109,7 @@ void repeat_old_replies(World& world, WatchedLog& cluster) {
 enum class Crash : std::uint8_t { before_writes, between_writes, after_all };
 
 /// From now on, a server crashes in the step number `chosen` that writes enough for such a crash.
-void plan_a_crash(World& world, WatchedLog& cluster, Crash how, int chosen) {
+void plan_a_crash(World& world, CheckedLogCluster& cluster, Crash how, int chosen) {
   cluster.after_step = [&world, how, chosen](const AnyStep& step) mutable {
     std::vector<std::size_t> writes;
     for (std::size_t i = 0; i < step.effects.size(); ++i) {
@@ -124,7 +125,7 @@ void plan_a_crash(World& world, WatchedLog& cluster, Crash how, int chosen) {
 /// One of three servers has missed the last commands, and the leader is gone. The others elect a
 /// new one and get a command, and one of them crashes on the way. A single server only gets the
 /// command.
-void crash_during_failover(World& world, WatchedLog& cluster, Crash how, int chosen) {
+void crash_during_failover(World& world, CheckedLogCluster& cluster, Crash how, int chosen) {
   const NodeId leader = cluster.wait_for_leader();
   std::vector<NodeId> rest = {leader};
   world.run_for(50ms);
@@ -197,4 +198,4 @@ void expect_to_survive_a_crash_in_each_step(MakeLog make) {
                30);  // luck decides whether the disk keeps the first write
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

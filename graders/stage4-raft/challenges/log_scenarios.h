@@ -4,7 +4,7 @@
 
 /// Scenarios for the rules of any-log.md. Multi-Paxos, Viewstamped Replication and ZAB all run
 /// them. Each function simulates worlds of its own.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 // Without faults (steady_scenarios.cc).
 
@@ -30,4 +30,4 @@ void expect_to_survive_the_nemesis(MakeLog make);
 /// Runs the simulated tests of part 4d with the store on this protocol.
 void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

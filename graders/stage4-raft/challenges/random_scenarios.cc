@@ -2,11 +2,11 @@
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Runs until the group has a leader, or stops in the middle of its election.
-void elect_or_interrupt(World& world, WatchedLog& cluster, const std::vector<NodeId>& group,
+void elect_or_interrupt(World& world, CheckedLogCluster& cluster, const std::vector<NodeId>& group,
                         Random& random) {
   const std::size_t terms = cluster.terms();
   const Duration timeout = 6 * cluster.election_timeout();
@@ -22,7 +22,7 @@ void elect_or_interrupt(World& world, WatchedLog& cluster, const std::vector<Nod
 }
 
 /// Each command reaches other servers of the group.
-void propose_to_some(World& world, WatchedLog& cluster, const std::vector<NodeId>& group,
+void propose_to_some(World& world, CheckedLogCluster& cluster, const std::vector<NodeId>& group,
                      Random& random) {
   for (auto commands = random.below(4); commands > 0; --commands) {
     cluster.connect({group});
@@ -36,7 +36,7 @@ void propose_to_some(World& world, WatchedLog& cluster, const std::vector<NodeId
   }
 }
 
-void rotate_majorities(World& world, WatchedLog& cluster, Random& random) {
+void rotate_majorities(World& world, CheckedLogCluster& cluster, Random& random) {
   inject_network_faults(world, cluster.election_timeout(), random);
   for (int round = 0; round < 12; ++round) {
     const NodeId left_out =
@@ -60,7 +60,7 @@ void rotate_majorities(World& world, WatchedLog& cluster, Random& random) {
 
 /// Runs a scenario with clusters of many sizes and configurations.
 void run_randomized(MakeLog make, std::uint64_t runs, const std::vector<std::size_t>& sizes,
-                    void (*run_scenario)(World&, WatchedLog&, Random&)) {
+                    void (*run_scenario)(World&, CheckedLogCluster&, Random&)) {
   std::size_t terms = 0;
   simulate({.options = limited, .runs = runs}, [&](World& world) {
     Random random(world.seed(), "nemesis");
@@ -79,9 +79,10 @@ void expect_to_survive_rotating_majorities(MakeLog make) {
 }
 
 void expect_to_survive_the_nemesis(MakeLog make) {
-  run_randomized(make, 25, cluster_sizes, [](World& world, WatchedLog& cluster, Random& random) {
-    run_nemesis(world, cluster, random);
-  });
+  run_randomized(make, 25, cluster_sizes,
+                 [](World& world, CheckedLogCluster& cluster, Random& random) {
+                   run_nemesis(world, cluster, random);
+                 });
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -2,10 +2,10 @@
 #include "graders/stage4-raft/store/kv_cluster.h"
 #include "runtime/check.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
-void report_the_same(World& world, WatchedLog& cluster) {
+void commit_without_faults(World& world, CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::size_t terms = cluster.terms();
   const std::size_t before = cluster.committed().size();
@@ -27,7 +27,7 @@ void report_the_same(World& world, WatchedLog& cluster) {
 }
 
 /// More commands at once than a leader may want to have in flight.
-void take_a_burst(WatchedLog& cluster) {
+void take_a_burst(CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   cluster.propose_many(leader, 299);
   cluster.wait_until_committed(cluster.propose(leader), cluster.servers(),
@@ -36,7 +36,7 @@ void take_a_burst(WatchedLog& cluster) {
 
 constexpr Duration one_way = 10ms;
 
-void count_the_cost(World& world, WatchedLog& cluster) {
+void measure_cost(World& world, CheckedLogCluster& cluster) {
   constexpr std::size_t commands = 40;
   constexpr std::size_t bytes = 2'000;
   constexpr Duration every = 73ms;
@@ -63,21 +63,22 @@ void count_the_cost(World& world, WatchedLog& cluster) {
 void expect_all_to_report_the_same(MakeLog make) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 7U}) {
     simulate({.options = limited},
-             [=](World& world) { report_the_same(world, *make(world, size, {})); });
+             [=](World& world) { commit_without_faults(world, *make(world, size, {})); });
   }
   simulate({.options = limited}, [=](World& world) { take_a_burst(*make(world, 3, {})); });
 }
 
 void expect_commands_to_be_cheap(MakeLog make) {
-  sim::WorldOptions even = limited;
-  even.network = {.min_latency = one_way, .max_latency = one_way};
-  simulate({.options = even}, [=](World& world) { count_the_cost(world, *make(world, 3, {})); });
+  sim::WorldOptions constant_latency = limited;
+  constant_latency.network = {.min_latency = one_way, .max_latency = one_way};
+  simulate({.options = constant_latency},
+           [=](World& world) { measure_cost(world, *make(world, 3, {})); });
 }
 
 void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm) {
   // A store that ignores `algorithm` would pass the rest without this protocol.
   simulate({.options = limited}, [=](World& world) { make(world, 3, {})->expect_progress(); });
-  const kv::trial::ScopedAlgorithm stores(algorithm);
+  const kv::grader::ScopedAlgorithm stores(algorithm);
   for (const grading::GradedTest& test : grading::graded_tests()) {
     if (test.suite != "Store" && test.suite != "Once" && test.suite != "Outcomes") continue;
     grading::log_step(fmt::format("the scenarios of {}.{} begin", test.suite, test.name));
@@ -86,4 +87,4 @@ void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm) {
   }
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -7,7 +7,7 @@
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> log) {
   const auto is_older = [=](const Entry& entry) { return entry.term < term; };
@@ -56,4 +56,4 @@ void copy_changes(std::span<const Entry> log, std::vector<Entry>& copy) {
   copy.insert(copy.end(), fresh, log.end());
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

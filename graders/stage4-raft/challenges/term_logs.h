@@ -8,7 +8,7 @@
 #include "runtime/description.h"
 #include "stage4-raft/api/raft.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// The logs of Viewstamped Replication and ZAB. In both, a server that joins a term takes the whole
 /// log with which its leader began, and then only appends the leader's entries. An entry is
@@ -54,4 +54,4 @@ bool has(std::span<const Entry> log, const Committed& committed);
 /// Makes `copy` equal to `log`. Most steps change little, so it copies only what differs.
 void copy_changes(std::span<const Entry> log, std::vector<Entry>& copy);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -3,20 +3,20 @@
 #include <algorithm>
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
-WatchedLog::WatchedLog(World& world, const consensus::Config& config)
+CheckedLogCluster::CheckedLogCluster(World& world, const consensus::Config& config)
     : LogCluster(world, config, 0,
                  {.agreement = "L1", .majority = "L3", .leader = "L4", .progress = "L4"}),
       config_(config) {
   world.always("each step follows the rules", [this] { return violation_; });
 }
 
-void WatchedLog::report_violation(Description violation) {
+void CheckedLogCluster::report_violation(Description violation) {
   if (violation_.empty()) violation_ = std::move(violation);
 }
 
-void WatchedLog::check_step(const AnyStep& step, const Status& now) {
+void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
   const Status before = std::exchange(statuses_.at(step.id), now);
   const bool is_same_incarnation = step.cause != AnyStep::Cause::start;
   if (is_same_incarnation && !before.is_recovering && now.term < before.term) {
@@ -40,7 +40,8 @@ void WatchedLog::check_step(const AnyStep& step, const Status& now) {
   check_nothing_is_lost(step.id);
 }
 
-void WatchedLog::check_outputs(const AnyStep& step, const Status& before, const Status& now) {
+void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
+                                      const Status& now) {
   bool refuses = false;
   for (const consensus::Output& output : step.outputs<consensus::Output>()) {
     refuses = refuses || std::holds_alternative<NotLeader>(output);
@@ -59,7 +60,7 @@ void WatchedLog::check_outputs(const AnyStep& step, const Status& before, const 
                name(step.id)));
 }
 
-void WatchedLog::check_nothing_is_lost(NodeId id) {
+void CheckedLogCluster::check_nothing_is_lost(NodeId id) {
   const auto unreported =
       std::ranges::upper_bound(committed(), status(id).commit_index, {}, &Committed::index);
   for (const Committed& each : std::span(unreported, committed().end())) {
@@ -71,7 +72,7 @@ void WatchedLog::check_nothing_is_lost(NodeId id) {
   }
 }
 
-void WatchedLog::check_elected(NodeId id, Term term, std::string_view does) {
+void CheckedLogCluster::check_elected(NodeId id, Term term, std::string_view does) {
   const std::size_t known = causality_.have_joined(id, term);
   // The lowest view is 0, and the lowest ballot 1.
   if (term <= Term{1} || known >= majority()) return;
@@ -82,7 +83,7 @@ void WatchedLog::check_elected(NodeId id, Term term, std::string_view does) {
                has_disks() ? " and persisted it" : ""));
 }
 
-void WatchedLog::check_leader_completeness(NodeId leader, Term term, std::string_view rule) {
+void CheckedLogCluster::check_leader_completeness(NodeId leader, Term term, std::string_view rule) {
   if (leaders_.contains(term)) return;  // it was checked when it began to lead
   const auto missing =
       agreement_.first_missing(term, [&](const Committed& each) { return holds(leader, each); });
@@ -91,4 +92,4 @@ void WatchedLog::check_leader_completeness(NodeId leader, Term term, std::string
                             name(leader), number(term), entry_at(*missing), rule));
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

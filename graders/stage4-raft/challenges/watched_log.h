@@ -8,11 +8,11 @@
 #include "graders/stage4-raft/any-log/log_cluster.h"
 #include "graders/stage4-raft/watched_node.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// A cluster of Multi-Paxos, Viewstamped Replication or ZAB. It sees each step of each server, and
 /// checks the rules of any-log.md. Each protocol adds its own.
-class WatchedLog : public LogCluster {
+class CheckedLogCluster : public LogCluster {
  public:
   Status status(NodeId id) const override { return statuses_.at(id); }
 
@@ -23,7 +23,7 @@ class WatchedLog : public LogCluster {
   std::function<void(const AnyStep&)> after_step;
 
  protected:
-  WatchedLog(World& world, const consensus::Config& config);
+  CheckedLogCluster(World& world, const consensus::Config& config);
 
   /// Starts the servers. After each step, `observe` takes note of the new View and checks it.
   template <class View>
@@ -66,12 +66,13 @@ class WatchedLog : public LogCluster {
 };
 
 /// Makes a cluster of one of the three protocols.
-using MakeLog = std::unique_ptr<WatchedLog> (*)(World&, std::size_t size, consensus::Config);
+using MakeLog = std::unique_ptr<CheckedLogCluster> (*)(World&, std::size_t size, consensus::Config);
 
 template <class Cluster>
-std::unique_ptr<WatchedLog> make_log(World& world, std::size_t size, consensus::Config config) {
+std::unique_ptr<CheckedLogCluster> make_log(World& world, std::size_t size,
+                                            consensus::Config config) {
   config.servers = servers_of_size(size);
   return std::make_unique<Cluster>(world, config);
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/cluster.h"
 
 /// The logs decide which server may lead (§5.4.1). These tests also need replication.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// One server has many uncommitted entries of an old term. The others have committed fewer entries
@@ -65,8 +65,7 @@ void depose_the_longer_log(World& world) {
 GRADED_TEST(Election, TheLongerLogWins, 1,
             "of two logs with the same last term, the longer one wins (4a.5)") {
   for (const bool knows_it : {true, false}) {
-    simulate({.options = limited, .runs = 12},
-             [=](World& world) { elect_from_a_short_and_a_long_log(world, knows_it); });
+    simulate({.options = limited, .runs = 12}, elect_from_a_short_and_a_long_log, knows_it);
   }
   simulate({.options = limited, .runs = 5}, depose_the_longer_log);
 }
@@ -122,4 +121,4 @@ GRADED_TEST(Election, AVoterAdoptsAHigherTerm, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -7,7 +7,7 @@
 #include "graders/stage4-raft/script.h"
 #include "runtime/describe.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -86,4 +86,4 @@ GRADED_TEST(Election, ModelCheckDelayedVotes, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

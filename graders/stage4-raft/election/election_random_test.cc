@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/nemesis_runs.h"
 
 /// Elections under random faults (§5.2).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Election, PartitionsAndPauses, 1,
@@ -19,7 +19,7 @@ GRADED_TEST(Election, PartitionsAndPauses, 1,
                                      .partitions = 6,
                                      .drifts = 2};
     simulate({.options = options, .faults = schedule, .runs = 6}, [&](World& world) {
-      WatchedCluster cluster(world, size);
+      CheckedCluster cluster(world, size);
       world.run_for(25s);
       cluster.wait_for_stable_leader();
     });
@@ -33,4 +33,4 @@ GRADED_TEST(Election, StepInvariants, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/basic_rules.h"
 
 /// How servers learn about later terms (§5.1).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Election, AHigherTermInAReply, 1,
@@ -16,4 +16,4 @@ GRADED_TEST(Election, ACandidateStepsDown, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

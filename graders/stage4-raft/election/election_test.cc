@@ -3,14 +3,12 @@
 // logs may win. The last two files try random faults and every order of events. Cluster
 // (../cluster.h) checks the rules of the paper's Figure 3 after every event.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "graders/stage4-raft/cluster.h"
 
 /// Leaders and terms (§5.1, §5.2).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Election, InitialElection, 1,
@@ -142,4 +140,4 @@ GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

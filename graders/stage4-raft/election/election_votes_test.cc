@@ -3,7 +3,7 @@
 #include "graders/stage4-raft/basic_rules.h"
 
 /// Which votes count (§5.2).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Election, DuplicateVotesCountOnce, 1, "a duplicated vote counts once (4a.4)") {
@@ -24,12 +24,12 @@ GRADED_TEST(Election, RandomizedTimeouts, 1,
 GRADED_TEST(Election, SplitVotesEnd, 1,
             "after split votes, candidates retry at different times until one of them wins "
             "(4a.6)") {
-  const sim::WorldOptions even = {.network = {.min_latency = 5ms, .max_latency = 5ms},
-                                  .max_events = 500'000};
+  const sim::WorldOptions constant_latency = {.network = {.min_latency = 5ms, .max_latency = 5ms},
+                                              .max_events = 500'000};
   for (const std::size_t size : {2U, 3U, 4U, 5U, 7U}) {
-    simulate({.options = even, .runs = 5}, [&](World& world) {
+    simulate({.options = constant_latency, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
-      world.drop([](const Envelope&) { return true; });
+      world.drop(every_message);
       world.run_for(2 * cluster.config().election_timeout).heal();
       cluster.wait_for_stable_leader();
     });
@@ -49,7 +49,7 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
     for (const NodeId voter : {one, other}) world.skew_clock(voter, -500'000);
     // Each request arrives twice, and the first answer to it is lost. Requests of the other two
     // servers are lost, too.
-    world.duplicate([=](const auto& message) { return message.from == candidate; }, 15ms);
+    world.duplicate(sent_by(candidate), 15ms);
     std::map<NodeId, Duration> last;
     world.drop([&](const Envelope& message) {
       if (message.to != candidate) return false;
@@ -62,4 +62,4 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -4,21 +4,21 @@
 #include "graders/stage4-raft/paxos/acceptor_checker.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::multi_paxos::trial {
+namespace octet::multi_paxos::grader {
 
-using namespace raft::trial;
+using namespace raft::grader;
 
 /// A cluster of Multi-Paxos. The rules of Paxos hold in each slot (4j.1 to 4j.3).
-class MultiPaxosCluster : public WatchedLog {
+class MultiPaxosCluster : public CheckedLogCluster {
  public:
   MultiPaxosCluster(World& world, const Config& config)
-      : WatchedLog(world, config),
+      : CheckedLogCluster(world, config),
         acceptors_(world, config.servers,
                    {.promises = "4j.1", .safe_values = "4j.2", .has_slots = true}) {
     watch<View>(make_multi_paxos, [this](const StepOf<View>& step) { observe(step); });
   }
 
-  std::uint64_t promises(NodeId id) const override { return acceptors_.votes(id); }
+  std::uint64_t promise_fingerprint(NodeId id) const override { return acceptors_.votes(id); }
 
  private:
   bool holds(NodeId id, const Committed& committed) const override {
@@ -38,7 +38,7 @@ class MultiPaxosCluster : public WatchedLog {
     }
   }
 
-  paxos::trial::AcceptorChecker acceptors_;
+  paxos::grader::AcceptorChecker acceptors_;
 };
 
-}  // namespace octet::multi_paxos::trial
+}  // namespace octet::multi_paxos::grader

@@ -6,7 +6,7 @@
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/multi-paxos/multi_paxos_cluster.h"
 
-namespace octet::multi_paxos::trial {
+namespace octet::multi_paxos::grader {
 namespace {
 
 constexpr MakeLog make_cluster = make_log<MultiPaxosCluster>;
@@ -24,7 +24,7 @@ void leave_a_hole(World& world, std::size_t missed) {
   const auto cluster = make_cluster(world, 3, {});
   const NodeId leader = cluster->wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster->others({leader});
-  world.drop([=](const Envelope& sent) { return sent.from == leader; });
+  world.drop(sent_by(leader));
   cluster->propose_many(leader, missed);
   world.run_for(3ms).heal();
   for (const NodeId id : rest) world.cut_one_way(id, leader);
@@ -80,7 +80,7 @@ GRADED_TEST(MultiPaxos, ANewLeader, 1,
             "(L4, 4j.2, 4j.4)") {
   expect_leaders_to_be_replaced(make_cluster);
   for (const std::size_t missed : {1U, 3U}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) { leave_a_hole(world, missed); });
+    simulate({.options = limited, .runs = 3}, leave_a_hole, missed);
   }
   simulate({.options = limited, .runs = 2}, lead_again);
   expect_stragglers_to_catch_up(make_cluster);
@@ -105,4 +105,4 @@ GRADED_TEST(MultiPaxos, KeyValueStore, 1,
 }
 
 }  // namespace
-}  // namespace octet::multi_paxos::trial
+}  // namespace octet::multi_paxos::grader

@@ -6,11 +6,11 @@
 #include "graders/stage4-raft/text.h"
 #include "runtime/describe.h"
 
-namespace octet::paxos::trial {
+namespace octet::paxos::grader {
 
-using raft::trial::in_quotes;
-using raft::trial::name;
-using raft::trial::number;
+using raft::grader::in_quotes;
+using raft::grader::name;
+using raft::grader::number;
 
 AcceptorChecker::AcceptorChecker(sim::World& world, const std::vector<NodeId>& ids, Rules rules)
     : world_(world), rules_(rules) {
@@ -160,4 +160,4 @@ Description AcceptorChecker::to_string(Index slot, const Vote& vote) const {
       rules_.has_slots ? fmt::format("slot {} and ", number(slot)) : "", number(vote.ballot));
 }
 
-}  // namespace octet::paxos::trial
+}  // namespace octet::paxos::grader

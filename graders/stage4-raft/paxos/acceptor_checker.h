@@ -10,7 +10,7 @@
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/multi_paxos.h"
 
-namespace octet::paxos::trial {
+namespace octet::paxos::grader {
 
 using consensus::Index;
 using consensus::Term;
@@ -88,4 +88,4 @@ class AcceptorChecker {
   std::map<Index, std::map<Vote, Tally>> slots_;
 };
 
-}  // namespace octet::paxos::trial
+}  // namespace octet::paxos::grader

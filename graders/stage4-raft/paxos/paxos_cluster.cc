@@ -5,7 +5,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::paxos::trial {
+namespace octet::paxos::grader {
 namespace {
 
 constexpr Index only_slot{1};
@@ -110,4 +110,4 @@ void PaxosCluster::expect_a_choice() {
   wait_until_learned(bound());
 }
 
-}  // namespace octet::paxos::trial
+}  // namespace octet::paxos::grader

@@ -9,9 +9,9 @@
 #include "graders/stage4-raft/servers.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::paxos::trial {
+namespace octet::paxos::grader {
 
-using namespace raft::trial;  // servers.h and text.h
+using namespace raft::grader;  // servers.h and text.h
 
 /// Three proposers, some acceptors and two learners in a world. The world fails when an acceptor
 /// casts a wrong vote (acceptor_checker.h), or a learner reports a value that is not chosen.
@@ -52,4 +52,4 @@ class PaxosCluster {
 
 Config config_of(std::size_t acceptors);
 
-}  // namespace octet::paxos::trial
+}  // namespace octet::paxos::grader

@@ -5,7 +5,7 @@
 #include "runtime/describe.h"
 
 /// Every order of the messages of two proposers and three acceptors.
-namespace octet::paxos::trial {
+namespace octet::paxos::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -69,4 +69,4 @@ GRADED_TEST(Paxos, ModelCheck, 1,
 }
 
 }  // namespace
-}  // namespace octet::paxos::trial
+}  // namespace octet::paxos::grader

@@ -9,7 +9,7 @@
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/paxos/paxos_cluster.h"
 
-namespace octet::paxos::trial {
+namespace octet::paxos::grader {
 namespace {
 
 /// As many acceptors are down as may be. A learner restarts, and the proposer asks again.
@@ -30,12 +30,12 @@ void wait_for_a_majority(World& world, std::size_t size, int messages) {
   PaxosCluster cluster(world, size, 130ms);
   const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
-  const std::vector<NodeId> far(config.acceptors.begin() + static_cast<int>(config.majority()) - 1,
-                                config.acceptors.end());
+  const std::vector<NodeId> unreachable(
+      config.acceptors.begin() + static_cast<int>(config.majority()) - 1, config.acceptors.end());
   std::map<NodeId, int> sent;
   world.duplicate([&](const Envelope& each) { return contains(config.acceptors, each.from); });
   world.drop([&](const Envelope& each) {
-    return each.from == proposer && contains(far, each.to) && ++sent[each.to] > messages;
+    return each.from == proposer && contains(unreachable, each.to) && ++sent[each.to] > messages;
   });
   cluster.propose(proposer);
   world.run_for(2s).heal();
@@ -65,10 +65,9 @@ GRADED_TEST(Paxos, OneProposer, 1,
             "acceptors (4i.4, 4i.5)") {
   simulate({.options = limited, .runs = 10}, scatter_the_votes);
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
-    simulate({.options = limited}, [=](World& world) { choose_with_a_bare_majority(world, size); });
+    simulate({.options = limited}, choose_with_a_bare_majority, size);
     for (const int messages : {0, 1}) {
-      simulate({.options = limited},
-               [=](World& world) { wait_for_a_majority(world, size, messages); });
+      simulate({.options = limited}, wait_for_a_majority, size, messages);
     }
   }
 }
@@ -140,9 +139,9 @@ void reorder_votes_to_learners(World& world, std::size_t first, std::size_t seco
 
 GRADED_TEST(Paxos, AChosenValueIsAdopted, 1,
             "a ballot takes the value that a lower ballot may have chosen (4i.1 to 4i.4)") {
-  simulate({.options = limited}, [](World& world) { reorder_votes_to_learners(world, 1, 2); });
-  simulate({.options = limited}, [](World& world) { reorder_votes_to_learners(world, 2, 1); });
-  simulate({.options = limited, .runs = 400}, [](World& world) { take_turns(world, false); });
+  simulate({.options = limited}, reorder_votes_to_learners, 1, 2);
+  simulate({.options = limited}, reorder_votes_to_learners, 2, 1);
+  simulate({.options = limited, .runs = 400}, take_turns, false);
 }
 
 /// A proposer restarts after a single vote, gets another value, and does not reach that voter. The
@@ -156,7 +155,7 @@ void forget_a_ballot(World& world, bool has_tried_before) {
     cluster.propose(proposer);
     world.run_for(20ms).heal().crash(proposer).restart(proposer);
   }
-  world.duplicate([=](const Envelope& sent) { return sent.to == proposer; }, 100ms);
+  world.duplicate(sent_to(proposer), 100ms);
   get_one_vote(world, cluster, proposer, config.acceptors.front());
   world.heal().isolate(config.acceptors.front()).restart(proposer);
   cluster.propose(proposer);
@@ -168,9 +167,9 @@ GRADED_TEST(Paxos, Restarts, 1,
             "acceptors keep their promises and votes across crashes, and no ballot gets two values "
             "(4i.1, 4i.2)") {
   for (const bool has_tried_before : {false, true}) {
-    simulate({.options = limited}, [=](World& world) { forget_a_ballot(world, has_tried_before); });
+    simulate({.options = limited}, forget_a_ballot, has_tried_before);
   }
-  simulate({.options = limited, .runs = 300}, [](World& world) { take_turns(world, true); });
+  simulate({.options = limited, .runs = 300}, take_turns, true);
 }
 
 /// Each proposer begins while another one is between its two phases.
@@ -216,7 +215,7 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
                                    .end = 3s,
                                    .longest = 1s,
                                    .crashes = 6,
-                                   .torn_handlers = 6,
+                                   .handler_crashes = 6,
                                    .pauses = 3,
                                    .cuts = 10,
                                    .partitions = 4,
@@ -225,4 +224,4 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
 }
 
 }  // namespace
-}  // namespace octet::paxos::trial
+}  // namespace octet::paxos::grader

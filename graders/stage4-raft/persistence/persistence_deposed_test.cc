@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/cluster.h"
 
 /// Entries that only the leader has when it is deposed.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Isolates the other servers from all messages, so that they start elections and none wins. Their
@@ -14,7 +14,7 @@ void depose(World& world, Cluster& cluster, NodeId leader) {
   const Term term = cluster.view(leader).term;
   const Duration until = world.now() + 4 * cluster.config().election_timeout;
   while (cluster.view(leader).term == term) {
-    if (world.now() > until) throw NotSteered();
+    if (world.now() > until) throw UnexpectedWinner();
     cluster.propose(leader);
     world.run_for(5ms);
   }
@@ -40,4 +40,4 @@ GRADED_TEST(Persistence, ADeposedLeadersEntries, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

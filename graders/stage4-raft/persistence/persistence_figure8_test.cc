@@ -1,11 +1,10 @@
 // Bounded model checking of all orders of events after Figure 8 (c), with three servers (§5.4.2).
-#include <algorithm>
 #include <string>
 
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -82,4 +81,4 @@ GRADED_TEST(Persistence, ModelCheckFigure8, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

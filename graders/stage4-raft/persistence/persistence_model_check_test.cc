@@ -5,7 +5,7 @@
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -139,4 +139,4 @@ GRADED_TEST(Persistence, ModelCheckStateMachineSafety, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/nemesis_runs.h"
 
 /// Crashes at any moment.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// The first reply of a follower is late, so the leader sends an entry again, together with a new
@@ -11,7 +11,7 @@ void crash_at_a_repeated_entry(World& world, std::size_t effects) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId reachable = cluster.others({leader}).front();
   world.partition({{leader, reachable}});
-  world.delay([=](const Envelope& sent) { return sent.from == reachable; }, 150ms);
+  world.delay(sent_by(reachable), 150ms);
   const std::string first = cluster.propose(leader);
   world.run_until([&] { return cluster.has_in_log(reachable, first); }, 150ms);
   cluster.propose(leader);
@@ -24,8 +24,7 @@ GRADED_TEST(Persistence, ACrashInAnyHandler, 1,
             "no committed entry is lost when a server crashes after any effect of any "
             "handler (4b.3, 4c.1)") {
   for (const std::size_t effects : {0U, 1U, 2U, 3U, 4U}) {
-    simulate({.options = limited, .runs = 2},
-             [=](World& world) { crash_at_a_repeated_entry(world, effects); });
+    simulate({.options = limited, .runs = 2}, crash_at_a_repeated_entry, effects);
     for (const bool of_leader : {true, false}) {
       simulate({.options = limited, .runs = 2}, [=](World& world) {
         Cluster cluster(world, 3);
@@ -46,8 +45,8 @@ GRADED_TEST(Persistence, ACrashInAnyHandler, 1,
 
 /// A new leader restarts at once, and then gets all its votes once more.
 void restart_a_new_leader(World& world) {
-  WatchedCluster cluster(world, 3);
-  world.duplicate([](const Envelope&) { return true; }, 50ms);
+  CheckedCluster cluster(world, 3);
+  world.duplicate(every_message, 50ms);
   const NodeId leader = cluster.wait_for_leader();
   world.run_for(20ms).crash(leader).restart(leader);
   cluster.expect_progress();
@@ -61,7 +60,7 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
                                      .end = 20s,
                                      .longest = 3s,
                                      .crashes = 8,
-                                     .torn_handlers = 8,
+                                     .handler_crashes = 8,
                                      .pauses = 2,
                                      .cuts = 4,
                                      .partitions = 3,
@@ -89,4 +88,4 @@ GRADED_TEST(Persistence, AcknowledgedStateIsDurable, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -5,16 +5,8 @@
 #include "graders/stage4-raft/cluster.h"
 
 /// What a server still knows after a crash (§5.1, Figure 2: persistent state).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
-
-void crash_all(World& world, const Cluster& cluster) {
-  for (const NodeId id : cluster.servers()) world.crash(id);
-}
-
-void restart_all(World& world, const Cluster& cluster) {
-  for (const NodeId id : cluster.servers()) world.restart(id);
-}
 
 GRADED_TEST(Persistence, AllRestart, 1,
             "after all servers have restarted, they apply all committed entries again, in "
@@ -26,8 +18,8 @@ GRADED_TEST(Persistence, AllRestart, 1,
         const NodeId leader = cluster.wait_for_stable_leader();
         cluster.propose_many(leader, 5);
         cluster.expect_progress();
-        crash_all(world, cluster);
-        restart_all(world, cluster);
+        for (const NodeId id : cluster.servers()) world.crash(id);
+        for (const NodeId id : cluster.servers()) world.restart(id);
       }
       cluster.expect_progress();
       EXPECT_GE(cluster.committed().size(), 19U);
@@ -99,4 +91,4 @@ GRADED_TEST(Persistence, PersistBeforeReply, 2,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/cluster.h"
 
 /// A vote that was given before a crash (§5.2, Figure 2: votedFor is persistent).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Two servers are candidates in one term. The first one wins with the vote of the third server. At
@@ -16,7 +16,7 @@ void ask_again_after_a_crash(World& world, bool crash_the_winner) {
   world.skew_clock(voter, -500'000);  // so that it starts no election itself
   world.slow_disk(winner, 40ms);      // so that records written when it wins are not yet durable
   world.cut_one_way(winner, late).cut_one_way(voter, late);
-  world.delay([=](const auto& message) { return message.from == late; }, 100ms);
+  world.delay(sent_by(late), 100ms);
   Duration campaigned_at{};
   const auto has_won = [&] {
     if (cluster.view(late).role == Role::candidate && campaigned_at == Duration())
@@ -41,15 +41,13 @@ void ask_again_after_a_crash(World& world, bool crash_the_winner) {
 GRADED_TEST(Persistence, OneVoteAcrossACrash, 1,
             "a server that has voted does not vote for another candidate of that term after "
             "a restart (4a.3, 4c.1)") {
-  simulate({.options = limited, .runs = 40},
-           [](World& world) { ask_again_after_a_crash(world, false); });
+  simulate({.options = limited, .runs = 40}, ask_again_after_a_crash, false);
 }
 
 GRADED_TEST(Persistence, ASelfVoteIsDurable, 1,
             "a candidate that restarts has still voted for itself in that term (4a.3, 4c.1)") {
-  simulate({.options = limited, .runs = 40},
-           [](World& world) { ask_again_after_a_crash(world, true); });
+  simulate({.options = limited, .runs = 40}, ask_again_after_a_crash, true);
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -10,13 +10,13 @@
 #include "runtime/random.h"
 
 /// Several requests in flight to a follower (dissertation, §10.2.1).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 constexpr Duration round_trip = 100ms;
 
 /// Servers that are far from each other: round trips dominate, and heartbeats are rare.
-const sim::WorldOptions far = {
+const sim::WorldOptions wan = {
     .network = {.min_latency = round_trip / 2, .max_latency = round_trip / 2},
     .max_events = limited.max_events};
 
@@ -43,10 +43,10 @@ std::string propose_one_by_one(World& world, Cluster& cluster, NodeId leader, Du
 
 /// Proposes in bursts, while one follower is down. No request to the other one is lost or
 /// overtaken, so a reply acknowledges all requests up to the one that has just arrived.
-void propose_in_bursts(World& world, std::size_t most, bool loses_replies) {
-  Cluster cluster(world, 3, pipelined(most));
+void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
+  Cluster cluster(world, 3, pipelined(window));
   const NodeId leader = cluster.wait_for_committing_leader();
-  const NodeId follower = cluster.others({leader})[most % 2];
+  const NodeId follower = cluster.others({leader})[window % 2];
   world.crash(cluster.others({leader, follower}).front()).run_for(cluster.heartbeats(2));
   std::deque<Duration> in_flight;  // when each request with entries was sent
   std::string requests;            // since the last proposal
@@ -72,10 +72,10 @@ void propose_in_bursts(World& world, std::size_t most, bool loses_replies) {
     requests.clear();
     const std::string command = cluster.propose(leader);
     world.run_for(10ms);
-    if (before >= most) continue;
+    if (before >= window) continue;
     const bool is_sent = requests.find(command) != std::string::npos;
     ASSERT_TRUE(is_sent) << name(leader) << " must send a command to " << name(follower)
-                         << " at once, because only " << before << " of " << most
+                         << " at once, because only " << before << " of " << window
                          << " requests with entries are in flight (4h.1)";
     if (loses_replies || random.below(8) > 0) continue;
     cluster.wait_until_committed(command, {leader}, 3 * round_trip / 2 - 10ms);
@@ -85,15 +85,14 @@ void propose_in_bursts(World& world, std::size_t most, bool loses_replies) {
 GRADED_TEST(Pipelining, OneRoundTripPerCommand, 1,
             "a command is committed within one and a half round trips, even while others "
             "are in flight (4h.1)") {
-  sim::WorldOptions exact = far;
+  sim::WorldOptions exact = wan;
   exact.disk_latency = {};
-  for (const std::size_t most : {2U, 3U, 4U, 7U}) {
+  for (const std::size_t window : {2U, 3U, 4U, 7U}) {
     for (const bool loses_replies : {false, true}) {
-      simulate({.options = exact},
-               [=](World& world) { propose_in_bursts(world, most, loses_replies); });
+      simulate({.options = exact}, propose_in_bursts, window, loses_replies);
     }
   }
-  simulate({.options = far, .runs = 3}, [](World& world) {
+  simulate({.options = wan, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
     const NodeId leader = cluster.wait_for_stable_leader();
     const auto traffic = measure(world, cluster.others({leader}));
@@ -117,7 +116,7 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 1,
 GRADED_TEST(Pipelining, AFollowerCatchesUp, 1,
             "a follower that lacks a hundred messages catches up within 50 round trips "
             "(4h.1)") {
-  simulate({.options = far}, [](World& world) {
+  simulate({.options = wan}, [](World& world) {
     Cluster cluster(world, 3, pipelined(8, 1'000));
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId away = cluster.others({leader}).back();
@@ -136,8 +135,8 @@ GRADED_TEST(Pipelining, AFollowerCatchesUp, 1,
 /// A follower near the leader answers many requests, and then none. Meanwhile duplicates of its
 /// old replies arrive.
 void repeat_old_replies(World& world) {
-  constexpr std::size_t most = 4;
-  Cluster cluster(world, 3, pipelined(most));
+  constexpr std::size_t window = 4;
+  Cluster cluster(world, 3, pipelined(window));
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId follower = cluster.others({leader}).front();
   const auto propose_for_300_ms = [&] {
@@ -146,7 +145,7 @@ void repeat_old_replies(World& world) {
       world.run_for(2ms);
     }
   };
-  world.duplicate([=](const Envelope& sent) { return sent.from == follower; }, 500ms);
+  world.duplicate(sent_by(follower), 500ms);
   propose_for_300_ms();
   world.run_for(200ms);
   std::size_t requests = 0;
@@ -155,17 +154,17 @@ void repeat_old_replies(World& world) {
     return sent.from == follower;
   });
   propose_for_300_ms();
-  EXPECT_LE(requests, 6 * most)  // heartbeats may repeat all requests in flight
-      << "too many requests with entries to " << name(follower) << ", with " << most
+  EXPECT_LE(requests, 6 * window)  // heartbeats may repeat all requests in flight
+      << "too many requests with entries to " << name(follower) << ", with " << window
       << " allowed in flight; it has acknowledged none of them";
   world.heal();
   cluster.expect_agreement();
 }
 
-/// Keeps proposing between two heartbeats. So each follower gets `most` requests with entries in
+/// Keeps proposing between two heartbeats. So each follower gets `window` requests with entries in
 /// the first round trip, and at most as many in the second one.
-void expect_a_full_window(World& world, std::size_t most) {
-  Config config = pipelined(most);
+void expect_a_full_window(World& world, std::size_t window) {
+  Config config = pipelined(window);
   config.heartbeat_interval = 700ms;
   Cluster cluster(world, 3, config);
   const NodeId leader = cluster.wait_for_committing_leader();
@@ -183,8 +182,8 @@ void expect_a_full_window(World& world, std::size_t most) {
       world.run_for(8ms);
     }
     for (const NodeId id : cluster.others({leader})) {
-      EXPECT_TRUE(most <= requests[id] && requests[id] <= trips * most)
-          << "expected " << most << " requests with entries in flight (4h.1, 4h.2); " << name(id)
+      EXPECT_TRUE(window <= requests[id] && requests[id] <= trips * window)
+          << "expected " << window << " requests with entries in flight (4h.1, 4h.2); " << name(id)
           << " was sent " << requests[id] << " of them in " << trips * 96 << " ms";
     }
   }
@@ -193,30 +192,30 @@ void expect_a_full_window(World& world, std::size_t most) {
 GRADED_TEST(Pipelining, MaxInFlight, 1,
             "at most max_in_flight requests are in flight to a follower, and later commands "
             "share the next one (4h.2)") {
-  const sim::WorldOptions near = {.network = {.min_latency = 5ms, .max_latency = 5ms},
-                                  .max_events = limited.max_events};
-  simulate({.options = near}, repeat_old_replies);
-  for (const std::size_t most : {2U, 5U}) {
-    simulate({.options = far}, [=](World& world) { expect_a_full_window(world, most); });
+  const sim::WorldOptions lan = {.network = {.min_latency = 5ms, .max_latency = 5ms},
+                                 .max_events = limited.max_events};
+  simulate({.options = lan}, repeat_old_replies);
+  for (const std::size_t window : {2U, 5U}) {
+    simulate({.options = wan}, expect_a_full_window, window);
   }
   for (const bool is_silent : {true, false}) {
-    simulate({.options = far}, [=](World& world) {
-      constexpr std::size_t most = 4;
-      Cluster cluster(world, 3, pipelined(most));
+    simulate({.options = wan}, [=](World& world) {
+      constexpr std::size_t window = 4;
+      Cluster cluster(world, 3, pipelined(window));
       const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId follower = cluster.others({leader}).front();
-      if (is_silent) world.drop([=](const Envelope& sent) { return sent.from == follower; });
+      if (is_silent) world.drop(sent_by(follower));
       const auto traffic = measure(world, {follower});
       std::string last;
       for (int i = 0; i < 300; ++i) {
         last = cluster.propose(leader);
         world.run_for(1ms);
       }
-      // Three round trips and a heartbeat, each with `most` requests and one more; all of it
+      // Three round trips and a heartbeat, each with `window` requests and one more; all of it
       // doubled.
-      EXPECT_LE(traffic->messages, 2 * (3 + 1) * (most + 1))
+      EXPECT_LE(traffic->messages, 2 * (3 + 1) * (window + 1))
           << "too many messages to " << name(follower) << " while 300 commands are proposed, with "
-          << most << " requests allowed in flight";
+          << window << " requests allowed in flight";
       cluster.wait_until_committed(last, {leader}, 3 * round_trip);
       world.heal();
       cluster.expect_agreement();
@@ -227,10 +226,10 @@ GRADED_TEST(Pipelining, MaxInFlight, 1,
 GRADED_TEST(Pipelining, LossAndReordering, 1,
             "lost and reordered requests are sent again soon, but not again and again "
             "(4h.3)") {
-  const sim::WorldOptions uneven = {
+  const sim::WorldOptions lossy_network = {
       .network = {.min_latency = 10ms, .max_latency = 90ms, .loss = 2_percent},
       .max_events = limited.max_events};
-  simulate({.options = uneven, .runs = 5}, [](World& world) {
+  simulate({.options = lossy_network, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
     const NodeId leader = cluster.wait_for_stable_leader();
     const auto traffic = measure(world, cluster.others({leader}));
@@ -251,4 +250,4 @@ GRADED_TEST(Pipelining, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -2,12 +2,10 @@
 
 #include <gtest/gtest.h>
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 Config with_pre_vote() {
-  Config config;
-  config.pre_vote = true;
-  return config;
+  return {.servers = {}, .pre_vote = true};
 }
 
 Leadership leadership(const Cluster& cluster) {
@@ -33,4 +31,4 @@ void expect_pre_vote(sim::World& world, Cluster& cluster) {
   expect_unchanged(cluster, before, "a follower was isolated for ten election timeouts");
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

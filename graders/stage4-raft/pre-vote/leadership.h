@@ -8,7 +8,7 @@
 
 /// Helpers for the tests of pre-vote: a server that only asks changes no terms (dissertation,
 /// §9.6).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 Config with_pre_vote();
 
@@ -28,4 +28,4 @@ void expect_unchanged(const Cluster& cluster, const Leadership& before, const De
 /// pre-vote passes none of these tests.
 void expect_pre_vote(sim::World& world, Cluster& cluster);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -3,7 +3,7 @@
 #include "graders/stage4-raft/pre-vote/leadership.h"
 
 /// Which answers to a pre-vote question count (dissertation, §9.6).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 void expect_term_0(const Cluster& cluster, const std::vector<NodeId>& servers,
@@ -19,8 +19,8 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
   simulate({.options = limited, .runs = 5}, [&](World& world) {
     Cluster cluster(world, size, with_pre_vote());
     const auto& all = cluster.servers();
-    world.partition({{all.begin(), all.begin() + static_cast<std::ptrdiff_t>(together)}});
-    world.duplicate([](const Envelope&) { return true; }, 0ms);
+    world.partition({grading::first_of(all, together)});
+    world.duplicate(every_message, 0ms);
     world.run_for(20s);
     expect_term_0(cluster, all, "no server reached a majority");
     world.heal();
@@ -31,7 +31,7 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
 /// All servers agree, but each answer arrives long after the pre-candidate has asked again.
 void answer_all_late(World& world) {
   Cluster cluster(world, 3, with_pre_vote());
-  world.delay([](const Envelope&) { return true; }, 2s).run_for(10s);
+  world.delay(every_message, 2s).run_for(10s);
   expect_term_0(cluster, cluster.servers(), "it got answers to earlier questions only");
   world.heal();
   cluster.wait_for_stable_leader();
@@ -47,4 +47,4 @@ GRADED_TEST(PreVote, DuplicateAndStalePreVotes, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

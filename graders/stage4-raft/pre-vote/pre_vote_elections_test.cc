@@ -7,7 +7,7 @@
 #include "runtime/random.h"
 
 /// With pre-vote, elections still succeed in time (4a.6).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Crashes one leader after the other, as long as a majority is left.
@@ -31,12 +31,12 @@ void replace_leaders(std::size_t size) {
 
 /// All servers set their timers at the same time, and all messages take equally long.
 void ask_at_the_same_time(std::size_t size) {
-  const sim::WorldOptions even = {.network = {.min_latency = 30ms, .max_latency = 30ms},
-                                  .max_events = 500'000};
-  simulate({.options = even, .runs = 5}, [&](World& world) {
+  const sim::WorldOptions constant_latency = {.network = {.min_latency = 30ms, .max_latency = 30ms},
+                                              .max_events = 500'000};
+  simulate({.options = constant_latency, .runs = 5}, [&](World& world) {
     Cluster cluster(world, size, with_pre_vote());
     for (int i = 0; i < 3; ++i) {
-      world.drop([](const Envelope&) { return true; });
+      world.drop(every_message);
       world.run_for(4 * cluster.config().election_timeout).heal();
       cluster.wait_for_stable_leader();
     }
@@ -122,11 +122,10 @@ GRADED_TEST(PreVote, ElectionLiveness, 1,
   for (const std::size_t size : {2U, 3U, 5U}) begin_in_different_terms(size);
   simulate({.options = limited, .runs = 3}, ask_in_an_earlier_term);
   for (const std::size_t size : {3U, 5U}) {
-    simulate({.options = limited, .runs = 3},
-             [&](World& world) { pre_vote_from_a_send_only_server(world, size); });
+    simulate({.options = limited, .runs = 3}, pre_vote_from_a_send_only_server, size);
   }
   for (const std::size_t size : {4U, 5U, 6U, 7U}) {
-    simulate({.options = limited, .runs = 3}, [&](World& world) { reach_one_only(world, size); });
+    simulate({.options = limited, .runs = 3}, reach_one_only, size);
   }
 }
 
@@ -159,4 +158,4 @@ GRADED_TEST(PreVote, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -8,7 +8,7 @@
 #include "graders/stage4-raft/pre-vote/leadership.h"
 
 /// A server that hears from no leader, while others do, changes nothing (dissertation, §9.6).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 constexpr Duration long_time = 20s;
@@ -21,10 +21,10 @@ void expect_bounded_cost(World& world, NodeId away, std::size_t records, std::ui
                         << long_time / 1s << " s without a leader (4f.1)";
 }
 
-using Loss = std::function<void(World&, const Cluster&, NodeId leader, NodeId away)>;
+using Fault = std::function<void(World&, const Cluster&, NodeId leader, NodeId away)>;
 
 /// Expects that all terms stay the same while something happens to a follower, and afterwards.
-void lose_a_follower(std::size_t size, const std::string& what, const Loss& lose) {
+void lose_a_follower(std::size_t size, const std::string& what, const Fault& lose) {
   simulate({.options = limited, .runs = 3}, [&](World& world) {
     Cluster cluster(world, size, with_pre_vote());
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -127,10 +127,9 @@ GRADED_TEST(PreVote, AStaleLogStartsNoElection, 1,
             "a server whose log is behind starts no election, and one that can win does "
             "(4f.2)") {
   for (const std::size_t size : {3U, 5U, 7U}) {
-    simulate({.options = limited, .runs = 8},
-             [&](World& world) { leave_a_worse_log(world, size); });
+    simulate({.options = limited, .runs = 8}, leave_a_worse_log, size);
   }
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

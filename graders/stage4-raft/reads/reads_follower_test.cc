@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/reads.h"
 
 /// Reads at followers, which may refuse or ask their leader (dissertation, §6.4).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Reads at a follower that has just heard its leader, but lacks entries that the others have
@@ -52,7 +52,7 @@ void ask_a_former_leader(World& world, Reads reads) {
   Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_committing_leader();
-  world.delay([=](const Envelope& sent) { return sent.to == old; }, 20s);
+  world.delay(sent_to(old), 20s);
   const auto request = reader.read(cluster.others({old}).front());
   world.run_for(20ms).heal().pause(old);
   const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
@@ -68,7 +68,7 @@ void restart_with_waiting_reads(World& world) {
   Cluster cluster(world, 3, with_reads(Reads::index));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_committing_leader();
-  world.delay([=](const Envelope& sent) { return sent.from == old; }, 50ms);
+  world.delay(sent_by(old), 50ms);
   std::vector<Reader::Request> requests;
   for (const NodeId id : cluster.others({old})) {
     for (int i = 0; i < 2; ++i) requests.push_back(reader.read(id));
@@ -89,10 +89,9 @@ GRADED_TEST(Reads, FollowerReads, 1,
                                    .max_events = limited.max_events};
   simulate({.options = limited, .runs = 3}, restart_with_waiting_reads);
   for (const Reads reads : read_modes) {
-    simulate({.options = limited}, [&](World& world) { lag_behind(world, reads); });
-    simulate({.options = limited},
-             [&](World& world) { reply_to_an_old_incarnation(world, reads); });
-    simulate({.options = limited}, [&](World& world) { ask_a_former_leader(world, reads); });
+    simulate({.options = limited}, lag_behind, reads);
+    simulate({.options = limited}, reply_to_an_old_incarnation, reads);
+    simulate({.options = limited}, ask_a_former_leader, reads);
     simulate({.options = twice}, [&](World& world) {
       Cluster cluster(world, 3, with_reads(reads));
       Reader reader(world, cluster);
@@ -105,4 +104,4 @@ GRADED_TEST(Reads, FollowerReads, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

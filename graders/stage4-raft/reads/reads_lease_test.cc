@@ -1,12 +1,11 @@
 #include <functional>
-#include <vector>
 
 #include "graders/stage4-raft/reads.h"
 #include "runtime/random.h"
 
 /// Leases: for some time after a majority has answered, no other server can lead (dissertation,
 /// §6.4.1).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// The leader always has entries in flight, so it may never send a request without entries.
@@ -55,7 +54,7 @@ void lose_leaders(World& world, Cluster& cluster, const std::function<void(NodeI
     if (cluster.view(leader).role == Role::leader) {
       reader.read_for(leader, 5ms, 20ms);
       lose(leader);
-      reader.race(leader, 4ms, 600ms);
+      reader.read_during_failover(leader, 4ms, 600ms);
     }
     world.heal();
     cluster.connect_all();
@@ -88,18 +87,18 @@ GRADED_TEST(Reads, ALeaseEndsInTime, 1,
     const auto lose = [&](NodeId leader) {
       is_late = false;
       for (const NodeId id : cluster.others({leader})) world.cut_one_way(leader, id);
-      world.drop([=](const Envelope& sent) { return sent.to == leader; });
+      world.drop(sent_to(leader));
     };
     lose_leaders(world, cluster, delay, lose);
   });
 }
 
 /// What happens to the one voter that has answered the leader's last round.
-enum class Voter { nothing, restarts, wall_clock_jumps, is_asked_late };
+enum class VoterFault { nothing, restarts, wall_clock_jumps, is_asked_late };
 
 /// The candidate does not hear the leader. The leader is isolated as soon as the candidate starts
 /// an election.
-void ask_a_voter(World& world, Cluster& cluster, Reader& reader, Voter what) {
+void ask_a_voter(World& world, Cluster& cluster, Reader& reader, VoterFault what) {
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId voter = cluster.others({leader}).front();
   const NodeId candidate = cluster.others({leader}).back();
@@ -109,13 +108,14 @@ void ask_a_voter(World& world, Cluster& cluster, Reader& reader, Voter what) {
   world.run_until([&] { return cluster.view(candidate).term != term; },
                   2 * cluster.config().election_timeout);
   world.isolate(leader);
-  if (what == Voter::restarts) world.crash(voter).restart(voter);
-  if (what == Voter::wall_clock_jumps) world.jump_clock(voter, 1h);
-  if (what == Voter::is_asked_late) {
-    const Duration sent_by = world.now() + 5ms;
-    world.delay([&world, sent_by](const Envelope&) { return world.now() < sent_by; }, 180ms);
+  if (what == VoterFault::restarts) world.crash(voter).restart(voter);
+  if (what == VoterFault::wall_clock_jumps) world.jump_clock(voter, 1h);
+  if (what == VoterFault::is_asked_late) {
+    const Duration delay_until = world.now() + 5ms;
+    world.delay([&world, delay_until](const Envelope&) { return world.now() < delay_until; },
+                180ms);
   }
-  reader.race(leader, 4ms, 400ms);
+  reader.read_during_failover(leader, 4ms, 400ms);
   cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
@@ -131,7 +131,7 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   cluster.connect({{leader, voter}, {voter, third}});
   world.run_for(2 * cluster.config().election_timeout + 10ms);
   world.isolate(leader).crash(voter).restart(voter);
-  reader.race(leader, 4ms, 400ms);
+  reader.read_during_failover(leader, 4ms, 400ms);
   world.skew_clock(third, 0);
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -150,7 +150,7 @@ void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
   world.heal_one_way(leader, candidate);  // so that the leader's vote arrives
   if (world.run_until(leads, 50ms)) {
     world.isolate(leader);
-    reader.race(leader, 4ms, 400ms);
+    reader.read_during_failover(leader, 4ms, 400ms);
   }
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -171,12 +171,12 @@ void end_with_a_refusal(World& world) {
   const std::string command = cluster.propose(leader);
   world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(3));
   cluster.connect({{candidate, voter}});
-  world.run_for(150ms).duplicate([=](const Envelope& sent) { return sent.to == leader; }, 1s);
+  world.run_for(150ms).duplicate(sent_to(leader), 1s);
   const auto replies = measure(world, {leader});
   cluster.connect({{candidate, voter}, {leader, voter}});
   world.run_until([&] { return replies->messages > 0; }, cluster.heartbeats(2));
-  world.cut_one_way(leader, voter).drop([=](const Envelope& sent) { return sent.to == leader; });
-  reader.race(leader, 10ms, 1'400ms);
+  world.cut_one_way(leader, voter).drop(sent_to(leader));
+  reader.read_during_failover(leader, 10ms, 1'400ms);
   world.heal();
   reader.expect_read(cluster.servers());
 }
@@ -192,8 +192,8 @@ GRADED_TEST(Reads, NoVoteDuringALease, 1,
       for (int i = 0; i < 4; ++i) round(world, cluster, reader);
     });
   };
-  for (const Voter what :
-       {Voter::nothing, Voter::restarts, Voter::wall_clock_jumps, Voter::is_asked_late}) {
+  for (const VoterFault what : {VoterFault::nothing, VoterFault::restarts,
+                                VoterFault::wall_clock_jumps, VoterFault::is_asked_late}) {
     run_scenario([=](World& world, Cluster& cluster, Reader& reader) {
       ask_a_voter(world, cluster, reader, what);
     });
@@ -209,4 +209,4 @@ GRADED_TEST(Reads, NoVoteDuringALease, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

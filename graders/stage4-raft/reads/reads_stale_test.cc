@@ -5,30 +5,30 @@
 #include "graders/stage4-raft/reads.h"
 
 /// Servers that must not answer, because their state may be stale (dissertation, §6.4).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// What happens to the leader.
-enum class Lost { alone, with_a_follower, paused };
+enum class LeaderFault { alone, with_a_follower, paused };
 
-void lose_a_leader(World& world, std::size_t size, Reads reads, Lost how) {
+void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how) {
   Cluster cluster(world, size, with_reads(reads));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   std::vector<NodeId> lost = {old};
-  if (how == Lost::with_a_follower) lost.push_back(cluster.others({old}).front());
+  if (how == LeaderFault::with_a_follower) lost.push_back(cluster.others({old}).front());
   const auto others = cluster.others(lost);
   cluster.connect({lost, others});
   const auto at_once = reader.read(old);
   world.run_for(50ms);
   EXPECT_FALSE(reads == Reads::index && reader.is_answered(at_once))
       << name(old) << " answers a read, although no majority has replied since it arrived (4e.1)";
-  if (how == Lost::paused) world.pause(old);
+  if (how == LeaderFault::paused) world.pause(old);
 
   for (int i = 0; i < 3; ++i) {
     cluster.expect_progress(others);
-    if (how == Lost::paused) continue;
+    if (how == LeaderFault::paused) continue;
     for (const NodeId id : lost) reader.read_for(id, 20ms, 200ms);
   }
   world.resume(old);
@@ -60,24 +60,19 @@ GRADED_TEST(Reads, AFormerLeaderDoesNotAnswer, 1,
             "a leader without a majority answers no read, and refuses it when it sees a "
             "later term (4e.1, 4e.5)") {
   for (const Reads reads : read_modes) {
-    const auto lose = [&](std::size_t size, Lost how) {
-      simulate({.options = limited}, [&](World& world) { lose_a_leader(world, size, reads, how); });
+    const auto lose = [&](std::size_t size, LeaderFault how) {
+      simulate({.options = limited}, lose_a_leader, size, reads, how);
     };
-    lose(3, Lost::alone);
-    lose(3, Lost::paused);
-    lose(5, Lost::alone);
-    lose(5, Lost::with_a_follower);
-    simulate({.options = limited}, [&](World& world) { read_without_a_quorum(world, reads); });
+    lose(3, LeaderFault::alone);
+    lose(3, LeaderFault::paused);
+    lose(5, LeaderFault::alone);
+    lose(5, LeaderFault::with_a_follower);
+    simulate({.options = limited}, read_without_a_quorum, reads);
   }
 }
 
-/// Loses all messages that are sent to this server from now on. Messages in flight still arrive.
-void drop_inbound(World& world, NodeId id) {
-  world.drop([=](const Envelope& sent) { return sent.to == id; });
-}
-
 /// Replies to a leader, or duplicates of them, arrive after the others have elected a new leader.
-void confirm_late(World& world, Reads reads, bool copies) {
+void confirm_late(World& world, Reads reads, bool duplicates) {
   Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
@@ -85,14 +80,14 @@ void confirm_late(World& world, Reads reads, bool copies) {
   constexpr Duration late = 15s;
   bool is_early = true;
   const auto to_old = [&](const Envelope& sent) { return is_early && sent.to == old; };
-  copies ? world.duplicate(to_old, late) : world.delay(to_old, late);
+  duplicates ? world.duplicate(to_old, late) : world.delay(to_old, late);
   reader.read_for(old, 60ms, 300ms);
   is_early = false;
   const Duration end = world.now() + late + 3s;
 
   const auto others = cluster.others({old});
   for (const NodeId id : others) world.cut_one_way(old, id);
-  drop_inbound(world, old);
+  world.drop(sent_to(old));  // messages in flight still arrive
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
   world.heal();
@@ -124,7 +119,7 @@ void confirm_in_a_later_term(World& world, Reads reads) {
   world.run_for(std::max(Duration(), end - late / 2 - world.now()));
   cluster.connect({others});
   for (const NodeId id : others) world.heal_one_way(id, old);
-  drop_inbound(world, old);
+  world.drop(sent_to(old));  // messages in flight still arrive
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
   world.heal();
@@ -136,8 +131,8 @@ GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
             "only replies to messages sent after a read confirm that the leader still leads "
             "(4e.1)") {
   for (const Reads reads : read_modes) {
-    for (const bool copies : {true, false}) {
-      simulate({.options = limited}, [&](World& world) { confirm_late(world, reads, copies); });
+    for (const bool duplicates : {true, false}) {
+      simulate({.options = limited}, confirm_late, reads, duplicates);
     }
     simulate({.options = limited},
              steered([&](World& world) { confirm_in_a_later_term(world, reads); }));
@@ -171,8 +166,7 @@ GRADED_TEST(Reads, ANewLeaderWaits, 1,
             "a leader answers no read with its commit index before it has committed an "
             "entry of its term (4e.2)") {
   for (const Reads reads : read_modes) {
-    simulate({.options = limited, .runs = 3},
-             [&](World& world) { elect_with_a_stale_commit_index(world, reads); });
+    simulate({.options = limited, .runs = 3}, elect_with_a_stale_commit_index, reads);
   }
 }
 
@@ -184,4 +178,4 @@ GRADED_TEST(Reads, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -1,6 +1,6 @@
 // Part 4e: reads that do not go through the log. Begin with this file. reads_stale_test.cc has
 // leaders that no longer lead, reads_lease_test.cc has leases, and reads_follower_test.cc has
-// followers. store_reads_test.cc uses such reads in the store of 4d. Reads (reads.h) checks every
+// followers. store_reads_test.cc uses such reads in the store of 4d. Reader (reads.h) checks every
 // answer.
 
 #include <algorithm>
@@ -9,7 +9,7 @@
 #include "graders/stage4-raft/reads.h"
 
 /// Reads without faults, and with few (dissertation, §6.4).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 bool have_ended(const Reader& reader, const std::vector<Reader::Request>& requests) {
@@ -93,12 +93,11 @@ GRADED_TEST(Reads, ALeaderAnswers, 1,
             "entries or records (4e.5)") {
   for (const Reads reads : read_modes) {
     for (const std::size_t size : {1U, 2U, 3U, 5U}) {
-      simulate({.options = few_events, .runs = 2},
-               [&](World& world) { read_under_faults(world, size, reads); });
+      simulate({.options = few_events, .runs = 2}, read_under_faults, size, reads);
     }
-    simulate({.options = few_events}, [&](World& world) { read_in_bulk(world, reads); });
+    simulate({.options = few_events}, read_in_bulk, reads);
   }
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

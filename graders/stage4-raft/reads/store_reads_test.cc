@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The store when a Get does not go through the log.
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 using raft::Reads;
@@ -14,7 +14,7 @@ std::size_t entries_at(const KvCluster& cluster, NodeId server) {
 void only_read_after_a_crash(World& world, Reads reads) {
   KvCluster cluster(world, 3, 1, with_reads(reads, 100'000));
   const NodeId client = cluster.clients().front();
-  cluster.done(client, Put{"x", "a"});
+  cluster.execute(client, Put{"x", "a"});
   world.crash(cluster.wait_for_leader());
   EXPECT_EQ(cluster.get(client, "x"), "a");
 }
@@ -23,15 +23,14 @@ GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
             "a Get sees all earlier writes, waits for no later ones, and adds no log entry "
             "(4e.1, 4e.2, 4e.5)") {
   for (const Reads reads : read_modes) {
-    simulate({.options = limited, .runs = 3},
-             [=](World& world) { only_read_after_a_crash(world, reads); });
+    simulate({.options = limited, .runs = 3}, only_read_after_a_crash, reads);
     for (const std::size_t size : {1U, 3U}) {
       simulate({.options = limited}, [=](World& world) {
         KvCluster cluster(world, size, 2, with_reads(reads, 100'000));
         const NodeId client = cluster.clients().front();
         std::string written;
         for (int i = 0; i < 5; ++i) {
-          cluster.done(client, Append{"x", "a"});
+          cluster.execute(client, Append{"x", "a"});
           written += "a";
           EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), written);
         }
@@ -65,7 +64,7 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
         const int writes = round % 2 == 0 ? 1 : 3;
         if (writes > 1) world.cut_one_way(leader, follower);
         for (int i = 0; i < writes; ++i) {
-          cluster.done(writer, Append{"x", "a"});
+          cluster.execute(writer, Append{"x", "a"});
           written += "a";
         }
         world.heal_one_way(leader, follower);
@@ -85,7 +84,7 @@ GRADED_TEST(StoreReads, RandomFaults, 2,
                                      .end = 10s,
                                      .longest = 2s,
                                      .crashes = 3,
-                                     .torn_handlers = 3,
+                                     .handler_crashes = 3,
                                      .pauses = 4,
                                      .cuts = 4,
                                      .partitions = 4,
@@ -94,9 +93,9 @@ GRADED_TEST(StoreReads, RandomFaults, 2,
     std::size_t done = 0;
     simulate({.options = unreliable, .faults = schedule, .runs = 6}, [&](World& world) {
       KvCluster cluster(world, 3, 4, with_reads(reads, 100'000), 3s);
-      keep_calling(world, cluster, 50ms, 10s);
+      schedule_calls(world, cluster, 50ms, 10s);
       world.run_for(14s);
-      done += cluster.done();
+      done += cluster.done_count();
       cluster.expect_agreement();
     });
     EXPECT_GT(done, 6 * 50U) << "too few calls were done for this test to prove much";
@@ -104,4 +103,4 @@ GRADED_TEST(StoreReads, RandomFaults, 2,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

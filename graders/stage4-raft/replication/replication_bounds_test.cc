@@ -1,11 +1,10 @@
 #include <algorithm>
 #include <string>
-#include <vector>
 
 #include "graders/stage4-raft/basic_rules.h"
 
 /// What replication may cost: at least three times as much as our own solution needs (4b.7).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// The new leader need not send what all the others have.
@@ -78,7 +77,7 @@ Traffic sent_to_a_slow_follower(World& world, Cluster& cluster, bool is_down) {
   if (is_down) {
     world.drop([=](const Envelope& sent) { return sent.to == slow || sent.from == slow; });
   } else {
-    world.delay([=](const Envelope& sent) { return sent.from == slow; }, 2s);
+    world.delay(sent_by(slow), 2s);
   }
   const auto traffic = measure(world, {slow});
   for (int i = 0; i < 100; ++i) {
@@ -141,4 +140,4 @@ GRADED_TEST(Replication, MessagesAreNotTooLarge, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -4,7 +4,7 @@
 #include "graders/stage4-raft/basic_rules.h"
 
 /// Logs that differ become equal again (§5.3).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Replication, AnIsolatedFollowerCatchesUp, 1,
@@ -88,4 +88,4 @@ GRADED_TEST(Replication, ThousandsOfEntriesAreReplaced, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

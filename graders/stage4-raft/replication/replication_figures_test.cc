@@ -1,10 +1,12 @@
+#include <array>
+
 #include <string>
 #include <vector>
 
 #include "graders/stage4-raft/cluster.h"
 
 /// The logs of Figures 7 and 8 (§5.3, §5.4.2).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Proposes `count` commands to the leader, which reaches only the servers `at`. The leader is one
@@ -18,7 +20,7 @@ void add_entries(Cluster& cluster, NodeId leader, const std::vector<NodeId>& at,
   cluster.connect({});
 }
 
-std::vector<NodeId> with_first(const Cluster& cluster, NodeId leader) {
+std::vector<NodeId> leader_first(const Cluster& cluster, NodeId leader) {
   std::vector<NodeId> servers = {leader};
   for (const NodeId id : cluster.others({leader})) servers.push_back(id);
   return servers;
@@ -27,14 +29,8 @@ std::vector<NodeId> with_first(const Cluster& cluster, NodeId leader) {
 void set_up_figure_7(World& world) {
   Cluster cluster(world, 7);
   cluster.expect_progress();
-  const auto s = with_first(cluster, cluster.wait_for_stable_leader());
-  const NodeId a = s[0];
-  const NodeId b = s[1];
-  const NodeId c = s[2];
-  const NodeId d = s[3];
-  const NodeId e = s[4];
-  const NodeId f = s[5];
-  const NodeId top = s[6];
+  const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
+  const auto [a, b, c, d, e, f, top] = std::array{s[0], s[1], s[2], s[3], s[4], s[5], s[6]};
   cluster.elect(f, {top, a, b, c, d});
   add_entries(cluster, f, {f}, 8);
   cluster.elect(e, {top, a, b, c, d});
@@ -62,8 +58,9 @@ GRADED_TEST(Replication, LogsOfFigure7, 1,
 }
 
 /// A leader accepts proposals while it is isolated. The others elect a leader of their own, which
-/// commits `theirs` commands, and possibly another one. So the entries of the old leader must go.
-void return_with_a_tail(World& world, std::size_t theirs, bool with_a_new_leader) {
+/// commits `new_commands` commands, and possibly another one. So the entries of the old leader must
+/// go.
+void return_with_a_tail(World& world, std::size_t new_commands, bool with_a_new_leader) {
   Cluster cluster(world, 3, with_max_bytes(50));
   const NodeId old = cluster.wait_for_stable_leader();
   const auto others = cluster.others({old});
@@ -73,7 +70,7 @@ void return_with_a_tail(World& world, std::size_t theirs, bool with_a_new_leader
   const std::string gone = cluster.propose(old);
   cluster.propose_many(old, 30);
   const NodeId leader = cluster.wait_for_stable_leader(others);
-  cluster.propose_many(leader, theirs);
+  cluster.propose_many(leader, new_commands);
   cluster.expect_progress(others);
   const NodeId next = cluster.others({old, leader}).front();
   if (with_a_new_leader) cluster.elect(next, {leader});
@@ -88,10 +85,10 @@ void return_with_a_tail(World& world, std::size_t theirs, bool with_a_new_leader
 GRADED_TEST(Replication, AnOldLeaderReturns, 1,
             "a deposed leader removes its uncommitted entries when it follows a new leader, "
             "and applies none (4b.2, 4b.4)") {
-  for (const std::size_t theirs : {1U, 60U}) {
+  for (const std::size_t new_commands : {1U, 60U}) {
     for (const bool with_a_new_leader : {false, true}) {
       simulate({.options = limited, .runs = 2}, steered([&](World& world) {
-                 return_with_a_tail(world, theirs, with_a_new_leader);
+                 return_with_a_tail(world, new_commands, with_a_new_leader);
                }));
     }
   }
@@ -121,7 +118,7 @@ GRADED_TEST(Replication, Figure8, 1,
             "(4b.5)") {
   simulate({.options = limited, .runs = 5}, steered([](World& world) {
              Cluster cluster(world, 5, with_max_bytes(10));
-             const auto s = with_first(cluster, cluster.wait_for_stable_leader());
+             const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
              set_up_figure_8(cluster, s);
              // Replies still arrive at the leader, but it can send nothing new.
              world.cut_one_way(s[0], s[1]).cut_one_way(s[0], s[2]);
@@ -139,12 +136,12 @@ GRADED_TEST(Replication, EarlierEntriesCommitWithALaterOne, 1,
             "it (4b.5)") {
   simulate({.options = limited, .runs = 3}, steered([](World& world) {
              Cluster cluster(world, 5, with_max_bytes(10));
-             const auto s = with_first(cluster, cluster.wait_for_stable_leader());
+             const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
              const std::string old_entry = set_up_figure_8(cluster, s);
-             const std::vector<NodeId> most = {s[0], s[1], s[2]};
-             cluster.connect({most});
+             const std::vector<NodeId> majority = {s[0], s[1], s[2]};
+             cluster.connect({majority});
              const std::string own = cluster.propose(s[0]);
-             cluster.wait_until_committed(own, most, cluster.heartbeats(20));
+             cluster.wait_until_committed(own, majority, cluster.heartbeats(20));
              EXPECT_TRUE(cluster.is_committed(old_entry))
                  << quote(old_entry) << " comes before a committed entry, so it is committed, too";
              cluster.connect({{s[1], s[3], s[4]}});
@@ -155,4 +152,4 @@ GRADED_TEST(Replication, EarlierEntriesCommitWithALaterOne, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

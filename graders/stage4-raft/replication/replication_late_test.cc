@@ -1,11 +1,10 @@
 #include <string>
-#include <vector>
 
 #include "graders/stage4-raft/basic_rules.h"
 #include "graders/stage4-raft/nemesis_runs.h"
 
 /// Messages that are delayed, reordered or duplicated (§5.3).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
@@ -54,4 +53,4 @@ GRADED_TEST(Replication, RandomFaults, 2,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

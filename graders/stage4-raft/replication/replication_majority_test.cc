@@ -5,7 +5,7 @@
 #include "graders/stage4-raft/basic_rules.h"
 
 /// Which entries are committed, and how servers answer proposals (§5.3, §8).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// A new leader reaches only a deposed one, which has many entries of its own. They first find
@@ -140,4 +140,4 @@ GRADED_TEST(Replication, ARefusedProposalIsInNoLog, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -6,7 +6,7 @@
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 using model_checker::Snapshot;
@@ -125,4 +125,4 @@ GRADED_TEST(Replication, ModelCheck, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

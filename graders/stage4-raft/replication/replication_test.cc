@@ -11,7 +11,7 @@
 #include "runtime/untrusted_text.h"
 
 /// All servers apply all proposals in one order (§5.3).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 std::ptrdiff_t times_committed(const Cluster& cluster, const std::string& command) {
@@ -77,4 +77,4 @@ GRADED_TEST(Replication, ConcurrentProposals, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -9,7 +9,7 @@
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 using grading::fail;
@@ -31,10 +31,6 @@ std::uint64_t number_of(const ClientOutput& output) {
 trace::Outcome outcome_of(const ClientOutput& output) {
   if (std::holds_alternative<Done>(output)) return trace::Outcome::ok;
   return std::holds_alternative<Failed>(output) ? trace::Outcome::failed : trace::Outcome::unknown;
-}
-
-std::string how_it_ended(const ClientOutput& output) {
-  return "as " + codec::shown(output).name;
 }
 
 }  // namespace
@@ -78,9 +74,9 @@ std::size_t KvCluster::call(NodeId client, const Operation& operation) {
   const std::uint32_t lane = free_lane(client);
   const std::uint64_t number = calls_.next_number(client);
   const ClientInput input = Call{number, operation};
-  const std::uint64_t bar = world_.call(trace::ClientId(lane), client, input, operation);
+  const std::uint64_t operation_id = world_.call(trace::ClientId(lane), client, input, operation);
   history_.invoke(lane, invocation_of(operation));
-  return lanes_[lane] = calls_.begin(client, number, operation, bar);
+  return lanes_[lane] = calls_.begin(client, number, operation, operation_id);
 }
 
 /// The lowest lane that no call in flight of this client uses.
@@ -112,10 +108,10 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
   }
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
-    world_.end(record.bar, outcome_of(how));
+    world_.end(record.operation_id, outcome_of(how));
     if (std::holds_alternative<Failed>(how)) history_.fail(call);
   } else {
-    std::visit([&](const auto& got) { world_.end(record.bar, trace::Outcome::ok, got); },
+    std::visit([&](const auto& got) { world_.end(record.operation_id, trace::Outcome::ok, got); },
                done->result);
     if (!fits(record.what, done->result)) {
       world_.fail("each operation has its own kind of result",
@@ -136,10 +132,10 @@ bool KvCluster::is_done(std::size_t call) const {
 }
 
 const CallRecord& KvCluster::wait_for_end(std::size_t call) {
-  const Duration most = std::max(bound(), 2 * client_.request_timeout);
-  if (!world_.run_until([&] { return record(call).end.has_value(); }, most)) {
+  const Duration timeout = std::max(bound(), 2 * client_.request_timeout);
+  if (!world_.run_until([&] { return record(call).end.has_value(); }, timeout)) {
     fail(describe("{} of {} has not ended after {} (4d.5)", to_string(record(call).what),
-                  client_name(record(call).node), codec::duration_text(most)));
+                  client_name(record(call).node), codec::duration_text(timeout)));
   }
   return record(call);
 }
@@ -150,17 +146,17 @@ Result KvCluster::wait_until_done(std::size_t call) {
   if (is_done(call)) return result(call);
   fail(describe("{} of {} {} in {}, although a majority of servers is connected (4d.6)",
                 to_string(it.what), client_name(it.node),
-                it.end ? "has ended " + how_it_ended(*it.end) : "is not done",
+                it.end ? "has ended as " + codec::shown(*it.end).name : "is not done",
                 codec::duration_text(bound())));
 }
 
 std::string KvCluster::get(NodeId client, const std::string& key) {
-  return std::get<Value>(done(client, Get{key})).value;
+  return std::get<Value>(execute(client, Get{key})).value;
 }
 
 void KvCluster::recover(NodeId server) {
   world_.restart(server);
-  if (ScopedAlgorithm::disks()) return;
+  if (ScopedAlgorithm::has_disks()) return;
   const auto is_back = [&] { return world_.is_durable(server) && !view(server).log.is_recovering; };
   if (world_.run_until(is_back, bound())) return;
   fail(describe("{} has not recovered within {} (4k.5)", name(server),
@@ -168,12 +164,12 @@ void KvCluster::recover(NodeId server) {
 }
 
 bool KvCluster::may_crash(NodeId server) const {
-  return ScopedAlgorithm::disks() ||
+  return ScopedAlgorithm::has_disks() ||
          may_lose_state(world_, server, servers(), [this](NodeId id) { return view(id).log; });
 }
 
 void KvCluster::expect_agreement() {
-  done(clients_.front(), Append{"the last key", "."});
+  execute(clients_.front(), Append{"the last key", "."});
   const auto agree = [&] {
     return std::ranges::all_of(servers(), [&](NodeId id) {
       return world_.is_up(id) && view(id).values == view(servers().front()).values &&
@@ -187,4 +183,4 @@ void KvCluster::expect_agreement() {
                   codec::duration_text(bound())));
 }
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

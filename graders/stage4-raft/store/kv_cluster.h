@@ -13,9 +13,9 @@
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 
-using namespace raft::trial;  // servers.h and text.h
+using namespace raft::grader;  // servers.h and text.h
 using grading::cut;
 
 /// Calls, as applications see them.
@@ -33,7 +33,7 @@ class ScopedAlgorithm {
 
   static consensus::Algorithm algorithm() { return algorithm_; }
   /// Without disks, a server may crash only while a majority of the servers keeps its state.
-  static bool disks() { return algorithm_ != consensus::Algorithm::vr; }
+  static bool has_disks() { return algorithm_ != consensus::Algorithm::vr; }
 
  private:
   static inline consensus::Algorithm algorithm_ = consensus::Algorithm::raft;
@@ -54,7 +54,7 @@ class KvCluster {
   const raft::Config& raft() const { return raft_; }
   const ClientConfig& client_config() const { return client_; }
   View view(NodeId server) const { return world_.view<View>(server); }
-  std::vector<NodeId> others(NodeId than) const { return raft::trial::without(servers(), {than}); }
+  std::vector<NodeId> others(NodeId than) const { return raft::grader::without(servers(), {than}); }
 
   /// The time limit for an election and a call, once all faults are over (4d.6).
   Duration bound() const { return 40 * raft_.election_timeout; }
@@ -77,7 +77,7 @@ class KvCluster {
   /// Runs until the call is done. Fails the test if that takes longer than bound(), or if the call
   /// ends as Failed or Unknown.
   Result wait_until_done(std::size_t call);
-  Result done(NodeId client, const Operation& operation) {
+  Result execute(NodeId client, const Operation& operation) {
     return wait_until_done(call(client, operation));
   }
   std::string get(NodeId client, const std::string& key);
@@ -96,7 +96,7 @@ class KvCluster {
 
   /// How many calls are done, and how many times two servers with the same View::applied were
   /// compared.
-  std::size_t done() const { return done_; }
+  std::size_t done_count() const { return done_; }
   std::size_t compared() const { return replica_checker_.compared(); }
 
  private:
@@ -115,4 +115,4 @@ class KvCluster {
   std::size_t done_ = 0;
 };
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

@@ -4,7 +4,7 @@
 #include "stage4-raft/api/kv.h"
 
 /// The operations of the store in the terms of the linearizability checker.
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 
 inline checker::Invocation invocation_of(const Operation& operation) {
   using Kind = checker::Operation::Kind;
@@ -29,4 +29,4 @@ inline bool fits(const Operation& operation, const Result& result) {
   return std::holds_alternative<Stored>(result);
 }
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

@@ -9,14 +9,14 @@
 
 #include "graders/harness/random.h"
 
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 constexpr std::size_t max_open_calls = 12;
 
-class Load {
+class RandomWorkload {
  public:
-  Load(KvCluster& cluster, grading::Random random) : cluster_(cluster), random_(random) {}
+  RandomWorkload(KvCluster& cluster, grading::Random random) : cluster_(cluster), random_(random) {}
 
   void call() {
     const NodeId client = cluster_.clients()[random_.below(cluster_.clients().size())];
@@ -49,11 +49,12 @@ class Load {
 
 }  // namespace
 
-void keep_calling(sim::World& world, KvCluster& cluster, Duration every, Duration until) {
-  const auto load = std::make_shared<Load>(cluster, grading::Random(world.seed(), "calls"));
+void schedule_calls(sim::World& world, KvCluster& cluster, Duration every, Duration until) {
+  const auto load =
+      std::make_shared<RandomWorkload>(cluster, grading::Random(world.seed(), "calls"));
   for (Duration at = world.now(); at < until; at += every) {
     world.at(at, [load] { load->call(); });
   }
 }
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

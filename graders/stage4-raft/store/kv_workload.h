@@ -4,7 +4,7 @@
 #include "graders/stage4-raft/store/kv_history.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 
 /// `caller` is the client in the history, and has no other call in flight.
 struct IssuedCall {
@@ -96,4 +96,4 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
   std::map<std::string, std::string> seen_;  // the value that was read last, by key
 };
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

@@ -3,7 +3,7 @@
 #include "graders/stage4-raft/store/kv_cluster.h"
 
 /// Each call takes effect once, however often its messages arrive (4d.2, 4d.3).
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 /// From now until the world heals, loses all messages from servers to clients.
@@ -43,7 +43,7 @@ GRADED_TEST(Once, ALostReply, 1,
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", "a"});
+    cluster.execute(client, Put{"x", "a"});
     const NodeId leader = cluster.wait_for_leader();
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
     world.jump_clock(leader, 24h).run_for(2s).heal();
@@ -62,18 +62,18 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 2);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", ""});
+    cluster.execute(client, Put{"x", ""});
     world.duplicate(
         [client](const Envelope& message) {
           return message.from == client || message.to == client;
         },
         1s);
-    cluster.done(client, Append{"x", "a"});
-    cluster.done(client, Append{"x", "b"});
-    cluster.done(client, Put{"y", "1"});
+    cluster.execute(client, Append{"x", "a"});
+    cluster.execute(client, Append{"x", "b"});
+    cluster.execute(client, Put{"y", "1"});
     world.heal();  // the duplicates are in flight
-    cluster.done(client, Append{"x", "c"});
-    cluster.done(client, Put{"y", "2"});
+    cluster.execute(client, Append{"x", "c"});
+    cluster.execute(client, Put{"y", "2"});
     world.run_for(3s);
     EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "abc");
     EXPECT_EQ(cluster.get(cluster.clients().back(), "y"), "2");
@@ -83,10 +83,10 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
-    world.duplicate([client](const Envelope& message) { return message.from == client; }, 1min);
-    cluster.done(client, Append{"x", "a"});
+    world.duplicate(sent_by(client), 1min);
+    cluster.execute(client, Append{"x", "a"});
     world.heal();
-    for (int i = 0; i < 150; ++i) cluster.done(client, Put{"y", std::to_string(i)});
+    for (int i = 0; i < 150; ++i) cluster.execute(client, Put{"y", std::to_string(i)});
     world.run_for(1min);
     EXPECT_EQ(cluster.get(client, "x"), "a");
   });
@@ -95,8 +95,8 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
     KvCluster cluster(world, 3, 2, with_long_timeouts());
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
-    world.duplicate([client](const Envelope& message) { return message.from == client; }, 5h);
-    cluster.done(client, Append{"x", "a"});
+    world.duplicate(sent_by(client), 5h);
+    cluster.execute(client, Append{"x", "a"});
     world.heal().run_for(6h);
     EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "a");
   });
@@ -111,7 +111,7 @@ GRADED_TEST(Once, RetryAtANewLeader, 2,
       const NodeId client = cluster.clients().front();
       std::string written;
       for (int round = 0; round < 3; ++round) {
-        cluster.done(client, Put{"y", "."});
+        cluster.execute(client, Put{"y", "."});
         const NodeId leader = cluster.wait_for_leader();
         written += "a";
         const std::size_t call = call_without_answer(world, cluster, Append{"x", "a"}, written);
@@ -130,11 +130,11 @@ GRADED_TEST(Once, AllServersRestart, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", "a"});
+    cluster.execute(client, Put{"x", "a"});
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
     for (const NodeId id : cluster.servers()) {
       world.crash(id);
-      if (!ScopedAlgorithm::disks()) cluster.recover(id);  // one after the other
+      if (!ScopedAlgorithm::has_disks()) cluster.recover(id);  // one after the other
     }
     for (const NodeId id : cluster.servers()) world.restart(id);
     world.heal();
@@ -150,11 +150,11 @@ GRADED_TEST(Once, RetryWhileUncommitted, 1,
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       KvCluster cluster(world, 3, 1);
       const NodeId client = cluster.clients().front();
-      cluster.done(client, Put{"x", "a"});
+      cluster.execute(client, Put{"x", "a"});
       const NodeId leader = cluster.wait_for_leader();
       // The leader gets the request twice. The followers get the entries, but their replies never
       // reach the leader.
-      world.duplicate([=](const Envelope& message) { return message.from == client; }, 50ms);
+      world.duplicate(sent_by(client), 50ms);
       for (const NodeId follower : cluster.others(leader)) world.cut_one_way(follower, leader);
       const std::size_t call = cluster.call(client, Append{"x", "b"});
       world.run_for(200ms).heal();
@@ -177,11 +177,11 @@ GRADED_TEST(Once, AClientRestarts, 1,
     const NodeId client = cluster.clients().front();
     world.jump_clock(client, 2h);
     cluster.restart(client);
-    world.duplicate([=](const Envelope& message) { return message.from == client; }, 1s);
-    for (const char* part : {"a", "b", "c"}) cluster.done(client, Append{"x", part});
+    world.duplicate(sent_by(client), 1s);
+    for (const char* part : {"a", "b", "c"}) cluster.execute(client, Append{"x", part});
     world.heal().jump_clock(client, -1h);
     cluster.restart(client);
-    cluster.done(client, Append{"x", "d"});
+    cluster.execute(client, Append{"x", "d"});
     world.run_for(2s);
     EXPECT_EQ(cluster.get(client, "x"), "abcd");
   });
@@ -189,13 +189,13 @@ GRADED_TEST(Once, AClientRestarts, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 1, 1);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", "a"});
+    cluster.execute(client, Put{"x", "a"});
     cluster.restart(client);
     world.run_for(1ms);
     cluster.call(client, Append{"x", "b"});
     cluster.restart(client);
     world.run_for(100ms);  // so the first call arrives before the next one
-    cluster.done(client, Append{"x", "c"});
+    cluster.execute(client, Append{"x", "c"});
     const std::string value = cluster.get(client, "x");
     EXPECT_TRUE(value == "ac" || value == "abc") << "the value is " << value;
   });
@@ -206,8 +206,8 @@ GRADED_TEST(Once, RepliesToAnOldIncarnation, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 2);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", ""});
-    world.delay([client](const Envelope& message) { return message.to == client; }, 1s);
+    cluster.execute(client, Put{"x", ""});
+    world.delay(sent_to(client), 1s);
     cluster.restart(client);
     for (int i = 0; i < 4; ++i) cluster.call(client, Append{"x", "former "});
     world.run_for(100ms).heal();
@@ -235,13 +235,13 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
         KvCluster cluster(world, 3, 2);
         const NodeId client = cluster.clients().front();
         cluster.wait_for_leader();
-        world.duplicate([=](const Envelope& message) { return message.from == client; }, 3s);
-        cluster.done(client, operation);
+        world.duplicate(sent_by(client), 3s);
+        cluster.execute(client, operation);
         if (restarts) {
           cluster.restart(client);
-          cluster.done(client, Put{"y", "."});
+          cluster.execute(client, Put{"y", "."});
         }
-        cluster.done(cluster.clients().back(), Put{"x", "b"});
+        cluster.execute(cluster.clients().back(), Put{"x", "b"});
         world.run_for(4s);
         EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "b");
       });
@@ -253,7 +253,7 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
 void lose_many_answers(World& world) {
   KvCluster cluster(world, 1, 1);
   const NodeId client = cluster.clients().front();
-  cluster.done(client, Put{"x", ""});
+  cluster.execute(client, Put{"x", ""});
   drop_replies(world, cluster);
   std::vector<std::size_t> calls;
   for (int i = 0; i < 140; ++i)
@@ -269,7 +269,7 @@ GRADED_TEST(Once, ReorderedCalls, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", ""});
+    cluster.execute(client, Put{"x", ""});
     auto messages = std::make_shared<int>(0);
     world.delay(
         [=](const Envelope& message) { return message.from == client && (*messages)++ % 2 == 0; },
@@ -286,4 +286,4 @@ GRADED_TEST(Once, ReorderedCalls, 1,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

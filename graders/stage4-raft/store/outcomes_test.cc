@@ -5,7 +5,7 @@
 #include "runtime/random.h"
 
 /// Clients report only what they know about the end of a call (4d.5).
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 /// No server answers, and the application goes on calling. New calls must not delay the end of
@@ -31,8 +31,8 @@ void call_unreachable_servers(World& world) {
 void retry_to_the_end(World& world, Duration request_timeout) {
   KvCluster cluster(world, 3, 1, {}, request_timeout);
   const NodeId client = cluster.clients().front();
-  cluster.done(client, Put{"x", "a"});
-  world.drop([=](const Envelope& sent) { return sent.from == client; });
+  cluster.execute(client, Put{"x", "a"});
+  world.drop(sent_by(client));
   const Duration begin = world.now();
   const CallRecord& record = cluster.wait_for_end(cluster.call(client, Append{"x", "b"}));
   const Duration took = world.now() - begin;
@@ -79,10 +79,10 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
     constexpr Duration request_timeout = 3s;
     KvCluster cluster(world, 3, 2, {}, request_timeout);
     const NodeId client = cluster.clients().front();
-    cluster.done(client, Put{"x", "a"});
+    cluster.execute(client, Put{"x", "a"});
     const NodeId leader = cluster.wait_for_leader();
     world.partition({{leader, client}, {cluster.others(leader).front()}});
-    const Duration record = world.now();
+    const Duration begin = world.now();
     const std::vector<std::size_t> calls = {cluster.call(client, Append{"x", "b"}),
                                             cluster.call(client, Append{"y", "b"})};
     for (const std::size_t call : calls) {
@@ -90,7 +90,7 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
       EXPECT_FALSE(cluster.is_done(call))
           << "a call is done, although the leader reaches no majority";
     }
-    EXPECT_LE(world.now() - record, request_timeout) << "a call took longer than request_timeout";
+    EXPECT_LE(world.now() - begin, request_timeout) << "a call took longer than request_timeout";
     world.heal();
     const std::string value = cluster.get(cluster.clients().back(), "x");
     EXPECT_TRUE(value == "a" || value == "ab") << "the value is " << value;
@@ -98,7 +98,7 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
   simulate({.options = limited}, call_unreachable_servers);
   simulate({.options = limited, .runs = 8}, delay_and_drop_calls);
   for (const Duration request_timeout : {3'050ms, 60'050ms}) {
-    simulate({.options = limited}, [=](World& world) { retry_to_the_end(world, request_timeout); });
+    simulate({.options = limited}, retry_to_the_end, request_timeout);
   }
 }
 
@@ -109,14 +109,14 @@ GRADED_TEST(Outcomes, ADeposedLeader, 2,
       KvCluster cluster(world, size, 2);
       const NodeId one = cluster.clients().front();
       const NodeId other = cluster.clients().back();
-      cluster.done(one, Put{"x", "a"});
+      cluster.execute(one, Put{"x", "a"});
       const NodeId leader = cluster.wait_for_leader();
       cut(world, {leader}, cluster.others(leader));
       cut(world, {one}, cluster.others(leader));
       const std::size_t call = cluster.call(one, Append{"x", "lost"});
       world.run_for(100ms);
       cluster.wait_for_leader(cluster.others(leader));
-      for (int i = 0; i < 5; ++i) cluster.done(other, Append{"y", "."});
+      for (int i = 0; i < 5; ++i) cluster.execute(other, Append{"y", "."});
       // The old leader gets the new leader's entries. The client is connected with the old one
       // only.
       world.heal();
@@ -134,7 +134,7 @@ GRADED_TEST(Outcomes, ADeposedLeader, 2,
 void depose_before_the_commit(World& world, KvCluster& cluster, NodeId client,
                               bool reaches_the_old_leader) {
   const NodeId other = cluster.clients().back();
-  cluster.done(client, Put{"x", "a"});
+  cluster.execute(client, Put{"x", "a"});
   const NodeId leader = cluster.wait_for_leader();
   const std::vector<NodeId> followers = cluster.others(leader);
   for (const NodeId follower : followers) world.cut_one_way(follower, leader);
@@ -143,7 +143,7 @@ void depose_before_the_commit(World& world, KvCluster& cluster, NodeId client,
   world.run_for(200ms);
   cut(world, {leader}, followers);
   cluster.wait_for_leader(followers);
-  cluster.done(other, Put{"y", "."});
+  cluster.execute(other, Put{"y", "."});
   world.heal();
   cut(world, {client}, reaches_the_old_leader ? followers : cluster.servers());
   cluster.wait_for_end(call);
@@ -155,7 +155,7 @@ void depose_before_the_commit(World& world, KvCluster& cluster, NodeId client,
 void refuse_a_replicated_call(World& world, Duration request_timeout) {
   KvCluster cluster(world, 3, 2, {}, request_timeout);
   const NodeId client = cluster.clients().front();
-  cluster.done(client, Put{"x", "a"});
+  cluster.execute(client, Put{"x", "a"});
   const NodeId leader = cluster.wait_for_leader();
   for (const NodeId follower : cluster.others(leader)) world.cut_one_way(follower, leader);
   const std::size_t call = cluster.call(client, Append{"x", "b"});
@@ -172,8 +172,7 @@ GRADED_TEST(Outcomes, CommittedByTheNextLeader, 1,
             "it (4d.5)") {
   // It asks another server last, each time.
   for (const Duration request_timeout : {5'000ms, 5'200ms, 5'400ms}) {
-    simulate({.options = limited},
-             [=](World& world) { refuse_a_replicated_call(world, request_timeout); });
+    simulate({.options = limited}, refuse_a_replicated_call, request_timeout);
   }
   for (const bool reaches_the_old_leader : {true, false}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
@@ -191,4 +190,4 @@ GRADED_TEST(Outcomes, CommittedByTheNextLeader, 1,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

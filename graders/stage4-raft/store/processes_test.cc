@@ -5,11 +5,11 @@
 #include "graders/stage4-raft/store/kv_workload.h"
 
 /// The store as real processes, with sockets and files.
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 using namespace std::chrono_literals;
-using grading::some;
+using grading::sample_nodes;
 
 /// Kills all servers at once in every second round: acknowledged writes must then be on disk. In
 /// the other rounds, kills, pauses or partitions some of them for longer than an election takes.
@@ -19,11 +19,11 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
     store.processes().kill(servers);
     return store.processes().run_for(50ms);
   }
-  const std::vector<NodeId> chosen = some(servers, 2 + random.below(3), random);
+  const std::vector<NodeId> chosen = sample_nodes(servers, 2 + random.below(3), random);
   if (round % 6 == 1) {
     store.processes().pause(chosen);
   } else if (round % 6 == 3) {
-    store.processes().kill(some(store.clients(), 1, random));
+    store.processes().kill(sample_nodes(store.clients(), 1, random));
     store.processes().kill(chosen);
   } else {
     store.processes().cut(chosen, grading::without(servers, chosen));
@@ -43,4 +43,4 @@ GRADED_TEST(Processes, KillsPausesAndPartitions, 1,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

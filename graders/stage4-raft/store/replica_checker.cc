@@ -5,10 +5,10 @@
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
-using raft::trial::name;
+using raft::grader::name;
 using Values = std::map<std::string, std::string>;
 
 std::string value_of(const Values& values, const std::string& key) {
@@ -49,7 +49,7 @@ Description ReplicaChecker::check_node(NodeId server) {
   known = {world_.handled(server), world_.incarnation(server), now.applied};
   if (is_same_incarnation && now.applied < before) {
     return describe("View::applied of {} went back from {} to {} (4d.4)", name(server),
-                    raft::trial::number(before), raft::trial::number(now.applied));
+                    raft::grader::number(before), raft::grader::number(now.applied));
   }
   for (const auto& [key, value] : now.values) {
     if (!value.empty()) continue;
@@ -67,13 +67,13 @@ Description ReplicaChecker::compare(NodeId server, View now) {
   if (values == now.values) return "";
   const std::string key = key_that_differs(values, now.values);
   const auto [there, here] =
-      checker::short_where_they_differ(value_of(values, key), value_of(now.values, key));
+      checker::diff_excerpts(value_of(values, key), value_of(now.values, key));
   return describe(
       "servers that have applied the log up to index {} differ: the value of {} is {} at {} "
       "but "
       "{} at {} (4d.4)",
-      raft::trial::number(now.applied), quote(printable(key)), there, name(other), here,
+      raft::grader::number(now.applied), quote(printable(key)), there, name(other), here,
       name(server));
 }
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

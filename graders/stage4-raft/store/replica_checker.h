@@ -10,7 +10,7 @@
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/kv.h"
 
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 
 /// Checks that servers which have applied the log up to the same index hold the same values, in all
 /// their incarnations (4d.4), and that View::applied never decreases within an incarnation. Skips a
@@ -44,4 +44,4 @@ class ReplicaChecker {
   std::size_t compared_ = 0;
 };
 
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

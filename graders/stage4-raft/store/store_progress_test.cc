@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/store/kv_cluster.h"
 
 /// Clients get their calls done while a majority of servers is connected (4d.6).
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 GRADED_TEST(Store, LeaderDiscovery, 1,
@@ -15,7 +15,7 @@ GRADED_TEST(Store, LeaderDiscovery, 1,
       for (const NodeId down : cluster.servers()) {
         world.crash(down);
         for (const NodeId client : cluster.clients()) {
-          cluster.done(client, Append{"x", "."});
+          cluster.execute(client, Append{"x", "."});
           written += ".";
           EXPECT_EQ(cluster.get(client, "x"), written);
         }
@@ -30,11 +30,11 @@ void leave_a_follower(World& world) {
   KvCluster cluster(world, 5, 1);
   const NodeId client = cluster.clients().front();
   for (std::size_t i = 0; i < 4; ++i) {
-    cluster.done(client, Append{"x", "."});
+    cluster.execute(client, Append{"x", "."});
     const NodeId leader = cluster.wait_for_leader();
     const NodeId follower = cluster.others(leader)[i];
     cut(world, {leader, follower}, without(cluster.servers(), {leader, follower}));
-    cluster.done(client, Append{"x", "."});
+    cluster.execute(client, Append{"x", "."});
     world.heal();
   }
   EXPECT_EQ(cluster.get(client, "x"), "........");
@@ -46,24 +46,24 @@ void lose_the_entry_of_a_call(World& world) {
   KvCluster cluster(world, 3, 2);
   const NodeId client = cluster.clients().front();
   const NodeId other = cluster.clients().back();
-  cluster.done(client, Put{"x", "a"});
+  cluster.execute(client, Put{"x", "a"});
   const NodeId old = cluster.wait_for_leader();
   cut(world, {old, client}, cluster.others(old));
   const std::size_t call = cluster.call(client, Append{"x", "b"});
   world.run_for(100ms);
   cut(world, {client}, {old});
   const NodeId next = cluster.wait_for_leader(cluster.others(old));
-  cluster.done(other, Put{"y", "1"});
+  cluster.execute(other, Put{"y", "1"});
   // The third server misses an entry, so without `next` only the old leader can win.
   world.heal();
   cut(world, {client}, cluster.servers());
   cut(world, without(cluster.servers(), {old, next}), {old, next});
-  cluster.done(other, Put{"y", "2"});
+  cluster.execute(other, Put{"y", "2"});
   world.heal();
   cut(world, {client}, cluster.servers());
   cut(world, {next}, cluster.others(next));
   cluster.wait_for_leader(cluster.others(next));
-  world.join({client});
+  world.reconnect({client});
   cluster.wait_until_done(call);
   EXPECT_EQ(cluster.get(other, "x"), "ab");
 }
@@ -79,7 +79,7 @@ GRADED_TEST(Store, LeaderFailover, 1,
       if (round % 3 == 0) cut(world, {leader}, cluster.others(leader));
       if (round % 3 == 1) world.crash(leader);
       if (round % 3 == 2) world.pause(leader);
-      for (const NodeId client : cluster.clients()) cluster.done(client, Append{"x", "."});
+      for (const NodeId client : cluster.clients()) cluster.execute(client, Append{"x", "."});
       written += "..";
       EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), written);
       world.heal().resume(leader);
@@ -92,4 +92,4 @@ GRADED_TEST(Store, LeaderFailover, 1,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

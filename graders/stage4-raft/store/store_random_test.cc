@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The store under random faults.
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 /// Random faults would crash more servers at once than a log without disks survives.
@@ -21,8 +21,8 @@ GRADED_TEST(Store, RandomFaults, 1,
     const sim::RandomFaults schedule{.nodes = servers_of_size(size),
                                      .end = 10s,
                                      .longest = 2s,
-                                     .crashes = ScopedAlgorithm::disks() ? 4 : 0,
-                                     .torn_handlers = ScopedAlgorithm::disks() ? 4 : 0,
+                                     .crashes = ScopedAlgorithm::has_disks() ? 4 : 0,
+                                     .handler_crashes = ScopedAlgorithm::has_disks() ? 4 : 0,
                                      .pauses = 3,
                                      .cuts = 4,
                                      .partitions = 3,
@@ -30,13 +30,13 @@ GRADED_TEST(Store, RandomFaults, 1,
     std::size_t done = 0;
     simulate({.options = unreliable, .faults = schedule, .runs = 8}, [&](World& world) {
       KvCluster cluster(world, size, 4, {}, 3s);
-      keep_calling(world, cluster, 50ms, 10s);
+      schedule_calls(world, cluster, 50ms, 10s);
       for (const Duration at : {3s, 6s}) {
         world.at(at, [&] { cluster.restart(cluster.clients().front()); });
       }
-      if (!ScopedAlgorithm::disks()) restart_when_safe(world, cluster);
+      if (!ScopedAlgorithm::has_disks()) restart_when_safe(world, cluster);
       world.run_for(14s);
-      done += cluster.done();
+      done += cluster.done_count();
       cluster.expect_agreement();
     });
     EXPECT_GT(done, 8 * 50U) << "too few calls were done for this test to prove much";
@@ -44,4 +44,4 @@ GRADED_TEST(Store, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

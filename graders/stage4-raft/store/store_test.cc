@@ -8,7 +8,7 @@
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The results of operations, and the values that servers hold.
-namespace octet::kv::trial {
+namespace octet::kv::grader {
 namespace {
 
 const std::string binary("\0\xff \n\r\"", 6);
@@ -22,16 +22,16 @@ GRADED_TEST(Store, SequentialCalls, 2,
       const NodeId client = cluster.clients().front();
       for (const std::string& key : {std::string("x"), binary, std::string()}) {
         EXPECT_EQ(cluster.get(client, key), "") << "a key that was never written has a value";
-        EXPECT_EQ(cluster.done(client, Cas{key, "other", "a"}), Result(Swapped{false}));
-        EXPECT_EQ(cluster.done(client, Cas{key, "", "a"}), Result(Swapped{true}));
-        EXPECT_EQ(cluster.done(client, Append{key, binary}), Result(Stored{}));
+        EXPECT_EQ(cluster.execute(client, Cas{key, "other", "a"}), Result(Swapped{false}));
+        EXPECT_EQ(cluster.execute(client, Cas{key, "", "a"}), Result(Swapped{true}));
+        EXPECT_EQ(cluster.execute(client, Append{key, binary}), Result(Stored{}));
         EXPECT_EQ(cluster.get(client, key), "a" + binary);
-        EXPECT_EQ(cluster.done(client, Put{key, "b"}), Result(Stored{}));
+        EXPECT_EQ(cluster.execute(client, Put{key, "b"}), Result(Stored{}));
         EXPECT_EQ(cluster.get(client, key), "b");
-        EXPECT_EQ(cluster.done(client, Cas{key, "b", ""}), Result(Swapped{true}));
+        EXPECT_EQ(cluster.execute(client, Cas{key, "b", ""}), Result(Swapped{true}));
         EXPECT_EQ(cluster.get(client, key), "");
-        EXPECT_EQ(cluster.done(client, Put{key, ""}), Result(Stored{}));
-        EXPECT_EQ(cluster.done(client, Append{key, "c"}), Result(Stored{}));
+        EXPECT_EQ(cluster.execute(client, Put{key, ""}), Result(Stored{}));
+        EXPECT_EQ(cluster.execute(client, Append{key, "c"}), Result(Stored{}));
         EXPECT_EQ(cluster.get(client, key), "c");
       }
       cluster.expect_agreement();
@@ -47,19 +47,19 @@ GRADED_TEST(Store, LongValues, 1,
                       {.servers = {}, .max_bytes = 70'002});
     const NodeId client = cluster.clients().front();
     const std::string longer(5'000, 'l');
-    cluster.done(client, Put{"x", longer});
+    cluster.execute(client, Put{"x", longer});
     EXPECT_EQ(cluster.get(client, "x"), longer);
-    const std::size_t most = cluster.client_config().max_bytes;
-    cluster.done(client, Put{"y", std::string(most - 1, 'm')});
-    const std::string half(most / 2, 'n');
-    cluster.done(client, Cas{"", half, half});
+    const std::size_t max_bytes = cluster.client_config().max_bytes;
+    cluster.execute(client, Put{"y", std::string(max_bytes - 1, 'm')});
+    const std::string half(max_bytes / 2, 'n');
+    cluster.execute(client, Cas{"", half, half});
     const std::vector<Operation> too_long = {Put{"y", half + half}, Append{"y", half + half},
                                              Cas{"y", half, half}, Get{"y" + half + half}};
     for (const Operation& operation : too_long) {
       const CallRecord& record = cluster.wait_for_end(cluster.call(client, operation));
       EXPECT_TRUE(std::holds_alternative<Failed>(*record.end))
-          << "an operation whose key and values have " << most + 1
-          << " bytes together did not fail, although ClientConfig::max_bytes is " << most;
+          << "an operation whose key and values have " << max_bytes + 1
+          << " bytes together did not fail, although ClientConfig::max_bytes is " << max_bytes;
       world.run_for(1s);  // time to take effect, if it was sent
     }
     EXPECT_EQ(cluster.get(client, "y").back(), 'm');
@@ -71,10 +71,10 @@ GRADED_TEST(Store, ConcurrentClients, 1,
             "(4d.1)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 5);
-    keep_calling(world, cluster, 8ms, 3s);
+    schedule_calls(world, cluster, 8ms, 3s);
     world.run_for(4s);
     cluster.expect_agreement();
-    EXPECT_GT(cluster.done(), 50U) << "too few calls were done for this test to prove much";
+    EXPECT_GT(cluster.done_count(), 50U) << "too few calls were done for this test to prove much";
   });
 }
 
@@ -101,13 +101,13 @@ GRADED_TEST(Store, ConcurrentCas, 1,
 
 /// A leader may count its own copy in memory while its disk is still writing. A crash then undoes
 /// what it has applied and told to nobody, and another command takes that index.
-void apply_too_much_and_crash(World& world) {
+void crash_with_unsynced_entries(World& world) {
   KvCluster cluster(world, 3, 1);
   const NodeId client = cluster.clients().front();
   const NodeId leader = cluster.wait_for_leader();
   const NodeId reachable = cluster.others(leader).front();
   const NodeId other = cluster.others(leader).back();
-  cluster.done(client, Put{"x", "a"});
+  cluster.execute(client, Put{"x", "a"});
   world.run_for(500ms);
   cut(world, {other}, {leader, reachable});
   world.slow_disk(leader, 10s);
@@ -116,7 +116,7 @@ void apply_too_much_and_crash(World& world) {
   world.crash(leader).heal().partition({{leader, other, client}});
   world.slow_disk(leader, 1ms).restart(leader);
   cluster.wait_for_leader({leader, other});
-  cluster.done(client, Put{"y", "c"});
+  cluster.execute(client, Put{"y", "c"});
   world.heal();
   cluster.expect_agreement();
 }
@@ -124,10 +124,11 @@ void apply_too_much_and_crash(World& world) {
 GRADED_TEST(Store, ReplicasAgree, 1,
             "servers that have applied the log up to the same index hold the same values "
             "(4d.4)") {
-  if (ScopedAlgorithm::disks()) simulate({.options = limited, .runs = 3}, apply_too_much_and_crash);
+  if (ScopedAlgorithm::has_disks())
+    simulate({.options = limited, .runs = 3}, crash_with_unsynced_entries);
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, 5, 4);
-    keep_calling(world, cluster, 25ms, 5s);
+    schedule_calls(world, cluster, 25ms, 5s);
     world.run_for(5s);
     cluster.expect_agreement();
     EXPECT_GT(cluster.compared(), 100U)
@@ -136,4 +137,4 @@ GRADED_TEST(Store, ReplicasAgree, 1,
 }
 
 }  // namespace
-}  // namespace octet::kv::trial
+}  // namespace octet::kv::grader

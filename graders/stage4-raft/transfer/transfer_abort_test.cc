@@ -6,7 +6,7 @@
 #include "graders/stage4-raft/transfer/transfers.h"
 
 /// Leadership transfers in which the target does not take over (dissertation, §3.10).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Expects that this leader commits a new proposal within this time, in its current term.
@@ -24,11 +24,11 @@ void expect_to_resume(World& world, Cluster& cluster, NodeId leader, Duration wi
   EXPECT_EQ(number(cluster.view(leader).term), number(term));
 }
 
-using Loss = std::function<void(World&, const Cluster&, NodeId target)>;
+using Fault = std::function<void(World&, const Cluster&, NodeId target)>;
 
 /// Transfers leadership in vain, because the target is unreachable. Afterwards another server takes
 /// over, and later the target, too.
-void abort_a_transfer(std::size_t size, const Loss& lose) {
+void abort_a_transfer(std::size_t size, const Fault& lose) {
   for (const bool pre_vote : {false, true}) {
     simulate({.options = limited, .runs = 2}, [&](World& world) {
       Config config;
@@ -67,7 +67,7 @@ void send_an_invalid_transfer(World& world, Cluster& cluster, NodeId at, NodeId 
 /// The target answers all the time, but needs hundreds of round trips to catch up. The invariant
 /// checker knows when the leader must refuse proposals, and when it must accept them again.
 void choose_a_slow_target(World& world) {
-  WatchedCluster cluster(world, 3, with_max_bytes(1));
+  CheckedCluster cluster(world, 3, with_max_bytes(1));
   const NodeId leader = cluster.wait_for_committing_leader();
   cluster.propose_many(leader, 250);
   transfer(world, leader, cluster.others({leader}).front());
@@ -105,4 +105,4 @@ GRADED_TEST(Transfer, AFailedTransferIsAborted, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

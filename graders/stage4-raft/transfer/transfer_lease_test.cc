@@ -6,7 +6,7 @@
 
 /// A lease is safe only while no other server can lead. A leadership transfer breaks exactly that
 /// (dissertation, §6.4.1).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// From now on the old leader receives nothing, and only the target receives its messages.
@@ -23,9 +23,9 @@ void isolate_during_a_transfer(World& world, Cluster& cluster, Reader& reader, R
   if (lags) cluster.propose(old);
   transfer(world, old, target);
   if (lags) world.run_until([&] { return cluster.view(target).role != Role::follower; }, 200ms);
-  if (!lags) reader.race(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
+  if (!lags) reader.read_during_failover(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
   isolate_except_to(world, old, target);
-  reader.race(old, 2ms, 500ms);
+  reader.read_during_failover(old, 2ms, 500ms);
 }
 
 /// Delays all messages from the leader to the target, by more than the leader waits for the
@@ -35,14 +35,14 @@ void delay_timeout_now(World& world, Cluster& cluster, Reader& reader, Random& r
   const NodeId old = cluster.wait_for_stable_leader();
   const NodeId target = cluster.others({old}).front();
   const Duration late = cluster.config().election_timeout * 4 / 3;
-  world.delay([=](const Envelope& sent) { return sent.from == old && sent.to == target; }, late);
+  world.delay(sent_from_to(old, target), late);
   world.skew_clock(target, -500'000).run_for(1s);  // so that it starts no election on its own
   world.skew_clock(target, 0);
   reader.read_for(old, 5ms, 20ms);
   transfer(world, old, target);
-  reader.race(old, 2ms, late - std::chrono::milliseconds(1 + random.below(6)));
+  reader.read_during_failover(old, 2ms, late - std::chrono::milliseconds(1 + random.below(6)));
   isolate_except_to(world, old, target);
-  reader.race(old, 2ms, 500ms);
+  reader.read_during_failover(old, 2ms, 500ms);
 }
 
 /// The order is lost, but a duplicate of it arrives many election timeouts later. Meanwhile the
@@ -55,22 +55,21 @@ void replay_timeout_now(World& world, bool misses_a_command) {
   const NodeId away = cluster.others({old}).back();
   world.isolate(away).skew_clock(target, -500'000);  // so that it starts no election on its own
   cluster.expect_progress(cluster.others({away}));
-  world.run_for(1s).duplicate([=](const Envelope& sent) { return sent.to == target; }, 5s);
+  world.run_for(1s).duplicate(sent_to(target), 5s);
   transfer(world, old, target);
   world.cut_one_way(old, target).run_for(350ms).heal_one_way(old, target).run_for(650ms);
   transfer(world, old, away);
   world.run_for(3'800ms);
-  if (misses_a_command)
-    world.drop([=](const Envelope& sent) { return sent.from == old && sent.to == target; });
+  if (misses_a_command) world.drop(sent_from_to(old, target));
   cluster.propose(old);
   world.run_for(200ms);
   isolate_except_to(world, old, target);
-  reader.race(old, 2ms, 500ms);
+  reader.read_during_failover(old, 2ms, 500ms);
 }
 
-using Scene = std::function<void(World&, Cluster&, Reader&, Random&)>;
+using Scenario = std::function<void(World&, Cluster&, Reader&, Random&)>;
 
-void run_scenario(std::size_t size, bool pre_vote, const Scene& scenario) {
+void run_scenario(std::size_t size, bool pre_vote, const Scenario& scenario) {
   simulate({.options = fast}, [&](World& world) {
     Config config = with_reads(Reads::lease);
     config.pre_vote = pre_vote;
@@ -107,7 +106,7 @@ GRADED_TEST(Transfer, LeasesEnd, 1,
             "one in later terms (4g.4)") {
   simulate({.options = limited}, lead_once_more);
   for (const bool misses_a_command : {false, true}) {
-    simulate({.options = fast}, [=](World& world) { replay_timeout_now(world, misses_a_command); });
+    simulate({.options = fast}, replay_timeout_now, misses_a_command);
   }
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {
@@ -118,4 +117,4 @@ GRADED_TEST(Transfer, LeasesEnd, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

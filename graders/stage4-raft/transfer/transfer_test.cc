@@ -8,18 +8,18 @@
 #include "graders/stage4-raft/transfer/transfers.h"
 
 /// Successful leadership transfers (dissertation, §3.10).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 std::vector<Config> all_configs() {
-  std::vector<Config> ways;
+  std::vector<Config> configs;
   for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {
     for (const bool pre_vote : {false, true}) {
-      ways.push_back(with_reads(reads));
-      ways.back().pre_vote = pre_vote;
+      configs.push_back(with_reads(reads));
+      configs.back().pre_vote = pre_vote;
     }
   }
-  return ways;
+  return configs;
 }
 
 /// Transfers leadership from one server to the next, under proposals and reads.
@@ -92,15 +92,15 @@ GRADED_TEST(Transfer, TheTargetLeads, 1,
             "is lost (4g.1, 4g.3)") {
   for (const Config& config : all_configs()) {
     for (const std::size_t size : {2U, 3U, 5U}) {
-      simulate({.options = limited}, [&](World& world) { transfer_in_turn(world, size, config); });
+      simulate({.options = limited}, transfer_in_turn, size, config);
     }
-    simulate({.options = limited}, [&](World& world) { replay_old_messages(world, config); });
-    simulate({.options = limited}, [&](World& world) { transfer_back(world, config); });
+    simulate({.options = limited}, replay_old_messages, config);
+    simulate({.options = limited}, transfer_back, config);
   }
 }
 
 /// The target lacks several messages' worth of entries, and clients keep proposing.
-void lag_behind(World& world, std::size_t size, bool pre_vote) {
+void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote) {
   Config config = with_max_bytes(100);
   config.pre_vote = pre_vote;
   Cluster cluster(world, size, config);
@@ -137,8 +137,8 @@ GRADED_TEST(Transfer, TheTargetCatchesUpFirst, 1,
             "start an election (4g.1)") {
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {
-      simulate({.options = {.max_events = 500'000}, .runs = 3},
-               [&](World& world) { lag_behind(world, size, pre_vote); });
+      simulate({.options = {.max_events = 500'000}, .runs = 3}, transfer_to_a_lagging_target, size,
+               pre_vote);
     }
   }
 }
@@ -152,4 +152,4 @@ GRADED_TEST(Transfer, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

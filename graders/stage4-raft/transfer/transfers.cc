@@ -4,7 +4,7 @@
 
 #include "runtime/codec/json.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 void transfer(sim::World& world, NodeId from, NodeId to) {
   world.input(from, Input(Transfer{to}));
@@ -61,4 +61,4 @@ void Proposals::expect_ended() const {
   }
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

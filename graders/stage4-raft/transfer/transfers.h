@@ -7,7 +7,7 @@
 #include "graders/stage4-raft/cluster.h"
 
 /// Helpers for the tests of leadership transfer (dissertation, §3.10).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 /// The application asks `from` to make `to` the leader.
 void transfer(sim::World& world, NodeId from, NodeId to);
@@ -41,4 +41,4 @@ class Proposals {
   std::set<std::string> refused_;
 };
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -2,7 +2,7 @@
 #include "graders/stage4-raft/viewstamped/vr_cluster.h"
 
 /// A replica has forgotten everything. The scenarios tempt it, and the others, to go on too early.
-namespace octet::vr::trial {
+namespace octet::vr::grader {
 namespace {
 
 using grading::cut;
@@ -31,13 +31,13 @@ void restart_one_after_the_other(World& world) {
 /// of the two others. It must count neither in a view change nor for a commit.
 void forget_a_command(World& world, std::size_t backup, std::size_t reached) {
   VrCluster cluster(world, 3);
-  const std::vector<NodeId> turn = cluster.wait_for_a_view();
-  cluster.connect({{turn[0], turn[backup]}});
-  cluster.propose(turn[0]);
+  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+  cluster.connect({{replicas[0], replicas[backup]}});
+  cluster.propose(replicas[0]);
   world.run_for(50ms);
-  cluster.restart(turn[backup]);
-  cluster.connect({{turn[reached], turn[backup]}});
-  cluster.propose(turn[0]);
+  cluster.restart(replicas[backup]);
+  cluster.connect({{replicas[reached], replicas[backup]}});
+  cluster.propose(replicas[0]);
   world.run_for(10 * cluster.election_timeout()).heal();
   cluster.expect_agreement();
 }
@@ -46,12 +46,12 @@ void forget_a_command(World& world, std::size_t backup, std::size_t reached) {
 /// it.
 void recover_beside_an_old_primary(World& world, std::size_t size) {
   VrCluster cluster(world, size);
-  const std::vector<NodeId> turn = cluster.wait_for_a_view();
-  std::vector<NodeId> old = {turn[0]};
-  if (size == 5) old.push_back(turn[4]);
+  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+  std::vector<NodeId> old = {replicas[0]};
+  if (size == 5) old.push_back(replicas[4]);
   cluster.connect({old, cluster.others(old)});
   cluster.expect_progress(cluster.others(old));
-  for (const NodeId id : without(cluster.others(old), {turn[1]})) {
+  for (const NodeId id : without(cluster.others(old), {replicas[1]})) {
     cluster.restart(id);
     old.push_back(id);
   }
@@ -64,14 +64,14 @@ void recover_beside_an_old_primary(World& world, std::size_t size) {
 /// the primary gets the last acknowledgement that it needs.
 void recover_without_the_primary(World& world) {
   VrCluster cluster(world, 5);
-  const std::vector<NodeId> turn = cluster.wait_for_a_view();
-  cluster.connect({{turn[0], turn[1]}});
-  cluster.propose(turn[0]);
+  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+  cluster.connect({{replicas[0], replicas[1]}});
+  cluster.propose(replicas[0]);
   world.run_for(25ms);
-  cluster.restart(turn[1]);
-  cluster.connect({cluster.others({turn[0]})});
+  cluster.restart(replicas[1]);
+  cluster.connect({cluster.others({replicas[0]})});
   world.run_for(50ms);
-  cluster.connect({{turn[0], turn[2]}});
+  cluster.connect({{replicas[0], replicas[2]}});
   world.run_for(200ms).heal();
   cluster.expect_agreement();
 }
@@ -79,17 +79,17 @@ void recover_without_the_primary(World& world) {
 /// The answers to a first recovery arrive again during the second one.
 void repeat_old_responses(World& world) {
   VrCluster cluster(world, 3);
-  const std::vector<NodeId> turn = cluster.wait_for_a_view();
-  const auto goes_to_it = [&](const Envelope& sent) { return sent.to == turn[1]; };
+  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+  const auto is_to_recovering = [&](const Envelope& sent) { return sent.to == replicas[1]; };
   const Duration again = world.now() + 2s;
-  world.duplicate(goes_to_it, 2s);
-  cluster.restart(turn[1]);
-  cluster.wait_until_recovered(turn[1]);
+  world.duplicate(is_to_recovering, 2s);
+  cluster.restart(replicas[1]);
+  cluster.wait_until_recovered(replicas[1]);
   world.heal().run_for(again - 100ms - world.now());
-  world.cut_one_way(turn[0], turn[2]);
-  cluster.propose(turn[0]);
-  world.run_for(50ms).drop(goes_to_it);
-  cluster.restart(turn[1]);
+  world.cut_one_way(replicas[0], replicas[2]);
+  cluster.propose(replicas[0]);
+  world.run_for(50ms).drop(is_to_recovering);
+  cluster.restart(replicas[1]);
   world.run_for(1s).heal();
   cluster.expect_agreement();
 }
@@ -103,8 +103,8 @@ void wait_until_it_leaves(World& world, VrCluster& cluster, NodeId id, Term view
 /// The replica joins a view change. Its messages reach only `recipient`, two seconds later.
 /// Meanwhile it crashes, and recovers into the old view.
 void leave_and_forget(World& world, VrCluster& cluster, NodeId id, NodeId recipient, Term view) {
-  world.drop([=](const Envelope& sent) { return sent.from == id; });
-  world.delay([=](const Envelope& sent) { return sent.from == id && sent.to == recipient; }, 2s);
+  world.drop(sent_by(id));
+  world.delay(sent_from_to(id, recipient), 2s);
   wait_until_it_leaves(world, cluster, id, view);
   cluster.restart(id);
   world.heal();
@@ -114,34 +114,34 @@ void leave_and_forget(World& world, VrCluster& cluster, NodeId id, NodeId recipi
 /// Two replicas, one after the other, forget that they have left a view (Michael et al. 2017).
 void forget_a_view_change(World& world) {
   VrCluster cluster(world, 3);
-  const std::vector<NodeId> turn = cluster.wait_for_a_view();
-  const Term view = cluster.status(turn[0]).term;
-  world.cut_one_way(turn[0], turn[1]);
-  leave_and_forget(world, cluster, turn[1], turn[2], view);
-  leave_and_forget(world, cluster, turn[2], turn[1], view);
-  world.drop([&](const Envelope& sent) { return sent.from == turn[1]; }).run_for(3s).heal();
+  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+  const Term view = cluster.status(replicas[0]).term;
+  world.cut_one_way(replicas[0], replicas[1]);
+  leave_and_forget(world, cluster, replicas[1], replicas[2], view);
+  leave_and_forget(world, cluster, replicas[2], replicas[1], view);
+  world.drop([&](const Envelope& sent) { return sent.from == replicas[1]; }).run_for(3s).heal();
   cluster.expect_agreement();
 }
 
 /// The same, but the next primary can hear of the crash only from another replica.
 void forget_a_view_change_unobserved(World& world) {
   VrCluster cluster(world, 5);
-  const std::vector<NodeId> turn = cluster.wait_for_a_view();
-  const Term view = cluster.status(turn[0]).term;
-  const NodeId next = turn[1];
+  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+  const Term view = cluster.status(replicas[0]).term;
+  const NodeId next = replicas[1];
   for (const NodeId id : cluster.others({next})) world.cut_one_way(next, id);
-  const auto whisper = [&](NodeId id) {
+  const auto leave_view_unobserved = [&](NodeId id) {
     cut(world, {id}, cluster.others({next}));
     wait_until_it_leaves(world, cluster, id, view);
     world.run_for(10ms);
   };
-  whisper(turn[2]);
-  cluster.restart(turn[2]);
+  leave_view_unobserved(replicas[2]);
+  cluster.restart(replicas[2]);
   cluster.connect({cluster.others({next})});
   world.pause(next);
-  cluster.wait_until_recovered(turn[2]);
-  world.heal_one_way(turn[3], next);
-  whisper(turn[3]);
+  cluster.wait_until_recovered(replicas[2]);
+  world.heal_one_way(replicas[3], next);
+  leave_view_unobserved(replicas[3]);
   world.resume(next).run_for(50ms).heal();
   cluster.expect_agreement();
 }
@@ -152,13 +152,11 @@ GRADED_TEST(Viewstamped, Recovery, 1,
   simulate({.options = limited}, restart_one_after_the_other);
   for (const std::size_t backup : {1U, 2U}) {
     for (const std::size_t reached : {std::size_t{0}, 3 - backup}) {
-      simulate({.options = limited},
-               [=](World& world) { forget_a_command(world, backup, reached); });
+      simulate({.options = limited}, forget_a_command, backup, reached);
     }
   }
   for (const std::size_t size : {3U, 5U}) {
-    simulate({.options = limited, .runs = 4},
-             [=](World& world) { recover_beside_an_old_primary(world, size); });
+    simulate({.options = limited, .runs = 4}, recover_beside_an_old_primary, size);
   }
   simulate({.options = limited, .runs = 3}, recover_without_the_primary);
   simulate({.options = in_order}, repeat_old_responses);
@@ -167,4 +165,4 @@ GRADED_TEST(Viewstamped, Recovery, 1,
 }
 
 }  // namespace
-}  // namespace octet::vr::trial
+}  // namespace octet::vr::grader

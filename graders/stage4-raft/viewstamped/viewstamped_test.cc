@@ -5,38 +5,38 @@
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/viewstamped/vr_cluster.h"
 
-namespace octet::vr::trial {
+namespace octet::vr::grader {
 namespace {
 
-constexpr MakeLog replicas = make_log<VrCluster>;
+constexpr MakeLog make_cluster = make_log<VrCluster>;
 
 GRADED_TEST(Viewstamped, NormalOperation, 1,
             "the primary commits each command in one round trip, and no replica needs its disk for "
             "it (L1, L2, L4, L5, 4k.1)") {
-  expect_all_to_report_the_same(replicas);
-  expect_commands_to_be_cheap(replicas);
-  expect_lost_messages_to_be_repeated(replicas);
+  expect_all_to_report_the_same(make_cluster);
+  expect_commands_to_be_cheap(make_cluster);
+  expect_lost_messages_to_be_repeated(make_cluster);
 }
 
 GRADED_TEST(Viewstamped, ViewChanges, 1,
             "each new view begins with all committed entries, wherever the last one was "
             "interrupted (L3, L4, 4k.2 to 4k.4)") {
-  expect_stragglers_to_catch_up(replicas);
-  expect_leaders_to_be_replaced(replicas);
-  expect_old_replies_to_count_for_nothing(replicas);
-  expect_to_survive_rotating_majorities(replicas);
+  expect_stragglers_to_catch_up(make_cluster);
+  expect_leaders_to_be_replaced(make_cluster);
+  expect_old_replies_to_count_for_nothing(make_cluster);
+  expect_to_survive_rotating_majorities(make_cluster);
 }
 
 GRADED_TEST(Viewstamped, RandomFaults, 1,
             "all rules hold when faults come in the middle of view changes and recoveries (L1 to "
             "L4)") {
-  expect_to_survive_the_nemesis(replicas);
+  expect_to_survive_the_nemesis(make_cluster);
 }
 
 GRADED_TEST(Viewstamped, KeyValueStore, 1,
             "your store passes the simulated tests of 4d on this log (L6)") {
-  expect_the_store_to_work(replicas, Algorithm::vr);
+  expect_the_store_to_work(make_cluster, Algorithm::vr);
 }
 
 }  // namespace
-}  // namespace octet::vr::trial
+}  // namespace octet::vr::grader

@@ -5,10 +5,10 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::vr::trial {
+namespace octet::vr::grader {
 
 VrCluster::VrCluster(World& world, const Config& config)
-    : WatchedLog(world, config),
+    : CheckedLogCluster(world, config),
       views_(config.majority(), {.term = "view", .one_log = "4k.3", .commit = "4k.3"}) {
   watch<View>(make_viewstamped, [this](const StepOf<View>& step) { observe(step); });
 }
@@ -90,4 +90,4 @@ void VrCluster::check_earlier_views(NodeId id, const Status& now) {
                name(primary_of(*latest_, config_)), number(*latest_), names(behind)));
 }
 
-}  // namespace octet::vr::trial
+}  // namespace octet::vr::grader

@@ -8,17 +8,19 @@
 #include "graders/stage4-raft/challenges/watched_log.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::vr::trial {
+namespace octet::vr::grader {
 
-using namespace raft::trial;
+using namespace raft::grader;
 
 /// A cluster of Viewstamped Replication. Checks the rules of 4k after each step.
-class VrCluster : public WatchedLog {
+class VrCluster : public CheckedLogCluster {
  public:
   VrCluster(World& world, std::size_t size) : VrCluster(world, {servers_of_size(size)}) {}
   VrCluster(World& world, const Config& config);
 
-  std::uint64_t promises(NodeId id) const override { return status(id).is_recovering ? 1 : 0; }
+  std::uint64_t promise_fingerprint(NodeId id) const override {
+    return status(id).is_recovering ? 1 : 0;
+  }
   bool has_disks() const override { return false; }
 
   /// Waits for a settled primary. Returns all replicas in the order in which they become primary,
@@ -42,4 +44,4 @@ class VrCluster : public WatchedLog {
   std::optional<Term> latest_;                 // the latest view that has had a primary
 };
 
-}  // namespace octet::vr::trial
+}  // namespace octet::vr::grader

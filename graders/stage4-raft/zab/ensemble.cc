@@ -1,11 +1,9 @@
 #include "graders/stage4-raft/zab/ensemble.h"
 
-#include <algorithm>
-
-namespace octet::zab::trial {
+namespace octet::zab::grader {
 
 Ensemble::Ensemble(World& world, const Config& config)
-    : WatchedLog(world, config),
+    : CheckedLogCluster(world, config),
       epochs_(config.majority(), {.term = "epoch", .one_log = "4l.2", .commit = "4l.3"}) {
   world.always("what the disks hold", [this] {
     for (auto& [id, known] : known_) {
@@ -75,7 +73,7 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
   if (step.cause != AnyStep::Cause::input) return;
   Input input;
   decode(step.bytes, input);
-  taken_[now.term].push_back(std::get<Propose>(input).command);
+  undelivered_[now.term].push_back(std::get<Propose>(input).command);
 }
 
 void Ensemble::on_output(NodeId id, const Bytes& bytes) {
@@ -83,12 +81,13 @@ void Ensemble::on_output(NodeId id, const Bytes& bytes) {
   LogCluster::on_output(id, bytes);
   if (committed().size() == before) return;
   const Committed& delivered = committed().back();
-  std::deque<std::string>& taken = taken_[delivered.term];
-  if (!taken.empty() && taken.front() == delivered.command) return taken.pop_front();
-  world_.fail(
-      "primary order",
-      fmt::format("{} delivers {}, but the leader of that epoch took {} next (4l.4)", name(id),
-                  entry_at(delivered), taken.empty() ? "nothing" : in_quotes(taken.front())));
+  std::deque<std::string>& undelivered = undelivered_[delivered.term];
+  if (!undelivered.empty() && undelivered.front() == delivered.command)
+    return undelivered.pop_front();
+  world_.fail("primary order",
+              fmt::format("{} delivers {}, but the leader of that epoch took {} next (4l.4)",
+                          name(id), entry_at(delivered),
+                          undelivered.empty() ? "nothing" : in_quotes(undelivered.front())));
 }
 
-}  // namespace octet::zab::trial
+}  // namespace octet::zab::grader

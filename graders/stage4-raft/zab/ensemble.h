@@ -8,16 +8,18 @@
 #include "graders/stage4-raft/challenges/watched_log.h"
 #include "stage4-raft/api/solution.h"
 
-namespace octet::zab::trial {
+namespace octet::zab::grader {
 
-using namespace raft::trial;
+using namespace raft::grader;
 
 /// A cluster of ZAB, which ZooKeeper calls an ensemble. Checks the rules of 4l after each step.
-class Ensemble : public WatchedLog {
+class Ensemble : public CheckedLogCluster {
  public:
   Ensemble(World& world, const Config& config);
 
-  std::uint64_t promises(NodeId id) const override { return number(known_.at(id).now.current); }
+  std::uint64_t promise_fingerprint(NodeId id) const override {
+    return number(known_.at(id).now.current);
+  }
 
  private:
   struct Epochs {
@@ -39,7 +41,7 @@ class Ensemble : public WatchedLog {
 
   TermLogChecker epochs_;
   std::map<NodeId, Observed> known_;
-  std::map<Epoch, std::deque<std::string>> taken_;  // by the leader, and not delivered yet
+  std::map<Epoch, std::deque<std::string>> undelivered_;  // by the leader, and not delivered yet
 };
 
-}  // namespace octet::zab::trial
+}  // namespace octet::zab::grader

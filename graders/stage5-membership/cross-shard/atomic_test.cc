@@ -3,11 +3,11 @@
 /// The tests of part 5i begin here, with one transaction at a time. Then transactions meet each
 /// other (isolated_test.cc), and faults and moves (resilient_test.cc). ListAppend checks all
 /// results.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 void expect_result(Store& store, const Transaction& transaction, const Result& expected) {
-  const Result result = store.done(alice, transaction);
+  const Result result = store.execute(alice, transaction);
   if (result == expected) return;
   fail("expected " + to_string(expected) + " for " + to_string(Operation(transaction)) +
        ", but got " + to_string(result) + " (5i.1)");
@@ -52,7 +52,7 @@ GRADED_TEST(Atomic, AllOrNothing, 1,
       const std::string y = store.key(shards[1], 1);
       const std::string z = store.key(shards[2], 2);
       const std::vector<kv::Operation> steps = {Append{x, "+"}, Append{y, "+"}};
-      store.done(bob, Put{z, "1"});
+      store.execute(bob, Put{z, "1"});
       expect_result(store, {{{x, "2"}, {z, "1"}}, steps}, Rejected{x, ""});
       expect_result(store, {{{x, ""}, {y, "+"}}, steps}, Rejected{y, ""});
       expect_result(store, {{{x, ""}, {z, ""}}, steps}, Rejected{z, "1"});
@@ -75,12 +75,12 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 1,
       const std::string x = store.key(0);
       const std::string y = store.key(1);
       const std::string z = store.key(1, 1);
-      store.done(alice, Transaction{.steps = {kv::Get{x}, kv::Get{y}}});
+      store.execute(alice, Transaction{.steps = {kv::Get{x}, kv::Get{y}}});
       drop_replies_to(world, alice);
       store.call(alice, Transaction{.steps = {workload.append(x), workload.append(y), kv::Get{x}}});
       store.call(alice, Transaction{{{z, ""}}, {workload.append(x), workload.append(z)}});
       world.run_for(1s).heal().isolate(alice);
-      store.done(admin, change);
+      store.execute(admin, change);
       world.run_for(1s);
       store.restart(all_servers(store.config()));
       store.call(bob, Transaction{.steps = {workload.append(y), workload.append(x)}});
@@ -95,13 +95,13 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 1,
     log_step("a copy of a rejected transaction arrives when its condition holds");
     replay_after(world, 2s);
     const kv::Operation awaited = workload.append(y);
-    store.done(alice,
-               Transaction{{{y, std::get<kv::Append>(awaited).value}}, {workload.append(x)}});
-    store.done(bob, awaited);
+    store.execute(alice,
+                  Transaction{{{y, std::get<kv::Append>(awaited).value}}, {workload.append(x)}});
+    store.execute(bob, awaited);
     world.heal().run_for(3s);
     workload.finish();
   });
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -3,14 +3,14 @@
 #include "graders/stage5-membership/cross-shard/list_append.h"
 
 /// Transactions meet each other, and operations on single keys.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 const Layout one_shard_each = {.owners = {one, three, four}, .others = {}};
 const Layout four_groups = {.owners = {one, three, four, seven}, .others = {}};
 
 /// For three seconds, these messages between groups take longer.
-void slow_down(World& world, Duration by, std::optional<Group> to = {}) {
+void delay_between_groups(World& world, Duration by, std::optional<Group> to = {}) {
   world.delay(
       [to](const Envelope& message) {
         if (!crosses_groups(message) || is_client(message.from) || is_client(message.to))
@@ -22,8 +22,8 @@ void slow_down(World& world, Duration by, std::optional<Group> to = {}) {
 }
 
 /// Looks at a key in every way at once. A committed transaction has given it this value.
-void read_in_every_way(Store& store, ListAppend& workload, std::uint32_t shard,
-                       const std::string& value) {
+void read_with_each_operation(Store& store, ListAppend& workload, std::uint32_t shard,
+                              const std::string& value) {
   const std::string key = store.key(shard);
   const std::size_t cas = store.call(bob, kv::Cas{key, value, value});
   store.call(bob, kv::Get{key});
@@ -41,28 +41,28 @@ GRADED_TEST(Isolated, NoFracturedReads, 1,
   for (const std::uint32_t late : {0U, 1U}) {
     for (const bool reads_both : {false, true}) {
       list_append_at_each_step(
-          6, one_shard_each, [&](Store& store, ListAppend& workload, const auto& reach) {
+          6, one_shard_each, [&](Store& store, ListAppend& workload, const auto& reach_step) {
             const std::vector<std::string> keys = {store.key(0), store.key(1)};
             store.call(alice,
                        Transaction{.steps = {workload.append(keys[0]), workload.append(keys[1])}});
-            reach();
+            reach_step();
             log_step("one group hears late of the transaction");
-            slow_down(store.world(), 600ms, store.map().owners[late]);
+            delay_between_groups(store.world(), 600ms, store.map().owners[late]);
             if (reads_both) {
               store.call(bob, Transaction{.steps = {kv::Get{keys[0]}, kv::Get{keys[1]}}});
               store.call(carol, Transaction{.steps = {kv::Get{keys[1]}, kv::Get{keys[0]}}});
             } else if (!store.get(bob, keys[1 - late]).empty()) {
-              read_in_every_way(store, workload, late, late == 0 ? "1," : "2,");
+              read_with_each_operation(store, workload, late, late == 0 ? "1," : "2,");
             }
           });
     }
   }
-  at_each_step(4, one_shard_each, [](Store& store, const auto& reach) {
+  at_each_step(4, one_shard_each, [](Store& store, const auto& reach_step) {
     const std::string x = store.key(0);
     const std::string y = store.key(1);
-    slow_down(store.world(), 150ms);
+    delay_between_groups(store.world(), 150ms);
     store.call(alice, Transaction{.steps = {kv::Put{x, "Ann's"}, kv::Put{y, "Ann's"}}});
-    reach();
+    reach_step();
     store.call(bob, Transaction{.steps = {kv::Put{y, "Bob's"}, kv::Put{x, "Bob's"}}});
     store.wait_for_all();
     const std::string of_y = store.get(carol, y);
@@ -93,42 +93,42 @@ void vote_late(World& world, NodeId early, NodeId late) {
 GRADED_TEST(Isolated, NoWriteSkew, 1,
             "no call changes a key between a transaction's read, or its check, and its writes "
             "(5i.2)") {
-  for (const bool expects : {false, true}) {
+  for (const bool is_conditional : {false, true}) {
     // Reads one key, and appends to the other.
-    const auto skew = [expects](ListAppend& workload, const std::string& read,
-                                const std::string& written) {
-      if (expects) return Transaction{{{read, ""}}, {workload.append(written)}};
+    const auto skew = [is_conditional](ListAppend& workload, const std::string& read,
+                                       const std::string& written) {
+      if (is_conditional) return Transaction{{{read, ""}}, {workload.append(written)}};
       return Transaction{.steps = {kv::Get{read}, workload.append(written)}};
     };
     list_append_at_each_step(4, one_shard_each,
-                             [&](Store& store, ListAppend& workload, const auto& reach) {
+                             [&](Store& store, ListAppend& workload, const auto& reach_step) {
                                const std::string x = store.key(0);
                                const std::string y = store.key(1);
-                               slow_down(store.world(), 150ms);
+                               delay_between_groups(store.world(), 150ms);
                                Transaction first = skew(workload, x, y);
                                Transaction second = skew(workload, y, x);
                                first.steps.push_back(workload.append(store.key(0, 1)));
                                second.steps.push_back(workload.append(store.key(1, 1)));
                                store.call(alice, first);
-                               reach();
+                               reach_step();
                                store.call(bob, second);
                                store.wait_for_all();
                              });
     for (const Group slow : {one, three}) {
       list_append_at_each_step(4, one_shard_each,
-                               [&](Store& store, ListAppend& workload, const auto& reach) {
+                               [&](Store& store, ListAppend& workload, const auto& reach_step) {
                                  const std::string x = store.key(0);
                                  const std::string y = store.key(1);
                                  const std::string z = store.key(2);
                                  Transaction transaction = skew(workload, z, x);
                                  transaction.steps.push_back(kv::Get{y});
-                                 slow_down(store.world(), 300ms, slow);
+                                 delay_between_groups(store.world(), 300ms, slow);
                                  transaction.steps.push_back(kv::Get{store.key(2, 1)});
                                  store.call(alice, transaction);
-                                 reach();
+                                 reach_step();
                                  store.world().run_for(50ms).heal();
-                                 store.done(bob, workload.append(z));
-                                 store.done(bob, workload.append(y));
+                                 store.execute(bob, workload.append(z));
+                                 store.execute(bob, workload.append(y));
                                  store.get(bob, x);
                                });
     }
@@ -177,4 +177,4 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -10,7 +10,7 @@
 #include "checker/transactions/trace_history.h"
 #include "runtime/trace/text.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 using checker::Step;
@@ -29,15 +29,15 @@ Step step_of(const kv::Append& append) {
 ListAppend::ListAppend(Store& store) : store_(store) {
   store.listen([this](std::size_t call) {
     if (std::holds_alternative<Change>(store_.calls()[call].what)) return;
-    if (!store_.has_ended(call)) return begin(call);
-    if (const Result* result = store_.result_of(call)) end(call, *result);
+    if (!store_.has_ended(call)) return on_invoke(call);
+    if (const Result* result = store_.result_of(call)) on_complete(call, *result);
   });
 }
 
 kv::Operation ListAppend::append(const std::string& key) {
-  const std::string piece = fmt::format("{},", ++appended_);
-  predicted_[key] += piece;
-  return kv::Append{key, piece};
+  const std::string element = fmt::format("{},", ++appended_);
+  predicted_[key] += element;
+  return kv::Append{key, element};
 }
 
 Operation ListAppend::random_operation(const std::vector<std::string>& keys,
@@ -55,7 +55,7 @@ Operation ListAppend::random_operation(const std::vector<std::string>& keys,
   return transaction;
 }
 
-void ListAppend::begin(std::size_t call) {
+void ListAppend::on_invoke(std::size_t call) {
   const Calls::Call& record = store_.calls()[call];
   positions_[call] = history_.size();
   checker::Transaction& begun = history_.emplace_back();
@@ -68,7 +68,7 @@ void ListAppend::begin(std::size_t call) {
 }
 
 /// A rejected transaction has only read one key. If somebody sees its appends, they are garbage.
-void ListAppend::end(std::size_t call, const Result& result) {
+void ListAppend::on_complete(std::size_t call, const Result& result) {
   checker::Transaction& ended = history_[positions_.at(call)];
   ended.outcome = checker::Transaction::Outcome::committed;
   ended.returned = ++events_;
@@ -145,4 +145,4 @@ void list_append_at_each_step(
   });
 }
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

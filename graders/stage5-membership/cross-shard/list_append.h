@@ -7,7 +7,7 @@
 #include "checker/transactions/transaction.h"
 #include "graders/stage5-membership/shards/scenarios.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 
 /// Elle's list-append workload. Proves that the calls of a store are strictly serializable, or ends
 /// the run with the cycle that shows the opposite (5i.2). The only writes must be those of
@@ -29,8 +29,8 @@ class ListAppend {
   void finish();
 
  private:
-  void begin(std::size_t call);
-  void end(std::size_t call, const Result& result);
+  void on_invoke(std::size_t call);
+  void on_complete(std::size_t call, const Result& result);
   std::vector<checker::Step> steps_of(const kv::Operation& step, const kv::Result& result);
   checker::Step read(const std::string& key, const std::string& value);
   void check(bool is_complete);
@@ -43,7 +43,7 @@ class ListAppend {
   std::map<std::string, std::string> predicted_;  // that, and the appends that were made since
   std::uint64_t appended_ = 0;
   std::size_t events_ = 0;      // calls and returns so far
-  std::size_t next_check_ = 0;  // a moment
+  std::size_t next_check_ = 0;  // in events
 };
 
 /// at_each_step() with the list-append workload.
@@ -52,4 +52,4 @@ void list_append_at_each_step(
     const std::function<void(Store&, ListAppend&, const std::function<void()>& reach_step)>&
         run_scenario);
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -2,7 +2,7 @@
 #include "graders/stage5-membership/cross-shard/list_append.h"
 
 /// Transactions meet crashes, moves and late messages.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 const Layout a_spare_group = {.owners = {one, three, one}};
@@ -30,9 +30,9 @@ GRADED_TEST(Resilient, NonBlockingCommit, 1,
       }};
   for (const auto& fault : faults) {
     list_append_at_each_step(6, a_spare_group,
-                             [&](Store& store, ListAppend& workload, const auto& reach) {
+                             [&](Store& store, ListAppend& workload, const auto& reach_step) {
                                store.call(alice, append_to_two(store, workload));
-                               reach();
+                               reach_step();
                                fault(store);
                                if (store.world().is_up(alice))
                                  store.call(alice, workload.append(store.key(0, 1)));
@@ -41,9 +41,9 @@ GRADED_TEST(Resilient, NonBlockingCommit, 1,
                              });
   }
   list_append_at_each_step(
-      6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach) {
+      6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
         store.call(alice, append_to_two(store, workload));
-        reach();
+        reach_step();
         log_step("the groups of the transaction lose each other for a long time");
         grading::cut(store.world(), servers_of(one), servers_of(three));
         store.world().isolate(alice);
@@ -61,10 +61,10 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 1,
   for (const Change& change : {Change(Move{Shard{0}, four}), Change(Move{Shard{1}, four}),
                                Change(Move{Shard{0}, three}), Change(SetGroups{{four}})}) {
     list_append_at_each_step(
-        6, a_spare_group, [&](Store& store, ListAppend& workload, const auto& reach) {
+        6, a_spare_group, [&](Store& store, ListAppend& workload, const auto& reach_step) {
           World& world = store.world();
           store.call(alice, append_to_two(store, workload));
-          reach();
+          reach_step();
           log_step("the transaction is held up while the map changes");
           world.drop([](const Envelope& message) {
             return std::minmax({group_of(message.from), group_of(message.to)}) ==
@@ -101,15 +101,15 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 1,
 
 GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
             "late and repeated messages lock nothing, and repeat no step (5i.3, 5i.4)") {
-  for (const Duration later : {Duration(30ms), Duration(150ms), Duration(3s)}) {
+  for (const Duration delay : {Duration(30ms), Duration(150ms), Duration(3s)}) {
     simulate({.runs = 2}, [&](World& world) {
       Store store(world, a_spare_group);
       ListAppend workload(store);
       const std::string x = store.key(0);
       const std::string y = store.key(1);
-      replay_after(world, later);
-      store.done(alice, append_to_two(store, workload));
-      store.done(alice, Transaction{{{x, "1,2,3,"}}, {workload.append(y), workload.append(x)}});
+      replay_after(world, delay);
+      store.execute(alice, append_to_two(store, workload));
+      store.execute(alice, Transaction{{{x, "1,2,3,"}}, {workload.append(y), workload.append(x)}});
       for (int round = 0; round < 3; ++round) {
         store.call(alice,
                    Transaction{.steps = {workload.append(x), workload.append(y), kv::Get{y}}});
@@ -119,13 +119,13 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
       store.move(1, four);
       store.move(1, three);
       store.restart(servers_of(three));
-      world.heal().run_for(later);
-      store.done(carol, append_to_two(store, workload));
+      world.heal().run_for(delay);
+      store.execute(carol, append_to_two(store, workload));
       workload.finish();
     });
   }
   list_append_at_each_step(
-      3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach) {
+      3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
         World& world = store.world();
         log_step("the end of a rejected transaction overtakes its beginning");
         const std::string x = store.key(0);
@@ -136,24 +136,25 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
             },
             1500ms);
         store.call(alice, Transaction{{{x, "1,2,"}}, {workload.append(x), workload.append(y)}});
-        reach();
+        reach_step();
         world.heal().run_for(2s);
-        store.done(bob, append_to_two(store, workload));
+        store.execute(bob, append_to_two(store, workload));
       });
 }
 
 GRADED_TEST(Resilient, RandomFaults, 1,
             "transactions are strictly serializable while shards move, servers crash and messages "
             "are lost (5i.1 to 5i.6)") {
-  const auto run_scenario = [](Store& store, Duration between_calls, Duration time) {
+  const auto run_scenario = [](Store& store, Duration call_interval, Duration time) {
     ListAppend workload(store);
     std::vector<std::string> keys = {store.key(0, 1), store.key(1, 1)};
     for (std::uint32_t shard = 0; shard < store.map().owners.size(); ++shard) {
       keys.push_back(store.key(shard));
     }
-    keep_calling(store, between_calls, time,
-                 [&](grading::Random& random) { return workload.random_operation(keys, random); });
-    keep_changing(store, time / 6, time);
+    schedule_calls(store, call_interval, time, [&](grading::Random& random) {
+      return workload.random_operation(keys, random);
+    });
+    schedule_map_changes(store, time / 6, time);
     store.world().run_for(time);
     workload.finish();
   };
@@ -163,4 +164,4 @@ GRADED_TEST(Resilient, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -6,10 +6,10 @@
 #include "graders/harness/graded_test.h"
 #include "runtime/describe.h"
 
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
-std::string listed(const std::set<NodeId>& nodes) {
+std::string format_nodes(const std::set<NodeId>& nodes) {
   std::vector<std::uint32_t> numbers;
   for (const NodeId node : nodes) numbers.push_back(node.value);
   return nodes.empty() ? "nobody" : fmt::format("{}", fmt::join(numbers, ", "));
@@ -70,15 +70,15 @@ void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Descr
     const std::set<NodeId> shown = world_.view<HeartbeatView>(id).suspected;
     if (shown != expected) {
       grading::fail(describe("node {} must suspect {}, because {}; but it suspects {}", id,
-                             listed(expected), because, listed(shown)));
+                             format_nodes(expected), because, format_nodes(shown)));
     }
     if (reported(id) != expected) {
       grading::fail(
           describe("node {} must report that it suspects {}, as its view shows; but by "
                    "its outputs it suspects {} (5a.3)",
-                   id, listed(expected), listed(reported(id))));
+                   id, format_nodes(expected), format_nodes(reported(id))));
     }
   }
 }
 
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

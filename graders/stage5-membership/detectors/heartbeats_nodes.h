@@ -10,7 +10,7 @@
 #include "runtime/sim/world.h"
 #include "stage5-membership/api/solution.h"
 
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 
 /// Nodes that watch each other with heartbeats. Fails the world when a node reports something
 /// twice, or shows something else in its view.
@@ -30,7 +30,7 @@ class HeartbeatNodes {
   /// Expects each node to send to each other one in every interval. None may restart from now on.
   void expect_steady_heartbeats();
   /// The latest time at which a node must be suspected, after its crash.
-  Duration bound() const { return config_.timeout + 3 * config_.heartbeat_interval; }
+  Duration detection_bound() const { return config_.timeout + 3 * config_.heartbeat_interval; }
 
  private:
   void on_output(NodeId id, const HeartbeatOutput& output);
@@ -42,4 +42,4 @@ class HeartbeatNodes {
   std::map<std::pair<NodeId, std::uint64_t>, std::set<NodeId>> reported_;
 };
 
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

@@ -4,13 +4,12 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/cut.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage5-membership/detectors/heartbeats_nodes.h"
 #include "runtime/describe.h"
 
 /// A node that watches its peers with heartbeats and a fixed timeout.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -62,7 +61,7 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
         << "`timeout` ago (5a.1)";
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({absent}, why);
-    world.isolate(restarted).run_for(nodes.bound()).heal().run_for(300ms);
+    world.isolate(restarted).run_for(nodes.detection_bound()).heal().run_for(300ms);
     nodes.expect_suspected({absent}, why);
   });
 }
@@ -70,17 +69,17 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
 GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
             "a live node is not suspected while its heartbeats arrive less than `timeout` apart "
             "(5a.2)") {
-  const sim::WorldOptions uneven = {
+  const sim::WorldOptions jittery = {
       .network = {.min_latency = 1ms, .max_latency = 390ms, .duplication = 10_percent},
       .max_events = 200'000};
-  simulate({.options = uneven, .runs = 3}, [](World& world) {
+  simulate({.options = jittery, .runs = 3}, [](World& world) {
     HeartbeatNodes nodes(world, 4);
     nodes.expect_steady_heartbeats();
     for (int i = 0; i < 600; ++i) {
       world.run_for(100ms);
       nodes.expect_suspected({}, "their heartbeats come in time (5a.2)");
     }
-    world.crash(nodes.ids()[2]).run_for(nodes.bound() + 390ms);
+    world.crash(nodes.ids()[2]).run_for(nodes.detection_bound() + 390ms);
     nodes.expect_suspected({nodes.ids()[2]}, "it has crashed (5a.1)");
   });
 }
@@ -92,14 +91,14 @@ GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
     HeartbeatNodes nodes(world, 3);
     const NodeId one = nodes.ids()[0];
     for (int i = 0; i < 3; ++i) {
-      world.run_for(1s).isolate(one).run_for(nodes.bound());
+      world.run_for(1s).isolate(one).run_for(nodes.detection_bound());
       EXPECT_EQ(world.view<HeartbeatView>(one).suspected.size(), 2U)
           << "node " << mention(one)
           << " must suspect the two others, because it hears nobody (5a.1)";
       world.heal().run_for(300ms);
       nodes.expect_suspected({}, "the nodes hear each other again (5a.3)");
     }
-    world.crash(one).run_for(nodes.bound() + 10ms);  // a heartbeat was in flight
+    world.crash(one).run_for(nodes.detection_bound() + 10ms);  // a heartbeat was in flight
     nodes.expect_suspected({one}, "it has crashed (5a.1)");
     world.restart(one).run_for(300ms);
     nodes.expect_suspected({}, "it has restarted (5a.3)");
@@ -143,11 +142,11 @@ GRADED_TEST(Heartbeats, WallClockJumps, 1,
       const NodeId crashed = nodes.ids()[0];
       world.crash(crashed).run_for(20ms);  // its last heartbeats arrive
       for (const NodeId id : nodes.ids()) world.jump_clock(id, jump);
-      world.run_for(nodes.bound());
+      world.run_for(nodes.detection_bound());
       nodes.expect_suspected({crashed}, describe("node {} has crashed (5a.4)", crashed));
     });
   }
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

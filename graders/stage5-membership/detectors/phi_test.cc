@@ -10,15 +10,16 @@
 
 /// The phi accrual detector (Hayashibara et al. 2004). Nothing here depends on the distribution
 /// that a solution assumes.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// A detector and its clock.
-class Watched {
+class MonitoredNode {
  public:
-  explicit Watched(const PhiConfig& config = {}) : detector_(make_phi_detector(config, now_)) {}
+  explicit MonitoredNode(const PhiConfig& config = {})
+      : detector_(make_phi_detector(config, now_)) {}
 
   void beat_after(Duration interval) {
     now_ += interval;
@@ -36,38 +37,38 @@ class Watched {
 };
 
 /// Expects phi to grow from 0 or more to 1 and to 8, and to stay finite in a silence of a year.
-void expect_growth(const Watched& node, Duration mean, const char* node_is) {
+void expect_growth(const MonitoredNode& node, Duration mean, const char* description) {
   double last = 0;
   for (Duration silence = 0ms; silence < 24h * 365; silence += silence / 50 + 1ms) {
     const double phi = node.phi_after(silence);
     ASSERT_TRUE(std::isfinite(phi) && phi >= last)
-        << "phi must be finite and must not fall during a silence, but for " << node_is
+        << "phi must be finite and must not fall during a silence, but for " << description
         << " it goes from " << last << " to " << phi << " when the silence reaches "
         << codec::duration_text(silence) << " (5a.5)";
     last = phi;
   }
   EXPECT_GE(node.phi_after(5 * mean), 1)
-      << "phi must reach 1 when " << node_is << " has been silent for 5 usual intervals (5a.5)";
-  EXPECT_GE(node.phi_after(25 * mean), 8)
-      << "phi must reach 8 when " << node_is << " has been silent for 25 usual intervals (5a.5)";
+      << "phi must reach 1 when " << description << " has been silent for 5 usual intervals (5a.5)";
+  EXPECT_GE(node.phi_after(25 * mean), 8) << "phi must reach 8 when " << description
+                                          << " has been silent for 25 usual intervals (5a.5)";
 }
 
 GRADED_TEST(Phi, SilenceIsSuspicious, 1,
             "phi grows with the silence, reaches 1 and then 8 in time, and always stays finite "
             "(5a.5)") {
-  Watched regular;
+  MonitoredNode regular;
   regular.beat(30, 100ms);
   expect_growth(regular, 100ms, "a regular node");
-  Watched irregular;
+  MonitoredNode irregular;
   for (int i = 0; i < 30; ++i) irregular.beat_after(i % 3 == 0 ? 250ms : 25ms);
   expect_growth(irregular, 100ms, "an irregular node");
-  Watched slow({.window = 20});
+  MonitoredNode slow({.window = 20});
   slow.beat(30, 1min);
   expect_growth(slow, 1min, "a slow node");
-  Watched doubled;
-  for (int i = 0; i < 30; ++i) doubled.beat_after(i % 2 == 0 ? 0ms : 100ms);
-  expect_growth(doubled, 100ms, "a node whose heartbeats are duplicated");
-  Watched repeated({.window = 1});
+  MonitoredNode duplicated;
+  for (int i = 0; i < 30; ++i) duplicated.beat_after(i % 2 == 0 ? 0ms : 100ms);
+  expect_growth(duplicated, 100ms, "a node whose heartbeats are duplicated");
+  MonitoredNode repeated({.window = 1});
   repeated.beat(2, 100ms);
   repeated.beat_after(0ms);
   expect_growth(repeated, 100ms, "a node whose only known interval is 0");
@@ -75,8 +76,8 @@ GRADED_TEST(Phi, SilenceIsSuspicious, 1,
 
 GRADED_TEST(Phi, ANodeThatNeverStarts, 1,
             "phi grows for a node that has never sent a heartbeat (5a.5)") {
-  expect_growth(Watched(), 100ms, "a node that was never heard");
-  const Watched slow({.first_interval = 10s});
+  expect_growth(MonitoredNode(), 100ms, "a node that was never heard");
+  const MonitoredNode slow({.first_interval = 10s});
   EXPECT_LE(slow.phi_after(10s), 1)
       << "before the first heartbeat, an interval of `first_interval` must be usual (5a.5)";
   expect_growth(slow, 10s, "a node that was never heard");
@@ -85,27 +86,28 @@ GRADED_TEST(Phi, ANodeThatNeverStarts, 1,
 GRADED_TEST(Phi, RegularHeartbeats, 1,
             "after regular heartbeats, one that is late by `min_deviation` is not suspicious "
             "(5a.6)") {
-  const std::vector<std::pair<Duration, Duration>> rhythms = {
+  const std::vector<std::pair<Duration, Duration>> cases = {
       {100ms, 10ms}, {100ms, 50ms}, {2'999us, 1ms}, {7'654'321us, 1'500us}, {1h, 2min}};
-  for (const auto& [interval, deviation] : rhythms) {
+  for (const auto& [interval, deviation] : cases) {
     for (const std::size_t window : {1U, 3U, 100U}) {
-      Watched node({.window = window, .min_deviation = deviation});
+      MonitoredNode node({.window = window, .min_deviation = deviation});
       node.beat(300, interval);
-      const std::string node_is = "a node with intervals of " + codec::duration_text(interval);
-      ASSERT_LE(node.phi_after(interval), 0.6) << node_is << " is exactly on time (5a.6)";
-      ASSERT_LE(node.phi_after(interval + 1ms), 1) << node_is << " is late by a millisecond (5a.6)";
+      const std::string description = "a node with intervals of " + codec::duration_text(interval);
+      ASSERT_LE(node.phi_after(interval), 0.6) << description << " is exactly on time (5a.6)";
+      ASSERT_LE(node.phi_after(interval + 1ms), 1)
+          << description << " is late by a millisecond (5a.6)";
       ASSERT_LE(node.phi_after(interval + deviation), 2)
-          << node_is << " is late by min_deviation, which is " << codec::duration_text(deviation)
-          << " (5a.6)";
-      expect_growth(node, interval, node_is.c_str());
+          << description << " is late by min_deviation, which is "
+          << codec::duration_text(deviation) << " (5a.6)";
+      expect_growth(node, interval, description.c_str());
     }
   }
 }
 
 /// The `older` intervals of the window are long for one node, and short for the other.
-void expect_to_count(int older, int window) {
-  Watched regular({.window = static_cast<std::size_t>(window)});
-  Watched was_slow({.window = static_cast<std::size_t>(window)});
+void expect_whole_window_used(int older, int window) {
+  MonitoredNode regular({.window = static_cast<std::size_t>(window)});
+  MonitoredNode was_slow({.window = static_cast<std::size_t>(window)});
   regular.beat(1 + window, 100ms);
   was_slow.beat(1, 100ms);  // the time before the first heartbeat need not count
   was_slow.beat(older, 1s);
@@ -117,17 +119,17 @@ void expect_to_count(int older, int window) {
 
 GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
             "only the latest `window` intervals count, so phi adapts to a new rhythm (5a.7)") {
-  expect_to_count(1, 2);
-  expect_to_count(600, 1'000);
-  Watched small({.window = 30, .first_interval = 1s});
-  Watched large({.window = 500, .first_interval = 1s});
-  for (Watched* const node : {&small, &large}) node->beat(20, 100ms);
+  expect_whole_window_used(1, 2);
+  expect_whole_window_used(600, 1'000);
+  MonitoredNode small({.window = 30, .first_interval = 1s});
+  MonitoredNode large({.window = 500, .first_interval = 1s});
+  for (MonitoredNode* const node : {&small, &large}) node->beat(20, 100ms);
   EXPECT_NEAR(small.phi_after(600ms), large.phi_after(600ms), 0.01)
       << "two nodes must have the same phi, because both windows hold all their intervals (5a.7)";
   for (const int window : {10, 100}) {
     const auto size = static_cast<std::size_t>(window);
-    Watched node({.window = size});
-    Watched other({.window = size, .first_interval = 20s});
+    MonitoredNode node({.window = size});
+    MonitoredNode other({.window = size, .first_interval = 20s});
     node.beat(1'000, 100ms);
     other.beat(7, 20s);
     node.beat(window, 1s);
@@ -146,7 +148,7 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
 /// share is above 20% in less than one of 10^9 runs.
 void expect_few_suspicions(Duration mean) {
   grading::Random random(grading::seed(), "intervals");
-  Watched node({.first_interval = mean});
+  MonitoredNode node({.first_interval = mean});
   const int beats = 5'000;
   int over_one = 0;
   int over_two = 0;
@@ -171,4 +173,4 @@ GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

@@ -9,15 +9,14 @@
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Lifeguard (Dadgar, Phillips and Currey 2018): members that may be slow themselves are careful.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 1,
             "a member that gets all messages 3 periods late accuses others in at most a third of "
             "the periods (5g.1)") {
-  simulate({.options = quiet, .runs = 3}, [](World& world) {
-    Group group(world, 8, {.lifeguard = true});
-    group.expect_convergence(group.dissemination_time());
+  simulate({.options = limited, .runs = 3}, [](World& world) {
+    ConvergedGroup group(world, 8, {.lifeguard = true});
     const NodeId slow = group.ids()[3];
     world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 3s);
     world.run_for(group.periods(30));
@@ -38,12 +37,13 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 1,
 /// ones.
 constexpr std::size_t longest_period = 9;
 
-/// Of seven members, all but `survivors` crash. Expects the first suspicion to last from `least` to
-/// `most` periods. Then fewer members can accuse, so the others may fail sooner.
-void let_some_accuse(std::size_t survivors, std::size_t least, std::size_t most) {
-  simulate({.options = quiet}, [=](World& world) {
-    Group group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
-    group.expect_convergence(group.dissemination_time());
+/// Of seven members, all but `survivors` crash. Expects the first suspicion to last from
+/// `min_periods` to `max_periods` periods. Then fewer members can accuse, so the others may fail
+/// sooner.
+void check_suspicion_timeout(std::size_t survivors, std::size_t min_periods,
+                             std::size_t max_periods) {
+  simulate({.options = limited}, [=](World& world) {
+    ConvergedGroup group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
     const Duration crash = world.now();
     for (std::size_t i = survivors; i < 7; ++i) world.crash(group.ids()[i]);
     NodeId first = group.ids().back();
@@ -52,17 +52,16 @@ void let_some_accuse(std::size_t survivors, std::size_t least, std::size_t most)
     for (const Group::Report& report : std::views::reverse(group.reports())) {
       if (report.change.status == Status::failed) first = report.change.node;
     }
-    group.expect_suspicion_timeout(first, crash, least, most + longest_period);
+    group.expect_suspicion_timeout(first, crash, min_periods, max_periods + longest_period);
   });
 }
 
 /// Both others accuse a member, which refutes. Then one of them is alone, and accuses it again. The
 /// messages of the first suspicion may arrive once more.
-void accuse_again(World& world, bool repeats) {
-  Group group(world, 3, {.suspicion_periods = 20, .lifeguard = true});
-  group.expect_convergence(group.dissemination_time());
+void accuse_again(World& world, bool duplicates) {
+  ConvergedGroup group(world, 3, {.suspicion_periods = 20, .lifeguard = true});
   const NodeId victim = group.ids()[2];
-  if (repeats) world.duplicate([](const sim::Envelope&) { return true; }, 30s);
+  if (duplicates) world.duplicate([](const sim::Envelope&) { return true; }, 30s);
   world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
   world.run_for(group.periods(12)).heal();
   group.expect_convergence(group.rejoin_time());
@@ -75,18 +74,18 @@ void accuse_again(World& world, bool repeats) {
 
 GRADED_TEST(Lifeguard, UnconfirmedSuspicionsLastLonger, 1,
             "a suspicion lasts longer while fewer than four members have it (5g.2)") {
-  let_some_accuse(1, 600, 600);
-  let_some_accuse(2, 200, 600);
-  let_some_accuse(3, 102, 600);
-  for (const bool repeats : {false, true}) {
-    simulate({.options = quiet, .runs = 4}, [=](World& world) { accuse_again(world, repeats); });
+  check_suspicion_timeout(1, 600, 600);
+  check_suspicion_timeout(2, 200, 600);
+  check_suspicion_timeout(3, 102, 600);
+  for (const bool duplicates : {false, true}) {
+    simulate({.options = limited, .runs = 4},
+             [=](World& world) { accuse_again(world, duplicates); });
   }
 }
 
 /// Three members remain, and one of them crashes. The two others are all who can accuse it.
 void let_the_last_two_accuse(World& world, std::size_t size) {
-  Group group(world, size, {.lifeguard = true});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, size, {.lifeguard = true});
   for (std::size_t i = 3; i < size; ++i) world.crash(group.ids()[i]);
   group.expect_convergence(group.periods(200));
   world.run_for(group.periods(60)).crash(group.ids()[2]);
@@ -95,8 +94,7 @@ void let_the_last_two_accuse(World& world, std::size_t size) {
 
 /// The fourth accuser is paused for half of the shortest time of the suspicion.
 void accuse_late(World& world) {
-  Group group(world, 5, {.suspicion_periods = 100, .lifeguard = true});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 5, {.suspicion_periods = 100, .lifeguard = true});
   const NodeId late = group.ids()[3];
   const NodeId victim = group.ids()[4];
   const Duration crash = world.now();
@@ -110,9 +108,8 @@ GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 1,
             "a suspicion that four members share, or all who can, ends after about "
             "`suspicion_periods` periods (5g.2)") {
   for (const std::size_t size : {2U, 5U, 8U}) {
-    simulate({.options = quiet, .runs = 2}, [=](World& world) {
-      Group group(world, size, {.lifeguard = true});
-      group.expect_convergence(group.dissemination_time());
+    simulate({.options = limited, .runs = 2}, [=](World& world) {
+      ConvergedGroup group(world, size, {.lifeguard = true});
       const NodeId victim = group.ids().back();
       const Duration crash = world.now();
       world.crash(victim);
@@ -121,19 +118,18 @@ GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 1,
     });
   }
   for (const std::size_t size : {3U, 6U}) {
-    simulate({.options = quiet}, [=](World& world) { let_the_last_two_accuse(world, size); });
+    simulate({.options = limited}, [=](World& world) { let_the_last_two_accuse(world, size); });
   }
-  simulate({.options = quiet}, accuse_late);
-  for (const std::size_t survivors : {4U, 6U}) let_some_accuse(survivors, 100, 100);
+  simulate({.options = limited}, accuse_late);
+  for (const std::size_t survivors : {4U, 6U}) check_suspicion_timeout(survivors, 100, 100);
 }
 
 /// A member receives nothing until its suspicion is not gossiped any more. Then it hears again, but
 /// the others do not hear it. So it gets nothing but probes.
 GRADED_TEST(Lifeguard, BuddySystem, 1,
             "the next probe tells a suspected member that it is suspected (5g.3)") {
-  simulate({.options = quiet, .runs = 3}, [](World& world) {
-    Group group(world, 6, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-    group.expect_convergence(group.dissemination_time());
+  simulate({.options = limited, .runs = 3}, [](World& world) {
+    ConvergedGroup group(world, 6, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId suspect = group.ids().back();
     const std::uint64_t number = group.own_incarnation(suspect);
     world.isolate(suspect);
@@ -157,4 +153,4 @@ GRADED_TEST(Lifeguard, BuddySystem, 1,
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

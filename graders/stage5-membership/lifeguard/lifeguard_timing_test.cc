@@ -5,7 +5,7 @@
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// How the local health multiplier (LHM) of a member grows and falls.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 /// What this member sends in a number of periods. It hears nothing while `drops_inbound`.
@@ -27,10 +27,9 @@ bool has_sent_at(const std::set<Duration>& sent, Duration at) {
 
 /// A member that hears nothing reaches the greatest LHM. It may send more than its probes, so
 /// the test looks for any two messages with the right pause.
-void measure_the_slowest(World& world) {
+void check_max_ping_timeout(World& world) {
   // So many members that some are not suspected yet, and can be relays.
-  Group group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
   const NodeId member = group.ids().front();
   world.drop([=](const sim::Envelope& message) { return message.to == member; });
   world.run_for(group.periods(45));
@@ -47,9 +46,8 @@ void measure_the_slowest(World& world) {
 }
 
 /// A member is paused, and gets many copies of one suspicion. Then all of its probes fail.
-void grow_step_by_step(World& world) {
-  Group group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-  group.expect_convergence(group.dissemination_time());
+void check_period_backoff(World& world) {
+  ConvergedGroup group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
   const NodeId member = group.ids().front();
   world.run_for(group.periods(20)).duplicate([](const sim::Envelope&) { return true; });
   world.pause(member).run_for(group.periods(15));
@@ -59,20 +57,19 @@ void grow_step_by_step(World& world) {
     return true;
   });
   world.resume(member).run_for(group.periods(70));
-  const auto begins_the_steps = [&](Duration at) {
+  const auto starts_backoff = [&](Duration at) {
     return std::ranges::all_of(std::array{5U, 6U, 7U, 8U, 9U, 9U}, [&](std::size_t pause) {
       return has_sent_at(sent, at += group.periods(pause));
     });
   };
-  EXPECT_TRUE(std::ranges::any_of(sent, begins_the_steps))
+  EXPECT_TRUE(std::ranges::any_of(sent, starts_backoff))
       << name(member) << " refutes once, and no probe has an answer. So its periods must grow to "
       << "5, 6, 7, 8, 9 and 9 s, but its messages do not have these pauses (5g.1)";
 }
 
 /// Each answer comes after `ping_timeout`, but within the period.
 void answer_slowly(World& world) {
-  Group group(world, 2, {.lifeguard = true});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 2, {.lifeguard = true});
   EXPECT_GE(count_probes(world, group, group.ids().front(), false, 40), 70)
       << "probes and answers of a member in 40 periods: it must not slow down, because each probe "
       << "has an answer (5g.1)";
@@ -81,22 +78,24 @@ void answer_slowly(World& world) {
 GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
             "a member probes less often while nobody answers, and normally 60 periods after that "
             "(5g.1)") {
-  simulate({.options = quiet}, [](World& world) {
-    Group group(world, 5, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-    group.expect_convergence(group.dissemination_time());
-    const NodeId member = group.ids().front();
-    count_probes(world, group, member, true, 200);
-    world.run_for(group.periods(60));
-    const std::uint64_t well = count_probes(world, group, member, false, 30);
-    EXPECT_GE(well, 45) << "messages of " << name(member)
-                        << " in 30 periods: it must probe normally again, because all answer, and "
-                        << "answer about as many probes";
-    group.expect_convergence(group.rejoin_time());
-  });
-  simulate({.options = quiet}, measure_the_slowest);
-  simulate({.options = quiet}, grow_step_by_step);
+  simulate({.options = limited},
+           [](World& world) {
+             ConvergedGroup group(world, 5,
+                                  {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+             const NodeId member = group.ids().front();
+             count_probes(world, group, member, true, 200);
+             world.run_for(group.periods(60));
+             const std::uint64_t messages = count_probes(world, group, member, false, 30);
+             EXPECT_GE(messages, 45)
+                 << "messages of " << name(member)
+                 << " in 30 periods: it must probe normally again, because all answer, and "
+                 << "answer about as many probes";
+             group.expect_convergence(group.rejoin_time());
+           });
+  simulate({.options = limited}, check_max_ping_timeout);
+  simulate({.options = limited}, check_period_backoff);
   simulate({.options = with_latency(400ms)}, answer_slowly);
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

@@ -3,11 +3,11 @@
 #include "graders/harness/graded_test.h"
 #include "stage5-membership/api/solution.h"
 
-namespace octet::locks::trial {
+namespace octet::locks::grader {
 namespace {
 
-void expect(AnyFence& fence, const std::string& lock, std::uint64_t token, bool admits,
-            const std::string& why) {
+void expect_admits(AnyFence& fence, const std::string& lock, std::uint64_t token, bool admits,
+                   const std::string& why) {
   if (fence.admits(lock, token) == admits) return;
   grading::fail(
       fmt::format("{}, so the resource must {} a write with token {} of lock \"{}\" (5f.9)", why,
@@ -17,28 +17,28 @@ void expect(AnyFence& fence, const std::string& lock, std::uint64_t token, bool 
 GRADED_TEST(Fence, RefusesOldTokens, 1,
             "a resource refuses every token below the greatest that it has seen (5f.9)") {
   const auto fence = make_fence();
-  expect(*fence, "a", 0, false, "no grant has token 0");
-  expect(*fence, "a", 33, true, "this is the first write");
-  expect(*fence, "a", 33, true, "the holder writes again");
-  expect(*fence, "a", 34, true, "this is the next holder");
+  expect_admits(*fence, "a", 0, false, "no grant has token 0");
+  expect_admits(*fence, "a", 33, true, "this is the first write");
+  expect_admits(*fence, "a", 33, true, "the holder writes again");
+  expect_admits(*fence, "a", 34, true, "this is the next holder");
   for (const std::uint64_t token : {33U, 1U, 33U, 0U}) {
-    expect(*fence, "a", token, false, "the resource has seen token 34");
+    expect_admits(*fence, "a", token, false, "the resource has seen token 34");
   }
-  expect(*fence, "a", 34, true, "the resource has seen no greater token");
-  expect(*fence, "a", 1'000'000'000'000, true, "tokens may have gaps");
-  expect(*fence, "a", 999'999'999'999, false, "the resource has seen a greater token");
-  expect(*fence, "a", 34, false, "the resource has seen a greater token");
+  expect_admits(*fence, "a", 34, true, "the resource has seen no greater token");
+  expect_admits(*fence, "a", 1'000'000'000'000, true, "tokens may have gaps");
+  expect_admits(*fence, "a", 999'999'999'999, false, "the resource has seen a greater token");
+  expect_admits(*fence, "a", 34, false, "the resource has seen a greater token");
 }
 
 GRADED_TEST(Fence, EachLockHasItsOwnTokens, 1,
             "the tokens of one lock say nothing about another one (5f.9)") {
   const auto fence = make_fence();
-  expect(*fence, "a", 50, true, "this is the first write with lock \"a\"");
-  expect(*fence, "b", 3, true, "this is the first write with lock \"b\"");
-  expect(*fence, "b", 2, false, "the resource has seen token 3 of lock \"b\"");
-  expect(*fence, "a", 49, false, "the resource has seen token 50 of lock \"a\"");
-  expect(*fence, "", 1, true, "this is the first write with lock \"\"");
+  expect_admits(*fence, "a", 50, true, "this is the first write with lock \"a\"");
+  expect_admits(*fence, "b", 3, true, "this is the first write with lock \"b\"");
+  expect_admits(*fence, "b", 2, false, "the resource has seen token 3 of lock \"b\"");
+  expect_admits(*fence, "a", 49, false, "the resource has seen token 50 of lock \"a\"");
+  expect_admits(*fence, "", 1, true, "this is the first write with lock \"\"");
 }
 
 }  // namespace
-}  // namespace octet::locks::trial
+}  // namespace octet::locks::grader

@@ -6,14 +6,14 @@
 #include "runtime/codec/json.h"
 #include "stage5-membership/api/solution.h"
 
-namespace octet::locks::trial {
+namespace octet::locks::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// Expects that the lease ends at this time, or up to a tenth of `granted` before, and never later.
-void expect_end(const AnyLease& lease, Duration end, const std::string& why,
-                Duration granted = 10s) {
+void expect_expiry(const AnyLease& lease, Duration end, const std::string& why,
+                   Duration granted = 10s) {
   const bool is_too_short = !lease.is_valid(Time(end - granted / 10 - 1ns));
   if (!is_too_short && !lease.is_valid(Time(end))) return;
   grading::fail(fmt::format("{}, so the lease must end at {}; it ends {} (5f.8)", why,
@@ -27,24 +27,25 @@ GRADED_TEST(Lease, CountsFromTheRequest, 2,
   lease->sent(1, Time(100s));
   if (lease->is_valid(Time(100s))) grading::fail("nobody has granted a lease yet (5f.8)");
   lease->answered(1, 10s);
-  expect_end(*lease, 110s, "a request was sent at 100 s, and the service grants 10 s");
+  expect_expiry(*lease, 110s, "a request was sent at 100 s, and the service grants 10 s");
   lease->sent(2, Time(105s));
-  expect_end(*lease, 110s, "the request of 105 s has no answer");
+  expect_expiry(*lease, 110s, "the request of 105 s has no answer");
   lease->answered(2, 10s);
-  expect_end(*lease, 115s, "the request of 105 s was answered");
+  expect_expiry(*lease, 115s, "the request of 105 s was answered");
   lease->sent(3, Time(200s));
   lease->answered(3, 10s);
-  expect_end(*lease, 210s, "the lease was over, and the request of 200 s was answered");
+  expect_expiry(*lease, 210s, "the lease was over, and the request of 200 s was answered");
   lease->sent(4, Time(203s));
   lease->answered(4, 2s);
-  expect_end(*lease, 205s, "the request of 203 s was answered, and now the service grants 2 s", 2s);
+  expect_expiry(*lease, 205s, "the request of 203 s was answered, and now the service grants 2 s",
+                2s);
   lease->answered(3, 10s);
-  expect_end(*lease, 205s, "a duplicate of an older answer came after the shorter lease", 2s);
+  expect_expiry(*lease, 205s, "a duplicate of an older answer came after the shorter lease", 2s);
   for (const Duration granted : {Duration(1'900us), Duration(250ms), Duration(1'000h)}) {
     const auto other = make_lease();
     other->sent(1, Time(3'700us));
     other->answered(1, granted);
-    expect_end(
+    expect_expiry(
         *other, 3'700us + granted,
         "a request was sent at 3.7 ms, and the service grants " + codec::duration_text(granted),
         granted);
@@ -59,30 +60,30 @@ GRADED_TEST(Lease, AnswersAreLostAndLate, 1,
   }
   lease->sent(4, Time(8s));  // a retry
   lease->answered(2, 10s);
-  expect_end(*lease, 12s, "only the request of 2 s was answered");
+  expect_expiry(*lease, 12s, "only the request of 2 s was answered");
   lease->answered(4, 10s);
-  expect_end(*lease, 14s, "the answer to the request of 4 s may be that to its first attempt");
+  expect_expiry(*lease, 14s, "the answer to the request of 4 s may be that to its first attempt");
   lease->answered(3, 10s);
   lease->answered(4, 10s);
   lease->answered(2, 10s);
-  expect_end(*lease, 14s, "older answers and duplicates came after that to the request of 4 s");
+  expect_expiry(*lease, 14s, "older answers and duplicates came after that to the request of 4 s");
   lease->sent(6, Time(9s));
   lease->answered(6, 10s);
-  expect_end(*lease, 19s, "the request of 9 s was answered");
+  expect_expiry(*lease, 19s, "the request of 9 s was answered");
   lease->sent(5, Time(20s));  // a late retry
   lease->answered(5, 10s);
-  expect_end(*lease, 19s, "the request of 5 s was repeated after a newer one had its answer");
+  expect_expiry(*lease, 19s, "the request of 5 s was repeated after a newer one had its answer");
   lease->sent(6, Time(21s));
   lease->answered(6, 10s);
-  expect_end(*lease, 19s, "the request of 9 s was repeated after its own answer");
+  expect_expiry(*lease, 19s, "the request of 9 s was repeated after its own answer");
   for (std::uint64_t i = 1; i <= 300; ++i) lease->sent(i << 32, Time(30s + i * 2s));
   for (std::uint64_t i = 1; i <= 300; i += 13) {
     lease->answered(i << 32, 10s);
-    expect_end(
+    expect_expiry(
         *lease, 40s + i * 2s,
         fmt::format("300 requests are in flight, and that of {} s was answered", 30 + 2 * i));
   }
 }
 
 }  // namespace
-}  // namespace octet::locks::trial
+}  // namespace octet::locks::grader

@@ -7,7 +7,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage5-membership/locks/locks_service.h"
 
-namespace octet::locks::trial {
+namespace octet::locks::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -24,9 +24,9 @@ class RandomWorkload {
   }
 
   /// Lets all sessions expire at the same moment.
-  void end() {
+  void expire_all() {
     renew_all();
-    service_.pass(10s);
+    service_.advance_clock(10s);
     std::vector<Event> expected;
     for (const SessionId session : open_) expected.emplace_back(Expired{session});
     service_.run(Tick{}, expected);
@@ -34,14 +34,14 @@ class RandomWorkload {
 
   void step() {
     Lock& lock = locks_[random_.below(locks_.size())];
-    const std::uint64_t what = random_.below(100);
-    if (what < 5) return service_.elect(Time(random_.below(100) * 1h));
-    if (what < 40 && lock.turns.size() < lock.finished + long_lived) return acquire(lock);
-    if (what >= 95) return release_before_acquire(lock);
-    if (lock.turns.empty()) return;
-    if (what < 75) return retry(lock, random_.below(lock.turns.size()));
-    if (lock.finished == lock.turns.size()) return;
-    what < 80 ? acquire_without_effect(lock) : end_turn(lock);
+    const std::uint64_t choice = random_.below(100);
+    if (choice < 5) return service_.elect(Time(random_.below(100) * 1h));
+    if (choice < 40 && lock.requests.size() < lock.finished + long_lived) return acquire(lock);
+    if (choice >= 95) return release_before_acquire(lock);
+    if (lock.requests.empty()) return;
+    if (choice < 75) return retry(lock, random_.below(lock.requests.size()));
+    if (lock.finished == lock.requests.size()) return;
+    choice < 80 ? acquire_without_effect(lock) : end_hold(lock);
   }
 
  private:
@@ -49,8 +49,8 @@ class RandomWorkload {
 
   struct Lock {
     std::string name;
-    std::vector<Acquire> turns = {};
-    std::size_t finished = 0;  // the number of finished turns; the next one holds the lock
+    std::vector<Acquire> requests = {};
+    std::size_t finished = 0;  // the number of finished requests; the next one holds the lock
   };
 
   SessionId open_session() {
@@ -62,14 +62,15 @@ class RandomWorkload {
 
   void acquire(Lock& lock) {
     const bool is_short_lived = random_.below(3) == 0;
-    const SessionId session = is_short_lived ? open_session() : 1 + lock.turns.size() % long_lived;
-    lock.turns.push_back({session, lock.name, ++last_request_});
-    retry(lock, lock.turns.size() - 1);
+    const SessionId session =
+        is_short_lived ? open_session() : 1 + lock.requests.size() % long_lived;
+    lock.requests.push_back({session, lock.name, ++last_request_});
+    retry(lock, lock.requests.size() - 1);
   }
 
   /// Only the holder gets an answer, however often a request comes.
   void retry(const Lock& lock, std::size_t number) {
-    const auto& [session, name, request] = lock.turns[number];
+    const auto& [session, name, request] = lock.requests[number];
     std::vector<Event> expected;
     if (number == lock.finished) expected = {Granted{session, name, request}};
     if (!open_.contains(session)) expected = {NoSession{session}};
@@ -77,7 +78,7 @@ class RandomWorkload {
       service_.run(Release{session, name, request}, expected);
     if (random_.below(3) == 0)
       service_.run(Open{session}, open_.contains(session) ? std::vector<Event>() : expected);
-    service_.run(lock.turns[number], expected);
+    service_.run(lock.requests[number], expected);
   }
 
   void acquire_without_effect(const Lock& lock) {
@@ -94,20 +95,20 @@ class RandomWorkload {
     service_.run(Acquire{short_lived, lock.name, last_request_});
   }
 
-  void end_turn(Lock& lock) {
-    const auto& [session, name, request] = lock.turns[lock.finished++];
+  void end_hold(Lock& lock) {
+    const auto& [session, name, request] = lock.requests[lock.finished++];
     std::vector<Event> expected;
-    if (lock.finished < lock.turns.size()) {
-      const Acquire& next = lock.turns[lock.finished];
+    if (lock.finished < lock.requests.size()) {
+      const Acquire& next = lock.requests[lock.finished];
       expected = {Granted{next.session, name, next.request}};
     }
     if (session <= long_lived) return service_.run(Release{session, name, request}, expected);
     renew_all();
     open_.erase(session);
     if (random_.below(2) == 0) return service_.run(Close{session}, expected);
-    service_.pass(5s);
+    service_.advance_clock(5s);
     renew_all();
-    service_.pass(5s);
+    service_.advance_clock(5s);
     expected.emplace_back(Expired{session});
     service_.run(Tick{}, expected);
   }
@@ -128,12 +129,12 @@ GRADED_TEST(Locks, RandomCommands, 2,
             "all replicas answer any log in the same way, and correctly (5f.1 to 5f.7)") {
   for (std::size_t run = 0; run < 100; ++run) {
     LockService service;
-    RandomWorkload turns(service, run);
-    for (int i = 0; i < 200; ++i) turns.step();
-    turns.end();
+    RandomWorkload workload(service, run);
+    for (int i = 0; i < 200; ++i) workload.step();
+    workload.expire_all();
     service.expect_equal_replica();
   }
 }
 
 }  // namespace
-}  // namespace octet::locks::trial
+}  // namespace octet::locks::grader

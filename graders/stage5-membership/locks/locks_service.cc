@@ -8,7 +8,7 @@
 #include "graders/harness/mismatch.h"
 #include "runtime/codec/shown.h"
 
-namespace octet::locks::trial {
+namespace octet::locks::grader {
 namespace {
 
 using grading::fail;
@@ -41,10 +41,10 @@ LockService::LockService() : table_(make_lock_table()) {
   grading::log_step("--- a new lock table");
 }
 
-void LockService::run(const What& what, const std::vector<Event>& expected) {
-  const Command command{now_, what};
+void LockService::run(const Operation& operation, const std::vector<Event>& expected) {
+  const Command command{now_, operation};
   grading::log_step(fmt::format("at {} the log has {}",
-                                codec::duration_text(now_.time_since_epoch()), shown(what)));
+                                codec::duration_text(now_.time_since_epoch()), shown(operation)));
   const std::vector<Event> events = table_->apply(command);
   log_.emplace_back(command, events);
   std::vector<Event> actual;
@@ -53,7 +53,7 @@ void LockService::run(const What& what, const std::vector<Event>& expected) {
     actual.push_back(without_token(event));
   }
   const std::string problem = grading::mismatch(actual, expected, to_string);
-  if (!problem.empty()) fail(fmt::format("after {}, the table {}", shown(what), problem));
+  if (!problem.empty()) fail(fmt::format("after {}, the table {}", shown(operation), problem));
   for (const Event& event : events) {
     if (const auto* const granted = std::get_if<Granted>(&event)) check_token(*granted);
   }
@@ -63,8 +63,8 @@ void LockService::check_token(const Granted& granted) {
   const auto is_same = [&](const Granted& other) {
     return without_token(Event(other)) == without_token(Event(granted));
   };
-  const auto known = std::ranges::find_if(tokens_, is_same);
-  if (known != tokens_.end()) {
+  const auto known = std::ranges::find_if(grants_, is_same);
+  if (known != grants_.end()) {
     if (known->token == granted.token) return;
     fail(fmt::format("a retry gets token {}, but its grant has token {} (5f.6)", granted.token,
                      known->token));
@@ -75,13 +75,13 @@ void LockService::check_token(const Granted& granted) {
                     "(5f.2)",
                     granted.session, granted.lock, granted.token, last_token(granted.lock)));
   }
-  tokens_.push_back(granted);
+  grants_.push_back(granted);
 }
 
 std::uint64_t LockService::last_token(const std::string& lock) const {
-  const auto last = std::find_if(tokens_.rbegin(), tokens_.rend(),
+  const auto last = std::find_if(grants_.rbegin(), grants_.rend(),
                                  [&](const Granted& granted) { return granted.lock == lock; });
-  return last == tokens_.rend() ? 0 : last->token;
+  return last == grants_.rend() ? 0 : last->token;
 }
 
 void LockService::elect(Time now) {
@@ -100,8 +100,8 @@ void LockService::expect_equal_replica() const {
   }
 }
 
-void open(LockService& service, const std::vector<SessionId>& sessions) {
+void open_sessions(LockService& service, const std::vector<SessionId>& sessions) {
   for (const SessionId session : sessions) service.run(Open{session});
 }
 
-}  // namespace octet::locks::trial
+}  // namespace octet::locks::grader

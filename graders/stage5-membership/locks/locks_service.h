@@ -8,21 +8,21 @@
 
 #include "stage5-membership/api/solution.h"
 
-namespace octet::locks::trial {
+namespace octet::locks::grader {
 
 /// A lock table with a log and the leader's clock.
 class LockService {
  public:
-  using What = decltype(Command::what);
+  using Operation = decltype(Command::what);
 
   LockService();
 
   /// Appends a command at this moment, and executes it. Expects these events, in any order. Their
   /// tokens are left out, because a test knows only that they rise.
-  void run(const What& what, const std::vector<Event>& expected = {});
+  void run(const Operation& operation, const std::vector<Event>& expected = {});
 
   /// Time passes on the leader's clock. The table does not know before the next command.
-  void pass(Duration time) { now_ += time; }
+  void advance_clock(Duration time) { now_ += time; }
 
   /// Another server becomes the leader, whose clock shows this time.
   void elect(Time now);
@@ -37,10 +37,10 @@ class LockService {
   std::unique_ptr<AnyLockTable> table_;
   Time now_ = Time(std::chrono::seconds(100));
   std::vector<std::pair<Command, std::vector<Event>>> log_;
-  std::vector<Granted> tokens_;  // each grant once, in order
+  std::vector<Granted> grants_;  // each grant once, in order
 };
 
 /// Begins sessions with a lease of 10 seconds.
-void open(LockService& service, const std::vector<SessionId>& sessions);
+void open_sessions(LockService& service, const std::vector<SessionId>& sessions);
 
-}  // namespace octet::locks::trial
+}  // namespace octet::locks::grader

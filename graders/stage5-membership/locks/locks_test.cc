@@ -10,7 +10,7 @@
 #include "graders/stage5-membership/locks/locks_service.h"
 
 /// Each test writes a log, with the events that follow from each command.
-namespace octet::locks::trial {
+namespace octet::locks::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -19,10 +19,10 @@ GRADED_TEST(Locks, OneHolderAndAQueue, 2,
             "a lock has one holder, and each release passes it to the next in the queue (5f.1)") {
   LockService service;
   constexpr SessionId last = 50;
-  open(service, {1});
+  open_sessions(service, {1});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   for (SessionId session = 2; session <= last; ++session) {
-    open(service, {session});
+    open_sessions(service, {session});
     service.run(Acquire{session, "a", 1});
   }
   service.run(Acquire{7, "b", 2}, {Granted{7, "b", 2}});  // another lock is free
@@ -43,13 +43,13 @@ GRADED_TEST(Locks, FencingTokensIncrease, 2,
   for (const auto& clock : {10h, 2h, 0h, 30h, 1h}) {
     service.elect(Time(clock));
     for (int i = 0; i < 3; ++i) {
-      open(service, {++session});
+      open_sessions(service, {++session});
       // The numbers rise with each request of a session, whatever its lock is.
       for (std::uint64_t request = 1; request <= 6; ++request) {
         const std::string lock = request % 2 == 1 ? "a" : "b";
         service.run(Acquire{session, lock, request}, {Granted{session, lock, request}});
         service.run(Release{session, lock, request});
-        service.pass(1s);
+        service.advance_clock(1s);
       }
       service.run(Acquire{session, "a", 7}, {Granted{session, "a", 7}});
       service.run(Close{session});
@@ -58,21 +58,21 @@ GRADED_TEST(Locks, FencingTokensIncrease, 2,
 }
 
 /// Whatever the next command is, it first ends the session that is over.
-void expire_before(const LockService::What& what, std::vector<Event> expected) {
+void expire_before(const LockService::Operation& operation, std::vector<Event> expected) {
   LockService service;
-  open(service, {1});
+  open_sessions(service, {1});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
-  service.pass(5s);
-  open(service, {2});
+  service.advance_clock(5s);
+  open_sessions(service, {2});
   service.run(Release{1, "b", 2});  // this renews nothing
-  service.pass(5s);
+  service.advance_clock(5s);
   expected.emplace_back(Expired{1});
-  service.run(what, expected);
+  service.run(operation, expected);
 }
 
-/// Session 2 gets the lock when the holder does `what`, and repeats its request. That renews
+/// Session 2 gets the lock when the holder does `operation`, and repeats its request. That renews
 /// nothing.
-void expire_after_a_grant(const LockService::What& what, Duration holders_lease,
+void expire_after_a_grant(const LockService::Operation& operation, Duration holders_lease,
                           std::vector<Event> expected) {
   constexpr Duration lease = 7'654'321'001ns;
   LockService service;
@@ -80,12 +80,12 @@ void expire_after_a_grant(const LockService::What& what, Duration holders_lease,
   service.run(Open{2, lease});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   service.run(Acquire{2, "a", 1});
-  service.pass(3s);
+  service.advance_clock(3s);
   expected.emplace_back(Granted{2, "a", 1});
-  service.run(what, expected);
-  service.pass(lease - 3s - 1ns);
+  service.run(operation, expected);
+  service.advance_clock(lease - 3s - 1ns);
   service.run(Acquire{2, "a", 1}, {Granted{2, "a", 1}});
-  service.pass(1ns);
+  service.advance_clock(1ns);
   service.run(Tick{}, {Expired{2}});
 }
 
@@ -93,28 +93,28 @@ GRADED_TEST(Locks, SilentSessionsExpire, 2,
             "a session that is not renewed within its lease loses its locks, and no other one does "
             "(5f.3)") {
   LockService service;
-  open(service, {1, 2, 3, 4});
+  open_sessions(service, {1, 2, 3, 4});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   for (const SessionId session : {2U, 3U, 4U}) service.run(Acquire{session, "a", 1});
-  service.pass(9s);
+  service.advance_clock(9s);
   service.run(Acquire{2, "b", 2}, {Granted{2, "b", 2}});  // this renews nothing
   service.run(Renew{4});
-  service.pass(1s - 1ns);
+  service.advance_clock(1s - 1ns);
   service.run(Tick{});
-  service.pass(1ns);
+  service.advance_clock(1ns);
   service.run(Tick{}, {Expired{1}, Expired{2}, Expired{3}, Granted{4, "a", 1}});
   for (int i = 0; i < 10; ++i) {
     service.run(Renew{4});
-    service.pass(9s);
+    service.advance_clock(9s);
   }
   service.run(Open{5, 1min});
   service.run(Acquire{5, "a", 1});
-  service.pass(10s);
+  service.advance_clock(10s);
   service.run(Renew{4}, {Expired{4}, Granted{5, "a", 1}, NoSession{4}});
   service.run(Acquire{4, "b", 2}, {NoSession{4}});
-  service.pass(50s - 1ns);
+  service.advance_clock(50s - 1ns);
   service.run(Tick{});
-  service.pass(1ns);
+  service.advance_clock(1ns);
   service.run(Release{5, "a", 1}, {Expired{5}, NoSession{5}});
   expire_before(Open{1}, {NoSession{1}});
   expire_before(Close{1}, {NoSession{1}});
@@ -131,15 +131,15 @@ void keep_different_leases() {
   service.run(Open{1, 1min});
   service.run(Open{2, 3s});
   service.elect(Time(7h));
-  service.pass(2s);
+  service.advance_clock(2s);
   service.run(Renew{2});
-  service.pass(3s);
+  service.advance_clock(3s);
   service.run(Tick{}, {Expired{2}});
-  service.pass(54s);
+  service.advance_clock(54s);
   service.run(Renew{1});
-  service.pass(59s);
+  service.advance_clock(59s);
   service.run(Tick{});
-  service.pass(1s);
+  service.advance_clock(1s);
   service.run(Tick{}, {Expired{1}});
 }
 
@@ -149,19 +149,19 @@ GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 2,
   keep_different_leases();
   for (const Duration clock : {Duration(0s), Duration(105s), Duration(5h), Duration(90h)}) {
     LockService service;
-    open(service, {1, 2, 3});
+    open_sessions(service, {1, 2, 3});
     service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
     service.run(Acquire{2, "a", 1});
     service.run(Acquire{3, "a", 1});
-    service.pass(9s);
+    service.advance_clock(9s);
     service.elect(Time(clock));
-    service.pass(9s);
+    service.advance_clock(9s);
     service.run(Renew{2});
-    service.pass(1s);
+    service.advance_clock(1s);
     service.run(Tick{}, {Expired{1}, Expired{3}, Granted{2, "a", 1}});
-    service.pass(9s);
+    service.advance_clock(9s);
     service.run(Tick{}, {Expired{2}});
-    open(service, {4});
+    open_sessions(service, {4});
     service.run(Acquire{4, "a", 1}, {Granted{4, "a", 1}});
   }
 }
@@ -169,7 +169,7 @@ GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 2,
 GRADED_TEST(Locks, StaleReleases, 1,
             "a late release frees no lock that its session, or another one, has got since (5f.5)") {
   LockService service;
-  open(service, {1, 2});
+  open_sessions(service, {1, 2});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   service.run(Release{1, "a", 1});
   service.run(Acquire{1, "a", 2}, {Granted{1, "a", 2}});
@@ -187,16 +187,16 @@ GRADED_TEST(
     "a retry gets the same answer, extends the lease if it is an `Open` or `Renew`, and has "
     "no effect after its release (5f.6)") {
   LockService service;
-  open(service, {1, 2, 3});
+  open_sessions(service, {1, 2, 3});
   for (int i = 0; i < 3; ++i) {
     service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
     service.run(Acquire{2, "a", 1});
   }
-  service.pass(6s);
+  service.advance_clock(6s);
   service.run(Open{1, 10s});
   service.run(Renew{2});
   service.run(Renew{3});
-  service.pass(6s);
+  service.advance_clock(6s);
   service.run(Release{1, "a", 1}, {Granted{2, "a", 1}});
   service.run(Acquire{1, "a", 1});  // a late duplicate
   service.run(Release{2, "a", 1});
@@ -209,16 +209,16 @@ GRADED_TEST(
   service.run(Release{3, "a", 1});
   service.run(Acquire{2, "a", 2}, {Granted{2, "a", 2}});
   service.run(Close{3});
-  service.run(Open{3, 10s}, {NoSession{3}});  // a late duplicate
-  service.run(Renew{8}, {NoSession{8}});      // overtakes its Open
-  open(service, {9, 8, 0, 0x1'0000'0003});    // numbers need not rise
+  service.run(Open{3, 10s}, {NoSession{3}});         // a late duplicate
+  service.run(Renew{8}, {NoSession{8}});             // overtakes its Open
+  open_sessions(service, {9, 8, 0, 0x1'0000'0003});  // numbers need not rise
   service.run(Acquire{8, "c", 1}, {Granted{8, "c", 1}});
   service.run(Release{8, "c", 1});
   service.run(Acquire{8, "d", 3}, {Granted{8, "d", 3}});
   service.run(Release{8, "d", 3});
   service.run(Acquire{8, "c", 2}, {Granted{8, "c", 2}});  // its first sending was lost
   for (SessionId session = 10; session < 1'200; ++session) {
-    open(service, {session});
+    open_sessions(service, {session});
     service.run(Close{session});
   }
   for (const SessionId session : {3U, 10U}) service.run(Open{session}, {NoSession{session}});
@@ -228,7 +228,7 @@ GRADED_TEST(
     Locks, ClosingFreesEverything, 1,
     "a session that is closed loses all its locks and places, and no other one does (5f.3)") {
   LockService service;
-  open(service, {1, 2, 3});
+  open_sessions(service, {1, 2, 3});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   service.run(Acquire{1, "b", 2}, {Granted{1, "b", 2}});
   service.run(Acquire{1, "c", 3}, {Granted{1, "c", 3}});
@@ -242,7 +242,7 @@ GRADED_TEST(
   service.run(Acquire{1, "d", 4}, {NoSession{1}});
   for (const SessionId session : {1U, 99U}) service.run(Close{session}, {NoSession{session}});
   service.run(Close{3});
-  open(service, {4, 5, 6});
+  open_sessions(service, {4, 5, 6});
   service.run(Acquire{4, "a", 1}, {Granted{4, "a", 1}});
   service.run(Acquire{4, "b", 2}, {Granted{4, "b", 2}});
   service.run(Acquire{4, "c", 3}, {Granted{4, "c", 3}});
@@ -255,4 +255,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::locks::trial
+}  // namespace octet::locks::grader

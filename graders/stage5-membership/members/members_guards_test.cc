@@ -1,13 +1,12 @@
 #include <algorithm>
 #include <set>
-#include <string>
 #include <variant>
 #include <vector>
 
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Changes that could lead to two majorities without a common server.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Members, OnlyMembersCount, 1,
@@ -24,8 +23,7 @@ GRADED_TEST(Members, OnlyMembersCount, 1,
     cluster.propose(leader);
     cluster.expect_progress(others);
     world.run_for(1s);
-    cluster.connect_all();
-    cluster.expect_progress();
+    cluster.reconnect_and_expect_progress();
   });
 }
 
@@ -45,8 +43,7 @@ void add_two(World& world, bool at_once) {
   cluster.propose(leader);
   cluster.expect_progress(others);
   world.run_for(1s);
-  cluster.connect_all();
-  cluster.expect_progress();
+  cluster.reconnect_and_expect_progress();
 }
 
 /// A leader reaches one server, and the two of them would be a majority of the three new members.
@@ -55,16 +52,15 @@ void add_two(World& world, bool at_once) {
 void change_to_three(World& world, const Setup& setup, bool at_once) {
   SnapshotCluster cluster(world, setup);
   const NodeId leader = cluster.wait_for_committing_leader();
-  const NodeId near = cluster.others({leader}).back();
-  const std::vector<NodeId> others = cluster.others({leader, near});
-  cluster.connect({{leader, near}, others});
-  if (!at_once) cluster.begin_change({leader, near, others[0], others[1]}, leader, near);
-  cluster.begin_change({leader, near, others.front()}, leader, near);
+  const NodeId peer = cluster.others({leader}).back();
+  const std::vector<NodeId> others = cluster.others({leader, peer});
+  cluster.connect({{leader, peer}, others});
+  if (!at_once) cluster.begin_change({leader, peer, others[0], others[1]}, leader, peer);
+  cluster.begin_change({leader, peer, others.front()}, leader, peer);
   cluster.propose(leader);
   cluster.expect_progress(others);
   world.run_for(1s);
-  cluster.connect_all();
-  cluster.expect_progress();
+  cluster.reconnect_and_expect_progress();
 }
 
 /// A leader is asked for two changes at the same time, and all servers are connected. A change
@@ -113,9 +109,10 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
       simulate({.options = limited}, [&](World& world) { change_to_three(world, setup, at_once); });
     }
   }
-  using Places = std::vector<std::size_t>;
-  for (const Places& first : {Places{0, 1, 2, 3}, Places{0, 1}, Places{0, 3}, Places{0, 3, 4, 5}}) {
-    for (const Places& second : {Places{0, 1, 2, 4}, Places{0, 2}}) {
+  using Positions = std::vector<std::size_t>;
+  for (const Positions& first :
+       {Positions{0, 1, 2, 3}, Positions{0, 1}, Positions{0, 3}, Positions{0, 3, 4, 5}}) {
+    for (const Positions& second : {Positions{0, 1, 2, 4}, Positions{0, 2}}) {
       simulate({.options = limited},
                [&](World& world) { expect_two_answers(world, {first, second}); });
     }
@@ -128,7 +125,6 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
 /// three of five.
 void change_before_a_commit(World& world) {
   SnapshotCluster cluster(world, {.members = 4, .spares = 1});
-  std::set<NodeId> members = cluster.members();
   const NodeId one = cluster.wait_for_committing_leader();
   const NodeId five = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({one, five});
@@ -153,8 +149,7 @@ void change_before_a_commit(World& world) {
   // committed.
   cluster.propose(one);
   world.run_for(1s);
-  cluster.connect_all();
-  cluster.expect_progress();
+  cluster.reconnect_and_expect_progress();
 }
 
 GRADED_TEST(Members, ANewLeaderCommitsFirst, 2,
@@ -164,4 +159,4 @@ GRADED_TEST(Members, ANewLeaderCommitsFirst, 2,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

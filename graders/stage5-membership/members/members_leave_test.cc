@@ -1,13 +1,12 @@
 #include <memory>
 #include <set>
-#include <string>
 #include <vector>
 
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 #include "runtime/random.h"
 
 /// Servers that are no longer members.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Members, ARemovedServerDisturbsNobody, 1,
@@ -63,7 +62,7 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
 /// The leader removes itself and crashes, before another member has heard of it. Then it reaches
 /// just too few of the others. The only other one of two members cannot win, because its log is
 /// shorter. The first member has left, so the leader is not one of `Config::servers`.
-void remove_the_leader(World& world, std::size_t size, Duration alone) {
+void remove_the_leader(World& world, std::size_t size, Duration isolation_time) {
   SnapshotCluster cluster(world, {.members = 1, .spares = size});
   const std::vector<NodeId>& all = cluster.servers();
   for (auto last = all.begin() + 1; last != all.end(); ++last)
@@ -80,7 +79,7 @@ void remove_the_leader(World& world, std::size_t size, Duration alone) {
       << " has committed its own removal, but no other member has a copy of it (5d.3)";
   const std::size_t leaders = cluster.figure3().leaders().size();
   if (size == 4) cluster.connect({{leader, rest.front()}});
-  world.crash(leader).restart(leader).run_for(alone);
+  world.crash(leader).restart(leader).run_for(isolation_time);
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders)
       << "a server was elected without a majority of the members; the vote of " << name(leader)
       << " does not count after its removal (5d.3)";
@@ -92,9 +91,9 @@ void remove_the_leader(World& world, std::size_t size, Duration alone) {
 GRADED_TEST(Members, ALeavingServerCanBeElected, 1,
             "a server whose removal is not committed can still be elected, but not by its own vote "
             "(5d.3, 5d.5)") {
-  for (const Duration alone : {0s, 2s}) {
+  for (const Duration isolation_time : {0s, 2s}) {
     simulate({.options = limited, .runs = 3},
-             [=](World& world) { remove_the_leader(world, 2, alone); });
+             [=](World& world) { remove_the_leader(world, 2, isolation_time); });
   }
   simulate({.options = limited}, [](World& world) { remove_the_leader(world, 4, 5s); });
 }
@@ -124,7 +123,7 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
 
 /// Every second, adds or removes a random server. Asks all servers, because only the leader
 /// accepts.
-void keep_changing(World& world, SnapshotCluster& cluster, Duration until) {
+void schedule_changes(World& world, SnapshotCluster& cluster, Duration until) {
   const auto random = std::make_shared<Random>(world.seed(), "changes");
   for (Duration at = 1s; at < until; at += 1s) {
     world.at(at, [&cluster, random] {
@@ -151,7 +150,7 @@ GRADED_TEST(Members, RandomFaults, 2,
                                    .end = 30s,
                                    .longest = 3s,
                                    .crashes = 6,
-                                   .torn_handlers = 6,
+                                   .handler_crashes = 6,
                                    .pauses = 2,
                                    .cuts = 4,
                                    .partitions = 4};
@@ -161,7 +160,7 @@ GRADED_TEST(Members, RandomFaults, 2,
     SnapshotCluster cluster(
         world, {.members = 3, .spares = 3, .snapshot_interval = 20, .snapshot_delay = 3});
     cluster.keep_proposing(40ms, 30s);
-    keep_changing(world, cluster, 30s);
+    schedule_changes(world, cluster, 30s);
     world.run_for(31s);
     cluster.expect_progress();
     committed += cluster.committed().size();
@@ -172,4 +171,4 @@ GRADED_TEST(Members, RandomFaults, 2,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -10,7 +10,7 @@
 #include "runtime/describe.h"
 
 /// Servers come and go (§6; dissertation, chapter 4).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// The new server answers all the time, but needs several election timeouts for the snapshot.
@@ -28,10 +28,10 @@ void send_a_long_snapshot(World& world) {
 }
 
 /// A new server is isolated when it has a part of the log, and later it restarts. With two
-/// `first_members`, this part has the change that added the third one.
-void abandon_a_new_server(World& world, std::size_t first_members) {
+/// `initial_members`, this part has the change that added the third one.
+void abandon_a_new_server(World& world, std::size_t initial_members) {
   SnapshotCluster cluster(
-      world, {.members = first_members, .spares = 4 - first_members, .max_bytes = 100});
+      world, {.members = initial_members, .spares = 4 - initial_members, .max_bytes = 100});
   cluster.change_to({cluster.servers().begin(), cluster.servers().end() - 1});
   const NodeId spare = cluster.servers().back();
   const NodeId leader = cluster.wait_for_committing_leader();
@@ -55,9 +55,9 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
             "a cluster grows from one member to five and shrinks again, and always makes "
             "progress (5d.1)") {
   simulate({.options = limited, .runs = 2}, send_a_long_snapshot);
-  for (const std::size_t first_members : {3U, 2U}) {
+  for (const std::size_t initial_members : {3U, 2U}) {
     simulate({.options = limited},
-             [=](World& world) { abandon_a_new_server(world, first_members); });
+             [=](World& world) { abandon_a_new_server(world, initial_members); });
   }
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1, .spares = 4, .snapshot_interval = 10});
@@ -121,8 +121,7 @@ void restart_with_five(World& world, bool with_snapshots) {
     world.crash(aware.front()).restart(aware.front()).run_for(3s);  // both start elections
     for (const NodeId id : minority) cluster.propose(id);
     world.run_for(1s);
-    cluster.connect_all();
-    cluster.expect_progress();
+    cluster.reconnect_and_expect_progress();
   }
 }
 
@@ -147,15 +146,14 @@ GRADED_TEST(Members, AnUnknownCandidateMayWin, 1,
     three.push_back(unaware);
     cluster.connect({three});
     cluster.expect_progress(three);
-    cluster.connect_all();
-    cluster.expect_progress();
+    cluster.reconnect_and_expect_progress();
   });
 }
 
 /// A leader adds a server, and only the two of them have this entry. The next leader overwrites it.
 /// There are three members before it. A committed change may have added one of them.
-void roll_back_a_change(World& world, std::size_t first_members, bool with_snapshot) {
-  SnapshotCluster cluster(world, {.members = first_members, .spares = 4 - first_members});
+void roll_back_a_change(World& world, std::size_t initial_members, bool with_snapshot) {
+  SnapshotCluster cluster(world, {.members = initial_members, .spares = 4 - initial_members});
   const std::set<NodeId> members(cluster.servers().begin(), cluster.servers().end() - 1);
   cluster.change_to(members);
   const NodeId leader = cluster.wait_for_committing_leader();
@@ -163,7 +161,7 @@ void roll_back_a_change(World& world, std::size_t first_members, bool with_snaps
   const std::vector<NodeId> others = cluster.others({leader, spare});
   cluster.connect({{leader, spare}});
   cluster.propose_many(leader,
-                       first_members == 2 ? 1 : 0);  // the change need not be the first to go
+                       initial_members == 2 ? 1 : 0);  // the change need not be the first to go
   cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
   if (with_snapshot) cluster.save(leader, cluster.snapshot_of(leader));  // ends before the change
   cluster.connect({others});
@@ -175,8 +173,7 @@ void roll_back_a_change(World& world, std::size_t first_members, bool with_snaps
   cluster.expect_progress({leader, others[0]});
   cluster.connect({{leader, others[1]}});
   cluster.expect_progress({leader, others[1]});
-  cluster.connect_all();
-  cluster.expect_progress();
+  cluster.reconnect_and_expect_progress();
 }
 
 /// A follower gets a snapshot that ends before an uncommitted change, and not the change itself.
@@ -185,7 +182,7 @@ void install_before_a_change(World& world) {
   const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
   const std::vector<NodeId> spares = cluster.spares();
   const std::vector<NodeId> ahead = cluster.others({behind, spares[0]});
-  leave_behind(world.crash(behind), cluster, behind);
+  isolate_and_compact(world.crash(behind), cluster, behind);
   const NodeId leader = cluster.wait_for_leader(ahead);
   const NodeId other = without(ahead, {leader}).front();
   cluster.connect({{leader, spares[0]}});
@@ -204,9 +201,9 @@ GRADED_TEST(Members, ATruncatedChangeIsRolledBack, 1,
             "before it (5d.3)") {
   simulate({.options = limited, .runs = 2}, install_before_a_change);
   for (const bool with_snapshot : {false, true}) {
-    for (const std::size_t first_members : {3U, 2U}) {
+    for (const std::size_t initial_members : {3U, 2U}) {
       simulate({.options = limited, .runs = 3},
-               [=](World& world) { roll_back_a_change(world, first_members, with_snapshot); });
+               [=](World& world) { roll_back_a_change(world, initial_members, with_snapshot); });
     }
   }
 }
@@ -244,7 +241,7 @@ void add_a_slow_server(World& world) {
 }
 
 /// The leader of this term was asked to add the last server, which works well by now.
-void expect_to_be_added_at_last(World& world, SnapshotCluster& cluster, NodeId leader, Term term) {
+void expect_eventually_added(World& world, SnapshotCluster& cluster, NodeId leader, Term term) {
   const std::set<NodeId> all(cluster.servers().begin(), cluster.servers().end());
   const auto is_over = [&] {
     return cluster.is_answered(all) || cluster.view(leader).term != term;
@@ -271,7 +268,7 @@ void add_a_distant_server(World& world) {
     cluster.propose(leader);
     world.run_for(cluster.election_timeout() / 3);
   }
-  expect_to_be_added_at_last(world.heal(), cluster, leader, term);
+  expect_eventually_added(world.heal(), cluster, leader, term);
 }
 
 /// The log grows by one entry in each round trip to the new server. So that server stays far
@@ -320,10 +317,10 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
                            describe("{} is to be added, and {}", name(spare),
                                     is_dead ? "is down" : "has an empty log"));
       world.restart(down).restart(spare);
-      expect_to_be_added_at_last(world, cluster, leader, term);
+      expect_eventually_added(world, cluster, leader, term);
     });
   }
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -4,7 +4,7 @@
 /// The tests of part 5h begin here, with groups whose shards stay where they are. Then shards move
 /// (moves_test.cc), with faults (moves_faults_test.cc), and the controllers fail
 /// (shard_controllers_test.cc). In all of them, the Store checks each result and each view.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 GRADED_TEST(Groups, EachServesItsOwnShards, 1,
@@ -15,7 +15,7 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 1,
     const std::vector<std::string> keys = {store.key(0), store.key(1), store.key(2),
                                            store.key(3), "",           std::string("\0\xff", 2)};
     for (const std::string& key : keys) {
-      store.done(alice, kv::Put{key, "1"});
+      store.execute(alice, kv::Put{key, "1"});
       store.call(bob, kv::Append{key, std::string("2\0", 2)});
       store.call(bob, kv::Cas{key, "1", "3"});
       store.call(alice, kv::Cas{key, "none", "4"});
@@ -43,8 +43,8 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
     const std::string key = store.key(0);
     replay_after(world, 2s);
     for (const char* value : {"1,", "2,", "3,"}) {
-      store.done(alice, kv::Append{key, value});
-      store.done(alice, kv::Get{key});
+      store.execute(alice, kv::Append{key, value});
+      store.execute(alice, kv::Get{key});
       store.restart({alice});
     }
     log_step("an answer for the client's former incarnation arrives in its next one");
@@ -52,8 +52,8 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
     store.call(alice, kv::Get{key});
     world.run_for(200ms);
     store.restart({alice});
-    store.done(bob, kv::Append{key, "4,"});
-    store.done(alice, kv::Get{key});
+    store.execute(bob, kv::Append{key, "4,"});
+    store.execute(alice, kv::Get{key});
 
     log_step("a later call overtakes an earlier one");
     world.heal().isolate(alice);
@@ -72,13 +72,13 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
     simulate({}, [&](World& world) {
       Store store(world);
       const std::string key = store.key(0);
-      store.done(alice, kv::Put{key, "old"});
+      store.execute(alice, kv::Put{key, "old"});
       const NodeId leader = store.leader_of(servers_of(one));
       Nodes others = world.ids();
       std::erase_if(others, [&](NodeId id) { return id == leader || id == alice; });
       grading::cut(world.run_for(300ms), {leader, alice}, others);
       if (writes_too) store.call(alice, kv::Append{key, ", late"});
-      store.done(bob, kv::Put{key, "new"});
+      store.execute(bob, kv::Put{key, "new"});
       store.call(alice, kv::Get{key});
       world.run_for(1s);
       store.finish();
@@ -87,4 +87,4 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -5,7 +5,7 @@
 #include "graders/harness/text.h"
 #include "runtime/codec/shown.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 
 Config config_of(const Layout& layout) {
   Config config{.controllers = controllers,
@@ -55,4 +55,4 @@ std::string to_string(const Result& result) {
   return grading::shortened(shown.name + shown.json, 200);
 }
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -9,7 +9,7 @@
 #include "stage5-membership/api/solution.h"
 
 /// The names of groups, nodes and keys in the tests of parts 5h and 5i.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 
 using namespace std::chrono_literals;
 using grading::fail;
@@ -33,7 +33,7 @@ constexpr NodeId carol = 203;
 constexpr NodeId admin = 200;  // only changes the map
 
 /// The time for calls and moves, once all faults are over (5h.9).
-constexpr Duration bound = 30s;
+constexpr Duration liveness_bound = 30s;
 
 struct Layout {
   std::vector<Group> owners = {one, three, one, three};  // in the initial map
@@ -65,4 +65,4 @@ std::string key_in(const Map& map, Shard shard, std::size_t nth = 0);
 std::string to_string(const Operation& operation);
 std::string to_string(const Result& result);
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

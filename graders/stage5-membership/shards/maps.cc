@@ -4,23 +4,24 @@
 
 #include <algorithm>
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 std::size_t share_of(const Map& map, Group group) {
   return static_cast<std::size_t>(std::ranges::count(map.owners, group));
 }
 
-std::string broken_by(const Move& move, Map expected, const Map& after) {
+std::string violated_rule(const Move& move, Map expected, const Map& after) {
   expected.owners.at(slots::number(move.shard)) = move.to;
   return after.owners == expected.owners ? "" : "this shard, and no other, must get a new owner";
 }
 
-std::string broken_by(const SetGroups& request, const Map& before, const Map& after) {
-  const std::size_t fewest = after.owners.size() / request.groups.size();
+std::string violated_rule(const SetGroups& request, const Map& before, const Map& after) {
+  const std::size_t min_share = after.owners.size() / request.groups.size();
   for (const Group group : request.groups) {
     const std::size_t share = share_of(after, group);
-    if (share < fewest || share > fewest + 1) return "shares must differ by at most one shard";
+    if (share < min_share || share > min_share + 1)
+      return "shares must differ by at most one shard";
   }
   for (std::size_t shard = 0; shard < after.owners.size(); ++shard) {
     const Group from = before.owners[shard];
@@ -36,19 +37,19 @@ std::string broken_by(const SetGroups& request, const Map& before, const Map& af
 
 }  // namespace
 
-std::string problem_of(const Change& change, const Map& before, const Map& after) {
+std::string check_map_change(const Change& change, const Map& before, const Map& after) {
   std::string rule;
   if (static_cast<std::uint64_t>(after.epoch) != static_cast<std::uint64_t>(before.epoch) + 1) {
     rule = "each change must raise the epoch by one, and only once";
   } else if (after.owners.size() != before.owners.size() || after.copies != 1) {
     rule = "the number of shards must stay the same";
   } else {
-    rule =
-        std::visit([&](const auto& request) { return broken_by(request, before, after); }, change);
+    rule = std::visit([&](const auto& request) { return violated_rule(request, before, after); },
+                      change);
   }
   if (rule.empty()) return "";
   return fmt::format("after {}, {} returns {}, but {}", to_string(Result(before)),
                      to_string(Operation(change)), to_string(Result(after)), rule);
 }
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

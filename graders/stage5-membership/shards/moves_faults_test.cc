@@ -4,12 +4,12 @@
 #include "graders/stage5-membership/shards/scenarios.h"
 
 /// Shards move while servers crash and the network misbehaves.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 const Layout two_shards = {.owners = {one, three}};
 
-void lose_all(World& world, Group from, const Nodes& to) {
+void cut_one_way(World& world, Group from, const Nodes& to) {
   for (const NodeId sender : servers_of(from)) {
     for (const NodeId receiver : to) world.cut_one_way(sender, receiver);
   }
@@ -18,14 +18,14 @@ void lose_all(World& world, Group from, const Nodes& to) {
 /// The shard comes back to a group that has never heard of its arrival.
 void move_back_unconfirmed(World& world) {
   Store store(world, two_shards);
-  store.done(alice, kv::Append{store.key(0), "1,"});
-  lose_all(world, three, servers_of(one));
+  store.execute(alice, kv::Append{store.key(0), "1,"});
+  cut_one_way(world, three, servers_of(one));
   store.call(admin, Move{Shard{0}, three});
   store.call(bob, kv::Append{store.key(0), "2,"});
   world.run_for(700ms);
   store.call(bob, kv::Append{store.key(0), "3,"});
-  lose_all(world, one, servers_of(three));
-  lose_all(world.run_for(300ms).heal(), one, servers_of(three));
+  cut_one_way(world, one, servers_of(three));
+  cut_one_way(world.run_for(300ms).heal(), one, servers_of(three));
   store.call(admin, Move{Shard{0}, one});
   world.run_for(700ms);
   store.finish();
@@ -34,8 +34,8 @@ void move_back_unconfirmed(World& world) {
 /// The shard reaches a group that must already pass it on, to a group that is down.
 void forward_to_a_crashed_group(World& world) {
   Store store(world, two_shards);
-  store.done(alice, kv::Append{store.key(0), "1,"});
-  lose_all(world, one, servers_of(three));
+  store.execute(alice, kv::Append{store.key(0), "1,"});
+  cut_one_way(world, one, servers_of(three));
   store.crash(servers_of(four));
   for (const Group to : {three, four}) {
     store.call(admin, Move{Shard{0}, to});
@@ -53,15 +53,15 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
       [](Store& store) { store.restart(servers_of(three)); },
       [](Store& store) { store.world().isolate(store.leader_of(servers_of(one))); },
       [](Store& store) { store.world().isolate(store.leader_of(servers_of(three))); },
-      [](Store& store) { lose_all(store.world(), one, servers_of(three)); },
-      [](Store& store) { lose_all(store.world(), three, servers_of(one)); },
+      [](Store& store) { cut_one_way(store.world(), one, servers_of(three)); },
+      [](Store& store) { cut_one_way(store.world(), three, servers_of(one)); },
       // The leader of the new owner hears everybody except its own group.
       [](Store& store) {
         grading::cut(store.world(), {store.leader_of(servers_of(three))}, servers_of(three));
       }};
   for (const auto& fault : faults) {
     at_each_step(6, two_shards, [&](Store& store, const auto& reach_step) {
-      store.done(alice, kv::Append{store.key(0), "1,"});
+      store.execute(alice, kv::Append{store.key(0), "1,"});
       store.call(admin, Move{Shard{0}, three});
       reach_step();
       fault(store);
@@ -79,9 +79,9 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     log_step("the old owner's log is slow, so calls enter it while it gives the shard away");
-    store.done(alice, kv::Append{store.key(0), "0,"});
+    store.execute(alice, kv::Append{store.key(0), "0,"});
     for (const NodeId server : servers_of(one)) world.slow_disk(server, 40ms);
-    keep_calling(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
+    schedule_calls(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
       return Operation(kv::Append{store.key(0), fmt::format("{},", ++count)});
     });
     store.call(admin, Move{Shard{0}, three});
@@ -90,41 +90,42 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
   });
 }
 
-/// Moves both shards along this way. When everything is over, all messages arrive again.
-void move_and_replay(World& world, const std::vector<Group>& way, bool is_backwards) {
+/// Moves both shards along this route. When everything is over, all messages arrive again.
+void move_and_replay(World& world, const std::vector<Group>& route, bool is_backwards) {
   Store store(world, {.owners = {one, one}, .others = {three, four}});
-  Duration again = 7s;
-  const auto done = [&](NodeId client, const Operation& operation) {
-    replay_at(world, again += is_backwards ? -50ms : 50ms);
-    store.done(client, operation);
+  Duration replay_time = 7s;
+  const auto execute = [&](NodeId client, const Operation& operation) {
+    replay_time += is_backwards ? -50ms : 50ms;
+    replay_after(world, std::max(replay_time - world.now(), Duration::zero()));
+    store.execute(client, operation);
   };
   const std::string x = store.key(0);
   const std::string y = store.key(1);  // its shard stays empty while it moves
-  done(alice, kv::Append{x, "1,"});
-  done(alice, kv::Append{x, "2,"});
-  done(carol, kv::Cas{y, "later", "too late"});
-  for (const Group group : way) {
-    done(admin, SetGroups{{group}});
+  execute(alice, kv::Append{x, "1,"});
+  execute(alice, kv::Append{x, "2,"});
+  execute(carol, kv::Cas{y, "later", "too late"});
+  for (const Group group : route) {
+    execute(admin, SetGroups{{group}});
     store.wait_for_moves();
-    done(bob, kv::Append{x, fmt::format("{},", store.calls().size())});
+    execute(bob, kv::Append{x, fmt::format("{},", store.calls().size())});
     store.restart({admin, bob});
   }
-  done(admin, SetGroups{{way.back()}});
+  execute(admin, SetGroups{{route.back()}});
   world.heal();
-  for (int put = 0; put < 5; ++put) store.done(bob, kv::Put{y, "later"});  // up to a snapshot
+  for (int put = 0; put < 5; ++put) store.execute(bob, kv::Put{y, "later"});  // up to a snapshot
   store.restart(all_servers(store.config()));
   world.run_for(std::max(Duration(8s) - world.now(), Duration::zero()));
-  store.done(admin, SetGroups{{way.back()}});
+  store.execute(admin, SetGroups{{route.back()}});
   store.finish();
 }
 
 GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
             "late messages bring no old content back, and delete no shard that has come back "
             "(5h.4, 5h.6)") {
-  for (const std::vector<Group>& way : std::vector<std::vector<Group>>{
+  for (const std::vector<Group>& route : std::vector<std::vector<Group>>{
            {three}, {three, one}, {three, four}, {three, one, three}, {three, four, one}}) {
     for (const bool is_backwards : {false, true}) {
-      simulate({}, [&](World& world) { move_and_replay(world, way, is_backwards); });
+      simulate({}, [&](World& world) { move_and_replay(world, route, is_backwards); });
     }
   }
   simulate({}, [](World& world) {
@@ -132,17 +133,17 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
     replay_after(world, 4s);
     store.move(0, three);
     store.move(0, one);
-    store.done(alice, kv::Append{store.key(0), "1,"});
+    store.execute(alice, kv::Append{store.key(0), "1,"});
     log_step("the answers of the first move arrive while the same move waits again");
     world.heal();
-    lose_all(world, one, servers_of(three));
+    cut_one_way(world, one, servers_of(three));
     store.call(admin, Move{Shard{0}, three});
     world.run_for(4s);
     store.finish();
   });
   simulate({}, [](World& world) {
     Store store(world, two_shards);
-    store.done(alice, kv::Append{store.key(0), "1,"});
+    store.execute(alice, kv::Append{store.key(0), "1,"});
     log_step("the new owner hears of the map late, and a server of the old one much later");
     grading::cut(world, servers_of(three), controllers);
     world.isolate(servers_of(one).front());
@@ -157,8 +158,8 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
 GRADED_TEST(Moves, RandomFaults, 1,
             "results are linearizable while shards move, servers crash and messages are lost "
             "(5h.1 to 5h.9)") {
-  const auto run_scenario = [](Store& store, Duration between_changes, Duration time) {
-    keep_calling(store, 70ms, time, [&store, count = 0](grading::Random& random) mutable {
+  const auto run_scenario = [](Store& store, Duration change_interval, Duration time) {
+    schedule_calls(store, 70ms, time, [&store, count = 0](grading::Random& random) mutable {
       const std::string key =
           store.key(static_cast<std::uint32_t>(random.below(store.map().owners.size())));
       const std::string value = fmt::format("{},", ++count);
@@ -166,7 +167,7 @@ GRADED_TEST(Moves, RandomFaults, 1,
       if (kind == 0) return Operation(kv::Put{key, value});
       return kind < 4 ? Operation(kv::Get{key}) : Operation(kv::Append{key, value});
     });
-    keep_changing(store, between_changes, time);
+    schedule_map_changes(store, change_interval, time);
     store.world().run_for(time);
     store.finish();
   };
@@ -176,4 +177,4 @@ GRADED_TEST(Moves, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -3,7 +3,7 @@
 #include "graders/stage5-membership/shards/scenarios.h"
 
 /// Shards move while nothing fails, or while a whole group is down.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 const Layout six_shards = {.owners = {one, one, one, three, three, three}, .others = {four, seven}};
@@ -21,17 +21,17 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 1,
   simulate({}, [](World& world) {
     Store store(world, six_shards);
     append_to_each_shard(store, alice, "1,");
-    store.done(alice, kv::Put{store.key(0, 1), "emptied elsewhere"});
+    store.execute(alice, kv::Put{store.key(0, 1), "emptied elsewhere"});
     store.move(0, three);
-    store.done(bob, kv::Put{store.key(0, 1), ""});
+    store.execute(bob, kv::Put{store.key(0, 1), ""});
     store.move(0, three);
     store.move(0, one);
     store.move(3, one);
-    store.done(admin, SetGroups{{one, three}});
+    store.execute(admin, SetGroups{{one, three}});
     for (const SetGroups& request :
          {SetGroups{{one, three, four}}, SetGroups{{one, three, four, seven}},
           SetGroups{{three, four, seven}}, SetGroups{{four, seven}}}) {
-      store.done(admin, request);
+      store.execute(admin, request);
       append_to_each_shard(store, bob, "2,");
       store.wait_for_moves();
     }
@@ -47,9 +47,9 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 1,
       append_to_each_shard(store, alice, "3,");
       store.restart({down});
     }
-    store.done(admin, SetGroups{{seven}});
+    store.execute(admin, SetGroups{{seven}});
     store.wait_for_moves();
-    store.done(admin, SetGroups{{one, seven}});
+    store.execute(admin, SetGroups{{one, seven}});
     store.finish();
   });
 }
@@ -57,11 +57,11 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 1,
 GRADED_TEST(Moves, RetriesFollowTheShard, 1,
             "a call whose answer was lost takes effect once and keeps its result, wherever its "
             "shard goes (5h.5)") {
-  for (const std::vector<Group>& way :
+  for (const std::vector<Group>& route :
        std::vector<std::vector<Group>>{{three}, {four, three}, {three, one}}) {
     simulate({}, [&](World& world) {
       Store store(world);
-      store.done(alice, kv::Append{store.key(1), "0,"});
+      store.execute(alice, kv::Append{store.key(1), "0,"});
       log_step("group 1 executes calls, but its answers are lost");
       world.drop([](const Envelope& message) {
         return message.to == alice && group_of(message.from) == one;
@@ -69,23 +69,23 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 1,
       store.call(alice, kv::Append{store.key(0), "1,"});
       store.call(alice, kv::Cas{store.key(0, 1), "", "swapped"});
       store.call(alice, kv::Append{store.key(2), "2,"});
-      store.done(alice, kv::Append{store.key(1), "3,"});
+      store.execute(alice, kv::Append{store.key(1), "3,"});
       world.run_for(500ms).heal().isolate(alice);
-      for (const Group group : way) {
+      for (const Group group : route) {
         store.move(0, group);
-        store.done(bob, kv::Append{store.key(0), "4,"});
+        store.execute(bob, kv::Append{store.key(0), "4,"});
       }
-      store.restart(servers_of(way.back()));
+      store.restart(servers_of(route.back()));
       store.finish();
     });
   }
   simulate({}, [](World& world) {
     Store store(world);
     log_step("a shard arrives that knows less of the client than the group does");
-    store.done(alice, kv::Append{store.key(0), "1,"});
+    store.execute(alice, kv::Append{store.key(0), "1,"});
     replay_after(world, 3s);
-    store.done(alice, kv::Append{store.key(1), "2,"});
-    store.done(alice, kv::Append{store.key(1), "3,"});
+    store.execute(alice, kv::Append{store.key(1), "2,"});
+    store.execute(alice, kv::Append{store.key(1), "3,"});
     drop_replies_to(world, alice);
     store.call(alice, kv::Append{store.key(1), "4,"});
     store.move(0, three);
@@ -107,7 +107,7 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
       world.drop([](const Envelope& message) {
         return crosses_groups(message) && std::max(message.from, message.to) < controllers.front();
       });
-      store.done(admin, SetGroups{{one, three, four, seven}});
+      store.execute(admin, SetGroups{{one, three, four, seven}});
       std::vector<std::size_t> calls;
       world.isolate(bob);
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
@@ -119,8 +119,8 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
         const Group to = store.map().owners[shard];
         if (from == down || to == down) continue;
         store.wait_for(calls[shard], "the old and the new owner of its shard are up (5h.7)");
-        ASSERT_TRUE(
-            world.run_until([&] { return store.ownership().serves(to, Shard{shard}); }, bound))
+        ASSERT_TRUE(world.run_until([&] { return store.ownership().serves(to, Shard{shard}); },
+                                    liveness_bound))
             << fmt::format("shard {} moves from group {} to group {}, which are both up (5h.7)",
                            shard, from.value, to.value);
       }
@@ -130,14 +130,14 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
   simulate({}, [](World& world) {
     Store store(world, {.others = {four, seven}, .request_timeout = 5s});
     store.move(0, four);
-    store.done(alice, kv::Append{store.key(0), "1,"});
+    store.execute(alice, kv::Append{store.key(0), "1,"});
     store.crash(servers_of(three));
     store.crash(servers_of(seven));
     log_step(
         "a call times out while its shard gets a new owner, and then the controllers crash, too");
     const std::size_t stuck = store.call(alice, kv::Append{store.key(1), "2,"});
     world.run_for(1s);
-    store.done(admin, Move{Shard{1}, seven});
+    store.execute(admin, Move{Shard{1}, seven});
     world.run_for(2s);
     store.crash(controllers);
     store.crash(servers_of(one));
@@ -156,26 +156,26 @@ GRADED_TEST(Moves, WhileClientsWrite, 1,
       const Calls::Call& call = store.calls()[index];
       if (!call.end || call.node == admin) return;
       const Shard shard = shard_of(store.map(), keys_of(call.what).front());
-      const Duration late =
+      const Duration latency =
           call.ended_at - std::max(call.at, store.ownership().served_since(shard));
-      if (late <= 2s) return;
+      if (latency <= 2s) return;
       world.fail(
           "a call waits only for its shard (5h.8)",
           fmt::format("{} takes {}, although shard {} is served all that time",
-                      to_string(call.what), codec::duration_text(late), slots::number(shard)));
+                      to_string(call.what), codec::duration_text(latency), slots::number(shard)));
     });
-    keep_calling(store, 20ms, 4s, [&store, count = 0](grading::Random& random) mutable {
+    schedule_calls(store, 20ms, 4s, [&store, count = 0](grading::Random& random) mutable {
       const std::string key = store.key(static_cast<std::uint32_t>(random.below(6)));
       if (random.below(3) == 0) return Operation(kv::Get{key});
       return Operation(kv::Append{key, fmt::format("{},", ++count)});
     });
-    keep_changing(store, 500ms, 3s);
+    schedule_map_changes(store, 500ms, 3s);
     world.run_for(3s);
-    keep_changing(store, 40ms, 240ms);
+    schedule_map_changes(store, 40ms, 240ms);
     world.run_for(1s);
     store.finish();
   });
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

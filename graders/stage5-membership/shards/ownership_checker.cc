@@ -9,12 +9,12 @@
 #include "runtime/describe.h"
 #include "runtime/trace/text.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 constexpr Group controller_group = 9;
 
-bool shows_served(const View& view, Shard shard) {
+bool is_serving(const View& view, Shard shard) {
   const auto held = view.held.find(shard);
   return held != view.held.end() && held->second.serves;
 }
@@ -54,11 +54,11 @@ std::string OwnershipChecker::observe(Group group, View view) {
   if (group == controller_group) return "";
   const View& after = known->second;
   for (const auto& [shard, held] : before.held) {
-    if (held.serves && !shows_served(after, shard)) note(group, "stops serving", shard);
+    if (held.serves && !is_serving(after, shard)) note(group, "stops serving", shard);
     if (!after.held.contains(shard)) note(group, "deletes", shard);
   }
   for (const auto& [shard, held] : after.held) {
-    if (!held.serves || shows_served(before, shard)) continue;
+    if (!held.serves || is_serving(before, shard)) continue;
     if (std::string problem = begin_to_serve(group, shard); !problem.empty()) return problem;
   }
   return "";
@@ -95,7 +95,7 @@ std::string OwnershipChecker::recent_events(Shard shard) const {
 }
 
 bool OwnershipChecker::serves(Group group, Shard shard) const {
-  return latest_.contains(group) && shows_served(latest_.at(group), shard);
+  return latest_.contains(group) && is_serving(latest_.at(group), shard);
 }
 
 Duration OwnershipChecker::served_since(Shard shard) const {
@@ -121,13 +121,13 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
   return "";
 }
 
-Description OwnershipChecker::difference(const Map& map) const {
+Description OwnershipChecker::mismatch_with(const Map& map) const {
   for (const Server& server : servers_) {
     if (server.group == controller_group || !world_.is_up(server.id)) continue;
     const View view = world_.view<View>(server.id);
     for (std::uint32_t number = 0; number < map.owners.size(); ++number) {
       const bool owns = map.owners[number] == server.group;
-      if (owns && !shows_served(view, Shard{number})) {
+      if (owns && !is_serving(view, Shard{number})) {
         return describe("group {} owns shard {}, but its server {} does not serve it",
                         server.group.value, number, server.id);
       }
@@ -140,4 +140,4 @@ Description OwnershipChecker::difference(const Map& map) const {
   return "";
 }
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

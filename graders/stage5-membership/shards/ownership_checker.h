@@ -9,7 +9,7 @@
 #include "graders/stage5-membership/shards/layout.h"
 #include "runtime/description.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 
 /// Follows which group serves which shard, and checks after every event that there is at most one
 /// (5h.4). A server may be behind its group, so the view with the highest index speaks for all.
@@ -30,11 +30,11 @@ class OwnershipChecker {
   /// How many times a group, or the controllers, have applied more of their log.
   std::uint64_t steps() const { return steps_; }
 
-  /// Says which shard has left the way that these maps prescribe, or nothing (5h.4).
+  /// Says which shard has left the route that these maps prescribe, or nothing (5h.4).
   std::string check_owner_order(const std::vector<Map>& maps) const;
 
   /// Says what a live server holds or lacks, unlike this map, or nothing (5h.6).
-  Description difference(const Map& map) const;
+  Description mismatch_with(const Map& map) const;
 
  private:
   struct Server {
@@ -62,4 +62,4 @@ class OwnershipChecker {
   bool has_missed_a_view_ = false;
 };
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

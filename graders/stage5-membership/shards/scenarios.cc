@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 /// The fate of a message depends on its content and on the groups, not on which server speaks.
@@ -48,40 +48,37 @@ void drop_replies_to(World& world, NodeId client) {
   world.drop([client](const Envelope& message) { return message.to == client; });
 }
 
-void replay_after(World& world, Duration later) {
-  world.duplicate(crosses_groups, later);
+void replay_after(World& world, Duration delay) {
+  world.duplicate(crosses_groups, delay);
 }
 
-void replay_at(World& world, Duration time) {
-  replay_after(world, std::max(time - world.now(), Duration::zero()));
-}
-
-void keep_calling(Store& store, Duration every, Duration time,
-                  std::function<Operation(grading::Random&)> draw) {
+void schedule_calls(Store& store, Duration interval, Duration time,
+                    std::function<Operation(grading::Random&)> generate) {
   World& world = store.world();
   const auto next = std::make_shared<std::function<void()>>(
-      [&store, draw = std::move(draw), random = grading::Random(world.seed(), "calls")]() mutable {
+      [&store, generate = std::move(generate),
+       random = grading::Random(world.seed(), "calls")]() mutable {
         const NodeId client = Nodes{alice, bob, carol}[random.below(3)];
-        const Operation operation = draw(random);
+        const Operation operation = generate(random);
         if (store.calls().open().size() < 10) store.call(client, operation);
       });
-  for (Duration after{}; after < time; after += every) {
+  for (Duration after{}; after < time; after += interval) {
     world.at(world.now() + after, [next] { (*next)(); });
   }
 }
 
-void keep_changing(Store& store, Duration every, Duration time) {
+void schedule_map_changes(Store& store, Duration interval, Duration time) {
   World& world = store.world();
   grading::Random random(world.seed(), "changes");
   std::vector<Group> groups;
   for (const auto& group : store.config().groups) groups.push_back(group.first);
-  for (Duration after = every / 2; after < time; after += every) {
+  for (Duration after = interval / 2; after < time; after += interval) {
     grading::shuffle(groups, random);
-    const auto some = static_cast<std::ptrdiff_t>(1 + random.below(groups.size()));
+    const auto group_count = static_cast<std::ptrdiff_t>(1 + random.below(groups.size()));
     const Shard shard{static_cast<std::uint32_t>(random.below(store.map().owners.size()))};
     const Change change = random.below(3) == 0
                               ? Change(Move{shard, groups[0]})
-                              : Change(SetGroups{{groups.begin(), groups.begin() + some}});
+                              : Change(SetGroups{{groups.begin(), groups.begin() + group_count}});
     world.at(world.now() + after, [&store, change] { store.call(admin, change); });
   }
 }
@@ -100,8 +97,8 @@ void with_random_faults(std::uint64_t runs, const std::function<void(Store&)>& r
   trial.options.network = {
       .loss = 2_percent, .duplication = 3_percent, .long_delay = 2_percent, .max_delay = 3s};
   // After a crash inside a handler, the views no longer prove who serves a shard.
-  for (const int torn_handlers : {0, 10}) {
-    trial.faults.torn_handlers = torn_handlers;
+  for (const int handler_crashes : {0, 10}) {
+    trial.faults.handler_crashes = handler_crashes;
     simulate(trial, [&](World& world) {
       Store store(world, layout);
       for (const Duration at : {2500ms, 4500ms}) world.at(at, [&] { store.restart({alice}); });
@@ -121,4 +118,4 @@ void with_network_faults(std::uint64_t runs, const Layout& layout,
   });
 }
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -6,7 +6,7 @@
 #include "graders/stage5-membership/shards/store.h"
 
 /// What the scenarios of parts 5h and 5i have in common.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 
 /// Runs a scenario once for each of its first `steps` steps. A step is over when a group, or the
 /// controllers, have applied something. The scenario calls `reach_step` to run until then; that is
@@ -20,19 +20,15 @@ void drop_replies_to(World& world, NodeId client);
 
 /// Each message between groups, controllers and clients arrives again this much later, until the
 /// world heals.
-void replay_after(World& world, Duration later);
+void replay_after(World& world, Duration delay);
 
-/// Like replay_after(), but the copies arrive at about this time, counted from the start of the
-/// world.
-void replay_at(World& world, Duration time);
+/// Makes a call at one of three clients, every `interval` for `time`. Skips a call while many are
+/// in flight.
+void schedule_calls(Store& store, Duration interval, Duration time,
+                    std::function<Operation(grading::Random&)> generate);
 
-/// Makes a call at one of three clients, every `every` for `time`. Skips a call while many are in
-/// flight.
-void keep_calling(Store& store, Duration every, Duration time,
-                  std::function<Operation(grading::Random&)> draw);
-
-/// Changes the map at random, every `every` for `time`.
-void keep_changing(Store& store, Duration every, Duration time);
+/// Changes the map at random, every `interval` for `time`.
+void schedule_map_changes(Store& store, Duration interval, Duration time);
 
 /// Runs a scenario under all kinds of faults, which end after `random_fault_time`.
 constexpr Duration random_fault_time = 7s;
@@ -45,4 +41,4 @@ constexpr Duration network_fault_time = 4s;
 void with_network_faults(std::uint64_t runs, const Layout& layout,
                          const std::function<void(Store&)>& run_scenario);
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -1,7 +1,7 @@
 #include "graders/stage5-membership/shards/scenarios.h"
 
 /// The controllers fail while they change the map.
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 GRADED_TEST(Controllers, Failover, 1,
@@ -11,16 +11,16 @@ GRADED_TEST(Controllers, Failover, 1,
   for (const bool wakes_up : {false, true}) {
     at_each_step(6, layout, [&](Store& store, const auto& reach_step) {
       World& world = store.world();
-      store.done(alice, kv::Append{store.key(0), "1,"});
+      store.execute(alice, kv::Append{store.key(0), "1,"});
       const std::size_t change = store.call(admin, Move{Shard{0}, three});
       reach_step();
       const NodeId first = store.leader_of(controllers);
       wakes_up ? world.pause(first) : world.crash(first);
       store.wait_for(change, "two of three controllers are up (5h.9)");
       store.wait_for_moves();
-      store.done(alice, kv::Append{store.key(0), "2,"});
+      store.execute(alice, kv::Append{store.key(0), "2,"});
       store.move(0, four);
-      store.done(alice, kv::Append{store.key(0), "3,"});
+      store.execute(alice, kv::Append{store.key(0), "3,"});
       world.resume(first).run_for(500ms);
       store.finish();
     });
@@ -31,7 +31,7 @@ GRADED_TEST(Controllers, Failover, 1,
     drop_replies_to(world, bob);
     store.call(bob, Move{Shard{0}, three});
     world.run_for(1s).heal().isolate(bob);
-    for (const Group to : {four, one, four, one, four}) store.done(admin, Move{Shard{0}, to});
+    for (const Group to : {four, one, four, one, four}) store.execute(admin, Move{Shard{0}, to});
     store.restart(controllers);
     store.finish();
     store.move(1, one);
@@ -39,4 +39,4 @@ GRADED_TEST(Controllers, Failover, 1,
 }
 
 }  // namespace
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -9,21 +9,21 @@
 #include "graders/stage5-membership/shards/maps.h"
 #include "runtime/describe.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 namespace {
 
 bool matches_operation(const Operation& operation, const Result& result) {
   if (std::holds_alternative<Change>(operation)) return std::holds_alternative<Map>(result);
   if (const auto* single = std::get_if<kv::Operation>(&operation)) {
     return std::holds_alternative<kv::Result>(result) &&
-           kv::trial::fits(*single, std::get<kv::Result>(result));
+           kv::grader::fits(*single, std::get<kv::Result>(result));
   }
   const auto& [expected, steps] = std::get<Transaction>(operation);
   if (const auto* rejected = std::get_if<Rejected>(&result)) {
     return expected.contains(rejected->key) && expected.at(rejected->key) != rejected->value;
   }
   const auto* committed = std::get_if<Committed>(&result);
-  return committed != nullptr && std::ranges::equal(steps, committed->results, kv::trial::fits);
+  return committed != nullptr && std::ranges::equal(steps, committed->results, kv::grader::fits);
 }
 
 }  // namespace
@@ -70,18 +70,18 @@ std::size_t Store::call(NodeId client, const Operation& operation) {
   const std::uint32_t lane = free_lane(client);
   const std::uint64_t number = calls_.next_number(client);
   const ClientInput input = Call{number, operation};
-  std::uint64_t bar = 0;
+  std::uint64_t operation_id = 0;
   if (std::holds_alternative<Change>(operation)) {
     changes_.push_back(call);
     world_.input(client, input);
   } else {
-    bar = world_.call(trace::ClientId(lane), client, input, operation);
+    operation_id = world_.call(trace::ClientId(lane), client, input, operation);
   }
   if (std::holds_alternative<Transaction>(operation)) history_.reset();
   if (const auto* single = std::get_if<kv::Operation>(&operation); single != nullptr && history_) {
-    in_history_[call] = history_->invoke(lane, kv::trial::invocation_of(*single));
+    history_index_[call] = history_->invoke(lane, kv::grader::invocation_of(*single));
   }
-  lanes_[lane] = calls_.begin(client, number, operation, bar);
+  lanes_[lane] = calls_.begin(client, number, operation, operation_id);
   listener_(call);
   return call;
 }
@@ -101,18 +101,21 @@ const Result* Store::result_of(std::size_t call) const {
 }
 
 void Store::on_output(NodeId client, const ClientOutput& output) {
-  const std::uint64_t number = std::visit([](const auto& how) { return how.number; }, output);
+  const std::uint64_t number = std::visit([](const auto& output) { return output.number; }, output);
   if (const auto call = calls_.end(client, number, output)) return end(*call, output);
   world_.fail("a call ends once (5h.2)",
               fmt::format("client {} ends call {}, which is not in flight", client.value, number));
 }
 
-void Store::end(std::size_t call, const ClientOutput& how) {
+void Store::end(std::size_t call, const ClientOutput& output) {
   const Calls::Call& record = calls_[call];
-  const auto* done = std::get_if<Done>(&how);
-  if (record.bar != 0 && done == nullptr) world_.end(record.bar, trace::Outcome::unknown);
-  if (record.bar != 0 && done != nullptr) {
-    const auto show = [&](const auto& got) { world_.end(record.bar, trace::Outcome::ok, got); };
+  const auto* done = std::get_if<Done>(&output);
+  if (record.operation_id != 0 && done == nullptr)
+    world_.end(record.operation_id, trace::Outcome::unknown);
+  if (record.operation_id != 0 && done != nullptr) {
+    const auto show = [&](const auto& got) {
+      world_.end(record.operation_id, trace::Outcome::ok, got);
+    };
     const auto* single = std::get_if<kv::Result>(&done->result);
     single != nullptr ? std::visit(show, *single) : std::visit(show, done->result);
   }
@@ -136,7 +139,7 @@ void Store::check_result(std::size_t call, const Result& result) {
   } else if (std::holds_alternative<Change>(operation)) {
     check_changes();
   } else if (history_) {
-    kv::trial::record_result(*history_, in_history_.at(call), std::get<kv::Result>(result));
+    kv::grader::record_result(*history_, history_index_.at(call), std::get<kv::Result>(result));
     const std::string problem = history_->why_not_linearizable(keys_of(operation).front());
     if (problem.empty()) return;
     world_.fail("linearizability (5h.1)",
@@ -151,20 +154,20 @@ void Store::check_changes() {
   std::ranges::stable_sort(changes_, {}, [&](std::size_t call) { return map_of(call).epoch; });
   for (const std::size_t call : std::exchange(changes_, {})) {
     const std::string problem =
-        problem_of(std::get<Change>(calls_[call].what), map(), map_of(call));
+        check_map_change(std::get<Change>(calls_[call].what), map(), map_of(call));
     if (!problem.empty()) return (void)world_.fail("a change makes the next map (5h.3)", problem);
     maps_.push_back(map_of(call));
   }
-  const std::string check_owner_order = ownership_.check_owner_order(maps_);
-  if (!check_owner_order.empty()) world_.fail("shards follow the maps (5h.4)", check_owner_order);
+  const std::string violation = ownership_.check_owner_order(maps_);
+  if (!violation.empty()) world_.fail("shards follow the maps (5h.4)", violation);
 }
 
 Result Store::wait_for(std::size_t call, std::string_view why) {
-  world_.run_until([&] { return has_ended(call); }, bound);
+  world_.run_until([&] { return has_ended(call); }, liveness_bound);
   if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
   fail(fmt::format("{} of client {} is not done within {}, although {}{}",
                    to_string(calls_[call].what), calls_[call].node.value,
-                   codec::duration_text(bound), why, recent_events(calls_[call].what)));
+                   codec::duration_text(liveness_bound), why, recent_events(calls_[call].what)));
 }
 
 std::string Store::recent_events(const Operation& operation) const {
@@ -174,28 +177,29 @@ std::string Store::recent_events(const Operation& operation) const {
 
 void Store::wait_for_all() {
   for (const std::size_t call : calls_.open()) {
-    const bool may_give_up = calls_[call].at + config_.request_timeout < world_.now() + bound;
-    if (may_give_up && world_.run_until([&] { return has_ended(call); }, bound)) continue;
+    const bool may_time_out =
+        calls_[call].at + config_.request_timeout < world_.now() + liveness_bound;
+    if (may_time_out && world_.run_until([&] { return has_ended(call); }, liveness_bound)) continue;
     wait_for(call);
   }
 }
 
 std::string Store::get(NodeId client, const std::string& key) {
-  return std::get<kv::Value>(std::get<kv::Result>(done(client, kv::Get{key}))).value;
+  return std::get<kv::Value>(std::get<kv::Result>(execute(client, kv::Get{key}))).value;
 }
 
 void Store::wait_for_moves() {
-  const auto are_over = [this] { return ownership_.difference(map()).empty(); };
-  const bool in_time = grading::run_in_steps(world_, are_over, bound, 50ms);
-  const std::string check_owner_order = ownership_.check_owner_order(maps_);
-  if (!check_owner_order.empty()) fail(check_owner_order + " (5h.4)");
+  const auto is_settled = [this] { return ownership_.mismatch_with(map()).empty(); };
+  const bool in_time = grading::run_in_steps(world_, is_settled, liveness_bound, 50ms);
+  const std::string violation = ownership_.check_owner_order(maps_);
+  if (!violation.empty()) fail(violation + " (5h.4)");
   if (in_time) return;
-  fail(describe("{} after the last fault, {} (5h.6, 5h.9)", codec::duration_text(bound),
-                ownership_.difference(map())));
+  fail(describe("{} after the last fault, {} (5h.6, 5h.9)", codec::duration_text(liveness_bound),
+                ownership_.mismatch_with(map())));
 }
 
 void Store::move(std::uint32_t shard, Group to) {
-  done(admin, Move{Shard{shard}, to});
+  execute(admin, Move{Shard{shard}, to});
   wait_for_moves();
 }
 
@@ -224,4 +228,4 @@ std::vector<std::string> keys_of(const Operation& operation) {
   return keys;
 }
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

@@ -11,7 +11,7 @@
 #include "graders/stage4-raft/store/kv_history.h"
 #include "graders/stage5-membership/shards/ownership_checker.h"
 
-namespace octet::shards::trial {
+namespace octet::shards::grader {
 
 using Calls = grading::Calls<World, Operation, ClientOutput>;
 
@@ -50,11 +50,11 @@ class Store {
   /// Tells the listener of each call when it begins, and when it ends.
   void listen(std::function<void(std::size_t call)> listener) { listener_ = std::move(listener); }
 
-  /// Runs until the call is done. Fails the test if that takes longer than `bound`. `why` says why
-  /// nothing may hold the call up, and names the rule.
+  /// Runs until the call is done. Fails the test if that takes longer than `liveness_bound`. `why`
+  /// says why nothing may hold the call up, and names the rule.
   Result wait_for(std::size_t call, std::string_view why = "no fault is left (5h.9)");
   void wait_for_all();
-  Result done(NodeId client, const Operation& operation) {
+  Result execute(NodeId client, const Operation& operation) {
     return wait_for(call(client, operation));
   }
   std::string get(NodeId client, const std::string& key);
@@ -68,7 +68,7 @@ class Store {
 
  private:
   void on_output(NodeId client, const ClientOutput& output);
-  void end(std::size_t call, const ClientOutput& how);
+  void end(std::size_t call, const ClientOutput& output);
   void check_result(std::size_t call, const Result& result);
   void check_changes();
   std::string recent_events(const Operation& operation) const;
@@ -81,7 +81,7 @@ class Store {
   std::function<void(std::size_t)> listener_ = [](std::size_t) {};
   std::map<std::uint32_t, std::size_t> lanes_;  // the latest call of each lane in the trace
   std::optional<checker::Recorder> history_ = checker::Recorder();
-  std::map<std::size_t, std::size_t> in_history_;  // by call
+  std::map<std::size_t, std::size_t> history_index_;  // by call
   std::vector<Map> maps_;
   std::vector<std::size_t> changes_;  // calls whose maps are not in `maps_` yet
 };
@@ -89,4 +89,4 @@ class Store {
 /// The keys that an operation names, in the order of its conditions and steps.
 std::vector<std::string> keys_of(const Operation& operation);
 
-}  // namespace octet::shards::trial
+}  // namespace octet::shards::grader

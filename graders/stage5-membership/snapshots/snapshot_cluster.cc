@@ -7,7 +7,7 @@
 #include "runtime/describe.h"
 #include "runtime/random.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// A state of which every byte depends on its place, on the commands and on the server that wrote
@@ -27,7 +27,7 @@ SnapshotCluster::SnapshotCluster(World& world, const Setup& setup)
     : Cluster(world, setup.members, with_max_bytes(setup.max_bytes), setup.spares), setup_(setup) {}
 
 SaveSnapshot SnapshotCluster::snapshot_of(NodeId id) const {
-  return {.index = applications_.at(id).last,
+  return {.index = applications_.at(id).last_applied,
           .state = write_state(id, agreement_.committed_at(id), setup_.state_bytes)};
 }
 
@@ -38,14 +38,14 @@ void SnapshotCluster::save(NodeId id, const SaveSnapshot& snapshot) {
 
 void SnapshotCluster::request_change(const std::set<NodeId>& members, NodeId at) {
   agreement_.let_members_change();
-  ++open_changes_[members];
+  ++pending_changes_[members];
   send_input(at, ChangeMembers{members});
 }
 
-void SnapshotCluster::begin_change(const std::set<NodeId>& members, NodeId leader, NodeId copy) {
+void SnapshotCluster::begin_change(const std::set<NodeId>& members, NodeId leader, NodeId replica) {
   const Index before = end_of_log(leader);
   request_change(members, leader);
-  world_.run_until([&] { return end_of_log(copy) > before; }, std::chrono::seconds(1));
+  world_.run_until([&] { return end_of_log(replica) > before; }, std::chrono::seconds(1));
 }
 
 void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vector<NodeId>& among) {
@@ -80,7 +80,7 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
   if (output.index() < std::variant_size_v<Output>)
     Cluster::on_output(id, bytes);  // one of stage 4
   if (const auto* committed = std::get_if<Committed>(&output)) {
-    application.last = committed->index;
+    application.last_applied = committed->index;
     take_snapshot_if_due(id, application);
   }
   Description violation;
@@ -94,24 +94,24 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
 
 void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) {
   const std::size_t executed = agreement_.committed_at(id);
-  const std::size_t each = setup_.snapshot_interval;
-  if (each > 0 && executed % each == 0) {
-    application.written = snapshot_of(id);
+  const std::size_t interval = setup_.snapshot_interval;
+  if (interval > 0 && executed % interval == 0) {
+    application.pending = snapshot_of(id);
     application.due = executed + setup_.snapshot_delay;
   }
-  if (!application.written || executed < application.due) return;
+  if (!application.pending || executed < application.due) return;
   const std::uint64_t handled = world_.handled(id);
-  const SaveSnapshot snapshot = *std::exchange(application.written, std::nullopt);
+  const SaveSnapshot snapshot = *std::exchange(application.pending, std::nullopt);
   save(id, snapshot);
   if (!world_.is_up(id) || world_.handled(id) == handled) return;  // it is down, or paused
   const Index first = view(id).first;
   const auto kept = std::ranges::count_if(agreement_.committed(), [&](const Committed& command) {
     return first <= command.index && command.index <= snapshot.index;
   });
-  if (std::cmp_less_equal(kept, 3 * each)) return;
+  if (std::cmp_less_equal(kept, 3 * interval)) return;
   world_.fail("the log stays short",
               describe("{} may keep {} entries, but it keeps {} of its latest snapshot (5c.1)",
-                       name(id), 3 * each, kept));
+                       name(id), 3 * interval, kept));
 }
 
 /// How many bytes the state shares with one that was saved for the same index.
@@ -127,7 +127,7 @@ std::size_t SnapshotCluster::matching_prefix(const Install& install) const {
 
 Description SnapshotCluster::check_output(NodeId id, const Install& install) {
   ++installed_;
-  const Index last = std::exchange(applications_[id].last, install.index);
+  const Index last_applied = std::exchange(applications_[id].last_applied, install.index);
   if (!saved_.contains({install.index, install.state})) {
     return describe(
         "{} tells its application to install {} as the state at index {}, but no application has "
@@ -136,12 +136,12 @@ Description SnapshotCluster::check_output(NodeId id, const Install& install) {
         count_of(matching_prefix(install), "byte"));
   }
   std::size_t executed = 0;
-  for (const Committed& each : agreement_.committed()) {
-    if (each.index > install.index) break;
-    executed_[each.command].insert(id);
+  for (const Committed& entry : agreement_.committed()) {
+    if (entry.index > install.index) break;
+    executed_[entry.command].insert(id);
     ++executed;
   }
-  if (install.index <= last) {
+  if (install.index <= last_applied) {
     return describe(
         "{} tells its application to install the state after {}, although the application has "
         "already executed {} (5c.7)",
@@ -162,7 +162,7 @@ Description SnapshotCluster::check_output(NodeId id, const MembersChanged& chang
                     names(agreed->second), name(id), names(change.members));
   }
   members_.assign(changes_.rbegin()->second.begin(), changes_.rbegin()->second.end());
-  if (!is_new || --open_changes_[change.members] >= 0) return "";
+  if (!is_new || --pending_changes_[change.members] >= 0) return "";
   return describe(
       "{} reports a change to {} at index {}, but the application has not asked for it, or the "
       "request was refused or committed before",
@@ -170,12 +170,12 @@ Description SnapshotCluster::check_output(NodeId id, const MembersChanged& chang
 }
 
 Description SnapshotCluster::check_output(NodeId id, const ChangeRefused& refused) {
-  if (--open_changes_[refused.members] >= 0) return "";
+  if (--pending_changes_[refused.members] >= 0) return "";
   return describe("{} refuses a change to {}, but no such request is open", name(id),
                   names(refused.members));
 }
 
-void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind) {
+void isolate_and_compact(World& world, SnapshotCluster& cluster, NodeId behind) {
   const std::vector<NodeId> others = without(cluster.others({behind}), cluster.spares());
   cluster.connect({others});
   for (int i = 0; i < 2; ++i) {
@@ -193,4 +193,4 @@ void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
       << "leader has removed from its log";
 }
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -12,7 +12,7 @@
 #include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 
 struct Setup {
   std::size_t members = 3;  // at the start
@@ -34,6 +34,11 @@ class SnapshotCluster : public Cluster {
  public:
   SnapshotCluster(World& world, const Setup& setup);
 
+  void reconnect_and_expect_progress() {
+    connect_all();
+    expect_progress();
+  }
+
   // Snapshots.
 
   /// The present state of the application at this server. Requires that the server has reported a
@@ -52,22 +57,25 @@ class SnapshotCluster : public Cluster {
 
   /// Asks a server for this change.
   void request_change(const std::set<NodeId>& members, NodeId at);
-  /// Asks a leader for this change, and waits until the log of `copy` has it, for at most a second.
-  void begin_change(const std::set<NodeId>& members, NodeId leader, NodeId copy);
+  /// Asks a leader for this change, and waits until the log of `replica` has it, for at most a
+  /// second.
+  void begin_change(const std::set<NodeId>& members, NodeId leader, NodeId replica);
   /// Asks the leader among these servers, by default of all members, until these are the members.
   void change_to(const std::set<NodeId>& members, const std::vector<NodeId>& among = {});
 
   /// All committed changes of the members.
   const std::map<Index, std::set<NodeId>>& changes() const { return changes_; }
   /// Whether each request for these members was committed or refused.
-  bool is_answered(const std::set<NodeId>& members) const { return open_changes_.at(members) <= 0; }
+  bool is_answered(const std::set<NodeId>& members) const {
+    return pending_changes_.at(members) <= 0;
+  }
 
  private:
   /// An application at one server, in one incarnation of it.
   struct Application {
     std::uint64_t incarnation = 0;
-    Index last{};                              // the log up to here has led to its state
-    std::optional<SaveSnapshot> written = {};  // being written
+    Index last_applied{};                      // the log up to here has led to its state
+    std::optional<SaveSnapshot> pending = {};  // being written
     std::size_t due = 0;  // the number of executed commands at which that is finished
   };
 
@@ -86,17 +94,17 @@ class SnapshotCluster : public Cluster {
   std::set<std::pair<Index, std::string>> saved_;
   std::size_t installed_ = 0;
   std::map<Index, std::set<NodeId>> changes_;
-  std::map<std::set<NodeId>, int> open_changes_;  // asked for, neither committed nor refused
+  std::map<std::set<NodeId>, int> pending_changes_;  // asked for, neither committed nor refused
 };
 
 /// States of 40 chunks.
-inline const Setup in_chunks = {.state_bytes = 4'000, .max_bytes = 100};
+inline const Setup chunked_setup = {.state_bytes = 4'000, .max_bytes = 100};
 
 /// Isolates `behind`. Meanwhile all other members execute commands, and save snapshots for the same
 /// indices. There are two, because a server may keep the entries since the last one.
-void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind);
+void isolate_and_compact(World& world, SnapshotCluster& cluster, NodeId behind);
 
 /// Runs until the application at this server has the state after all committed commands.
 void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id);
 
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

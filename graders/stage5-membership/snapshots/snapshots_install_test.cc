@@ -8,7 +8,7 @@
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Servers that need entries which their leader no longer has (§7, Figure 13).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// A leader reaches only a server that needs its snapshot. As soon as it commits a new command, it
@@ -16,7 +16,7 @@ namespace {
 void commit_behind_a_snapshot(World& world) {
   SnapshotCluster cluster(world, {});
   const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-  leave_behind(world, cluster, behind);
+  isolate_and_compact(world, cluster, behind);
   const NodeId leader = cluster.wait_for_leader(cluster.others({behind}));
   const NodeId other = cluster.others({behind, leader}).front();
   cluster.connect({{leader, behind}});
@@ -24,8 +24,7 @@ void commit_behind_a_snapshot(World& world) {
   world.run_until([&] { return cluster.is_committed(last); }, cluster.election_bound());
   cluster.connect({{behind, other}});
   cluster.expect_progress({behind, other});
-  cluster.connect_all();
-  cluster.expect_progress();
+  cluster.reconnect_and_expect_progress();
 }
 
 GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
@@ -36,7 +35,7 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
       SnapshotCluster cluster(world, {.state_bytes = bytes, .max_bytes = 100});
       const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId behind = cluster.others({leader}).front();
-      leave_behind(world, cluster, behind);
+      isolate_and_compact(world, cluster, behind);
       cluster.connect_all();
       expect_to_catch_up(world, cluster, behind);
       cluster.expect_progress();
@@ -56,7 +55,7 @@ GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
     const NodeId behind = cluster.wait_for_committing_leader();
     cluster.connect({cluster.others({behind})});
     cluster.propose_many(behind, 30);
-    leave_behind(world, cluster, behind);
+    isolate_and_compact(world, cluster, behind);
     cluster.connect_all();
     expect_to_catch_up(world, cluster, behind);
     cluster.expect_progress();
@@ -64,11 +63,11 @@ GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
 }
 
 GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a snapshot (5c.5)") {
-  for (const Setup& setup : {in_chunks, Setup{.state_bytes = 70'001, .max_bytes = 9'973}}) {
+  for (const Setup& setup : {chunked_setup, Setup{.state_bytes = 70'001, .max_bytes = 9'973}}) {
     simulate({.options = limited}, [&](World& world) {
       SnapshotCluster cluster(world, setup);
       const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-      leave_behind(world, cluster, behind);
+      isolate_and_compact(world, cluster, behind);
       const auto traffic = measure(world, cluster.servers());
       cluster.connect_all();
       expect_to_catch_up(world, cluster, behind);
@@ -86,10 +85,10 @@ bool is_first_chunk(const Envelope& message) {
 
 /// Connects all servers, until a message like this has been sent.
 void send_until(World& world, SnapshotCluster& cluster,
-                const std::function<bool(const Envelope&)>& is_it) {
+                const std::function<bool(const Envelope&)>& matches) {
   const auto is_sent = std::make_shared<bool>(false);
   world.drop([=](const Envelope& message) {
-    *is_sent = *is_sent || is_it(message);
+    *is_sent = *is_sent || matches(message);
     return false;  // it only watches
   });
   cluster.connect_all();
@@ -108,7 +107,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
       world.run_for(1s);
       const Index known = cluster.view(behind).commit_index;
       world.crash(behind);  // alone, it would reach a later term, and refuse the first message
-      leave_behind(world, cluster, behind);
+      isolate_and_compact(world, cluster, behind);
       world.restart(behind);
       send_until(world, cluster, [=](const Envelope& message) {
         return message.to == behind && is_first_chunk(message);
@@ -128,7 +127,7 @@ void send_from_two_leaders(World& world) {
   SnapshotCluster cluster(world, {.members = 5, .state_bytes = 1'000, .max_bytes = 100});
   const NodeId old = cluster.wait_for_stable_leader();
   const NodeId behind = cluster.others({old}).front();
-  leave_behind(world.crash(behind), cluster, behind);
+  isolate_and_compact(world.crash(behind), cluster, behind);
   world.skew_clock(behind, -500'000).restart(behind);
   send_until(world, cluster, is_first_chunk);
   world.run_for(30ms);
@@ -147,10 +146,10 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
   simulate({.options = limited, .runs = 5}, send_from_two_leaders);
   for (const std::size_t chunks : {5U, 15U, 20U, 25U}) {
     simulate({.options = limited}, [=](World& world) {
-      SnapshotCluster cluster(world, in_chunks);
+      SnapshotCluster cluster(world, chunked_setup);
       const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId behind = cluster.others({leader}).front();
-      leave_behind(world, cluster, behind);
+      isolate_and_compact(world, cluster, behind);
       const auto sent = std::make_shared<std::size_t>(0);
       send_until(world, cluster, [=](const Envelope& message) {
         return message.to == behind && ++*sent >= chunks;
@@ -160,19 +159,18 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
       }
       if (chunks != 20) world.isolate(leader);
       expect_to_catch_up(world, cluster, behind);
-      cluster.connect_all();
-      cluster.expect_progress();
+      cluster.reconnect_and_expect_progress();
     });
   }
 }
 
 /// The first chunk of a snapshot arrives once more, `later`, while the leader sends a newer one.
 void repeat_an_old_chunk(World& world, Duration later) {
-  SnapshotCluster cluster(world, in_chunks);
+  SnapshotCluster cluster(world, chunked_setup);
   const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
   const std::vector<NodeId> others = cluster.others({behind});
   world.crash(behind);  // alone, it would reach a later term, and refuse the old chunk
-  leave_behind(world, cluster, behind);
+  isolate_and_compact(world, cluster, behind);
   cluster.expect_progress(others);
   world.run_for(1s).restart(behind);
   bool is_old = true;
@@ -218,15 +216,15 @@ GRADED_TEST(Snapshots, ANewerSnapshotDuringATransfer, 1,
   for (const Duration later : {150ms, 300ms}) {
     simulate({.options = limited}, [=](World& world) { repeat_an_old_chunk(world, later); });
   }
-  for (const std::size_t place : {2'000U, 3'750U, 3'850U}) {
+  for (const std::size_t offset : {2'000U, 3'750U, 3'850U}) {
     simulate({.options = limited}, [=](World& world) {
-      SnapshotCluster cluster(world, in_chunks);
+      SnapshotCluster cluster(world, chunked_setup);
       const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-      leave_behind(world, cluster, behind);
+      isolate_and_compact(world, cluster, behind);
       const std::vector<NodeId> others = cluster.others({behind});
       std::vector<std::string> parts;  // of the states that the next leader may send
       for (const NodeId id : others) {
-        parts.push_back(cluster.snapshot_of(id).state.substr(place, 10));
+        parts.push_back(cluster.snapshot_of(id).state.substr(offset, 10));
       }
       // All of them know that it is committed, so the next leader need not propose anything.
       cluster.expect_progress(others);
@@ -243,4 +241,4 @@ GRADED_TEST(Snapshots, ANewerSnapshotDuringATransfer, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

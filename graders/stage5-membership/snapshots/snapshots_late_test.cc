@@ -4,13 +4,13 @@
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Snapshots that arrive late or twice.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// Leaves a server behind, so that its leader sends it a snapshot. From then on, each message from
 /// the leader to this server arrives once more, `later`.
-void bring_back_with_duplicates(World& world, SnapshotCluster& cluster, NodeId leader,
-                                NodeId behind, Duration later) {
+void reconnect_with_duplicates(World& world, SnapshotCluster& cluster, NodeId leader, NodeId behind,
+                               Duration later) {
   const std::vector<NodeId> others = cluster.others({behind});
   cluster.connect({others});
   for (int i = 0; i < 5; ++i) cluster.expect_progress(others);
@@ -28,21 +28,20 @@ GRADED_TEST(Snapshots, AnOldSnapshotChangesNothing, 1,
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId behind = cluster.others({leader}).front();
     const NodeId other = cluster.others({leader}).back();
-    bring_back_with_duplicates(world, cluster, leader, behind, 3s);
+    reconnect_with_duplicates(world, cluster, leader, behind, 3s);
     cluster.expect_progress();
     cluster.connect({{leader, behind}});
     for (int i = 0; i < 3; ++i) cluster.expect_progress({leader, behind});
     world.run_for(5s);
     cluster.connect({{behind, other}});
     cluster.expect_progress({behind, other});
-    cluster.connect_all();
-    cluster.expect_progress();
+    cluster.reconnect_and_expect_progress();
   });
 }
 
 /// The replies of a follower are lost, so it gets a snapshot of entries that it has. `later`
 /// commands follow the snapshot. After a restart, it does not know that they are committed.
-void send_a_needless_snapshot(World& world, int later, bool restarts) {
+void send_a_redundant_snapshot(World& world, int later, bool restarts) {
   SnapshotCluster cluster(world, {});
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
@@ -76,7 +75,7 @@ GRADED_TEST(Snapshots, AcknowledgedEntriesStay, 1,
   for (const int later : {0, 2}) {
     for (const bool restarts : {false, true}) {
       simulate({.options = limited},
-               [=](World& world) { send_a_needless_snapshot(world, later, restarts); });
+               [=](World& world) { send_a_redundant_snapshot(world, later, restarts); });
     }
   }
 }
@@ -89,7 +88,7 @@ GRADED_TEST(Snapshots, AnOldLeadersSnapshot, 1,
              const NodeId old = cluster.wait_for_stable_leader();
              const NodeId next = cluster.others({old}).front();
              const NodeId other = cluster.others({old}).back();
-             bring_back_with_duplicates(world, cluster, old, next, 20s);
+             reconnect_with_duplicates(world, cluster, old, next, 20s);
              cluster.expect_progress();
              world.crash(old);
              cluster.elect(next, {other});
@@ -114,7 +113,7 @@ GRADED_TEST(Snapshots, RandomFaults, 1,
                                      .end = 20s,
                                      .longest = 3s,
                                      .crashes = 6,
-                                     .torn_handlers = 8,
+                                     .handler_crashes = 8,
                                      .pauses = 2,
                                      .cuts = 4,
                                      .partitions = 4,
@@ -139,4 +138,4 @@ GRADED_TEST(Snapshots, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -4,7 +4,7 @@
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Servers that catch up while messages are lost, duplicated and reordered.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// A server needs a request for each of 60 commands.
@@ -20,14 +20,15 @@ void catch_up_with_entries(World& world) {
 
 enum class FaultKind : std::uint8_t { lost, late, repeated, restart, outage };
 
-/// A server needs a snapshot of three chunks, again and again. Each time, the mishap hits another
+/// A server needs a snapshot of three chunks, again and again. Each time, the fault hits another
 /// message from or to this server.
 void inject_at_each_step(World& world, FaultKind fault) {
-  const std::size_t each = fault == FaultKind::outage ? 2 : 0;  // the others go on saving
-  SnapshotCluster cluster(world, {.snapshot_interval = each, .state_bytes = 250, .max_bytes = 100});
+  const std::size_t interval = fault == FaultKind::outage ? 2 : 0;  // the others go on saving
+  SnapshotCluster cluster(world,
+                          {.snapshot_interval = interval, .state_bytes = 250, .max_bytes = 100});
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
-    leave_behind(world.crash(behind), cluster, behind);
+    isolate_and_compact(world.crash(behind), cluster, behind);
     const auto sent = std::make_shared<int>(0);
     const auto is_hit = [=](const Envelope& message) {
       return (message.from == behind || message.to == behind) && ++*sent == step;
@@ -52,23 +53,23 @@ void inject_at_each_step(World& world, FaultKind fault) {
 GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
             "a snapshot arrives complete, although its chunks are lost, duplicated and "
             "reordered, and the server restarts in between (5c.6, 4b.7)") {
-  const sim::NetworkOptions uneven = {
+  const sim::NetworkOptions jittery = {
       .max_latency = 60ms, .loss = 10_percent, .duplication = 50_percent};
   // If each duplicated reply caused another chunk, their number would double again and again.
-  const sim::NetworkOptions twice = {
+  const sim::NetworkOptions duplicating = {
       .min_latency = 5ms, .max_latency = 5ms, .duplication = 100_percent};
-  for (const sim::NetworkOptions& network : {uneven, twice}) {
+  for (const sim::NetworkOptions& network : {jittery, duplicating}) {
     simulate({.options = {.network = network, .max_events = 100'000}, .runs = 3}, [](World& world) {
-      SnapshotCluster cluster(world, in_chunks);
+      SnapshotCluster cluster(world, chunked_setup);
       const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-      leave_behind(world, cluster, behind);
+      isolate_and_compact(world, cluster, behind);
       cluster.connect_all();
       world.run_for(1500ms).crash(behind).restart(behind);
       expect_to_catch_up(world, cluster, behind);
       cluster.expect_progress();
     });
   }
-  simulate({.options = {.network = twice, .max_events = 100'000}}, catch_up_with_entries);
+  simulate({.options = {.network = duplicating, .max_events = 100'000}}, catch_up_with_entries);
   using enum FaultKind;
   for (const FaultKind fault : {lost, late, repeated, restart, outage}) {
     simulate({.options = limited}, [=](World& world) { inject_at_each_step(world, fault); });
@@ -76,4 +77,4 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

@@ -4,7 +4,7 @@
 
 /// Snapshots change most functions of a Raft server, so this file checks the rules of stage 4
 /// again.
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 /// A leader is elected again, with uncommitted entries of its first term. They reach the follower
@@ -42,8 +42,7 @@ void change_leaders_often(World& world, std::size_t members) {
     world.run_until([&] { return cluster.figure3().leaders().size() > leaders; }, 700ms);
     world.run_for(std::chrono::milliseconds(random.below(40)));
   }
-  cluster.connect_all();
-  cluster.expect_progress();
+  cluster.reconnect_and_expect_progress();
 }
 
 /// A follower is down while short commands follow a long one.
@@ -82,4 +81,4 @@ GRADED_TEST(Snapshots, TheRulesOfRaftStillHold, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

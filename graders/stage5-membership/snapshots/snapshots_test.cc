@@ -13,7 +13,7 @@
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Snapshots in the place of the log's beginning (§7).
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 namespace {
 
 std::size_t bytes_on_disk(const World& world, NodeId id) {
@@ -45,19 +45,19 @@ void expect_free_memory(World& world) {
 
 GRADED_TEST(Snapshots, TheLogStaysShort, 1,
             "a server that saves snapshots keeps a short log, in memory and on disk (5c.1)") {
-  constexpr std::size_t each = 50;
+  constexpr std::size_t interval = 50;
   constexpr std::size_t command = 100;
   simulate({.options = limited}, [&](World& world) {
-    SnapshotCluster cluster(world, {.snapshot_interval = each});
+    SnapshotCluster cluster(world, {.snapshot_interval = interval});
     for (int i = 0; i < 80; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 9, command);
       cluster.expect_progress();
       for (const NodeId id : cluster.servers()) {
-        EXPECT_LE(cluster.view(id).log.size(), 3 * each)
-            << "entries in the log of " << name(id) << ", with a snapshot after every " << each
+        EXPECT_LE(cluster.view(id).log.size(), 3 * interval)
+            << "entries in the log of " << name(id) << ", with a snapshot after every " << interval
             << " commands";
-        EXPECT_LE(bytes_on_disk(world, id), 3 * each * (command + 200))
-            << "bytes on the disk of " << name(id) << ", with a snapshot after every " << each
+        EXPECT_LE(bytes_on_disk(world, id), 3 * interval * (command + 200))
+            << "bytes on the disk of " << name(id) << ", with a snapshot after every " << interval
             << " commands of " << command << " bytes";
       }
     }
@@ -198,12 +198,12 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 1,
         for (int round = 0; round < 4; ++round) {
           const NodeId leader = cluster.wait_for_stable_leader();
           for (int i = 0; i < 3; ++i) cluster.expect_progress();
-          const NodeId saves = round % 2 == 0 ? leader : cluster.servers().back();
-          const SaveSnapshot snapshot = cluster.snapshot_of(saves);
+          const NodeId server = round % 2 == 0 ? leader : cluster.servers().back();
+          const SaveSnapshot snapshot = cluster.snapshot_of(server);
           cluster.expect_progress();
-          world.crash_after_effects(saves, effects);
-          cluster.save(saves, snapshot);
-          world.run_for(1s).restart(saves);
+          world.crash_after_effects(server, effects);
+          cluster.save(server, snapshot);
+          world.run_for(1s).restart(server);
           cluster.expect_progress();
         }
       });
@@ -212,4 +212,4 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 1,
 }
 
 }  // namespace
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader

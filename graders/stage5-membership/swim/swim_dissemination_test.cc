@@ -3,21 +3,20 @@
 #include "runtime/describe.h"
 
 /// Which update replaces which.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 GRADED_TEST(Swim, ALiveMemberRefutes, 2,
             "a member that is suspected by mistake refutes with a higher number, and does not fail "
             "(5b.3, 5b.4)") {
   for (const std::size_t size : {2U, 3U, 5U, 8U}) {
-    simulate({.options = quiet, .runs = 2}, [=](World& world) {
-      Group group(world, size, {.suspicion_periods = 20});
-      group.expect_convergence(group.dissemination_time());
+    simulate({.options = limited, .runs = 2}, [=](World& world) {
+      ConvergedGroup group(world, size, {.suspicion_periods = 20});
       const NodeId member = group.ids()[1];
       const std::uint64_t number = group.own_incarnation(member);
       world.isolate(member);
       const auto violation = [&] {
-        return group.first({member, Status::suspect}) ? "" : "nobody does";
+        return group.first_report({member, Status::suspect}) ? "" : "nobody does";
       };
       group.wait_until(violation, group.periods(2 * size + 2),
                        "somebody must suspect " + name(member) + ", because it is isolated");
@@ -26,7 +25,7 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 2,
       EXPECT_GT(group.own_incarnation(member), number)
           << name(member) << " must refute with a higher incarnation number (5b.4)";
       world.run_for(group.periods(30));
-      if (const auto failed = group.first({member, Status::failed})) {
+      if (const auto failed = group.first_report({member, Status::failed})) {
         grading::fail(
             describe("{} reports that {} has failed, although it was reachable for "
                      "most of its 20 periods (5b.3)",
@@ -37,11 +36,11 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 2,
 }
 
 /// All know that the victim is gone. Runs until all old messages have arrived.
-void expect_to_stay_away(World& world, const Group& group, NodeId victim, const char* how) {
+void expect_no_resurrection(World& world, const Group& group, NodeId victim, const char* how) {
   const Duration known = world.now();
   world.run_for(65s);
   for (const Status status : {Status::alive, Status::suspect}) {
-    if (const auto revived = group.first({victim, status}, known)) {
+    if (const auto revived = group.first_report({victim, status}, known)) {
       grading::fail(
           describe("{} has {}, and all knew it; but after an old message {} believes that it is "
                    "here (5b.4)",
@@ -63,15 +62,14 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   }
   world.crash(victim);
   group.expect_failed(victim, group.detection_time());
-  expect_to_stay_away(world, group, victim, leaves ? "left" : "failed");
+  expect_no_resurrection(world, group, victim, leaves ? "left" : "failed");
   group.expect_convergence(1ms);  // outputs may wait for the disk
 }
 
 /// The victim fails twice. A paused member misses its second incarnation, and hears of the second
 /// failure. Only then do messages from that incarnation reach it.
 void fail_twice(World& world) {
-  Group group(world, 3);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 3);
   const NodeId seed = group.ids()[0];
   const NodeId paused = group.ids()[1];
   const NodeId victim = group.ids()[2];
@@ -87,17 +85,17 @@ void fail_twice(World& world) {
   world.crash(victim).drop(to_paused);
   group.expect_failed(victim, group.detection_time());
   world.heal().resume(paused).run_for(group.dissemination_time());
-  expect_to_stay_away(world, group, victim, "failed");
+  expect_no_resurrection(world, group, victim, "failed");
 }
 
 GRADED_TEST(
     Swim, OldMessagesChangeNothing, 2,
     "old answers do not count for new probes, and an old update revives nobody (5b.2, 5b.4)") {
-  simulate({.options = quiet, .runs = 3}, fail_twice);
+  simulate({.options = limited, .runs = 3}, fail_twice);
   for (const std::size_t size : {2U, 5U}) {
     for (const Duration end : {Duration(65s), Duration(20s)}) {
       for (const bool leaves : {false, true}) {
-        simulate({.options = quiet},
+        simulate({.options = limited},
                  [=](World& world) { repeat_old_messages(world, size, end, leaves); });
       }
     }
@@ -105,4 +103,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

@@ -10,13 +10,13 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 using grading::fail;
 
 /// "believes that member 9 has failed".
-Description belief(std::optional<Status> status, NodeId about) {
+Description describe_status(std::optional<Status> status, NodeId about) {
   if (!status) return "does not know " + name(about);
   if (status == Status::suspect) return "suspects " + name(about);
   return describe("believes that {} {}", name(about),
@@ -66,7 +66,7 @@ Duration Group::rejoin_time() const {
 }
 
 void Group::leave(NodeId id) {
-  left_[id] = std::max(highest_[id], own_incarnation(id));
+  left_[id] = std::max(max_incarnations_[id], own_incarnation(id));
   world_.input(id, SwimInput(Leave{}));
 }
 
@@ -84,13 +84,13 @@ void Group::on_output(NodeId by, const Changed& change) {
     world_.fail("a member reports changes",
                 describe("{} must report only changes, but it reports twice in a row that it {} "
                          "(5b.10)",
-                         name(by), belief(change.status, change.node)));
+                         name(by), describe_status(change.status, change.node)));
   }
   reported[change.node] = change.status;
   unreported_.erase({by, world_.incarnation(by), change.node});
 }
 
-std::optional<Group::Report> Group::first(const Changed& change, Duration since) const {
+std::optional<Group::Report> Group::first_report(const Changed& change, Duration since) const {
   const auto found = std::ranges::find_if(reports_, [&](const Report& report) {
     return report.at >= since && report.change == change;
   });
@@ -110,8 +110,8 @@ std::uint64_t Group::own_incarnation(NodeId id) const {
 void Group::wait_until(const std::function<Description()>& violation, Duration within,
                        const std::string& expected) {
   std::string what;
-  const auto is_right = [&] { return (what = violation()).empty(); };
-  if (grading::run_in_steps(world_, is_right, within, config_.protocol_period / 4)) return;
+  const auto holds = [&] { return (what = violation()).empty(); };
+  if (grading::run_in_steps(world_, holds, within, config_.protocol_period / 4)) return;
   fail(fmt::format("within {} {}, but {}", codec::duration_text(within), expected, what));
 }
 
@@ -125,14 +125,14 @@ Description Group::check_view(NodeId at) const {
     std::optional<Status> shown;
     if (known != view.members.end()) shown = known->second.status;
     if (is_active(id) ? shown != Status::alive : is_present(shown)) {
-      return name(at) + " " + belief(shown, id);
+      return name(at) + " " + describe_status(shown, id);
     }
     std::optional<Status> reported;
     if (reports != reported_.end() && reports->second.contains(id)) {
       reported = reports->second.at(id);
     }
     if (is_active(id) ? reported != Status::alive : is_present(reported)) {
-      return describe("by its outputs, {} {} (5b.10)", name(at), belief(reported, id));
+      return describe("by its outputs, {} {} (5b.10)", name(at), describe_status(reported, id));
     }
   }
   return "";
@@ -154,17 +154,17 @@ void Group::expect_failed(NodeId id, Duration within) {
     for (const NodeId at : ids_) {
       if (!is_active(at) || at == id) continue;
       const std::optional<Status> shown = status(at, id);
-      if (is_present(shown)) return name(at) + " " + belief(shown, id);
+      if (is_present(shown)) return name(at) + " " + describe_status(shown, id);
     }
     return Description();
   };
   wait_until(violation, within, describe("all others must know that {} has failed", name(id)));
 }
 
-void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
-                                     std::size_t most) const {
-  const auto suspected = first({id, Status::suspect}, crash);
-  const auto failed = first({id, Status::failed}, crash);
+void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
+                                     std::size_t max_periods) const {
+  const auto suspected = first_report({id, Status::suspect}, crash);
+  const auto failed = first_report({id, Status::failed}, crash);
   if (!suspected || !failed) {
     fail(
         describe("somebody must report that {} is suspected, and later that it has failed "
@@ -173,12 +173,13 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t leas
   }
   const Duration time = failed->at - suspected->at;
   // A member may count its own periods, and begin in one. Its output may wait for the disk.
-  const bool is_early = time <= periods(least - 1);
-  if (!is_early && time <= periods(most + 1) + 10ms) return;
+  const bool is_early = time <= periods(min_periods - 1);
+  if (!is_early && time <= periods(max_periods + 1) + 10ms) return;
   fail(describe(
       "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
-      name(id), is_early ? "" : "at most ", codec::duration_text(periods(is_early ? least : most)),
-      name(failed->by), codec::duration_text(time)));
+      name(id), is_early ? "" : "at most ",
+      codec::duration_text(periods(is_early ? min_periods : max_periods)), name(failed->by),
+      codec::duration_text(time)));
 }
 
 void Group::expect_no_change(Duration time, const Description& because) {
@@ -186,33 +187,37 @@ void Group::expect_no_change(Duration time, const Description& because) {
   if (!world_.run_until([&] { return reports_.size() > before; }, time)) return;
   const Report& report = reports_[before];
   fail(describe("nobody must report a change, because {}; but {} {}", because, name(report.by),
-                belief(report.change.status, report.change.node)));
+                describe_status(report.change.status, report.change.node)));
 }
 
 /// Compares the view of a member with its last one.
 Description Group::check_transition(NodeId at, const SwimView& view) {
-  const auto before = std::exchange(shown_[{at, world_.incarnation(at)}], view.members);
+  const auto before = std::exchange(last_views_[{at, world_.incarnation(at)}], view.members);
   const auto& reported = reported_[{at, world_.incarnation(at)}];
-  for (const auto& [id, is] : view.members) {
-    const auto [status, number] = is;
-    if (id == at || (before.contains(id) && before.at(id) == is)) continue;
+  for (const auto& [id, current] : view.members) {
+    const auto [status, number] = current;
+    if (id == at || (before.contains(id) && before.at(id) == current)) continue;
     if (!reported.contains(id) || reported.at(id) != status) {
       unreported_.try_emplace({at, world_.incarnation(at), id}, world_.now());
     }
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe("{} has left with number {}, but later {} {}, with number {} (5b.9)",
-                      name(id), left_.at(id), name(at), belief(status, id), number);
+                      name(id), left_.at(id), name(at), describe_status(status, id), number);
     }
     if (!before.contains(id)) continue;
-    const MemberState was = before.at(id);
-    if (number > was.incarnation || (number == was.incarnation && status >= was.status)) continue;
-    const auto gone = is_present(was.status) ? std::nullopt : first({id, was.status});
+    const MemberState previous = before.at(id);
+    if (number > previous.incarnation ||
+        (number == previous.incarnation && status >= previous.status))
+      continue;
+    const auto gone =
+        is_present(previous.status) ? std::nullopt : first_report({id, previous.status});
     if (gone && world_.now() > gone->at + periods(99)) continue;  // it may have forgotten that
     return describe(
         "only a newer update may change a view. {} {}, with number {}; but then it {}, with number "
         "{} "
         "(5b.4)",
-        name(at), belief(was.status, id), was.incarnation, belief(status, id), number);
+        name(at), describe_status(previous.status, id), previous.incarnation,
+        describe_status(status, id), number);
   }
   return "";
 }
@@ -222,10 +227,10 @@ Description Group::missing_report() const {
     const auto [at, incarnation, about] = what;
     if (!world_.is_up(at) || world_.incarnation(at) != incarnation) continue;
     // Outputs may wait for the disk, and then for the end of a pause.
-    if (active_.at(at) < since + 50ms || active_.at(at) == world_.now()) continue;
+    if (last_active_.at(at) < since + 50ms || last_active_.at(at) == world_.now()) continue;
     return describe(
         "{} must report each change of its view, but it has not reported that it {} (5b.10)",
-        name(at), belief(status(at, about), about));
+        name(at), describe_status(status(at, about), about));
   }
   return "";
 }
@@ -237,24 +242,24 @@ Description Group::check_incarnations() {
         std::exchange(handled_[id], world_.handled(id)) == world_.handled(id)) {
       continue;
     }
-    active_[id] = world_.now();
+    last_active_[id] = world_.now();
     SwimView view = world_.view<SwimView>(id);
     if (!view.members.contains(id)) return name(id) + " must show itself in its view (5b.10)";
-    if (view.members == shown_[{id, world_.incarnation(id)}]) continue;
-    highest_[id] = std::max(highest_[id], view.members.at(id).incarnation);
+    if (view.members == last_views_[{id, world_.incarnation(id)}]) continue;
+    max_incarnations_[id] = std::max(max_incarnations_[id], view.members.at(id).incarnation);
     changed.emplace_back(id, std::move(view));
   }
   for (const auto& [at, view] : changed) {
     if (Description what = check_transition(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
-      if (known.incarnation <= highest_[id]) continue;
+      if (known.incarnation <= max_incarnations_[id]) continue;
       return describe(
           "only {0} may raise its incarnation number, which is {1}; but {2} knows it with number "
           "{3} (5b.4)",
-          name(id), highest_[id], name(at), known.incarnation);
+          name(id), max_incarnations_[id], name(at), known.incarnation);
     }
   }
   return "";
 }
 
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

@@ -16,17 +16,17 @@
 #include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 
 using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
 
-inline const sim::WorldOptions quiet = {.max_events = 300'000};
+inline const sim::WorldOptions limited = {.max_events = 300'000};
 
 inline sim::WorldOptions with_latency(Duration latency) {
   return {.network = {.min_latency = latency, .max_latency = latency},
-          .max_events = quiet.max_events};
+          .max_events = limited.max_events};
 }
 
 /// The members of one group, and what they report about each other. Fails the world when somebody
@@ -64,9 +64,9 @@ class Group {
   /// Runs until all others know that this member has failed.
   void expect_failed(NodeId id, Duration within);
   /// Expects that the others have suspected a member that crashed at this time, and have given it
-  /// from about `least` to `most` periods to refute.
-  void expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
-                                std::size_t most) const;
+  /// from about `min_periods` to `max_periods` periods to refute.
+  void expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
+                                std::size_t max_periods) const;
   /// Runs for this time. Nobody may report anything.
   void expect_no_change(Duration time, const Description& because);
 
@@ -80,7 +80,7 @@ class Group {
     Changed change;
   };
   /// The first report since `since` that says this.
-  std::optional<Report> first(const Changed& change, Duration since = {}) const;
+  std::optional<Report> first_report(const Changed& change, Duration since = {}) const;
   const std::vector<Report>& reports() const { return reports_; }
 
   /// Runs until `violation` returns nothing. Otherwise fails with its last sentence.
@@ -103,15 +103,24 @@ class Group {
   /// By member and incarnation: the last status of each other member that it has reported.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> reported_;
   /// By member and incarnation: its view at the last look.
-  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, MemberState>> shown_;
+  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, MemberState>> last_views_;
   /// By member, incarnation and other member: since when the view shows another status than the
   /// reports.
   std::map<std::tuple<NodeId, std::uint64_t, NodeId>, Duration> unreported_;
-  std::map<NodeId, std::uint64_t> highest_;  // each member's highest number, in its own view
+  std::map<NodeId, std::uint64_t>
+      max_incarnations_;                     // each member's highest number, in its own view
   std::map<NodeId, std::uint64_t> handled_;  // how many handlers had run at the last look
-  std::map<NodeId, Duration> active_;        // when the last one ran
+  std::map<NodeId, Duration> last_active_;   // when the last one ran
+};
+
+/// A new group that has run until all members know each other (5b.5).
+struct ConvergedGroup : Group {
+  ConvergedGroup(sim::World& world, std::size_t size, SwimConfig config = {})
+      : Group(world, size, std::move(config)) {
+    expect_convergence(dissemination_time());
+  }
 };
 
 Description name(NodeId id);
 
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

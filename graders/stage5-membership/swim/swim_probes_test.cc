@@ -11,28 +11,26 @@
 #include "runtime/describe.h"
 
 /// Who probes whom, and how often.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 using grading::cut;
 
-/// Only `way` reaches `target`, and it is one of the relays, because there are no others.
+/// Only `relay` reaches `target`, and it is one of the relays, because there are no others.
 void leave_one_path(World& world, std::size_t size, std::size_t relays) {
-  Group group(world, size, {.relays = relays});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, size, {.relays = relays});
   const NodeId target = group.ids()[1];
-  const NodeId way = group.ids().back();
+  const NodeId relay = group.ids().back();
   std::vector<NodeId> others = group.ids();
-  std::erase_if(others, [=](NodeId id) { return id == target || id == way; });
+  std::erase_if(others, [=](NodeId id) { return id == target || id == relay; });
   cut(world, {target}, others);
-  group.expect_no_change(group.periods(50), name(way) + " reaches " + name(target) +
+  group.expect_no_change(group.periods(50), name(relay) + " reaches " + name(target) +
                                                 ", and each prober asks all others (5b.2)");
 }
 
 /// All messages to one member take most of a period. A relay's answer may come too late.
 void delay_one_member(World& world) {
-  Group group(world, 5);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 5);
   const NodeId slow = group.ids()[1];
   world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 700ms);
   group.expect_no_change(group.periods(50), "all answers of " + name(slow) +
@@ -42,15 +40,14 @@ void delay_one_member(World& world) {
 /// Ten members reach each other only through two more. So these are relays for many probes at once,
 /// and one of the targets crashes.
 void share_two_relays(World& world) {
-  Group group(world, 12, {.relays = 10});
-  group.expect_convergence(group.dissemination_time());
-  const std::vector<NodeId> apart(group.ids().begin() + 2, group.ids().end());
-  cut(world, apart, apart);
+  ConvergedGroup group(world, 12, {.relays = 10});
+  const std::vector<NodeId> disconnected(group.ids().begin() + 2, group.ids().end());
+  cut(world, disconnected, disconnected);
   group.expect_no_change(group.periods(10), "two relays reach all members (5b.2)");
-  const NodeId victim = apart.back();
+  const NodeId victim = disconnected.back();
   world.crash(victim);
   const auto violation = [&] {
-    return group.first({victim, Status::suspect}) ? "" : "nobody does";
+    return group.first_report({victim, Status::suspect}) ? "" : "nobody does";
   };
   group.wait_until(
       violation, group.periods(2 * 12 + 1),
@@ -59,8 +56,7 @@ void share_two_relays(World& world) {
 
 /// Only one member can be the relay: the target cannot, and the others have failed or left.
 void leave_one_relay(World& world) {
-  Group group(world, 6, {.relays = 1});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 6, {.relays = 1});
   group.leave(group.ids()[5]);
   group.expect_convergence(group.dissemination_time());
   for (std::size_t i = 3; i < 6; ++i) world.crash(group.ids()[i]);
@@ -74,8 +70,7 @@ void leave_one_relay(World& world) {
 /// Messages take nearly half of `ping_timeout`, and the only relay has a slow clock. So it is asked
 /// at all moments of its period, even while it probes the same target.
 void ask_a_busy_relay(World& world) {
-  Group group(world, 3, {.protocol_period = 170ms, .ping_timeout = 50ms});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 3, {.protocol_period = 170ms, .ping_timeout = 50ms});
   world.skew_clock(group.ids()[0], -30'000);
   cut(world, {group.ids()[1]}, {group.ids()[2]});
   group.expect_no_change(group.periods(200), name(group.ids()[0]) + " reaches all (5b.2)");
@@ -84,8 +79,7 @@ void ask_a_busy_relay(World& world) {
 /// All messages are lost. So each member sends a probe first, and asks its relays later in that
 /// period. A few members may be in the middle of something else.
 void count_relays(World& world, std::size_t relays) {
-  Group group(world, 9, {.relays = relays});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 9, {.relays = relays});
   world.run_for(group.periods(40) + 100ms);
   std::map<NodeId, Duration> begun;
   std::map<NodeId, std::set<NodeId>> targets;
@@ -106,14 +100,13 @@ GRADED_TEST(Swim, IndirectProbes, 2,
             "a prober asks `relays` others, and suspects its target only if none of them gets an "
             "answer in time (5b.2)") {
   for (const std::size_t size : {3U, 4U, 7U}) {
-    for (const bool read_modes : {true, false}) {
-      simulate({.options = quiet}, [=](World& world) {
-        Group group(world, size);
-        group.expect_convergence(group.dissemination_time());
+    for (const bool is_symmetric : {true, false}) {
+      simulate({.options = limited}, [=](World& world) {
+        ConvergedGroup group(world, size);
         const NodeId one = group.ids()[0];
         const NodeId other = group.ids()[1];
         world.cut_one_way(one, other);
-        if (read_modes) world.cut_one_way(other, one);
+        if (is_symmetric) world.cut_one_way(other, one);
         group.expect_no_change(group.periods(50), "only the link between " + name(one) + " and " +
                                                       name(other) + " is broken (5b.2)");
         world.crash(group.ids()[2]);
@@ -121,14 +114,14 @@ GRADED_TEST(Swim, IndirectProbes, 2,
       });
     }
   }
-  simulate({.options = quiet}, [](World& world) { leave_one_path(world, 4, 3); });
-  simulate({.options = quiet}, [](World& world) { leave_one_path(world, 7, 5); });
-  simulate({.options = quiet}, delay_one_member);
-  simulate({.options = quiet}, leave_one_relay);
+  simulate({.options = limited}, [](World& world) { leave_one_path(world, 4, 3); });
+  simulate({.options = limited}, [](World& world) { leave_one_path(world, 7, 5); });
+  simulate({.options = limited}, delay_one_member);
+  simulate({.options = limited}, leave_one_relay);
   simulate({.options = with_latency(23ms)}, ask_a_busy_relay);
-  simulate({.options = quiet, .runs = 3}, share_two_relays);
+  simulate({.options = limited, .runs = 3}, share_two_relays);
   for (const std::size_t relays : {1U, 3U}) {
-    simulate({.options = quiet}, [=](World& world) { count_relays(world, relays); });
+    simulate({.options = limited}, [=](World& world) { count_relays(world, relays); });
   }
 }
 
@@ -163,8 +156,7 @@ void watch_probes(World& world, const Group& group, std::size_t n,
 const SwimConfig long_suspicions = {.relays = 0, .suspicion_periods = 10'000};
 
 void probe_a_suspect(World& world) {
-  Group group(world, 8, long_suspicions);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 8, long_suspicions);
   const NodeId victim = group.ids().back();
   world.crash(victim);
   watch_probes(world, group, 8, {group.ids().begin(), group.ids().end() - 1}, {victim},
@@ -173,8 +165,7 @@ void probe_a_suspect(World& world) {
 
 /// One member leaves and returns again and again, in the middle of the others' rounds.
 void probe_while_one_leaves(World& world) {
-  Group group(world, 10, long_suspicions);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 10, long_suspicions);
   const std::vector<NodeId> probers(group.ids().begin(), group.ids().begin() + 4);
   const NodeId leaver = group.ids()[4];
   const std::vector<NodeId> victims(group.ids().begin() + 5, group.ids().end());
@@ -191,8 +182,7 @@ void probe_while_one_leaves(World& world) {
 
 /// Two sides hear of each other only through one member. So they suspect and refute all the time.
 void probe_during_updates(World& world) {
-  Group group(world, 7, long_suspicions);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 7, long_suspicions);
   const std::vector<NodeId> probers(group.ids().begin() + 1, group.ids().begin() + 4);
   const std::vector<NodeId> targets(group.ids().begin() + 4, group.ids().end());
   // Unlike a cut, this rule lets watch_probes() see the messages.
@@ -208,8 +198,7 @@ void probe_during_updates(World& world) {
 
 /// Two of ten members remain. They spend no periods on the others.
 void probe_the_last_one(World& world, bool have_left) {
-  Group group(world, 10, {.relays = 0});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 10, {.relays = 0});
   for (std::size_t i = 9; i >= 2; --i) {
     if (have_left) {
       group.leave(group.ids()[i]);
@@ -225,8 +214,7 @@ void probe_the_last_one(World& world, bool have_left) {
 
 /// Most members leave at once. The rounds that have begun spend no periods on them.
 void probe_after_many_have_left(World& world, std::size_t wait) {
-  Group group(world, 18, long_suspicions);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 18, long_suspicions);
   const NodeId prober = group.ids()[0];
   const std::vector<NodeId> victims = {group.ids()[1], group.ids()[2]};
   const std::vector<NodeId> leavers(group.ids().begin() + 3, group.ids().end());
@@ -241,16 +229,16 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
 GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
-  simulate({.options = quiet}, probe_a_suspect);
-  simulate({.options = quiet, .runs = 4}, probe_during_updates);
-  simulate({.options = quiet, .runs = 5}, probe_while_one_leaves);
+  simulate({.options = limited}, probe_a_suspect);
+  simulate({.options = limited, .runs = 4}, probe_during_updates);
+  simulate({.options = limited, .runs = 5}, probe_while_one_leaves);
   for (const std::size_t wait : {0U, 3U, 6U, 9U, 12U, 15U}) {
-    simulate({.options = quiet}, [=](World& world) { probe_after_many_have_left(world, wait); });
+    simulate({.options = limited}, [=](World& world) { probe_after_many_have_left(world, wait); });
   }
   for (const bool have_left : {false, true}) {
-    simulate({.options = quiet}, [=](World& world) { probe_the_last_one(world, have_left); });
+    simulate({.options = limited}, [=](World& world) { probe_the_last_one(world, have_left); });
   }
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

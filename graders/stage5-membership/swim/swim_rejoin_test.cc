@@ -1,7 +1,7 @@
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Members that have lost each other find each other again.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 /// The others have never heard of their seed.
@@ -20,9 +20,8 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 2,
             "started meanwhile (5b.7, 5b.8)") {
   for (const std::size_t size : {2U, 5U, 10U}) {
     for (const bool is_seed : {false, true}) {
-      simulate({.options = quiet}, [=](World& world) {
-        Group group(world, size);
-        group.expect_convergence(group.dissemination_time());
+      simulate({.options = limited}, [=](World& world) {
+        ConvergedGroup group(world, size);
         const NodeId member = is_seed ? group.ids().front() : group.ids().back();
         for (int i = 0; i < 2; ++i) {
           world.crash(member);
@@ -33,7 +32,7 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 2,
       });
     }
   }
-  simulate({.options = quiet}, start_without_the_seed);
+  simulate({.options = limited}, start_without_the_seed);
 }
 
 /// The group splits, and both sides take each other for failed.
@@ -55,17 +54,15 @@ void split(World& world, Group& group, const std::vector<NodeId>& one,
 GRADED_TEST(Swim, APartitionHeals, 1,
             "after a partition, both sides take each other for failed, and then reunite, even if "
             "their only seed was down meanwhile (5b.8)") {
-  simulate({.options = quiet, .runs = 3}, [](World& world) {
-    Group group(world, 6);
-    group.expect_convergence(group.dissemination_time());
+  simulate({.options = limited, .runs = 3}, [](World& world) {
+    ConvergedGroup group(world, 6);
     const auto& ids = group.ids();
     split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]});
     group.expect_convergence(group.rejoin_time());
   });
   for (const std::size_t size : {3U, 7U}) {
-    simulate({.options = quiet, .runs = 3}, [=](World& world) {
-      Group group(world, size);
-      group.expect_convergence(group.dissemination_time());
+    simulate({.options = limited, .runs = 3}, [=](World& world) {
+      ConvergedGroup group(world, size);
       const NodeId seed = group.ids().front();
       const auto middle = group.ids().begin() + 1 + static_cast<std::ptrdiff_t>(size / 2);
       world.crash(seed);
@@ -78,7 +75,7 @@ GRADED_TEST(Swim, APartitionHeals, 1,
 
 GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,
             "two groups become one when a new member has a seed in each of them (5b.7)") {
-  simulate({.options = quiet, .runs = 3}, [](World& world) {
+  simulate({.options = limited, .runs = 3}, [](World& world) {
     Group group(world, 4);
     const NodeId second = group.add({NodeId(1'000)});  // a seed that does not exist
     for (int i = 0; i < 3; ++i) group.add({second});
@@ -118,4 +115,4 @@ GRADED_TEST(Swim, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

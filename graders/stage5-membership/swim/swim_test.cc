@@ -6,7 +6,7 @@
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Members come, crash and leave.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 using grading::simulate_untraced;
@@ -14,9 +14,8 @@ using grading::simulate_untraced;
 GRADED_TEST(Swim, JoinThroughASeed, 2,
             "members that know one seed find all others, and stay together (5b.5, 5b.7)") {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 10U, 20U}) {
-    simulate({.options = quiet}, [=](World& world) {
-      Group group(world, size);
-      group.expect_convergence(group.dissemination_time());
+    simulate({.options = limited}, [=](World& world) {
+      ConvergedGroup group(world, size);
       group.expect_no_change(group.periods(30), "all members are up");
       group.add();
       group.expect_convergence(group.dissemination_time());
@@ -31,8 +30,7 @@ GRADED_TEST(Swim, JoinThroughASeed, 2,
 }
 
 void crash_one(World& world, std::size_t size, const SwimConfig& config) {
-  Group group(world, size, config);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, size, config);
   const Duration crash = world.now();
   const NodeId victim = group.ids().back();
   world.crash(victim);
@@ -44,8 +42,7 @@ void crash_one(World& world, std::size_t size, const SwimConfig& config) {
 /// Of three members, only `accuser` cannot reach `victim`. As soon as `witness` has heard of the
 /// suspicion, it is alone.
 void crash_the_accuser(World& world) {
-  Group group(world, 3, {.relays = 0});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 3, {.relays = 0});
   const NodeId witness = group.ids()[0];
   const NodeId accuser = group.ids()[1];
   const NodeId victim = group.ids()[2];
@@ -58,8 +55,7 @@ void crash_the_accuser(World& world) {
 
 /// A member refutes a suspicion, and crashes before the time of that suspicion is over.
 void crash_after_a_refutation(World& world) {
-  Group group(world, 2, {.suspicion_periods = 40});
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 2, {.suspicion_periods = 40});
   const NodeId victim = group.ids().back();
   world.isolate(victim).run_for(group.periods(6)).heal().run_for(group.periods(10));
   group.expect_convergence(group.dissemination_time());
@@ -72,22 +68,21 @@ void crash_after_a_refutation(World& world) {
 GRADED_TEST(Swim, CrashesAreDetected, 2,
             "a member that crashes is suspected for `suspicion_periods` periods, and then it has "
             "failed, whoever suspected it (5b.3)") {
-  const SwimConfig premature = {
+  const SwimConfig short_periods = {
       .protocol_period = 400ms, .ping_timeout = 80ms, .suspicion_periods = 15};
-  for (const SwimConfig& config : {SwimConfig(), premature}) {
+  for (const SwimConfig& config : {SwimConfig(), short_periods}) {
     for (const std::size_t size : {2U, 3U, 5U, 10U}) {
-      simulate({.options = quiet}, [&](World& world) { crash_one(world, size, config); });
+      simulate({.options = limited}, [&](World& world) { crash_one(world, size, config); });
     }
   }
-  simulate({.options = quiet, .runs = 2}, crash_the_accuser);
-  simulate({.options = quiet}, crash_after_a_refutation);
+  simulate({.options = limited, .runs = 2}, crash_the_accuser);
+  simulate({.options = limited}, crash_after_a_refutation);
 }
 
 GRADED_TEST(Swim, Dissemination, 2,
             "50 members learn of a new member, and of a crash, within a few periods (5b.5)") {
-  simulate_untraced(quiet, [](World& world) {
-    Group group(world, 50);
-    group.expect_convergence(group.dissemination_time());
+  simulate_untraced(limited, [](World& world) {
+    ConvergedGroup group(world, 50);
     // By now each member has begun a round with all others.
     group.expect_no_change(group.periods(100), "all members are up");
     const NodeId victim = group.ids()[20];
@@ -98,10 +93,9 @@ GRADED_TEST(Swim, Dissemination, 2,
   });
 }
 
-/// The goodbye arrives when the member has failed for the others, with the same number.
+/// The leave update arrives when the member has failed for the others, with the same number.
 void leave_too_slowly(World& world) {
-  Group group(world, 3);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, 3);
   const NodeId leaver = group.ids()[1];
   world.delay([=](const sim::Envelope& sent) { return sent.from == leaver; }, 30s);
   group.leave(leaver);
@@ -117,15 +111,14 @@ void leave_too_slowly(World& world) {
 GRADED_TEST(Swim, GracefulLeave, 1,
             "all others learn that a member has left, and never take it for failed (5b.9)") {
   for (const std::size_t size : {2U, 5U, 10U}) {
-    for (const std::size_t place : {1U, 0U}) {  // the first member is the only seed
-      simulate({.options = quiet}, [=](World& world) {
-        Group group(world, size);
-        group.expect_convergence(group.dissemination_time());
-        const NodeId leaver = group.ids()[place];
+    for (const std::size_t index : {1U, 0U}) {  // the first member is the only seed
+      simulate({.options = limited}, [=](World& world) {
+        ConvergedGroup group(world, size);
+        const NodeId leaver = group.ids()[index];
         group.leave(leaver);
         group.expect_convergence(group.dissemination_time());
         world.crash(leaver).run_for(group.detection_time());
-        if (const auto failed = group.first({leaver, Status::failed})) {
+        if (const auto failed = group.first_report({leaver, Status::failed})) {
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
                         " reports that it has failed (5b.9)");
         }
@@ -137,8 +130,8 @@ GRADED_TEST(Swim, GracefulLeave, 1,
       });
     }
   }
-  simulate({.options = quiet}, leave_too_slowly);
+  simulate({.options = limited}, leave_too_slowly);
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

@@ -1,12 +1,11 @@
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// How much the members of a quiet group send.
-namespace octet::membership::trial {
+namespace octet::membership::grader {
 namespace {
 
 void measure_the_load(World& world, std::size_t size, const SwimConfig& config) {
-  Group group(world, size, config);
-  group.expect_convergence(group.dissemination_time());
+  ConvergedGroup group(world, size, config);
   world.run_for(group.periods(40));
   const std::size_t periods = 20;
   double messages = 0;
@@ -17,22 +16,24 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
     return false;  // it only measures
   });
   group.expect_no_change(group.periods(periods), "all members are up");
-  const auto share = static_cast<double>(periods * size);
-  EXPECT_GE(messages / share, 1) << "a member must probe another one in each period (5b.1)";
-  EXPECT_LE(messages / share, 6) << "messages of each of " << size << " members in a period";
-  EXPECT_LE(bytes / share, 600) << "bytes of each of " << size << " members in a period";
+  const auto member_periods = static_cast<double>(periods * size);
+  EXPECT_GE(messages / member_periods, 1)
+      << "a member must probe another one in each period (5b.1)";
+  EXPECT_LE(messages / member_periods, 6)
+      << "messages of each of " << size << " members in a period";
+  EXPECT_LE(bytes / member_periods, 600) << "bytes of each of " << size << " members in a period";
 }
 
 GRADED_TEST(Swim, ConstantLoad, 2,
             "in a quiet group of any size, a member sends at most 6 messages and 600 bytes in a "
             "period (5b.6)") {
-  simulate({.options = quiet}, [](World& world) { measure_the_load(world, 5, {.relays = 10}); });
+  simulate({.options = limited}, [](World& world) { measure_the_load(world, 5, {.relays = 10}); });
   simulate({.options = with_latency(2s)}, [](World& world) {
     measure_the_load(world, 6, {.protocol_period = 11s, .ping_timeout = 4'100ms, .relays = 10});
   });
-  grading::simulate_untraced(quiet,
+  grading::simulate_untraced(limited,
                              [](World& world) { measure_the_load(world, 50, {.relays = 10}); });
 }
 
 }  // namespace
-}  // namespace octet::membership::trial
+}  // namespace octet::membership::grader

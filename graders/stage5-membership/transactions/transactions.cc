@@ -11,7 +11,7 @@
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 namespace {
 
 using grading::fail;
@@ -51,7 +51,7 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
   }
   const auto on_output = [this](NodeId id, const Decided& decided) {
     reported_.emplace(id, decided.number);
-    const Description problem = decide(id, decided);
+    const Description problem = record_decision(id, decided);
     if (!problem.empty()) world_.fail("all nodes decide the same", problem);
   };
   for (const NodeId id : world.ids()) {
@@ -62,9 +62,9 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
                [this] { return check_values(); });
 }
 
-std::vector<NodeId> Transactions::others(NodeId than) const {
+std::vector<NodeId> Transactions::others(NodeId except) const {
   std::vector<NodeId> others = participants_;
-  std::erase(others, than);
+  std::erase(others, except);
   return others;
 }
 
@@ -89,19 +89,19 @@ std::uint64_t Transactions::write_if(const std::string& key, NodeId where,
 
 std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> writes) {
   const std::uint64_t number = ++last_number_;
-  Begun& begun = begun_[number] = {key, {}, world_.incarnation(coordinator)};
+  TransactionInfo& info = transactions_[number] = {key, {}, world_.incarnation(coordinator)};
   for (Write& write : writes) {
     write.value = value_of(number);
-    begun.participants.push_back(write.participant);
+    info.participants.push_back(write.participant);
   }
   world_.input(coordinator, Input(Begin{number, std::move(writes)}));
   return number;
 }
 
 /// Notes a decision. Returns what is wrong with it.
-Description Transactions::decide(NodeId by, const Decided& decided) {
+Description Transactions::record_decision(NodeId by, const Decided& decided) {
   const auto& [number, committed] = decided;
-  if (!begun_.contains(number)) {
+  if (!transactions_.contains(number)) {
     return describe("{} decides transaction {}, which never began", name(by), number);
   }
   const auto [found, is_new] = decisions_.try_emplace(number, Decision{committed, {}});
@@ -122,20 +122,20 @@ Description Transactions::check_values() {
     if (checked_at_[id] == world_.handled(id)) continue;
     checked_at_[id] = world_.handled(id);
     for (const auto& [key, value] : world_.view<ParticipantView>(id).values) {
-      const Description problem = check_node(id, key, value);
+      const Description problem = check_value(id, key, value);
       if (!problem.empty()) return problem;
     }
   }
   return "";
 }
 
-Description Transactions::check_node(NodeId participant, const std::string& key,
-                                     const std::string& value) {
-  std::vector<std::string>& shown = shown_[participant][key];
+Description Transactions::check_value(NodeId participant, const std::string& key,
+                                      const std::string& value) {
+  std::vector<std::string>& shown = value_history_[participant][key];
   if (!shown.empty() && shown.back() == value) return "";
   const std::uint64_t number = transaction_of(value);
-  const auto begun = begun_.find(number);
-  if (begun == begun_.end() || begun->second.key != key) {
+  const auto info = transactions_.find(number);
+  if (info == transactions_.end() || info->second.key != key) {
     return describe("{} shows {} as the value of {}, which no transaction has written",
                     name(participant), in_quotes(value), in_quotes(key));
   }
@@ -144,7 +144,7 @@ Description Transactions::check_node(NodeId participant, const std::string& key,
                     name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back()));
   }
   shown.push_back(value);
-  return decide(participant, {number, true});
+  return record_decision(participant, {number, true});
 }
 
 std::string Transactions::value(NodeId participant, const std::string& key) const {
@@ -160,7 +160,7 @@ bool Transactions::is_locked(NodeId participant, const std::string& key) const {
 
 void Transactions::wait_until_locked(const std::string& key, const std::vector<NodeId>& at) {
   for (const NodeId id : at) {
-    if (world_.run_until([&] { return is_locked(id, key); }, bound())) continue;
+    if (world_.run_until([&] { return is_locked(id, key); }, liveness_bound())) continue;
     fail(describe("expected {} to vote yes, and to show {} in View::locked; it has not (5e.4)",
                   name(id), in_quotes(key)));
   }
@@ -172,9 +172,8 @@ Description Transactions::unfinished() const {
     const auto locked = world_.view<ParticipantView>(id).locked;
     if (!locked.empty()) return describe("{} still locks {}", name(id), in_quotes(*locked.begin()));
   }
-  for (const auto& [number, begun] : begun_) {
-    if (!world_.is_up(coordinator) || begun.incarnation != world_.incarnation(coordinator))
-      continue;
+  for (const auto& [number, info] : transactions_) {
+    if (!world_.is_up(coordinator) || info.incarnation != world_.incarnation(coordinator)) continue;
     if (!has_decided(coordinator, number)) {
       return fmt::format("the coordinator has not decided transaction {}", number);
     }
@@ -184,12 +183,12 @@ Description Transactions::unfinished() const {
 
 void Transactions::wait_until_decided() {
   world_.run_for(config_.timeout);  // messages that are still in flight may lock a key
-  if (world_.run_until([this] { return unfinished().empty(); }, bound())) {
+  if (world_.run_until([this] { return unfinished().empty(); }, liveness_bound())) {
     world_.run_for(config_.timeout);  // outputs wait for the disk
     return;
   }
   fail(describe("expected every transaction to end within {}; {} (5e.6)",
-                codec::duration_text(bound()), unfinished()));
+                codec::duration_text(liveness_bound()), unfinished()));
 }
 
 bool Transactions::is_committed(std::uint64_t transaction) const {
@@ -212,7 +211,7 @@ void Transactions::expect_committed(std::uint64_t transaction, const Description
     fail(describe("expected transaction {} to commit, because {}; it has aborted (5e.1)",
                   transaction, why));
   }
-  const auto& [key, participants, incarnation] = begun_.at(transaction);
+  const auto& [key, participants, incarnation] = transactions_.at(transaction);
   for (const NodeId id : participants) {
     // A crash may come between a participant's record and its output.
     const bool may_be_silent =
@@ -237,9 +236,10 @@ void Transactions::expect_aborted(std::uint64_t transaction, const Description& 
                 transaction, why));
 }
 
-void Transactions::expect_all_or_nothing() const {
+void Transactions::expect_atomic_outcomes() {
+  wait_until_decided();
   std::map<std::string, std::vector<std::uint64_t>> writers;
-  for (const auto& [number, begun] : begun_) writers[begun.key].push_back(number);
+  for (const auto& [number, info] : transactions_) writers[info.key].push_back(number);
   for (const auto& [key, transactions] : writers) {
     const std::uint64_t only = transactions.front();
     if (transactions.size() == 1 && is_committed(only)) expect_committed(only, "");
@@ -253,10 +253,10 @@ std::uint64_t Transactions::expect_progress(const std::string& key) {
   return transaction;
 }
 
-void Transactions::expect_silence() {
-  const std::uint64_t messages = world_.run_for(bound()).delivered();
-  EXPECT_EQ(world_.run_for(bound()).delivered(), messages)
+void Transactions::expect_quiescence() {
+  const std::uint64_t messages = world_.run_for(liveness_bound()).delivered();
+  EXPECT_EQ(world_.run_for(liveness_bound()).delivered(), messages)
       << "messages; no node may send more, long after all transactions have ended (5e.6)";
 }
 
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

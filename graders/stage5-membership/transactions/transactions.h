@@ -11,7 +11,7 @@
 #include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 
 using namespace std::chrono_literals;
 using grading::simulate;
@@ -47,10 +47,10 @@ class Transactions {
   Transactions& operator=(const Transactions&) = delete;
 
   const std::vector<NodeId>& participants() const { return participants_; }
-  std::vector<NodeId> others(NodeId than) const;
+  std::vector<NodeId> others(NodeId except) const;
 
   /// How long a transaction may take when no fault is left (5e.6).
-  Duration bound() const { return 30 * config_.timeout; }
+  Duration liveness_bound() const { return 30 * config_.timeout; }
 
   /// Begins a transaction that writes this key at these participants; by default, at all. Its value
   /// is value_of() the transaction. Returns its number.
@@ -81,18 +81,18 @@ class Transactions {
   void expect_committed(std::uint64_t transaction, const Description& why) const;
   void expect_aborted(std::uint64_t transaction, const Description& why) const;
 
-  /// Expects that each committed transaction shows its value at all of its participants. Looks only
-  /// at keys that no other transaction writes.
-  void expect_all_or_nothing() const;
+  /// Waits until all are decided. Expects that each committed transaction shows its value at all of
+  /// its participants. Looks only at keys that no other transaction writes.
+  void expect_atomic_outcomes();
 
   /// Expects that a new transaction, which writes this key at all participants, commits. Returns
   /// its number.
   std::uint64_t expect_progress(const std::string& key);
   /// Expects that the nodes stop sending. Requires that all of them know all decisions.
-  void expect_silence();
+  void expect_quiescence();
 
  private:
-  struct Begun {
+  struct TransactionInfo {
     std::string key;
     std::vector<NodeId> participants;
     std::uint64_t incarnation = 0;  // of the coordinator
@@ -103,24 +103,24 @@ class Transactions {
   };
 
   std::uint64_t begin(const std::string& key, std::vector<Write> writes);
-  Description decide(NodeId by, const Decided& decided);
+  Description record_decision(NodeId by, const Decided& decided);
   Description check_values();
-  Description check_node(NodeId participant, const std::string& key, const std::string& value);
+  Description check_value(NodeId participant, const std::string& key, const std::string& value);
   Description unfinished() const;
 
   sim::World& world_;
   Config config_;
   std::vector<NodeId> participants_;
   std::uint64_t last_number_ = 0;
-  std::map<std::uint64_t, Begun> begun_;
+  std::map<std::uint64_t, TransactionInfo> transactions_;
   std::map<std::uint64_t, Decision> decisions_;
   std::set<std::pair<NodeId, std::uint64_t>>
       reported_;                                // who has had an output for which transaction
   std::map<NodeId, std::uint64_t> checked_at_;  // World::handled() of a participant, at that time
-  std::map<NodeId, std::map<std::string, std::vector<std::string>>> shown_;
+  std::map<NodeId, std::map<std::string, std::vector<std::string>>> value_history_;
 };
 
 /// "the coordinator" or "participant 4".
 Description name(NodeId id);
 
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

@@ -5,22 +5,23 @@
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Two-phase commit with crashes.
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 namespace {
 
 using grading::fail;
 
 /// The participant crashes this long after the decision. Only the coordinator can tell it.
-void crash_after_the_decision(World& world, Duration later) {
+void crash_after_the_decision(World& world, Duration delay) {
   Transactions transactions(world, 3);
-  const NodeId crashes = transactions.participants()[1];
+  const NodeId victim = transactions.participants()[1];
   for (int i = 0; i < 4; ++i) {
-    world.slow_disk(crashes, 40ms);  // time for several records
+    world.slow_disk(victim, 40ms);  // time for several records
     const std::uint64_t transaction = transactions.write("a");
-    world.run_until([&] { return transactions.is_committed(transaction); }, transactions.bound());
-    grading::cut(world, {crashes}, transactions.others(crashes));
-    world.run_for(later).crash(crashes).slow_disk(crashes, 500us).restart(crashes);
-    world.run_for(transactions.bound()).heal();
+    world.run_until([&] { return transactions.is_committed(transaction); },
+                    transactions.liveness_bound());
+    grading::cut(world, {victim}, transactions.others(victim));
+    world.run_for(delay).crash(victim).slow_disk(victim, 500us).restart(victim);
+    world.run_for(transactions.liveness_bound()).heal();
     transactions.wait_until_decided();
     transactions.expect_committed(transaction, "all participants have voted yes");
   }
@@ -30,9 +31,9 @@ void crash_after_the_decision(World& world, Duration later) {
 GRADED_TEST(TwoPhase, AYesVoteSurvivesACrash, 1,
             "a participant that has voted yes can still commit after a crash, even if it was "
             "writing down the decision (5e.2)") {
-  for (const Duration later : {Duration(0ms), Duration(25ms)}) {
+  for (const Duration delay : {Duration(0ms), Duration(25ms)}) {
     simulate({.options = limited, .runs = 4},
-             [=](World& world) { crash_after_the_decision(world, later); });
+             [=](World& world) { crash_after_the_decision(world, delay); });
   }
 }
 
@@ -44,7 +45,8 @@ std::vector<std::uint64_t> decide_without(World& world, Transactions& transactio
   world.cut_one_way(coordinator, late);
   grading::cut(world, {late}, transactions.others(late));
   const auto is_committed = [&](std::uint64_t one) { return transactions.is_committed(one); };
-  world.run_until([&] { return std::ranges::all_of(both, is_committed); }, transactions.bound());
+  world.run_until([&] { return std::ranges::all_of(both, is_committed); },
+                  transactions.liveness_bound());
   return both;
 }
 
@@ -64,11 +66,11 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 1,
     world.slow_disk(coordinator, 40ms);  // time for several records
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
     world.crash(coordinator).slow_disk(coordinator, 500us).restart(coordinator);
-    world.heal_one_way(coordinator, late).run_for(transactions.bound()).heal();
+    world.heal_one_way(coordinator, late).run_for(transactions.liveness_bound()).heal();
     transactions.wait_until_decided();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
-    transactions.expect_silence();
+    transactions.expect_quiescence();
   });
 }
 
@@ -85,11 +87,11 @@ GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 1,
     transactions.write("c", transactions.others(late));  // ends, and the others stay open
     world.run_for(2s).crash(coordinator).restart(coordinator);
     world.heal_one_way(coordinator, late).restart(late);
-    world.run_for(transactions.bound()).heal();
+    world.run_for(transactions.liveness_bound()).heal();
     transactions.wait_until_decided();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
-    transactions.expect_silence();
+    transactions.expect_quiescence();
   });
 }
 
@@ -121,7 +123,7 @@ void lose_the_decision(World& world) {
   const std::uint64_t transaction = transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
   for (const NodeId id : transactions.participants()) world.cut_one_way(coordinator, id);
-  world.run_for(2 * transactions.bound()).heal();
+  world.run_for(2 * transactions.liveness_bound()).heal();
   transactions.wait_until_decided();
   transactions.expect_committed(transaction, "all participants have voted yes");
 }
@@ -163,4 +165,4 @@ GRADED_TEST(TwoPhase, Termination, 1,
 }
 
 }  // namespace
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

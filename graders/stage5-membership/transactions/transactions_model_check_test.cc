@@ -5,14 +5,14 @@
 #include "runtime/type_erasure/erased_node.h"
 
 /// Bounded model checking of all orders of events, with a crash after any effect.
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 namespace {
 
 using model_checker::Snapshot;
 
 const std::vector<NodeId> nodes = {coordinator, 4, 9};
 
-Description different_decisions(const Snapshot& at) {
+Description check_agreement(const Snapshot& at) {
   std::optional<std::pair<NodeId, bool>> first;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
@@ -47,7 +47,7 @@ GRADED_TEST(TwoPhase, ModelCheck, 1,
                              .inputs = {{coordinator, encode(Input(transaction))}},
                              .max_crashes = 1,
                              .max_copies = 1};
-  model.invariant("all nodes decide the same", different_decisions);
+  model.invariant("all nodes decide the same", check_agreement);
   model.goal("all nodes commit", [](const Snapshot& at) { return have_all_decided(at, true); });
   const model_checker::Result result = grading::model_check(model, {.max_states = 100'000});
   EXPECT_TRUE(result.reached("all nodes commit") || !result.is_complete())
@@ -55,4 +55,4 @@ GRADED_TEST(TwoPhase, ModelCheck, 1,
 }
 
 }  // namespace
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

@@ -1,7 +1,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 namespace {
 
 /// Begins a transaction at random participants every 50 ms. Half of them write the same key.
@@ -31,7 +31,7 @@ GRADED_TEST(TwoPhase, RandomFaults, 1,
   const sim::RandomFaults schedule{.nodes = {coordinator, 41, 4, 9},
                                    .end = 20s,
                                    .crashes = 8,
-                                   .torn_handlers = 8,
+                                   .handler_crashes = 8,
                                    .pauses = 3,
                                    .cuts = 4,
                                    .partitions = 2,
@@ -46,8 +46,7 @@ GRADED_TEST(TwoPhase, RandomFaults, 1,
     Transactions transactions(world, 3);
     keep_writing(world, transactions, 20s);
     world.run_for(24s);
-    transactions.wait_until_decided();
-    transactions.expect_all_or_nothing();
+    transactions.expect_atomic_outcomes();
     expect_a_commit(transactions);
     committed += transactions.count_committed();
   });
@@ -55,4 +54,4 @@ GRADED_TEST(TwoPhase, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

@@ -5,7 +5,7 @@
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Two-phase commit without crashes.
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 namespace {
 
 using grading::fail;
@@ -36,7 +36,7 @@ GRADED_TEST(TwoPhase, AllVoteYes, 1,
       const std::string why = "the open transactions write different keys";
       transactions.expect_committed(one, why);
       transactions.expect_committed(other, why);
-      transactions.expect_silence();
+      transactions.expect_quiescence();
     });
   }
   for (const Duration timeout : {200ms, 7'000ms}) {
@@ -49,24 +49,25 @@ GRADED_TEST(TwoPhase, OneVotesNo, 1,
             "a transaction has no effect when one participant votes no (5e.1, 5e.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, 3);
-    for (const NodeId no : transactions.participants()) {
-      const std::uint64_t early = transactions.write_if("new at " + name(no), no, "a value");
+    for (const NodeId no_voter : transactions.participants()) {
+      const std::uint64_t early =
+          transactions.write_if("new at " + name(no_voter), no_voter, "a value");
       transactions.wait_until_decided();
       transactions.expect_aborted(early, "the key was never written");
-      const std::uint64_t first = transactions.write_if("new at " + name(no), no, "");
+      const std::uint64_t first = transactions.write_if("new at " + name(no_voter), no_voter, "");
       transactions.wait_until_decided();
       transactions.expect_committed(first, "a key that was never written has the empty value");
       const std::uint64_t last = transactions.expect_progress("a");
-      const Description why = name(no) + " has another value than expected";
-      for (const std::string& violation :
+      const Description why = name(no_voter) + " has another value than expected";
+      for (const std::string& wrong_value :
            {std::string(), std::string("value"), Transactions::value_of(last + 1)}) {
-        const std::uint64_t refused = transactions.write_if("a", no, violation);
+        const std::uint64_t refused = transactions.write_if("a", no_voter, wrong_value);
         transactions.wait_until_decided();
         transactions.expect_aborted(refused, why);
       }
-      const std::uint64_t next = transactions.write_if("a", no, Transactions::value_of(last));
+      const std::uint64_t next = transactions.write_if("a", no_voter, Transactions::value_of(last));
       transactions.wait_until_decided();
-      transactions.expect_committed(next, name(no) + " has the expected value");
+      transactions.expect_committed(next, name(no_voter) + " has the expected value");
     }
   });
 }
@@ -79,28 +80,28 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 1,
     const NodeId silent = transactions.participants()[0];
     const std::vector<NodeId> others = transactions.others(silent);
     world.cut_one_way(silent, coordinator);
-    const std::uint64_t waits = transactions.write("a");
+    const std::uint64_t in_doubt = transactions.write("a");
     transactions.write("b");
     for (const char* const key : {"a", "b"}) transactions.wait_until_locked(key, others);
     for (const NodeId id : others) {
       EXPECT_TRUE(transactions.is_locked(id, "a") && transactions.is_locked(id, "b"))
           << name(id) << " must show the keys of both open transactions in View::locked (5e.4)";
       EXPECT_EQ(transactions.value(id, "a"), Transactions::value_of(old))
-          << name(id) << " shows the value of transaction " << waits << ", although the vote of "
+          << name(id) << " shows the value of transaction " << in_doubt << ", although the vote of "
           << name(silent) << " is missing (5e.4)";
     }
     const std::uint64_t refused = transactions.write("a", {others[0]});
     world.run_for(100ms);  // the coordinator still waits for the missing vote
     EXPECT_TRUE(transactions.is_locked(others[0], "a"))
-        << name(others[0]) << " must keep the lock of transaction " << waits
+        << name(others[0]) << " must keep the lock of transaction " << in_doubt
         << ", even if it has refused another one (5e.4)";
     transactions.wait_until_decided();
     transactions.expect_aborted(refused, name(others[0]) + " had locked the key (5e.3)");
     world.heal();
     transactions.wait_until_decided();
     for (const NodeId id : others) {
-      EXPECT_TRUE(transactions.has_decided(id, waits))
-          << name(id) << " has voted yes for transaction " << waits
+      EXPECT_TRUE(transactions.has_decided(id, in_doubt))
+          << name(id) << " has voted yes for transaction " << in_doubt
           << ", so it must tell its application the outcome (5e.1)";
     }
     transactions.expect_progress("a");
@@ -124,10 +125,10 @@ void repeat_a_refused_request(World& world, bool restarts) {
 
 GRADED_TEST(TwoPhase, DuplicatedMessages, 1,
             "duplicates of old messages change no value and lock no key (5e.5)") {
-  for (const Duration later : {Duration(0ms), Duration(30ms), Duration(400ms), Duration(3s)}) {
+  for (const Duration delay : {Duration(0ms), Duration(30ms), Duration(400ms), Duration(3s)}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Transactions transactions(world, 2);
-      world.duplicate([](const sim::Envelope&) { return true; }, later);
+      world.duplicate([](const sim::Envelope&) { return true; }, delay);
       for (int i = 0; i < 5; ++i) transactions.expect_progress("a");
       const std::uint64_t last = transactions.expect_progress("a");
       world.run_for(10s);
@@ -142,4 +143,4 @@ GRADED_TEST(TwoPhase, DuplicatedMessages, 1,
 }
 
 }  // namespace
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

@@ -4,7 +4,7 @@
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Three-phase commit. Messages arrive in time, and nodes only crash.
-namespace octet::transactions::trial {
+namespace octet::transactions::grader {
 namespace {
 
 /// Crashes a node while it sends: its messages that are in flight do not reach these nodes.
@@ -18,20 +18,20 @@ void crash_while_sending(World& world, NodeId id, const std::vector<NodeId>& unr
 void after_every_crash(
     const std::function<void(World&, Transactions&, std::uint64_t)>& run_scenario) {
   // Each message is in flight at one of the moments.
-  const sim::WorldOptions even = {.network = {.min_latency = 5ms, .max_latency = 8ms},
-                                  .max_events = limited.max_events};
+  const sim::WorldOptions low_jitter = {.network = {.min_latency = 5ms, .max_latency = 8ms},
+                                        .max_events = limited.max_events};
   for (Duration moment{}; moment < 50ms; moment += 4ms) {
     for (unsigned unreached = 0; unreached < 8; ++unreached) {
-      simulate({.options = even}, [&](World& world) {
+      simulate({.options = low_jitter}, [&](World& world) {
         Transactions transactions(world, 3, true);
         transactions.expect_progress("a");
         const std::uint64_t transaction = transactions.write("b");
         world.run_for(moment);
-        std::vector<NodeId> some;
+        std::vector<NodeId> missed;
         for (unsigned i = 0; i < 3; ++i) {
-          if ((unreached & (1U << i)) != 0) some.push_back(transactions.participants()[i]);
+          if ((unreached & (1U << i)) != 0) missed.push_back(transactions.participants()[i]);
         }
-        crash_while_sending(world, coordinator, some);
+        crash_while_sending(world, coordinator, missed);
         run_scenario(world, transactions, transaction);
       });
     }
@@ -56,8 +56,7 @@ void crash_among_many(World& world) {
   transactions.wait_until_decided();
   world.heal();
   for (const NodeId id : world.ids()) world.restart(id);
-  transactions.wait_until_decided();
-  transactions.expect_all_or_nothing();
+  transactions.expect_atomic_outcomes();
   transactions.expect_aborted(refused, "a participant has voted no");
 }
 
@@ -77,8 +76,7 @@ GRADED_TEST(ThreePhase, TerminationWithoutTheCoordinator, 1,
             "when the coordinator crashes at any moment, the participants decide without it "
             "(5e.8)") {
   after_every_crash([](World&, Transactions& transactions, std::uint64_t) {
-    transactions.wait_until_decided();
-    transactions.expect_all_or_nothing();
+    transactions.expect_atomic_outcomes();
   });
   simulate({.options = slow_network(1ms), .runs = 80}, crash_among_many);
   simulate({.options = slow_network(90ms), .runs = 10}, crash_among_many);
@@ -96,15 +94,15 @@ GRADED_TEST(ThreePhase, TheFirstToDecideCrashes, 1,
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t transaction) {
     const std::vector<NodeId>& all = transactions.participants();
     const auto has_decided = [&](NodeId id) { return transactions.has_decided(id, transaction); };
-    world.run_until([&] { return std::ranges::any_of(all, has_decided); }, transactions.bound());
+    world.run_until([&] { return std::ranges::any_of(all, has_decided); },
+                    transactions.liveness_bound());
     for (const NodeId id : all) {
       if (has_decided(id)) crash_while_sending(world, id, transactions.others(id));
     }
     transactions.wait_until_decided();
     world.heal();
     for (const NodeId id : world.ids()) world.restart(id);
-    transactions.wait_until_decided();
-    transactions.expect_all_or_nothing();
+    transactions.expect_atomic_outcomes();
     transactions.expect_progress("a");
   });
 }
@@ -123,8 +121,7 @@ void crash_at_random(World& world) {
     world.at(crash + random.below(4'000) * 1ms, [&world, id] { world.restart(id); });
   }
   world.run_for(5s);
-  transactions.wait_until_decided();
-  transactions.expect_all_or_nothing();
+  transactions.expect_atomic_outcomes();
   transactions.expect_progress("a");
 }
 
@@ -142,8 +139,7 @@ void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t dow
   world.crash(last).restart(ahead);
   transactions.wait_until_decided();
   world.restart(last);
-  transactions.wait_until_decided();
-  transactions.expect_all_or_nothing();
+  transactions.expect_atomic_outcomes();
 }
 
 /// The coordinator commits, and crashes before a participant hears of it. All participants but one
@@ -152,7 +148,8 @@ void restart_after_the_commit(World& world, std::size_t survivor) {
   Transactions transactions(world, 3, true);
   const std::vector<NodeId>& all = transactions.participants();
   const std::uint64_t transaction = transactions.write("a");
-  world.run_until([&] { return transactions.is_committed(transaction); }, transactions.bound());
+  world.run_until([&] { return transactions.is_committed(transaction); },
+                  transactions.liveness_bound());
   crash_while_sending(world, coordinator, all);
   for (const NodeId id : transactions.others(all[survivor])) world.crash(id).restart(id);
   transactions.wait_until_decided();
@@ -166,19 +163,17 @@ void restart_with_two(World& world, Duration earlier, Duration down) {
   transactions.write("a");
   world.run_for(earlier);
   const std::uint64_t second = transactions.write("b");
-  world.run_until([&] { return transactions.is_committed(second); }, transactions.bound());
+  world.run_until([&] { return transactions.is_committed(second); }, transactions.liveness_bound());
   crash_while_sending(world, coordinator, transactions.participants());
   world.run_for(down).heal().restart(coordinator);
-  transactions.wait_until_decided();
-  transactions.expect_all_or_nothing();
+  transactions.expect_atomic_outcomes();
 }
 
 GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
             "a node that crashes during a transaction and restarts follows the others (5e.8)") {
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t) {
     world.run_for(50ms).heal().restart(coordinator);
-    transactions.wait_until_decided();
-    transactions.expect_all_or_nothing();
+    transactions.expect_atomic_outcomes();
     transactions.expect_progress("a");
   });
   for (Duration moment{}; moment < 50ms; moment += 2ms) {
@@ -190,8 +185,7 @@ GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
       world.run_for(moment).crash(down);
       transactions.wait_until_decided();  // nobody waits for it
       world.restart(down);
-      transactions.wait_until_decided();
-      transactions.expect_all_or_nothing();
+      transactions.expect_atomic_outcomes();
     });
   }
   for (const std::size_t which : {0U, 1U, 2U}) {
@@ -211,4 +205,4 @@ GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
 }
 
 }  // namespace
-}  // namespace octet::transactions::trial
+}  // namespace octet::transactions::grader

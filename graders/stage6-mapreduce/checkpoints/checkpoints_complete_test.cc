@@ -10,7 +10,7 @@
 #include "graders/harness/random.h"
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 const std::set<std::string> tasks = {"source 1", "source 2", "counter", "sink"};
@@ -100,4 +100,4 @@ GRADED_TEST(Checkpoints, LateConfirmations, 1,
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

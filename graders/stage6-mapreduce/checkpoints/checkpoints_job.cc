@@ -8,10 +8,10 @@
 #include "graders/harness/graded_test.h"
 #include "runtime/codec/bytes.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
-constexpr std::size_t channel_capacity = 3;  // of a channel
+constexpr std::size_t channel_capacity = 3;
 
 }  // namespace
 
@@ -43,7 +43,7 @@ void Job::run_with_crashes(int events) {
     if (what == 0) {
       crash();
     } else if (what < 5) {
-      if (open_.size() < 4) begin_checkpoint();
+      if (pending_.size() < 4) begin_checkpoint();
     } else if (what < 35) {
       deliver_confirmation();
     } else if (what < 40) {
@@ -56,23 +56,23 @@ void Job::run_with_crashes(int events) {
 
 void Job::finish() {
   while (work()) continue;
-  expect_all_read();
+  expect_drained();
   begin_checkpoint();
   while (work()) continue;
-  expect_all_read();
-  while (latest_ < begun_ && !confirmations_.empty()) deliver_confirmation();
-  if (latest_ < begun_) {
+  expect_drained();
+  while (latest_ < last_triggered_ && !confirmations_.empty()) deliver_confirmation();
+  if (latest_ < last_triggered_) {
     grading::fail(fmt::format(
-        "all confirmations have arrived, so latest() must be {}, but it is {} (6f.4, 6f.5)", begun_,
-        latest_));
+        "all confirmations have arrived, so latest() must be {}, but it is {} (6f.4, 6f.5)",
+        last_triggered_, latest_));
   }
-  external_.take(sink_->completed(latest_));
+  external_.write(sink_->completed(latest_));
   expect_each_letter_once();
 }
 
 void Job::crash() {
   ++crashes_;
-  open_.clear();
+  pending_.clear();
   checkpoints_->restarted();
   start();
 }
@@ -89,7 +89,7 @@ void Job::start() {
     worker.fetched = 0;
     if (latest_ > 0) restore(worker, snapshots_.at({latest_, worker.name}));
   }
-  if (latest_ > 0) external_.take(sink_->completed(latest_));
+  if (latest_ > 0) external_.write(sink_->completed(latest_));
 }
 
 void Job::restore(Worker& worker, const Snapshot& saved) {
@@ -105,11 +105,11 @@ void Job::restore(Worker& worker, const Snapshot& saved) {
 }
 
 void Job::begin_checkpoint() {
-  begun_ = checkpoints_->begin();
-  open_.insert(begun_);
-  grading::log_step(fmt::format("checkpoint {} begins", begun_));
+  last_triggered_ = checkpoints_->begin();
+  pending_.insert(last_triggered_);
+  grading::log_step(fmt::format("checkpoint {} begins", last_triggered_));
   for (Worker& worker : workers_) {
-    if (!worker.log.empty()) worker.channels[0].emplace_back(begun_);
+    if (!worker.log.empty()) worker.channels[0].emplace_back(last_triggered_);
   }
 }
 
@@ -128,7 +128,7 @@ void Job::deliver_confirmation() {
 void Job::check_latest() {
   const std::uint64_t latest = checkpoints_->latest();
   if (latest == latest_) return;
-  if (!open_.contains(latest)) {
+  if (!pending_.contains(latest)) {
     grading::fail(fmt::format(
         "latest() goes from {0} to {1}, but checkpoint {1} is not in flight: it is old, "
         "a crash has ended it, or it has never begun (6f.5)",
@@ -140,8 +140,8 @@ void Job::check_latest() {
                               latest, worker.name));
   }
   latest_ = latest;
-  open_.erase(open_.begin(), open_.upper_bound(latest));
-  ++complete_;
+  pending_.erase(pending_.begin(), pending_.upper_bound(latest));
+  ++completed_;
   grading::log_step(fmt::format("checkpoint {} is complete", latest));
 }
 
@@ -149,7 +149,7 @@ void Job::check_latest() {
 void Job::notify_sink() {
   const std::vector<Batch> batches = sink_->completed(latest_);
   const std::size_t written = random_.below(2 * batches.size() + 2);
-  for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) external_.take(batches[i]);
+  for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) external_.write(batches[i]);
   if (written < batches.size()) crash();
 }
 
@@ -237,7 +237,7 @@ void Job::perform(Worker& worker, const Confirm& step) {
   confirmations_.emplace_back(worker.name, step.checkpoint);
 }
 
-void Job::expect_all_read() const {
+void Job::expect_drained() const {
   for (const Worker& worker : workers_) {
     for (std::size_t input = 0; input < worker.inputs; ++input) {
       if (worker.channels[input].empty()) continue;
@@ -264,10 +264,10 @@ void Job::expect_each_letter_once() const {
     }
   }
   std::size_t records = 0;
-  for (const auto& [letter, count] : letters) records += static_cast<std::size_t>(count);
+  for (const Worker& worker : workers_) records += worker.log.size();
   if (external_.lines().size() == records) return;
   grading::fail(fmt::format("the logs have {} records, but {} lines are outside (6f.1 to 6f.6)",
                             records, external_.lines().size()));
 }
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -15,7 +15,7 @@
 #include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 
 /// A job that numbers letters. Each source reads a log, each letter belongs to one counter, and the
 /// sink writes "a 1", "a 2" and so on. The seed decides what happens next, and when everything
@@ -32,8 +32,8 @@ class Job {
   /// Reads the logs to their ends, and expects that each letter is outside once.
   void finish();
 
-  std::size_t count_crashes() const { return crashes_; }
-  std::size_t count_complete() const { return complete_; }
+  std::size_t crash_count() const { return crashes_; }
+  std::size_t completed_count() const { return completed_; }
 
  private:
   using StreamElement = std::variant<std::string, std::uint64_t>;  // an item or a barrier
@@ -74,7 +74,7 @@ class Job {
   void perform(Worker& worker, const SendBarrier& step);
   void perform(Worker& worker, const Confirm& step);
 
-  void expect_all_read() const;
+  void expect_drained() const;
   void expect_each_letter_once() const;
 
   grading::Random random_;
@@ -85,11 +85,11 @@ class Job {
   std::map<std::pair<std::uint64_t, std::string>, Snapshot> snapshots_;  // by checkpoint and worker
   std::vector<std::pair<std::string, std::uint64_t>> confirmations_;     // in flight
 
-  std::uint64_t begun_ = 0;       // the last checkpoint
-  std::uint64_t latest_ = 0;      // the newest complete one
-  std::set<std::uint64_t> open_;  // those since then that can still become complete
-  std::size_t complete_ = 0;
+  std::uint64_t last_triggered_ = 0;  // the last checkpoint
+  std::uint64_t latest_ = 0;          // the newest complete one
+  std::set<std::uint64_t> pending_;   // those since then that can still become complete
+  std::size_t completed_ = 0;
   std::size_t crashes_ = 0;
 };
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -2,7 +2,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -10,7 +9,7 @@
 #include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 /// Expects these lines outside, in any order.
@@ -32,27 +31,27 @@ GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
   sink->barrier(1);
   sink->write("c");
   expect_lines(external, {}, "before checkpoint 1 is complete");
-  external.take(sink->completed(1));
+  external.write(sink->completed(1));
   expect_lines(external, {"a", "b"}, "when checkpoint 1 is complete");
   for (const std::uint64_t checkpoint : {2U, 3U, 4U}) {
     sink->barrier(checkpoint);
     sink->write("d" + std::to_string(checkpoint));
   }
-  external.take(sink->completed(3));
+  external.write(sink->completed(3));
   expect_lines(external, {"a", "b", "c", "d2"},
                "when checkpoint 3 is complete, and 2 has never been complete");
-  external.take(sink->completed(3));
-  external.take(sink->completed(4));
+  external.write(sink->completed(3));
+  external.write(sink->completed(4));
   expect_lines(external, {"a", "b", "c", "d2", "d3"}, "when checkpoint 4 is complete");
   for (const char* const line : {"a", "a", ""}) sink->write(line);
   sink->barrier(5);
-  external.take(sink->completed(5));
+  external.write(sink->completed(5));
   expect_lines(external, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4"},
                "when checkpoint 5 is complete, which has equal lines and an empty one");
   sink->write("e");
-  constexpr std::uint64_t far = 5'000'000'000;
-  for (std::uint64_t i = 0; i < 100; ++i) sink->barrier(far + 10 * i);
-  external.take(sink->completed(far + 990));
+  constexpr std::uint64_t large_id = 5'000'000'000;
+  for (std::uint64_t i = 0; i < 100; ++i) sink->barrier(large_id + 10 * i);
+  external.write(sink->completed(large_id + 990));
   expect_lines(external, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4", "e"},
                "when only the last of 100 more checkpoints is complete, which has no new line");
 }
@@ -74,14 +73,14 @@ void crash_each_time(CrashPoint point, const std::string& when) {
     const std::string state = sink->save();
     sink->write("a line that the restarted job repeats");
     sink->barrier(checkpoint + 2);
-    external.take(sink->completed(checkpoint));
+    external.write(sink->completed(checkpoint));
     if (point != CrashPoint::before_completion) {
       const std::vector<Batch> batches = sink->completed(checkpoint + 1);
-      if (point == CrashPoint::after_writing) external.take(batches);
+      if (point == CrashPoint::after_writing) external.write(batches);
     }
     sink = make_sink();
     sink->restore(state);
-    external.take(sink->completed(checkpoint + 1));
+    external.write(sink->completed(checkpoint + 1));
     expect_lines(external, lines,
                  fmt::format("when the sink crashes {}, and restarts from checkpoint {}", when,
                              checkpoint + 1));
@@ -96,4 +95,4 @@ GRADED_TEST(Checkpoints, CrashesAroundCompletion, 1,
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -3,7 +3,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/checkpoints/checkpoints_job.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 GRADED_TEST(Checkpoints, RandomCrashes, 2,
@@ -14,12 +14,12 @@ GRADED_TEST(Checkpoints, RandomCrashes, 2,
     Job job(grading::seed() + run);
     job.run_with_crashes(3'000);
     job.finish();
-    crashes += job.count_crashes();
-    complete += job.count_complete();
+    crashes += job.crash_count();
+    complete += job.completed_count();
   }
   EXPECT_GT(crashes, 300U) << "the jobs crashed too rarely for this test to prove much";
   EXPECT_GT(complete, 300U) << "too few checkpoints were complete for this test to prove much";
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -9,7 +9,7 @@
 #include "graders/stage6-mapreduce/checkpoints/task_fixture.h"
 
 /// Each test is what arrives at one task. TaskFixture checks every checkpoint.
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 GRADED_TEST(Checkpoints, ConsistentCut, 2,
@@ -28,7 +28,7 @@ GRADED_TEST(Checkpoints, ConsistentCut, 2,
       trial.run();
       trial.send(input - 1, 4);
     }
-    trial.run_to_the_end();
+    trial.run_to_completion();
   }
 }
 
@@ -42,7 +42,7 @@ GRADED_TEST(Checkpoints, BarriersOverlap, 1,
       trial.run();
     }
   }
-  trial.run_to_the_end();
+  trial.run_to_completion();
 }
 
 GRADED_TEST(Checkpoints, AFastInput, 1,
@@ -58,8 +58,8 @@ GRADED_TEST(Checkpoints, AFastInput, 1,
     trial.run();
     trial.send_barrier(1, checkpoint);
   }
-  trial.run_to_the_end();
+  trial.run_to_completion();
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -7,24 +7,24 @@
 
 #include "stage6-mapreduce/api/checkpoints.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 
 /// Where a sink writes. It ignores a batch if it already has one with this number.
 class ExternalSystem {
  public:
-  void take(const Batch& batch) {
-    if (!numbers_.insert(batch.number).second) return;
+  void write(const Batch& batch) {
+    if (!batch_numbers_.insert(batch.number).second) return;
     lines_.insert(lines_.end(), batch.lines.begin(), batch.lines.end());
   }
-  void take(const std::vector<Batch>& batches) {
-    for (const Batch& batch : batches) take(batch);
+  void write(const std::vector<Batch>& batches) {
+    for (const Batch& batch : batches) write(batch);
   }
 
   const std::vector<std::string>& lines() const { return lines_; }
 
  private:
-  std::set<std::uint64_t> numbers_;
+  std::set<std::uint64_t> batch_numbers_;
   std::vector<std::string> lines_;
 };
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

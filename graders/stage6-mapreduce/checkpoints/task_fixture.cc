@@ -8,7 +8,7 @@
 #include "runtime/codec/shown.h"
 #include "runtime/count_of.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 using grading::fail;
@@ -58,7 +58,7 @@ void TaskFixture::run() {
   }
 }
 
-void TaskFixture::run_to_the_end() {
+void TaskFixture::run_to_completion() {
   run();
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     if (processed_[input] != sent_[input]) {
@@ -69,7 +69,7 @@ void TaskFixture::run_to_the_end() {
 }
 
 void TaskFixture::check(std::uint64_t number, Checkpoint& checkpoint) const {
-  if (!checkpoint.state || !checkpoint.results || !checkpoint.is_confirmed) {
+  if (!checkpoint.state || !checkpoint.emitted || !checkpoint.is_confirmed) {
     fail(
         fmt::format("barrier {0} has come from all inputs, so the task must save its state, send "
                     "the barrier, and confirm checkpoint {0} (6f.4)",
@@ -77,11 +77,11 @@ void TaskFixture::check(std::uint64_t number, Checkpoint& checkpoint) const {
   }
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     std::size_t saved = checkpoint.state->at(input);
-    if (checkpoint.results->at(input) != saved) {
+    if (checkpoint.emitted->at(input) != saved) {
       fail(fmt::format(
           "the saved state has {}, so exactly their results must leave before barrier "
           "{}, but those of {} did (6f.2)",
-          items_up_to(input, saved), number, items_up_to(input, checkpoint.results->at(input))));
+          items_up_to(input, saved), number, items_up_to(input, checkpoint.emitted->at(input))));
     }
     for (const std::string& item : checkpoint.items[input]) {
       if (item == item_of(input, saved + 1)) ++saved;
@@ -116,7 +116,7 @@ bool TaskFixture::read(std::size_t input) {
   }
   for (auto& [number, checkpoint] : checkpoints_) {
     const bool is_due = number <= std::ranges::min(barriers_);
-    if (is_due || (checkpoint.is_confirmed && checkpoint.results)) check(number, checkpoint);
+    if (is_due || (checkpoint.is_confirmed && checkpoint.emitted)) check(number, checkpoint);
   }
   return true;
 }
@@ -133,19 +133,19 @@ void TaskFixture::perform(const Process& step) {
 }
 
 void TaskFixture::perform(const SaveState& step) {
-  open_checkpoint(step.checkpoint).state = processed_;
+  pending_checkpoint(step.checkpoint).state = processed_;
 }
 
 void TaskFixture::perform(const SaveItem& step) {
-  open_checkpoint(step.checkpoint).items[step.input].push_back(step.item);
+  pending_checkpoint(step.checkpoint).items[step.input].push_back(step.item);
 }
 
 void TaskFixture::perform(const SendBarrier& step) {
-  if (checkpoints_[step.checkpoint].results) {
+  if (checkpoints_[step.checkpoint].emitted) {
     fail(fmt::format("the task must send barrier {} once, but does it again (6f.4)",
                      step.checkpoint));
   }
-  checkpoints_[step.checkpoint].results = processed_;
+  checkpoints_[step.checkpoint].emitted = processed_;
 }
 
 void TaskFixture::perform(const Confirm& step) {
@@ -153,7 +153,7 @@ void TaskFixture::perform(const Confirm& step) {
 }
 
 /// The checkpoint, to which the task adds something.
-TaskFixture::Checkpoint& TaskFixture::open_checkpoint(std::uint64_t number) {
+TaskFixture::Checkpoint& TaskFixture::pending_checkpoint(std::uint64_t number) {
   if (checkpoints_[number].is_confirmed) {
     fail(fmt::format("the task must save everything before it confirms checkpoint {} (6f.1)",
                      number));
@@ -161,4 +161,4 @@ TaskFixture::Checkpoint& TaskFixture::open_checkpoint(std::uint64_t number) {
   return checkpoints_[number];
 }
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -12,7 +12,7 @@
 
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 
 /// One task with its inputs. It checks each step, and each checkpoint that the task confirms. The
 /// items of the first input are a1, a2, a3 and so on, and those of the second one b1, b2, b3.
@@ -28,20 +28,20 @@ class TaskFixture {
   void run();
 
   /// Expects in addition that it reads everything, and checks all checkpoints.
-  void run_to_the_end();
+  void run_to_completion();
 
  private:
   using Counts = std::vector<std::size_t>;  // the number of items from each input
   struct Checkpoint {
     std::map<std::size_t, std::size_t> before_barrier;  // the number of items from each input
     std::optional<Counts> state;    // what the operator had processed when it was saved
-    std::optional<Counts> results;  // what it had processed when the barrier left
+    std::optional<Counts> emitted;  // what it had processed when the barrier left
     std::map<std::size_t, std::vector<std::string>> items;  // saved from each input
     bool is_confirmed = false;
   };
 
   bool read(std::size_t input);
-  Checkpoint& open_checkpoint(std::uint64_t number);
+  Checkpoint& pending_checkpoint(std::uint64_t number);
   void perform(const Process& step);
   void perform(const SaveState& step);
   void perform(const SaveItem& step);
@@ -50,12 +50,11 @@ class TaskFixture {
   void check(std::uint64_t number, Checkpoint& checkpoint) const;
 
   std::unique_ptr<AnyTask> task_;
-  std::vector<std::deque<std::variant<std::string, std::uint64_t>>>
-      channels_;  // items and barriers
+  std::vector<std::deque<std::variant<std::string, std::uint64_t>>> channels_;  // items, barriers
   Counts sent_;
   Counts processed_;
   std::vector<std::uint64_t> barriers_;  // the last one that the task has read from each input
   std::map<std::uint64_t, Checkpoint> checkpoints_;
 };
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

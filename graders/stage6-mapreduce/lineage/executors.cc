@@ -8,11 +8,8 @@
 #include "graders/harness/random.h"
 #include "runtime/codec/json.h"
 
-namespace octet::lineage::trial {
+namespace octet::lineage::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::fail;
 
 constexpr NodeId driver = 1;
 
@@ -25,8 +22,8 @@ std::string to_string(const Partition& partition) {
 Executors::Executors(sim::World& world, std::size_t count) : world_(world) {
   world.add(driver, [] { return make_driver(); });
   world.listen<Output>(driver, [this](const Output& output) {
-    if (const auto* order = std::get_if<Compute>(&output)) return begin(*order);
-    end(std::get<Collected>(output).dataset);
+    if (const auto* request = std::get_if<Compute>(&output)) return on_compute(*request);
+    on_collected(std::get<Collected>(output).dataset);
   });
   for (std::size_t i = 0; i < count; ++i) {
     ids_.push_back(static_cast<ExecutorId>(4 + 37 * i % 101));
@@ -44,7 +41,7 @@ DatasetId Executors::declare(Declare dataset) {
 }
 
 void Executors::collect(DatasetId dataset) {
-  if (!wanted_.insert(dataset).second) return;  // the program still waits for the last answer
+  if (!requested_.insert(dataset).second) return;  // the program still waits for the last answer
   dependencies_[dataset].clear();
   add_dependencies(dataset);
   world_.input(driver, Input(Collect{dataset}));
@@ -54,13 +51,13 @@ void Executors::collect(DatasetId dataset) {
 /// driver knows to be there.
 void Executors::add_dependencies(DatasetId dataset) {
   std::set<Partition> seen;
-  for (std::vector<Partition> open = partitions_of(dataset); !open.empty();) {
-    const Partition next = open.back();
-    open.pop_back();
+  for (std::vector<Partition> frontier = partitions_of(dataset); !frontier.empty();) {
+    const Partition next = frontier.back();
+    frontier.pop_back();
     if (!seen.insert(next).second) continue;
     dependencies_[dataset].insert(next);
     if (is_known(next)) continue;
-    for (const Partition& input : inputs_of(next)) open.push_back(input);
+    for (const Partition& input : inputs_of(next)) frontier.push_back(input);
   }
 }
 
@@ -73,8 +70,8 @@ void Executors::expect_collected() {
     rounds += (1s + result_delay_) * (1 + dataset.partitions / std::max<std::size_t>(up, 1));
   }
   const Duration within = 2 * rounds + 10s;
-  if (world_.run_until([this] { return wanted_.empty(); }, within)) return;
-  const DatasetId dataset = *wanted_.begin();
+  if (world_.run_until([this] { return requested_.empty(); }, within)) return;
+  const DatasetId dataset = *requested_.begin();
   const auto all = partitions_of(dataset);
   const auto missing = std::ranges::find_if_not(
       all, [this](const Partition& partition) { return exists(partition); });
@@ -96,10 +93,10 @@ void Executors::expect_all_used() const {
 
 void Executors::lose(ExecutorId id, Duration report_delay) {
   executors_[id].is_up = false;
-  has_lost_ = true;
-  for (const DatasetId dataset : wanted_) add_dependencies(dataset);
+  has_lost_executor_ = true;
+  for (const DatasetId dataset : requested_) add_dependencies(dataset);
   world_.at(world_.now() + report_delay, [this, id] {
-    executors_[id].reported = executors_[id].incarnation;
+    executors_[id].reported_lost = executors_[id].incarnation;
     world_.input(driver, Input(Lost{id}));
   });
 }
@@ -112,51 +109,53 @@ void Executors::join(ExecutorId id) {
   world_.input(driver, Input(Joined{id}));
 }
 
-void Executors::begin(const Compute& order) {
-  const std::string problem = check_compute(order);
+void Executors::on_compute(const Compute& request) {
+  const std::string problem = check_compute(request);
   if (!problem.empty()) {
     world_.fail("the driver computes what is needed and possible", problem);
     return;
   }
-  Executor& executor = executors_.at(order.executor);
-  attempts_[order.attempt] = {order.what, order.executor, executor.incarnation, attempts_.size()};
-  latest_[order.what] = order.attempt;
+  Executor& executor = executors_.at(request.executor);
+  attempts_[request.attempt] = {request.what, request.executor, executor.incarnation,
+                                attempts_.size()};
+  latest_attempts_[request.what] = request.attempt;
   if (!executor.is_up) return;  // the driver will learn of that
   grading::Random random(world_.seed() + attempts_.size(), "time");
   const Duration time = 10ms * (80 + random.below(41));
   const Duration begins = std::max(world_.now(), executor.busy_until);
   executor.busy_until = begins + time;
-  world_.at(begins, [=, this] { read_inputs(order.attempt, time); });
+  world_.at(begins, [=, this] { read_inputs(request.attempt, time); });
 }
 
-std::string Executors::check_compute(const Compute& order) const {
-  const std::string what = to_string(order.what);
-  const auto dataset = datasets_.find(order.what.dataset);
-  if (dataset == datasets_.end() || order.what.number >= dataset->second.partitions) {
+std::string Executors::check_compute(const Compute& request) const {
+  const std::string what = to_string(request.what);
+  const auto dataset = datasets_.find(request.what.dataset);
+  if (dataset == datasets_.end() || request.what.number >= dataset->second.partitions) {
     return fmt::format("the driver computes {}, which does not exist", what);
   }
-  if (attempts_.contains(order.attempt)) {
-    return fmt::format("two attempts have the number {}", order.attempt);
+  if (attempts_.contains(request.attempt)) {
+    return fmt::format("two attempts have the number {}", request.attempt);
   }
-  const auto executor = executors_.find(order.executor);
-  if (executor == executors_.end() || executor->second.incarnation == executor->second.reported) {
+  const auto executor = executors_.find(request.executor);
+  if (executor == executors_.end() ||
+      executor->second.incarnation == executor->second.reported_lost) {
     return fmt::format("the driver computes {} at executor {}, which is not there (6c.3)", what,
-                       order.executor);
+                       request.executor);
   }
-  for (const Partition& input : inputs_of(order.what)) {
+  for (const Partition& input : inputs_of(request.what)) {
     if (can_use(input)) continue;
     return fmt::format("the driver computes {} although an input, {}, is not there (6c.2)", what,
                        to_string(input));
   }
-  if (has_nondeterminism_ && has_lost_) return "";  // it may have to compute more (6c.7)
-  const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(order.what); };
-  if (std::ranges::none_of(wanted_, needs_it)) {
+  if (has_nondeterminism_ && has_lost_executor_) return "";  // it may have to compute more (6c.7)
+  const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(request.what); };
+  if (std::ranges::none_of(requested_, needs_it)) {
     return fmt::format(
         "the driver computes {}, which no dataset that is to be collected needs (6c.1, 6c.4)",
         what);
   }
-  const auto latest = latest_.find(order.what);
-  if (latest == latest_.end()) return "";
+  const auto latest = latest_attempts_.find(request.what);
+  if (latest == latest_attempts_.end()) return "";
   const Attempt& before = attempts_.at(latest->second);
   if (before.has_fetch_failed || (!is_alive(before) && !before.is_durable)) return "";
   return fmt::format(
@@ -188,8 +187,8 @@ bool Executors::is_alive(const Attempt& attempt) const {
   return executor.is_up && executor.incarnation == attempt.incarnation;
 }
 
-bool Executors::is_reported(const Attempt& attempt) const {
-  return attempt.incarnation <= executors_.at(attempt.executor).reported;
+bool Executors::is_loss_reported(const Attempt& attempt) const {
+  return attempt.incarnation <= executors_.at(attempt.executor).reported_lost;
 }
 
 bool Executors::exists(const Partition& partition) const {
@@ -209,7 +208,7 @@ bool Executors::is_known(const Partition& partition) const {
 bool Executors::can_use(const Partition& partition) const {
   const auto copy = copies_.find(partition);
   return exists(partition) ||
-         (copy != copies_.end() && !is_reported(attempts_.at(copy->second.attempt)));
+         (copy != copies_.end() && !is_loss_reported(attempts_.at(copy->second.attempt)));
 }
 
 void Executors::read_inputs(std::uint64_t number, Duration time) {
@@ -223,8 +222,8 @@ void Executors::read_inputs(std::uint64_t number, Duration time) {
       return;
     }
     copies_.at(input).is_used = true;
-    for (const auto& [varying, which] : copies_.at(input).versions) {
-      versions[varying].insert(which.begin(), which.end());
+    for (const auto& [source, attempt_ids] : copies_.at(input).versions) {
+      versions[source].insert(attempt_ids.begin(), attempt_ids.end());
     }
   }
   world_.at(world_.now() + time, [=, this] { finish(number, versions); });
@@ -252,22 +251,22 @@ void Executors::report_missing(std::uint64_t number, const Partition& input) {
   const auto copy = copies_.find(input);
   // Only of a copy that the attempt could have found. A later one may be lost, too, but nobody has
   // said so yet.
-  const bool is_of_before = copy != copies_.end() &&
-                            attempts_.at(copy->second.attempt).order < attempts_.at(number).order;
+  const bool is_older_copy = copy != copies_.end() &&
+                             attempts_.at(copy->second.attempt).order < attempts_.at(number).order;
   // The driver may ignore an attempt that it has given up.
-  const bool must_listen = is_alive(attempts_.at(number)) && !has_nondeterminism_;
-  if (must_listen && is_of_before && !exists(input)) copies_.erase(copy);
+  const bool must_handle = is_alive(attempts_.at(number)) && !has_nondeterminism_;
+  if (must_handle && is_older_copy && !exists(input)) copies_.erase(copy);
   world_.input(driver, Input(Missing{number, input}));
 }
 
-void Executors::end(DatasetId dataset) {
+void Executors::on_collected(DatasetId dataset) {
   const std::string problem = check_collected(dataset);
   if (!problem.empty()) world_.fail("a collected dataset is there", problem);
-  wanted_.erase(dataset);
+  requested_.erase(dataset);
 }
 
 std::string Executors::check_collected(DatasetId dataset) {
-  if (!wanted_.contains(dataset)) {
+  if (!requested_.contains(dataset)) {
     return fmt::format("the driver reports dataset {}, which nobody wants to collect", dataset);
   }
   Versions versions;
@@ -277,11 +276,11 @@ std::string Executors::check_collected(DatasetId dataset) {
                          to_string(partition));
     }
     copies_.at(partition).is_used = true;
-    for (const auto& [varying, which] : copies_.at(partition).versions) {
-      versions[varying].insert(which.begin(), which.end());
-      if (versions[varying].size() == 1) continue;
+    for (const auto& [source, attempt_ids] : copies_.at(partition).versions) {
+      versions[source].insert(attempt_ids.begin(), attempt_ids.end());
+      if (versions[source].size() == 1) continue;
       return fmt::format("dataset {} was computed from two versions of {} (6c.7)", dataset,
-                         to_string(varying));
+                         to_string(source));
     }
   }
   return "";
@@ -292,4 +291,4 @@ std::size_t Executors::attempts_at(ExecutorId id) const {
       attempts_, [&](const auto& entry) { return entry.second.executor == id; }));
 }
 
-}  // namespace octet::lineage::trial
+}  // namespace octet::lineage::grader

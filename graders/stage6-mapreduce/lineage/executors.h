@@ -6,10 +6,16 @@
 #include <string>
 #include <vector>
 
-#include "runtime/sim/world.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::lineage::trial {
+namespace octet::lineage::grader {
+
+using namespace std::chrono_literals;
+using grading::fail;
+using grading::simulate;
+using sim::World;
 
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
@@ -55,7 +61,7 @@ class Executors {
   struct Executor {
     bool is_up = false;
     std::uint64_t incarnation = 0;
-    std::uint64_t reported = 0;  // the driver has learned that this incarnation is over
+    std::uint64_t reported_lost = 0;  // the driver has learned that this incarnation is over
     Duration busy_until{};
   };
   struct Attempt {
@@ -76,17 +82,17 @@ class Executors {
   };
 
   void add_dependencies(DatasetId dataset);
-  void begin(const Compute& order);
+  void on_compute(const Compute& request);
   void read_inputs(std::uint64_t attempt, Duration time);
   void finish(std::uint64_t attempt, const Versions& versions);
   void report_computed(std::uint64_t attempt);
   void report_missing(std::uint64_t attempt, const Partition& input);
-  void end(DatasetId dataset);
+  void on_collected(DatasetId dataset);
 
-  std::string check_compute(const Compute& order) const;
+  std::string check_compute(const Compute& request) const;
   std::string check_collected(DatasetId dataset);
   bool is_alive(const Attempt& attempt) const;
-  bool is_reported(const Attempt& attempt) const;
+  bool is_loss_reported(const Attempt& attempt) const;
   bool exists(const Partition& partition) const;
   bool is_known(const Partition& partition) const;
   bool can_use(const Partition& partition) const;
@@ -96,15 +102,15 @@ class Executors {
   sim::World& world_;
   std::map<DatasetId, Declare> datasets_;
   bool has_nondeterminism_ = false;
-  bool has_lost_ = false;
-  std::set<DatasetId> wanted_;
+  bool has_lost_executor_ = false;
+  std::set<DatasetId> requested_;
   std::map<DatasetId, std::set<Partition>> dependencies_;  // at any time since its last Collect
   std::vector<ExecutorId> ids_;
   std::map<ExecutorId, Executor> executors_;
   Duration result_delay_ = std::chrono::milliseconds(1);
   std::map<std::uint64_t, Attempt> attempts_;
-  std::map<Partition, std::uint64_t> latest_;  // attempt at each partition
+  std::map<Partition, std::uint64_t> latest_attempts_;  // attempt at each partition
   std::map<Partition, Copy> copies_;  // the latest one of each partition, even if it is lost
 };
 
-}  // namespace octet::lineage::trial
+}  // namespace octet::lineage::grader

@@ -1,15 +1,10 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/lineage/executors.h"
 
 /// Executors are lost, with all of their partitions.
-namespace octet::lineage::trial {
+namespace octet::lineage::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// file -> words -> (wide) counts -> sorted
 DatasetId declare_word_count(Executors& executors, std::uint32_t partitions, bool checkpoint) {
@@ -148,13 +143,13 @@ Declare random_dataset(grading::Random& random, const std::vector<DatasetId>& ea
 }
 
 /// The program collects datasets again and again, and each loss takes only a few partitions.
-void collect_between_losses(World& world, bool may_vary) {
+void collect_between_losses(World& world, bool nondeterministic) {
   grading::Random random(world.seed(), "losses");
   Executors executors(world, 2 + random.below(5));
   std::vector<DatasetId> datasets;
   while (datasets.size() < 6) {
     Declare dataset = random_dataset(random, datasets);
-    dataset.is_nondeterministic = may_vary && datasets.size() < 3 && random.below(2) == 0;
+    dataset.is_nondeterministic = nondeterministic && datasets.size() < 3 && random.below(2) == 0;
     datasets.push_back(executors.declare(dataset));
   }
   for (int i = 0; i < 10; ++i) {
@@ -162,7 +157,7 @@ void collect_between_losses(World& world, bool may_vary) {
     const Duration report_delay = 1ms + random.below(3'000) * 1ms;
     executors.lose(lost, report_delay);
     world.at(world.now() + report_delay + 1ms, [&executors, lost] { executors.join(lost); });
-    for (int wishes = 0; wishes < 3; ++wishes) {
+    for (int requests = 0; requests < 3; ++requests) {
       world.run_for(1s + random.below(1'000) * 1ms);
       executors.collect(datasets[random.below(datasets.size())]);
       if (random.below(2) == 0) executors.expect_collected();
@@ -175,7 +170,7 @@ void collect_between_losses(World& world, bool may_vary) {
 GRADED_TEST(Lineage, RandomGraphs, 1,
             "datasets of any form are computed while executors come and go (6c.1 to 6c.7)") {
   // The program goes on declaring, results are late, and two executors are lost at a time.
-  for (const bool may_vary : {false, true}) {
+  for (const bool nondeterministic : {false, true}) {
     simulate({.options = limited, .runs = 100}, [=](World& world) {
       grading::Random random(world.seed(), "growing graph");
       Executors executors(world, 3);
@@ -183,7 +178,7 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
       std::vector<DatasetId> datasets;
       for (int i = 0; i < 8; ++i) {
         Declare dataset = random_dataset(random, datasets);
-        dataset.is_nondeterministic = may_vary && random.below(2) == 0;
+        dataset.is_nondeterministic = nondeterministic && random.below(2) == 0;
         datasets.push_back(executors.declare(dataset));
         executors.collect(datasets.back());
         world.run_for(random.below(8'000) * 1ms);
@@ -196,10 +191,10 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
       }
       executors.expect_collected();
     });
-    simulate({.options = limited, .runs = may_vary ? 200U : 60U},
-             [=](World& world) { collect_between_losses(world, may_vary); });
+    simulate({.options = limited, .runs = nondeterministic ? 200U : 60U},
+             [=](World& world) { collect_between_losses(world, nondeterministic); });
   }
 }
 
 }  // namespace
-}  // namespace octet::lineage::trial
+}  // namespace octet::lineage::grader

@@ -3,16 +3,11 @@
 // is computed too early or twice.
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/lineage/executors.h"
 
 /// What is computed, and when, while no executor is lost.
-namespace octet::lineage::trial {
+namespace octet::lineage::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Lineage, ParentsFirst, 2,
             "each partition is computed once, after its inputs, and all executors take part "
@@ -85,4 +80,4 @@ GRADED_TEST(Lineage, Diamonds, 1,
 }
 
 }  // namespace
-}  // namespace octet::lineage::trial
+}  // namespace octet::lineage::grader

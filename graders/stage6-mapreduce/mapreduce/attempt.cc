@@ -21,46 +21,46 @@
 #include "graders/harness/sandbox/uncaught.h"
 #include "runtime/check.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
-constexpr int returned = 0;
-constexpr int thrown = 1;
-constexpr int not_written_yet = 2;
+constexpr int exit_returned = 0;
+constexpr int exit_threw = 1;
+constexpr int exit_not_written = 2;
 
 void limit_solution(__rlimit_resource resource, rlim_t bytes) {
   grading::limit_process(grading::solution_process(), resource, {bytes, bytes});
 }
 
 void set_limits(const AttemptLimits& limits) {
-  constexpr std::size_t none = std::numeric_limits<std::size_t>::max();
+  constexpr std::size_t unlimited = std::numeric_limits<std::size_t>::max();
   std::signal(SIGXFSZ, SIG_IGN);  // a write beyond the limit fails, as on a full disk
-  if (limits.file_size != none) limit_solution(RLIMIT_FSIZE, limits.file_size);
+  if (limits.file_size != unlimited) limit_solution(RLIMIT_FSIZE, limits.file_size);
   // Files that are mapped into memory do not count as data.
-  if (limits.memory == none || grading::sanitized()) return;
+  if (limits.memory == unlimited || grading::sanitized()) return;
   grading::depend_on(grading::Need::memory_counters);
   // A process of its own has no data of the test. So its global arrays count, too.
-  constexpr std::size_t of_our_code = 4 << 20;
+  constexpr std::size_t harness_bytes = 4 << 20;
   const pid_t solution = grading::solution_process();
   const std::size_t before =
-      solution == getpid() ? grading::bytes_of(solution, "status", "VmData") : of_our_code;
+      solution == getpid() ? grading::bytes_of(solution, "status", "VmData") : harness_bytes;
   limit_solution(RLIMIT_DATA, before + limits.memory);
   // The limit stops only what comes now. A solution could fill memory that it has freed before.
-  const std::size_t taken = grading::bytes_of(solution, "status", "VmData");
-  if (taken <= before + limits.memory) return;
+  const std::size_t used = grading::bytes_of(solution, "status", "VmData");
+  if (used <= before + limits.memory) return;
   grading::fail(fmt::format("a task must do with {} MB, but the solution has {} MB before (6a.5)",
-                            limits.memory >> 20, taken >> 20));
+                            limits.memory >> 20, used >> 20));
 }
 
 /// Returns the exit status. Writes what the task has thrown to `errors`.
 int execute(const std::function<void()>& task, int errors) {
-  int status = thrown;
+  int status = exit_threw;
   std::string message;
   try {
     task();
-    return returned;
+    return exit_returned;
   } catch (const NotWritten& unwritten) {
-    status = not_written_yet;
+    status = exit_not_written;
     message = unwritten.what();
   } catch (const grading::Failed& failed) {
     message = failed.what();
@@ -68,7 +68,7 @@ int execute(const std::function<void()>& task, int errors) {
     message = grading::describe_current_exception();
   }
   const bool is_reported = write(errors, message.data(), message.size()) >= 0;
-  return is_reported ? status : thrown;
+  return is_reported ? status : exit_threw;
 }
 
 std::string read_all(int from) {
@@ -123,9 +123,9 @@ void Attempt::wait() {
   if (WIFSIGNALED(status)) {
     grading::fail("a task was killed by " + grading::signal_name(WTERMSIG(status)));
   }
-  if (WEXITSTATUS(status) == returned) return;
+  if (WEXITSTATUS(status) == exit_returned) return;
   error_ = read_all(errors_.number());
-  if (WEXITSTATUS(status) == not_written_yet) throw NotWritten(error_);
+  if (WEXITSTATUS(status) == exit_not_written) throw NotWritten(error_);
 }
 
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -9,7 +9,7 @@
 
 #include "runtime/descriptor.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 
 /// What an attempt may use, in bytes.
 struct AttemptLimits {
@@ -43,4 +43,4 @@ class Attempt {
   std::string error_;
 };
 
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -10,7 +10,7 @@
 #include "graders/stage6-mapreduce/mapreduce/attempt.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 namespace fs = std::filesystem;
@@ -95,4 +95,4 @@ GRADED_TEST(MapReduce, AFullDisk, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

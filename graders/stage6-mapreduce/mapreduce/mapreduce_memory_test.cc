@@ -10,19 +10,19 @@
 #include "graders/stage6-mapreduce/mapreduce/attempt.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 using grading::fail;
 
-constexpr std::size_t all_pairs = 64 << 20;
-constexpr std::size_t allowed = all_pairs / 2;
+constexpr std::size_t total_pair_bytes = 64 << 20;
+constexpr std::size_t memory_limit = total_pair_bytes / 2;
 
 /// Executes map tasks and the first reduce task in a process that cannot hold all pairs.
-void expect_little_memory(JobRun run) {
+void expect_bounded_memory(JobRun run) {
   const grading::SharedFolder folder;
   const std::string output = folder.path() / "output";
-  run.max_memory = allowed / 8;
+  run.max_memory = memory_limit / 8;
   const auto execute = [&] {
     const char* task = "make_splits() or a map task";
     try {
@@ -30,10 +30,11 @@ void expect_little_memory(JobRun run) {
       task = "a reduce task";
       run_reduce(run.job, files.front(), output);
     } catch (const std::bad_alloc&) {
-      fail(fmt::format("{} must do with {} MB, but needs more (6a.1, 6a.5)", task, allowed >> 20));
+      fail(fmt::format("{} must do with {} MB, but needs more (6a.1, 6a.5)", task,
+                       memory_limit >> 20));
     }
   };
-  const Attempt attempt(execute, {.memory = allowed});
+  const Attempt attempt(execute, {.memory = memory_limit});
   if (!attempt.error().empty()) fail(attempt.error());
   expect_output(run, 0, output);
 }
@@ -48,43 +49,43 @@ GRADED_TEST(MapReduce, MorePairsThanMemory, 1,
   JobRun run{.job = "checksums", .partitions = 16};
   constexpr std::size_t keys = 500;
   for (std::size_t i = 0; i < keys; ++i) {
-    add_key(run, std::to_string(100 + i), kilobytes(all_pairs / keys));
+    add_key(run, std::to_string(100 + i), kilobytes(total_pair_bytes / keys));
   }
-  expect_little_memory(std::move(run));
+  expect_bounded_memory(std::move(run));
 
   JobRun long_keys{.job = "checksums", .partitions = 16};
   for (std::size_t i = 0; i < keys; ++i) {
     add_key(long_keys, std::to_string(100 + i) + std::string(1'000, 'x'),
-            {{"v", all_pairs / keys / 1'000}});
+            {{"v", total_pair_bytes / keys / 1'000}});
   }
-  expect_little_memory(std::move(long_keys));
+  expect_bounded_memory(std::move(long_keys));
 }
 
 GRADED_TEST(MapReduce, MoreOutputThanMemory, 1,
             "a reduce task may have more pairs than memory, and a larger output, too (6a.5)") {
-  JobRun run{.job = "keys", .split_bytes = allowed / 8};
-  for (std::size_t i = 0; i < allowed / 800; ++i) {
+  JobRun run{.job = "keys", .split_bytes = memory_limit / 8};
+  for (std::size_t i = 0; i < memory_limit / 800; ++i) {
     const std::string key = fmt::format("{}{}", 10'000 + i, std::string(1'000, 'x'));
     run.input += key + " value 1\n";
     run.output.push_back(key + '\t');
   }
-  expect_little_memory(std::move(run));
+  expect_bounded_memory(std::move(run));
 }
 
 GRADED_TEST(MapReduce, OneKeyHasMostValues, 1,
             "a single key may have more values than fit in memory (6a.5)") {
   JobRun run{.job = "checksums"};
   add_key(run, "first", {{"value", 3}});
-  add_key(run, "frequent", {{std::string(100, 'x'), allowed / 80}});
+  add_key(run, "frequent", {{std::string(100, 'x'), memory_limit / 80}});
   add_key(run, "last", {{"value", 3}});
-  expect_little_memory(std::move(run));
+  expect_bounded_memory(std::move(run));
 
   const std::string value(10'000, 'x');  // the combiner keeps each, and each becomes a line
-  const std::size_t times = allowed / 9'000;
-  expect_little_memory({.job = "copies",
-                        .input = fmt::format("frequent {} {}\n", value, times),
-                        .output = std::vector(times, "frequent\t" + value)});
+  const std::size_t times = memory_limit / 9'000;
+  expect_bounded_memory({.job = "copies",
+                         .input = fmt::format("frequent {} {}\n", value, times),
+                         .output = std::vector(times, "frequent\t" + value)});
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -12,7 +12,7 @@
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 #include "runtime/descriptor.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 namespace fs = std::filesystem;
@@ -28,7 +28,7 @@ class WriteWatch {
   }
 
   /// Whether this has happened to a file with this name since the last call.
-  bool has_seen(const std::string& name) const {
+  bool was_modified(const std::string& name) const {
     alignas(inotify_event) std::array<char, 4096> events;
     bool found = false;
     for (ssize_t size = 0; (size = read(events_.number(), events.data(), events.size())) > 0;) {
@@ -46,9 +46,9 @@ class WriteWatch {
 };
 
 /// A reduce task with 300 KB of output, which its job stops after each third.
-class SlowTask {
+class PausableTask {
  public:
-  SlowTask() : files_(run_maps(run_, folder_.path()).front()) {}
+  PausableTask() : files_(run_maps(run_, folder_.path()).front()) {}
 
   void execute(const std::string& job = "stops") const { run_reduce(job, files_, output()); }
 
@@ -59,7 +59,7 @@ class SlowTask {
   void expect_whole_output(const std::string& when) const {
     log_step(when + ", the test reads the output");
     expect_output(run_, 0, output());
-    if (!writes_.has_seen(output().filename())) return;
+    if (!writes_.was_modified(output().filename())) return;
     fail(
         "an attempt writes into a file that is the output already, so others can read a part "
         "(6a.6)");
@@ -105,7 +105,7 @@ void expect_success(const std::string& who, const Attempt& attempt) {
 
 GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 1,
             "the output of a reduce task appears when it is complete, and not before (6a.6)") {
-  const SlowTask task;
+  const PausableTask task;
   const Attempt failing([&] { task.execute("throws"); });
   task.expect_no_output("when `reduce` has thrown an exception");
   task.expect_no_other_file();
@@ -126,7 +126,7 @@ GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 1,
 
 GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
             "two attempts of a reduce task at the same time do not disturb each other (6a.6)") {
-  const SlowTask task;
+  const PausableTask task;
   Attempt first([&] { task.execute(); });
   first.resume();
   log_step("the first attempt has done two thirds");
@@ -147,7 +147,7 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
   task.expect_whole_output("after a later attempt");
   task.expect_no_other_file();
 
-  const SlowTask in_threads;
+  const PausableTask in_threads;
   log_step("while an attempt waits, another thread of its process executes the same task");
   const Attempt both([&] { in_threads.execute("overtaken"); });
   expect_success("each of two attempts in one process", both);
@@ -156,4 +156,4 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

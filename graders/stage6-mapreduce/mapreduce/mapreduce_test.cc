@@ -14,13 +14,13 @@
 #include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 GRADED_TEST(
     MapReduce, OneTaskOfEachKind, 1,
     "a reduce task gets each key once, with all its values, in ascending order (6a.3, 6a.4)") {
-  expect_right_outputs(
+  expect_correct_outputs(
       {.job = "checksums",
        .input = "pear green 1\n"
                 "apple red 2\n"
@@ -72,14 +72,14 @@ GRADED_TEST(MapReduce, AnyNumberOfTasks, 1,
     run.split_bytes = 1 + random.below(200);
     run.partitions = 1 + random.below(9);
     run.max_memory = 1 + random.below(2'000);
-    expect_right_outputs(run);
+    expect_correct_outputs(run);
   }
 }
 
 GRADED_TEST(MapReduce, NoInput, 1, "a reduce task without input writes an empty file (6a.3)") {
-  expect_right_outputs({.job = "checksums", .input = "", .partitions = 2});
-  expect_right_outputs({.job = "checksums", .input = "\n\n\n", .partitions = 2});
-  expect_right_outputs({.job = "checksums", .input = "key value 0\n", .partitions = 2});
+  expect_correct_outputs({.job = "checksums", .input = "", .partitions = 2});
+  expect_correct_outputs({.job = "checksums", .input = "\n\n\n", .partitions = 2});
+  expect_correct_outputs({.job = "checksums", .input = "key value 0\n", .partitions = 2});
 }
 
 /// api/jobs.h says which bytes some letters stand for.
@@ -100,14 +100,14 @@ GRADED_TEST(MapReduce, AnyBytes, 1,
   }
   for (const std::size_t max_memory : {100U, 1'000'000U}) {
     run.max_memory = max_memory;
-    expect_right_outputs(run);
+    expect_correct_outputs(run);
   }
 
   JobRun unusual{.job = "checksums", .max_memory = 100'000};
   add_key(unusual, "bytes", {{std::string("a\0b\rc", 5), 2}});  // these are in the input itself
   add_key(unusual, std::string(70'000, 'k'), {{"value", 2}});
   add_key(unusual, "long", {{std::string(2'500'000, 'v'), 2}, {"short", 1}});
-  expect_right_outputs(unusual);
+  expect_correct_outputs(unusual);
 }
 
 /// The job reads one value of every second key, and no value of the others.
@@ -119,10 +119,10 @@ GRADED_TEST(MapReduce, UnreadValues, 1,
     run.input += fmt::format("{0}  3\n{0} value 3\n", key);  // three values are empty
     run.output.push_back(key + '\t');
   }
-  expect_right_outputs(run);
+  expect_correct_outputs(run);
   run.split_bytes = 50;
   run.max_memory = 200;
-  expect_right_outputs(run);
+  expect_correct_outputs(run);
 }
 
 GRADED_TEST(MapReduce, Combiners, 1,
@@ -133,13 +133,13 @@ GRADED_TEST(MapReduce, Combiners, 1,
     run.split_bytes = 1 + random.below(500);
     run.partitions = 1 + random.below(3);
     run.max_memory = 1 + random.below(5'000);
-    expect_right_outputs(run);
+    expect_correct_outputs(run);
   }
   grading::log_step("a key and a value may be empty");
-  expect_right_outputs({.job = "greatest",
-                        .input = " a 1\n b 1\nkey  2\n",
-                        .output = {"\tb", "\ta", "key\t", "key\t"}});
+  expect_correct_outputs({.job = "greatest",
+                          .input = " a 1\n b 1\nkey  2\n",
+                          .output = {"\tb", "\ta", "key\t", "key\t"}});
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -6,12 +6,12 @@
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 #include "graders/stage6-mapreduce/other_process.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 using grading::fail;
 
-std::vector<std::string> usual_keys() {
+std::vector<std::string> sample_keys() {
   std::vector<std::string> keys{"", std::string(1, '\0'), "\n", "\xff", std::string(5'000, 'x')};
   for (int i = 0; i < 500; ++i) keys.push_back("user" + std::to_string(i));
   return keys;
@@ -26,7 +26,7 @@ std::string partitions_of(const std::vector<std::string>& keys, std::size_t part
 
 GRADED_TEST(Partitions, EqualInEveryProcess, 1,
             "every process finds the same partition for a key (6a.2)") {
-  std::vector<std::string> keys = usual_keys();
+  std::vector<std::string> keys = sample_keys();
   if (grading::is_other_process()) {
     partitions_of({keys.rbegin(), keys.rend()}, 13);  // it has another history, too
     std::cout << '\n' << partitions_of(keys, 7) << std::flush;
@@ -69,4 +69,4 @@ GRADED_TEST(Partitions, KeysAreSpread, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -8,7 +8,7 @@
 #include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 using grading::fail;
@@ -88,4 +88,4 @@ GRADED_TEST(Splits, UnusualFiles, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

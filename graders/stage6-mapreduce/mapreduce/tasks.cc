@@ -11,7 +11,7 @@
 #include "graders/harness/text.h"
 #include "runtime/random.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 namespace fs = std::filesystem;
@@ -80,16 +80,17 @@ void add_key(JobRun& run, const std::string& key, const ValueCounts& values) {
 std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path& folder) {
   const fs::path input = folder / "input";
   grading::write_file(input, run.input);
-  constexpr std::size_t small = 10'000;  // a copy of a larger input could need too much memory
-  log_step(fmt::format("the input has {} bytes and begins with {}", run.input.size(),
-                       quoted(run.input.size() < small ? run.input : run.input.substr(0, 50))));
+  constexpr std::size_t max_quoted_bytes = 10'000;  // a larger copy could need too much memory
+  log_step(fmt::format(
+      "the input has {} bytes and begins with {}", run.input.size(),
+      quoted(run.input.size() < max_quoted_bytes ? run.input : run.input.substr(0, 50))));
   std::vector<std::vector<std::string>> partitions(run.partitions);
   for (const Split& split : make_splits(input, run.split_bytes)) {
     log_step(
         fmt::format("a map task of \"{}\" reads from {} to {}", run.job, split.begin, split.end));
-    const fs::path own = folder / fmt::format("map-{}", partitions.front().size());
-    fs::create_directory(own);
-    const auto files = run_map(run.job, split, {own, run.partitions, run.max_memory});
+    const fs::path task_folder = folder / fmt::format("map-{}", partitions.front().size());
+    fs::create_directory(task_folder);
+    const auto files = run_map(run.job, split, {task_folder, run.partitions, run.max_memory});
     if (files.size() != run.partitions) {
       fail(fmt::format(
           "a map task must return a file for each of {} partitions, but returns {} (6a.3)",
@@ -107,16 +108,16 @@ void expect_output(const JobRun& run, std::size_t partition, const fs::path& fil
     fail("each line of the output must end with a line feed, but the last one does not (6a.4)");
   }
   std::istringstream output(*text);
-  const Lines is = lines_of(output);
-  const Lines must_be = lines_of_partition(run, partition);
-  const auto [wrong, right] = std::ranges::mismatch(is, must_be);
-  if (wrong == is.end() && right == must_be.end()) return;
-  const auto index = static_cast<std::size_t>(wrong - is.begin());
+  const Lines actual = lines_of(output);
+  const Lines expected = lines_of_partition(run, partition);
+  const auto [actual_line, expected_line] = std::ranges::mismatch(actual, expected);
+  if (actual_line == actual.end() && expected_line == expected.end()) return;
+  const auto index = static_cast<std::size_t>(actual_line - actual.begin());
   fail(fmt::format("line {} of partition {} must be {}, but is {} (6a.3, 6a.4)", index + 1,
-                   partition, line_at(must_be, index), line_at(is, index)));
+                   partition, line_at(expected, index), line_at(actual, index)));
 }
 
-void expect_right_outputs(const JobRun& run) {
+void expect_correct_outputs(const JobRun& run) {
   const grading::SharedFolder folder;
   const auto files = run_maps(run, folder.path());
   for (std::size_t partition = 0; partition < run.partitions; ++partition) {
@@ -126,4 +127,4 @@ void expect_right_outputs(const JobRun& run) {
   }
 }
 
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

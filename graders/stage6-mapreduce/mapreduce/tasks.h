@@ -9,7 +9,7 @@
 
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 
 /// A run of a job: its tasks one after the other, in this process.
 struct JobRun {
@@ -40,9 +40,9 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run,
 void expect_output(const JobRun& run, std::size_t partition, const std::filesystem::path& file);
 
 /// Runs all tasks, and expects the right output for each partition.
-void expect_right_outputs(const JobRun& run);
+void expect_correct_outputs(const JobRun& run);
 
 /// Some text in quotes, for a message.
 std::string quoted(const std::string& text);
 
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

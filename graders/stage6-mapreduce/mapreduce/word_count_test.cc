@@ -9,7 +9,7 @@
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
 /// Each test knows how often each word occurs before it writes the text.
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
 
 using grading::fail;
@@ -149,4 +149,4 @@ GRADED_TEST(WordCount, LargeCounts, 1, "a word may occur a trillion times (6a.9)
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -9,10 +9,8 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
-
-using grading::fail;
 
 constexpr NodeId coordinator = 200;
 
@@ -41,7 +39,7 @@ Cluster::Cluster(sim::World& world, const Workload& load)
     : world_(world), load_(load), config_{coordinator, load.worker_timeout, load.max_failures} {
   world.add(coordinator, [config = config_] { return make_coordinator(config); });
   world.listen<CoordinatorOutput>(coordinator,
-                                  [this](const CoordinatorOutput& output) { end(output); });
+                                  [this](const CoordinatorOutput& output) { on_job_end(output); });
   for (std::size_t i = 0; i < load.workers; ++i) add_worker();
 }
 
@@ -73,7 +71,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   if (what.task.phase == Phase::map && splits_[what.task.number].contains(worker)) {
     ++local_attempts_;
   }
-  if (--until_stuck_[what.task] == 0) slow_down(worker, stuck);
+  if (--attempts_until_hang_[what.task] == 0) slow_down(worker, hang_factor);
 
   grading::Random random(world_.seed() + attempt, "task");
   const std::int64_t factor = slowdown_.contains(worker) ? slowdown_.at(worker) : 1;
@@ -96,10 +94,10 @@ Description Cluster::check_execute(NodeId worker, const Execute& what) const {
     return describe("{} begins {}, although it has been released (6b.8)", to_string(worker),
                     to_string(task));
   }
-  return task.phase == Phase::reduce ? check_source(what) : "";
+  return task.phase == Phase::reduce ? check_sources(what) : "";
 }
 
-Description Cluster::check_source(const Execute& what) const {
+Description Cluster::check_sources(const Execute& what) const {
   const std::size_t size = what.sources.size();
   if (size != load_.maps) {
     return describe("{} needs the outputs of {} map tasks, but `sources` names {} (6b.1)",
@@ -130,37 +128,39 @@ bool Cluster::has_output(NodeId worker, std::uint32_t map) const {
 
 /// A reduce task gets all of its input at its beginning.
 void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
-  const Running* now = running(worker);
-  if (now == nullptr || now->attempt != attempt || now->what.task.phase == Phase::map) return;
+  const Running* current = running(worker);
+  if (current == nullptr || current->attempt != attempt || current->what.task.phase == Phase::map)
+    return;
   Unreachable unreachable;
   for (std::uint32_t map = 0; map < load_.maps; ++map) {
-    if (has_output(now->what.sources[map], map)) continue;
+    if (has_output(current->what.sources[map], map)) continue;
     if (!may_fetch_fail_) {
-      world_.fail("reduce tasks get outputs that exist",
-                  describe("{} must get the new output of map task {}, but `sources` names {}, "
-                           "which crashed long ago (6b.9)",
-                           to_string(now->what.task), map, to_string(now->what.sources[map])));
+      world_.fail(
+          "reduce tasks get outputs that exist",
+          describe("{} must get the new output of map task {}, but `sources` names {}, "
+                   "which crashed long ago (6b.9)",
+                   to_string(current->what.task), map, to_string(current->what.sources[map])));
     }
     unreachable.map_tasks.push_back(map);
-    fetch_failures_[now->what.task] = describe(
+    fetch_failures_[current->what.task] = describe(
         "it has missed the output of map task {}, which {} does "
         "not have any more (6b.5)",
-        map, to_string(now->what.sources[map]));
+        map, to_string(current->what.sources[map]));
   }
   if (!unreachable.map_tasks.empty()) answer(worker, unreachable);
 }
 
 void Cluster::finish(NodeId worker, std::uint64_t attempt) {
-  const Running* now = running(worker);
-  if (now == nullptr || now->attempt != attempt || !may_finish_) return;
-  const Task task = now->what.task;
-  if (to_fail_[task] > 0) {
-    --to_fail_[task];
+  const Running* current = running(worker);
+  if (current == nullptr || current->attempt != attempt || !may_finish_) return;
+  const Task task = current->what.task;
+  if (failures_left_[task] > 0) {
+    --failures_left_[task];
     ++failures_[task];
     return answer(worker, Failed{});
   }
   if (task.phase == Phase::map) {
-    outputs_[{worker, task.number}] = now->incarnation;
+    outputs_[{worker, task.number}] = current->incarnation;
   } else {
     reduced_.insert(task.number);
   }
@@ -174,19 +174,19 @@ void Cluster::answer(NodeId worker, const WorkerInput& input) {
 
 void Cluster::release(NodeId worker) {
   released_[worker] = world_.incarnation(worker);
-  if (end_) return;
+  if (outcome_) return;
   world_.fail("workers stay until the end", describe("{} says that the job is over, but {} (6b.8)",
                                                      to_string(worker), describe_missing()));
 }
 
-void Cluster::end(const CoordinatorOutput& output) {
-  Description problem = std::visit([this](const auto& end) { return check_end(end); }, output);
-  if (end_) problem = "the coordinator reports the end of the job twice (6b.2, 6b.7)";
+void Cluster::on_job_end(const CoordinatorOutput& output) {
+  Description problem = std::visit([this](const auto& any) { return check_outcome(any); }, output);
+  if (outcome_) problem = "the coordinator reports the end of the job twice (6b.2, 6b.7)";
   if (!problem.empty()) world_.fail("the coordinator reports the truth", problem);
-  end_ = output;
+  outcome_ = output;
 }
 
-Description Cluster::check_end(const JobDone& done) const {
+Description Cluster::check_outcome(const JobDone& done) const {
   std::uint64_t records = 0;
   for (const Task& task : tasks_of(load_)) records += records_of(task);
   if (reduced_.size() < load_.reduces) {
@@ -198,7 +198,7 @@ Description Cluster::check_end(const JobDone& done) const {
       done.records);
 }
 
-Description Cluster::check_end(const JobFailed& failed) const {
+Description Cluster::check_outcome(const JobFailed& failed) const {
   if (failures(failed.task) >= config_.max_failures) return "";
   return describe(
       "the coordinator reports that {} has failed, but the user's function has not "
@@ -213,17 +213,17 @@ void Cluster::wait_for_maps() {
     }
     return true;
   };
-  if (world_.run_until(is_over, 2 * time_without_faults() + 2 * delay())) return;
+  if (world_.run_until(is_over, 2 * time_without_faults() + 2 * recovery_time())) return;
   fail("every map task must be executed, but " + describe_missing());
 }
 
 NodeId Cluster::wait_for_attempt(const Task& task) {
   const auto executes = [&](NodeId worker) {
-    const Running* now = running(worker);
-    return now != nullptr && now->what.task == task;
+    const Running* current = running(worker);
+    return current != nullptr && current->what.task == task;
   };
   const auto is_running = [&] { return std::ranges::any_of(workers_, executes); };
-  if (world_.run_until(is_running, 2 * time_without_faults() + 2 * delay())) {
+  if (world_.run_until(is_running, 2 * time_without_faults() + 2 * recovery_time())) {
     return *std::ranges::find_if(workers_, executes);
   }
   fail(describe("some worker must execute {}, but {}", to_string(task), describe_missing()));
@@ -237,32 +237,32 @@ bool Cluster::is_done(const Task& task) const {
 
 /// With the workers that are up and fast.
 Duration Cluster::time_without_faults() const {
-  const auto able = std::max<std::int64_t>(1, std::ranges::count_if(workers_, [this](NodeId id) {
-                                             return world_.is_up(id) && !slowdown_.contains(id);
-                                           }));
-  const auto rounds = [&](std::int64_t tasks) { return (tasks + able - 1) / able; };
+  const auto healthy = std::max<std::int64_t>(1, std::ranges::count_if(workers_, [this](NodeId id) {
+                                                return world_.is_up(id) && !slowdown_.contains(id);
+                                              }));
+  const auto rounds = [&](std::int64_t tasks) { return (tasks + healthy - 1) / healthy; };
   return (rounds(load_.maps) + rounds(load_.reduces)) * load_.task_time;
 }
 
 void Cluster::expect_done(std::int64_t faults) {
   const Duration within =
-      time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * delay();
-  if (!world_.run_until([this] { return end_.has_value(); }, within)) {
+      time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * recovery_time();
+  if (!world_.run_until([this] { return outcome_.has_value(); }, within)) {
     fail(describe("the job must be done within {}, but {}", codec::duration_text(within),
                   describe_missing()));
   }
-  if (const auto* failed = std::get_if<JobFailed>(&*end_)) {
+  if (const auto* failed = std::get_if<JobFailed>(&*outcome_)) {
     fail(describe("the job must be done, but the coordinator reports that {} has failed",
                   to_string(failed->task)));
   }
 }
 
 void Cluster::expect_failed(const Task& task) {
-  const Duration within = 2 * time_without_faults() + config_.max_failures * delay();
+  const Duration within = 2 * time_without_faults() + config_.max_failures * recovery_time();
   world_.run_until([&] { return failures(task) >= config_.max_failures; }, within);
   may_finish_ = false;
-  world_.run_until([this] { return end_.has_value(); }, delay());
-  const auto* failed = end_ ? std::get_if<JobFailed>(&*end_) : nullptr;
+  world_.run_until([this] { return outcome_.has_value(); }, recovery_time());
+  const auto* failed = outcome_ ? std::get_if<JobFailed>(&*outcome_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
   fail(
       describe("the job must fail within {}, because the user's function fails {} times in {} "
@@ -271,7 +271,7 @@ void Cluster::expect_failed(const Task& task) {
 }
 
 void Cluster::expect_released() {
-  if (!end_) fail("the job must have ended, with JobDone or JobFailed; it has not (6b.7)");
+  if (!outcome_) fail("the job must have ended, with JobDone or JobFailed; it has not (6b.7)");
   world_.run_for(4 * config_.worker_timeout);
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;
@@ -285,9 +285,9 @@ Description Cluster::describe_missing() const {
   for (const Task& task : tasks_of(load_)) {
     if (is_done(task)) continue;
     for (const NodeId worker : workers_) {
-      const Running* now = running(worker);
-      if (now == nullptr || now->what.task != task) continue;
-      const auto time = std::chrono::round<std::chrono::seconds>(world_.now() - now->since);
+      const Running* current = running(worker);
+      if (current == nullptr || current->what.task != task) continue;
+      const auto time = std::chrono::round<std::chrono::seconds>(world_.now() - current->since);
       return describe("{} has been executing {} for {}", to_string(worker), to_string(task),
                       codec::duration_text(time));
     }
@@ -301,4 +301,4 @@ Description Cluster::describe_missing() const {
   return "all tasks have been executed, and the coordinator does not report it";
 }
 
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -9,17 +9,23 @@
 #include <utility>
 #include <vector>
 
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "runtime/description.h"
-#include "runtime/sim/world.h"
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
+
+using namespace std::chrono_literals;
+using grading::fail;
+using grading::simulate;
+using sim::World;
 
 /// About ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 300'000};
 
 /// A worker that is this many times slower never finishes a task.
-constexpr std::int64_t stuck = 1'000'000;
+constexpr std::int64_t hang_factor = 1'000'000;
 
 struct Workload {
   std::size_t workers = 4;
@@ -50,9 +56,11 @@ class Cluster {
   /// From now on, tasks take this many times longer at this worker. It still gets messages.
   void slow_down(NodeId worker, std::int64_t factor) { slowdown_[worker] = factor; }
   /// The worker that begins this attempt at the task, counted from 1, will be stuck from then on.
-  void inject_hang(const Task& task, std::uint32_t attempt) { until_stuck_[task] = attempt; }
+  void inject_hang(const Task& task, std::uint32_t attempt) {
+    attempts_until_hang_[task] = attempt;
+  }
   /// The user's function will fail this many times in this task.
-  void inject_failures(const Task& task, std::uint32_t times) { to_fail_[task] = times; }
+  void inject_failures(const Task& task, std::uint32_t times) { failures_left_[task] = times; }
   void inject_permanent_failure(const Task& task) {
     inject_failures(task, std::numeric_limits<std::uint32_t>::max());
   }
@@ -62,7 +70,7 @@ class Cluster {
   /// Runs until some worker executes this task. Returns that worker.
   NodeId wait_for_attempt(const Task& task);
 
-  /// Expects that the job is done in time. Each fault may delay it, by `delay()` at most.
+  /// Expects that the job is done in time. Each fault may delay it, by `recovery_time()` at most.
   void expect_done(std::int64_t faults = 0);
   /// Expects JobFailed. No attempt ends after the failure that is one too many.
   void expect_failed(const Task& task);
@@ -70,7 +78,7 @@ class Cluster {
   void forbid_fetch_failures() { may_fetch_fail_ = false; }
   /// Expects that all workers that are up are released soon.
   void expect_released();
-  Duration delay() const { return 4 * (load_.task_time + config_.worker_timeout); }
+  Duration recovery_time() const { return 4 * (load_.task_time + config_.worker_timeout); }
 
   std::size_t attempts() const { return attempts_; }
   /// How many times the user's function has failed in this task.
@@ -92,7 +100,7 @@ class Cluster {
   // The environment of a worker.
   void execute(NodeId worker, const Execute& what);
   Description check_execute(NodeId worker, const Execute& what) const;
-  Description check_source(const Execute& what) const;
+  Description check_sources(const Execute& what) const;
   void fetch(NodeId worker, std::uint64_t attempt);
   void finish(NodeId worker, std::uint64_t attempt);
   void answer(NodeId worker, const WorkerInput& input);
@@ -100,9 +108,9 @@ class Cluster {
   const Running* running(NodeId worker) const;
 
   // What the coordinator reports.
-  Description check_end(const JobDone& done) const;
-  Description check_end(const JobFailed& failed) const;
-  void end(const CoordinatorOutput& output);
+  Description check_outcome(const JobDone& done) const;
+  Description check_outcome(const JobFailed& failed) const;
+  void on_job_end(const CoordinatorOutput& output);
 
   Duration time_without_faults() const;
   bool has_output(NodeId worker, std::uint32_t map) const;
@@ -115,16 +123,15 @@ class Cluster {
   std::vector<NodeId> workers_;
   std::vector<std::set<NodeId>> splits_;
   std::map<NodeId, std::int64_t> slowdown_;
-  std::map<Task, std::int64_t> until_stuck_;  // how many attempts more
-  std::map<Task, std::uint32_t> to_fail_;     // how many times more
-  std::map<Task, std::uint32_t> failures_;    // so far
+  std::map<Task, std::int64_t> attempts_until_hang_;  // how many attempts more
+  std::map<Task, std::uint32_t> failures_left_;       // how many times more
+  std::map<Task, std::uint32_t> failures_;            // so far
 
   std::map<NodeId, Running> running_;
-  std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t>
-      outputs_;  // incarnation of the map's worker
+  std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> outputs_;  // the worker's incarnation
   std::set<std::uint32_t> reduced_;
   std::map<Task, std::string> fetch_failures_;  // why the latest attempt at a reduce task has ended
-  std::optional<CoordinatorOutput> end_;
+  std::optional<CoordinatorOutput> outcome_;
   std::map<NodeId, std::uint64_t> released_;  // the incarnation in which it was
   std::size_t attempts_ = 0;
   std::size_t local_attempts_ = 0;
@@ -132,4 +139,4 @@ class Cluster {
   bool may_finish_ = true;
 };
 
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -1,36 +1,31 @@
 #include <optional>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// Workers crash, and take the outputs of their map tasks with them. Others answer, but do not get
 /// on.
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 const std::vector<std::optional<Duration>> downtimes = {std::nullopt, 50ms, 10s};
 
 /// The worker crashes now, and comes back after this time, if ever.
-void crash(World& world, NodeId worker, const std::optional<Duration>& comes_back) {
+void crash(World& world, NodeId worker, const std::optional<Duration>& downtime) {
   world.crash(worker);
-  if (!comes_back) return;
-  world.at(world.now() + *comes_back, [&world, worker] { world.restart(worker); });
+  if (!downtime) return;
+  world.at(world.now() + *downtime, [&world, worker] { world.restart(worker); });
 }
 
 GRADED_TEST(Scheduling, AWorkerCrashes, 2,
             "when a worker crashes at any moment, others execute its tasks again (6b.5)") {
-  for (const auto& comes_back : downtimes) {
+  for (const auto& downtime : downtimes) {
     for (Duration moment = 1s; moment < 33s; moment += 4s) {
       simulate({.options = limited}, [&](World& world) {
         Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
         cluster.start_job();
         world.run_for(moment);
-        crash(world, cluster.workers()[1], comes_back);
+        crash(world, cluster.workers()[1], downtime);
         cluster.expect_done(1);
       });
     }
@@ -41,7 +36,7 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
             {.workers = 4, .maps = 7, .reduces = 1, .task_time = 500ms, .worker_timeout = 130ms});
         cluster.start_job();
         world.run_for(moment);
-        for (const std::size_t i : {1U, 2U}) crash(world, cluster.workers()[i], comes_back);
+        for (const std::size_t i : {1U, 2U}) crash(world, cluster.workers()[i], downtime);
         cluster.expect_done(2);
       });
     }
@@ -51,24 +46,24 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
 GRADED_TEST(Scheduling, OutputsAreLost, 2,
             "when a worker crashes after its map tasks, others execute them again, and reduce "
             "tasks get the outputs from there (6b.5)") {
-  for (const auto& comes_back : downtimes) {
+  for (const auto& downtime : downtimes) {
     simulate({.options = limited, .runs = 3}, [&](World& world) {
       Cluster cluster(world, {.workers = 4, .maps = 16, .reduces = 8});
       cluster.start_job();
-      for (std::size_t loss = 0; loss < (comes_back ? 6U : 3U); ++loss) {
+      for (std::size_t loss = 0; loss < (downtime ? 6U : 3U); ++loss) {
         cluster.wait_for_maps();
-        crash(world, cluster.workers()[loss % 3], comes_back);
+        crash(world, cluster.workers()[loss % 3], downtime);
       }
       cluster.expect_done(3);
     });
   }
   // There is no time to execute all map tasks again, or the lost ones one after the other.
   for (const std::uint32_t reduces : {10U, 1U}) {
-    for (const auto& comes_back : downtimes) {
+    for (const auto& downtime : downtimes) {
       simulate({.options = limited}, [&](World& world) {
         Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = reduces});
         cluster.start_job();
-        world.at(75s, [&] { crash(world, cluster.workers()[1], comes_back); });
+        world.at(75s, [&] { crash(world, cluster.workers()[1], downtime); });
         cluster.expect_done(1);
       });
     }
@@ -111,15 +106,15 @@ GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
     for (const int count : {1, 2}) {
       simulate({.options = limited, .runs = 3}, [=](World& world) {
         Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
-        const auto get_stuck = [&] {
-          cluster.slow_down(cluster.workers()[2], stuck);
-          if (count == 2) cluster.slow_down(cluster.workers()[0], stuck);
+        const auto hang_workers = [&] {
+          cluster.slow_down(cluster.workers()[2], hang_factor);
+          if (count == 2) cluster.slow_down(cluster.workers()[0], hang_factor);
         };
-        if (!in_reduce_phase) get_stuck();
+        if (!in_reduce_phase) hang_workers();
         cluster.start_job();
         if (in_reduce_phase) {
           cluster.wait_for_maps();
-          get_stuck();
+          hang_workers();
         }
         cluster.expect_done(count);
         cluster.expect_released();
@@ -148,4 +143,4 @@ GRADED_TEST(Scheduling, Stragglers, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

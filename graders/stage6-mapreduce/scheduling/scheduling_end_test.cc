@@ -1,14 +1,9 @@
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// How a job ends.
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// The function fails once at each worker. The worker has time to report that, and then it crashes.
 void fail_at_new_workers(World& world) {
@@ -18,7 +13,7 @@ void fail_at_new_workers(World& world) {
   cluster.start_job();
   for (std::uint32_t failures = 1; failures < 4; ++failures) {
     const NodeId worker = cluster.wait_for_attempt(task);
-    world.run_until([&] { return cluster.failures(task) == failures; }, cluster.delay());
+    world.run_until([&] { return cluster.failures(task) == failures; }, cluster.recovery_time());
     world.run_for(4s).crash(worker);
     cluster.add_worker();
   }
@@ -33,7 +28,7 @@ void fail_in_all_tasks(World& world) {
     cluster.inject_permanent_failure({Phase::map, number});
   }
   cluster.start_job();
-  world.run_for(2 * cluster.delay());
+  world.run_for(2 * cluster.recovery_time());
   cluster.expect_released();
 }
 
@@ -119,4 +114,4 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

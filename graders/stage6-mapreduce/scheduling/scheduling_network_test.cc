@@ -1,14 +1,9 @@
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// Jobs over a bad network.
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Scheduling, StaleMessages, 1,
             "a message that arrives a second time, even much later, changes nothing (6b.9)") {
@@ -80,7 +75,7 @@ GRADED_TEST(Scheduling, RandomFaults, 1,
                                    .end = 60s,
                                    .longest = 10s,
                                    .crashes = 6,
-                                   .torn_handlers = 3,
+                                   .handler_crashes = 3,
                                    .pauses = 3,
                                    .cuts = 3,
                                    .partitions = 2,
@@ -99,4 +94,4 @@ GRADED_TEST(Scheduling, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -4,16 +4,10 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
-/// Jobs without faults.
-namespace octet::mapreduce::trial {
+namespace octet::mapreduce::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Scheduling, SmallJobs, 2,
             "a job executes its map tasks first, and then its reduce tasks (6b.1, 6b.2)") {
@@ -63,19 +57,19 @@ GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
 
 /// The workers with the inputs are away, while another one executes some map tasks or all of them.
 /// Then this one crashes, and they return.
-void return_to_the_input(World& world, bool after_all_maps) {
+void restart_local_workers(World& world, bool after_all_maps) {
   const std::uint32_t maps = 36;
   Cluster cluster(world, {.workers = 4, .maps = maps, .reduces = 1, .task_time = 2s});
-  const std::vector<NodeId> near(cluster.workers().begin() + 1, cluster.workers().end());
+  const std::vector<NodeId> local_workers(cluster.workers().begin() + 1, cluster.workers().end());
   std::vector<std::set<NodeId>> splits;
-  for (const NodeId worker : near) splits.insert(splits.end(), maps / 3, {worker});
+  for (const NodeId worker : local_workers) splits.insert(splits.end(), maps / 3, {worker});
   cluster.start_job(splits);
   world.run_for(1s);
-  for (const NodeId worker : near) world.crash(worker);
+  for (const NodeId worker : local_workers) world.crash(worker);
   world.run_for(15s);
   if (after_all_maps) cluster.wait_for_maps();
   world.crash(cluster.workers()[0]);
-  for (const NodeId worker : near) world.restart(worker);
+  for (const NodeId worker : local_workers) world.restart(worker);
   cluster.expect_done(4);
   // Outputs that are missed only later leave less choice, because their inputs are at one worker.
   EXPECT_GE(cluster.local_attempts(), after_all_maps ? maps * 2 / 3 : maps / 2)
@@ -99,8 +93,8 @@ GRADED_TEST(Scheduling, DataLocality, 2,
     EXPECT_GE(cluster.local_attempts(), maps * 2 / 3)
         << "map tasks of " << maps << " ran at one of the two workers that have their input";
   });
-  simulate({.options = limited}, [](World& world) { return_to_the_input(world, false); });
-  simulate({.options = limited}, [](World& world) { return_to_the_input(world, true); });
+  simulate({.options = limited}, [](World& world) { restart_local_workers(world, false); });
+  simulate({.options = limited}, [](World& world) { restart_local_workers(world, true); });
 }
 
 GRADED_TEST(Scheduling, NoLocalWorker, 1,
@@ -127,4 +121,4 @@ GRADED_TEST(Scheduling, NoLocalWorker, 1,
 }
 
 }  // namespace
-}  // namespace octet::mapreduce::trial
+}  // namespace octet::mapreduce::grader

@@ -8,18 +8,18 @@
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 
 std::string name(const Batch& batch) {
-  constexpr std::size_t liveness_timeout = 40;
+  constexpr std::size_t max_length = 40;
   return grading::shortened(printable(batch.records.substr(0, batch.records.find('|'))),
-                            liveness_timeout);
+                            max_length);
 }
 
 Description CommittedLog::record(NodeId leader, const Batch& batch) {
   const auto known = batches_.find(batch.offset);
   if (known != batches_.end() && known->second == batch) return "";
-  std::string problem = check_neighbours(batch);
+  std::string problem = check_overlap(batch);
   if (problem.empty()) problem = check_producer(batch);
   if (!problem.empty()) {
     return describe("leader {} has {} at offset {}, but {}", leader, name(batch), batch.offset,
@@ -31,19 +31,19 @@ Description CommittedLog::record(NodeId leader, const Batch& batch) {
   return "";
 }
 
-std::string CommittedLog::check_neighbours(const Batch& batch) const {
+std::string CommittedLog::check_overlap(const Batch& batch) const {
   const auto found = offsets_.find(batch.records);
   if (found != offsets_.end()) {
     return fmt::format("it was at offset {} before (6d.2)", found->second);
   }
   const auto next = batches_.lower_bound(batch.offset);
-  const bool hits_next = next != batches_.end() && next->first < batch.offset + batch.count;
+  const bool overlaps_next = next != batches_.end() && next->first < batch.offset + batch.count;
   const auto before = next == batches_.begin() ? batches_.end() : std::prev(next);
-  const bool hits_before =
+  const bool overlaps_previous =
       before != batches_.end() && before->first + before->second.count > batch.offset;
-  if (!hits_next && !hits_before) return "";
+  if (!overlaps_next && !overlaps_previous) return "";
   return fmt::format("{} was there before, and was committed (6d.2)",
-                     name((hits_next ? next : before)->second));
+                     name((overlaps_next ? next : before)->second));
 }
 
 std::string CommittedLog::check_producer(const Batch& batch) const {
@@ -56,4 +56,4 @@ std::string CommittedLog::check_producer(const Batch& batch) const {
   return "";
 }
 
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

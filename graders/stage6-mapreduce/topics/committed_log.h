@@ -7,7 +7,7 @@
 #include "runtime/description.h"
 #include "stage6-mapreduce/api/topics.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 
 /// The part of a log that clients rely on: records that a consumer has read, or whose producer has
 /// an acknowledgement from all in-sync replicas. None of them may change, move or come twice.
@@ -21,7 +21,7 @@ class CommittedLog {
   const std::map<Offset, Batch>& batches() const { return batches_; }
 
  private:
-  std::string check_neighbours(const Batch& batch) const;
+  std::string check_overlap(const Batch& batch) const;
   std::string check_producer(const Batch& batch) const;
 
   std::map<Offset, Batch> batches_;
@@ -32,4 +32,4 @@ class CommittedLog {
 /// "batch 7" or "sequence 4 of producer 9".
 std::string name(const Batch& batch);
 
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

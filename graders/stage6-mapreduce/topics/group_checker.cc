@@ -3,13 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "graders/harness/graded_test.h"
 #include "runtime/codec/shown.h"
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -94,18 +95,18 @@ void GroupChecker::track(const Heartbeat& heartbeat, const std::vector<Event>& e
 }
 
 void GroupChecker::track(const Commit& commit, const std::vector<Event>& events) {
-  const bool counts = is_active(commit.member, commit.generation) &&
-                      partitions_of(commit.member).contains(commit.partition);
-  const Committed yes{commit.member, commit.partition, commit.position};
-  const Event expected = counts ? Event(yes) : Event(Rejoin{commit.member});
-  if (!contains(events, expected) || (!counts && contains(events, yes))) {
+  const bool is_owner = is_active(commit.member, commit.generation) &&
+                        partitions_of(commit.member).contains(commit.partition);
+  const Committed accepted{commit.member, commit.partition, commit.position};
+  const Event expected = is_owner ? Event(accepted) : Event(Rejoin{commit.member});
+  if (!contains(events, expected) || (!is_owner && contains(events, accepted))) {
     fail(
         describe("member {} {} partition {} in generation {}, so the group must answer its commit "
                  "with {} (6d.12)",
-                 commit.member, counts ? "owns" : "does not own", commit.partition,
+                 commit.member, is_owner ? "owns" : "does not own", commit.partition,
                  commit.generation, shown(expected)));
   }
-  if (counts) positions_[commit.partition] = commit.position;
+  if (is_owner) positions_[commit.partition] = commit.position;
 }
 
 void GroupChecker::check(const Assigned& assigned) {
@@ -183,14 +184,14 @@ void GroupChecker::expect_balanced(const std::set<std::string>& members) {
   constexpr int liveness_timeout = 8;  // seconds, and so heartbeats of each member
   keep_alive(members, liveness_timeout);
   std::set<std::uint32_t> owned;
-  std::size_t least = config_.partitions;
-  std::size_t most = 0;
+  std::size_t min_owned = config_.partitions;
+  std::size_t max_owned = 0;
   for (const std::string& name : members) {
     const std::set<std::uint32_t> own =
         is_active(name) ? partitions_of(name) : std::set<std::uint32_t>();
     owned.insert(own.begin(), own.end());
-    least = std::min(least, own.size());
-    most = std::max(most, own.size());
+    min_owned = std::min(min_owned, own.size());
+    max_owned = std::max(max_owned, own.size());
   }
   if (owned.size() < config_.partitions) {
     fail(
@@ -198,12 +199,13 @@ void GroupChecker::expect_balanced(const std::set<std::string>& members) {
                     "heartbeats of each (6d.10)",
                     members.size(), owned.size(), config_.partitions, liveness_timeout));
   }
-  if (most > least + 1) {
-    fail(fmt::format("one member has {} partitions, and another one {} (6d.10)", most, least));
+  if (max_owned > min_owned + 1) {
+    fail(fmt::format("one member has {} partitions, and another one {} (6d.10)", max_owned,
+                     min_owned));
   }
-  const std::size_t generations = count_generations();
+  const std::size_t generations = generation_count();
   keep_alive(members, liveness_timeout);
-  if (count_generations() == generations) return;
+  if (generation_count() == generations) return;
   fail("the partitions are shared again, although the members are the same and alive (6d.10)");
 }
 
@@ -220,14 +222,11 @@ std::uint64_t GroupChecker::generation_of(const std::string& member) const {
 }
 
 std::set<std::uint32_t> GroupChecker::partitions_of(const std::string& member) const {
-  std::set<std::uint32_t> partitions;
-  for (const auto& [partition, position] : members_.at(member).last.partitions) {
-    partitions.insert(partition);
-  }
-  return partitions;
+  const auto partitions = std::views::keys(members_.at(member).last.partitions);
+  return {partitions.begin(), partitions.end()};
 }
 
-void GroupChecker::expect_equal_replica() const {
+void GroupChecker::expect_deterministic_replay() const {
   const auto replica = make_group(config_);
   for (const auto& [command, events] : log_) {
     if (replica->apply(command) == events) continue;
@@ -238,4 +237,4 @@ void GroupChecker::expect_equal_replica() const {
   }
 }
 
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

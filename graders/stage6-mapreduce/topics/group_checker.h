@@ -10,7 +10,7 @@
 
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 
 /// A group with its log and the time. It follows who owns which partition, and ends the test when
 /// the group breaks a rule. The strategy by which the group assigns partitions is free.
@@ -39,10 +39,10 @@ class GroupChecker {
   std::set<std::uint32_t> partitions_of(const std::string& member) const;
   /// Whether the member still has them.
   bool is_active(const std::string& member) const;
-  std::size_t count_generations() const { return owners_.size(); }
+  std::size_t generation_count() const { return owners_.size(); }
 
   /// Expects that another group, which executes the same commands, has the same events.
-  void expect_equal_replica() const;
+  void expect_deterministic_replay() const;
 
  private:
   struct Member {
@@ -50,7 +50,7 @@ class GroupChecker {
     bool is_waiting = true;    // it has joined, and owns nothing yet
     bool must_join = false;    // the group has told it to
     bool was_removed = false;  // since its last Assigned
-    Time last_heartbeat{};     // its last heartbeat
+    Time last_heartbeat{};
     Assigned last = {};
   };
 
@@ -74,4 +74,4 @@ class GroupChecker {
   std::map<std::uint32_t, Offset> positions_;
 };
 
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

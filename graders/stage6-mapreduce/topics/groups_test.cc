@@ -8,7 +8,7 @@
 #include "graders/stage6-mapreduce/topics/group_checker.h"
 
 /// Each test writes a log. GroupChecker checks every event.
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -28,10 +28,10 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
       group.run(Leave{name});
       group.expect_balanced(members);
     }
-    const std::size_t generations = group.count_generations();
+    const std::size_t generations = group.generation_count();
     group.run(Leave{"eli"});  // a second time
     group.expect_balanced(members);
-    EXPECT_EQ(group.count_generations(), generations)
+    EXPECT_EQ(group.generation_count(), generations)
         << "the members have stayed the same, so they must keep their partitions (6d.10)";
   }
 }
@@ -144,11 +144,11 @@ GRADED_TEST(Groups, RandomMembers, 1,
     GroupChecker group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
                        std::array{10'000ms, 6'500ms, 15'000ms}.at(run % 3));
     run_random_members(group, random);
-    group.expect_equal_replica();
-    generations += group.count_generations();
+    group.expect_deterministic_replay();
+    generations += group.generation_count();
   }
   EXPECT_GT(generations, 200U) << "too few generations for this test to prove much";
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

@@ -10,10 +10,8 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
-
-using grading::fail;
 
 template <class Ids>
 std::string to_string(const Ids& ids) {
@@ -28,7 +26,7 @@ std::string to_string(Reason reason) {
 
 }  // namespace
 
-Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count) {
+Batch sequenced_batch(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count) {
   return {.count = count,
           .producer = producer,
           .sequence = sequence,
@@ -53,7 +51,7 @@ Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfi
 void Partition::elect(NodeId leader, const std::set<NodeId>& in_sync,
                       const std::vector<NodeId>& recipients) {
   leader_and_isr_ = {leader_and_isr_.epoch + 1, leader, all(), in_sync};
-  request_.reset();
+  pending_isr_.reset();
   in_sync_sets_.push_back(in_sync);
   for (const NodeId id : recipients) world_.input(id, Input(leader_and_isr_));
 }
@@ -63,16 +61,17 @@ void Partition::restart(const std::vector<NodeId>& ids) {
   elect(leader_and_isr_.leader, leader_and_isr_.in_sync);
 }
 
-void Partition::wait_for_request(NodeId id, bool with) {
-  const auto asked_for = [&] { return request_.value_or(leader_and_isr_.in_sync); };
-  if (world_.run_until([&] { return asked_for().contains(id) == with; }, liveness_timeout())) {
+void Partition::wait_for_alter_isr(NodeId id, bool is_included) {
+  const auto requested_isr = [&] { return pending_isr_.value_or(leader_and_isr_.in_sync); };
+  if (world_.run_until([&] { return requested_isr().contains(id) == is_included; },
+                       liveness_timeout())) {
     return;
   }
   fail(
       describe("expected leader {} to ask for an in-sync set {} replica {} within {}; the last set "
                "that it has asked for is {} (6d.6)",
-               leader_and_isr_.leader, with ? "with" : "without", id,
-               codec::duration_text(liveness_timeout()), to_string(asked_for())));
+               leader_and_isr_.leader, is_included ? "with" : "without", id,
+               codec::duration_text(liveness_timeout()), to_string(requested_isr())));
 }
 
 void Partition::wait_for_in_sync(const std::set<NodeId>& ids) {
@@ -84,16 +83,16 @@ void Partition::wait_for_in_sync(const std::set<NodeId>& ids) {
 
 void Partition::on_output(NodeId id, const AlterIsr& request) {
   if (request.epoch != leader_and_isr_.epoch) return;
-  const bool is_possible = id == leader_and_isr_.leader && request.in_sync.contains(id) &&
-                           std::ranges::includes(leader_and_isr_.replicas, request.in_sync);
-  if (!is_possible) {
+  const bool is_valid = id == leader_and_isr_.leader && request.in_sync.contains(id) &&
+                        std::ranges::includes(leader_and_isr_.replicas, request.in_sync);
+  if (!is_valid) {
     world_.fail("requests for an in-sync set make sense",
                 describe("replica {} asks for the in-sync set {}, although the leader is {} and "
                          "the replicas are {} (6d.6)",
                          id, to_string(request.in_sync), leader_and_isr_.leader.value,
                          to_string(leader_and_isr_.replicas)));
   }
-  request_ = request.in_sync;
+  pending_isr_ = request.in_sync;
   if (!is_controller_paused_) elect(id, request.in_sync);
 }
 
@@ -148,20 +147,20 @@ Offset Partition::append_committed(const Batch& batch) {
 
 void Partition::expect_refusal(std::uint64_t call, Reason reason, const std::string& why) {
   wait_for_answer(call);
-  const Answer given = *answer(call);
-  const auto* const refused = std::get_if<Refused>(&given);
+  const Answer response = *answer(call);
+  const auto* const refused = std::get_if<Refused>(&response);
   if (refused != nullptr && refused->reason == reason) return;
   fail(describe("{}, so replica {} must refuse {}: {}; it answers {}", why, calls_.at(call).at,
-                codec::to_json(calls_.at(call).what), to_string(reason), codec::to_json(given)));
+                codec::to_json(calls_.at(call).what), to_string(reason), codec::to_json(response)));
 }
 
 Records Partition::read_now(Offset offset, std::size_t max_bytes) {
   const std::uint64_t call = read(offset, max_bytes);
   wait_for_answer(call);
-  const Answer given = *answer(call);
-  if (const auto* const records = std::get_if<Records>(&given)) return *records;
+  const Answer response = *answer(call);
+  if (const auto* const records = std::get_if<Records>(&response)) return *records;
   fail(describe("expected leader {} to read from offset {}; it refuses that: {} (6d.3)",
-                leader_and_isr_.leader, offset, to_string(std::get<Refused>(given).reason)));
+                leader_and_isr_.leader, offset, to_string(std::get<Refused>(response).reason)));
 }
 
 void Partition::expect_log(Offset start) {
@@ -200,13 +199,13 @@ void Partition::on_output(NodeId id, const Output& output) {
   if (const auto* const advanced = std::get_if<HighWatermarkAdvanced>(&output)) {
     high_watermarks_[id] = advanced->high_watermark;
   }
-  if (const auto* const appended = std::get_if<Appended>(&output)) take(id, *appended);
-  if (const auto* const refused = std::get_if<Refused>(&output)) take(id, *refused);
-  if (const auto* const records = std::get_if<Records>(&output)) take(id, *records);
+  if (const auto* const appended = std::get_if<Appended>(&output)) on_response(id, *appended);
+  if (const auto* const refused = std::get_if<Refused>(&output)) on_response(id, *refused);
+  if (const auto* const records = std::get_if<Records>(&output)) on_response(id, *records);
 }
 
-void Partition::take(NodeId id, const Answer& answer) {
-  const auto number = std::visit([](const auto& given) { return given.call; }, answer);
+void Partition::on_response(NodeId id, const Answer& answer) {
+  const auto number = std::visit([](const auto& response) { return response.call; }, answer);
   const auto found = calls_.find(number);
   if (found == calls_.end() || found->second.at != id || found->second.answer) {
     world_.fail("each call has one answer",
@@ -225,9 +224,9 @@ Description Partition::check_response(const Call& call, const Answer& answer) {
   if (const auto* const appended = std::get_if<Appended>(&answer)) {
     const auto& [number, acks, batch] = std::get<Append>(call.what);
     if (acks == Acks::leader) return "";
-    Batch placed = batch;
-    placed.offset = appended->offset;
-    return committed_.record(call.at, placed);
+    Batch stored = batch;
+    stored.offset = appended->offset;
+    return committed_.record(call.at, stored);
   }
   if (const auto* const records = std::get_if<Records>(&answer)) {
     return check_records(call.at, std::get<Read>(call.what), *records);
@@ -276,4 +275,4 @@ Description Partition::check_records(NodeId leader, const Read& read, const Reco
   return "";
 }
 
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

@@ -8,12 +8,18 @@
 #include <variant>
 #include <vector>
 
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/committed_log.h"
 #include "runtime/description.h"
-#include "runtime/sim/world.h"
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
+
+using namespace std::chrono_literals;
+using grading::fail;
+using grading::simulate;
+using sim::World;
 
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 300'000};
@@ -25,7 +31,7 @@ constexpr NodeId second = 5;
 constexpr NodeId third = 31;
 
 /// The records of a producer from this sequence on. The same arguments give the same batch.
-Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count = 1);
+Batch sequenced_batch(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count = 1);
 
 /// From now on, this replica gets no message with a batch of `large_batch` bytes.
 constexpr std::size_t large_batch = 2'000;
@@ -65,7 +71,7 @@ class Partition {
   /// It has not received the requests until now, and answers the next one.
   void resume_controller() { is_controller_paused_ = false; }
   /// Waits until the leader has asked for an in-sync set with this replica, or for one without it.
-  void wait_for_request(NodeId id, bool with);
+  void wait_for_alter_isr(NodeId id, bool is_included);
   /// Waits until these are in sync.
   void wait_for_in_sync(const std::set<NodeId>& ids);
 
@@ -108,7 +114,7 @@ class Partition {
   void wait_for_answer(std::uint64_t call);
   void on_output(NodeId id, const Output& output);
   void on_output(NodeId id, const AlterIsr& request);
-  void take(NodeId id, const Answer& answer);
+  void on_response(NodeId id, const Answer& answer);
   Description check_response(const Call& call, const Answer& answer);
   Description check_records(NodeId leader, const Read& read, const Records& records);
 
@@ -117,7 +123,7 @@ class Partition {
   std::vector<NodeId> replicas_;
   LeaderAndIsr leader_and_isr_;
   bool is_controller_paused_ = false;
-  std::optional<std::set<NodeId>> request_;  // for the latest epoch
+  std::optional<std::set<NodeId>> pending_isr_;  // for the latest epoch
   std::vector<std::set<NodeId>> in_sync_sets_;
   std::map<NodeId, Offset> high_watermarks_;  // the latest one that each replica has reported
   std::map<std::uint64_t, Call> calls_;
@@ -125,4 +131,4 @@ class Partition {
   std::uint64_t batches_ = 0;
 };
 
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

@@ -1,16 +1,11 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Logs that differ after a change of the leader.
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Lets each replica lead for a while without the others. Their logs differ then, from offset 1 on:
 ///
@@ -19,7 +14,7 @@ using sim::World;
 ///     third    1  5 5 5
 ///
 /// The numbers are the epochs of the records.
-void lead_alone(World& world, Partition& partition) {
+void diverge_logs(World& world, Partition& partition) {
   partition.elect(first);
   partition.append_committed(partition.batch());
   partition.pause_controller();
@@ -40,7 +35,7 @@ GRADED_TEST(Replicas, ReplicasDiverge, 1,
   for (const std::size_t begin : {0U, 1U, 2U}) {
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 3);
-      lead_alone(world, partition);
+      diverge_logs(world, partition);
       for (const std::size_t next : {0U, 1U, 2U}) {
         partition.elect(partition.replicas()[(begin + next) % 3]);
         partition.expect_log();
@@ -103,7 +98,7 @@ GRADED_TEST(Replicas, AFollowerKeepsCommittedRecords, 1,
     // What made the logs equal arrives again, when the leader cannot repair them any more.
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 3);
-      lead_alone(world, partition);
+      diverge_logs(world, partition);
       world.duplicate([](const sim::Envelope&) { return true; }, later);
       partition.elect(first);
       world.run_for(50ms).heal();
@@ -116,4 +111,4 @@ GRADED_TEST(Replicas, AFollowerKeepsCommittedRecords, 1,
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

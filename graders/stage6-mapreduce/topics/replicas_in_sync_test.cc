@@ -1,17 +1,11 @@
 #include <algorithm>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Which records are committed, and who decides it.
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::fail;
-using grading::simulate;
-using sim::World;
 
 void expect_pending(const Partition& partition, std::uint64_t call, const std::string& why) {
   if (!partition.is_acknowledged(call)) return;
@@ -116,7 +110,7 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 1,
     partition.pause_controller();
     world.isolate(third);
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
-    const std::uint64_t risky = partition.append(partition.batch(), Acks::all);
+    const std::uint64_t uncommitted = partition.append(partition.batch(), Acks::all);
     for (int i = 0; i < 10; ++i) {
       world.run_for(partition.liveness_timeout() / 10);
       const bool sees_next = !partition.read_now(end).batches.empty();
@@ -125,7 +119,7 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 1,
       fail("a consumer sees a record that in-sync replica " + std::to_string(third.value) +
            " does not have (6d.4)");
     }
-    expect_pending(partition, risky, "an in-sync replica does not have it (6d.4)");
+    expect_pending(partition, uncommitted, "an in-sync replica does not have it (6d.4)");
     partition.expect_high_watermark(end);
     world.crash(first).heal();
     partition.elect(third, {second, third});
@@ -142,7 +136,7 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
     partition.pause_controller();
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    partition.wait_for_request(second, false);
+    partition.wait_for_alter_isr(second, false);
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
                    "the controller may still appoint a follower that lacks it (6d.6)");
@@ -171,7 +165,7 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     partition.append_committed(partition.batch());
     partition.pause_controller();
     world.heal();
-    partition.wait_for_request(second, true);
+    partition.wait_for_alter_isr(second, true);
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
@@ -189,7 +183,7 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     partition.wait_for_in_sync({first});
     partition.pause_controller();
     world.heal().isolate(third);
-    partition.wait_for_request(second, true);
+    partition.wait_for_alter_isr(second, true);
     world.heal().isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
@@ -214,7 +208,7 @@ GRADED_TEST(
       return false;
     });
     partition.elect(second, {first, second});
-    partition.wait_for_request(third, true);
+    partition.wait_for_alter_isr(third, true);
     EXPECT_LE(largest, max_bytes * 3 / 2)
         << "bytes are in one message, but max_bytes is " << max_bytes << " (6d.5)";
     world.crash(second);
@@ -271,12 +265,12 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3, {.min_in_sync = 2});
     partition.elect(first);
-    const Offset end = partition.append_committed(numbered(9, 0)) + 1;
+    const Offset end = partition.append_committed(sequenced_batch(9, 0)) + 1;
     world.isolate(first);
     const std::uint64_t early = partition.append(partition.batch(), Acks::all);
     partition.wait_for_in_sync({first});
     for (const std::uint64_t sequence : {0U, 1U}) {  // a retry, and a new batch
-      partition.expect_refusal(partition.append(numbered(9, sequence), Acks::all),
+      partition.expect_refusal(partition.append(sequenced_batch(9, sequence), Acks::all),
                                Reason::not_enough_replicas, "only the leader is in sync (6d.4)");
     }
     EXPECT_EQ(partition.read_now(0).high_watermark, end)
@@ -284,15 +278,14 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     partition.pause_controller();
     world.heal();
-    world.run_for(
-        partition.liveness_timeout());  // the leader asks for a larger set, and gets no answer
+    world.run_for(partition.liveness_timeout());  // the leader asks for a larger set in vain
     expect_pending(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
     if (!partition.read_now(end).batches.empty()) {
       fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2 (6d.4)");
     }
     partition.resume_controller();
     partition.wait_for_in_sync(partition.all());
-    partition.append_committed(numbered(9, 1));
+    partition.append_committed(sequenced_batch(9, 1));
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {  // exactly min_in_sync replicas are enough
@@ -305,4 +298,4 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

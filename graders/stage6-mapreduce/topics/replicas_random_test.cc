@@ -6,16 +6,10 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::fail;
-using grading::simulate;
-using sim::World;
 
 /// A producer that numbers its records, and repeats each batch until it is acknowledged.
 class Producer {
@@ -26,7 +20,7 @@ class Producer {
     retry();
     if (pending_.size() == 5) return;
     const std::uint32_t count = 1 + next_ % 3;
-    pending_.push_back({numbered(id_, next_, count), {}});
+    pending_.push_back({sequenced_batch(id_, next_, count), {}});
     next_ += count;
     send(pending_.back());
   }
@@ -84,14 +78,14 @@ class Controller {
   Controller(World& world, Partition& partition) : world_(world), partition_(partition) {}
 
   void act() {
-    std::vector<std::uint64_t> lives;
+    std::vector<std::uint64_t> incarnations;
     for (const NodeId id : partition_.replicas()) {
-      lives.push_back(2 * world_.incarnation(id) + (world_.is_up(id) ? 1 : 0));
+      incarnations.push_back(2 * world_.incarnation(id) + (world_.is_up(id) ? 1 : 0));
     }
     std::set<NodeId> up = partition_.leader_and_isr().in_sync;
     std::erase_if(up, [this](NodeId id) { return !world_.is_up(id); });
-    if (lives == incarnations_ || up.empty()) return;
-    incarnations_ = lives;
+    if (incarnations == incarnations_ || up.empty()) return;
+    incarnations_ = incarnations;
     const NodeId leader = partition_.leader_and_isr().leader;
     partition_.elect(up.contains(leader) ? leader : *up.begin(), up);
   }
@@ -108,44 +102,44 @@ class RandomSteps {
  public:
   explicit RandomSteps(World& world) : world_(world) { partition_.elect(first); }
 
-  void take_one() {
+  void step() {
     partition_.expect_log(deleted_);
     const std::uint64_t what = random_.below(5);
-    if (what == 0) write_alone();
+    if (what == 0) write_at_isolated_leader();
     if (what == 1) leave_a_follower_behind();
     if (what == 2) crash_before_writing();
     if (what >= 3) write();
     if (what == 4) trim();
     partition_.wait_for_in_sync(partition_.all());
-    if (random_.below(3) == 0) partition_.restart({any_replica(), any_replica()});
-    expect_answers();
+    if (random_.below(3) == 0) partition_.restart({random_replica(), random_replica()});
+    check_recent_batches();
     for (std::uint64_t left = random_.below(3); left > 0; --left) {
-      partition_.elect(any_follower());
-      expect_answers();
+      partition_.elect(random_follower());
+      check_recent_batches();
     }
   }
 
  private:
   NodeId leader() const { return partition_.leader_and_isr().leader; }
-  NodeId any_replica() { return partition_.replicas()[random_.below(3)]; }
-  NodeId any_follower() {
-    const NodeId id = any_replica();
-    return id == leader() ? any_follower() : id;
+  NodeId random_replica() { return partition_.replicas()[random_.below(3)]; }
+  NodeId random_follower() {
+    const NodeId id = random_replica();
+    return id == leader() ? random_follower() : id;
   }
-  std::uint64_t any_producer() { return 7 + (random_.below(3) << 32); }
-  std::uint64_t next_of(std::uint64_t producer) {
+  std::uint64_t random_producer() { return 7 + (random_.below(3) << 32); }
+  std::uint64_t next_sequence(std::uint64_t producer) {
     const std::vector<Batch>& batches = sent_[producer];
     return batches.empty() ? 0 : batches.back().sequence + batches.back().count;
   }
 
   /// A producer sends some batches at once.
   void write(Acks acks = Acks::all) {
-    const std::uint64_t producer = any_producer();
+    const std::uint64_t producer = random_producer();
     std::vector<Batch>& batches = sent_[producer];
     std::map<std::size_t, std::uint64_t> calls;
     for (std::uint64_t left = 1 + random_.below(5); left > 0; --left) {
       const auto count = static_cast<std::uint32_t>(1 + random_.below(3));
-      batches.push_back(numbered(producer, next_of(producer), count));
+      batches.push_back(sequenced_batch(producer, next_sequence(producer), count));
       calls[batches.size() - 1] = partition_.append(batches.back(), acks);
     }
     partition_.wait_for_acknowledgement(partition_.append(batches.back(), acks));
@@ -159,7 +153,7 @@ class RandomSteps {
   void trim(std::optional<NodeId> isolated = {}) {
     const Offset end = partition_.read_now(deleted_).high_watermark;
     for (int i = 0; i < 5; ++i) {
-      const NodeId id = any_replica();
+      const NodeId id = random_replica();
       const std::uint64_t factor = random_.below(3);
       const Offset offset = end - std::min(end, factor * random_.below(20));
       world_.input(id, Input(Trim{offset}));
@@ -171,14 +165,14 @@ class RandomSteps {
 
   /// An isolated leader appends. Its records become committed later, or another replica replaces
   /// them.
-  void write_alone() {
+  void write_at_isolated_leader() {
     const auto committed = sent_;
     const NodeId isolated = leader();
     partition_.pause_controller();
     world_.isolate(isolated);
     write(Acks::leader);
     if (random_.below(3) > 0) {
-      partition_.elect(any_follower());
+      partition_.elect(random_follower());
       sent_ = committed;
       write(Acks::leader);
     }
@@ -190,7 +184,7 @@ class RandomSteps {
   }
 
   void leave_a_follower_behind() {
-    const NodeId isolated = any_follower();
+    const NodeId isolated = random_follower();
     world_.isolate(isolated);
     write();
     write();
@@ -207,27 +201,28 @@ class RandomSteps {
     write();
   }
 
-  void expect_answers() {
+  void check_recent_batches() {
     for (const auto& [producer, batches] : sent_) {
       for (std::size_t age = 1; age <= std::min<std::size_t>(batches.size(), 5); ++age) {
-        expect_answers_about(batches[batches.size() - age]);
+        check_batch(batches[batches.size() - age]);
       }
       if (batches.empty() || batches.back().offset < deleted_) continue;
       partition_.expect_refusal(
-          partition_.append(numbered(producer, next_of(producer) + 1), Acks::all),
+          partition_.append(sequenced_batch(producer, next_sequence(producer) + 1), Acks::all),
           Reason::out_of_order, "a record of this producer is missing (6d.8)");
     }
   }
 
-  void expect_answers_about(const Batch& batch) {
+  void check_batch(const Batch& batch) {
     const Offset last = batch.offset + batch.count - 1;
     if (last < trimmed_[leader()]) {
       partition_.expect_refusal(partition_.read(last), Reason::out_of_range,
                                 "this record is deleted (6d.9)");
     }
     if (last < deleted_) return;
-    EXPECT_EQ(partition_.append_committed(numbered(batch.producer, batch.sequence, batch.count)),
-              batch.offset)
+    EXPECT_EQ(
+        partition_.append_committed(sequenced_batch(batch.producer, batch.sequence, batch.count)),
+        batch.offset)
         << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
     partition_.read_now(batch.offset, random_.below(200));
   }
@@ -245,12 +240,12 @@ GRADED_TEST(Replicas, RandomFaults, 1,
             "6d.9)") {
   simulate({.options = limited, .runs = 30}, [](World& world) {
     RandomSteps steps(world);
-    for (int i = 0; i < 20; ++i) steps.take_one();
+    for (int i = 0; i < 20; ++i) steps.step();
   });
   const sim::RandomFaults schedule{.nodes = {first, second, third},
                                    .end = 15s,
                                    .crashes = 8,
-                                   .torn_handlers = 8,
+                                   .handler_crashes = 8,
                                    .pauses = 3,
                                    .cuts = 6,
                                    .partitions = 3,
@@ -291,4 +286,4 @@ GRADED_TEST(Replicas, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

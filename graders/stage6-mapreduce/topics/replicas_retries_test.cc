@@ -2,43 +2,38 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Producers that number their records, and send them again.
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 using BatchAtOffset = std::pair<Batch, Offset>;
 
 /// Five batches of each of two producers, in the log.
-std::vector<BatchAtOffset> append_numbered(Partition& partition) {
-  std::vector<BatchAtOffset> placed;
+std::vector<BatchAtOffset> append_sequenced(Partition& partition) {
+  std::vector<BatchAtOffset> stored;
   const std::vector<std::pair<std::uint64_t, std::uint32_t>> batches = {
       {0, 1}, {1, 3}, {4, 1}, {5, 2}, {7, 1}};
   for (const auto& [sequence, count] : batches) {
     for (const std::uint64_t producer : {9U, 4U}) {
-      const Batch batch = numbered(producer, sequence, count);
-      placed.emplace_back(batch, partition.append_committed(batch));
+      const Batch batch = sequenced_batch(producer, sequence, count);
+      stored.emplace_back(batch, partition.append_committed(batch));
     }
   }
-  return placed;
+  return stored;
 }
 
 /// Repeats these batches, and tries to leave out record 8 of a producer.
-void expect_deduplicated(Partition& partition, const std::vector<BatchAtOffset>& placed) {
-  for (const auto& [batch, offset] : placed) {
+void expect_deduplicated(Partition& partition, const std::vector<BatchAtOffset>& stored) {
+  for (const auto& [batch, offset] : stored) {
     for (const Acks acks : {Acks::all, Acks::leader}) {
       EXPECT_EQ(partition.wait_for_acknowledgement(partition.append(batch, acks)), offset)
           << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
     }
   }
   for (const std::uint64_t sequence : {9U, 9U, 20U}) {
-    partition.expect_refusal(partition.append(numbered(9, sequence), Acks::all),
+    partition.expect_refusal(partition.append(sequenced_batch(9, sequence), Acks::all),
                              Reason::out_of_order, "record 8 of producer 9 is missing (6d.8)");
   }
 }
@@ -49,18 +44,19 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
     partition.elect(first);
-    partition.expect_refusal(partition.append(numbered(9, 1), Acks::all), Reason::out_of_order,
-                             "record 0 of producer 9 is missing (6d.8)");
-    const std::vector<BatchAtOffset> placed = append_numbered(partition);
-    expect_deduplicated(partition, placed);
+    partition.expect_refusal(partition.append(sequenced_batch(9, 1), Acks::all),
+                             Reason::out_of_order, "record 0 of producer 9 is missing (6d.8)");
+    const std::vector<BatchAtOffset> stored = append_sequenced(partition);
+    expect_deduplicated(partition, stored);
     world.crash(first);
     partition.elect(second, {second}, {second});
-    expect_deduplicated(partition, placed);
+    expect_deduplicated(partition, stored);
     partition.restart({second});
-    expect_deduplicated(partition, placed);
-    partition.append_committed(numbered(9, 8, 1));
-    partition.append_committed(numbered(9, 9, 1));
-    partition.append(numbered(9, 0), Acks::all);  // the leader may refuse a retry that is this old
+    expect_deduplicated(partition, stored);
+    partition.append_committed(sequenced_batch(9, 8, 1));
+    partition.append_committed(sequenced_batch(9, 9, 1));
+    partition.append(sequenced_batch(9, 0),
+                     Acks::all);  // the leader may refuse a retry that is this old
     partition.expect_log();
   });
 }
@@ -74,18 +70,18 @@ GRADED_TEST(
     partition.append_committed(partition.batch());
     partition.pause_controller();
     world.isolate(first);
-    for (int i = 0; i < 3; ++i) partition.append(numbered(9, 0), Acks::all);
+    for (int i = 0; i < 3; ++i) partition.append(sequenced_batch(9, 0), Acks::all);
     world.run_for(1s);
     partition.elect(second, partition.all(), {second, third});
     world.heal();
     partition.elect(second);
     partition.append_committed(partition.batch());  // takes its place at the old leader, too
     partition.elect(first);
-    partition.append_committed(numbered(9, 0));
+    partition.append_committed(sequenced_batch(9, 0));
     partition.restart(partition.replicas());  // what the old leader has removed must not return
     partition.expect_log();
   });
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

@@ -1,17 +1,11 @@
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Offsets, reads, and deleted records.
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::fail;
-using grading::simulate;
-using sim::World;
-
-void expect_nothing(Partition& partition, Offset offset, const std::string& why) {
+void expect_no_records(Partition& partition, Offset offset, const std::string& why) {
   if (partition.read_now(offset).batches.empty()) return;
   fail("expected no records from offset " + std::to_string(offset) + " on, because " + why +
        " (6d.3)");
@@ -23,7 +17,7 @@ GRADED_TEST(Replicas, OffsetsAndReads, 1,
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 1);
     partition.elect(first);
-    expect_nothing(partition, 0, "the log is empty");
+    expect_no_records(partition, 0, "the log is empty");
     Offset end = 0;
     for (const std::uint32_t count : {1U, 3U, 1U, 100U, 2U, 1U}) {
       if (count == 100) partition.restart({first});
@@ -34,7 +28,7 @@ GRADED_TEST(Replicas, OffsetsAndReads, 1,
     for (Offset offset = 0; offset < end; ++offset) {
       for (const std::size_t max_bytes : {1U, 20U, 1'000U}) partition.read_now(offset, max_bytes);
     }
-    expect_nothing(partition, end, "the consumer has read everything");
+    expect_no_records(partition, end, "the consumer has read everything");
     partition.expect_refusal(partition.read(end + 1), Reason::out_of_range,
                              "the log ends at offset " + std::to_string(end));
     partition.expect_log();
@@ -82,22 +76,22 @@ void trim(World& world, const std::vector<NodeId>& ids, Offset offset) {
 void trim_ahead_of_a_follower(World& world) {
   Partition partition(world, 2);
   partition.elect(first);
-  partition.append_committed(numbered(7, 0));
+  partition.append_committed(sequenced_batch(7, 0));
   drop_large_batches(world, second);
   for (int i = 0; i < 4; ++i) {
-    partition.append_committed(i == 1 ? numbered(7, 1) : partition.batch(1, large_batch));
+    partition.append_committed(i == 1 ? sequenced_batch(7, 1) : partition.batch(1, large_batch));
   }
   world.run_for(1s);
   trim(world, {first}, 3);
   world.run_for(1s).heal();
   partition.pause_controller();
-  partition.wait_for_request(second, true);
+  partition.wait_for_alter_isr(second, true);
   partition.resume_controller();
   world.crash(first);
   partition.elect(second, {second}, {second});
   partition.expect_refusal(partition.read(2), Reason::out_of_range,
                            "this record was deleted before the follower got it (6d.9)");
-  partition.append_committed(numbered(7, 2));
+  partition.append_committed(sequenced_batch(7, 2));
   partition.expect_log(3);
 }
 
@@ -108,7 +102,7 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     partition.elect(first);
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (int i = 0; i < 5; ++i) partition.append_committed(numbered(7, 2 * i, 2));
+    for (int i = 0; i < 5; ++i) partition.append_committed(sequenced_batch(7, 2 * i, 2));
     trim(world, {first, second}, 5);  // within a batch
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted (6d.9)");
@@ -117,7 +111,7 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     trim(world, {first, second}, end);
     world.run_for(1s);  // until that is on disk
     partition.restart(partition.replicas());
-    expect_nothing(partition, end, "all records are deleted");
+    expect_no_records(partition, end, "all records are deleted");
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted, even after a restart (6d.9)");
     const Offset next = partition.append_committed(partition.batch());
@@ -125,11 +119,11 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     world.heal();
     partition.wait_for_in_sync(partition.all());
     partition.elect(third);
-    partition.append_committed(numbered(7, 10));
+    partition.append_committed(sequenced_batch(7, 10));
     partition.expect_log(end);
   });
   simulate({.options = limited}, trim_ahead_of_a_follower);
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

@@ -20,18 +20,18 @@
 #include "stage6-mapreduce/api/solution.h"
 
 /// What clients do: producers choose partitions, and consumers commit positions.
-namespace octet::topics::trial {
+namespace octet::topics::grader {
 namespace {
 
 using grading::fail;
 using namespace std::string_literals;
 
-std::vector<std::string> some_keys(const std::string& kind) {
-  grading::Random random(grading::seed(), kind);
+std::vector<std::string> sample_keys(const std::string& prefix) {
+  grading::Random random(grading::seed(), prefix);
   const std::uint64_t lowest = random.below(1'000'000'000);
   std::vector<std::string> keys;
   for (std::uint64_t i = 0; i < 20'000; ++i) {
-    keys.push_back(fmt::format("{}{}", kind, lowest + 8 * i));
+    keys.push_back(fmt::format("{}{}", prefix, lowest + 8 * i));
   }
   return keys;
 }
@@ -47,7 +47,7 @@ std::vector<std::uint32_t> partitions_of(const std::vector<std::string>& keys,
 std::string partitions_of_keys() {
   std::string text;
   for (const std::uint32_t count : {1U, 7U, 64U}) {
-    text += fmt::format("{} ", fmt::join(partitions_of(some_keys("user "), count), " "));
+    text += fmt::format("{} ", fmt::join(partitions_of(sample_keys("user "), count), " "));
   }
   return text;
 }
@@ -64,10 +64,10 @@ GRADED_TEST(Topics, EqualKeysShareAPartition, 1,
   }
   EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U) << "keys can be any bytes (6d.1)";
   EXPECT_LT(partition_of("", 3), 3U) << "a key can be empty (6d.1)";
-  for (const std::string& kind : {"\0user"s, ""s, "https://example.org/accounts/users/"s}) {
+  for (const std::string& prefix : {"\0user"s, ""s, "https://example.org/accounts/users/"s}) {
     for (const std::uint32_t count : {3U, 8U, 10U}) {
       std::map<std::uint32_t, std::size_t> sizes;
-      const std::vector<std::string> keys = some_keys(kind);
+      const std::vector<std::string> keys = sample_keys(prefix);
       for (const std::uint32_t partition : partitions_of(keys, count)) ++sizes[partition];
       for (std::uint32_t partition = 0; partition < count; ++partition) {
         // At random, this happens less than once in 10^20 runs.
@@ -175,4 +175,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::topics::trial
+}  // namespace octet::topics::grader

@@ -3,7 +3,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -99,4 +99,4 @@ GRADED_TEST(Windows, LateEventsMergeSessions, 1,
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -11,7 +11,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -20,49 +20,50 @@ using std::chrono::milliseconds;
 /// A stream that draws the windows of an event first, and then a time that lies in them.
 ///
 /// Window n ends at n * slide + size, and this holds for sessions, too. A window is complete before
-/// `next_`, and over `lateness_` windows before that.
+/// `first_open_`, and over `lateness_` windows before that.
 class RandomStream {
  public:
   explicit RandomStream(std::uint64_t run) : random_(grading::seed() + run, "stream") {}
 
   void send_event() {
     const std::string key = std::array{"", "a", "b"}.at(random_.below(3));
-    const int newest = next_ + 2 - below(lateness_ + overlap_ + 4);
+    const int newest = first_open_ + 2 - below(lateness_ + overlap_ + 4);
     if (has_sessions_) return extend_session(newest, key);
     // The first moments of a window lie in one more than the others.
-    const bool is_first = rest_ > 0ms && below(2) == 0;
-    const milliseconds age = is_first ? any_time(rest_) : rest_ + any_time(slide_ - rest_);
+    const bool is_first = remainder_ > 0ms && below(2) == 0;
+    const milliseconds age =
+        is_first ? random_duration(remainder_) : remainder_ + random_duration(slide_ - remainder_);
     send(key, Instant(newest * slide_ + age), newest - overlap_ + (is_first ? 0 : 1), newest);
   }
 
   void complete_windows() {
-    const int before = std::exchange(next_, next_ + 1 + below(3));
+    const int before = std::exchange(first_open_, first_open_ + 1 + below(3));
     std::vector<Output> expected;
     for (const auto& [name, window] : windows_) {
-      if (before <= name.first && name.first < next_) expected.emplace_back(window);
+      if (before <= name.first && name.first < first_open_) expected.emplace_back(window);
     }
-    const Watermark watermark{end_of(next_ - 1) + any_time(slide_)};
+    const Watermark watermark{end_of(first_open_ - 1) + random_duration(slide_)};
     std::vector<std::size_t> inputs(inputs_);
     std::iota(inputs.begin(), inputs.end(), 0);
     grading::shuffle(inputs, random_);
-    std::vector<std::size_t> rested;
+    std::vector<std::size_t> idle_inputs;
     for (const std::size_t input : inputs) {
-      const bool rests = input != inputs.front() && below(4) == 0;
-      receive(input, rests ? Item(Idle{}) : watermark,
+      const bool is_idle = input != inputs.front() && below(4) == 0;
+      receive(input, is_idle ? Item(Idle{}) : watermark,
               input == inputs.back() ? expected : std::vector<Output>{});
-      if (rests) rested.push_back(input);
+      if (is_idle) idle_inputs.push_back(input);
     }
     // Such an input may return with an old watermark, which changes nothing.
-    for (const std::size_t input : rested) receive(input, last_);
-    last_ = watermark;
-    for (const std::size_t input : inputs) receive(input, watermark);  // nobody rests any more
+    for (const std::size_t input : idle_inputs) receive(input, last_watermark_);
+    last_watermark_ = watermark;
+    for (const std::size_t input : inputs) receive(input, watermark);  // no input stays idle
   }
 
  private:
   int below(int bound) {
     return static_cast<int>(random_.below(static_cast<std::uint64_t>(bound)));
   }
-  milliseconds any_time(milliseconds below) {
+  milliseconds random_duration(milliseconds below) {
     return milliseconds(random_.below(static_cast<std::uint64_t>(below.count())));
   }
   Instant end_of(int number) const { return Instant(number * slide_ + size_); }
@@ -71,11 +72,11 @@ class RandomStream {
   void extend_session(int number, const std::string& key) {
     const auto known = windows_.find({number, key});
     if (known == windows_.end()) return send(key, end_of(number) - gap_, number, number);
-    const Instant near = known->second.begin - any_time(gap_);
-    const Instant far = near - any_time(gap_);
+    const Instant near = known->second.begin - random_duration(gap_);
+    const Instant far = near - random_duration(gap_);
     if (far < end_of(number - 1)) return;
     // In a future session, the second event can join the first one and the others.
-    const bool is_future = number > next_;
+    const bool is_future = number > first_open_;
     send(key, is_future ? far : near, number, number);
     send(key, is_future ? near : far, number, number);
   }
@@ -84,18 +85,18 @@ class RandomStream {
   void send(const std::string& key, Instant time, int oldest, int newest) {
     const Event event{key, below(100) - 50, time};
     std::vector<Output> expected;
-    for (int number = std::max(oldest, next_ - lateness_); number <= newest; ++number) {
+    for (int number = std::max(oldest, first_open_ - lateness_); number <= newest; ++number) {
       const Instant end = end_of(number);
       const Result empty{key, end - (has_sessions_ ? gap_ : size_), end};
       Result& window = windows_.try_emplace({number, key}, empty).first->second;
       window.begin = std::min(window.begin, time);
       window.sum += event.value;
       ++window.count;
-      if (number >= next_) continue;
+      if (number >= first_open_) continue;
       expected.emplace_back(window);
       std::get<Result>(expected.back()).pane = Pane::late;
     }
-    if (newest < next_ - lateness_) expected = {TooLate{event}};
+    if (newest < first_open_ - lateness_) expected = {TooLate{event}};
     receive(random_.below(inputs_), event, expected);
   }
 
@@ -106,11 +107,11 @@ class RandomStream {
 
   grading::Random random_;
   bool has_sessions_ = below(2) == 0;
-  milliseconds slide_ = 1ms + any_time(20ms);
-  milliseconds gap_ = 1ms + any_time(slide_);
-  milliseconds rest_ = has_sessions_ ? 0ms : any_time(slide_);
+  milliseconds slide_ = 1ms + random_duration(20ms);
+  milliseconds gap_ = 1ms + random_duration(slide_);
+  milliseconds remainder_ = has_sessions_ ? 0ms : random_duration(slide_);
   int overlap_ = has_sessions_ ? 1 : 1 + below(6);
-  milliseconds size_ = overlap_ * slide_ + rest_;
+  milliseconds size_ = overlap_ * slide_ + remainder_;
   int lateness_ = below(4);
   std::size_t inputs_ = below(20) == 0 ? 70 : 1 + random_.below(3);
   WindowsStream stream_{{.windows = has_sessions_ ? decltype(WindowConfig::windows)(Sessions{gap_})
@@ -118,8 +119,8 @@ class RandomStream {
                          .allowed_lateness = lateness_ * slide_,
                          .inputs = inputs_}};
 
-  int next_ = -20;  // before 1970
-  Watermark last_{end_of(next_ - 1)};
+  int first_open_ = -20;  // before 1970
+  Watermark last_watermark_{end_of(first_open_ - 1)};
   std::map<std::pair<int, std::string>, Result> windows_;
 };
 
@@ -136,4 +137,4 @@ GRADED_TEST(Windows, RandomStreams, 1,
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -10,7 +10,7 @@
 #include "graders/harness/mismatch.h"
 #include "runtime/codec/shown.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 using std::chrono::milliseconds;
@@ -53,20 +53,20 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   }
   for (const Output& output : expected) {
     if (const auto* const result = std::get_if<Result>(&output))
-      complete_ = std::max(complete_, result->end);
+      complete_until_ = std::max(complete_until_, result->end);
   }
   std::vector<Output> outputs = windows_->receive(input, item);
   for (const Output& output : outputs) grading::log_step("it says that " + output_text(output));
   std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) grading::fail(fmt::format("after {}, the operator {}", what, problem));
-  constexpr std::size_t enough = 60;  // restarts take time
-  if (++items_ <= enough) repeat_at_shadow(input, item, expected);
+  constexpr std::size_t max_shadow_items = 60;  // restarts take time
+  if (++items_ <= max_shadow_items) replay_on_shadow(input, item, expected);
 }
 
 /// The shadow operator restarts before each item. It has one more input, which holds it back during
 /// each watermark and each `Idle`, and is idle afterwards. None of this changes the results.
-void WindowsStream::repeat_at_shadow(std::size_t input, const Item& item,
+void WindowsStream::replay_on_shadow(std::size_t input, const Item& item,
                                      const std::vector<Output>& expected) {
   WindowConfig config = config_;
   const std::size_t extra = config.inputs++;
@@ -99,7 +99,7 @@ void WindowsStream::repeat_at_shadow(std::size_t input, const Item& item,
 bool WindowsStream::is_valid_early_result(const Output& output) const {
   const auto* const result = std::get_if<Result>(&output);
   if (result == nullptr || result->pane != Pane::early || result->count == 0) return false;
-  if (result->end <= complete_) return false;
+  if (result->end <= complete_until_) return false;
   const auto has_bounds = [&](const auto& windows) { return is_window(*result, windows); };
   if (!std::visit(has_bounds, config_.windows)) return false;
   std::vector<std::int64_t> values;
@@ -112,8 +112,8 @@ bool WindowsStream::is_valid_early_result(const Output& output) const {
 }
 
 bool WindowsStream::is_window(const Result& result, const Sliding& windows) const {
-  const bool begins_one = (result.begin - Instant()) % windows.slide == milliseconds(0);
-  return begins_one && result.end - result.begin == windows.size;
+  const bool is_aligned = (result.begin - Instant()) % windows.slide == milliseconds(0);
+  return is_aligned && result.end - result.begin == windows.size;
 }
 
 bool WindowsStream::is_window(const Result& result, const Sessions& windows) const {
@@ -122,7 +122,7 @@ bool WindowsStream::is_window(const Result& result, const Sessions& windows) con
     if (event.key != result.key || event.time >= result.end) continue;
     if (event.time >= result.begin) {
       inside.insert(event.time);
-    } else if (event.time + windows.gap > std::max(result.begin, complete_)) {
+    } else if (event.time + windows.gap > std::max(result.begin, complete_until_)) {
       return false;  // it is near, and its session cannot be over
     }
   }
@@ -160,4 +160,4 @@ Result late(milliseconds begin, milliseconds end, const std::vector<std::int64_t
   return result;
 }
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -9,7 +9,7 @@
 
 #include "stage6-mapreduce/api/solution.h"
 
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 
 /// A Windows that continues from its state when a test wants that.
 class WindowsStream {
@@ -25,7 +25,7 @@ class WindowsStream {
   void restart();
 
  private:
-  void repeat_at_shadow(std::size_t input, const Item& item, const std::vector<Output>& expected);
+  void replay_on_shadow(std::size_t input, const Item& item, const std::vector<Output>& expected);
   bool is_valid_early_result(const Output& output) const;
   bool is_window(const Result& result, const Sliding& windows) const;
   bool is_window(const Result& result, const Sessions& windows) const;
@@ -34,8 +34,9 @@ class WindowsStream {
   std::unique_ptr<AnyWindows> windows_;
   std::size_t items_ = 0;
   std::string shadow_state_;
-  std::vector<Event> events_;          // without those that were too late
-  Instant complete_ = Instant::min();  // the latest end of a result that the test has expected
+  std::vector<Event> events_;  // without those that were too late
+  Instant complete_until_ =
+      Instant::min();  // the latest end of a result that the test has expected
 };
 
 Event event(std::chrono::milliseconds time, std::int64_t value, const std::string& key = "a");
@@ -47,4 +48,4 @@ Result on_time(std::chrono::milliseconds begin, std::chrono::milliseconds end,
 Result late(std::chrono::milliseconds begin, std::chrono::milliseconds end,
             const std::vector<std::int64_t>& values, const std::string& key = "a");
 
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

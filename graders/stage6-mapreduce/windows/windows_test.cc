@@ -9,7 +9,7 @@
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
 /// Each test is a stream, with what follows from each item. An event's value is its number.
-namespace octet::streams::trial {
+namespace octet::streams::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -122,10 +122,10 @@ GRADED_TEST(Windows, IdleInputs, 1,
 
 /// Sends 20 new long keys each second, some of them too late, and looks at the operator's
 /// size. No event can change a window after two minutes.
-void expect_release(const WindowConfig& config) {
+void expect_bounded_state(const WindowConfig& config) {
   constexpr std::size_t key_size = 350;
   constexpr std::size_t keys_in_use = 20 * 120;
-  constexpr std::size_t enough = 4 * keys_in_use * key_size;
+  constexpr std::size_t max_state_bytes = 4 * keys_in_use * key_size;
   const grading::SolutionMemory memory;
   const auto windows = make_windows(config);
   std::int64_t counted = 0;
@@ -144,17 +144,17 @@ void expect_release(const WindowConfig& config) {
     }
   }
   EXPECT_GE(counted, 15 * (seconds - 120)) << "the windows must count all events (6e.4)";
-  EXPECT_LE(windows->save().size(), enough)
+  EXPECT_LE(windows->save().size(), max_state_bytes)
       << "the saved state must not keep old windows, because they are over (6e.7)";
-  EXPECT_LE(memory.taken(), enough + grading::SolutionMemory::tolerance)
+  EXPECT_LE(memory.taken(), max_state_bytes + grading::SolutionMemory::tolerance)
       << "the operator must need little memory, because old windows are over (6e.7)";
 }
 
 GRADED_TEST(Windows, StateIsReleased, 1,
             "the operator keeps nothing of windows that no event can change any more (6e.7)") {
-  expect_release({.windows = Sliding{60s, 60s}, .allowed_lateness = 60s});
-  expect_release({.windows = Sessions{60s}, .allowed_lateness = 60s});
+  expect_bounded_state({.windows = Sliding{60s, 60s}, .allowed_lateness = 60s});
+  expect_bounded_state({.windows = Sessions{60s}, .allowed_lateness = 60s});
 }
 
 }  // namespace
-}  // namespace octet::streams::trial
+}  // namespace octet::streams::grader

@@ -27,8 +27,8 @@ struct GCounterType {
   static auto make(ReplicaId id) { return make_g_counter(id); }
   static void update(AnyGCounter& counter, const Increment& what) { counter.increment(what.by); }
   static std::uint64_t query(const AnyGCounter& counter) { return counter.value(); }
-  static std::vector<std::uint64_t> after(std::uint64_t sum,
-                                          const std::vector<Operation>& updates) {
+  static std::vector<std::uint64_t> allowed_values(std::uint64_t sum,
+                                                   const std::vector<Operation>& updates) {
     for (const Increment& what : updates) sum += what.by;
     return {sum};
   }
@@ -48,7 +48,8 @@ struct PnCounterType {
     }
   }
   static std::int64_t query(const AnyPnCounter& counter) { return counter.value(); }
-  static std::vector<std::int64_t> after(std::int64_t sum, const std::vector<Operation>& updates) {
+  static std::vector<std::int64_t> allowed_values(std::int64_t sum,
+                                                  const std::vector<Operation>& updates) {
     for (const Operation& what : updates) {
       const auto by = static_cast<std::int64_t>(std::visit([](auto one) { return one.by; }, what));
       sum += std::holds_alternative<Increment>(what) ? by : -by;

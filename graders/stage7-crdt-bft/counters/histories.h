@@ -115,7 +115,7 @@ void run_final_updates(const std::vector<typename Type::Operation>& updates) {
         }
       }
       if (last.empty()) continue;
-      value = Type::after(value, last).front();
+      value = Type::allowed_values(value, last).front();
       replicas.exchange();
       replicas.expect(value);
     }

@@ -22,7 +22,8 @@ struct LastWriterWinsType {
   }
   static std::string query(const AnyLastWriterWins& cell) { return cell.read(); }
   /// Any of the values, because clocks may be wrong.
-  static std::vector<std::string> after(const std::string&, const std::vector<Operation>& writes) {
+  static std::vector<std::string> allowed_values(const std::string&,
+                                                 const std::vector<Operation>& writes) {
     std::vector<std::string> values;
     for (const TimedWrite& write : writes) values.push_back(write.value);
     return values;
@@ -36,7 +37,8 @@ struct LastWriterWinsType {
 
 /// Here all clocks are right, and each write is later than the one before it.
 struct SynchronizedClocksType : LastWriterWinsType {
-  static std::vector<std::string> after(const std::string&, const std::vector<Operation>& writes) {
+  static std::vector<std::string> allowed_values(const std::string&,
+                                                 const std::vector<Operation>& writes) {
     return {writes.back().value};
   }
   TimedWrite random(grading::Random& random) {
@@ -57,7 +59,7 @@ struct MultiValueType {
   static auto make(ReplicaId id) { return make_multi_value(id); }
   static void update(AnyMultiValue& cell, const Write& what) { cell.write(what.value); }
   static Values query(const AnyMultiValue& cell) { return cell.read(); }
-  static std::vector<Values> after(const Values&, const std::vector<Operation>& writes) {
+  static std::vector<Values> allowed_values(const Values&, const std::vector<Operation>& writes) {
     Values values;
     for (const Write& write : writes) values.insert(write.value);
     return {values};

@@ -27,16 +27,16 @@ inline constexpr std::size_t cem = 2;
 ///
 /// - Replicas that have received the same updates must show the same.
 /// - An update has its effect at once. So have several that were made at the same time, when they
-///   merge: then `after` says what they change.
+///   merge: then `allowed_values` says what they change.
 ///
 /// `Type` describes the replicated type:
 ///
-///     using Operation = ...;                          // an update
+///     using Operation = ...;                     // an update
 ///     static auto make(ReplicaId id);            // a replica
 ///     static void update(Replica&, const Operation&);
 ///     static Value query(const Replica&);
 ///     // What a replica may show if it has shown `before`, and sites then did all this at once.
-///     static std::vector<Value> after(const Value& before, const std::vector<Operation>& updates);
+///     static std::vector<Value> allowed_values(Value before, const std::vector<Operation>&);
 ///     static constexpr bool commutes;            // the order of updates never matters
 ///     static constexpr const char* rule = "7a.2";
 template <class Type>
@@ -49,7 +49,7 @@ class Replicas {
   explicit Replicas(const std::vector<ReplicaId>& ids) {
     const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
     for (std::size_t i = 0; i < ids.size(); ++i) sites_.push_back({names.at(i), ids[i]});
-    for (const Site& site : sites_) expect_same(site);
+    for (const Site& site : sites_) expect_convergence(site);
   }
   /// Logs the trace only if it ends with an exception, because a test plays thousands of them.
   ~Replicas() {
@@ -121,7 +121,8 @@ class Replicas {
     Updates seen;  // what its replica had seen before
   };
   struct Site {
-    Site(std::string its_name, ReplicaId id) : name(std::move(its_name)), replica(Type::make(id)) {}
+    Site(std::string site_name, ReplicaId id)
+        : name(std::move(site_name)), replica(Type::make(id)) {}
     std::string name;
     Replica replica;
     Updates seen = {};
@@ -134,13 +135,13 @@ class Replicas {
   static std::string text(const Site& site) { return codec::to_json(Type::query(*site.replica)); }
 
   void observe(const Site& site) {
-    expect_latest(site);
-    expect_same(site);
+    expect_latest_updates(site);
+    expect_convergence(site);
   }
 
   /// Finds the updates that were made at the same time as the latest one. If they are all that is
   /// new since, then it is known what they change.
-  void expect_latest(const Site& site) const {
+  void expect_latest_updates(const Site& site) const {
     if (site.seen.empty()) return;
     const Updates before = Type::commutes ? Updates{} : updates_[*site.seen.rbegin()].seen;
     std::vector<Operation> latest;
@@ -149,7 +150,7 @@ class Replicas {
       if (!Type::commutes && updates_[number].seen != before) return;
       latest.push_back(updates_[number].what);
     }
-    expect_one_of(site, Type::after(values_.at(before).second, latest));
+    expect_one_of(site, Type::allowed_values(values_.at(before).second, latest));
   }
 
   void expect_one_of(const Site& site, const std::vector<Value>& expected) const {
@@ -161,7 +162,7 @@ class Replicas {
                               fmt::join(texts, " or "), codec::to_json(shown), Type::rule));
   }
 
-  void expect_same(const Site& site) {
+  void expect_convergence(const Site& site) {
     const Value shown = Type::query(*site.replica);
     const auto& [name, before] = values_.try_emplace(site.seen, site.name, shown).first->second;
     if (before == shown) return;

@@ -9,7 +9,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::deltas::trial {
+namespace octet::deltas::grader {
 namespace {
 
 constexpr const char* contended = "disputed";
@@ -73,7 +73,7 @@ void Cluster::add(NodeId at, const std::string& element) {
   dependencies_[element] = latest_of_each_author(at);
   added_by_[at].push_back(element);
   present_.insert(element);
-  for (auto& [id, copy] : replicas_) copy.gone.erase(element);
+  for (auto& [id, copy] : replicas_) copy.removed.erase(element);
   world_.input(at, Input(Add{element}));
   expect_shown(at, element, true);
 }
@@ -148,9 +148,9 @@ Description Cluster::check_all() {
     ReplicaState& copy = replicas_[id];
     if (std::exchange(copy.handled, world_.handled(id)) == world_.handled(id)) continue;
     if (std::exchange(copy.incarnation, world_.incarnation(id)) != world_.incarnation(id)) {
-      copy.shown = copy.gone = {};
+      copy.shown = copy.removed = {};
     }
-    if (Description wrong = check_replica(id, copy); !wrong.empty()) return name(id) + " " + wrong;
+    if (Description error = check_replica(id, copy); !error.empty()) return name(id) + " " + error;
   }
   return "";
 }
@@ -158,13 +158,13 @@ Description Cluster::check_all() {
 Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
   Elements shown = elements(id);
   for (const std::string& element : without(shown, copy.shown)) {
-    if (Description wrong = check_addition(element, copy, shown); !wrong.empty()) return wrong;
+    if (Description error = check_addition(element, copy, shown); !error.empty()) return error;
   }
   for (const std::string& element : without(copy.shown, shown)) {
     if (present_.contains(element)) {
       return describe("no longer shows {}, which nobody has removed (7d.3)", quote(element));
     }
-    copy.gone.insert(element);
+    copy.removed.insert(element);
   }
   copy.shown = std::move(shown);
   return "";
@@ -176,7 +176,7 @@ Description Cluster::check_addition(const std::string& element, const ReplicaSta
   if (causes == dependencies_.end()) {
     return describe("shows {}, which nobody has added (7d.3)", quote(element));
   }
-  if (copy.gone.contains(element)) {
+  if (copy.removed.contains(element)) {
     return describe("shows {} again, which was removed there (7d.3)", quote(element));
   }
   for (const std::string& cause : causes->second) {
@@ -197,18 +197,18 @@ Description Cluster::difference(NodeId id) const {
 }
 
 void Cluster::expect_convergence(const std::vector<NodeId>& nodes, int factor) {
-  Description wrong;
+  Description error;
   const auto agree = [&] {
-    wrong.clear();
+    error.clear();
     for (const NodeId id : nodes) {
-      if (wrong.empty()) wrong = difference(id);
+      if (error.empty()) error = difference(id);
     }
-    return wrong.empty();
+    return error.empty();
   };
   const Duration limit = factor * convergence_time();
   if (agree() || world_.run_until(agree, limit) || !world_.failure().empty()) return;
   grading::fail(describe("within {} all copies must be equal, but {} (7d.2)",
-                         codec::duration_text(limit), wrong));
+                         codec::duration_text(limit), error));
 }
 
-}  // namespace octet::deltas::trial
+}  // namespace octet::deltas::grader

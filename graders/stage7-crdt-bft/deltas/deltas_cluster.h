@@ -7,11 +7,15 @@
 #include <utility>
 #include <vector>
 
+#include "graders/harness/world/simulate.h"
 #include "runtime/description.h"
-#include "runtime/sim/world.h"
 #include "stage7-crdt-bft/api/solution.h"
 
-namespace octet::deltas::trial {
+namespace octet::deltas::grader {
+
+using namespace std::chrono_literals;
+using grading::simulate;
+using sim::World;
 
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 200'000};
@@ -61,7 +65,7 @@ class Cluster {
     std::uint64_t incarnation = 0;
     std::uint64_t handled = 0;
     Elements shown = {};
-    Elements gone = {};  // elements that it has shown in this incarnation, and shows no more
+    Elements removed = {};  // elements that it has shown in this incarnation, and shows no more
   };
 
   Elements elements(NodeId id) const;
@@ -86,4 +90,4 @@ class Cluster {
 
 Description name(NodeId id);
 
-}  // namespace octet::deltas::trial
+}  // namespace octet::deltas::grader

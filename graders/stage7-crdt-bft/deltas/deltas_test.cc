@@ -8,17 +8,13 @@
 #include <numeric>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
 #include "runtime/describe.h"
 
-namespace octet::deltas::trial {
+namespace octet::deltas::grader {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
 using grading::simulate_untraced;
-using sim::World;
 
 GRADED_TEST(
     Deltas, TwoNeighbours, 1,
@@ -54,8 +50,7 @@ GRADED_TEST(Deltas, TransitivePropagation, 1,
       cluster.expect_convergence();
     });
   }
-  for (const Duration interval :
-       {Duration(7ms), Duration(3s)}) {  // the limit of 7d.2 depends on it
+  for (const Duration interval : {7ms, 3000ms}) {  // the limit of 7d.2 depends on it
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, 12, line(12), interval);
       for (const NodeId end : {cluster[0], cluster[11]}) cluster.add(end);
@@ -185,4 +180,4 @@ GRADED_TEST(Deltas, SmallMessages, 1,
 }
 
 }  // namespace
-}  // namespace octet::deltas::trial
+}  // namespace octet::deltas::grader

@@ -1,17 +1,12 @@
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/simulate.h"
 #include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
 #include "graders/stage7-crdt-bft/scenarios.h"
 
 /// Nodes that crash and restart.
-namespace octet::deltas::trial {
+namespace octet::deltas::grader {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
-using Work = void (*)(World&, Cluster&, NodeId);
+using Workload = void (*)(World&, Cluster&, NodeId);
 
 void add_one(World&, Cluster& cluster, NodeId at) {
   cluster.add(at);
@@ -42,7 +37,7 @@ void add_many(World&, Cluster& cluster, NodeId at) {
 
 /// One of three nodes in a line works, with or without its links. Then the nodes at these indexes
 /// restart, and all old messages arrive again.
-void work_and_restart(World& world, Work work, std::size_t author, bool is_isolated,
+void work_and_restart(World& world, Workload work, std::size_t author, bool is_isolated,
                       const std::vector<std::size_t>& restarted) {
   Cluster cluster(world, 3, line(3));
   world.duplicate([](const sim::Envelope&) { return true; }, 2500ms);
@@ -60,11 +55,12 @@ void work_and_restart(World& world, Work work, std::size_t author, bool is_isola
 void restart_after_any_work() {
   scenarios::Scenarios all;
   for (const bool is_isolated : {false, true}) {
-    const auto add = [&](Work work, std::size_t author, const std::vector<std::size_t>& restarted) {
+    const auto add = [&](Workload work, std::size_t author,
+                         const std::vector<std::size_t>& restarted) {
       all.emplace_back(
           [=](World& world) { work_and_restart(world, work, author, is_isolated, restarted); });
     };
-    for (const Work work : {add_one, remove_one, update_without_effect}) {
+    for (const Workload work : {add_one, remove_one, update_without_effect}) {
       for (const std::size_t author : {0U, 1U}) {
         for (const std::size_t restarted : {0U, 1U, 2U}) add(work, author, {restarted});
         add(work, author, {0, 1, 2});
@@ -96,9 +92,9 @@ GRADED_TEST(Deltas, Restarts, 1,
   }
   simulate({.options = limited, .runs = 3}, [](World& world) {  // as soon as another has shown it
     Cluster cluster(world, 2, line(2));
-    for (std::size_t incarnation = 0; incarnation < 6; ++incarnation) {
+    for (std::size_t restart = 0; restart < 6; ++restart) {
       world.slow_disk(cluster[0], 40ms);
-      cluster.update(cluster[0], incarnation + 1);
+      cluster.update(cluster[0], restart + 1);
       cluster.expect_convergence();
       for (const NodeId id : cluster.ids()) world.crash(id).restart(id);
       cluster.expect_convergence();
@@ -107,8 +103,8 @@ GRADED_TEST(Deltas, Restarts, 1,
   simulate({.options = limited}, [](World& world) {  // nobody else knows its updates
     Cluster cluster(world, 2, line(2));
     world.isolate(cluster[0]);
-    for (std::size_t incarnation = 0; incarnation < 6; ++incarnation) {
-      cluster.update(cluster[0], incarnation + 1);
+    for (std::size_t restart = 0; restart < 6; ++restart) {
+      cluster.update(cluster[0], restart + 1);
       world.run_for(1'100ms).crash(cluster[0]).restart(cluster[0]);
       cluster.expect_convergence({cluster[0]});
     }
@@ -116,7 +112,7 @@ GRADED_TEST(Deltas, Restarts, 1,
     cluster.expect_convergence();
   });
   simulate({.options = limited},
-           [](World& world) {  // a long incarnation, while a neighbour is away
+           [](World& world) {  // many updates while a neighbour is away
              Cluster cluster(world, 3, line(3));
              const std::string old = cluster.add(cluster[0]);
              cluster.expect_convergence();
@@ -168,7 +164,7 @@ GRADED_TEST(Deltas, RandomFaults, 1,
       world.run_for(std::chrono::milliseconds(random.below(200)));
     }
     cluster.expect_convergence(10);
-    for (int incarnation = 0; incarnation < 5; ++incarnation) {
+    for (int restart = 0; restart < 5; ++restart) {
       const std::size_t down = random.below(4);
       world.run_for(1200ms).crash(cluster[down]);  // a crash may undo updates of the last second
       cluster.update(cluster[(down + 1) % 4], random.next());
@@ -180,7 +176,7 @@ GRADED_TEST(Deltas, RandomFaults, 1,
   simulate({.options = limited, .runs = 5}, [](World& world) {  // additions and removals meet
     Cluster cluster(world, 3, line(3));
     Random random(world.seed(), "disputes");
-    for (int meeting = 0; meeting < 10; ++meeting) {
+    for (int round = 0; round < 10; ++round) {
       for (int i = 0; i < 4; ++i) {
         const NodeId at = cluster[random.below(3)];
         cluster.update_contended(at, random.below(2) == 0);
@@ -192,4 +188,4 @@ GRADED_TEST(Deltas, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::deltas::trial
+}  // namespace octet::deltas::grader

@@ -11,7 +11,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::generals::trial {
+namespace octet::generals::grader {
 namespace {
 
 using grading::fail;
@@ -51,7 +51,7 @@ class Rounds {
     if (!loyal.empty()) send(commander, loyal.mapped()->command(scenario_.order));
     for (round_ = 1; round_ <= scenario_.max_traitors + 1; ++round_) {
       for (const GeneralId traitor : scenario_.traitors) {
-        if ((traitor == commander) == (round_ == 1)) lie_about(traitor, {commander});
+        if ((traitor == commander) == (round_ == 1)) lie_on_all_paths(traitor, {commander});
       }
       end_round();
     }
@@ -62,14 +62,14 @@ class Rounds {
  private:
   /// Lets the traitor tell every loyal lieutenant something about every possible path that begins
   /// like this one.
-  void lie_about(GeneralId traitor, const Path& path) {
+  void lie_on_all_paths(GeneralId traitor, const Path& path) {
     if (path.size() == round_) return send_traitor_messages(path);
     const bool is_sender_next = path.size() + 1 == round_;
     for (const GeneralId next : scenario_.generals) {
       if ((next == traitor) != is_sender_next || contains(path, next)) continue;
       Path longer = path;
       longer.push_back(next);
-      lie_about(traitor, longer);
+      lie_on_all_paths(traitor, longer);
     }
   }
 
@@ -191,4 +191,4 @@ std::string run_scenario(const Scenario& scenario) {
   return Rounds(scenario).play();
 }
 
-}  // namespace octet::generals::trial
+}  // namespace octet::generals::grader

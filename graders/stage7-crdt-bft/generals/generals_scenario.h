@@ -9,7 +9,7 @@
 
 #include "stage7-crdt-bft/api/solution.h"
 
-namespace octet::generals::trial {
+namespace octet::generals::grader {
 
 /// What a traitor tells `to`, with this path. It sends no message if this is nothing.
 using TraitorStrategy =
@@ -31,4 +31,4 @@ std::vector<GeneralId> generals(std::size_t count);
 /// or which message is missing.
 std::string run_scenario(const Scenario& scenario);
 
-}  // namespace octet::generals::trial
+}  // namespace octet::generals::grader

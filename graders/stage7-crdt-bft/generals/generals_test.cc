@@ -8,7 +8,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/generals/generals_scenario.h"
 
-namespace octet::generals::trial {
+namespace octet::generals::grader {
 namespace {
 
 constexpr std::array orders = {Order::attack, Order::retreat};
@@ -29,14 +29,14 @@ std::size_t index_of(GeneralId id, const std::vector<GeneralId>& all) {
 
 /// Each general is the only traitor in turn, and tells the lieutenants every combination of these
 /// words. A combination is a number with a digit for each lieutenant.
-void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>>& words) {
+void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>>& choices) {
   const std::vector<GeneralId> all = generals(size);
   std::vector<std::size_t> powers = {1};
-  while (powers.size() < size) powers.push_back(powers.back() * words.size());
+  while (powers.size() < size) powers.push_back(powers.back() * choices.size());
   for (const GeneralId traitor : all) {
     for (std::size_t combination = 0; combination < powers.back(); ++combination) {
       const TraitorStrategy strategy = [&](const auto&, GeneralId to) {
-        return words[combination / powers[size - 1 - index_of(to, all)] % words.size()];
+        return choices[combination / powers[size - 1 - index_of(to, all)] % choices.size()];
       };
       for (const Order order : orders) run_scenario({all, 1, {traitor}, order, strategy});
     }
@@ -98,7 +98,7 @@ GRADED_TEST(Generals, TwoTraitors, 2,
 }
 
 /// Lies without a plan.
-void lie_at_random(std::size_t size, std::size_t traitors, int councils) {
+void lie_at_random(std::size_t size, std::size_t traitors, int runs) {
   grading::Random random(grading::seed(), "traitors");
   const std::vector<GeneralId> all = generals(size);
   const TraitorStrategy strategy = [&](const auto&, GeneralId) -> std::optional<Order> {
@@ -106,7 +106,7 @@ void lie_at_random(std::size_t size, std::size_t traitors, int councils) {
     if (choice == 4) return std::nullopt;
     return orders[choice % 2];
   };
-  for (int i = 0; i < councils; ++i) {
+  for (int i = 0; i < runs; ++i) {
     Scenario scenario{.generals = all, .max_traitors = traitors, .strategy = strategy};
     while (scenario.traitors.size() < traitors) scenario.traitors.insert(all[random.below(size)]);
     scenario.order = orders[random.below(2)];
@@ -150,20 +150,20 @@ GRADED_TEST(Generals, RandomTraitors, 1,
 
 GRADED_TEST(Generals, NoNeedlessMessages, 1,
             "a lieutenant passes an order on once, to those who are not on its path (7e.4)") {
-  const auto expect_right_messages = [](const Scenario& scenario) {
+  const auto expect_valid_messages = [](const Scenario& scenario) {
     const std::string violation = run_scenario(scenario);
     if (!violation.empty()) grading::fail(violation);
   };
   for (const std::size_t size : {2U, 4U, 7U, 10U}) {
     for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
-      expect_right_messages({.generals = generals(size), .max_traitors = traitors});
+      expect_valid_messages({.generals = generals(size), .max_traitors = traitors});
     }
   }
   const std::vector<GeneralId> all = generals(7);  // some receive nothing in the first round
-  expect_right_messages({all, 2, {all[0], all[1]}, Order::attack, omit_one(all, 4, 3)});
+  expect_valid_messages({all, 2, {all[0], all[1]}, Order::attack, omit_one(all, 4, 3)});
   grading::Random random(grading::seed(), "conspiracies");
-  for (int i = 0; i < 100; ++i) expect_right_messages(colluding_traitors(7, 2, random));
+  for (int i = 0; i < 100; ++i) expect_valid_messages(colluding_traitors(7, 2, random));
 }
 
 }  // namespace
-}  // namespace octet::generals::trial
+}  // namespace octet::generals::grader

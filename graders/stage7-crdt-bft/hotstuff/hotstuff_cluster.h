@@ -2,7 +2,7 @@
 
 #include "graders/stage7-crdt-bft/chain_cluster.h"
 
-namespace octet::hotstuff::trial {
+namespace octet::hotstuff::grader {
 
 using namespace chain;
 
@@ -28,4 +28,4 @@ class Cluster : public chain::Cluster {
   }
 };
 
-}  // namespace octet::hotstuff::trial
+}  // namespace octet::hotstuff::grader

@@ -11,8 +11,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-/// No node is Byzantine.
-namespace octet::hotstuff::trial {
+namespace octet::hotstuff::grader {
 namespace {
 
 /// A time-out that a test notices.
@@ -115,16 +114,16 @@ void wait_until_it_leads(World& world, Cluster& cluster, NodeId one) {
 GRADED_TEST(HotStuff, LaggingLeader, 1,
             "a new leader proposes a block that the others can accept, even if it has missed what "
             "they have locked (7g.5)") {
-  for (const std::size_t away : {0U, 1U, 2U, 3U}) {
+  for (const std::size_t lagging : {0U, 1U, 2U, 3U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, 4, long_timeout);
       cluster.submit_to_all();
       cluster.expect_agreement();
-      world.isolate(cluster[away]);
-      const std::string command = cluster.submit(cluster[(away + 1) % 4]);
+      world.isolate(cluster[lagging]);
+      const std::string command = cluster.submit(cluster[(lagging + 1) % 4]);
       world.run_until([&] { return cluster.has_committed(command); }, 20 * long_timeout);
-      cluster.submit(cluster[away]);  // otherwise replicas may keep a silent leader
-      wait_until_it_leads(world, cluster, cluster[away]);
+      cluster.submit(cluster[lagging]);  // otherwise replicas may keep a silent leader
+      wait_until_it_leads(world, cluster, cluster[lagging]);
       cluster.submit_to_all();
       cluster.expect_agreement(long_timeout / 2, "7g.5");
     });
@@ -167,4 +166,4 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 1,
 }
 
 }  // namespace
-}  // namespace octet::hotstuff::trial
+}  // namespace octet::hotstuff::grader

@@ -1,11 +1,10 @@
-#include <algorithm>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
 
 /// Up to f replicas are Byzantine, replicas restart, and blocks compete with committed ones.
-namespace octet::hotstuff::trial {
+namespace octet::hotstuff::grader {
 namespace {
 
 GRADED_TEST(HotStuff, EquivocatingLeaders, 1,
@@ -24,20 +23,20 @@ GRADED_TEST(HotStuff, EquivocatingLeaders, 1,
 /// the twin a little later, and restarts after everything that it receives. The leader gets its
 /// command in this step, so its earlier blocks are empty.
 void restart_between_proposals(World& world, Cluster& cluster, int command_step) {
-  constexpr Duration disk = 600us;  // enough to write a block and a vote, and to send the vote
+  constexpr Duration write_time = 600us;  // to write a block and a vote, and to send the vote
   const NodeId leader = cluster.leader();
   const NodeId twin = cluster.add_twin(leader);
   const std::vector<NodeId> others = cluster.without({leader});
-  const NodeId both = others[2];
+  const NodeId shared_voter = others[2];
   grading::cut(world, {leader, others[0]}, {twin, others[1]});
-  world.delay(sent_by(twin), 2 * disk).slow_disk(both, disk / 3);
+  world.delay(sent_by(twin), 2 * write_time).slow_disk(shared_voter, write_time / 3);
   world.crash(leader).restart(leader);  // so its first proposal has receivers, as that of the twin
   for (const NodeId id : {twin, others[1]}) cluster.submit(id);
   for (int i = 0; i < 100; ++i) {
     if (i == command_step) cluster.submit(leader);
-    const std::uint64_t handled = world.handled(both);
-    world.run_until([&] { return world.handled(both) != handled; }, 10 * latency);
-    world.run_for(disk).crash(both).restart(both);
+    const std::uint64_t handled = world.handled(shared_voter);
+    world.run_until([&] { return world.handled(shared_voter) != handled; }, 10 * latency);
+    world.run_for(write_time).crash(shared_voter).restart(shared_voter);
   }
   world.heal();
 }
@@ -76,14 +75,11 @@ GRADED_TEST(
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, size);
       const NodeId faulty = cluster.leader();
-      const NodeId deceived = cluster.without({faulty}).back();
-      std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty)};
-      for (const NodeId id : cluster.without({faulty})) {
-        sybils.push_back(cluster.add_sybil(faulty, id));
-      }
+      const NodeId victim = cluster.without({faulty}).back();
+      const std::vector<NodeId> sybils = cluster.add_sybils(faulty, cluster.without({faulty}));
       // The sybils agree among themselves, and this replica receives what the Byzantine node sends
       // about that.
-      world.partition({sybils, {sybils.front(), deceived}, cluster.without({deceived})});
+      world.partition({sybils, {sybils.front(), victim}, cluster.without({victim})});
       for (const NodeId id : world.ids()) cluster.submit(id);
       world.run_for(1s);
       for (const NodeId sybil : sybils) world.crash(sybil);
@@ -99,9 +95,9 @@ GRADED_TEST(
   // One replica signs with the key of another one. Its votes are among the first 2f + 1.
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, 4);
-    Config confused = cluster.config(cluster[0]);
-    confused.keys = cluster.config(cluster[1]).keys.impersonating({cluster[0]});
-    cluster.add_twin(cluster[0], confused);
+    Config wrong_key = cluster.config(cluster[0]);
+    wrong_key.keys = cluster.config(cluster[1]).keys.impersonating({cluster[0]});
+    cluster.add_twin(cluster[0], wrong_key);
     world.crash(cluster[0]).delay(sent_by(cluster[3]), latency);
     cluster.expect_progress();
   });
@@ -274,7 +270,7 @@ GRADED_TEST(
                                    .end = 8s,
                                    .longest = 1s,
                                    .crashes = 4,
-                                   .torn_handlers = 3,
+                                   .handler_crashes = 3,
                                    .pauses = 2,
                                    .cuts = 8,
                                    .partitions = 6,
@@ -302,4 +298,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::hotstuff::trial
+}  // namespace octet::hotstuff::grader

@@ -10,7 +10,7 @@
 #include "runtime/describe.h"
 
 /// Routing tables.
-namespace octet::kademlia::trial {
+namespace octet::kademlia::grader {
 namespace {
 
 /// Messages arrive in the order in which they were sent, so the test knows who was heard last.
@@ -59,7 +59,7 @@ class RoutingTableChecker {
     for (const std::vector<NodeId>& bucket : world_.view<View>(at).buckets) {
       if (bucket.size() > k_) {
         fail(describe("a bucket of node {} must have at most {} contacts; it has {} (7h.3)", at, k_,
-                      list(bucket)));
+                      format_ids(bucket)));
       }
       for (const NodeId contact : bucket) {
         const bool is_new = contacts.insert(contact).second;
@@ -74,16 +74,16 @@ class RoutingTableChecker {
       if (bucket != in_order) {
         fail(
             describe("node {} has heard from {}, in this order; its bucket has the order {} (7h.3)",
-                     at, list(in_order), list(bucket)));
+                     at, format_ids(in_order), format_ids(bucket)));
       }
     }
     expect_old_contacts(at);
-    expect_room(at, contacts);
+    expect_buckets_filled(at, contacts);
     contacts_[at] = std::move(contacts);
   }
 
   /// At each distance from 2^i to 2^(i+1) - 1 there is room for k contacts.
-  void expect_room(NodeId at, const std::set<NodeId>& contacts) const {
+  void expect_buckets_filled(NodeId at, const std::set<NodeId>& contacts) const {
     std::map<int, std::vector<NodeId>> known;
     std::map<int, std::vector<NodeId>> missing;
     for (const NodeId id : senders_.at(at)) {
@@ -95,7 +95,7 @@ class RoutingTableChecker {
       fail(fmt::format(
           "node {0} has heard from node {1}, and has room for it: at distances from 2^{2} to 2^{3} "
           "- 1 it has only the contacts {4} (7h.3)",
-          id_text(at), id_text(ids.front()), bucket, bucket + 1, list(known[bucket])));
+          id_text(at), id_text(ids.front()), bucket, bucket + 1, format_ids(known[bucket])));
     }
   }
 
@@ -109,11 +109,11 @@ class RoutingTableChecker {
 /// Each message takes longer than `reply_timeout`. Its sender becomes a contact all the same.
 void answer_too_late(World& world) {
   std::vector<std::pair<NodeId, NodeId>> links;  // of all messages, in the order of their arrival
-  const auto note = [&](const sim::Envelope& message) {
+  const auto record_link = [&](const sim::Envelope& message) {
     links.emplace_back(message.from, message.to);
     return true;
   };
-  Peers peers(world.delay(note, 1337ms));
+  Peers peers(world.delay(record_link, 1337ms));
   peers.join(random_ids(world, 2));
   for (int i = 0; i < 20; ++i) {
     const std::uint64_t next = world.delivered();
@@ -202,7 +202,7 @@ GRADED_TEST(
 }
 
 /// Expects at most `limit` between two of these times, at which a node has done `what`.
-void expect_regular(const std::vector<Duration>& times, Duration limit, const Description& what) {
+void expect_max_gap(const std::vector<Duration>& times, Duration limit, const Description& what) {
   for (std::size_t i = 1; i < times.size(); ++i) {
     if (times[i] - times[i - 1] <= limit) continue;
     fail(describe("{} at least once in {}; it does not from {} to {} (7h.2)", what,
@@ -231,7 +231,7 @@ GRADED_TEST(Kademlia, Joining, 1,
     });
     peers.add(late, ids);
     query_times.push_back(world.run_for(1min).heal().now());
-    expect_regular(query_times, 510ms, describe("node {} must ask a seed", late));
+    expect_max_gap(query_times, 510ms, describe("node {} must ask a seed", late));
     world.run_for(10s);
     peers.expect_closest({late});
   });
@@ -242,18 +242,18 @@ GRADED_TEST(Kademlia, Joining, 1,
     world.run_for(7min + 337ms);
     peers.add(ids[1]);
     std::set<Duration> arrivals;
-    std::vector<Duration> searches = {world.now()};  // its messages that are no reply
+    std::vector<Duration> refresh_times = {world.now()};  // its messages that are no reply
     world.drop([&](const sim::Envelope& message) {
       if (message.from == ids[0]) arrivals.insert(world.now() + 5ms);
       if (message.from == ids[1] && !arrivals.contains(world.now()))
-        searches.push_back(world.now());
+        refresh_times.push_back(world.now());
       return false;  // it only watches
     });
     peers.settle();
-    searches.push_back(world.heal().now());
-    expect_regular(searches, 20min + 30s, describe("node {} must look for contacts", ids[1]));
+    refresh_times.push_back(world.heal().now());
+    expect_max_gap(refresh_times, 20min + 30s, describe("node {} must look for contacts", ids[1]));
   });
 }
 
 }  // namespace
-}  // namespace octet::kademlia::trial
+}  // namespace octet::kademlia::grader

@@ -12,11 +12,11 @@
 #include "runtime/describe.h"
 
 /// Lookups.
-namespace octet::kademlia::trial {
+namespace octet::kademlia::grader {
 namespace {
 
 /// Keys at both ends of the key space, beside a node, and anywhere. One key is repeated.
-std::vector<Key> some_keys(const World& world, const Peers& peers) {
+std::vector<Key> sample_keys(const World& world, const Peers& peers) {
   const NodeId node = peers.up().front();
   std::vector<Key> keys = random_keys(world, 2);
   keys.insert(keys.end(), {0, ~0U, node, node.value ^ 1, ~0U});
@@ -30,11 +30,11 @@ GRADED_TEST(Kademlia, FewNodes, 1,
       Peers peers(world);
       const std::vector<NodeId> ids = random_ids(world, size + 1);
       peers.join({ids.begin(), ids.end() - 1});
-      peers.expect_closest(some_keys(world, peers));
+      peers.expect_closest(sample_keys(world, peers));
       // The seeds of the last node do not answer at first.
       peers.add(ids.back());
       world.isolate(ids.back()).run_for(40s).heal().run_for(10s);
-      peers.expect_closest(some_keys(world, peers));
+      peers.expect_closest(sample_keys(world, peers));
     });
   }
 }
@@ -45,7 +45,7 @@ GRADED_TEST(Kademlia, LookupsFindTheClosest, 1,
     Peers peers(world, {.k = 2});
     peers.join(random_ids(world, 12));
     peers.settle();
-    peers.expect_closest(some_keys(world, peers));
+    peers.expect_closest(sample_keys(world, peers));
   });
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3});
@@ -53,7 +53,7 @@ GRADED_TEST(Kademlia, LookupsFindTheClosest, 1,
     for (int bit = 0; bit < 32; bit += 4) ids.insert(ids.end(), {1U << bit, ~(1U << bit)});
     peers.join(ids);
     peers.settle();
-    peers.expect_closest(some_keys(world, peers));
+    peers.expect_closest(sample_keys(world, peers));
   });
 }
 
@@ -65,17 +65,17 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
     ++sent;
     return false;  // it only counts
   });
-  std::size_t least = std::numeric_limits<std::size_t>::max();
+  std::size_t min_sent = std::numeric_limits<std::size_t>::max();
   for (const Key key : random_keys(world, 5)) {
     sent = 0;
     peers.run({{at, Find{0, key}}});
-    least = std::min(least, sent);
+    min_sent = std::min(min_sent, sent);
     world.run_for(1min);
   }
   world.heal();
-  if (least <= 60) return;
+  if (min_sent <= 60) return;
   grading::fail(
-      describe("a lookup must need at most 60 messages; node {} causes {} (7h.4)", at, least));
+      describe("a lookup must need at most 60 messages; node {} causes {} (7h.4)", at, min_sent));
 }
 
 GRADED_TEST(Kademlia, FewMessages, 1,
@@ -86,7 +86,7 @@ GRADED_TEST(Kademlia, FewMessages, 1,
     peers.settle();
     expect_few_messages(world, peers, peers.up().front());
     expect_few_messages(world, peers, peers.up().back());
-    peers.expect_closest(some_keys(world, peers));
+    peers.expect_closest(sample_keys(world, peers));
   });
 }
 
@@ -97,8 +97,8 @@ std::vector<Output> find_store_and_get(Peers& peers, NodeId at, Key key) {
 
 void expect_only_live_nodes(World& world, Peers& peers, Key key) {
   for (const NodeId at : peers.up()) {
-    const std::vector<Output> ends = find_store_and_get(peers, at, key);
-    for (const NodeId node : std::get<Found>(ends.front()).nodes) {
+    const std::vector<Output> results = find_store_and_get(peers, at, key);
+    for (const NodeId node : std::get<Found>(results.front()).nodes) {
       if (world.is_up(node)) continue;
       grading::fail(describe("node {} finds node {}, which crashed before (7h.5)", at, node));
     }
@@ -176,4 +176,4 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::kademlia::trial
+}  // namespace octet::kademlia::grader

@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <string>
 
 #include "graders/harness/graded_test.h"
@@ -6,7 +5,7 @@
 #include "runtime/describe.h"
 
 /// Values, and the nodes that keep them.
-namespace octet::kademlia::trial {
+namespace octet::kademlia::grader {
 namespace {
 
 using namespace std::string_literals;
@@ -39,7 +38,7 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   }
   peers.settle();
   peers.expect_value(key, "a value",
-                     "node " + list({nodes[survivor]}) +
+                     "node " + format_ids({nodes[survivor]}) +
                          " was one of the 3 closest when it was stored, and is up (7h.6)");
 }
 
@@ -70,8 +69,8 @@ void expect_no_reply_from_an_earlier_incarnation(World& world, Peers& peers, Nod
   peers.run({{at, Get{0, key}}});
   world.heal().run_for(asked + 5s - world.now()).crash(at).restart(at).run_for(5s);
   world.delay(is_to_it, 300ms);
-  const std::vector<Output> ends = peers.run({{at, Get{0, key.value ^ 1}}});
-  if (!std::get<Got>(ends.front()).value) return;
+  const std::vector<Output> results = peers.run({{at, Get{0, key.value ^ 1}}});
+  if (!std::get<Got>(results.front()).value) return;
   fail(
       describe("node {} must get no value for key {}, which nobody has stored; it gets one, "
                "while answers from before its restart arrive (7h.7)",
@@ -89,8 +88,8 @@ GRADED_TEST(Kademlia, Republishing, 1,
     peers.settle();
     const Key key = random_keys(world, 1).front();
     peers.store(peers.by_distance(key).front(), key, "a value");  // the first node to crash
-    const Key beside = key.value ^ 1;                             // the same nodes keep its value
-    peers.store(peers.by_distance(key).back(), beside, "another value");
+    const Key adjacent_key = key.value ^ 1;                       // the same nodes keep its value
+    peers.store(peers.by_distance(key).back(), adjacent_key, "another value");
     for (auto next = ids.begin() + 12; next != ids.end(); next += 2) {
       const std::vector<NodeId> closest = peers.by_distance(key);
       world.crash(closest[0]).crash(closest[1]);
@@ -99,7 +98,7 @@ GRADED_TEST(Kademlia, Republishing, 1,
     }
     peers.settle();
     peers.expect_value(key, "a value", "2 of 4 copies were left each time (7h.7)");
-    peers.expect_value(beside, "another value", "2 of 4 copies were left each time (7h.7)");
+    peers.expect_value(adjacent_key, "another value", "2 of 4 copies were left each time (7h.7)");
   });
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .refresh_interval = 10min});
@@ -126,7 +125,7 @@ GRADED_TEST(Kademlia, Republishing, 1,
 }
 
 /// Runs until the network has settled. The clocks of this node are five hours ahead then.
-void settle_with_other_clocks(World& world, Peers& peers, NodeId ahead) {
+void settle_with_clock_skew(World& world, Peers& peers, NodeId ahead) {
   world.skew_clock(ahead, 500'000);
   peers.settle();
   world.skew_clock(ahead, 0);
@@ -137,7 +136,7 @@ GRADED_TEST(Kademlia, ValuesExpire, 1,
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .expiry = 6h});
     peers.join(random_ids(world, 8));
-    settle_with_other_clocks(world, peers, peers.up().front());
+    settle_with_clock_skew(world, peers, peers.up().front());
     const std::vector<Key> keys = random_keys(world, 2);
     for (const Key key : keys) peers.store(peers.up().front(), key, "a value");
     world.run_for(5h + 55min);
@@ -173,7 +172,7 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
     peers.join(random_ids(world, 10));
     const Key key = random_keys(world, 1).front();
     const std::vector<NodeId> nodes = peers.by_distance(key);
-    settle_with_other_clocks(world, peers, nodes[5]);
+    settle_with_clock_skew(world, peers, nodes[5]);
     peers.store(nodes[5], key, "first");
     world.run_for(1min);
     // All messages of the second store arrive again, after the third one.
@@ -224,4 +223,4 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
 }
 
 }  // namespace
-}  // namespace octet::kademlia::trial
+}  // namespace octet::kademlia::grader

@@ -4,13 +4,12 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "runtime/describe.h"
 #include "runtime/random.h"
 #include "runtime/untrusted_text.h"
 
-namespace octet::kademlia::trial {
+namespace octet::kademlia::grader {
 namespace {
 
 const char* name_of(const Input& call) {
@@ -24,7 +23,7 @@ Description to_string(const std::optional<std::string>& value) {
 
 }  // namespace
 
-std::string list(const std::vector<NodeId>& ids) {
+std::string format_ids(const std::vector<NodeId>& ids) {
   std::string text;
   for (std::size_t i = 0; i < ids.size(); ++i) {
     const char* const separator = i == 0 ? "" : i + 1 == ids.size() ? " and " : ", ";
@@ -105,26 +104,26 @@ void Peers::on_output(NodeId from, const Output& output) {
 }
 
 std::vector<Output> Peers::run(const std::vector<Call>& calls) {
-  std::vector<std::size_t> begun;
+  std::vector<std::size_t> call_ids;
   for (const auto& [at, what] : calls) {
     const std::uint64_t number = calls_.next_number(at);
     Input input = what;
     std::visit([&](auto& call) { call.number = number; }, input);
-    begun.push_back(calls_.begin(at, number, input));
+    call_ids.push_back(calls_.begin(at, number, input));
     world_.input(at, input);
   }
   const auto ended = [&](std::size_t call) { return calls_[call].end.has_value(); };
   const Duration limit = 30 * config_.reply_timeout;
-  world_.run_until([&] { return std::ranges::all_of(begun, ended); }, limit);
-  std::vector<Output> ends;
-  for (const std::size_t call : begun) {
+  world_.run_until([&] { return std::ranges::all_of(call_ids, ended); }, limit);
+  std::vector<Output> results;
+  for (const std::size_t call : call_ids) {
     if (!ended(call)) {
       fail(describe("node {} must end its {} within {}; it has not (7h.5)", calls_[call].node,
                     name_of(calls_[call].what), codec::duration_text(limit)));
     }
-    ends.push_back(*calls_[call].end);
+    results.push_back(*calls_[call].end);
   }
-  return ends;
+  return results;
 }
 
 void Peers::store(NodeId at, Key key, const std::string& value) {
@@ -136,16 +135,16 @@ void Peers::expect_closest(const std::vector<Key>& keys) {
   for (const NodeId at : up()) {
     for (const Key key : keys) calls.push_back({at, Find{0, key}});
   }
-  const std::vector<Output> ends = run(calls);
+  const std::vector<Output> results = run(calls);
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const Key key = std::get<Find>(calls[i].what).key;
-    std::vector<NodeId> right = by_distance(key);
-    std::erase(right, calls[i].at);
-    right.resize(std::min(right.size(), config_.k));
-    const std::vector<NodeId>& found = std::get<Found>(ends[i]).nodes;
-    if (found == right) continue;
+    std::vector<NodeId> expected = by_distance(key);
+    std::erase(expected, calls[i].at);
+    expected.resize(std::min(expected.size(), config_.k));
+    const std::vector<NodeId>& found = std::get<Found>(results[i]).nodes;
+    if (found == expected) continue;
     fail(describe("the closest nodes to key {} are {}, in this order; node {} finds {} (7h.4)",
-                  id_text(key), list(right), calls[i].at, list(found)));
+                  id_text(key), format_ids(expected), calls[i].at, format_ids(found)));
   }
 }
 
@@ -153,13 +152,13 @@ void Peers::expect_value(Key key, const std::optional<std::string>& value,
                          const std::string& because) {
   std::vector<Call> calls;
   for (const NodeId at : up()) calls.push_back({at, Get{0, key}});
-  const std::vector<Output> ends = run(calls);
+  const std::vector<Output> results = run(calls);
   for (std::size_t i = 0; i < calls.size(); ++i) {
-    const std::optional<std::string>& got = std::get<Got>(ends[i]).value;
+    const std::optional<std::string>& got = std::get<Got>(results[i]).value;
     if (got == value) continue;
     fail(describe("node {} must get {} for key {}, because {}; it gets {}", calls[i].at,
                   to_string(value), id_text(key), because, to_string(got)));
   }
 }
 
-}  // namespace octet::kademlia::trial
+}  // namespace octet::kademlia::grader

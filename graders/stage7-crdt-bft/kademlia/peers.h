@@ -11,7 +11,7 @@
 #include "runtime/codec/json.h"
 #include "stage7-crdt-bft/api/solution.h"
 
-namespace octet::kademlia::trial {
+namespace octet::kademlia::grader {
 
 using namespace std::chrono_literals;
 using codec::id_text;
@@ -70,6 +70,6 @@ std::vector<NodeId> random_ids(const sim::World& world, std::size_t count);
 std::vector<Key> random_keys(const sim::World& world, std::size_t count);
 
 /// "0x00000004, 0x00000008 and 0x0000000f".
-std::string list(const std::vector<NodeId>& ids);
+std::string format_ids(const std::vector<NodeId>& ids);
 
-}  // namespace octet::kademlia::trial
+}  // namespace octet::kademlia::grader

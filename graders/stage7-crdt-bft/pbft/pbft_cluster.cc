@@ -9,7 +9,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 
 using grading::fail;
 
@@ -27,7 +27,7 @@ Cluster::Cluster(World& world, const Setup& setup)
     : Replicas(world, make_replica, setup.common, setup.replicas, client_ids(setup.clients)),
       clients_(client_ids(setup.clients)) {
   last_address_ = 1000;  // above those of the clients
-  if (clients_.size() > 2) numbers_[clients_[1]] = std::uint64_t{1000} << 32;
+  if (clients_.size() > 2) request_numbers_[clients_[1]] = std::uint64_t{1000} << 32;
   if (setup.misconfigured) byzantine_.insert(replicas().at(*setup.misconfigured));
   for (const NodeId id : replicas()) {
     const Config own = byzantine_.contains(id) ? setup.misconfigure(*this, id) : config(id);
@@ -76,14 +76,15 @@ void Cluster::send_conflicting_requests(NodeId client) {
 
 /// Everybody uses one account. So the balance after a payment shows what came before it.
 void Cluster::pay(NodeId client) {
-  const std::uint64_t number = numbers_[client] + 1;
+  const std::uint64_t number = request_numbers_[client] + 1;
   if (number % 4 == 0) return pay(client, {"all", fmt::format("client {}", client.value), 1000});
   pay(client, {"", "all", 100 * (number % 1000) + client.value});
 }
 
 void Cluster::pay(NodeId client, const Payment& payment) {
-  numbers_[client] += client == clients_.front() ? 3 : 1;  // numbers rise, but not always by 1
-  const Invoke invoke{numbers_[client], payment};
+  request_numbers_[client] +=
+      client == clients_.front() ? 3 : 1;  // numbers rise, but not always by 1
+  const Invoke invoke{request_numbers_[client], payment};
   history_.invoke(client, invoke);
   pending_.insert(client);
   world_.input(client, ClientInput(invoke));
@@ -117,7 +118,7 @@ void Cluster::drop_replies() {
 
 void Cluster::on_client_output(NodeId client, const Result& result) {
   if (byzantine_.contains(client)) return;
-  if (pending_.erase(client) == 0 || result.number != numbers_[client]) {
+  if (pending_.erase(client) == 0 || result.number != request_numbers_[client]) {
     return report_violation(
         fmt::format("client {} reports a result of request {}, but it has asked for no "
                     "such payment, or knows the result",
@@ -135,10 +136,10 @@ void Cluster::report_violation(const Description& problem) {
 void Cluster::expect_result(NodeId client) {
   if (world_.run_until([=, this] { return !pending_.contains(client); }, liveness_timeout()))
     return;
-  fail(
-      fmt::format("expected a result within {}, because at most f replicas are faulty; client {} "
-                  "has no result of its request {} (7f.7)",
-                  codec::duration_text(liveness_timeout()), client.value, numbers_.at(client)));
+  fail(fmt::format(
+      "expected a result within {}, because at most f replicas are faulty; client {} "
+      "has no result of its request {} (7f.7)",
+      codec::duration_text(liveness_timeout()), client.value, request_numbers_.at(client)));
 }
 
 void Cluster::expect_results() {
@@ -182,4 +183,4 @@ Description Cluster::describe_divergence() const {
   return "";
 }
 
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

@@ -15,7 +15,7 @@
 #include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
 
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 
 using namespace byzantine;
 
@@ -92,11 +92,11 @@ class Cluster : public Replicas<Config> {
   Description describe_divergence() const;
 
   std::vector<NodeId> clients_;
-  std::map<NodeId, std::uint64_t> numbers_;  // of each client's latest request
-  std::set<NodeId> pending_;                 // clients without a result
+  std::map<NodeId, std::uint64_t> request_numbers_;  // of each client's latest request
+  std::set<NodeId> pending_;                         // clients without a result
   std::map<NodeId, Duration> pays_until_;
   std::size_t finished_ = 0;
   History history_;
 };
 
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

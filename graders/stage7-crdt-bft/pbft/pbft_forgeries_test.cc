@@ -9,25 +9,25 @@
 #include "runtime/describe.h"
 
 /// Byzantine nodes invent votes, proofs and views.
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 namespace {
 
 /// One replica and one client see only the Byzantine node, which plays all other replicas for them.
-void eclipse(World& world, Cluster& cluster, NodeId faulty, NodeId deceived) {
-  const std::vector<NodeId> others = cluster.without({faulty, deceived});
+void eclipse(World& world, Cluster& cluster, NodeId faulty, NodeId victim) {
+  const std::vector<NodeId> others = cluster.without({faulty, victim});
   const Config config = impersonating(others, cluster, faulty);
   std::vector<NodeId> sybils = {faulty};
   for (const NodeId id : others) {
     sybils.push_back(cluster.add_impostor(faulty, id, make_replica(config)));
   }
-  world.cut_off(joined(sybils, {deceived, cluster.clients()[0]}));
+  world.cut_off(joined(sybils, {victim, cluster.clients()[0]}));
   for (std::size_t i = 0; i < others.size(); ++i) {
     const NodeId id = others[i];
     for (const NodeId sybil : sybils) world.heal_one_way(sybil, id);
-    const auto is_on_stage = [=](const sim::Envelope& message) {
+    const auto is_between_sybils = [=](const sim::Envelope& message) {
       return message.to == id && std::ranges::count(sybils, message.from) > 0;
     };
-    world.redirect(is_on_stage, sybils[i + 1]);
+    world.redirect(is_between_sybils, sybils[i + 1]);
   }
 }
 
@@ -57,10 +57,10 @@ void let_clients_vote(World& world, Cluster& cluster) {
 void impersonate_primary(World& world, Cluster& cluster) {
   const NodeId primary = cluster.primary();
   const NodeId faulty = cluster.without({primary}).back();
-  const NodeId usurper = cluster.add_impostor(
+  const NodeId impostor = cluster.add_impostor(
       faulty, primary, make_replica(impersonating({primary}, cluster, faulty)));
   world.crash(faulty).drop(sent_by(primary));
-  world.redirect([=](const sim::Envelope& message) { return message.to == primary; }, usurper);
+  world.redirect(grading::sent_to(primary), impostor);
   cluster.pay(cluster.clients()[0]);
   const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != primary; };
   const std::vector<NodeId> backups = cluster.without({primary, faulty});
@@ -72,12 +72,12 @@ void impersonate_primary(World& world, Cluster& cluster) {
                  "they execute a request that replica {} has proposed (7f.2)",
                  primary, faulty));
   }
-  world.crash(usurper).heal();
+  world.crash(impostor).heal();
 }
 
 /// Runs until this replica has executed a request, because it receives everything before all
 /// others.
-void let_execute_first(World& world, Cluster& cluster, NodeId first) {
+void execute_first_at(World& world, Cluster& cluster, NodeId first) {
   world.delay([=](const sim::Envelope& message) { return message.to != first; }, 50ms);
   cluster.pay(cluster.clients()[0]);
   world.run_until([&] { return cluster.executed() > 0; }, cluster.liveness_timeout());
@@ -92,11 +92,9 @@ void forge_view(World& world, Cluster& cluster, NodeId faulty) {
   const NodeId primary = cluster.primary();
   const NodeId client = cluster.clients()[1];
   const std::vector<NodeId> others = cluster.without({faulty, primary});
-  let_execute_first(world, cluster, others[0]);
+  execute_first_at(world, cluster, others[0]);
 
-  const std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty),
-                                      cluster.add_sybil(faulty, others[0]),
-                                      cluster.add_sybil(faulty, others[1])};
+  const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {others[0], others[1]});
   world.crash(faulty).partition({sybils, {client, primary, others[1]}});
   for (const NodeId id : {primary, others[1]}) world.heal_one_way(sybils[0], id);
   for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
@@ -115,11 +113,11 @@ void run_through_views(World& world, Cluster& cluster, NodeId faulty) {
   for (const NodeId id : cluster.replicas()) sybils.push_back(cluster.add_sybil(faulty, id));
   const NodeId own =
       sybils[std::ranges::find(cluster.replicas(), faulty) - cluster.replicas().begin()];
-  const auto is_on_stage = [=](const sim::Envelope& message) {
+  const auto is_between_sybils = [=](const sim::Envelope& message) {
     return message.from != message.to && std::ranges::count(sybils, message.from) > 0 &&
            std::ranges::count(sybils, message.to) > 0;
   };
-  world.crash(faulty).partition({sybils, cluster.replicas()}).delay(is_on_stage, 40s);
+  world.crash(faulty).partition({sybils, cluster.replicas()}).delay(is_between_sybils, 40s);
   for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
   for (const NodeId id : cluster.replicas()) world.heal_one_way(own, id);
   cluster.pay(client);
@@ -137,20 +135,20 @@ void run_through_views(World& world, Cluster& cluster, NodeId faulty) {
 /// Two Byzantine replicas of seven believe that there are only four. One of them begins the next
 /// view when three have left for it, of which none knows what the others have executed.
 void begin_view_without_quorum(World& world, Cluster& cluster) {
-  const NodeId ignorant = cluster[3];
-  const std::vector<NodeId> deceived = {cluster[0], cluster[4]};
+  const NodeId lagging = cluster[3];
+  const std::vector<NodeId> victims = {cluster[0], cluster[4]};
   std::vector<NodeId> twins;
   for (const NodeId faulty : {cluster[1], cluster[2]}) {
-    for (const NodeId fourth : deceived) {
+    for (const NodeId fourth : victims) {
       Config own = cluster.config(faulty);
-      own.replicas = {fourth, cluster[1], cluster[2], ignorant};
+      own.replicas = {fourth, cluster[1], cluster[2], lagging};
       twins.push_back(cluster.add_twin(faulty, own));
     }
   }
-  world.cut_off(joined(twins, {ignorant, cluster.clients()[0]}));
+  world.cut_off(joined(twins, {lagging, cluster.clients()[0]}));
   cluster.pay_all();
-  world.run_until([&] { return world.view<ReplicaView>(ignorant).view > 0; }, 2s);
-  world.crash(cluster[1]).crash(cluster[2]).join(joined(joined(twins, deceived), {ignorant}));
+  world.run_until([&] { return world.view<ReplicaView>(lagging).view > 0; }, 2s);
+  world.crash(cluster[1]).crash(cluster[2]).reconnect(joined(joined(twins, victims), {lagging}));
   world.run_for(200ms);
   for (const NodeId twin : twins) world.crash(twin);
   world.heal();
@@ -161,8 +159,7 @@ void begin_view_without_quorum(World& world, Cluster& cluster) {
 /// node's checkpoints and proofs, and what it says when the primary fails.
 void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
-  std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty)};
-  for (const NodeId id : cluster.without({faulty})) sybils.push_back(cluster.add_sybil(faulty, id));
+  const std::vector<NodeId> sybils = cluster.add_sybils(faulty, cluster.without({faulty}));
   world.crash(faulty).cut_off(sybils);
   grading::cut(world, hidden, cluster.replicas());
   for (const NodeId client : cluster.clients()) {
@@ -173,7 +170,7 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
     cluster.crash_client(client);
     world.run_for(100ms);
   }
-  world.join(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
+  world.reconnect(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
   for (int i = 0; i < rounds; ++i) cluster.expect_progress();
   world.isolate(cluster[0]).isolate(sybils[1]);
   cluster.pay_all();
@@ -191,10 +188,9 @@ Config with_a_wrong_key(const Cluster& cluster, NodeId faulty) {
 
 GRADED_TEST(Pbft, ForgedVotes, 1,
             "a replica knows who has proposed, voted, left a view or signed a proof, whatever a "
-            "Byzantine node sends "
-            "(7f.2, 7f.3, 7f.7)") {
+            "Byzantine node sends (7f.2, 7f.3, 7f.7)") {
   Scenarios scenarios;
-  Scenarios timed;
+  Scenarios fixed_latency_scenarios;
   for (const std::size_t size : {4U, 7U}) {
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
@@ -211,32 +207,32 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
     let_clients_vote(world, cluster);
     cluster.expect_agreement();
   });
-  timed.emplace_back([](World& world) {
+  fixed_latency_scenarios.emplace_back([](World& world) {
     Cluster cluster(world, {});
     impersonate_primary(world, cluster);
     cluster.expect_agreement();
   });
   for (std::size_t faulty = 0; faulty < 4; ++faulty) {  // any replica may be the next primary
-    timed.emplace_back([=](World& world) {
+    fixed_latency_scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {});
       forge_view(world, cluster, cluster[faulty]);
       cluster.expect_agreement();
     });
   }
-  timed.emplace_back([](World& world) {
+  fixed_latency_scenarios.emplace_back([](World& world) {
     Cluster cluster(world, {});
     run_through_views(world, cluster, cluster[2]);
     cluster.expect_agreement();
     interrupt_primary(world, cluster, 1500ms);  // with the Byzantine node, f + 1 replicas have left
     cluster.expect_agreement();
   });
-  timed.emplace_back([](World& world) {
+  fixed_latency_scenarios.emplace_back([](World& world) {
     Cluster cluster(world, {.replicas = 7});
     begin_view_without_quorum(world, cluster);
     cluster.expect_agreement();
   });
   for (const std::size_t ahead : {1U, 10U, 22U}) {
-    timed.emplace_back([=](World& world) {
+    fixed_latency_scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead});
       forge_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
       cluster.expect_agreement();
@@ -251,8 +247,8 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
     });
   }
   simulate_each(limited, scenarios);
-  simulate_each(fixed_latency, timed);
+  simulate_each(fixed_latency, fixed_latency_scenarios);
 }
 
 }  // namespace
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

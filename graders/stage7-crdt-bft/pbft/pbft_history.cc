@@ -5,7 +5,7 @@
 #include <algorithm>
 #include "runtime/describe.h"
 
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 namespace {
 
 Description to_string(const Payment& payment) {
@@ -36,7 +36,7 @@ Description History::execute(NodeId replica, const Executed& executed) {
   }
   last = executed.index;
   if (executed.index > entries_.size()) {
-    if (Description wrong = append(replica, executed); !wrong.empty()) return wrong;
+    if (Description error = append(replica, executed); !error.empty()) return error;
   }
   const auto& [expected, by] = entries_[executed.index - 1];
   if (executed == expected) return "";
@@ -109,4 +109,4 @@ Description History::compare_results(RequestId request) const {
                   to_string(result->second), to_string(executed), to_string(executed.balance));
 }
 
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

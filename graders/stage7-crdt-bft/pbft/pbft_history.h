@@ -11,7 +11,7 @@
 #include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
 
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 
 /// The requests that correct replicas have executed, in order, and what should have come out of
 /// them. A function that takes an event returns what is wrong with it, or "".
@@ -49,4 +49,4 @@ class History {
   std::map<RequestId, std::optional<std::uint64_t>> results_;
 };
 
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

@@ -4,7 +4,7 @@
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 /// A ByzantineWrapper takes the place of a replica. Each scenario has several variations.
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 
 struct TamperingScenario {
   NodeId faulty;
@@ -50,7 +50,7 @@ inline void corrupt_view_change(World& world, Cluster& cluster, TamperingScenari
 
 /// The replicas leave a view in which nothing is prepared. The Byzantine node names other views
 /// than the next.
-inline void name_other_views(World& world, Cluster& cluster, TamperingScenario scenario) {
+inline void corrupt_view_numbers(World& world, Cluster& cluster, TamperingScenario scenario) {
   world.isolate(cluster.primary() == scenario.faulty ? scenario.wrapper : cluster.primary());
   cluster.pay_all();
   world.run_for(2 * Config().request_timeout + 5ms).heal();
@@ -78,7 +78,7 @@ inline void replay_old_messages(World& world, Cluster& cluster, TamperingScenari
     cluster.pay_all();
     world.run_for(2 * Config().request_timeout + scenario.variation * 10ms + 5ms).heal();
   }
-  world.input_bytes(scenario.wrapper, ByzantineWrapper::repeat);
+  world.input_bytes(scenario.wrapper, ByzantineWrapper::replay);
 }
 
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

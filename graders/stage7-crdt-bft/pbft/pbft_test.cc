@@ -9,8 +9,7 @@
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
-/// No node is Byzantine.
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 namespace {
 
 GRADED_TEST(Pbft, Agreement, 1, "all replicas execute the same requests in the same order (7f.1)") {
@@ -124,12 +123,12 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
-      const NodeId away = cluster[1];  // it may be the next primary
-      make_replica_lag(world, cluster, away);
+      const NodeId lagging = cluster[1];  // it may be the next primary
+      make_replica_lag(world, cluster, lagging);
       world.heal();
       cluster.expect_agreement();
-      hide_a_result(world, cluster, away, cluster.clients().back());
-      make_replica_lag(world, cluster, away);
+      hide_a_result(world, cluster, lagging, cluster.clients().back());
+      make_replica_lag(world, cluster, lagging);
       world.crash(cluster[0]);
       if (size == 7) world.crash(cluster[6]);
       world.heal();
@@ -163,4 +162,4 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
 }
 
 }  // namespace
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

@@ -8,7 +8,7 @@
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 
 using grading::first_of;
 using grading::joined;
@@ -19,28 +19,28 @@ inline std::vector<NodeId> without_first(const std::vector<NodeId>& all, std::si
 
 /// f Byzantine replicas. Each has a twin. One of them is the primary.
 struct Twins {
-  explicit Twins(Cluster& cluster) : first({cluster.primary()}) {
-    for (const NodeId id : cluster.without(first)) {
-      (first.size() < cluster.max_faulty() ? first : correct).push_back(id);
+  explicit Twins(Cluster& cluster) : originals({cluster.primary()}) {
+    for (const NodeId id : cluster.without(originals)) {
+      (originals.size() < cluster.max_faulty() ? originals : correct).push_back(id);
     }
-    for (const NodeId id : first) second.push_back(cluster.add_twin(id));
+    for (const NodeId id : originals) twins.push_back(cluster.add_twin(id));
   }
 
   /// The Byzantine nodes talk only to these nodes, and their twins only to the others.
-  void equivocate(World& world, const std::vector<NodeId>& these) const {
+  void equivocate(World& world, const std::vector<NodeId>& group) const {
     for (const NodeId id : world.ids()) {
-      if (std::ranges::count(joined(first, second), id) > 0) continue;
-      grading::cut(world, {id}, std::ranges::count(these, id) > 0 ? second : first);
+      if (std::ranges::count(joined(originals, twins), id) > 0) continue;
+      grading::cut(world, {id}, std::ranges::count(group, id) > 0 ? twins : originals);
     }
-    grading::cut(world, first, second);
+    grading::cut(world, originals, twins);
   }
 
   void crash(World& world) const {
-    for (const NodeId id : joined(first, second)) world.crash(id);
+    for (const NodeId id : joined(originals, twins)) world.crash(id);
   }
 
-  std::vector<NodeId> first;
-  std::vector<NodeId> second;  // their twins
+  std::vector<NodeId> originals;
+  std::vector<NodeId> twins;
   std::vector<NodeId> correct;
 };
 
@@ -59,4 +59,4 @@ inline Config impersonating(const std::vector<NodeId>& others, const Cluster& cl
   return config;
 }
 
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

@@ -8,7 +8,7 @@
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
 /// Up to f replicas are Byzantine.
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 namespace {
 
 /// Divides the replicas, with the Byzantine nodes on both sides. The larger side has 2f + 1
@@ -16,10 +16,10 @@ namespace {
 void partition_with_twins(World& world, Cluster& cluster, Duration when) {
   const Twins faulty_nodes(cluster);
   const std::vector<NodeId> early = first_of(cluster.clients(), 6);
-  world.cut_off(faulty_nodes.second);
+  world.cut_off(faulty_nodes.twins);
   cluster.pay_all(early);
   world.run_for(when).heal().duplicate(any_message, 1ms);
-  world.cut_off(joined(joined(faulty_nodes.first, early),
+  world.cut_off(joined(joined(faulty_nodes.originals, early),
                        first_of(faulty_nodes.correct, cluster.max_faulty())));
   cluster.pay_all(without_first(cluster.clients(), 6));
   world.run_for(5s);
@@ -32,12 +32,12 @@ GRADED_TEST(Pbft, Equivocation, 1,
             "(7f.3)") {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = limited, .runs = 2}, [=](World& world) {  // the primary has two faces
+    simulate({.options = limited, .runs = 2}, [=](World& world) {  // the primary equivocates
       Cluster cluster(world, {.replicas = size, .clients = 4});
       const Twins faulty_nodes(cluster);
-      const std::size_t few = cluster.max_faulty();
-      faulty_nodes.equivocate(
-          world, joined(first_of(faulty_nodes.correct, few), first_of(cluster.clients(), 2)));
+      const std::size_t max_faulty = cluster.max_faulty();
+      faulty_nodes.equivocate(world, joined(first_of(faulty_nodes.correct, max_faulty),
+                                            first_of(cluster.clients(), 2)));
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.heal();
       cluster.expect_agreement();
@@ -54,7 +54,7 @@ GRADED_TEST(Pbft, Equivocation, 1,
 }
 
 /// This Byzantine node does not know the last client, and signs requests in its name.
-Config posing_as_last_client(const Cluster& cluster, NodeId faulty) {
+Config impersonating_last_client(const Cluster& cluster, NodeId faulty) {
   return impersonating({cluster.clients().back()}, cluster, faulty);
 }
 
@@ -75,8 +75,8 @@ void propose_twice(World& world, Cluster& cluster) {
 
 /// The Byzantine node asks itself for a payment in the name of the last client.
 void forge_request(World& world, Cluster& cluster, NodeId faulty) {
-  const NodeId impostor = cluster.add_impostor(faulty, cluster.clients().back(),
-                                               make_client(posing_as_last_client(cluster, faulty)));
+  const NodeId impostor = cluster.add_impostor(
+      faulty, cluster.clients().back(), make_client(impersonating_last_client(cluster, faulty)));
   const auto is_to_itself = [=](const sim::Envelope& message) {
     return message.from == impostor && message.to == impostor;
   };
@@ -95,7 +95,7 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
   for (std::size_t misconfigured = 0; misconfigured < 4; ++misconfigured) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world,
-                      {.misconfigured = misconfigured, .misconfigure = posing_as_last_client});
+                      {.misconfigured = misconfigured, .misconfigure = impersonating_last_client});
       const NodeId faulty = cluster[misconfigured];
       forge_request(world, cluster, faulty);
       world.run_for(2s);
@@ -107,7 +107,7 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
     // The next primary has the forged request between two real ones, perhaps in one batch.
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world,
-                      {.misconfigured = misconfigured, .misconfigure = posing_as_last_client});
+                      {.misconfigured = misconfigured, .misconfigure = impersonating_last_client});
       const NodeId primary = cluster.primary();
       world.isolate(primary);
       cluster.pay(cluster.clients()[0]);
@@ -127,11 +127,11 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
   });
   run_tampering_scenarios(corrupt_pre_prepares, 2);
   run_tampering_scenarios(corrupt_view_change, 2);
-  run_tampering_scenarios(name_other_views, 1);
+  run_tampering_scenarios(corrupt_view_numbers, 1);
 }
 
 /// This replica takes itself for the only one. So it executes each request at once.
-Config alone(const Cluster& cluster, NodeId id) {
+Config single_replica_config(const Cluster& cluster, NodeId id) {
   Config config = cluster.config(id);
   config.replicas = {id};
   return config;
@@ -155,7 +155,8 @@ GRADED_TEST(Pbft, ForgedReply, 1,
             "a client believes a result only if f + 1 replicas have sent it (7f.4)") {
   for (std::size_t misconfigured = 0; misconfigured < 4; ++misconfigured) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, {.misconfigured = misconfigured, .misconfigure = alone});
+      Cluster cluster(world,
+                      {.misconfigured = misconfigured, .misconfigure = single_replica_config});
       const NodeId faulty = cluster[misconfigured];
       const NodeId early = cluster.clients().back();
       world.partition({{faulty, early}});
@@ -171,19 +172,19 @@ GRADED_TEST(Pbft, ForgedReply, 1,
       cluster.expect_agreement();
     });
   }
-  simulate({.options = limited},
-           [](World& world) {  // two Byzantine nodes send the same false reply
-             Cluster cluster(world, {.replicas = 7});
-             cluster.expect_progress();
-             std::vector<NodeId> stage = {cluster.clients()[0]};
-             for (const NodeId faulty : first_of(cluster.replicas(), 2)) {
-               stage.push_back(cluster.add_twin(faulty, alone(cluster, faulty)));
-             }
-             world.cut_off(stage);
-             cluster.pay(stage[0]);
-             world.run_for(2s).crash(stage[1]).crash(stage[2]).heal();
-             cluster.expect_agreement();
-           });
+  // Two Byzantine nodes send the same false reply.
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {.replicas = 7});
+    cluster.expect_progress();
+    std::vector<NodeId> eclipsed = {cluster.clients()[0]};
+    for (const NodeId faulty : first_of(cluster.replicas(), 2)) {
+      eclipsed.push_back(cluster.add_twin(faulty, single_replica_config(cluster, faulty)));
+    }
+    world.cut_off(eclipsed);
+    cluster.pay(eclipsed[0]);
+    world.run_for(2s).crash(eclipsed[1]).crash(eclipsed[2]).heal();
+    cluster.expect_agreement();
+  });
 }
 
 /// A replica misses a checkpoint. Then it hears only from a Byzantine node, which damages all its
@@ -222,7 +223,7 @@ GRADED_TEST(Pbft, CensoredClient, 1,
   for (std::size_t misconfigured = 0; misconfigured < 4; ++misconfigured) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world,
-                      {.misconfigured = misconfigured, .misconfigure = posing_as_last_client});
+                      {.misconfigured = misconfigured, .misconfigure = impersonating_last_client});
       const NodeId ignored = cluster.clients().back();
       for (const NodeId client : cluster.clients()) {
         if (client != ignored) cluster.keep_paying(client, 60s);
@@ -242,20 +243,19 @@ void keep_equivocating(World& world, const Twins& faulty_nodes, Duration until) 
   for (Duration at = 0ms; at < until; at += 500ms) {
     world.at(at, [&world, &faulty_nodes, at] {
       grading::Random random(world.seed() + static_cast<std::uint64_t>(at / 1ms), "faces");
-      std::vector<NodeId> these;
+      std::vector<NodeId> group;
       for (const NodeId id : world.ids()) {
-        if (random.below(2) == 0) these.push_back(id);
+        if (random.below(2) == 0) group.push_back(id);
       }
-      world.join(joined(faulty_nodes.first, faulty_nodes.second));
-      faulty_nodes.equivocate(world, these);
+      world.reconnect(joined(faulty_nodes.originals, faulty_nodes.twins));
+      faulty_nodes.equivocate(world, group);
     });
   }
 }
 
 GRADED_TEST(Pbft, RandomFaults, 1,
             "replicas execute the same despite Byzantine nodes, partitions and lost messages, and "
-            "go on when "
-            "the network works again (7f.1 to 7f.7)") {
+            "go on when the network works again (7f.1 to 7f.7)") {
   const sim::RandomFaults schedule{
       .nodes = {30, 17, 9, 22}, .end = 12s, .pauses = 3, .cuts = 6, .partitions = 3, .drifts = 2};
   const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
@@ -279,4 +279,4 @@ GRADED_TEST(Pbft, RandomFaults, 1,
 }
 
 }  // namespace
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

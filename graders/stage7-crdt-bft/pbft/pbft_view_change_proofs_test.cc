@@ -8,7 +8,7 @@
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
 /// One replica executes a request, and the others go on in a later view without it.
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 namespace {
 
 /// For a moment, only this replica receives anything. Then it is isolated.
@@ -23,18 +23,19 @@ void deliver_only_to(World& world, NodeId one) {
 
 using Prefix = std::function<void(World&, Cluster&)>;
 
-/// Runs from this prefix until a little `earlier` than the next execution of a request. A
+/// Runs from this prefix until `lead_time` before the next execution of a request. A
 /// dry run with the same options shows when that happens.
 void run_until_before_commit(World& world, const sim::WorldOptions& options, Cluster& cluster,
-                             Duration earlier, const Prefix& begin) {
+                             Duration lead_time, const Prefix& prefix) {
   World dry_run(world.seed(), options);
-  Cluster same(dry_run,
-               {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
-  begin(dry_run, same);
-  const std::uint64_t before = same.executed();
-  dry_run.run_until([&] { return same.executed() > before; }, same.liveness_timeout());
-  begin(world, cluster);
-  world.run_for(std::max(Duration(), dry_run.now() - world.now() - earlier));
+  Cluster dry_cluster(dry_run,
+                      {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
+  prefix(dry_run, dry_cluster);
+  const std::uint64_t before = dry_cluster.executed();
+  dry_run.run_until([&] { return dry_cluster.executed() > before; },
+                    dry_cluster.liveness_timeout());
+  prefix(world, cluster);
+  world.run_for(std::max(Duration(), dry_run.now() - world.now() - lead_time));
 }
 
 /// For some time, replicas receive only from clients. Then all except this one reach each other
@@ -48,10 +49,11 @@ void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
 /// view before they can repeat their votes. So only their proofs say what is decided.
 void change_view_after_commit(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
   const NodeId client = cluster.clients()[0];
-  run_until_before_commit(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
-    any.isolate(isolated);
-    its.pay(client);
-  });
+  run_until_before_commit(world, fixed_latency, cluster, 5ms,
+                          [=](World& target_world, Cluster& target_cluster) {
+                            target_world.isolate(isolated);
+                            target_cluster.pay(client);
+                          });
   deliver_only_to(world, one);
   cluster.crash_client(client);
   cluster.pay_all();
@@ -60,30 +62,35 @@ void change_view_after_commit(World& world, Cluster& cluster, NodeId one, NodeId
 
 /// The same, but the next view begins and decides nothing. So the proofs must last for two views.
 void change_view_twice(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
-  run_until_before_commit(world, fixed_latency, cluster, 15ms, [=](World& any, Cluster& its) {
-    change_view_after_commit(any, its, one, isolated);
-  });
+  run_until_before_commit(world, fixed_latency, cluster, 15ms,
+                          [=](World& target_world, Cluster& target_cluster) {
+                            change_view_after_commit(target_world, target_cluster, one, isolated);
+                          });
   separate_replicas(world, cluster, one);
 }
 
 /// The votes for a request are so slow that replicas leave the view before they have a proof. So
 /// they must not commit it there. `isolated` knows only another request.
 void change_view_before_commit(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
-  run_until_before_commit(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
-    const NodeId other = its.clients()[1];
-    any.isolate(isolated).isolate(other).heal_one_way(other, isolated).delay(any_message, 700ms);
-    its.pay_all(first_of(its.clients(), 2));
-  });
+  run_until_before_commit(world, fixed_latency, cluster, 5ms,
+                          [=](World& target_world, Cluster& target_cluster) {
+                            const NodeId other = target_cluster.clients()[1];
+                            target_world.isolate(isolated)
+                                .isolate(other)
+                                .heal_one_way(other, isolated)
+                                .delay(any_message, 700ms);
+                            target_cluster.pay_all(first_of(target_cluster.clients(), 2));
+                          });
   deliver_only_to(world, one);
 }
 
 /// Lets one replica execute a request of which nobody else knows that it is decided. Then the
 /// others go on without this replica. With f = 2 they also lose their primary. Otherwise they could
 /// repeat their votes, and need no other view.
-auto commit_at_one_replica(const Cluster::Setup& setup, Duration earlier, const Prefix& begin) {
+auto commit_at_one_replica(const Cluster::Setup& setup, Duration lead_time, const Prefix& prefix) {
   return [=](World& world) {
     Cluster cluster(world, setup);
-    run_until_before_commit(world, limited, cluster, earlier, begin);
+    run_until_before_commit(world, limited, cluster, lead_time, prefix);
     deliver_only_to(world, cluster[2]);
     const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
@@ -115,11 +122,11 @@ GRADED_TEST(Pbft, CommitsSurviveViewChanges, 1,
             "(7f.5)") {
   Scenarios scenarios;
   for (std::size_t isolated = 0; isolated < 4; ++isolated) {  // any replica may be the next primary
-    for (const auto leave :
+    for (const auto change_view :
          {change_view_after_commit, change_view_twice, change_view_before_commit}) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {});
-        leave(world, cluster, cluster[(isolated + 1) % 4], cluster[isolated]);
+        change_view(world, cluster, cluster[(isolated + 1) % 4], cluster[isolated]);
         cluster.expect_results();
         world.heal();
         cluster.expect_agreement();
@@ -128,8 +135,8 @@ GRADED_TEST(Pbft, CommitsSurviveViewChanges, 1,
   }
   simulate_each(fixed_latency, std::exchange(scenarios, {}));
   for (const std::size_t size : {4U, 7U}) {
-    for (const Duration earlier : {1ms, 3ms, 5ms}) {
-      scenarios.emplace_back(commit_at_one_replica({.replicas = size, .clients = 8}, earlier,
+    for (const Duration lead_time : {1ms, 3ms, 5ms}) {
+      scenarios.emplace_back(commit_at_one_replica({.replicas = size, .clients = 8}, lead_time,
                                                    [](World&, Cluster& cluster) {
                                                      cluster.expect_progress();
                                                      cluster.pay_all();
@@ -156,9 +163,10 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
 /// and forgets everything. So only one replica can prove what is decided.
 void keep_one_certificate(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
   const NodeId faulty = cluster.without({cluster[1], witness, isolated}).front();
-  run_until_before_commit(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
-    prepare_in_two_views(any, its, witness, isolated);
-  });
+  run_until_before_commit(world, fixed_latency, cluster, 5ms,
+                          [=](World& target_world, Cluster& target_cluster) {
+                            prepare_in_two_views(target_world, target_cluster, witness, isolated);
+                          });
   deliver_only_to(world, cluster[1]);
   cluster.add_twin(faulty);
   world.crash(faulty).isolate(cluster[1]).run_for(5s).heal();
@@ -181,13 +189,16 @@ GRADED_TEST(
   }
   simulate_each(fixed_latency, std::exchange(scenarios, {}));
   for (const std::size_t index : {5U, 6U}) {
-    const auto begin = [=](World& any, Cluster& its) { propose_to_some(any, its, its[index]); };
-    for (const Duration earlier : {2ms, 4ms}) {
-      scenarios.emplace_back(commit_at_one_replica({.replicas = 7, .clients = 8}, earlier, begin));
+    const auto prefix = [=](World& target_world, Cluster& target_cluster) {
+      propose_to_some(target_world, target_cluster, target_cluster[index]);
+    };
+    for (const Duration lead_time : {2ms, 4ms}) {
+      scenarios.emplace_back(
+          commit_at_one_replica({.replicas = 7, .clients = 8}, lead_time, prefix));
     }
   }
   simulate_each(limited, scenarios);
 }
 
 }  // namespace
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

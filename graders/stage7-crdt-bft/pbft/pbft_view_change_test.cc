@@ -8,7 +8,7 @@
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
 /// Primaries fail, and messages are lost.
-namespace octet::pbft::trial {
+namespace octet::pbft::grader {
 namespace {
 
 GRADED_TEST(Pbft, PrimariesFail, 1,
@@ -96,27 +96,29 @@ GRADED_TEST(Pbft, ASlowNetwork, 1,
 
 /// For a long time, f replicas receive only from a client. Then f others crash.
 void change_view_alone(World& world, Cluster& cluster, Duration time) {
-  const std::size_t few = cluster.max_faulty();
+  const std::size_t max_faulty = cluster.max_faulty();
   const NodeId client = cluster.clients()[0];
-  world.cut_off(joined(without_first(cluster.replicas(), 2 * few + 1), {client}));
+  world.cut_off(joined(without_first(cluster.replicas(), 2 * max_faulty + 1), {client}));
   cluster.pay(client);
   world.run_for(time).heal();
-  for (const NodeId id : first_of(cluster.replicas(), few)) world.crash(id);
+  for (const NodeId id : first_of(cluster.replicas(), max_faulty)) world.crash(id);
 }
 
 /// One replica misses many views, in each of which the others execute a request. Then their primary
 /// crashes.
-void miss_views(World& world, Cluster& cluster, NodeId away) {
-  const auto primary = [&] { return world.view<ReplicaView>(cluster.without({away})[0]).primary; };
+void miss_views(World& world, Cluster& cluster, NodeId lagging) {
+  const auto primary = [&] {
+    return world.view<ReplicaView>(cluster.without({lagging})[0]).primary;
+  };
   for (int i = 0; i < 8; ++i) {
     const NodeId old = primary();
-    const std::vector<NodeId> others = cluster.without({away, old});
+    const std::vector<NodeId> others = cluster.without({lagging, old});
     const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != old; };
-    world.isolate(away).isolate(old);
+    world.isolate(lagging).isolate(old);
     cluster.pay(cluster.clients()[0]);
     world.run_until([&] { return std::ranges::all_of(others, has_left); },
                     cluster.liveness_timeout());
-    world.heal().isolate(away);
+    world.heal().isolate(lagging);
     cluster.expect_results();
   }
   world.crash(primary()).heal();
@@ -153,4 +155,4 @@ GRADED_TEST(Pbft, ALongPartition, 1,
 }
 
 }  // namespace
-}  // namespace octet::pbft::trial
+}  // namespace octet::pbft::grader

@@ -35,7 +35,7 @@ struct MapType {
   }
   static Contents query(const AnyMap& map) { return map.contents(); }
   /// Removals remove only what was there before. A write is a removal of the key, and an addition.
-  static std::vector<Contents> after(Contents map, const std::vector<Operation>& updates) {
+  static std::vector<Contents> allowed_values(Contents map, const std::vector<Operation>& updates) {
     for (const Operation& what : updates) {
       if (const auto* drop = std::get_if<RemoveValue>(&what)) map[drop->key].erase(drop->value);
       if (const auto* drop = std::get_if<RemoveKey>(&what)) map.erase(drop->key);

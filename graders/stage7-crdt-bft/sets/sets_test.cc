@@ -24,7 +24,8 @@ struct SetType {
   }
   static Elements query(const AnySet& set) { return set.elements(); }
   /// Additions win.
-  static std::vector<Elements> after(Elements elements, const std::vector<Operation>& updates) {
+  static std::vector<Elements> allowed_values(Elements elements,
+                                              const std::vector<Operation>& updates) {
     for (const Operation& what : updates) {
       if (const auto* removal = std::get_if<Remove>(&what)) elements.erase(removal->element);
     }

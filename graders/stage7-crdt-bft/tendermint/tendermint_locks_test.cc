@@ -5,13 +5,13 @@
 #include "graders/stage7-crdt-bft/tendermint/tendermint_script.h"
 
 /// Rounds in which a careless replica would forget its lock.
-namespace octet::tendermint::trial {
+namespace octet::tendermint::grader {
 namespace {
 
 /// From now on, only `one` of these nodes receives from the others.
-void deliver_to_one(World& world, const std::vector<NodeId>& these, NodeId one) {
-  for (const NodeId isolated : these) {
-    for (const NodeId other : these) {
+void deliver_to_one(World& world, const std::vector<NodeId>& nodes, NodeId one) {
+  for (const NodeId isolated : nodes) {
+    for (const NodeId other : nodes) {
       if (isolated != one && isolated != other) world.cut_one_way(other, isolated);
     }
   }
@@ -21,10 +21,8 @@ void deliver_to_one(World& world, const std::vector<NodeId>& these, NodeId one) 
 /// node plays all replicas except this one for itself. What it says there also reaches the others.
 void propose_with_sybils(World& world, Cluster& cluster, NodeId one, NodeId faulty, Duration when) {
   const std::vector<NodeId> others = cluster.without({one, faulty});
-  const NodeId sybil = cluster.add_sybil(faulty, faulty);
-  std::vector<NodeId> sybils = {sybil};
-  for (const NodeId id : others) sybils.push_back(cluster.add_sybil(faulty, id));
-  world.partition({sybils, {sybil, others[0], others[1]}, cluster.without({faulty})});
+  const std::vector<NodeId> sybils = cluster.add_sybils(faulty, others);
+  world.partition({sybils, {sybils[0], others[0], others[1]}, cluster.without({faulty})});
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(when);
   deliver_to_one(world, cluster.replicas(), one);
@@ -39,11 +37,10 @@ void propose_with_sybils(World& world, Cluster& cluster, NodeId one, NodeId faul
 /// only the Byzantine node receives 2f + 1 prevotes for another block, because one sybil misses the
 /// proposal. In a later round it proposes this block again, and the correct replicas receive that.
 void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
-  const NodeId sybil = cluster.add_sybil(faulty, faulty);
-  const NodeId late = cluster.add_sybil(faulty, one);
   const std::vector<NodeId> others = cluster.without({one, faulty});
-  const std::vector<NodeId> sybils = {sybil, late, cluster.add_sybil(faulty, others[0]),
-                                      cluster.add_sybil(faulty, others[1])};
+  const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {one, others[0], others[1]});
+  const NodeId sybil = sybils[0];
+  const NodeId late = sybils[1];
   world.crash(faulty).partition({sybils, cluster.replicas()});
   for (const NodeId id : sybils) world.cut_one_way(sybil, id).cut_one_way(id, late);
   for (const NodeId id : world.ids()) cluster.submit(id);
@@ -64,7 +61,7 @@ void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
 
 /// Plays these rounds with each replica as A. Then C and its twin crash, so the others need each
 /// other.
-void play(const std::vector<Round>& rounds) {
+void run_script(const std::vector<Round>& rounds) {
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     scenarios.emplace_back([&rounds, first](World& world) {
@@ -100,7 +97,7 @@ void test_one_lock() {
   constexpr Round faulty_proposes_to_a = {"C>AB", "ABC>ABC", "ABC>ABC"};
   for (const char* const proposal : {"", "B>C", "B>AC"}) {
     for (const char* const precommits : {"ABC>ABC", "ABC>BC"}) {
-      play({d_commits_x, {proposal, "ABC>ABC", precommits}, faulty_proposes_to_a});
+      run_script({d_commits_x, {proposal, "ABC>ABC", precommits}, faulty_proposes_to_a});
     }
   }
 }
@@ -112,8 +109,8 @@ void lock_again() {
   constexpr Round b_commits_x_late = {"A>BC", "ABC>ABC ACD>Dc", "ABC>B ACD>ACDc", "A>B"};
   constexpr Round b_is_gone = {"", "ACD>ACDc", "ACD>ACDc"};
   constexpr Round twin_proposes_y = twin_proposes_x;
-  play({proposal_is_lost, proposal_is_lost, a_locks_x, twin_locks_y, b_commits_x_late, b_is_gone,
-        twin_proposes_y});
+  run_script({proposal_is_lost, proposal_is_lost, a_locks_x, twin_locks_y, b_commits_x_late,
+              b_is_gone, twin_proposes_y});
 }
 
 GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
@@ -136,9 +133,9 @@ GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
       });
     }
   }
-  play({b_commits_x, nobody_proposes, faulty_proposes_z});
-  play({a_and_twin_lock_x, b_commits_y, twin_proposes_x});
-  play({twin_locks_x, b_commits_y, twin_proposes_x});
+  run_script({b_commits_x, nobody_proposes, faulty_proposes_z});
+  run_script({a_and_twin_lock_x, b_commits_y, twin_proposes_x});
+  run_script({twin_locks_x, b_commits_y, twin_proposes_x});
   simulate_each(fixed_latency, scenarios);
   test_one_lock();
   lock_again();
@@ -161,17 +158,15 @@ void lock_different_blocks(World& world, Cluster& cluster, const std::vector<Nod
   world.run_for(latency).crash(faulty).crash(twin).heal();
 }
 
-void listen(World& world, NodeId receiver, const std::vector<NodeId>& speakers) {
-  for (const NodeId id : speakers) world.heal_one_way(id, receiver);
+void allow_links_to(World& world, NodeId receiver, const std::vector<NodeId>& senders) {
+  for (const NodeId id : senders) world.heal_one_way(id, receiver);
 }
 
 /// Adds a sybil of the Byzantine node that is rounds ahead. So two replicas that hear it wait for
 /// no third one, but they never have 2f + 1 equal votes.
 NodeId run_ahead(World& world, Cluster& cluster, NodeId faulty) {
   const std::vector<NodeId> others = cluster.without({faulty});
-  const std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty),
-                                      cluster.add_sybil(faulty, others[0]),
-                                      cluster.add_sybil(faulty, others[1])};
+  const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {others[0], others[1]});
   world.partition({sybils}).delay(any_message, 600ms);
   for (const NodeId id : sybils) cluster.submit(id);
   world.run_for(10s - 1ms);  // so it repeats its vote next
@@ -190,17 +185,17 @@ void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<N
   const NodeId twin = cluster.add_twin(faulty);
   const NodeId ahead = run_ahead(world, cluster, faulty);
   world.partition({{first, second}});
-  for (const NodeId id : {first, second, third}) listen(world, id, {ahead});
-  listen(world, third, {first, second});
-  listen(world, faulty, {first, third});
+  for (const NodeId id : {first, second, third}) allow_links_to(world, id, {ahead});
+  allow_links_to(world, third, {first, second});
+  allow_links_to(world, faulty, {first, third});
   cluster.submit(first);
   world.run_for(50ms).isolate(faulty).run_for(200ms);  // round 2 has begun
-  listen(world, twin, {first, second});
+  allow_links_to(world, twin, {first, second});
   world.run_for(300ms).heal().partition({{first, third}});  // round 3 begins soon
-  for (const NodeId id : {second, twin}) listen(world, id, {first, third});
+  for (const NodeId id : {second, twin}) allow_links_to(world, id, {first, third});
   world.run_for(200ms);
-  listen(world, second, {faulty});  // which repeats the precommits of round 1
-  for (const NodeId id : {first, third}) listen(world, id, {twin});
+  allow_links_to(world, second, {faulty});  // which repeats the precommits of round 1
+  for (const NodeId id : {first, third}) allow_links_to(world, id, {twin});
   world.run_for(1s).crash(faulty).crash(twin).crash(ahead).heal();
 }
 
@@ -221,10 +216,10 @@ GRADED_TEST(Tendermint, DifferentLocks, 1,
       cluster.expect_progress();
     });
   }
-  play({a_and_twin_lock_x, b_locks_y});
-  play({a_and_twin_lock_x, a_and_b_lock_y});
+  run_script({a_and_twin_lock_x, b_locks_y});
+  run_script({a_and_twin_lock_x, a_and_b_lock_y});
   simulate_each(fixed_latency, scenarios);
 }
 
 }  // namespace
-}  // namespace octet::tendermint::trial
+}  // namespace octet::tendermint::grader

@@ -11,7 +11,7 @@
 
 #include "graders/stage7-crdt-bft/chain_cluster.h"
 
-namespace octet::tendermint::trial {
+namespace octet::tendermint::grader {
 
 using namespace chain;
 
@@ -48,13 +48,13 @@ class Script {
     for (std::size_t i = 0; i < nodes.size(); ++i) names_[nodes[i]] = "ABCDc"[i];
     world.run_for(latency / 2);
     world.delay([this](const sim::Envelope&) { return is_gossip(); }, latency / 2);
-    world.drop([this](const sim::Envelope& sent) { return !passes(sent.from, sent.to); });
+    world.drop([this](const sim::Envelope& sent) { return !is_delivered(sent.from, sent.to); });
     // The command of A is the last one, so that no other block begins with it.
     for (const NodeId id : nodes | std::views::reverse) cluster.submit(id);
   }
 
   /// The latest round in which somebody has said something. The first one is 0.
-  std::size_t round() const { return latest_; }
+  std::size_t round() const { return latest_round_; }
 
  private:
   /// The next message on a link.
@@ -67,7 +67,7 @@ class Script {
   /// Everything else happens half a latency later.
   bool is_gossip() const { return world_.now() % latency == Duration(); }
 
-  bool passes(NodeId from, NodeId to) {
+  bool is_delivered(NodeId from, NodeId to) {
     if (from == to) return true;
     const char sender = names_.at(from);
     LinkState& state = link_states_[{from, to}];
@@ -83,7 +83,7 @@ class Script {
   std::string_view Round::* next_step(char sender, LinkState& state) {
     if (state.sent == 3) state = {state.round + 1, 0, true};
     if (state.sent == 0 && std::toupper(sender) != "ABCD"[state.round % 4]) ++state.sent;
-    latest_ = std::max(latest_, state.round);
+    latest_round_ = std::max(latest_round_, state.round);
     ++state.sent;
     if (state.sent == 1) return &Round::proposal;
     return state.sent == 2 ? &Round::prevotes : &Round::precommits;
@@ -102,7 +102,7 @@ class Script {
   std::map<NodeId, char> names_;
   std::vector<Round> rounds_;
   std::map<std::pair<NodeId, NodeId>, LinkState> link_states_;
-  std::size_t latest_ = 0;
+  std::size_t latest_round_ = 0;
 };
 
-}  // namespace octet::tendermint::trial
+}  // namespace octet::tendermint::grader

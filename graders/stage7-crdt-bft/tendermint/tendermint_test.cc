@@ -10,7 +10,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/tendermint/tendermint_script.h"
 
-namespace octet::tendermint::trial {
+namespace octet::tendermint::grader {
 namespace {
 
 GRADED_TEST(Tendermint, Agreement, 1,
@@ -132,4 +132,4 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
 }
 
 }  // namespace
-}  // namespace octet::tendermint::trial
+}  // namespace octet::tendermint::grader

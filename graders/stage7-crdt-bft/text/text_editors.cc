@@ -10,7 +10,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::crdt::trial {
+namespace octet::crdt::grader {
 
 using grading::fail;
 using grading::log_step;
@@ -97,16 +97,16 @@ void TextEditors::exchange() {
   }
 }
 
-void TextEditors::expect_any_order() const {
+void TextEditors::expect_convergence_in_any_order() const {
   std::vector<std::size_t> order(sent_.size());
   std::iota(order.begin(), order.end(), 0);
   do {
-    expect_order(order);
+    expect_convergence_in_order(order);
   } while (std::ranges::next_permutation(order).found);
 }
 
-void TextEditors::expect_order(const std::vector<std::size_t>& order,
-                               std::optional<std::size_t> crash_after) const {
+void TextEditors::expect_convergence_in_order(const std::vector<std::size_t>& order,
+                                              std::optional<std::size_t> crash_after) const {
   auto replica = make_text(1'000);
   for (std::size_t i = 0; i < order.size(); ++i) {
     if (i == crash_after) replica = restore_text(1'001, replica->save());
@@ -158,18 +158,18 @@ void TextEditors::observe(Editor editor) {
     if (!shown.contains(character)) site.erased.insert(std::move(character));
   }
   site.text = text;
-  expect_one_order(site);
+  expect_consistent_order(site);
 }
 
 /// One order of all characters, even of those that are erased by now, must agree with all texts
 /// that anybody has shown (Attiya et al. 2016).
-void TextEditors::expect_one_order(const Site& site) {
+void TextEditors::expect_consistent_order(const Site& site) {
   const std::vector<std::string> text = characters_of(site.text);
   for (std::size_t i = 1; i < text.size(); ++i) {
     const std::string& left = text[i - 1];
     const std::string& right = text[i];
-    if (!next_[left].emplace(right, site.name).second) continue;
-    const std::string opposite = proof(right, left);
+    if (!successors_[left].emplace(right, site.name).second) continue;
+    const std::string opposite = explain_order(right, left);
     if (opposite.empty()) continue;
     fail(fmt::format("{} shows \"{}\" before \"{}\", but {} (7c.3)", site.name, left, right,
                      opposite));
@@ -177,11 +177,11 @@ void TextEditors::expect_one_order(const Site& site) {
 }
 
 /// Why one character stands before another one, or nothing if no text says so.
-std::string TextEditors::proof(const std::string& first, const std::string& second) const {
+std::string TextEditors::explain_order(const std::string& first, const std::string& second) const {
   std::map<std::string, std::string> proofs = {{first, ""}};
   for (std::deque<std::string> open = {first}; !open.empty(); open.pop_front()) {
-    const auto neighbours = next_.find(open.front());
-    if (neighbours == next_.end()) continue;
+    const auto neighbours = successors_.find(open.front());
+    if (neighbours == successors_.end()) continue;
     const std::string so_far = proofs.at(open.front());
     for (const auto& [neighbour, who] : neighbours->second) {
       std::string proof = fmt::format("{}{}{} has shown \"{}\" before \"{}\"", so_far,
@@ -206,14 +206,14 @@ void TextEditors::expect_all_characters(const Site& site) const {
 std::vector<std::string> characters_of(const std::string& text) {
   std::vector<std::string> characters;
   for (const char byte : text) {
-    const bool goes_on = (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
-    if (!goes_on || characters.empty()) characters.emplace_back();
+    const bool is_continuation = (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
+    if (!is_continuation || characters.empty()) characters.emplace_back();
     characters.back() += byte;
   }
   return characters;
 }
 
-void with_all_ids(const std::function<void(TextEditors&)>& scenario) {
+void for_each_id_order(const std::function<void(TextEditors&)>& scenario) {
   std::vector<ReplicaId> ids = {0, 300, ReplicaId{1} << 63};
   do {
     TextEditors editors(ids);
@@ -221,4 +221,4 @@ void with_all_ids(const std::function<void(TextEditors&)>& scenario) {
   } while (std::ranges::next_permutation(ids).found);
 }
 
-}  // namespace octet::crdt::trial
+}  // namespace octet::crdt::grader

@@ -11,7 +11,7 @@
 
 #include "stage7-crdt-bft/api/solution.h"
 
-namespace octet::crdt::trial {
+namespace octet::crdt::grader {
 
 /// People who edit one text, each in their own replica. All characters that they insert differ. So
 /// after each step this class checks where each character is, and ends the test if one is wrong.
@@ -42,10 +42,10 @@ class TextEditors {
   void exchange();
 
   /// Expects that new replicas end with the same text, in whatever order they receive all changes.
-  void expect_any_order() const;
+  void expect_convergence_in_any_order() const;
   /// The same for this order. The replica crashes after `crash_after` changes, and is restored.
-  void expect_order(const std::vector<std::size_t>& order,
-                    std::optional<std::size_t> crash_after = {}) const;
+  void expect_convergence_in_order(const std::vector<std::size_t>& order,
+                                   std::optional<std::size_t> crash_after = {}) const;
 
   Backup save(Editor editor);
   /// The editor's replica crashes. A new one, with this id, goes on from the backup.
@@ -66,8 +66,8 @@ class TextEditors {
 
   void finish_edit(Editor editor, const std::string& expected);
   void observe(Editor editor);
-  void expect_one_order(const Site& site);
-  std::string proof(const std::string& first, const std::string& second) const;
+  void expect_consistent_order(const Site& site);
+  std::string explain_order(const std::string& first, const std::string& second) const;
   void expect_all_characters(const Site& site) const;
 
   std::vector<Site> sites_;
@@ -75,7 +75,7 @@ class TextEditors {
   std::set<std::string> inserted_;  // characters
   std::set<std::string> erased_;    // characters
   /// For each character, those that stood next to it on the right, and who has shown that.
-  std::map<std::string, std::map<std::string, std::string>> next_;
+  std::map<std::string, std::map<std::string, std::string>> successors_;
 };
 
 inline constexpr TextEditors::Editor ann = 0;
@@ -87,6 +87,6 @@ std::vector<std::string> characters_of(const std::string& text);
 
 /// Plays a scenario with three editors and every order of their ids, because ids may decide which
 /// of two concurrent edits comes first.
-void with_all_ids(const std::function<void(TextEditors&)>& scenario);
+void for_each_id_order(const std::function<void(TextEditors&)>& scenario);
 
-}  // namespace octet::crdt::trial
+}  // namespace octet::crdt::grader

@@ -9,7 +9,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/text/text_editors.h"
 
-namespace octet::crdt::trial {
+namespace octet::crdt::grader {
 namespace {
 
 /// Three people who edit at random positions. Their changes arrive in any order, twice or late, and
@@ -38,7 +38,7 @@ class RandomEditors {
     std::vector<std::size_t> order(editors_.sent());
     std::iota(order.begin(), order.end(), 0);
     grading::shuffle(order, random_);
-    editors_.expect_order(order, order.size() / 2);
+    editors_.expect_convergence_in_order(order, order.size() / 2);
   }
 
  private:
@@ -85,4 +85,4 @@ GRADED_TEST(Text, RandomEdits, 2,
 }
 
 }  // namespace
-}  // namespace octet::crdt::trial
+}  // namespace octet::crdt::grader

@@ -11,7 +11,7 @@
 #include "runtime/untrusted_text.h"
 
 /// Each test writes what people do. TextEditors checks what they see.
-namespace octet::crdt::trial {
+namespace octet::crdt::grader {
 namespace {
 
 GRADED_TEST(Text, OneEditor, 1,
@@ -31,7 +31,7 @@ GRADED_TEST(Text, OneEditor, 1,
 
 GRADED_TEST(Text, ReplicasConverge, 1,
             "replicas that have received the same changes show the same text (7c.2)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
     editors.insert(ann, "a", "1");
@@ -52,7 +52,7 @@ GRADED_TEST(Text, ReplicasConverge, 1,
 GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
             "replicas show the same text after concurrent edits at one position, in whatever order "
             "changes arrive (7c.2, 7c.6)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "b");
     editors.insert(ann, "", "a");
     editors.exchange();
@@ -65,9 +65,9 @@ GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
     editors.insert(cem, "a", "5");
     editors.erase(cem, "a");
     editors.exchange();
-    editors.expect_any_order();
+    editors.expect_convergence_in_any_order();
   });
-  with_all_ids([](TextEditors& editors) {  // between two characters that were concurrent, too
+  for_each_id_order([](TextEditors& editors) {  // between two characters that were concurrent, too
     editors.insert(ann, "", ".");
     editors.exchange();
     editors.insert(ann, "", "a");
@@ -82,7 +82,7 @@ GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
 GRADED_TEST(Text, NextToErasedText, 2,
             "an erasure removes all that its author has seen, and nothing that others insert "
             "(7c.5, 7c.6)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
     editors.erase(ann, "bcde");
@@ -97,7 +97,7 @@ GRADED_TEST(Text, NextToErasedText, 2,
     editors.insert(cem, "5", "6");
     editors.exchange();
   });
-  with_all_ids([](TextEditors& editors) {  // an erasure may arrive between the insertions
+  for_each_id_order([](TextEditors& editors) {  // an erasure may arrive between the insertions
     editors.insert(ann, "", "ab");
     editors.send(ann);
     editors.insert(ann, "b", "cd");
@@ -106,20 +106,20 @@ GRADED_TEST(Text, NextToErasedText, 2,
     editors.exchange();
     editors.erase(bob, "bcde");
     editors.exchange();
-    editors.expect_any_order();
+    editors.expect_convergence_in_any_order();
   });
 }
 
 GRADED_TEST(Text, TheOrderStays, 1,
             "characters keep their order even if those between them are erased (7c.3)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "x");
     editors.exchange();
     editors.insert(ann, "", "a");
     editors.insert(bob, "x", "b");
     editors.erase(cem, "x");
     editors.exchange();
-    editors.expect_any_order();
+    editors.expect_convergence_in_any_order();
   });
 }
 
@@ -139,14 +139,14 @@ void expect_whole_words(TextEditors& editors, const std::string& anchor) {
 GRADED_TEST(Text, NoInterleaving, 2,
             "words that people type at the same position are not interleaved (7c.4)") {
   for (const char* const anchor : {"(", ")", ""}) {
-    with_all_ids([&](TextEditors& editors) {
+    for_each_id_order([&](TextEditors& editors) {
       editors.insert(bob, "", "()");
       editors.exchange();
       expect_whole_words(editors, anchor);
     });
   }
-  with_all_ids([](TextEditors& editors) { expect_whole_words(editors, ""); });
-  with_all_ids([](TextEditors& editors) {  // instead of erased text
+  for_each_id_order([](TextEditors& editors) { expect_whole_words(editors, ""); });
+  for_each_id_order([](TextEditors& editors) {  // instead of erased text
     editors.insert(cem, "", "(xy)");
     editors.exchange();
     editors.erase(cem, "xy");
@@ -157,7 +157,7 @@ GRADED_TEST(Text, NoInterleaving, 2,
 
 GRADED_TEST(Text, Duplicates, 1,
             "changes that arrive again have no effect, even where they were made (7c.6)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abc");
     editors.exchange();
     editors.erase(ann, "b");
@@ -176,7 +176,7 @@ GRADED_TEST(Text, Duplicates, 1,
 GRADED_TEST(Text, RestoredFromAnOldBackup, 2,
             "a replica that is restored from an old backup does not mix up new characters with "
             "those that were lost (7c.7)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.type(bob, "", "ab");
     editors.exchange();
     editors.type(ann, "b", "cde");
@@ -197,7 +197,7 @@ GRADED_TEST(Text, RestoredFromAnOldBackup, 2,
 
 GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
             "a backup contains changes that have arrived too early (7c.7)") {
-  with_all_ids([](TextEditors& editors) {
+  for_each_id_order([](TextEditors& editors) {
     editors.insert(bob, "", "a");
     const std::size_t first = editors.send(bob);
     editors.insert(bob, "a", "b");
@@ -248,4 +248,4 @@ GRADED_TEST(Text, ALongLine, 1,
 }
 
 }  // namespace
-}  // namespace octet::crdt::trial
+}  // namespace octet::crdt::grader

@@ -7,7 +7,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 std::vector<Host> hosts_of(const std::vector<std::uint32_t>& weights) {
   std::vector<Host> hosts;
@@ -92,7 +92,7 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   require(!balancer->pick(client(0)), "a request got a host although none has weight (8a.1)");
 }
 
-std::vector<Host> Choice::better_hosts() {
+std::vector<Host> Choice::less_loaded_hosts() {
   std::vector<Host> better = hosts;
   for (const std::size_t more : {0, 1}) {
     std::erase_if(better, [&](const Host& host) {
@@ -141,4 +141,4 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
   return choices;
 }
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -1,15 +1,13 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 using Picks = std::map<NodeId, std::size_t>;
 
@@ -46,11 +44,11 @@ struct Choice {
   Picks in_progress;        // even at hosts that have left the list
 
   /// The hosts that are less loaded than the chosen one, whether the new request counts or not.
-  std::vector<Host> better_hosts();
+  std::vector<Host> less_loaded_hosts();
 };
 
 /// Lets requests begin and end at random, while hosts leave, return and change their weights.
 /// A weight is 1 to 3 times `unit`, or a little more.
 std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit = 1);
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

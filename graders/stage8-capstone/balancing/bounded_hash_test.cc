@@ -7,7 +7,7 @@
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 /// The hosts of many clients that each send one request after the other.
@@ -29,17 +29,17 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 2,
   one->set_hosts(hosts);
   other->set_hosts({hosts.rbegin(), hosts.rend()});
   for (std::size_t i = 0; i < 200; ++i) {
-    Client who = client(i);
-    const NodeId chosen = pick_one(*one, hosts, who);
+    Client caller = client(i);
+    const NodeId chosen = pick_one(*one, hosts, caller);
     one->finished(chosen);
-    who.port = static_cast<std::uint16_t>(1'024 + 37 * i);
+    caller.port = static_cast<std::uint16_t>(1'024 + 37 * i);
     for (AnyBalancer* const balancer : {one.get(), other.get()}) {
-      const NodeId next = pick_one(*balancer, hosts, who);
+      const NodeId next = pick_one(*balancer, hosts, caller);
       balancer->finished(next);
       require(next == chosen,
               "{} must keep host {} with its next connection and at another balancer, but it got "
               "host {} (8a.7)",
-              who.address, chosen.value, next.value);
+              caller.address, chosen.value, next.value);
     }
   }
   for (const std::string first : {"10.0.0.", "2001:db8:1:2:3:4:5:"}) {
@@ -77,9 +77,9 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
           "10 hosts (8a.7)");
 
   const std::vector<Host> changed = hosts_of({3, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1});
-  const auto young = make_balancer(Algorithm::bounded_hash, {});
-  for (AnyBalancer* const each : {balancer.get(), young.get()}) each->set_hosts(changed);
-  require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*young, changed),
+  const auto fresh = make_balancer(Algorithm::bounded_hash, {});
+  for (AnyBalancer* const each : {balancer.get(), fresh.get()}) each->set_hosts(changed);
+  require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed),
           "two balancers have the same hosts, so they must make the same choices, even if one had "
           "other weights before (8a.7)");
 }
@@ -91,22 +91,22 @@ void expect_bounds_under_churn() {
     std::size_t weights = 0;
     for (const auto& [host, count] : choice.in_progress) requests += count;
     for (const Host& host : choice.hosts) weights += host.weight;
-    const std::size_t has = choice.in_progress[choice.chosen.id];
-    require(100 * has * weights <= 125 * requests * choice.chosen.weight,
+    const std::size_t load = choice.in_progress[choice.chosen.id];
+    require(100 * load * weights <= 125 * requests * choice.chosen.weight,
             "host {} has {} of {} shares and {} of {} requests; with a bound of 125 % it is full, "
             "but it gets the next one (8a.7)",
-            choice.chosen.id.value, choice.chosen.weight, weights, has, requests - 1);
+            choice.chosen.id.value, choice.chosen.weight, weights, load, requests - 1);
   }
 }
 
 /// The hosts in the order in which they follow a client on the ring. Another balancer shows it,
 /// when the client's host leaves again and again.
-std::vector<NodeId> order_on_the_ring(std::vector<Host> hosts, const Client& who) {
+std::vector<NodeId> ring_order(std::vector<Host> hosts, const Client& caller) {
   const auto balancer = make_balancer(Algorithm::bounded_hash, {});
   std::vector<NodeId> order;
   while (!hosts.empty()) {
     balancer->set_hosts(hosts);
-    order.push_back(pick_one(*balancer, hosts, who));
+    order.push_back(pick_one(*balancer, hosts, caller));
     balancer->finished(order.back());
     std::erase_if(hosts, [&](const Host& host) { return host.id == order.back(); });
   }
@@ -114,9 +114,8 @@ std::vector<NodeId> order_on_the_ring(std::vector<Host> hosts, const Client& who
 }
 
 /// The weights add up to 16. So even a `double` holds a bound exactly if it is a whole number.
-void expect_the_first_with_room(const std::vector<Host>& hosts, std::uint32_t percent) {
-  const std::array orders{order_on_the_ring(hosts, client(0)),
-                          order_on_the_ring(hosts, client(percent))};
+void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t percent) {
+  const std::array orders{ring_order(hosts, client(0)), ring_order(hosts, client(percent))};
   const auto balancer = make_balancer(Algorithm::bounded_hash,
                                       {.seed = grading::seed(), .max_load_percent = percent});
   Picks picks;
@@ -128,12 +127,12 @@ void expect_the_first_with_room(const std::vector<Host>& hosts, std::uint32_t pe
     for (const NodeId host : orders[is_other]) {
       const std::uint32_t weight = std::ranges::find(hosts, host, &Host::id)->weight;
       const double bound = static_cast<double>(requests.size() * weight * percent) / 1'600;
-      const auto has = static_cast<double>(picks[host]);
+      const auto load = static_cast<double>(picks[host]);
       const bool is_chosen = host == requests.back();
-      require(is_chosen == (has < bound),
+      require(is_chosen == (load < bound),
               "host {} has {} of 16 shares, and {} % of its share of {} requests is {}; it has {} "
               "and is next on the ring, so it must {}get the new request (8a.7)",
-              host.value, weight, percent, requests.size(), bound, has, is_chosen ? "not " : "");
+              host.value, weight, percent, requests.size(), bound, load, is_chosen ? "not " : "");
       if (is_chosen) break;
     }
     ++picks[requests.back()];
@@ -147,11 +146,11 @@ void expect_the_first_with_room(const std::vector<Host>& hosts, std::uint32_t pe
 GRADED_TEST(BoundedHash, LoadsHaveABound, 1,
             "one busy client overflows to other hosts, and none exceeds its share (8a.7)") {
   for (const std::uint32_t percent : {100, 113, 125, 300}) {
-    expect_the_first_with_room(equal_hosts(16), percent);
-    expect_the_first_with_room(hosts_of({5, 1, 3, 1, 6}), percent);
+    expect_first_with_capacity(equal_hosts(16), percent);
+    expect_first_with_capacity(hosts_of({5, 1, 3, 1, 6}), percent);
   }
   expect_bounds_under_churn();
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -5,13 +5,13 @@
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 void expect_the_least_loaded(std::uint32_t unit) {
   for (Choice& choice : choices_under_churn(Algorithm::least_connections, unit)) {
     const Host& chosen = choice.chosen;
-    const std::vector<Host> better = choice.better_hosts();
+    const std::vector<Host> better = choice.less_loaded_hosts();
     if (better.empty()) continue;
     grading::fail(
         fmt::format("host {} of weight {} is less loaded than host {} of weight {}, which gets the "
@@ -54,4 +54,4 @@ GRADED_TEST(LeastConnections, WeightsAndRejoiningHosts, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

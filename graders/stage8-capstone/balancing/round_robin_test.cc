@@ -9,22 +9,22 @@
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 /// Any n consecutive requests reach n hosts, wherever one begins to count.
 void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
                         std::size_t requests) {
-  std::vector<NodeId> turns;
-  while (turns.size() < hosts.size()) {
+  std::vector<NodeId> rotation;
+  while (rotation.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
-    require(std::ranges::count(turns, host) == 0,
+    require(std::ranges::count(rotation, host) == 0,
             "{0} requests in a row must reach {0} hosts, but host {1} got two (8a.2)", hosts.size(),
             host.value);
-    turns.push_back(host);
+    rotation.push_back(host);
   }
-  for (std::size_t i = turns.size(); i < requests; ++i) {
-    const NodeId next = turns[i % turns.size()];
+  for (std::size_t i = rotation.size(); i < requests; ++i) {
+    const NodeId next = rotation[i % rotation.size()];
     const NodeId host = pick_one(balancer, hosts);
     require(
         host == next,
@@ -86,4 +86,4 @@ GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

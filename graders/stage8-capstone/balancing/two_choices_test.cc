@@ -3,7 +3,7 @@
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 2,
@@ -12,7 +12,7 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 2,
   for (const std::uint32_t unit : {1, 1'000, 1'000'000'000}) {
     for (Choice& choice : choices_under_churn(Algorithm::two_choices, unit)) {
       require(
-          choice.better_hosts().size() + 1 < choice.hosts.size(),
+          choice.less_loaded_hosts().size() + 1 < choice.hosts.size(),
           "host {} is the busiest one in the list for its weight, but it gets the next request; "
           "the requests in progress are {} (8a.6)",
           choice.chosen.id.value, to_string(choice.in_progress));
@@ -54,4 +54,4 @@ GRADED_TEST(TwoChoices, OnlyTwoAreSampled, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

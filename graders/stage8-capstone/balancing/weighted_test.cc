@@ -1,16 +1,15 @@
 #include <fmt/ranges.h>
 
 #include <cmath>
-#include <numeric>
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
-std::uint32_t total(const std::vector<Host>& hosts) {
+std::uint32_t total_weight(const std::vector<Host>& hosts) {
   std::uint32_t sum = 0;
   for (const Host& host : hosts) sum += host.weight;
   return sum;
@@ -21,29 +20,23 @@ void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_
     const std::size_t got = picks[host.id];
     require(got == host.weight * rounds,
             "host {} has {} of {} shares and must get {} of {} requests, but it got {}: {} (8a.3)",
-            host.id.value, host.weight, total(hosts), host.weight * rounds, total(hosts) * rounds,
-            got, to_string(picks));
+            host.id.value, host.weight, total_weight(hosts), host.weight * rounds,
+            total_weight(hosts) * rounds, got, to_string(picks));
   }
 }
 
 /// Weights change, and hosts join, leave and return, in the middle of a round.
 void expect_new_weights_to_count() {
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
-  for (const std::vector<std::uint32_t>& weights :
-       std::vector<std::vector<std::uint32_t>>{{900, 900, 900},
-                                               {5, 1, 1, 3},
-                                               {5, 900, 900},
-                                               {5, 1, 1, 3},
-                                               {1, 3, 5, 1},
-                                               {1, 0, 5, 1},
-                                               {4, 3, 0, 1},
-                                               {7},
-                                               {2, 3, 4}}) {
+  const std::vector<std::vector<std::uint32_t>> lists{{900, 900, 900}, {5, 1, 1, 3}, {5, 900, 900},
+                                                      {5, 1, 1, 3},    {1, 3, 5, 1}, {1, 0, 5, 1},
+                                                      {4, 3, 0, 1},    {7},          {2, 3, 4}};
+  for (const std::vector<std::uint32_t>& weights : lists) {
     const std::vector<Host> hosts = hosts_of(weights);
     balancer->set_hosts(hosts);
     Picks picks = pick_many(*balancer, hosts, 1'003);
     for (const Host& host : hosts) {
-      const std::size_t share = 1'003 * host.weight / total(hosts);
+      const std::size_t share = 1'003 * host.weight / total_weight(hosts);
       require(picks[host.id] + 10 >= share && picks[host.id] <= share + 10,
               "the weights are {} now; so host {} must get about {} of the next 1,003 requests, "
               "but they got {} (8a.3)",
@@ -65,14 +58,14 @@ GRADED_TEST(Weighted, SharesAreExact, 2,
     const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
     balancer->set_hosts(hosts);
     for (int round = 0; round < 5; ++round) {
-      expect_exact_shares(pick_many(*balancer, hosts, total(hosts)), hosts, 1);
+      expect_exact_shares(pick_many(*balancer, hosts, total_weight(hosts)), hosts, 1);
     }
-    expect_exact_shares(pick_many(*balancer, hosts, 1000 * total(hosts)), hosts, 1000);
+    expect_exact_shares(pick_many(*balancer, hosts, 1000 * total_weight(hosts)), hosts, 1000);
   }
   const std::vector<Host> heavy = hosts_of({70'001, 300, 1});
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   balancer->set_hosts(heavy);
-  expect_exact_shares(pick_many(*balancer, heavy, total(heavy)), heavy, 1);
+  expect_exact_shares(pick_many(*balancer, heavy, total_weight(heavy)), heavy, 1);
   expect_new_weights_to_count();
 }
 
@@ -84,14 +77,14 @@ GRADED_TEST(Weighted, TurnsAreSpread, 1,
     const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
     balancer->set_hosts(hosts);
     Picks picks;
-    for (std::size_t i = 1; i <= 10 * total(hosts); ++i) {
+    for (std::size_t i = 1; i <= 10 * total_weight(hosts); ++i) {
       ++picks[pick_one(*balancer, hosts)];
       for (const Host& host : hosts) {
-        const double share = static_cast<double>(i * host.weight) / total(hosts);
+        const double share = static_cast<double>(i * host.weight) / total_weight(hosts);
         require(std::abs(static_cast<double>(picks[host.id]) - share) <= 1.5 + 1e-9,
                 "host {} has {} of {} shares, so {:.1f} of the first {} requests are its own; it "
                 "must be within 1.5 of that, but it got {} (8a.4)",
-                host.id.value, host.weight, total(hosts), share, i, picks[host.id]);
+                host.id.value, host.weight, total_weight(hosts), share, i, picks[host.id]);
       }
     }
   }
@@ -113,4 +106,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -8,7 +8,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 inline CacheResponse page(const std::string& body, const std::string& control = "max-age=60") {
   return {.headers = {{"cache-control", control}}, .body = body};
@@ -30,13 +30,13 @@ class CacheFixture {
   std::string look_up(const CacheRequest& request) {
     const Decision decision = cache_->look_up(request, ++caller, now);
     if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
-      latest = fetch->number;
+      last_fetch = fetch->number;
       return "fetch";
     }
     const auto* const hit = std::get_if<Hit>(&decision);
     if (hit == nullptr) return "wait";
-    served = hit->response;
-    return served.body;
+    last_hit = hit->response;
+    return last_hit.body;
   }
 
   void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
@@ -50,17 +50,27 @@ class CacheFixture {
             request.target, what(result), what(got));
   }
 
-  Fetched answer(const std::optional<CacheResponse>& response) {
-    return cache_->fetched(latest, response, now);
+  /// Looks up a request that misses. Returns the number of its fetch.
+  std::uint64_t begin_fetch(const CacheRequest& request) {
+    look_up(request);
+    return last_fetch;
+  }
+
+  Fetched complete_fetch(const std::optional<CacheResponse>& response) {
+    return cache_->fetched(last_fetch, response, now);
+  }
+
+  void fill(const CacheRequest& request, const CacheResponse& response) {
+    cache_->fetched(begin_fetch(request), response, now);
   }
 
   Clock::time_point now = Clock::time_point(std::chrono::hours(1));
   std::uint64_t caller = 0;
-  std::uint64_t latest = 0;  // the fetch that began last
-  CacheResponse served;      // by the last hit
+  std::uint64_t last_fetch = 0;  // the fetch that began last
+  CacheResponse last_hit;        // by the last hit
 
  private:
   std::unique_ptr<AnyCache> cache_;
 };
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -16,7 +16,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -25,12 +25,13 @@ GRADED_TEST(Cache, RequestCoalescing, 1,
             "100 clients that ask for the same at once cause one request to an upstream (8f.1)") {
   CacheFixture fixture;
   fixture.expect({.target = "/top"}, "fetch", "nothing is kept yet (8f.1)");
-  const std::uint64_t fetch = fixture.latest;
+  const std::uint64_t fetch = fixture.last_fetch;
   for (int i = 0; i < 99; ++i) {
     fixture.expect({.target = "/top"}, "wait", "the first client's request is in flight (8f.1)");
   }
   fixture.expect({.target = "/other"}, "fetch", "only /top is in flight (8f.1)");
-  require(fixture.answer(page("other")).respond.empty(), "nobody has waited for /other (8f.1)");
+  require(fixture.complete_fetch(page("other")).respond.empty(),
+          "nobody has waited for /other (8f.1)");
   const Fetched fetched = fixture.cache().fetched(fetch, page("top"), fixture.now);
   require(fetched.respond.size() == 99 && fetched.retry.empty(),
           "99 clients wait for /top and must get its response, but {} do (8f.1)",
@@ -42,7 +43,7 @@ GRADED_TEST(Cache, RequestCoalescing, 1,
   fixture.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, "top",
                  "the response is for everybody (8f.3)");
   const Headers kept = page("top").headers;  // the cache may add others, such as Age
-  require(fixture.served.status == 200 && std::ranges::includes(fixture.served.headers, kept),
+  require(fixture.last_hit.status == 200 && std::ranges::includes(fixture.last_hit.headers, kept),
           "a kept response must keep its status and headers (8f.2)");
   for (const char* const target : {"/top?page=2", "/Top", "/top/", "/to"}) {
     fixture.expect({.target = target}, "fetch", "only /top and /other are kept (8f.1)");
@@ -56,7 +57,7 @@ GRADED_TEST(Cache, FailuresAreNotShared, 1,
   for (int i = 0; i < 3; ++i) fixture.look_up({.target = "/top"});
   for (const auto& bad :
        {std::optional<CacheResponse>(), std::optional(CacheResponse{.status = 503})}) {
-    const Fetched fetched = fixture.answer(bad);
+    const Fetched fetched = fixture.complete_fetch(bad);
     require(
         fetched.respond.empty() && fetched.retry.size() >= 2,
         "a fetch has failed; the others that wait must ask again, and not get its error (8f.1)");
@@ -69,13 +70,12 @@ GRADED_TEST(Cache, FailuresAreNotShared, 1,
 
 GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and no longer (8f.2)") {
   CacheFixture fixture;
-  fixture.look_up({.target = "/top"});
-  fixture.answer(page("old"));
+  fixture.fill({.target = "/top"}, page("old"));
   fixture.now += 50s;  // somebody may renew the response before it is too old
   fixture.expect({.target = "/top"}, "old", "50 of 60 s have passed (8f.2)");
   fixture.now += 11s;
   fixture.expect({.target = "/top"}, "fetch", "61 s have passed, and max-age is 60 (8f.2)");
-  fixture.answer(page("new"));
+  fixture.complete_fetch(page("new"));
   fixture.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
   fixture.now += 58s;
   const bool is_renewed = fixture.look_up({.target = "/top"}) == "fetch";
@@ -87,8 +87,7 @@ GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and 
       const std::string control = fmt::format("{}Max-Age={}, immutable", others, seconds);
       const CacheRequest request{.target = fmt::format("/{}/{}", seconds, others.size())};
       fixture.now += 777'777us;
-      fixture.look_up(request);
-      fixture.answer(page("kept", control));
+      fixture.fill(request, page("kept", control));
       fixture.now += seconds * 890ms;
       if (seconds > 0) {
         fixture.expect(request, "kept", "89 % of " + control + " have passed (8f.2)");
@@ -103,10 +102,9 @@ GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and 
 void expect_a_write_to_reach_an_upstream(const std::string& method) {
   CacheFixture fixture;
   const CacheRequest write{.method = method, .target = "/top"};
-  fixture.look_up(write);
-  const std::uint64_t early = fixture.latest;
+  const std::uint64_t early = fixture.begin_fetch(write);
   fixture.expect({.target = "/top"}, "fetch", "only a " + method + " is in flight (8f.3)");
-  const std::uint64_t fetch = fixture.latest;
+  const std::uint64_t fetch = fixture.last_fetch;
   fixture.expect(write, "fetch",
                  "a GET for this target is in flight, but this is a " + method + " (8f.3)");
   fixture.cache().fetched(early, page("written"), fixture.now);
@@ -150,16 +148,14 @@ GRADED_TEST(Cache, PrivateResponsesAreNotShared, 2,
        {.method = "POST", .target = "/me"}}};
   for (const Case& each : cases) {
     CacheFixture fixture;
-    fixture.look_up(each.request);
-    const std::uint64_t fetch = fixture.latest;
+    const std::uint64_t fetch = fixture.begin_fetch(each.request);
     std::size_t waiting = fixture.look_up(each.request) == "wait" ? 1 : 0;
     if (fixture.look_up({.target = "/me"}) == "wait") ++waiting;
     const Fetched fetched = fixture.cache().fetched(fetch, each.response, fixture.now);
     require(fetched.respond.empty() && fetched.retry.size() == waiting,
             "{}, so the clients that wait must ask again, and not get it (8f.3)", each.what);
     CacheFixture later;
-    later.look_up(each.request);
-    later.answer(each.response);
+    later.fill(each.request, each.response);
     later.expect(each.request, "fetch", each.what + " (8f.3)");
   }
   for (const char* const method : {"POST", "PUT", "DELETE"}) {
@@ -167,8 +163,7 @@ GRADED_TEST(Cache, PrivateResponsesAreNotShared, 2,
   }
   CacheFixture fixture;
   const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
-  fixture.look_up(logged_in);
-  const std::uint64_t fetch = fixture.latest;
+  const std::uint64_t fetch = fixture.begin_fetch(logged_in);
   const std::size_t waiting = fixture.look_up(logged_in) == "wait" ? 1 : 0;
   const Fetched fetched =
       fixture.cache().fetched(fetch, page("top", "max-age=60, Public"), fixture.now);
@@ -188,11 +183,10 @@ CacheResponse varying(const std::string& body) {
 }
 
 /// The response to `one` must not reach `other`, whether it waits or asks later.
-void expect_to_differ(const Headers& one, const Headers& other) {
+void expect_separate_variants(const Headers& one, const Headers& other) {
   for (const bool is_early : {false, true}) {
     CacheFixture fixture;
-    fixture.look_up({.target = "/top", .headers = one});
-    const std::uint64_t fetch = fixture.latest;
+    const std::uint64_t fetch = fixture.begin_fetch({.target = "/top", .headers = one});
     if (is_early) fixture.look_up({.target = "/top", .headers = other});
     const CacheResponse response = with_header(page("one"), "vary", "A,b , Cookie");
     const bool is_shared = !fixture.cache().fetched(fetch, response, fixture.now).respond.empty();
@@ -205,8 +199,7 @@ void expect_to_differ(const Headers& one, const Headers& other) {
 GRADED_TEST(Cache, ResponsesVary, 1,
             "a response is kept for requests with equal headers, where it says so (8f.3)") {
   CacheFixture fixture;
-  fixture.look_up(request_in("en"));
-  const std::uint64_t fetch = fixture.latest;
+  const std::uint64_t fetch = fixture.begin_fetch(request_in("en"));
   fixture.expect(request_in("en"), "wait", "an equal request is in flight (8f.1)");
   const std::vector<std::uint64_t> english = {fixture.caller};
   const bool waits = fixture.look_up(request_in("fr")) == "wait";
@@ -219,7 +212,7 @@ GRADED_TEST(Cache, ResponsesVary, 1,
       "one client waits for the English response and must get it, but it goes to {} clients (8f.1)",
       fetched.respond.size());
   if (waits) fixture.expect(request_in("fr"), "fetch", "only the English response is kept (8f.3)");
-  fixture.answer(varying("bonjour"));
+  fixture.complete_fetch(varying("bonjour"));
   fixture.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
   fixture.expect(request_in("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
   fixture.expect({.target = "/top", .headers = {{"accept-language", "en"}}}, "hello",
@@ -236,10 +229,10 @@ GRADED_TEST(Cache, ResponsesVary, 1,
                                  {{"cookie", "x"}}};
   for (const Headers& one : all) {
     for (const Headers& other : all) {
-      if (one != other) expect_to_differ(one, other);
+      if (one != other) expect_separate_variants(one, other);
     }
   }
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

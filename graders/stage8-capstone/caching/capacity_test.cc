@@ -8,7 +8,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -35,7 +35,7 @@ void expect_space_to_be_reclaimed() {
   const std::string body(30'000, 'x');
   for (int i = 0; i < 40; ++i) {
     fixture.expect({.target = "/top"}, "fetch", "the last response is gone (8f.2, 8f.4)");
-    fixture.answer(page(body));
+    fixture.complete_fetch(page(body));
     fixture.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
     if (i % 2 == 0) {
       fixture.cache().invalidate("/top");
@@ -49,22 +49,20 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
   CacheFixture fixture({.max_bytes = 100'000});
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
-    fixture.look_up({.target = target});
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
-    fixture.answer(with_header(page(body), "large", std::string(5'000, 'x')));
+    fixture.fill({.target = target}, with_header(page(body), "large", std::string(5'000, 'x')));
     require(fixture.cache().size() <= 100'000,
             "the cache has {} bytes; max_bytes is 100,000 (8f.5)", fixture.cache().size());
   }
   expect_to_fit(fixture);
   require(fixture.cache().size() >= 25'000,
           "the cache must keep what fits, but it is nearly empty (8f.5)");
-  fixture.look_up({.target = "/new"});
   const std::string body(20'000, 'n');
-  fixture.answer(page(body));
+  fixture.fill({.target = "/new"}, page(body));
   fixture.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
   const std::string half(60'000, 'x');
   for (int i = 0; i < 2; ++i) fixture.look_up({.target = "/huge"});
-  require(fixture.answer(with_header(page(half), "large", half)).respond.size() == 1,
+  require(fixture.complete_fetch(with_header(page(half), "large", half)).respond.size() == 1,
           "a client that waits must get a response that is too large to be kept, but it does not "
           "(8f.1)");
   require(fixture.cache().size() <= 100'000, "a response of 120,000 bytes must not be kept (8f.5)");
@@ -74,15 +72,14 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
   for (const char* const language : {"en", "fr", "en"}) {  // each displaces all others
     const CacheRequest request{.target = "/large", .headers = {{"accept-language", language}}};
     fixture.expect(request, "fetch", "only one response of 95,000 bytes fits (8f.5)");
-    fixture.answer(with_header(page(large), "vary", "accept-language"));
+    fixture.complete_fetch(with_header(page(large), "vary", "accept-language"));
     fixture.expect(request, large, "the cache must make room for a new response (8f.5)");
   }
   expect_space_to_be_reclaimed();
   CacheFixture small({.max_bytes = 40});
-  small.look_up({.target = "/a"});
-  small.answer(with_header(page("body"), "a-long-name", "1"));
+  small.fill({.target = "/a"}, with_header(page("body"), "a-long-name", "1"));
   small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

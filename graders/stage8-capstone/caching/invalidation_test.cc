@@ -10,7 +10,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -25,30 +25,31 @@ struct RandomWorkload {
   };
 
   void look_up(const std::string& target, const std::string& language) {
-    const Caller asker{target, fmt::format("{} {:04} {}", target, versions[target], language),
-                       fixture.now};
-    const bool is_in_flight = is_fetched(asker.page);
+    const Caller requester{target, fmt::format("{} {:04} {}", target, versions[target], language),
+                           fixture.now};
+    const bool is_in_flight = has_pending_fetch(requester.page);
     const std::string got =
         fixture.look_up({.target = target, .headers = {{"language", language}}});
-    grading::log_step(fmt::format("client {} asks for {}: {}", fixture.caller, asker.page, got));
+    grading::log_step(
+        fmt::format("client {} asks for {}: {}", fixture.caller, requester.page, got));
     // The age may count from the beginning of the fetch, or from its end.
-    const bool may_be_kept = fixture.now - came_at[asker.page] <= 60s;
-    const bool may_be_old = fixture.now - began_at[asker.page] > 53s;
+    const bool may_be_cached = fixture.now - completed_at[requester.page] <= 60s;
+    const bool may_be_stale = fixture.now - began_at[requester.page] > 53s;
     const bool is_hit = got != "fetch" && got != "wait";
-    require(is_hit ? got == asker.page && may_be_kept : may_be_old,
+    require(is_hit ? got == requester.page && may_be_cached : may_be_stale,
             "a client must get \"{}\" if it is kept, and nothing else; but the cache says \"{}\" "
             "(8f.2 to 8f.4)",
-            asker.page, got);
+            requester.page, got);
     require(got != "fetch" || !is_in_flight, "\"{}\" is fetched twice at a time (8f.1)",
-            asker.page);
-    if (got == "fetch") fetches[fixture.latest] = asker;
-    if (got == "wait") waiting[fixture.caller] = asker;
-    require(got != "wait" || is_fetched(asker.page.substr(0, asker.page.rfind(' '))),
+            requester.page);
+    if (got == "fetch") fetches[fixture.last_fetch] = requester;
+    if (got == "wait") waiting[fixture.caller] = requester;
+    require(got != "wait" || has_pending_fetch(requester.page.substr(0, requester.page.rfind(' '))),
             "no fetch of {} has begun since it changed, but a client waits (8f.4)", target);
   }
 
   /// Whether a fetch is in flight whose body begins like this.
-  bool is_fetched(const std::string& begin) const {
+  bool has_pending_fetch(const std::string& begin) const {
     return std::ranges::any_of(
         fetches, [&](const auto& fetch) { return fetch.second.page.starts_with(begin); });
   }
@@ -58,27 +59,27 @@ struct RandomWorkload {
     const std::string& body = node.mapped().page;
     grading::log_step(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
     const std::optional response = with_header(page(body), "vary", "Language");
-    const Fetched actual =
+    const Fetched fetched =
         fixture.cache().fetched(node.key(), fails ? std::nullopt : response, fixture.now);
     if (!fails) {
       began_at[body] = node.mapped().at;
-      came_at[body] = fixture.now;
+      completed_at[body] = fixture.now;
     }
-    for (const std::uint64_t caller : actual.respond) {
-      const Caller& asker = waiting[caller];
-      const bool fits = !fails && asker.target == node.mapped().target && body >= asker.page &&
-                        body.back() == asker.page.back();
-      require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller, asker.page,
-              body);
+    for (const std::uint64_t caller : fetched.respond) {
+      const Caller& requester = waiting[caller];
+      const bool fits = !fails && requester.target == node.mapped().target &&
+                        body >= requester.page && body.back() == requester.page.back();
+      require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller,
+              requester.page, body);
       waiting.erase(caller);
     }
-    for (const std::uint64_t caller : actual.retry) {
+    for (const std::uint64_t caller : fetched.retry) {
       require(waiting.erase(caller) == 1, "client {} does not wait, but must ask again (8f.1)",
               caller);
     }
-    for (const auto& [caller, asker] : waiting) {
-      require(is_fetched(asker.target + " "),
-              "no fetch of {} is in flight, but client {} still waits (8f.1)", asker.target,
+    for (const auto& [caller, requester] : waiting) {
+      require(has_pending_fetch(requester.target + " "),
+              "no fetch of {} is in flight, but client {} still waits (8f.1)", requester.target,
               caller);
     }
   }
@@ -88,23 +89,23 @@ struct RandomWorkload {
   std::map<std::uint64_t, Caller> fetches;
   std::map<std::uint64_t, Caller> waiting;
   std::map<std::string, Clock::time_point> began_at;
-  std::map<std::string, Clock::time_point> came_at;
+  std::map<std::string, Clock::time_point> completed_at;
 };
 
-void expect_any_order_to_work() {
+void run_random_workload() {
   RandomWorkload workload;
   Random random(grading::seed(), "site");
   for (int step = 0; step < 10'000; ++step) {
     const std::string target = random.below(2) == 0 ? "/top" : "/topic";
-    const std::uint64_t what = random.below(11);
-    if (what < 6) workload.look_up(target, what % 2 == 0 ? "en" : "fr");
-    if (what == 6) workload.fixture.now += random.below(50) * 1s;
-    if (what == 7) {
+    const std::uint64_t action = random.below(11);
+    if (action < 6) workload.look_up(target, action % 2 == 0 ? "en" : "fr");
+    if (action == 6) workload.fixture.now += random.below(50) * 1s;
+    if (action == 7) {
       grading::log_step(target + " changes");
       workload.fixture.cache().invalidate(target);
       ++workload.versions[target];
     }
-    if (what > 7 && !workload.fetches.empty()) {
+    if (action > 7 && !workload.fetches.empty()) {
       const bool fails = random.below(4) == 0;
       workload.end_fetch(random.below(workload.fetches.size()), fails);
     }
@@ -114,12 +115,11 @@ void expect_any_order_to_work() {
 GRADED_TEST(Cache, Invalidation, 2,
             "after invalidate(), no new request gets an older response (8f.4)") {
   CacheFixture fixture;
-  fixture.look_up({.target = "/top"});
-  fixture.answer(page("old"));
+  fixture.fill({.target = "/top"}, page("old"));
   fixture.cache().invalidate("/top");
   fixture.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
-  expect_any_order_to_work();
+  run_random_workload();
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -10,13 +10,13 @@
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// Two threads take turns, and one of them has always looked at its clock a moment earlier.
-void expect_times_in_any_order() {
+void expect_out_of_order_times_to_work() {
   const auto limiter = make_rate_limiter({.burst = 20, .per_second = 10});
   int admitted = 0;
   for (int i = 0; i < 10'000; ++i) {
@@ -28,7 +28,7 @@ void expect_times_in_any_order() {
           admitted);
 }
 
-int admitted_of(AnyRateLimiter& limiter, std::uint64_t requests, Clock::time_point now) {
+int count_admitted(AnyRateLimiter& limiter, std::uint64_t requests, Clock::time_point now) {
   int admitted = 0;
   for (std::uint64_t i = 0; i < requests; ++i) admitted += limiter.admits("a", now);
   return admitted;
@@ -47,17 +47,17 @@ void expect_buckets_to_be_remembered() {
       limiter->admits("b", now);
       now += random.below(fill_ms) * 1ms;
       const auto first = static_cast<std::uint32_t>(1 + random.below(config.burst));
-      int admitted = admitted_of(*limiter, first, now);
-      const std::uint64_t rest_ms = random.below(fill_ms);
-      now += rest_ms * 1ms;
+      int admitted = count_admitted(*limiter, first, now);
+      const std::uint64_t idle_ms = random.below(fill_ms);
+      now += idle_ms * 1ms;
       for (int i = 0; i < (round == 0 ? 2'000 : 1); ++i) limiter->admits(std::to_string(i), now);
-      admitted += admitted_of(*limiter, config.burst, now);
-      const double earned = static_cast<double>(config.per_second * rest_ms) / 1'000;
-      const double most = config.burst + std::min<double>(earned, first);
-      require(admitted <= most + 1e-3 && admitted >= most - 1.001,
+      admitted += count_admitted(*limiter, config.burst, now);
+      const double refilled = static_cast<double>(config.per_second * idle_ms) / 1'000;
+      const double allowance = config.burst + std::min<double>(refilled, first);
+      require(admitted <= allowance + 1e-3 && admitted >= allowance - 1.001,
               "a client asks, rests for {} ms, and asks again; with a burst of {} and {} per "
               "second it has earned {:.1f} requests, but {} are admitted (8f.6)",
-              rest_ms, config.burst, config.per_second, most, admitted);
+              idle_ms, config.burst, config.per_second, allowance, admitted);
     }
   }
 }
@@ -83,7 +83,7 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
               config.burst + config.per_second * seconds, count);
     }
   }
-  expect_times_in_any_order();
+  expect_out_of_order_times_to_work();
   expect_buckets_to_be_remembered();
 }
 
@@ -100,7 +100,7 @@ GRADED_TEST(
             "a client asks every {} us for 20 s; about 205 requests must pass, but {} do (8f.6)",
             pause / 1us, admitted);
     now += 1h;
-    const int burst = admitted_of(*limiter, 100, now);
+    const int burst = count_admitted(*limiter, 100, now);
     require(burst == 5, "after an hour of rest, 5 requests at once must pass, but {} do (8f.6)",
             burst);
   }
@@ -114,7 +114,7 @@ GRADED_TEST(
   }
   const auto large = make_rate_limiter({.burst = 5'000, .per_second = 1});
   for (const Clock::duration time : {3'600'000ms, 3'600'000ms + 4'294'967'296ms}) {
-    const int burst = admitted_of(*large, 5'001, Clock::time_point(time));
+    const int burst = count_admitted(*large, 5'001, Clock::time_point(time));
     require(burst == 5'000, "a full bucket has 5,000 requests, but {} pass (8f.6)", burst);
   }
   for (const std::uint32_t rate : {7, 600, 4'000, 7'000}) {
@@ -135,10 +135,10 @@ GRADED_TEST(
 /// where it may be about to make the bucket. Returns how many requests pass.
 int race_for_new_bucket(int allocation) {
   const auto limiter = make_rate_limiter({.burst = 1, .per_second = 1});
-  const auto look_up = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
+  const auto try_acquire = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
   int first = 0;
   int second = 0;
-  grading::interleave(allocation, [&] { first = look_up(); }, [&] { second = look_up(); });
+  grading::interleave(allocation, [&] { first = try_acquire(); }, [&] { second = try_acquire(); });
   return first + second;
 }
 
@@ -154,4 +154,4 @@ GRADED_TEST(RateLimit, ThreadsShareABucket, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -10,7 +10,7 @@
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -18,9 +18,9 @@ using namespace std::chrono_literals;
 constexpr Clock::time_point start = Clock::time_point(1h);
 
 /// Three database servers that send heartbeats ten times a second, as long as they are up.
-class Databases {
+class MonitorFixture {
  public:
-  explicit Databases(MonitorConfig config = {.servers = {5, 2, 9}})
+  explicit MonitorFixture(MonitorConfig config = {.servers = {5, 2, 9}})
       : config_(std::move(config)), monitor_(make_monitor(config_)) {
     for (const NodeId server : config_.servers) {
       is_up[server] = true;
@@ -35,34 +35,35 @@ class Databases {
         monitor_->on_heartbeat(server, position[server], now);
         last_heartbeat_[server] = now;
       }
-      if (latest &&
-          now - last_heartbeat_[latest->server] + 100ms >= config_.failover_timeout) {  // one tick
+      if (last_lease && now - last_heartbeat_[last_lease->server] + 100ms >=
+                            config_.failover_timeout) {  // one tick
         may_fail_over_ |=
             is_majority_alive(config_.failover_timeout + config_.max_clock_error + 100ms);
       }
       for (const Lease& lease : monitor_->tick(now)) receive(lease);
       const bool is_served = primary() && is_up[*primary()];
-      if (is_served || !is_majority_alive(0s)) waits_since_ = now;
-      require(config_.failover_timeout != 3s || now - waits_since_ <= 10s,
+      if (is_served || !is_majority_alive(0s)) unavailable_since_ = now;
+      require(config_.failover_timeout != 3s || now - unavailable_since_ <= 10s,
               "a majority has been heard for 10 s, but none of them has a lease (8g.6)");
     }
   }
 
   /// A majority has the last acknowledged write, but not the next one.
-  void expect_a_majority() const {
+  void expect_majority_position() const {
     const Position last = monitor_->acknowledged();
-    const auto has = [&](Position write) {
+    const auto copies_of = [&](Position write) {
       return std::ranges::count_if(position, [&](const auto& one) { return one.second >= write; });
     };
     require(
-        2 * has(last) > std::ssize(position) && 2 * has(last + 1) <= std::ssize(position),
+        2 * copies_of(last) > std::ssize(position) &&
+            2 * copies_of(last + 1) <= std::ssize(position),
         "the monitor acknowledges {} writes; {} of {} servers have them, and {} have more (8g.7)",
-        last, has(last), position.size(), has(last + 1));
+        last, copies_of(last), position.size(), copies_of(last + 1));
   }
 
   /// The server that can take writes at this moment, by its own clock.
   std::optional<NodeId> primary() const {
-    return latest && latest->until > now ? std::optional(latest->server) : std::nullopt;
+    return last_lease && last_lease->until > now ? std::optional(last_lease->server) : std::nullopt;
   }
 
   void expect_primary(std::optional<NodeId> server, const std::string& why) const {
@@ -76,8 +77,8 @@ class Databases {
   Clock::time_point now = start;
   std::map<NodeId, bool> is_up;
   std::map<NodeId, Position> position;
-  std::optional<Lease> latest;
-  int changes = 0;
+  std::optional<Lease> last_lease;
+  int failovers = 0;
 
  private:
   bool is_majority_alive(Clock::duration within) const {
@@ -87,18 +88,18 @@ class Databases {
   }
 
   void check_failover(const Lease& lease) {
-    const Clock::time_point free = latest->until + config_.max_clock_error;
-    require(now >= free,
+    const Clock::time_point safe_at = last_lease->until + config_.max_clock_error;
+    require(now >= safe_at,
             "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
             "server {} gets one (8g.5)",
-            latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
+            last_lease->server.value, (safe_at - now) / 1ms, config_.max_clock_error / 1ms,
             lease.server.value);
-    require(lease.epoch > latest->epoch, "another primary needs a later epoch (8g.5)");
+    require(lease.epoch > last_lease->epoch, "another primary needs a later epoch (8g.5)");
     require(may_fail_over_,
             "server {} must stay until it is silent for failover_timeout while a majority is "
             "heard, but "
             "server {} replaces it (8g.6, 8g.7)",
-            latest->server.value, lease.server.value);
+            last_lease->server.value, lease.server.value);
     const Position last = position[lease.server];
     for (auto& [server, count] : position) {
       require(!is_up[server] || count <= last,
@@ -106,34 +107,35 @@ class Databases {
               server.value, count, lease.server.value, last);
       count = std::min(count, last);  // the others are lost
     }
-    waits_since_ = now;
+    unavailable_since_ = now;
     may_fail_over_ = false;
-    ++changes;
+    ++failovers;
   }
 
   void receive(const Lease& lease) {
-    if (latest && latest->server != lease.server) {
+    if (last_lease && last_lease->server != lease.server) {
       check_failover(lease);
     } else if (primary()) {
-      require(lease.epoch == latest->epoch,
-              "a lease of epoch {} is renewed, but the epoch becomes {} (8g.5)", latest->epoch,
+      require(lease.epoch == last_lease->epoch,
+              "a lease of epoch {} is renewed, but the epoch becomes {} (8g.5)", last_lease->epoch,
               lease.epoch);
     }
     if (is_up[lease.server]) may_fail_over_ = false;
-    const bool is_longer = !latest || lease.server != latest->server || lease.until > latest->until;
-    if (is_longer) latest = lease;
+    const bool is_longer =
+        !last_lease || lease.server != last_lease->server || lease.until > last_lease->until;
+    if (is_longer) last_lease = lease;
   }
 
   MonitorConfig config_;
   std::unique_ptr<AnyMonitor> monitor_;
   std::map<NodeId, Clock::time_point> last_heartbeat_;
-  bool may_fail_over_ = false;             // at some moment since the last lease
-  Clock::time_point waits_since_ = start;  // a majority, for a primary that works
+  bool may_fail_over_ = false;                   // at some moment since the last lease
+  Clock::time_point unavailable_since_ = start;  // a majority, for a primary that works
 };
 
 /// If there are writes, in steps of `unit`, each fail-over has time to end.
 void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
-  Databases databases(config);
+  MonitorFixture databases(config);
   for (auto& [server, count] : databases.position) count = 0;
   databases.run(1s);
   Random random(grading::seed(), "faults");
@@ -148,11 +150,11 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
     }
     databases.run((unit > 0 ? 10s : 100ms) +
                   random.below(1 + (i % 3 == 0 ? 50 : 10)) * config.failover_timeout / 10);
-    if (unit > 0) databases.expect_a_majority();
+    if (unit > 0) databases.expect_majority_position();
   }
-  require(databases.changes >= 2,
+  require(databases.failovers >= 2,
           "servers stopped and returned often, but the primary changed only {} times (8g.6)",
-          databases.changes);
+          databases.failovers);
 }
 
 GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
@@ -163,7 +165,7 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
       {.servers = {5, 2, 9, 7, 1}, .failover_timeout = 2'500ms, .max_clock_error = 0ms});
   crash_and_restart({.servers = {5, 2, 9}, .failover_timeout = 700ms, .max_clock_error = 1'900ms});
   for (Clock::duration time = 0s; time < 10s; time += 100ms) {  // the best successor stops, too
-    Databases five({.servers = {5, 2, 9, 7, 1}});
+    MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
     five.position[5] = five.position[2] = 101;
     five.run(1s);
     five.is_up[5] = false;
@@ -175,7 +177,7 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
 
 GRADED_TEST(Monitor, FailoverOnlyAfterTheTimeout, 2,
             "a primary stays while it is heard, and is replaced soon after it has stopped (8g.6)") {
-  Databases databases;
+  MonitorFixture databases;
   databases.run(10s);
   databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
   databases.is_up[5] = false;
@@ -188,27 +190,27 @@ GRADED_TEST(Monitor, FailoverOnlyAfterTheTimeout, 2,
   databases.is_up[5] = true;
   databases.run(60s);
   databases.expect_primary(next, "the new primary is heard, and the old one has returned (8g.6)");
-  Databases young;
-  young.is_up[5] = false;
-  young.run(1s);
-  young.is_up[5] = true;
-  young.run(10s);
-  young.expect_primary(NodeId(5), "server 5 was silent for the first second only (8g.6)");
-  Databases headless;
-  headless.is_up[5] = false;
-  headless.run(10s);
-  require(headless.primary() && headless.primary() != NodeId(5),
+  MonitorFixture late_primary;
+  late_primary.is_up[5] = false;
+  late_primary.run(1s);
+  late_primary.is_up[5] = true;
+  late_primary.run(10s);
+  late_primary.expect_primary(NodeId(5), "server 5 was silent for the first second only (8g.6)");
+  MonitorFixture dead_primary;
+  dead_primary.is_up[5] = false;
+  dead_primary.run(10s);
+  require(dead_primary.primary() && dead_primary.primary() != NodeId(5),
           "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
   crash_and_restart({.servers = {5, 2, 9}, .failover_timeout = 7s});
 }
 
 /// Of five servers, some join late, and two stay down.
 void expect_silent_servers_to_count() {
-  Databases five({.servers = {5, 2, 9, 7, 1}});
+  MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
   five.position = {{5, 50}, {2, 0}, {9, 0}, {7, 40}, {1, 0}};
   five.is_up[2] = five.is_up[9] = five.is_up[1] = false;
   five.run(1s);
-  five.expect_a_majority();
+  five.expect_majority_position();
   five.is_up[5] = false;
   five.is_up[2] = true;
   five.run(30s);
@@ -220,7 +222,7 @@ void expect_silent_servers_to_count() {
   five.run(15s);  // server 2 takes over, so servers 5 and 7 lose writes
   five.position[2] = five.position[9] = 45;
   five.run(1s);
-  five.expect_a_majority();
+  five.expect_majority_position();
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
@@ -232,4 +234,4 @@ GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

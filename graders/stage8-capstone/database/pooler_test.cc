@@ -9,20 +9,20 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 constexpr std::size_t sessions = 500;
 constexpr std::size_t connections = 20;
 constexpr std::size_t staying_sessions = 400;  // the others leave while they wait, and come again
 
-void arrive(AnyPooler& pooler, SessionId session, bool gets_one) {
-  require(pooler.acquire(session) == gets_one, "{}, so session {} must {} (8g.8)",
-          gets_one ? "a connection is free" : "all 20 connections are in use", session,
-          gets_one ? "get one" : "wait");
+void expect_acquire(AnyPooler& pooler, SessionId session, bool is_granted) {
+  require(pooler.acquire(session) == is_granted, "{}, so session {} must {} (8g.8)",
+          is_granted ? "a connection is free" : "all 20 connections are in use", session,
+          is_granted ? "get one" : "wait");
 }
 
-void leave(AnyPooler& pooler, SessionId session, std::optional<SessionId> next) {
+void expect_release(AnyPooler& pooler, SessionId session, std::optional<SessionId> next) {
   const auto chosen = pooler.release(session);
   require(chosen == next,
           "session {} leaves; its connection must go to {}, but it goes to {} (8g.8)", session,
@@ -42,18 +42,18 @@ void serve_all(AnyPooler& pooler, Random& random) {
     const std::size_t index = connections + random.below(arrivals.size() - connections + 1);
     arrivals.insert(arrivals.begin() + static_cast<std::ptrdiff_t>(index), order[i]);
   }
-  for (std::size_t i = 0; i < sessions; ++i) arrive(pooler, arrivals[i], i < connections);
+  for (std::size_t i = 0; i < sessions; ++i) expect_acquire(pooler, arrivals[i], i < connections);
   for (std::size_t i = staying_sessions; i < sessions; ++i) {
-    leave(pooler, order[i], std::nullopt);
-    arrive(pooler, order[i], false);
+    expect_release(pooler, order[i], std::nullopt);
+    expect_acquire(pooler, order[i], false);
   }
   std::vector<SessionId> served(order.begin(), order.begin() + connections);
   for (std::size_t i = connections; i < sessions; ++i) {
     SessionId& leaving = served[random.below(served.size())];
-    leave(pooler, leaving, order[i]);
+    expect_release(pooler, leaving, order[i]);
     leaving = order[i];
   }
-  for (const SessionId session : served) leave(pooler, session, std::nullopt);
+  for (const SessionId session : served) expect_release(pooler, session, std::nullopt);
 }
 
 GRADED_TEST(Pooler, ManySessionsAndFewConnections, 2,
@@ -65,12 +65,13 @@ GRADED_TEST(Pooler, ManySessionsAndFewConnections, 2,
   require(small->acquire(0) && !small->acquire(7),
           "there is one connection, so the first session must get it, and the second one must wait "
           "(8g.8)");
-  leave(*small, 0, 7);
-  for (const SessionId idle : {0, 9}) leave(*small, idle, std::nullopt);  // they have no connection
+  expect_release(*small, 0, 7);
+  for (const SessionId idle : {0, 9})
+    expect_release(*small, idle, std::nullopt);  // they have no connection
   require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
-  leave(*small, 9, std::nullopt);
-  leave(*small, 7, 0);
+  expect_release(*small, 9, std::nullopt);
+  expect_release(*small, 7, 0);
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -14,7 +14,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 const Roles roles{.primary = 8, .replicas = {3, 21}, .epoch = 4};
@@ -54,64 +54,64 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
 
 /// Sessions run statements, while replicas change and reports arrive in any order. Sessions and
 /// writes have numbers beyond 32 bits.
-void expect_any_order_to_work(bool has_writes, bool has_fail_overs) {
-  struct Known {
+void run_random_workload(bool has_writes, bool has_failovers) {
+  struct SessionModel {
     Position written = 0;
     std::optional<NodeId> server = {};  // of the open transaction
     std::uint64_t epoch = 0;
   };
   const auto router = make_router(roles);
   Random random(grading::seed(), "statements");
-  Roles present = roles;
-  std::map<SessionId, Known> known;
+  Roles current = roles;
+  std::map<SessionId, SessionModel> sessions;
   std::map<NodeId, Position> reports;
   std::vector<NodeId> servers{8, 3, 21, 5, 6};
   for (std::uint64_t step = 0; step < 20'000; ++step) {
     const SessionId id = random.below(4) << 32;
-    Known& session = known[id];
+    SessionModel& session = sessions[id];
     const Position position = (step / 50 + random.below(4)) << 28;
-    const std::uint64_t what = random.below(40);
-    if (what == 0) {
-      const Roles late{.primary = 99, .replicas = {98}, .epoch = present.epoch - 1};
+    const std::uint64_t action = random.below(40);
+    if (action == 0) {
+      const Roles late{.primary = 99, .replicas = {98}, .epoch = current.epoch - 1};
       grading::shuffle(servers, random);
-      if (has_fail_overs && random.below(3) == 0) {
-        present = {servers[4], {}, present.epoch + 2 - (servers[4] != present.primary)};
+      if (has_failovers && random.below(3) == 0) {
+        current = {servers[4], {}, current.epoch + 2 - (servers[4] != current.primary)};
         reports.clear();
       }
-      present.replicas.assign(servers.begin(), servers.end() - static_cast<int>(random.below(6)));
-      std::erase(present.replicas, present.primary);
-      grading::log_step(fmt::format("the roles change; the epoch is {}", present.epoch));
-      for (const Roles& each : {present, late}) router->set_roles(each);
-    } else if (what == 1) {
+      current.replicas.assign(servers.begin(), servers.end() - static_cast<int>(random.below(6)));
+      std::erase(current.replicas, current.primary);
+      grading::log_step(fmt::format("the roles change; the epoch is {}", current.epoch));
+      for (const Roles& each : {current, late}) router->set_roles(each);
+    } else if (action == 1) {
       router->left(id);
       session = {};
-    } else if (what < 5 && has_writes) {
+    } else if (action < 5 && has_writes) {
       grading::log_step(fmt::format("session {} has written number {}", id, position));
       router->written(id, position);
       session.written = std::max(session.written, position);
-    } else if (what < 15) {
+    } else if (action < 15) {
       const NodeId server = servers[random.below(5)];
       grading::log_step(fmt::format("server {} reports {} writes", server.value, position));
       router->reported(server, position);
       reports[server] = std::max(reports[server], position);
     } else if (session.server) {
-      const bool is_lost = session.epoch != present.epoch;
-      const bool ends = what % 4 == 0;
+      const bool is_lost = session.epoch != current.epoch;
+      const bool ends = action % 4 == 0;
       expect_route(*router, id, ends ? Statement::end : Statement::read,
                    is_lost ? std::nullopt : session.server,
                    is_lost ? "the transaction began in an earlier epoch (8g.4)"
                            : "a transaction has one server (8g.3)");
       if (is_lost || ends) session.server.reset();
     } else {
-      const auto statement = static_cast<Statement>(what % 4);
+      const auto statement = static_cast<Statement>(action % 4);
       const auto server = router->route(id, statement);
       const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
-      const bool can_read = server && std::ranges::count(present.replicas, *server) > 0 &&
+      const bool can_read = server && std::ranges::count(current.replicas, *server) > 0 &&
                             reports[*server] >= session.written;
-      require(server == present.primary || (reads && can_read),
+      require(server == current.primary || (reads && can_read),
               "session {} needs the primary{}, but its statement goes to {} (8g.1, 8g.2, 8g.4)", id,
               reads ? " or a present replica that has its writes" : "", to_string(server));
-      if (what % 4 >= 2) session = {session.written, server, present.epoch};
+      if (action % 4 >= 2) session = {session.written, server, current.epoch};
     }
   }
 }
@@ -128,8 +128,8 @@ GRADED_TEST(Router, ReadsAreSpread, 1,
 
 GRADED_TEST(Router, SessionsReadTheirWrites, 2,
             "a session reads from a server that has its writes (8g.2)") {
-  expect_any_order_to_work(true, false);
-  expect_any_order_to_work(true, true);
+  run_random_workload(true, false);
+  run_random_workload(true, true);
 }
 
 GRADED_TEST(
@@ -143,7 +143,7 @@ GRADED_TEST(
       expect_route(*router, session, statement, NodeId(8), why);
     }
   }
-  expect_any_order_to_work(false, false);
+  run_random_workload(false, false);
 }
 
 GRADED_TEST(
@@ -158,8 +158,8 @@ GRADED_TEST(
   expect_route(*router, 1, Statement::write, std::nullopt,
                "the transaction began at a server that is no longer the primary (8g.4)");
   expect_route(*router, 1, Statement::write, NodeId(21), "the session begins anew (8g.4)");
-  expect_any_order_to_work(false, true);
+  run_random_workload(false, true);
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

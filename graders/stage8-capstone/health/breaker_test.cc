@@ -10,7 +10,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -23,10 +23,10 @@ class BreakerFixture {
   /// Requests that end at once: '+' is a success, '-' a failure, '4' an error of the client.
   void run(const std::string& results) {
     grading::log_step(fmt::format("at {} s, requests end: {}", (now - begin) / 1s, results));
-    for (const char result : results) finish(admitted(), result);
+    for (const char result : results) finish(must_admit(), result);
   }
 
-  Ticket admitted() {
+  Ticket must_admit() {
     const auto ticket = breaker_->admit(now);
     require(ticket.has_value(),
             "the breaker is closed and must admit the request, but it refuses (8b.5)");
@@ -87,7 +87,7 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 2,
 void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
   BreakerFixture fixture({.window = window});
   for (int i = 0; i < 337; ++i, fixture.now += window / 100) {
-    fixture.finish(fixture.admitted(), '+');
+    fixture.finish(fixture.must_admit(), '+');
   }
   int failures = 0;
   for (; failures < 100; ++failures, fixture.now += window / 100) {
@@ -104,10 +104,10 @@ void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
 GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do not count (8b.5)") {
   BreakerFixture idle({.min_requests = 2});
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
-  const Ticket slow = idle.admitted();
+  const Ticket slow = idle.must_admit();
   idle.now += 20s;
   idle.finish(slow, '-');
-  idle.finish(idle.admitted(), '-');
+  idle.finish(idle.must_admit(), '-');
   idle.expect_admitted(0,
                        "min_requests is 2, and both results of the last 20 s are failures (8b.5)");
   for (const Clock::duration window : {700ms, 10'000ms, 3'600'000ms}) {
@@ -134,9 +134,9 @@ GRADED_TEST(Breaker, ClientErrorsDoNotCount, 1,
   trial.expect_admitted(2, "all trial requests were wrong, so the host must be tried again (8b.6)");
 }
 
-/// Closes and opens a breaker again and again. Of `min_requests` results, `enough` failures open
+/// Closes and opens a breaker again and again. Of `min_requests` results, `threshold` failures open
 /// it. Before each step, a request of an earlier state ends.
-void expect_rounds(const BreakerConfig& config, std::size_t enough) {
+void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
   BreakerFixture fixture(config);
   Random random(grading::seed(), "breaker");
   std::vector<Ticket> old;
@@ -151,7 +151,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t enough) {
   for (int round = 0; round < 20; ++round) {
     const bool opens = random.below(3) != 0;
     std::vector<char> results(config.min_requests, '+');
-    std::fill_n(results.begin(), opens ? enough : enough - 1, '-');
+    std::fill_n(results.begin(), opens ? threshold : threshold - 1, '-');
     grading::shuffle(results, random);
     std::vector<Ticket> slow = expect(100, "the breaker is closed (8b.5 to 8b.7)");
     fixture.run({results.begin(), results.end() - 1});
@@ -218,4 +218,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -15,7 +15,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -51,31 +51,31 @@ struct FlappingHost {
   }
 
   /// `fall` checks or requests fail, or all but the last one.
-  void fail(bool by_checks, bool goes_out) {
+  void fail(bool by_checks, bool is_ejected) {
     for (std::uint32_t i = 1; i <= config.fall; ++i) {
       if (i > 1 && random.below(2) == 0) {
-        for (const bool is_well : {false, true}) report(!by_checks, is_well);
+        for (const bool succeeds : {false, true}) report(!by_checks, succeeds);
       }
-      report(by_checks, i == config.fall && !goes_out);
-      expect_healthy(i < config.fall || !goes_out);
+      report(by_checks, i == config.fall && !is_ejected);
+      expect_healthy(i < config.fall || !is_ejected);
     }
   }
 
   /// `rise` checks pass, or all but the last one. Earlier requests end between them.
-  void pass(bool returns) {
+  void pass(bool recovers) {
     for (std::uint32_t i = 1; i <= config.rise; ++i) {
-      for (const bool is_well : {true, config.fall == 1}) report(false, is_well);
-      report(true, i < config.rise || returns);
-      expect_healthy(i == config.rise && returns);
+      for (const bool succeeds : {true, config.fall == 1}) report(false, succeeds);
+      report(true, i < config.rise || recovers);
+      expect_healthy(i == config.rise && recovers);
     }
   }
 
-  void report(bool is_check, bool is_well) {
+  void report(bool is_check, bool succeeds) {
     grading::log_step(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
-                                  is_well ? "succeeds" : "fails"));
-    if (!is_check) return health->responded(7, is_well ? Outcome::success : Outcome::failure, now);
+                                  succeeds ? "succeeds" : "fails"));
+    if (!is_check) return health->responded(7, succeeds ? Outcome::success : Outcome::failure, now);
     number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
-    health->checked(7, number, is_well, now);
+    health->checked(7, number, succeeds, now);
     is_new = false;
   }
 
@@ -146,8 +146,9 @@ GRADED_TEST(Health, LateResults, 1,
   expect_unknown_hosts_not_to_count();
 }
 
-/// Hosts of unequal weights go out one by one, and come back. `enough` of them are `percent`.
-void expect_hosts_to_be_counted(std::uint32_t size, std::uint32_t percent, std::uint32_t enough) {
+/// Hosts of unequal weights go out one by one, and come back. `threshold` of them are `percent`.
+void expect_hosts_to_be_counted(std::uint32_t size, std::uint32_t percent,
+                                std::uint32_t threshold) {
   const auto health = make_health({.fall = 1, .rise = 1, .min_healthy_percent = percent});
   std::vector<Host> hosts;
   for (std::uint32_t i = 0; i < size + 5; ++i) hosts.push_back({i, i == 0 ? 50 : i});
@@ -157,32 +158,33 @@ void expect_hosts_to_be_counted(std::uint32_t size, std::uint32_t percent, std::
   health->set_hosts(hosts);
   for (std::uint32_t step = 0; step < 4 * size; ++step) {
     const std::uint32_t index = step % size;
-    const bool returns = step / size % 2 == 1;
-    health->checked(index, 2 + step, returns, start);
-    const std::uint32_t healthy = returns ? index + 1 : size - index - 1;
+    const bool recovers = step / size % 2 == 1;
+    health->checked(index, 2 + step, recovers, start);
+    const std::uint32_t healthy = recovers ? index + 1 : size - index - 1;
     for (const auto& [id, weight] : hosts) {
-      const std::uint32_t has = weight_of(*health, id);
-      require(
-          healthy < enough ? has == 100 * weight : (has > 0) == (returns == (id.value <= index)),
-          "{} of {} hosts are healthy, and the minimum is {} %; so {}, but host {} has {} "
-          "hundredths of {} (8b.3)",
-          healthy, size, percent,
-          healthy < enough ? "all must have their full weights" : "exactly these must get requests",
-          id.value, has, 100 * weight);
+      const std::uint32_t actual = weight_of(*health, id);
+      require(healthy < threshold ? actual == 100 * weight
+                                  : (actual > 0) == (recovers == (id.value <= index)),
+              "{} of {} hosts are healthy, and the minimum is {} %; so {}, but host {} has {} "
+              "hundredths of {} (8b.3)",
+              healthy, size, percent,
+              healthy < threshold ? "all must have their full weights"
+                                  : "exactly these must get requests",
+              id.value, actual, 100 * weight);
     }
   }
 }
 
 GRADED_TEST(Health, PanicThreshold, 2,
             "when too few hosts are healthy, all of them get requests (8b.3)") {
-  for (const auto& [size, percent, enough] : {std::array{10U, 50U, 5U},
-                                              {3, 50, 2},
-                                              {1, 1, 1},
-                                              {3, 0, 0},
-                                              {3, 33, 1},
-                                              {3, 67, 3},
-                                              {5, 100, 5}}) {
-    expect_hosts_to_be_counted(size, percent, enough);
+  for (const auto& [size, percent, threshold] : {std::array{10U, 50U, 5U},
+                                                 {3, 50, 2},
+                                                 {1, 1, 1},
+                                                 {3, 0, 0},
+                                                 {3, 33, 1},
+                                                 {3, 67, 3},
+                                                 {5, 100, 5}}) {
+    expect_hosts_to_be_counted(size, percent, threshold);
   }
   const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
   health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
@@ -204,16 +206,16 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
       health->checked(7, ++number, true, now);
       health->responded(7, Outcome::success, now);
       health->set_hosts({{.id = 2}, {.id = 7, .weight = weight}});
-      const std::uint32_t has = weight_of(*health, 7, now);
+      const std::uint32_t actual = weight_of(*health, 7, now);
       const bool is_over = step >= 20 || time == 0s || weight == 0;
-      const std::uint32_t least = is_over ? full : step >= 10 ? full / 4 : 1;
-      const std::uint32_t most = is_over || step > 10 ? full
-                                 : step > 0           ? full / 4 * 3
-                                                      : full / 3 + 1;
-      require(has >= least && has <= most,
+      const std::uint32_t min_weight = is_over ? full : step >= 10 ? full / 4 : 1;
+      const std::uint32_t max_weight = is_over || step > 10 ? full
+                                       : step > 0           ? full / 4 * 3
+                                                            : full / 3 + 1;
+      require(actual >= min_weight && actual <= max_weight,
               "{} ms after its return, with a slow start of {} ms, a host of weight {} must have "
               "{} to {} hundredths, but it has {} (8b.4)",
-              time / 20 * step / 1ms, time / 1ms, weight, least, most, has);
+              time / 20 * step / 1ms, time / 1ms, weight, min_weight, max_weight, actual);
       require(weight_of(*health, 2, now) == 100,
               "a host that was never out must have its full weight (8b.4)");
     }
@@ -229,4 +231,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -14,14 +14,14 @@
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// A histogram that keeps each duration would need 8 MB here, and one that keeps each distinct
 /// duration even more.
-void expect_little_memory() {
+void expect_bounded_memory() {
   const grading::SolutionMemory memory;
   const auto histogram = make_histogram();
   for (int i = 0; i < 1'000'000; ++i) histogram->add(1us + i * 1us);
@@ -44,11 +44,11 @@ void expect_each_duration_and_rank() {
   while (times.size() < 100) times.push_back(times.back() * 11 / 10);
   for (const Clock::duration duration : times) hundred->add(duration);
   const auto expect = [&](double percent, std::size_t rank) {
-    const Clock::duration said = hundred->percentile(percent);
-    require(said >= times[rank - 1] && said < times[rank - 1] * 106 / 100,
+    const Clock::duration estimate = hundred->percentile(percent);
+    require(estimate >= times[rank - 1] && estimate < times[rank - 1] * 106 / 100,
             "{} requests took 100 different times equally often, so percentile {} is time number "
             "{}, {} us; but the histogram says {} us (8i.1, 8i.2)",
-            hundred->count(), percent, rank, times[rank - 1] / 1us, said / 1us);
+            hundred->count(), percent, rank, times[rank - 1] / 1us, estimate / 1us);
   };
   for (std::size_t rank = 1; rank <= 100; ++rank) {
     for (const double less : {0.0, 0.25, 0.99}) expect(static_cast<double>(rank) - less, rank);
@@ -64,7 +64,7 @@ void expect_each_duration_and_rank() {
 
 GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
             "percentiles of merged histograms are at most 5 % above the exact ones (8i.1, 8i.2)") {
-  expect_little_memory();  // first, because freed memory stays in the process
+  expect_bounded_memory();  // first, because freed memory stays in the process
   const auto all = make_histogram();
   EXPECT_EQ(all->percentile(50), 0ns) << "nothing was counted (8i.1)";
   Random random(grading::seed(), "durations");
@@ -85,12 +85,12 @@ GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
   std::ranges::sort(exact);
   for (const double percent : {1.0, 50.0, 90.0, 97.0, 99.0, 99.9, 100.0}) {
     const auto rank = std::ceil(static_cast<double>(exact.size()) * percent / 100);
-    const Clock::duration truth = exact[static_cast<std::size_t>(rank) - 1];
-    const Clock::duration said = all->percentile(percent);
-    require(said >= truth &&
-                static_cast<double>(said.count()) <= static_cast<double>(truth.count()) * 1.05 + 1,
+    const Clock::duration expected = exact[static_cast<std::size_t>(rank) - 1];
+    const Clock::duration estimate = all->percentile(percent);
+    require(estimate >= expected && static_cast<double>(estimate.count()) <=
+                                        static_cast<double>(expected.count()) * 1.05 + 1,
             "{} % of all requests take at most {} us, but the histogram says {} us (8i.2)", percent,
-            truth / 1us, said / 1us);
+            expected / 1us, estimate / 1us);
   }
   expect_each_duration_and_rank();
   const auto few = make_histogram();
@@ -180,4 +180,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

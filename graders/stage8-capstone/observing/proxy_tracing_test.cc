@@ -11,7 +11,7 @@
 #include "graders/stage8-capstone/require.h"
 
 /// What a proxy reports about its attempts.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -19,15 +19,15 @@ using namespace std::chrono_literals;
 const std::string trace = "0af7651916cd43dd8448eb211c80319c";
 
 /// The span that an upstream is told, as "00-TRACE-SPAN-01".
-std::string span_of(const Request& request) {
-  const auto actual = request.header("traceparent");
-  require(actual.has_value(), "a request to an upstream must have a traceparent (8i.4)");
+std::string traceparent_of(const Request& request) {
+  const auto header = request.header("traceparent");
+  require(header.has_value(), "a request to an upstream must have a traceparent (8i.4)");
   require(
       request.header(time_left_header).has_value(),
       "an upstream must be told its span and the time that is left, but it lacks the time (8d.10)");
   require(request.head.find(trace) == request.head.rfind(trace),
           "the traceparent of an attempt replaces that of the client, but both are sent (8i.4)");
-  return *actual;
+  return *header;
 }
 
 /// Lets the first attempt of a request fail and the second one succeed. Returns both.
@@ -55,7 +55,7 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
               attempts[1].host == served.upstream->address.host.id,
           "each attempt must name the upstream that it has asked (8i.4)");
   for (const Attempt& attempt : attempts) {
-    const std::string sent = span_of(attempt.outcome == Outcome::failure ? lost : served);
+    const std::string sent = traceparent_of(attempt.outcome == Outcome::failure ? lost : served);
     const std::string own = call_traceparent(attempt.span);
     require(sent == own,
             "the upstream must be told the span of its attempt, {}, but it is told {} (8i.4)", own,
@@ -79,7 +79,7 @@ void expect_waiting_to_count() {
   Wire second(proxy, {.name = "the second client"});
   const Request request =
       proxy.forward_get(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
-  require(span_of(request).ends_with("-00"),
+  require(traceparent_of(request).ends_with("-00"),
           "the client's trace is not sampled, but the upstream is told that it is (8i.4)");
   second.send(get("/second"));
   proxy.advance(5s);
@@ -94,7 +94,9 @@ void expect_waiting_to_count() {
             "a request has waited for a connection for 5 s, but its attempt says that it took less "
             "(8i.4)");
   }
-  const auto next_trace = [&] { return span_of(proxy.expect_served(second, "/")).substr(0, 35); };
+  const auto next_trace = [&] {
+    return traceparent_of(proxy.expect_served(second, "/")).substr(0, 35);
+  };
   require(next_trace() != next_trace(),
           "two requests without a traceparent must begin two traces, but they share one (8i.3)");
 }
@@ -110,7 +112,7 @@ void expect_every_end_to_be_reported() {
   const auto expect_report = [&](const Request& request, const std::string& end,
                                  std::optional<Outcome> outcome = {}) {
     const std::vector<Attempt> attempts = control.attempts(proxy);
-    require(attempts.size() == 1 && call_traceparent(attempts[0].span) == span_of(request) &&
+    require(attempts.size() == 1 && call_traceparent(attempts[0].span) == traceparent_of(request) &&
                 spans.insert(attempts[0].span.span_id).second,
             "{}, so the proxy must report this attempt once, with a span of its own; it has "
             "reported {} attempts (8i.4)",
@@ -163,4 +165,4 @@ GRADED_TEST(Tracing, AttemptsOfAProxy, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -13,7 +13,7 @@
 #include "graders/stage8-capstone/require.h"
 
 /// Upstreams that come and go while the proxy runs.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -50,8 +50,8 @@ void expect_another_algorithm() {
   ProxyControl control;
   ProxyProcess proxy(control.start(both, both, {}, Algorithm::least_connections), both);
   control.change(proxy);
-  Wire patient(proxy, {.name = "a client that waits"});
-  const Request slow = proxy.forward_get(patient, "/slow");
+  Wire waiting(proxy, {.name = "a client that waits"});
+  const Request slow = proxy.forward_get(waiting, "/slow");
   Wire client(proxy, {.name = "the next client"});
   expect_round_robin(
       proxy, client, {slow.upstream == &left ? &right : &left},
@@ -156,10 +156,10 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
   uploader.reset();
   proxy.advance(1s);
   expect_state(proxy, control, idle, "the only client has gone during its upload");
-  Wire patient(proxy, {.name = "a client that waits"});
-  proxy.forward_get(patient, "/slow");
+  Wire waiting(proxy, {.name = "a client that waits"});
+  proxy.forward_get(waiting, "/slow");
   proxy.advance(31s);
-  expect_response(patient, 504);
+  expect_response(waiting, 504);
   expect_state(proxy, control, idle,
                "no request is left, and the upstream has failed only two; the others have lost "
                "their clients");
@@ -167,15 +167,15 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
 
 /// Upstreams are asked for /health. One says that it is not well, and one says nothing.
 void expect_checks() {
-  ScriptedUpstream well("the healthy upstream");
-  ScriptedUpstream ill("the ill upstream");
+  ScriptedUpstream healthy("the healthy upstream");
+  ScriptedUpstream unhealthy("the ill upstream");
   ScriptedUpstream silent("the silent upstream");
   ScriptedUpstream drained("the upstream without weight");
-  well.health = 404;  // it has no such page, but it responds
-  ill.health = 500;
+  healthy.health = 404;  // it has no such page, but it responds
+  unhealthy.health = 500;
   silent.health = std::nullopt;
   drained.address.host.weight = 0;
-  ProxyProcess proxy({&well, &ill, &silent, &drained},
+  ProxyProcess proxy({&healthy, &unhealthy, &silent, &drained},
                      {.health = {.fall = 2, .min_healthy_percent = 0}, .check_interval = 1s});
   const auto pass_time = [&] {
     for (int second = 0; second < 6; ++second) {
@@ -184,15 +184,15 @@ void expect_checks() {
     }
   };
   pass_time();
-  require(ill.checks >= 2,
+  require(unhealthy.checks >= 2,
           "the proxy must ask each upstream for /health every second, but in 5 s it has asked {} "
           "times (8d.8)",
-          ill.checks);
+          unhealthy.checks);
   Wire client(proxy);
-  expect_round_robin(proxy, client, {&well}, "only the healthy upstream is usable");
-  ill.health = 200;
+  expect_round_robin(proxy, client, {&healthy}, "only the healthy upstream is usable");
+  unhealthy.health = 200;
   pass_time();
-  expect_round_robin(proxy, client, {&well, &ill},
+  expect_round_robin(proxy, client, {&healthy, &unhealthy},
                      "the ill upstream passes its checks again, so two are usable");
   proxy.stop();  // the silent upstream has a check
 }
@@ -301,4 +301,4 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -11,7 +11,7 @@
 
 #include "graders/harness/graded_test.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using asio::ip::udp;
@@ -39,13 +39,13 @@ std::string describe(const Attempt& attempt) {
 /// The other end of ProxyControl, beside the proxy. Each packet is a command or an answer.
 class ControlServer {
  public:
-  ControlServer(asio::io_context& io, std::uint16_t port) : packets_(io, udp::v4()) {
-    packets_.connect({asio::ip::address_v4::loopback(), port});
+  ControlServer(asio::io_context& io, std::uint16_t port) : socket_(io, udp::v4()) {
+    socket_.connect({asio::ip::address_v4::loopback(), port});
     answer("ready");
   }
 
   void answer(const std::string& text) {
-    if (packets_.is_open()) packets_.send(asio::buffer(text));
+    if (socket_.is_open()) socket_.send(asio::buffer(text));
   }
 
   /// Obeys from now on.
@@ -57,13 +57,13 @@ class ControlServer {
   }
 
   void stop() {
-    packets_.close();
+    socket_.close();
     proxy_->stop();
   }
 
  private:
   void wait() {
-    const auto obey = [this](asio::error_code stopped, std::size_t) {
+    const auto on_command = [this](asio::error_code stopped, std::size_t) {
       if (stopped) return;
       if (command_ == change) {
         std::swap(current_, later_);
@@ -72,10 +72,10 @@ class ControlServer {
       if (command_ == state) answer(describe(proxy_->upstreams()));
       wait();
     };
-    packets_.async_receive(asio::buffer(&command_, 1), obey);
+    socket_.async_receive(asio::buffer(&command_, 1), on_command);
   }
 
-  udp::socket packets_;
+  udp::socket socket_;
   char command_ = 0;
   std::shared_ptr<AnyProxy> proxy_;
   ProxyConfig current_;
@@ -84,8 +84,8 @@ class ControlServer {
 
 }  // namespace
 
-ProxyControl::ProxyControl() : packets_(io_, {asio::ip::address_v4::loopback(), 0}) {
-  packets_.non_blocking(true);
+ProxyControl::ProxyControl() : socket_(io_, {asio::ip::address_v4::loopback(), 0}) {
+  socket_.non_blocking(true);
 }
 
 grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstreams& later,
@@ -94,7 +94,7 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
   ProxyConfig changed = with_upstreams(config, later);
   changed.algorithm = later_algorithm.value_or(config.algorithm);
   return [first = with_upstreams(config, upstreams), changed,
-          port = packets_.local_endpoint().port()](asio::io_context& io) {
+          port = socket_.local_endpoint().port()](asio::io_context& io) {
     const auto commands = std::make_shared<ControlServer>(io, port);
     ProxyConfig traced = first;
     traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
@@ -109,7 +109,7 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
 std::vector<std::string> ProxyControl::call(ProxyProcess& proxy, char command) {
   proxy.settle();  // so that it has handled everything that came before
   std::vector<std::string> answers = receive();
-  packets_.send_to(asio::buffer(&command, 1), proxy_);
+  socket_.send_to(asio::buffer(&command, 1), proxy_);
   proxy.settle();
   for (std::string& answer : receive()) answers.push_back(std::move(answer));
   return answers;
@@ -118,22 +118,22 @@ std::vector<std::string> ProxyControl::call(ProxyProcess& proxy, char command) {
 std::vector<std::string> ProxyControl::receive() {
   std::vector<std::string> answers;
   std::array<char, 4096> packet;
-  asio::error_code nothing;
+  asio::error_code error;
   for (;;) {
-    const std::size_t size = packets_.receive_from(asio::buffer(packet), proxy_, 0, nothing);
-    if (nothing) return answers;
+    const std::size_t size = socket_.receive_from(asio::buffer(packet), proxy_, 0, error);
+    if (error) return answers;
     answers.emplace_back(packet.data(), size);
   }
 }
 
 void ProxyControl::change(ProxyProcess& proxy) {
   grading::log_step("the proxy gets other upstreams");
-  call(proxy, trial::change);
+  call(proxy, grader::change);
 }
 
 std::string ProxyControl::state(ProxyProcess& proxy) {
   std::string state = "nothing";
-  for (const std::string& answer : call(proxy, trial::state)) {
+  for (const std::string& answer : call(proxy, grader::state)) {
     if (answer.starts_with("host ")) state = answer;
   }
   return state;
@@ -141,7 +141,7 @@ std::string ProxyControl::state(ProxyProcess& proxy) {
 
 std::vector<Attempt> ProxyControl::attempts(ProxyProcess& proxy) {
   std::vector<Attempt> attempts;
-  for (const std::string& answer : call(proxy, trial::state)) {
+  for (const std::string& answer : call(proxy, grader::state)) {
     if (!answer.starts_with("attempt ")) continue;
     std::istringstream words(answer);
     std::string attempt;
@@ -156,4 +156,4 @@ std::vector<Attempt> ProxyControl::attempts(ProxyProcess& proxy) {
   return attempts;
 }
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -8,7 +8,7 @@
 
 #include "graders/stage8-capstone/proxy/proxy_fixture.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 /// Calls functions of a proxy that runs in another process.
 class ProxyControl {
@@ -35,8 +35,8 @@ class ProxyControl {
   std::vector<std::string> receive();
 
   asio::io_context io_;
-  asio::ip::udp::socket packets_;
+  asio::ip::udp::socket socket_;
   asio::ip::udp::endpoint proxy_;  // learnt from its first packet
 };
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

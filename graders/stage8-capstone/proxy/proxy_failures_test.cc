@@ -8,7 +8,7 @@
 #include "graders/stage8-capstone/require.h"
 
 /// Upstreams that fail or are slow.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -116,7 +116,7 @@ Request start_slow_request(ProxyProcess& proxy, Wire& client, std::string_view l
 }
 
 /// After 100 responses within 20 ms, an attempt that takes longer is slow.
-std::vector<Wire> serve_usual_requests(ProxyProcess& proxy, const std::string& lines = "") {
+std::vector<Wire> warm_up_latencies(ProxyProcess& proxy, const std::string& lines = "") {
   std::vector<Wire> clients;
   for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
   for (Wire& client : clients) client.send(get("/usual"));
@@ -139,7 +139,7 @@ void expect_slow_attempts_to_be_hedged() {
                                                    .first_delay = 1ms,
                                                    .hedge_percentile = 95},
                                        .check_interval = 1h});
-  std::vector<Wire> clients = serve_usual_requests(proxy);
+  std::vector<Wire> clients = warm_up_latencies(proxy);
 
   const Request quick = proxy.forward_get(clients[1], "/quick");
   for (int i = 0; i < 2; ++i) proxy.advance(5ms);
@@ -160,7 +160,7 @@ void expect_slow_attempts_to_be_hedged() {
     const Request& loser = hedge_wins ? slow : hedge;
     expect_reply(hedge_wins ? hedge : slow, client, "first");
     proxy.settle();
-    require(loser.has_ended(), "the client has its response, so the other attempt must end (8d.9)");
+    require(loser.is_closed(), "the client has its response, so the other attempt must end (8d.9)");
     const auto is_next = [&] {
       return proxy.expect_served(clients[2], "/next").upstream == loser.upstream;
     };
@@ -182,7 +182,7 @@ void expect_one_whole_response() {
   ProxyProcess proxy({&left, &right}, {.health = {.fall = 1},
                                        .retries = {.max_attempts = 2, .hedge_percentile = 50},
                                        .check_interval = 1h});
-  Wire client = std::move(serve_usual_requests(proxy)[0]);
+  Wire client = std::move(warm_up_latencies(proxy)[0]);
   const auto expect_to_win = [&](const Request& winner, const auto& meanwhile) {
     winner.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
     proxy.settle();
@@ -217,7 +217,7 @@ void expect_hedged_requests_to_fail() {
                                        .health = {.fall = 100},
                                        .retries = {.max_attempts = 2, .hedge_percentile = 95},
                                        .check_interval = 1h});
-  serve_usual_requests(proxy, "Connection: close\r\n");
+  warm_up_latencies(proxy, "Connection: close\r\n");
   for (const bool is_hedged : {true, false}) {
     Wire client(proxy);
     const Request first =
@@ -239,7 +239,7 @@ void expect_hedged_requests_to_fail() {
     require(hedge.upstream != slow.upstream, "a hedged request must go to another upstream (8d.9)");
     if (leaves) client.reset();
     proxy.advance(leaves ? 1s : 30s);
-    require(slow.has_ended() && hedge.has_ended(), "{}, so both attempts must end (8d.10)",
+    require(slow.is_closed() && hedge.is_closed(), "{}, so both attempts must end (8d.10)",
             leaves ? "the client has left" : "the deadline has passed");
     if (!leaves) expect_response(client, 504);
   }
@@ -248,7 +248,7 @@ void expect_hedged_requests_to_fail() {
   const Request hedge = proxy.expect_request("/slow");
   slow.close();
   proxy.settle();
-  require(!hedge.has_ended(),
+  require(!hedge.is_closed(),
           "the slow attempt has failed, so the hedged request must go on, but the proxy has ended "
           "it (8d.9)");
   expect_reply(hedge, client);
@@ -267,4 +267,4 @@ GRADED_TEST(Proxy, RetriesAndHedging, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -13,7 +13,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 grading::StartServer proxy_with(const ProxyConfig& config) {
@@ -64,9 +64,9 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
   do {
     watch.sample();
     poll(all);
-    const bool has_slept = watch.sample();  // so the look has seen all that the proxy has sent
+    const bool is_idle = watch.sample();  // so the look has seen all that the proxy has sent
     if (!std::ranges::all_of(all, is_complete)) break;
-    if (has_slept && all.size() >= expected) return all;
+    if (is_idle && all.size() >= expected) return all;
   } while (!watchdog.server_is_ticking() && !watchdog.wait(-1, 0));
   settle();
   poll(all);
@@ -75,14 +75,15 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
 
 Request ProxyProcess::expect_request(std::string_view target) {
   const std::vector<Request> all = requests(1);
-  std::string came;
+  std::string request_lines;
   for (const Request& request : all) {
-    came += fmt::format(" \"{}\"", request.head.substr(0, request.head.find('\r')));
+    request_lines += fmt::format(" \"{}\"", request.head.substr(0, request.head.find('\r')));
   }
-  require(all.size() == 1 && came.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos,
+  require(all.size() == 1 &&
+              request_lines.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos,
           "{} must receive one request for {}, but it has received{} (8d.1)",
           upstreams_.size() == 1 ? upstreams_[0]->name() : "one of the upstreams", target,
-          came.empty() ? " nothing" : came);
+          request_lines.empty() ? " nothing" : request_lines);
   return all[0];
 }
 
@@ -140,4 +141,4 @@ void expect_reply(const Request& request, Wire& client, const std::string& conte
   EXPECT_EQ(expect_response(client, 200), content);
 }
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -9,7 +9,7 @@
 #include "graders/stage8-capstone/proxy/scripted_upstream.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 using grading::Wire;
 using Request = ScriptedUpstream::Request;
@@ -66,4 +66,4 @@ std::string expect_response(Wire& client, unsigned status);
 /// Lets the upstream reply to the request, and expects that this client gets the reply.
 void expect_reply(const Request& request, Wire& client, const std::string& content = "done");
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

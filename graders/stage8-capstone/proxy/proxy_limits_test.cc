@@ -15,7 +15,7 @@
 #include "runtime/random.h"
 
 /// Limits and large bodies.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -89,10 +89,10 @@ void expect_any_mix_to_keep_the_limit() {
   std::vector<Request> busy;
   // G is a GET and P a POST. A request ends with a response (r), a farewell (f), a closed
   // connection (c), or because its client leaves (l). With w, the weight changes.
-  int made = 0;
+  int created = 0;
   for (const char step : std::string_view("GGrrPPrPrrGGwGPGlfrwGrlrPPPccrGGGrrrPG")) {
     if (step == 'G' || step == 'P') {
-      const std::string target = fmt::format("/{}", ++made);
+      const std::string target = fmt::format("/{}", ++created);
       clients.try_emplace(target, proxy)
           .first->second.send(step == 'G' ? get(target) : post(target));
     } else if (step == 'w') {
@@ -172,7 +172,7 @@ void expect_refused_uploads_to_end(ProxyProcess& proxy) {
 }
 
 /// A client asks for 30 MB of responses without a body, and reads none of them.
-void expect_heads_to_wait() {
+void expect_backpressure_on_heads() {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
   Wire client(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
@@ -211,7 +211,7 @@ void expect_no_connection_leak() {
 GRADED_TEST(Proxy, BodiesAreStreamed, 1,
             "a body of any size takes little memory in the proxy, and an ended connection leaves "
             "none behind (8d.6, 8d.7)") {
-  expect_heads_to_wait();
+  expect_backpressure_on_heads();
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
   expect_refused_uploads_to_end(proxy);
@@ -258,4 +258,4 @@ GRADED_TEST(Proxy, BodiesAreStreamed, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -9,7 +9,7 @@
 #include "runtime/http/reader.h"
 
 /// Lengths, headers and invalid requests.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 /// A request, and its response in the pieces that the upstream sends.
@@ -40,7 +40,7 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
   }
   if (is_last) return client.expect_close();
   proxy.expect_no_request("the request has its response (8d.1)");
-  require(exchange.method == "POST" || !request.has_ended(),
+  require(exchange.method == "POST" || !request.is_closed(),
           "a response has ended, so its connection must serve the next request, but the proxy has "
           "closed it (8d.2)");
 }
@@ -71,24 +71,24 @@ void expect_hop_by_hop_headers_to_stop(ProxyProcess& proxy) {
       "X-Token-Id: stops\r\nte: stops\r\nUPGRADE: stops\r\nX-Token: stays-0\r\nTest: stays-1\r\n"
       "X-Secrets: stays-2\r\nUpgrade-Insecure-Requests: stays-3\r\nX-Names: X-Token, stays-4\r\n"
       "Set-Cookie: stays-5\r\nSet-Cookie: stays-6\r\ntraceparent: stays-7\r\nId: stays-8\r\n";
-  const auto expect = [](const std::string& head, const char* who, int staying) {
+  const auto expect = [](const std::string& head, const char* who, int end_to_end_count) {
     for (const char* const gone : {"stops", "x-listed ,", ": X-Secret"}) {
       require(head.find(gone) == head.npos, "{} gets a header of another connection (8d.5):\n{}",
               who, head);
     }
-    for (int i = 0; i < staying; ++i) {
+    for (int i = 0; i < end_to_end_count; ++i) {
       require(head.find(fmt::format("stays-{}", i)) != head.npos,
               "{} must get the header with stays-{}, but it does not (8d.5):\n{}", who, i, head);
     }
   };
   Wire client(proxy);
-  for (const auto& [sent, staying] :
+  for (const auto& [sent, end_to_end_count] :
        {std::pair(lines, 9), {"X-Secret: stays-0\r\nKeep-Alive: stops\r\n", 1}}) {
     const Request request = proxy.forward_get(client, "/", sent);
-    expect(request.head, "the upstream", staying);
+    expect(request.head, "the upstream", end_to_end_count);
     for (const char* const status : {"103 Early Hints", "204 No Content"}) {
       request.send(fmt::format("HTTP/1.1 {}\r\n{}\r\n", status, sent));
-      expect(client.receive_until("\r\n\r\n"), "the client", staying);
+      expect(client.receive_until("\r\n\r\n"), "the client", end_to_end_count);
     }
   }
 }
@@ -143,30 +143,31 @@ void expect_connections_to_end(ProxyProcess& proxy) {
     for (const Request& request : proxy.requests(1)) request.reply("done");
     http::Reader reader(http::Kind::responses);
     reader.feed(old.receive_until("done"));
-    const std::string_view* const said = reader.head().find("Connection");
-    if (*line == '\0' || said == nullptr || !http::is_same(*said, "keep-alive")) old.expect_close();
+    const std::string_view* const connection = reader.head().find("Connection");
+    if (*line == '\0' || connection == nullptr || !http::is_same(*connection, "keep-alive"))
+      old.expect_close();
   }
   Wire client(proxy);
-  const Request endless = proxy.forward_get(client, "/endless");
-  endless.send("HTTP/1.1 200 OK\r\n\r\nall of it");
+  const Request close_delimited = proxy.forward_get(client, "/endless");
+  close_delimited.send("HTTP/1.1 200 OK\r\n\r\nall of it");
   proxy.settle();
-  endless.close();
+  close_delimited.close();
   client.receive_until("\r\n\r\n");
   client.expect_close_after("all of it");
 }
 
 /// An upstream says that it will close its connection, but has not done so yet.
 void expect_no_request_after_connection_close(ProxyProcess& proxy) {
-  for (const char* const farewell : {"Connection: close", "connection: X-Hop, Close"}) {
+  for (const char* const close_header : {"Connection: close", "connection: X-Hop, Close"}) {
     Wire client(proxy);
     const Request last = proxy.forward_get(client, "/last");
-    last.send(fmt::format("HTTP/1.1 200 OK\r\n{}\r\nContent-Length: 4\r\n\r\ndone", farewell));
+    last.send(fmt::format("HTTP/1.1 200 OK\r\n{}\r\nContent-Length: 4\r\n\r\ndone", close_header));
     EXPECT_EQ(expect_response(client, 200), "done");
     Wire next(proxy);
     require(proxy.expect_served(next, "/next").connection != last.connection,
             "the upstream has said \"{}\", but the proxy sends the next request on that connection "
             "(8d.2)",
-            farewell);
+            close_header);
   }
 }
 
@@ -207,7 +208,7 @@ GRADED_TEST(
   late.send("no number\r\n");
   expect_response(late, 400);
   proxy.settle();
-  require(request.has_ended(),
+  require(request.is_closed(),
           "a request has turned out invalid, so its connection to the upstream must end (8d.11)");
   honest.send(get("/valid") + "no request\r\n\r\n");
   expect_reply(proxy.expect_request("/valid"), honest);
@@ -226,4 +227,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

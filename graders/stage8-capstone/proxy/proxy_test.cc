@@ -15,7 +15,7 @@
 #include "graders/stage8-capstone/require.h"
 
 /// Which response reaches whom, and how messages look behind the proxy.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -256,4 +256,4 @@ GRADED_TEST(Proxy, APostIsNotRetried, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

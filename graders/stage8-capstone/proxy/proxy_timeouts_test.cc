@@ -11,16 +11,16 @@
 #include "graders/stage8-capstone/require.h"
 
 /// Clients that wait or leave.
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
 
-void expect_time_left(const Request& request, long most) {
+void expect_time_left(const Request& request, long max_ms) {
   const std::string left = request.header(time_left_header).value_or("nothing");
   const long number = std::strtol(left.c_str(), nullptr, 10);
-  require(number > most - 1'100 && number <= most,
-          "a request has {} ms left, but the upstream is told \"{}: {}\" (8d.10)", most,
+  require(number > max_ms - 1'100 && number <= max_ms,
+          "a request has {} ms left, but the upstream is told \"{}: {}\" (8d.10)", max_ms,
           time_left_header, left);
 }
 
@@ -31,13 +31,13 @@ void expect_queued_requests_to_time_out() {
                      {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
   Wire busy(proxy, {.name = "the first client"});
   const Request first = proxy.forward_get(busy, "/busy");
-  Wire patient(proxy, {.name = "a client with more time"});
-  patient.send(get("/patient"));
+  Wire waiting(proxy, {.name = "a client with more time"});
+  waiting.send(get("/patient"));
   proxy.settle();
-  Wire hurried(proxy, {.name = "a client with little time"});
-  hurried.send(get("/hurried", fmt::format("{}: 100\r\n", time_left_header)));
+  Wire urgent(proxy, {.name = "a client with little time"});
+  urgent.send(get("/hurried", fmt::format("{}: 100\r\n", time_left_header)));
   proxy.advance(500ms);
-  expect_response(hurried, 504);
+  expect_response(urgent, 504);
   proxy.advance(1'500ms);
   expect_reply(first, busy);
   expect_time_left(proxy.expect_request("/patient"), 8'000);
@@ -108,11 +108,11 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
   ProxyProcess proxy({&left, &right},
                      {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
   // The client may want less than response_timeout, but gets no more.
-  for (const auto& [wish, seconds] :
+  for (const auto& [requested_ms, seconds] :
        {std::pair("", 10), std::pair("4000", 4), std::pair("60000", 10)}) {
     Wire client(proxy);
-    const std::string header = fmt::format("{}: {}\r\n", time_left_header, wish);
-    const Request first = proxy.forward_get(client, "/slow", *wish == '\0' ? "" : header);
+    const std::string header = fmt::format("{}: {}\r\n", time_left_header, requested_ms);
+    const Request first = proxy.forward_get(client, "/slow", *requested_ms == '\0' ? "" : header);
     expect_time_left(first, 1'000 * seconds);
     proxy.advance(2s);
     first.close();
@@ -121,15 +121,15 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
     expect_time_left(second, 1'000 * seconds - 2'000);
     proxy.advance(seconds * 1s - 2s);  // the deadline was a second ago
     expect_response(client, 504);
-    require(second.has_ended(), "the deadline has passed, so the attempt must end (8d.10)");
+    require(second.is_closed(), "the deadline has passed, so the attempt must end (8d.10)");
   }
-  Wire hurried(proxy, {.name = "a client with little time"});
-  for (int i = 0; i < 2; ++i) proxy.expect_served(hurried, "/first");
-  const Request brief = proxy.forward_get(hurried, "/brief", "time-left-ms: 100\r\n");
+  Wire urgent(proxy, {.name = "a client with little time"});
+  for (int i = 0; i < 2; ++i) proxy.expect_served(urgent, "/first");
+  const Request brief = proxy.forward_get(urgent, "/brief", "time-left-ms: 100\r\n");
   require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"),
           "the upstream must be told once how much time is left, but it is told twice (8d.10)");
   proxy.advance(500ms);
-  expect_response(hurried, 504);
+  expect_response(urgent, 504);
 
   Wire reader(proxy, {.name = "a client with a long download"});
   const Request download = proxy.forward_get(reader, "/long");
@@ -144,14 +144,14 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
   reader.receive_until("part");
   reader.reset();
   proxy.advance(1s);
-  require(unread.has_ended(),
+  require(unread.is_closed(),
           "a client has left its download, so the attempt must end, but it goes on (8d.10)");
 
   Wire client(proxy, {.name = "a client that leaves"});
   const Request request = proxy.forward_get(client, "/left");
   client.reset();
   proxy.advance(1s);
-  require(request.has_ended(),
+  require(request.is_closed(),
           "the client has gone, so the proxy must close the connection on which the upstream works "
           "for it (8d.10)");
   proxy.advance(1s);
@@ -163,4 +163,4 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -14,7 +14,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 void check_call(int result, const char* what) {
@@ -64,17 +64,17 @@ void ScriptedUpstream::Request::reset() const {
   socket.close();
 }
 
-bool ScriptedUpstream::Request::has_ended() const {
+bool ScriptedUpstream::Request::is_closed() const {
   upstream->poll();
-  return upstream->connections_.at(connection).has_ended;
+  return upstream->connections_.at(connection).is_closed;
 }
 
 ScriptedUpstream::ScriptedUpstream(std::string name, bool is_down)
     : name_(std::move(name)),
       listener_(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) {
   grading::depend_on(grading::Need::sockets);
-  static std::uint32_t made = 0;
-  address = {.host = {.id = 4 + 5 * made++}, .endpoint = {asio::ip::address_v4::loopback(), 0}};
+  static std::uint32_t created = 0;
+  address = {.host = {.id = 4 + 5 * created++}, .endpoint = {asio::ip::address_v4::loopback(), 0}};
   auto size = static_cast<socklen_t>(address.endpoint.size());
   check_call(bind(listener_.number(), address.endpoint.data(), size), "bind");
   check_call(getsockname(listener_.number(), address.endpoint.data(), &size), "getsockname");
@@ -95,13 +95,13 @@ void ScriptedUpstream::listen(int backlog) {
 }
 
 void ScriptedUpstream::Connection::receive() {
-  if (has_ended) return;
+  if (is_closed) return;
   std::array<char, 16 << 10> buffer;
   ssize_t count = 0;
   while ((count = recv(socket.number(), buffer.data(), buffer.size(), 0)) > 0) {
     received.append(buffer.data(), static_cast<std::size_t>(count));
   }
-  has_ended = count == 0 || errno != EAGAIN;
+  is_closed = count == 0 || errno != EAGAIN;
 }
 
 std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
@@ -119,8 +119,8 @@ std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
       Request request{.upstream = this, .connection = i, .head = received.substr(0, end + 4)};
       received.erase(0, end + 4);
       grading::log_step(fmt::format("{} receives {}", name_, first_line(request.head)));
-      connections_[i].is_for_checks = request.head.starts_with("GET /health ");
-      if (connections_[i].is_for_checks) {
+      connections_[i].is_health_check = request.head.starts_with("GET /health ");
+      if (connections_[i].is_health_check) {
         answer_check(request);
       } else {
         requests.push_back(std::move(request));
@@ -140,8 +140,8 @@ void ScriptedUpstream::answer_check(const Request& check) {
 
 std::size_t ScriptedUpstream::open() const {
   return static_cast<std::size_t>(std::ranges::count_if(connections_, [](const Connection& one) {
-    return one.socket.is_open() && !one.has_ended && !one.is_for_checks;
+    return one.socket.is_open() && !one.is_closed && !one.is_health_check;
   }));
 }
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -11,7 +11,7 @@
 #include "runtime/descriptor.h"
 #include "stage8-capstone/api/proxy.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 
 /// An upstream that does only what the test says, but answers GET /health itself. Call poll() after
 /// the proxy has settled. It uses non-blocking sockets and no parser: a request ends with the empty
@@ -38,7 +38,7 @@ class ScriptedUpstream {
     void close() const;
     void reset() const;
     /// Whether the proxy has closed the connection.
-    bool has_ended() const;
+    bool is_closed() const;
   };
 
   /// Refuses connections until listen() is called, if it `is_down`.
@@ -71,8 +71,8 @@ class ScriptedUpstream {
   struct Connection {
     Descriptor socket;
     std::string received = {};
-    bool has_ended = false;
-    bool is_for_checks = false;
+    bool is_closed = false;
+    bool is_health_check = false;
 
     void receive();
   };
@@ -84,4 +84,4 @@ class ScriptedUpstream {
   std::vector<Connection> connections_;
 };
 
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -16,7 +16,7 @@
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -37,12 +37,12 @@ GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 2,
   expect({.is_idempotent = false, .was_sent = false}, true, "no host has received the request");
   expect({.is_idempotent = false, .was_sent = true}, false,
          "a host may have carried out the request, which is not idempotent");
-  for (const std::uint32_t most : {3, 1, 2, 300}) {
-    policy = make_retry_policy({.max_attempts = most, .budget_percent = 200}, grading::seed());
-    for (std::uint32_t number = 1; number <= most + 1; ++number) {
-      const std::string why = fmt::format("{} of {} attempts have failed", number, most);
+  for (const std::uint32_t limit : {3, 1, 2, 300}) {
+    policy = make_retry_policy({.max_attempts = limit, .budget_percent = 200}, grading::seed());
+    for (std::uint32_t number = 1; number <= limit + 1; ++number) {
+      const std::string why = fmt::format("{} of {} attempts have failed", number, limit);
       for (const bool was_sent : {false, true}) {
-        expect({number, was_sent, was_sent}, number < most, why);
+        expect({number, was_sent, was_sent}, number < limit, why);
       }
       expect({.number = number, .was_sent = true}, false,
              "a host may have carried out the request");
@@ -77,28 +77,29 @@ GRADED_TEST(
   for (const std::uint32_t percent : {20, 0, 1, 35, 150, 200}) {
     for (const std::uint32_t least : {10, 3, 500}) expect_budget(percent, least);
   }
-  const auto generous =
+  const auto large_budget =
       make_retry_policy({.budget_percent = 200, .min_budget = 2}, grading::seed());
   for (std::uint32_t i = 0; i < 100; ++i) {
-    if (i % 2 == 0) generous->begin(now);
-    require(generous->retry({.number = 1 + i % 2, .deadline = later}, now).has_value(),
+    if (i % 2 == 0) large_budget->begin(now);
+    require(large_budget->retry({.number = 1 + i % 2, .deadline = later}, now).has_value(),
             "with a budget of 200 %, each request must have two retries, but one has not (8c.2)");
   }
-  const auto calm = make_retry_policy({.max_attempts = 5, .min_budget = 150}, grading::seed());
+  const auto rarely_failing =
+      make_retry_policy({.max_attempts = 5, .min_budget = 150}, grading::seed());
   for (int i = 0; i < 2'000; ++i) {
-    calm->begin(now);
+    rarely_failing->begin(now);
     // None of these can be sent again.
-    calm->retry({.number = 5, .is_idempotent = true, .deadline = later}, now);
-    calm->retry({.was_sent = true, .deadline = later}, now);
-    calm->retry({.is_idempotent = true, .deadline = now}, now);
+    rarely_failing->retry({.number = 5, .is_idempotent = true, .deadline = later}, now);
+    rarely_failing->retry({.was_sent = true, .deadline = later}, now);
+    rarely_failing->retry({.is_idempotent = true, .deadline = now}, now);
     if (i % 20 != 0) continue;
-    require(calm->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
+    require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
             "one of 20 requests can be sent again, and the budget is 20 %, so it must have its "
             "retry; refused retries cost nothing (8c.2)");
   }
   for (int i = 1; i <= 150; ++i) {
-    calm->begin(now);
-    require(calm->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
+    rarely_failing->begin(now);
+    require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
             "after a calm time, min_budget = 150 requests in a row must have a retry, but only {} "
             "have one (8c.2)",
             i - 1);
@@ -124,7 +125,7 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
                            .first_delay = first_delay,
                            .max_delay = max_delay};
   const auto policy = make_retry_policy(config, grading::seed());
-  Clock::duration most = std::min(first_delay, max_delay);
+  Clock::duration limit = std::min(first_delay, max_delay);
   for (std::uint32_t number = 1; number <= 70; ++number) {
     std::vector<Clock::duration> delays;
     Clock::duration sum = {};
@@ -136,20 +137,20 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
       sum += *delay;
     }
     const auto [least, greatest] = std::ranges::minmax(delays);
-    require(greatest <= most && least >= 0s,
+    require(greatest <= limit && least >= 0s,
             "the delay after attempt {} must be at most {} ms, but it is {} ms (8c.3)", number,
-            most / 1ms, greatest / 1ms);
+            limit / 1ms, greatest / 1ms);
     // The average of 1,000 values that are even in [0, most] is below a third with a probability
     // below exp(-2 * 1000 * (1/6)^2) = 1e-24 (Hoeffding).
     require(
-        sum / 1'000 >= most / 3,
+        sum / 1'000 >= limit / 3,
         "delays after attempt {} must use the time up to {} ms, but their average is {} ms (8c.3)",
-        number, most / 1ms, sum / 1'000 / 1ms);
-    require(std::set(delays.begin(), delays.end()).size() >= 10 && greatest - least >= most / 4,
+        number, limit / 1ms, sum / 1'000 / 1ms);
+    require(std::set(delays.begin(), delays.end()).size() >= 10 && greatest - least >= limit / 4,
             "1,000 clients that fail together must come back at different times, but after attempt "
             "{} all wait {} to {} ms (8c.3)",
             number, least / 1ms, greatest / 1ms);
-    most = std::min<Clock::duration>(2 * most, config.max_delay);
+    limit = std::min<Clock::duration>(2 * limit, config.max_delay);
   }
 }
 
@@ -164,10 +165,10 @@ GRADED_TEST(Retries, BackoffWithJitter, 2,
 
 /// A policy with the same seed shows which delay comes next.
 void expect_no_retry_at_the_deadline() {
-  const auto scout = make_retry_policy({}, grading::seed());
+  const auto same_seed = make_retry_policy({}, grading::seed());
   const auto policy = make_retry_policy({}, grading::seed());
-  for (AnyRetryPolicy* const each : {scout.get(), policy.get()}) each->begin(now);
-  const Clock::duration left = scout->retry({.deadline = later}, now).value_or(0s);
+  for (AnyRetryPolicy* const each : {same_seed.get(), policy.get()}) each->begin(now);
+  const Clock::duration left = same_seed->retry({.deadline = later}, now).value_or(0s);
   const auto delay = policy->retry({.deadline = now + left}, now);
   require(!delay || *delay < left,
           "a request has {} us left, so it must not be sent again after {} us (8c.4)", left / 1us,
@@ -207,4 +208,4 @@ GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

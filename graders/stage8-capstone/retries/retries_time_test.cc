@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <chrono>
 #include <optional>
@@ -8,7 +7,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -100,9 +99,9 @@ GRADED_TEST(Deadlines, Propagation, 2,
     expect(wrong, 2s);
   }
   const auto expect_header = [](Clock::duration left, const std::string& header) {
-    const std::string said = call_time_left(start + left, start).value_or("missing");
-    require(said == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
-            left / 1us, header, said);
+    const std::string actual = call_time_left(start + left, start).value_or("missing");
+    require(actual == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
+            left / 1us, header, actual);
   };
   expect_header(1ms, "1");
   expect_header(1250ms, "1250");
@@ -124,4 +123,4 @@ GRADED_TEST(Deadlines, Propagation, 2,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

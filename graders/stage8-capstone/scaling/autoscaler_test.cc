@@ -9,7 +9,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -27,23 +27,23 @@ struct Tier {
         ++running;
         return true;
       });
-      const double each = std::min(100.0, 100 * load(now - begin) / running);
-      const auto busy = static_cast<std::uint32_t>(std::lround(each));
+      const double utilization = std::min(100.0, 100 * load(now - begin) / running);
+      const auto busy = static_cast<std::uint32_t>(std::lround(utilization));
       std::vector<std::uint32_t> reports(silent ? 0 : running, busy);
       if (reports.size() > 2 && lossy) reports.resize(reports.size() / 2);
       if (reports.size() > 2 && !lossy) {  // no balancer is perfect
         reports[0] += std::min(busy, 100 - busy);
         reports[1] -= std::min(busy, 100 - busy);
       }
-      const auto present = running + static_cast<std::uint32_t>(starting.size());
-      const std::uint32_t wanted = scaler->servers(
-          {.running = running, .starting = present - running, .busy_percent = reports}, now);
-      changes += wanted != present;
-      max_seen = std::max(max_seen, wanted);
-      min_seen = std::min(min_seen, wanted);
-      for (std::uint32_t i = present; i < wanted; ++i) starting.push_back(now + start_time);
-      if (wanted < present && !starting.empty()) starting.clear();
-      running = std::min(running, wanted);
+      const auto current = running + static_cast<std::uint32_t>(starting.size());
+      const std::uint32_t desired = scaler->servers(
+          {.running = running, .starting = current - running, .busy_percent = reports}, now);
+      changes += desired != current;
+      max_seen = std::max(max_seen, desired);
+      min_seen = std::min(min_seen, desired);
+      for (std::uint32_t i = current; i < desired; ++i) starting.push_back(now + start_time);
+      if (desired < current && !starting.empty()) starting.clear();
+      running = std::min(running, desired);
     }
   }
 
@@ -84,11 +84,11 @@ void expect_starting_servers_to_count() {
   tier.start_time = 1h;
   for (const auto& [load, needed] : {std::pair(1.4, 6U), {2.9, 12}, {0.1, 12}}) {
     tier.run(15min, [load = load](auto) { return load; });
-    const std::size_t present = tier.running + tier.starting.size();
-    require(present + 1 >= needed && present <= needed + 1,
+    const std::size_t current = tier.running + tier.starting.size();
+    require(current + 1 >= needed && current <= needed + 1,
             "the load has needed up to {} servers within stabilization_window, but {} run or start "
             "(8h.2, 8h.4)",
-            needed, present);
+            needed, current);
   }
 }
 
@@ -186,10 +186,10 @@ GRADED_TEST(Autoscaler, NoFlapping, 1,
             "a load that goes up and down does not start and stop servers all the time (8h.4)") {
   Tier tier(
       {.min_servers = 2, .max_servers = 20, .target_percent = 50, .stabilization_window = 5min});
-  const auto waves = [](Clock::duration time) { return time / 1min % 2 == 0 ? 1.6 : 2.4; };
-  tier.run(30min, waves);
+  const auto square_wave = [](Clock::duration time) { return time / 1min % 2 == 0 ? 1.6 : 2.4; };
+  tier.run(30min, square_wave);
   tier.changes = 0;
-  tier.run(3h, waves);
+  tier.run(3h, square_wave);
   require(tier.changes <= 6,
           "for three hours, the load is high in one minute and low in the next; the number of "
           "servers must stay, but it has changed {} times (8h.4)",
@@ -215,4 +215,4 @@ GRADED_TEST(Autoscaler, NoFlapping, 1,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -14,7 +14,7 @@
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
@@ -82,4 +82,4 @@ GRADED_TEST(
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

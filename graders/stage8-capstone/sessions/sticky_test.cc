@@ -11,7 +11,7 @@
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
-namespace octet::service::trial {
+namespace octet::service::grader {
 namespace {
 
 const SessionConfig config{.secret = "the balancers of this tier know it"};
@@ -45,12 +45,12 @@ GRADED_TEST(Sticky, SessionsStay, 2,
   expect_host(*one, cookie, NodeId(5), "while its host gets no new clients", "8e.1");
   const std::vector<Host> similar = {
       {.id = 0}, {.id = 5, .weight = 0}, {.id = 55}, {.id = 261}, {.id = 4'000'000'005}};
-  const auto young = make_sessions(config);
+  const auto fresh = make_sessions(config);
   one->set_hosts({similar.rbegin(), similar.rend()});
-  young->set_hosts(similar);
-  expect_host(*young, cookie, NodeId(5), "at a new balancer, while its host has no weight", "8e.1");
+  fresh->set_hosts(similar);
+  expect_host(*fresh, cookie, NodeId(5), "at a new balancer, while its host has no weight", "8e.1");
   for (const Host& host : similar) {
-    expect_host(*young, one->cookie_for(host.id), host.id, "with hosts of similar numbers", "8e.1");
+    expect_host(*fresh, one->cookie_for(host.id), host.id, "with hosts of similar numbers", "8e.1");
   }
 }
 
@@ -87,8 +87,8 @@ GRADED_TEST(Sticky, ForgedCookies, 2,
   require(is_text && !cookie.empty() && cookie.size() <= 1'000,
           "a cookie has 1 to 1,000 characters of ASCII, without spaces, quotes, commas, semicolons "
           "and backslashes (8e.3)");
-  const auto refuse = [&](const std::string& made_up, const std::string& what) {
-    expect_host(*sessions, made_up, std::nullopt, what, "8e.3");
+  const auto expect_rejected = [&](const std::string& forged, const std::string& what) {
+    expect_host(*sessions, forged, std::nullopt, what, "8e.3");
   };
   for (std::size_t i = 0; i < cookie.size(); ++i) {
     const char next = static_cast<char>(cookie[i] + 1);
@@ -97,21 +97,21 @@ GRADED_TEST(Sticky, ForgedCookies, 2,
       if (cookie[i] == other) continue;
       std::string changed = cookie;
       changed[i] = other;
-      refuse(changed, fmt::format("when somebody has changed character {}", i + 1));
+      expect_rejected(changed, fmt::format("when somebody has changed character {}", i + 1));
     }
-    refuse(cookie.substr(0, i), fmt::format("when only {} characters are left", i));
-    refuse(std::string(cookie).erase(i, 1), fmt::format("without character {}", i + 1));
+    expect_rejected(cookie.substr(0, i), fmt::format("when only {} characters are left", i));
+    expect_rejected(std::string(cookie).erase(i, 1), fmt::format("without character {}", i + 1));
     for (const char* const more : {"0", "+", " ", "99999999999999999999"}) {
-      refuse(std::string(cookie).insert(i, more),
-             fmt::format("when somebody has put \"{}\" before character {}", more, i + 1));
+      expect_rejected(std::string(cookie).insert(i, more),
+                      fmt::format("when somebody has put \"{}\" before character {}", more, i + 1));
     }
   }
   for (const char more : {'0', '.', ':', '-', '|', ' ', '=', '\n', '\0'}) {
-    refuse(cookie + more, "when somebody has added a character");
-    refuse(cookie + more + cookie, "when somebody has added a second cookie");
+    expect_rejected(cookie + more, "when somebody has added a character");
+    expect_rejected(cookie + more + cookie, "when somebody has added a second cookie");
   }
   for (const char* const guess : {"5", "6", "host=5", "127.0.0.1:8080", "5."}) {
-    refuse(guess, fmt::format("when somebody sends \"{}\"", guess));
+    expect_rejected(guess, fmt::format("when somebody sends \"{}\"", guess));
   }
   const std::string secret = std::string("\xff;\0", 3) + std::string(97, 's');
   const auto own = make_sessions({.secret = secret});
@@ -125,4 +125,4 @@ GRADED_TEST(Sticky, ForgedCookies, 2,
 }
 
 }  // namespace
-}  // namespace octet::service::trial
+}  // namespace octet::service::grader

@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <asio/ip/tcp.hpp>
 #include <filesystem>
 #include <fstream>
@@ -147,10 +146,10 @@ TEST(ClusterSetup, ASpareNodeStartsWhenItJoinsUnlessItServes) {
   const auto serving = setup_of_serving(3'000, 4'000);
   auto others = serving;
   others.serve.reset();
-  EXPECT_TRUE(runs_at_first(serving, 3));
-  EXPECT_FALSE(runs_at_first(others, 3));
-  EXPECT_TRUE(runs_at_first(others, 2));
-  EXPECT_TRUE(runs_at_first(setup_with(3'000, 4'000), Gateway::id));
+  EXPECT_TRUE(starts_initially(serving, 3));
+  EXPECT_FALSE(starts_initially(others, 3));
+  EXPECT_TRUE(starts_initially(others, 2));
+  EXPECT_TRUE(starts_initially(setup_with(3'000, 4'000), Gateway::id));
 }
 
 TEST(ClusterSetup, ThePortsOfThoseThatServeAreLookedAt) {

@@ -37,8 +37,9 @@ std::string to_string(const Head& head) {
 }
 
 /// The complete messages, and whether invalid bytes follow them. The reader gets the bytes in
-/// pieces of at most `longest`, or all at once if that is 0.
-std::pair<std::vector<Message>, bool> read(Kind kind, std::string_view bytes, std::size_t longest) {
+/// pieces of at most `max_size`, or all at once if that is 0.
+std::pair<std::vector<Message>, bool> read(Kind kind, std::string_view bytes,
+                                           std::size_t max_size) {
   Reader reader(kind, max_head);
   std::vector<Message> messages;
   Message message;
@@ -55,10 +56,10 @@ std::pair<std::vector<Message>, bool> read(Kind kind, std::string_view bytes, st
       reader.next();
     }
   };
-  if (longest == 0) {
+  if (max_size == 0) {
     take(bytes);
   } else {
-    octet::fuzz::feed_in_pieces(bytes, longest, take);
+    octet::fuzz::feed_in_pieces(bytes, max_size, take);
   }
   return {messages, reader.is_broken()};
 }

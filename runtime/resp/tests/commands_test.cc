@@ -6,21 +6,21 @@ namespace octet::resp {
 namespace {
 
 /// A store that can tell how long a text is.
-Wanted<std::size_t> wanted(const Request& command) {
+Parsed<std::size_t> parse_command(const Request& command) {
   static const Commands<std::size_t> all("LENGTH",
                                          {{"LENGTH", {2, 2, [](const Request& words) {
-                                                        return Wanted<std::size_t>(words[1].size());
+                                                        return Parsed<std::size_t>(words[1].size());
                                                       }}}});
-  return all.wanted(command);
+  return all.parse_command(command);
 }
 
 std::string text(const Request& command) {
-  return std::get<std::string>(wanted(command));
+  return std::get<std::string>(parse_command(command));
 }
 
 TEST(Commands, AreKnownInAnyCase) {
-  EXPECT_EQ(std::get<std::size_t>(wanted({"LENGTH", "four"})), 4);
-  EXPECT_EQ(std::get<std::size_t>(wanted({"Length", ""})), 0);
+  EXPECT_EQ(std::get<std::size_t>(parse_command({"LENGTH", "four"})), 4);
+  EXPECT_EQ(std::get<std::size_t>(parse_command({"Length", ""})), 0);
 }
 
 TEST(Commands, OthersAreErrorsThatNameThemAsTyped) {

@@ -76,12 +76,12 @@ TEST(RequestReader, WhatIsTooLongBreaksItBeforeItIsThere) {
   reader.feed("*2\r\n$3\r\nSET\r\n$2000000000\r\n");
   const std::string piece(1U << 16, 'x');
   std::size_t fed = 0;
-  while (!reader.is_broken() && fed < 2 * RequestReader::longest) {
+  while (!reader.is_broken() && fed < 2 * RequestReader::max_request) {
     reader.feed(piece);
     fed += piece.size();
     EXPECT_EQ(reader.next(), std::nullopt);
   }
-  EXPECT_LE(fed, RequestReader::longest + piece.size());
+  EXPECT_LE(fed, RequestReader::max_request + piece.size());
 }
 
 }  // namespace

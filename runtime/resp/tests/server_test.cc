@@ -11,9 +11,9 @@ namespace octet::resp {
 namespace {
 
 /// A store that counts the requests of each connection, and has nothing under "nil".
-class Counting {
+class CountingServer {
  public:
-  Counting()
+  CountingServer()
       : port_(free_port(io_)),
         server_(io_, {asio::ip::address_v4::loopback(), port_},
                 [] {
@@ -24,7 +24,7 @@ class Counting {
                       };
                 }),
         thread_([this] { io_.run(); }) {}
-  ~Counting() {
+  ~CountingServer() {
     io_.stop();
     thread_.join();
   }
@@ -45,7 +45,7 @@ class Counting {
 };
 
 TEST(RespServer, EachConnectionHasASession) {
-  const Counting store;
+  const CountingServer store;
   RedisClient one(store.port());
   RedisClient other(store.port());
   EXPECT_EQ(one.ask("a"), "a1");
@@ -54,14 +54,14 @@ TEST(RespServer, EachConnectionHasASession) {
 }
 
 TEST(RespServer, AnswersComeInTheOrderOfTheRequests) {
-  const Counting store;
+  const CountingServer store;
   RedisClient client(store.port());
-  for (int i = 1; i <= 100; ++i) client.later("x");
+  for (int i = 1; i <= 100; ++i) client.pipeline("x");
   for (int i = 1; i <= 100; ++i) EXPECT_EQ(client.next(), "x" + std::to_string(i));
 }
 
 TEST(RespServer, RubbishIsAnsweredOnceAndDisturbsNobody) {
-  const Counting store;
+  const CountingServer store;
   RedisClient client(store.port());
   EXPECT_EQ(client.ask("x"), "x1");
   EXPECT_EQ(answer_to(store.port(), "POST / HTTP/1.1\r\n\r\n"),
@@ -72,12 +72,12 @@ TEST(RespServer, RubbishIsAnsweredOnceAndDisturbsNobody) {
 }
 
 /// What the server sends before it closes the connection, to a client that sends these lines.
-std::string connection(const Counting& store, const std::string& lines) {
+std::string connection(const CountingServer& store, const std::string& lines) {
   return answer_to(store.port(), lines + "QUIT\r\nx\r\n");
 }
 
 TEST(RespServer, AnswersWhatNeedsNoKey) {
-  const Counting store;
+  const CountingServer store;
   EXPECT_EQ(connection(store, "PING\r\nping you\r\necho \"a b\"\r\n"),
             "+PONG\r\n$3\r\nyou\r\n$3\r\na b\r\n+OK\r\n");
   EXPECT_EQ(connection(store, "COMMAND DOCS\r\nCONFIG GET save\r\nSELECT 0\r\n"),
@@ -91,7 +91,7 @@ TEST(RespServer, AnswersWhatNeedsNoKey) {
 
 /// ioredis and redis for Node.js begin like this.
 TEST(RespServer, GreetsClientLibraries) {
-  const Counting store;
+  const CountingServer store;
   const std::string about = "$6\r\nserver\r\n$5\r\noctet\r\n$7\r\nversion\r\n$5\r\n7.0.0\r\n";
   EXPECT_EQ(connection(store, "HELLO\r\nnil\r\n"),
             "*6\r\n" + about + "$5\r\nproto\r\n:2\r\n$-1\r\n+OK\r\n");

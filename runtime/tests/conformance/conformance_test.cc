@@ -8,14 +8,14 @@
 #include "runtime/tests/conformance/simulator_driver.h"
 #include "runtime/tests/conformance/tcp_driver.h"
 
-// What runtime/node.h promises, in every world alike. A test says what two puppets shall do, how
+// What runtime/node.h promises, in every world alike. A test says what two nodes shall do, how
 // far they shall get, and what must not be seen on the way. Every world has a driver for that, with
 // the same members:
 //
-//     forbid(what, is_seen)    such a sight must not be seen: asked at every moment
-//     input, rubbish           the application's; rubbish is bytes that are nothing
+//     forbid(what, is_seen)    an invariant: no observation may match
+//     input, send_garbage      a valid input, and bytes that do not decode
 //     crash, restart
-//     reaches(id, told)        goes on until the node has told that, and nothing else
+//     reaches(id, outputs)     runs until the node has emitted exactly these
 //
 // The simulator and TCP show one run. The model checker follows all; there a timer fires whatever
 // its time, so that only what forbid() says is said of every order.

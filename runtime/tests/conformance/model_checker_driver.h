@@ -26,14 +26,14 @@ class ModelCheckerDriver : public Rules {
     model_.nodes = {1, 2};
     model_.make = [](NodeId) { return make_node(ScriptedNode()); };
     for (const NodeId id : model_.nodes) run_.push_back({.kind = Kind::start, .node = id});
-    arrived_ = run_;
+    reached_ = run_;
   }
 
   void input(NodeId id, const std::vector<Step>& steps) {
     const auto choices = std::ranges::count(steps, Step::Kind::choose, &Step::kind);
-    give(id, encode(Protocol::Input(Script{steps})), static_cast<std::size_t>(choices));
+    add_input(id, encode(Protocol::Input(Script{steps})), static_cast<std::size_t>(choices));
   }
-  void send_garbage(NodeId id) { give(id, "\x01rubbish", 0); }
+  void send_garbage(NodeId id) { add_input(id, "\x01rubbish", 0); }
   void crash(NodeId id) {
     run_.push_back({.kind = Kind::crash, .node = id});
     ++model_.max_crashes;
@@ -41,7 +41,7 @@ class ModelCheckerDriver : public Rules {
   void restart(NodeId id) { run_.push_back({.kind = Kind::restart, .node = id}); }
 
   testing::AssertionResult reaches(NodeId id, const Strings& outputs) {
-    const model_checker::Result everything = explore_since_arrival();
+    const model_checker::Result everything = explore_from_reached();
     if (!everything.exhausted()) return testing::AssertionFailure() << everything.report();
     model_checker::Model model = model_;
     model.prefix = run_;
@@ -50,14 +50,14 @@ class ModelCheckerDriver : public Rules {
     });
     const model_checker::Result result = explore(model, {.until_goals = true});
     if (!result.reached("it is told")) return testing::AssertionFailure() << result.report();
-    arrived_ = run_ = result.trace;
+    reached_ = run_ = result.trace;
     return testing::AssertionSuccess();
   }
 
  private:
   using Kind = model_checker::Event::Kind;
 
-  void give(NodeId id, const Bytes& bytes, std::size_t choices) {
+  void add_input(NodeId id, const Bytes& bytes, std::size_t choices) {
     model_.inputs.push_back({id, bytes});
     run_.push_back({.kind = Kind::input,
                     .node = id,
@@ -65,9 +65,9 @@ class ModelCheckerDriver : public Rules {
                     .choices = std::vector<std::uint64_t>(choices)});
   }
 
-  model_checker::Result explore_since_arrival() const {
+  model_checker::Result explore_from_reached() const {
     model_checker::Model model = model_;
-    model.prefix = arrived_;
+    model.prefix = reached_;
     ++model.max_crashes;
     model.invariant("the rules", [this](const model_checker::Snapshot& at) {
       Observation observation;
@@ -82,7 +82,7 @@ class ModelCheckerDriver : public Rules {
 
   model_checker::Model model_;
   std::vector<model_checker::Event> run_;      // what the test has done
-  std::vector<model_checker::Event> arrived_;  // as far as it was when it last arrived
+  std::vector<model_checker::Event> reached_;  // as far as it was when it last arrived
 };
 
 }  // namespace octet::conformance

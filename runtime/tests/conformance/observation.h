@@ -16,9 +16,8 @@ using Strings = std::vector<std::string>;
 
 /// What can be seen of a world at some moment.
 struct Observation {
-  std::map<NodeId, Strings>
-      outputs;  // what each node emitted to its application, over all its incarnations
-  std::map<NodeId, Strings> disks;  // what is durable; without those that cannot be read just now
+  std::map<NodeId, Strings> outputs;  // what each node emitted, in all its incarnations
+  std::map<NodeId, Strings> disks;    // what is durable; without those that cannot be read just now
 };
 
 /// What must never be seen, in words and as a function that says whether it is.

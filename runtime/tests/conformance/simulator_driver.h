@@ -23,19 +23,19 @@ class SimulatorDriver : public Rules {
 
   void input(NodeId id, const std::vector<Step>& steps) {
     world_.input(id, Protocol::Input(Script{steps}));
-    look();
+    check_rules();
   }
   void send_garbage(NodeId id) { world_.input_bytes(id, "\x01rubbish"); }
   void crash(NodeId id) { world_.crash(id); }
   void restart(NodeId id) {
     world_.restart(id);
-    look();
+    check_rules();
   }
 
   testing::AssertionResult reaches(NodeId id, const Strings& outputs) {
     world_.run_until([&] { return observe().outputs[id].size() >= outputs.size(); },
                      std::chrono::hours(1));
-    look();
+    check_rules();
     if (!world_.failure().empty()) return testing::AssertionFailure() << world_.failure();
     if (observe().outputs[id] == outputs) return testing::AssertionSuccess();
     return testing::AssertionFailure()
@@ -43,8 +43,8 @@ class SimulatorDriver : public Rules {
   }
 
  private:
-  /// The world looks after its own events alone.
-  void look() {
+  /// The simulator checks the rules only after its own events.
+  void check_rules() {
     const std::string broken = broken_rule(observe());
     if (!broken.empty()) world_.fail("the rules", broken);
   }

@@ -33,7 +33,7 @@ class TcpDriver : public Rules {
       nodes_[id] = {address, static_cast<std::uint16_t>(7000 + id.value)};
     }
     for (const NodeId id : {1, 2}) restart(id);
-    meet();
+    wait_until_connected();
   }
 
   void input(NodeId id, const std::vector<Step>& steps) {
@@ -49,7 +49,7 @@ class TcpDriver : public Rules {
         tcp::RunnerOptions{
             .id = id, .protocol = "puppet", .listen = own.mapped(), .peers = std::move(peers)},
         folder_.path() / std::to_string(id.value));
-    process->runner.on_output = [this, id](const Bytes& output) { see(id, output); };
+    process->runner.on_output = [this, id](const Bytes& output) { record_output(id, output); };
     process->runner.start();
     running_[id] = std::move(process);
   }
@@ -72,13 +72,13 @@ class TcpDriver : public Rules {
   };
 
   /// The network may lose messages, and does while nobody is connected yet.
-  void meet() {
+  void wait_until_connected() {
     const Step hello{.kind = Step::Kind::send, .text = "hello", .to = 2};
     run_until([&] {
-      if (!have_met_) input(1, {hello});
-      return have_met_;
+      if (!is_connected_) input(1, {hello});
+      return is_connected_;
     });
-    if (!have_met_) throw std::runtime_error("they never meet");
+    if (!is_connected_) throw std::runtime_error("they never meet");
   }
 
   /// The limit is far above what any machine needs; who waits for it has found a mistake.
@@ -91,10 +91,10 @@ class TcpDriver : public Rules {
     }
   }
 
-  void see(NodeId id, const Bytes& output) {
+  void record_output(NodeId id, const Bytes& output) {
     const std::string text = texts(decoded<Protocol::Output>({output})).front();
     if (text == "from 1: hello") {
-      have_met_ = true;
+      is_connected_ = true;
       return;
     }
     outputs_[id].push_back(text);
@@ -113,7 +113,7 @@ class TcpDriver : public Rules {
   std::map<NodeId, asio::ip::tcp::endpoint> nodes_;
   std::map<NodeId, std::unique_ptr<Process>> running_;
   std::map<NodeId, Strings> outputs_;
-  bool have_met_ = false;
+  bool is_connected_ = false;
   std::string broken_;  // the first rule
 };
 

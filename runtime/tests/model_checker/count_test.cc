@@ -40,7 +40,7 @@ struct Envelope {
 
 struct World {
   std::map<NodeId, Machine> machines = {};
-  std::multiset<Envelope> mail = {};
+  std::multiset<Envelope> in_flight = {};
   std::uint32_t crashes = 0;
   std::uint32_t losses = 0;
   std::uint32_t duplicates = 0;
@@ -50,7 +50,7 @@ using Worlds = std::vector<World>;
 Bytes bytes_of(const World& world) {
   Bytes bytes;
   codec::Writer write(bytes);
-  write(world.mail, world.crashes, world.losses, world.duplicates);
+  write(world.in_flight, world.crashes, world.losses, world.duplicates);
   for (const auto& [id, machine] : world.machines) {
     write(machine.node != nullptr, machine.node ? machine.node->state() : "", machine.timers,
           machine.records, machine.outputs, machine.inputs_given);
@@ -61,9 +61,9 @@ Bytes bytes_of(const World& world) {
 void perform(const Model& model, NodeId id, const AnyEffect& effect, World& world) {
   using Kind = AnyEffect::Kind;
   Machine& machine = world.machines.at(id);
-  const Envelope mail{id, effect.to, effect.bytes};
-  if (effect.kind == Kind::send && world.mail.count(mail) < model.max_copies)
-    world.mail.insert(mail);
+  const Envelope message{id, effect.to, effect.bytes};
+  if (effect.kind == Kind::send && world.in_flight.count(message) < model.max_copies)
+    world.in_flight.insert(message);
   if (effect.kind == Kind::set_timer) machine.timers.insert(effect.bytes);
   if (effect.kind == Kind::cancel_timer) machine.timers.erase(effect.bytes);
   if (effect.kind == Kind::persist) machine.records.push_back(effect.bytes);
@@ -84,12 +84,12 @@ void add_handler(const Model& model, World world, const Event& event, Worlds& af
   using Kind = Event::Kind;
   Machine& machine = world.machines.at(event.node);
   auto node = machine.node ? machine.node->clone() : model.make(event.node);
-  FakeEnvironment alone(event.node);
+  FakeEnvironment environment(event.node);
   std::vector<AnyEffect> effects;
-  if (event.kind == Kind::start) node->start(machine.records, alone, effects);
-  if (event.kind == Kind::deliver) node->deliver(event.bytes, event.from, alone, effects);
-  if (event.kind == Kind::fire) node->fire(event.bytes, alone, effects);
-  if (event.kind == Kind::input) node->input(event.bytes, alone, effects);
+  if (event.kind == Kind::start) node->start(machine.records, environment, effects);
+  if (event.kind == Kind::deliver) node->deliver(event.bytes, event.from, environment, effects);
+  if (event.kind == Kind::fire) node->fire(event.bytes, environment, effects);
+  if (event.kind == Kind::input) node->input(event.bytes, environment, effects);
   machine.node = std::move(node);
   if (event.kind == Kind::fire) machine.timers.erase(event.bytes);
   if (event.kind == Kind::input) ++machine.inputs_given;
@@ -119,14 +119,16 @@ void add_own_steps(const Model& model, const World& world, NodeId id, Worlds& af
   add_crash(world, id, after);
 }
 
-void add_steps_of(const Envelope& mail, const Model& model, const World& world, Worlds& after) {
-  const Event arrival{
-      .kind = Event::Kind::deliver, .node = mail.to, .from = mail.from, .bytes = mail.bytes};
-  const bool is_up = world.machines.at(mail.to).node != nullptr;
+void add_steps_of(const Envelope& message, const Model& model, const World& world, Worlds& after) {
+  const Event arrival{.kind = Event::Kind::deliver,
+                      .node = message.to,
+                      .from = message.from,
+                      .bytes = message.bytes};
+  const bool is_up = world.machines.at(message.to).node != nullptr;
   World twice = world;
   if (is_up && twice.duplicates-- > 0) add_handler(model, twice, arrival, after);
   World without = world;
-  without.mail.erase(without.mail.find(mail));
+  without.in_flight.erase(without.in_flight.find(message));
   if (is_up) add_handler(model, without, arrival, after);
   if (without.losses-- > 0) after.push_back(without);
 }
@@ -147,7 +149,7 @@ std::vector<std::uint64_t> states_by_depth(const Model& model) {
     Worlds next;
     for (const World& world : level) {
       for (const NodeId id : model.nodes) add_own_steps(model, world, id, next);
-      for (const Envelope& mail : world.mail) add_steps_of(mail, model, world, next);
+      for (const Envelope& message : world.in_flight) add_steps_of(message, model, world, next);
     }
     std::erase_if(next, [&](const World& world) { return !known.insert(bytes_of(world)).second; });
     level = std::move(next);

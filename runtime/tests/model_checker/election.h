@@ -53,7 +53,7 @@ class Voter {
       term_ = std::get<HardState>(record).term;
       voted_for_ = std::get<HardState>(record).voted_for;
     }
-    wait(ctx);
+    reset_election_timer(ctx);
   }
 
   void on(const ElectionDue&, Context& ctx) {
@@ -62,11 +62,11 @@ class Voter {
     votes_ = {ctx.id()};
     save_vote(ctx);
     send_to_others(RequestVote{term_}, ctx);
-    wait(ctx);
+    reset_election_timer(ctx);
   }
 
   void on(const RequestVote& request, NodeId from, Context& ctx) {
-    if (request.term > term_) follow(request.term, ctx);
+    if (request.term > term_) become_follower(request.term, ctx);
     const bool is_free = voted_for_ == NodeId() || voted_for_ == from;
     if (request.term < term_ || !is_free) return;
     voted_for_ = from;
@@ -80,15 +80,15 @@ class Voter {
     if (votes_.size() * 2 <= all_.size()) return;
     is_leader_ = true;
     ctx.cancel_timer(ElectionDue());
-    beat(ctx);
+    send_heartbeats(ctx);
   }
 
   void on(const Heartbeat& heartbeat, NodeId, Context& ctx) {
-    if (heartbeat.term > term_) follow(heartbeat.term, ctx);
+    if (heartbeat.term > term_) become_follower(heartbeat.term, ctx);
   }
 
   void on(const HeartbeatDue&, Context& ctx) {
-    if (is_leader_) beat(ctx);
+    if (is_leader_) send_heartbeats(ctx);
   }
 
   View view() const { return {term_, is_leader_}; }
@@ -99,21 +99,21 @@ class Voter {
   }
 
  private:
-  void follow(std::uint32_t term, Context& ctx) {
+  void become_follower(std::uint32_t term, Context& ctx) {
     term_ = term;
     voted_for_ = NodeId();
     votes_.clear();
     is_leader_ = false;
-    wait(ctx);
+    reset_election_timer(ctx);
   }
 
   void save_vote(Context& ctx) { ctx.compact({HardState{term_, voted_for_}}); }
 
-  void wait(Context& ctx) {
+  void reset_election_timer(Context& ctx) {
     ctx.set_timer(ElectionDue(), std::chrono::milliseconds(150), std::chrono::milliseconds(300));
   }
 
-  void beat(Context& ctx) {
+  void send_heartbeats(Context& ctx) {
     send_to_others(Heartbeat{term_}, ctx);
     ctx.set_timer(HeartbeatDue(), std::chrono::milliseconds(50));
   }

@@ -23,7 +23,7 @@ std::unique_ptr<AnyNode> pinger() {
 
 const Protocol::Input ask_2 = Ask{2};
 
-/// What a client wants, in its own words.
+/// An operation as the client describes it.
 struct Reach {
   std::string whom;
 };
@@ -38,7 +38,7 @@ std::vector<std::uint64_t> numbers_of(const Events& events, Kind kind) {
 }
 
 /// Two clients that have something asked, one after the other, and then a node that is down.
-void converse(sim::World& world) {
+void run_clients(sim::World& world) {
   for (const NodeId id : {1, 2}) world.add(id, pinger);
   std::uint64_t first = 0;
   world.listen<Protocol::Output>(1, [&world, &first](const Protocol::Output& output) {
@@ -55,9 +55,9 @@ void converse(sim::World& world) {
   world.run_for(1s);
 }
 
-Trace conversation(std::uint64_t seed) {
+Trace client_trace(std::uint64_t seed) {
   sim::World world(seed, {.network = {.loss = 30_percent}, .trace = true});
-  converse(world);
+  run_clients(world);
   return {.nodes = world.ids(),
           .clients = world.clients(),
           .end = world.now(),
@@ -65,7 +65,7 @@ Trace conversation(std::uint64_t seed) {
 }
 
 /// Small, and by hand.
-const Trace made_up{
+const Trace sample_trace{
     .title = "Register.\"Lost\"",
     .seed = 7,
     .nodes = {1, 2},
@@ -94,7 +94,7 @@ std::string written(void (*write)(std::ostream&, const Trace&), const Trace& tra
 }
 
 TEST(Clients, ACallIsTheCauseOfItsInputAndAnOutputThatOfItsResult) {
-  const Trace trace = conversation(1);
+  const Trace trace = client_trace(1);
   const Events& events = trace.events;
   const auto calls = numbers_of(events, Kind::call);
   const auto inputs = numbers_of(events, Kind::input);
@@ -114,7 +114,7 @@ TEST(Clients, ACallIsTheCauseOfItsInputAndAnOutputThatOfItsResult) {
 }
 
 TEST(Clients, AnOperationIsShownAsItWasMeant) {
-  const Trace trace = conversation(1);
+  const Trace trace = client_trace(1);
   const auto calls = numbers_of(trace.events, Kind::call);
   const auto results = numbers_of(trace.events, Kind::result);
   const Event& first = trace.events[calls[0] - 1];
@@ -160,18 +160,18 @@ TEST(Clients, ARunWithoutATraceIsTheSameRun) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     sim::World traced(seed, {.network = {.loss = 30_percent}, .trace = true});
     sim::World bare(seed, {.network = {.loss = 30_percent}});
-    converse(traced);
-    converse(bare);
+    run_clients(traced);
+    run_clients(bare);
     EXPECT_EQ(traced.events(), bare.events());
     EXPECT_TRUE(bare.trace().empty());
-    EXPECT_EQ(written(write_json_lines, conversation(seed)),
-              written(write_json_lines, conversation(seed)));
+    EXPECT_EQ(written(write_json_lines, client_trace(seed)),
+              written(write_json_lines, client_trace(seed)));
   }
 }
 
 TEST(Clients, ComeBackFromTheFile) {
-  std::istringstream file(written(write_json_lines, made_up));
-  EXPECT_EQ(read_json_lines(file), made_up);
+  std::istringstream file(written(write_json_lines, sample_trace));
+  EXPECT_EQ(read_json_lines(file), sample_trace);
 }
 
 TEST(Clients, AreLeftOutOfATraceThatHasNone) {
@@ -190,11 +190,11 @@ TEST(Clients, VectorClocksKnowWhatTheyAskedForAndWhatTheyReceived) {
   const std::vector<std::vector<std::uint32_t>> expected = {
       {0, 0, 1, 0}, {0, 1, 1, 0}, {0, 0, 0, 1}, {0, 2, 1, 0},
       {0, 2, 2, 0}, {0, 2, 3, 0}, {0, 2, 4, 0}, {1, 0, 0, 0}};
-  EXPECT_EQ(vector_clocks(made_up), expected);
+  EXPECT_EQ(vector_clocks(sample_trace), expected);
 }
 
 TEST(Clients, ALineSaysWhatAClientGotAndWhen) {
-  const std::string text = written(write_text, made_up);
+  const std::string text = written(write_text, sample_trace);
   EXPECT_EQ(
       text.substr(text.find("world")),
       "world: , seed 7, 2 nodes, 2 clients, 8 events, 0.009000 s\n"
@@ -211,7 +211,7 @@ TEST(Clients, ALineSaysWhatAClientGotAndWhen) {
 }
 
 TEST(Clients, AreHostsOfShiViz) {
-  const std::string text = written(write_shiviz, made_up);
+  const std::string text = written(write_shiviz, sample_trace);
   EXPECT_NE(text.find("\nclient1 {\"node2\":2,\"client1\":2}\n#5 0.003200 s gets ok: \"stored\"\n"),
             std::string::npos)
       << text;
@@ -219,7 +219,7 @@ TEST(Clients, AreHostsOfShiViz) {
 }
 
 TEST(History, HasALineForEachOperationInTheOrderOfTheirCalls) {
-  EXPECT_EQ(written(write_history, made_up),
+  EXPECT_EQ(written(write_history, sample_trace),
             "{\"octet_history\":1,\"title\":\"Register.\\\"Lost\\\"\",\"seed\":7,\"clients\":[1,2],"
             "\"end\":9000000}\n"
             "{\"client\":1,\"call\":0,\"return\":3200000,\"op\":\"Store\",\"arguments\":{\"x\":7},"

@@ -88,7 +88,8 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderThroughEveryFaultSchedule) {
         seed,
         {.network = {.loss = 20_percent, .duplication = 20_percent, .long_delay = 5_percent}});
     const sim::Plan plan = sim::draw_plan(
-        seed, {.nodes = {1, 2, 3}, .crashes = 4, .torn_handlers = 8, .pauses = 3, .partitions = 3});
+        seed,
+        {.nodes = {1, 2, 3}, .crashes = 4, .handler_crashes = 8, .pauses = 3, .partitions = 3});
     world.apply(plan);
     add_listeners(world);
     for (int i = 0; i < 40; ++i) {

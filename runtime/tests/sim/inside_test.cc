@@ -51,9 +51,11 @@ TEST(Inside, TheInnerNodeHasItsOwnEffectsAndRecords) {
   World world(1);
   world.add(1, [=] { return make_node(Outer{.inner = {.script = {.on_do = act}}}); });
   const auto view = [&] { return world.view<std::pair<toy::Toy::View, std::size_t>>(1); };
-  using Wish = Outer::Protocol::Input;
-  world.input(1, Wish(toy::Protocol::Input(toy::Do{3}))).input(1, Wish(Label{"x"})).run_for(1s);
-  world.input(1, Wish(toy::Protocol::Input(toy::Do{4}))).run_for(1s);
+  using OuterInput = Outer::Protocol::Input;
+  world.input(1, OuterInput(toy::Protocol::Input(toy::Do{3})))
+      .input(1, OuterInput(Label{"x"}))
+      .run_for(1s);
+  world.input(1, OuterInput(toy::Protocol::Input(toy::Do{4}))).run_for(1s);
   EXPECT_EQ(view().first.received, 3949) << "each message, and then the timer";
   EXPECT_EQ(view().second, 2U);
 

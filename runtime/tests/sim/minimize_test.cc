@@ -53,12 +53,12 @@ TEST(Ddmin, AResultMayNeedThatSomethingIsMissing) {
 }
 
 using examples::fault_schedule;
-using examples::primary_backup_at_work;
+using examples::primary_backup_experiment;
 
 TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
   std::multiset<std::size_t> sizes;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    const Minimized result = minimize(primary_backup_at_work(seed, true), fault_schedule(seed));
+    const Minimized result = minimize(primary_backup_experiment(seed, true), fault_schedule(seed));
     if (result.property.empty()) continue;
     sizes.insert(result.plan.size());
     EXPECT_TRUE(result.is_minimal);
@@ -68,7 +68,7 @@ TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
     const auto fails = [&](const sim::Plan& plan) {
       sim::World world(seed, result.options);
       world.apply(plan);
-      primary_backup_at_work(seed, true).play(world);
+      primary_backup_experiment(seed, true).play(world);
       return world.property() == result.property;
     };
     EXPECT_TRUE(fails(result.plan));
@@ -84,11 +84,12 @@ TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
 }
 
 /// A seed whose fault schedule breaks the hasty backup.
-constexpr std::uint64_t unlucky = 24;
+constexpr std::uint64_t failing_seed = 24;
 
 TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
   const auto report = [] {
-    return minimize(primary_backup_at_work(unlucky, true), fault_schedule(unlucky)).report();
+    return minimize(primary_backup_experiment(failing_seed, true), fault_schedule(failing_seed))
+        .report();
   };
   EXPECT_EQ(report(), report());
   EXPECT_EQ(report(),
@@ -98,10 +99,11 @@ TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
 }
 
 TEST(Minimize, TheLimitOfRunsIsKeptAndReported) {
-  const Minimized whole = minimize(primary_backup_at_work(unlucky, true), fault_schedule(unlucky));
+  const Minimized whole =
+      minimize(primary_backup_experiment(failing_seed, true), fault_schedule(failing_seed));
   ASSERT_FALSE(whole.property.empty());
   const Minimized result =
-      minimize(primary_backup_at_work(unlucky, true), fault_schedule(unlucky), 5);
+      minimize(primary_backup_experiment(failing_seed, true), fault_schedule(failing_seed), 5);
   EXPECT_EQ(result.runs, 5U);
   EXPECT_FALSE(result.is_minimal);
   EXPECT_GE(result.plan.size(), whole.plan.size());

@@ -25,7 +25,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Launch received(std::vector<std::string> command) {
+Launch with_pipes(std::vector<std::string> command) {
   return {.command = std::move(command),
           .output = Launch::Output::pipe,
           .errors = Launch::Output::pipe};
@@ -79,7 +79,7 @@ class Pair {
 
   void start(int id) {
     auto& process = processes_[static_cast<std::size_t>(id) - 1];
-    process = std::make_unique<ChildProcess>(received(command(id)));
+    process = std::make_unique<ChildProcess>(with_pipes(command(id)));
     auto line = process->read_line();
     const std::string ready = "node " + std::to_string(id) + " is ready";
     if (line != ready)
@@ -173,17 +173,17 @@ TEST(TcpProcess, MistakesAtTheControlPortAreAnswered) {
   EXPECT_EQ(control.ask("cut 2x"), "error: no node has this number");
   EXPECT_EQ(control.ask("input ask you"), "error: this is no input of the protocol");
   asio::io_context io;
-  asio::ip::tcp::socket endless(io);
-  endless.connect(pair.endpoint(2));
-  asio::write(endless, asio::buffer(std::string(1 << 20, 'x')));
+  asio::ip::tcp::socket socket(io);
+  socket.connect(pair.endpoint(2));
+  asio::write(socket, asio::buffer(std::string(1 << 20, 'x')));
   std::string answer;
   asio::error_code end;
-  asio::read(endless, asio::dynamic_buffer(answer), end);
+  asio::read(socket, asio::dynamic_buffer(answer), end);
   EXPECT_EQ(answer, "error: a line has at most 1048576 bytes\n");
 }
 
 /// Until the other side has closed the connection.
-void say_to(const asio::ip::tcp::endpoint& node, const std::string& bytes) {
+void send_raw(const asio::ip::tcp::endpoint& node, const std::string& bytes) {
   asio::io_context io;
   asio::ip::tcp::socket peer(io);
   peer.connect(node);
@@ -199,17 +199,18 @@ TEST(TcpProcess, WhoSpeaksGarbageIsNotListenedTo) {
   pair.start(1);
   pair.start(2);
   const std::string too_long = "\xff\xff\xff\xff garbage";
-  const auto greeting = [](const std::string& protocol, NodeId from) {
+  const auto hello_frame = [](const std::string& protocol, NodeId from) {
     std::string frame;
     tcp::append_frame(frame, encode(tcp::Hello{.protocol = protocol, .from = from}));
     return frame;
   };
-  std::string rubbish = greeting("ping", 2);
-  tcp::append_frame(rubbish, "rubbish");
+  std::string undecodable = hello_frame("ping", 2);
+  tcp::append_frame(undecodable, "rubbish");
   for (const std::string& garbage :
-       {std::string(10'000, 'x'), too_long, std::string("\x04\0\0\0none", 8), greeting("pong", 2),
-        greeting("ping", 3), rubbish, greeting("ping", 2) + too_long}) {
-    say_to(pair.endpoint(0), garbage);
+       {std::string(10'000, 'x'), too_long, std::string("\x04\0\0\0none", 8),
+        hello_frame("pong", 2), hello_frame("ping", 3), undecodable,
+        hello_frame("ping", 2) + too_long}) {
+    send_raw(pair.endpoint(0), garbage);
   }
   ControlClient control = pair.control(1);
   EXPECT_EQ(control.ask("input ask 2"), "ok");
@@ -217,9 +218,9 @@ TEST(TcpProcess, WhoSpeaksGarbageIsNotListenedTo) {
   EXPECT_EQ(control.ask("input ask 9"), "ok");
 
   pair.process(1).signal(SIGTERM);
-  std::vector<std::string> complaints;
-  while (const auto line = pair.process(1).read_line()) complaints.push_back(*line);
-  EXPECT_EQ(complaints,
+  std::vector<std::string> errors;
+  while (const auto line = pair.process(1).read_line()) errors.push_back(*line);
+  EXPECT_EQ(errors,
             (std::vector<std::string>{
                 "node 1: refused a connection: the bytes are no frame of a node",
                 "node 1: refused a connection: the peer is no node",
@@ -236,7 +237,7 @@ TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
   Pair pair(primary_backup_node);
   std::vector<std::string> command = {"sh", "-c", "trap '' XFSZ; ulimit -f 1; exec \"$0\" \"$@\""};
   for (const std::string& word : pair.command(1)) command.push_back(word);
-  ChildProcess node(received(command));
+  ChildProcess node(with_pipes(command));
   ASSERT_EQ(node.read_line(), "node 1 is ready");
   pair.control(1).ask("input append " + std::string(10'000, 'x'));
   EXPECT_EQ(node.read_line(), "node 1: write to " + pair.records(1).string() + ": File too large");
@@ -248,7 +249,7 @@ TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
   Pair pair(ping_node);
   auto command = pair.command(1);
   command.push_back("--check");
-  ChildProcess process(received(command));
+  ChildProcess process(with_pipes(command));
   EXPECT_EQ(process.read_line(), std::nullopt);
   EXPECT_EQ(process.wait(), ExitStatus{});
   EXPECT_FALSE(fs::exists(pair.records(1)));
@@ -257,38 +258,38 @@ TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
 TEST(TcpProcess, WhatKeepsANodeFromStartingIsOneLine) {
   Pair pair(ping_node);
   pair.start(1);
-  const auto complaint = [](const std::vector<std::string>& command, int exit_code = 1) {
-    ChildProcess process(received(command));
+  const auto error_line = [](const std::vector<std::string>& command, int exit_code = 1) {
+    ChildProcess process(with_pipes(command));
     const std::string line = process.read_line().value_or("nothing");
     EXPECT_EQ(process.read_line(), std::nullopt) << "one line is enough";
     EXPECT_EQ(process.wait(), ExitStatus{.exit_code = exit_code});
     return line;
   };
   auto same = pair.command(1);
-  EXPECT_NE(complaint(same).find("another process uses the data in"), std::string::npos);
+  EXPECT_NE(error_line(same).find("another process uses the data in"), std::string::npos);
   same.back() += "-other";
-  EXPECT_EQ(complaint(same), "node 1: one of its ports is in use; choose others");
+  EXPECT_EQ(error_line(same), "node 1: one of its ports is in use; choose others");
   auto other = pair.command(2);
   other[2] = "3";
-  EXPECT_EQ(complaint(other), "node 3: --nodes does not name node 3");
+  EXPECT_EQ(error_line(other), "node 3: --nodes does not name node 3");
   other = pair.command(2);
   other[5] = "2:7000";
-  EXPECT_EQ(complaint(other), "node 2: \"2:7000\" is no node; write NUMBER=PORT");
+  EXPECT_EQ(error_line(other), "node 2: \"2:7000\" is no node; write NUMBER=PORT");
   other = pair.command(2);
   other[4] = other[5];
-  EXPECT_EQ(complaint(other), "node 2: node 2 is named twice");
+  EXPECT_EQ(error_line(other), "node 2: node 2 is named twice");
   other[2] = "one";
-  EXPECT_EQ(complaint(other, 2), "ping: Could not convert: --id = one (see --help)");
+  EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
   other.push_back("--check");
-  EXPECT_EQ(complaint(other, 2), "ping: Could not convert: --id = one (see --help)");
+  EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
   pair.kill_hard(1);
-  auto strange = pair.command(1);
-  strange[0] = primary_backup_node;
-  EXPECT_NE(complaint(strange).find("is not this protocol"), std::string::npos);
-  strange.back() += "-strange";
-  FileDisk(strange.back(), "primary_backup")
+  auto foreign = pair.command(1);
+  foreign[0] = primary_backup_node;
+  EXPECT_NE(error_line(foreign).find("is not this protocol"), std::string::npos);
+  foreign.back() += "-strange";
+  FileDisk(foreign.back(), "primary_backup")
       .write(std::vector{AnyEffect{.kind = AnyEffect::Kind::persist, .bytes = "\xff"}});
-  EXPECT_EQ(complaint(strange),
+  EXPECT_EQ(error_line(foreign),
             "node 1: cannot start: record 1 of 1 on its disk does not fit its protocol");
 }
 

@@ -16,7 +16,7 @@
 #include "runtime/tests/conformance/scripted_node.h"
 #include "runtime/type_erasure/erased_node.h"
 
-// What a node does while its disk is far behind. The disk is in the test's hand.
+// What a node does while its disk is far behind. The test controls the disk.
 
 namespace octet::tcp {
 namespace {
@@ -29,9 +29,9 @@ using std::chrono::milliseconds;
 using Kind = Step::Kind;
 
 /// Nothing becomes durable until somebody lets it.
-class HeldDisk final : public Disk {
+class BlockedDisk final : public Disk {
  public:
-  explicit HeldDisk(std::latch& held) : held_(held) {}
+  explicit BlockedDisk(std::latch& held) : held_(held) {}
   std::vector<Bytes> read() const override { return {}; }
   void write(std::span<const AnyEffect>) override { held_.wait(); }
 
@@ -48,9 +48,9 @@ class BrokenDisk final : public Disk {
 constexpr std::uint32_t peer = 2;
 const tcp::endpoint loopback{asio::ip::address_v4::loopback(), 0};
 
-/// A puppet, and what it has seen.
+/// A scripted node, and what it has seen.
 struct Node {
-  Node() : Node(std::make_unique<HeldDisk>(held)) {}
+  Node() : Node(std::make_unique<BlockedDisk>(held)) {}
   explicit Node(std::unique_ptr<Disk> disk)
       : runner(io, {.id = 1, .protocol = "puppet", .listen = loopback, .peers = {{peer, loopback}}},
                make_node(ScriptedNode()), std::move(disk)) {
@@ -61,11 +61,11 @@ struct Node {
     };
     runner.start();
   }
-  ~Node() { let_disk_go(); }
+  ~Node() { unblock_disk(); }
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
 
-  void let_disk_go() {
+  void unblock_disk() {
     if (std::exchange(is_held, false)) held.count_down();
   }
 
@@ -121,7 +121,7 @@ TEST(SlowDisk, PeersAreNotReadUntilItHasCaughtUp) {
   EXPECT_LE(node.runner.backlog().bytes(), Backlog::limit + 2 * megabyte) << "it went on reading";
   EXPECT_EQ(node.seen.size(), 1U) << "what it saw is not durable";
 
-  node.let_disk_go();
+  node.unblock_disk();
   ASSERT_TRUE(node.run_until([&] { return node.seen.size() == 1 + count; }));
   for (std::size_t i = 0; i < count; ++i) {
     EXPECT_TRUE(node.seen[1 + i].starts_with("from 2: " + std::to_string(i) + "x")) << i;
@@ -135,20 +135,20 @@ TEST(SlowDisk, PeopleWaitWithTheirInputsAndMayLook) {
   });
   node.fall_behind();
   const std::size_t before = node.runner.backlog().bytes();
-  tcp::socket gives(node.io);
-  gives.connect({loopback.address(), control.port()});
-  asio::write(gives, asio::buffer("input hello\n", 12));
+  tcp::socket writer(node.io);
+  writer.connect({loopback.address(), control.port()});
+  asio::write(writer, asio::buffer("input hello\n", 12));
   node.run_what_is_ready();
-  tcp::socket looks(node.io);
-  looks.connect({loopback.address(), control.port()});
-  asio::write(looks, asio::buffer("view\n", 5));
-  EXPECT_TRUE(node.run_until([&] { return looks.available() > 0; }));
-  EXPECT_EQ(gives.available(), 0U);
+  tcp::socket viewer(node.io);
+  viewer.connect({loopback.address(), control.port()});
+  asio::write(viewer, asio::buffer("view\n", 5));
+  EXPECT_TRUE(node.run_until([&] { return viewer.available() > 0; }));
+  EXPECT_EQ(writer.available(), 0U);
   EXPECT_EQ(node.runner.backlog().bytes(), before);
 
-  node.let_disk_go();
+  node.unblock_disk();
   const std::string answers = "ok\noutput Saw {\"what\":\"hello\"}\n";
-  EXPECT_TRUE(node.run_until([&] { return gives.available() >= answers.size(); }));
+  EXPECT_TRUE(node.run_until([&] { return writer.available() >= answers.size(); }));
 }
 
 TEST(SlowDisk, TimersWaitUntilItHasCaughtUpAndCanStillBeCancelled) {
@@ -163,7 +163,7 @@ TEST(SlowDisk, TimersWaitUntilItHasCaughtUpAndCanStillBeCancelled) {
   EXPECT_EQ(node.runner.backlog().bytes(), before) << "a handler ran";
 
   node.input({{.kind = Kind::cancel_timer, .text = "no"}});
-  node.let_disk_go();
+  node.unblock_disk();
   EXPECT_TRUE(node.run_until([&] { return node.runner.backlog().is_empty(); }));
   node.run_what_is_ready();
   EXPECT_EQ(node.seen, (std::vector<std::string>{"started with", "alarm late"}));

@@ -109,10 +109,11 @@ class Replica {
   ~Replica() { peer_->close(); }
 
   Answer read() {
-    return answer_to([&](RegisterEffects& effects) { register_.read(request_, effects); });
+    return await_answer([&](RegisterEffects& effects) { register_.read(request_, effects); });
   }
   Answer write(const std::string& value) {
-    return answer_to([&](RegisterEffects& effects) { register_.write(request_, value, effects); });
+    return await_answer(
+        [&](RegisterEffects& effects) { register_.write(request_, value, effects); });
   }
   void exchange() {
     act([&](RegisterEffects& effects) { register_.exchange(effects); });
@@ -129,7 +130,7 @@ class Replica {
 
   /// Runs the event loop, which also runs the other replica, until the request is answered.
   template <class Action>
-  Answer answer_to(Action action) {
+  Answer await_answer(Action action) {
     ++request_;
     act(action);
     timeout_.expires_after(answer_timeout);

@@ -23,21 +23,21 @@ class LineDecoder {
   explicit LineDecoder(std::size_t max_line) : max_line_(max_line) {}
 
   void feed(std::string_view bytes) {
-    buffer_.erase(0, std::exchange(taken_, 0));
+    buffer_.erase(0, std::exchange(consumed_, 0));
     buffer_.append(bytes);
   }
 
   /// Returns the next complete line without its ending. Returns nothing after a line that is too
   /// long.
   std::optional<std::string> next() {
-    const std::string_view rest = std::string_view(buffer_).substr(taken_);
+    const std::string_view rest = std::string_view(buffer_).substr(consumed_);
     const std::size_t end = rest.find('\n');
     const bool is_complete = end != rest.npos;
     std::string_view line = rest.substr(0, end);
     if (line.ends_with('\r')) line.remove_suffix(1);
     too_long_ = line.size() > max_line_;
     if (!is_complete || too_long_) return std::nullopt;
-    taken_ += end + 1;
+    consumed_ += end + 1;
     return std::string(line);
   }
 
@@ -46,7 +46,7 @@ class LineDecoder {
  private:
   std::size_t max_line_;
   std::string buffer_;
-  std::size_t taken_ = 0;  // bytes at the front of buffer_ that next() has returned
+  std::size_t consumed_ = 0;  // bytes at the front of buffer_ that next() has returned
   bool too_long_ = false;
 };
 

@@ -64,10 +64,10 @@ std::optional<std::int64_t> parse_integer(std::string_view text) {
 
 /// Returns the time that is `count` units after `now`, or nothing if the clock cannot hold it.
 template <class Unit>
-std::optional<Clock::time_point> later(Clock::time_point now, std::int64_t count) {
-  const auto room = Clock::time_point::max() - std::max(now, Clock::time_point());
-  const auto most = std::chrono::duration_cast<Unit>(room).count();
-  if (count >= most || count <= -most) return std::nullopt;
+std::optional<Clock::time_point> checked_add(Clock::time_point now, std::int64_t count) {
+  const auto headroom = Clock::time_point::max() - std::max(now, Clock::time_point());
+  const auto max_count = std::chrono::duration_cast<Unit>(headroom).count();
+  if (count >= max_count || count <= -max_count) return std::nullopt;
   return now + Unit(count);
 }
 
@@ -97,8 +97,8 @@ std::variant<SetOptions, RespValue> parse_set_options(const Call& call) {
       if (rest.size() < 2 || options.expiry != Keyspace::never) return syntax_error;
       const auto count = parse_integer(rest[1]);
       if (!count) return not_an_integer;
-      const auto expiry =
-          in_seconds ? later<seconds>(call.now, *count) : later<milliseconds>(call.now, *count);
+      const auto expiry = in_seconds ? checked_add<seconds>(call.now, *count)
+                                     : checked_add<milliseconds>(call.now, *count);
       if (!expiry || *count <= 0) return invalid_expiry;
       options.expiry = *expiry;
       rest = rest.subspan(1);
@@ -223,7 +223,7 @@ template <class Unit>
 RespValue expire(const Call& call) {
   const auto count = parse_integer(call.args[1]);
   if (!count) return not_an_integer;
-  const auto expiry = later<Unit>(call.now, *count);
+  const auto expiry = checked_add<Unit>(call.now, *count);
   if (!expiry) return invalid_expiry;
   return integer(call.keys.expire(call.args[0], *expiry, call.now));
 }
@@ -243,7 +243,7 @@ RespValue time_left(const Call& call) {
 struct Command {
   std::string_view name;
   std::size_t min_args;  // arguments, without the name of the command
-  std::size_t most;
+  std::size_t max_args;
   RespValue (*run)(const Call&);
 };
 
@@ -283,7 +283,7 @@ RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
     return RespValue::make_error("ERR unknown command '" + std::string(command[0].substr(0, 64)) +
                                  "'");
   }
-  if (args.size() < found->min_args || args.size() > found->most) {
+  if (args.size() < found->min_args || args.size() > found->max_args) {
     return wrong_number_of_arguments(command[0]);
   }
   return found->run({keys, command[0], args, now});

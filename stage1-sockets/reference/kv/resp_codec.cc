@@ -91,9 +91,9 @@ RespScanner::RespScanner(RespLimits limits) : limits_(limits) {}
 void RespScanner::feed(std::string_view bytes) {
   if (error_) return;
   // The rest is moved to the front only when it is the smaller half. So the work stays linear.
-  if (taken_ > buffer_.size() / 2) {
-    buffer_.erase(0, taken_);
-    taken_ = 0;
+  if (consumed_ > buffer_.size() / 2) {
+    buffer_.erase(0, consumed_);
+    consumed_ = 0;
   }
   buffer_.append(bytes);
 }
@@ -140,20 +140,20 @@ std::optional<RespElement> RespScanner::begin_bulk(std::optional<std::int64_t> s
 }
 
 std::optional<RespElement> RespScanner::take_bulk() {
-  const auto rest = std::string_view(buffer_).substr(taken_);
+  const auto rest = std::string_view(buffer_).substr(consumed_);
   if (rest.size() < *bulk_ + line_end.size()) return std::nullopt;
   const auto text = rest.substr(0, *bulk_);
   if (rest.substr(*bulk_, line_end.size()) != line_end) {
     return fail("bulk string is longer than announced");
   }
-  taken_ += text.size() + line_end.size();
+  consumed_ += text.size() + line_end.size();
   bulk_.reset();
   return RespElement{'$', text};
 }
 
 /// Returns the next line without its LF.
 std::optional<std::string_view> RespScanner::take_line() {
-  const auto rest = std::string_view(buffer_).substr(taken_);
+  const auto rest = std::string_view(buffer_).substr(consumed_);
   const std::size_t end = rest.find('\n', searched_);
   const std::size_t longest = 1 + limits_.max_line + line_end.size();
   if (std::min(end, rest.size()) >= longest) return fail("too long line");
@@ -162,25 +162,25 @@ std::optional<std::string_view> RespScanner::take_line() {
     return std::nullopt;
   }
   searched_ = 0;
-  taken_ += end + 1;
+  consumed_ += end + 1;
   return rest.substr(0, end);
 }
 
 std::optional<char> RespScanner::peek() const {
-  if (bulk_ || taken_ == buffer_.size()) return std::nullopt;
-  return buffer_[taken_];
+  if (bulk_ || consumed_ == buffer_.size()) return std::nullopt;
+  return buffer_[consumed_];
 }
 
 void RespScanner::release() {
-  if (taken_ < buffer_.size()) return;
+  if (consumed_ < buffer_.size()) return;
   buffer_.clear();
   buffer_.shrink_to_fit();
-  taken_ = 0;
+  consumed_ = 0;
 }
 
 std::nullopt_t RespScanner::fail(std::string_view what) {
   error_ = "Protocol error: " + std::string(what);
-  taken_ = buffer_.size();
+  consumed_ = buffer_.size();
   bulk_.reset();
   return std::nullopt;
 }
@@ -240,10 +240,10 @@ void CommandDecoder::feed(std::string_view bytes) {
 std::optional<std::span<const std::string_view>> CommandDecoder::next() {
   if (missing_ == 0) {
     words_.clear();
-    kept_.clear();
+    owned_words_.clear();
     memory_ = 0;
     const auto first = scanner_.peek();
-    if (first && resp::begins_inline_command(*first)) return next_typed();
+    if (first && resp::begins_inline_command(*first)) return next_inline();
     const auto header = scanner_.next();
     if (!header) return wait_for_bytes();
     if (header->type != '*') return scanner_.fail("expected an array of bulk strings");
@@ -260,20 +260,20 @@ std::optional<std::span<const std::string_view>> CommandDecoder::next() {
   return words_;
 }
 
-std::optional<std::span<const std::string_view>> CommandDecoder::next_typed() {
+std::optional<std::span<const std::string_view>> CommandDecoder::next_inline() {
   const auto line = scanner_.next_line();
   if (!line) return wait_for_bytes();
   auto words = resp::parse_inline_command(*line);
   if (!words) return scanner_.fail("unbalanced quotes, or a line of HTTP");
-  for (std::string& word : *words) words_.push_back(kept_.emplace_back(std::move(word)));
+  for (std::string& word : *words) words_.push_back(owned_words_.emplace_back(std::move(word)));
   return words_;
 }
 
 /// Copies the words found so far. They point into the scanner's memory, which the next feed()
 /// changes.
 std::nullopt_t CommandDecoder::wait_for_bytes() {
-  for (std::size_t i = kept_.size(); i < words_.size(); ++i) {
-    words_[i] = kept_.emplace_back(words_[i]);
+  for (std::size_t i = owned_words_.size(); i < words_.size(); ++i) {
+    words_[i] = owned_words_.emplace_back(words_[i]);
   }
   if (missing_ == 0)
     words_.shrink_to_fit();  // it is empty here: an idle connection needs no memory

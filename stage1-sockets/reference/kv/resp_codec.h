@@ -56,7 +56,7 @@ class RespScanner {
 
   RespLimits limits_;
   std::string buffer_;
-  std::size_t taken_ = 0;            // bytes at the front of buffer_ that are used
+  std::size_t consumed_ = 0;         // bytes at the front of buffer_ that are used
   std::size_t searched_ = 0;         // bytes after these that contain no line end
   std::optional<std::size_t> bulk_;  // length of the bulk string that has begun
   std::optional<std::string> error_;
@@ -114,15 +114,15 @@ class CommandDecoder {
   std::optional<std::string> error() const;
 
  private:
-  std::optional<std::span<const std::string_view>> next_typed();
+  std::optional<std::span<const std::string_view>> next_inline();
   std::nullopt_t wait_for_bytes();
 
   RespScanner scanner_;
   RespLimits limits_;
   std::vector<std::string_view> words_;
-  std::list<std::string> kept_;  // words of an incomplete or a typed command
-  std::size_t missing_ = 0;      // words that have not arrived
-  std::size_t memory_ = 0;       // bytes of memory that the command takes
+  std::list<std::string> owned_words_;  // words of an incomplete or a typed command
+  std::size_t missing_ = 0;             // words that have not arrived
+  std::size_t memory_ = 0;              // bytes of memory that the command takes
 };
 
 }  // namespace octet::sockets

@@ -24,27 +24,27 @@ class ServedQueue final : public AnyNode {
   }
 
   bool start(std::span<const Bytes>, Environment& world, std::vector<AnyEffect>& effects) override {
-    std::vector<AnyEffect> asked;
-    if (!server_->start({}, world, asked)) return false;
-    serve(asked, world, effects);
+    std::vector<AnyEffect> inner_effects;
+    if (!server_->start({}, world, inner_effects)) return false;
+    serve(inner_effects, world, effects);
     return send_to_queue(effects, [&](auto& out) { return queue_->start({}, world, out); }).second;
   }
   bool deliver(std::string_view message, NodeId from, Environment& world,
                std::vector<AnyEffect>& effects) override {
-    std::vector<AnyEffect> asked;
-    if (!server_->deliver(message, from, world, asked)) return false;
-    serve(asked, world, effects);
+    std::vector<AnyEffect> inner_effects;
+    if (!server_->deliver(message, from, world, inner_effects)) return false;
+    serve(inner_effects, world, effects);
     return true;
   }
   bool fire(std::string_view timer, Environment& world, std::vector<AnyEffect>& effects) override {
     const std::string_view inner = timer.substr(1);
-    if (timer.starts_with(of_queue)) {
+    if (timer.starts_with(queue_prefix)) {
       return send_to_queue(effects, [&](auto& out) { return queue_->fire(inner, world, out); })
           .second;
     }
-    std::vector<AnyEffect> asked;
-    if (!server_->fire(inner, world, asked)) return false;
-    serve(asked, world, effects);
+    std::vector<AnyEffect> inner_effects;
+    if (!server_->fire(inner, world, inner_effects)) return false;
+    serve(inner_effects, world, effects);
     return true;
   }
   bool input(std::string_view, Environment&, std::vector<AnyEffect>&) override { return false; }
@@ -59,20 +59,21 @@ class ServedQueue final : public AnyNode {
   std::string_view class_name() const override { return "ServedQueue"; }
   Shown show(List list, std::string_view bytes) const override {
     if (list == List::timer) {
-      return (bytes.starts_with(of_queue) ? queue_ : server_)->show(list, bytes.substr(1));
+      return (bytes.starts_with(queue_prefix) ? queue_ : server_)->show(list, bytes.substr(1));
     }
     return (list == List::output ? queue_ : server_)->show(list, bytes);
   }
 
  private:
-  static constexpr char of_queue = 'q';
-  static constexpr char of_server = 's';
+  static constexpr char queue_prefix = 'q';
+  static constexpr char server_prefix = 's';
 
   /// Passes on the server's effects. Each Execute goes to the queue, which answers at once.
-  void serve(std::vector<AnyEffect> asked, Environment& world, std::vector<AnyEffect>& effects) {
-    for (AnyEffect& effect : asked) {
+  void serve(std::vector<AnyEffect> inner_effects, Environment& world,
+             std::vector<AnyEffect>& effects) {
+    for (AnyEffect& effect : inner_effects) {
       if (effect.kind != AnyEffect::Kind::emit) {
-        pass(std::move(effect), of_server, effects);
+        forward_effect(std::move(effect), server_prefix, effects);
         continue;
       }
       rpc::ServerOutput output;
@@ -90,7 +91,7 @@ class ServedQueue final : public AnyNode {
                         std::vector<AnyEffect>& effects) {
     const auto input = parse(body);
     if (!input) return "say enqueue TEXT, receive, or ack RECEIPT";
-    const auto [result, understood] = send_to_queue(
+    const auto [result, handled] = send_to_queue(
         effects, [&](auto& out) { return queue_->input(encode(*input), world, out); });
     return result.empty() ? "done" : result;
   }
@@ -115,23 +116,23 @@ class ServedQueue final : public AnyNode {
   /// DeadLetter becomes an output of this node.
   template <class Send>
   std::pair<std::string, bool> send_to_queue(std::vector<AnyEffect>& effects, Send send) {
-    std::vector<AnyEffect> asked;
-    const bool understood = send(asked);
+    std::vector<AnyEffect> inner_effects;
+    const bool handled = send(inner_effects);
     std::string result;
-    for (AnyEffect& effect : asked) {
+    for (AnyEffect& effect : inner_effects) {
       const bool is_answer = effect.kind == AnyEffect::Kind::emit;
-      std::string sentence = is_answer ? sentence_of(effect.bytes) : std::string();
-      if (sentence.empty()) {
-        pass(std::move(effect), of_queue, effects);
+      std::string reply = is_answer ? format_reply(effect.bytes) : std::string();
+      if (reply.empty()) {
+        forward_effect(std::move(effect), queue_prefix, effects);
       } else {
-        result = std::move(sentence);
+        result = std::move(reply);
       }
     }
-    return {std::move(result), understood};
+    return {std::move(result), handled};
   }
 
   /// Returns "" for an output that does not answer a call.
-  static std::string sentence_of(const Bytes& bytes) {
+  static std::string format_reply(const Bytes& bytes) {
     queue::Output output;
     decode(bytes, output);
     if (std::holds_alternative<queue::Accepted>(output)) return "accepted";
@@ -141,7 +142,7 @@ class ServedQueue final : public AnyNode {
     return "\"" + delivery->body + "\", receipt " + std::to_string(delivery->receipt);
   }
 
-  static void pass(AnyEffect effect, char owner, std::vector<AnyEffect>& effects) {
+  static void forward_effect(AnyEffect effect, char owner, std::vector<AnyEffect>& effects) {
     const bool is_timer =
         effect.kind == AnyEffect::Kind::set_timer || effect.kind == AnyEffect::Kind::cancel_timer;
     if (is_timer) effect.bytes.insert(effect.bytes.begin(), owner);

@@ -17,7 +17,7 @@ struct Halt {};         // to all lower processes: stop your elections
 struct Coordinator {};  // to all lower processes: I am the leader
 
 struct AnswerTimeout {};       // no higher process has answered
-struct HaltTimeout {};         // and their earlier messages have arrived
+struct HaltTimeout {};         // Halt has arrived, and so have all earlier messages
 struct CoordinatorTimeout {};  // a higher process has crashed: begin again
 
 struct Protocol : ProtocolDefaults {

@@ -8,11 +8,12 @@ namespace octet::fields {
 namespace {
 
 constexpr std::uint64_t low_bits = 0x7f;
-constexpr std::uint64_t more = 0x80;  // set in every byte of a varint except the last
+constexpr std::uint64_t more_bit = 0x80;  // set in every byte of a varint except the last
 constexpr int kind_bits = 2;
 
 void append_varint(std::string& out, std::uint64_t value) {
-  for (; value >= more; value >>= 7) out.push_back(static_cast<char>((value & low_bits) | more));
+  for (; value >= more_bit; value >>= 7)
+    out.push_back(static_cast<char>((value & low_bits) | more_bit));
   out.push_back(static_cast<char>(value));
 }
 
@@ -181,7 +182,7 @@ std::uint64_t FieldReader::read_varint() {
     const std::uint64_t byte = static_cast<unsigned char>(rest_.front());
     rest_.remove_prefix(1);
     value |= (byte & low_bits) << shift;
-    if (byte >= more) continue;
+    if (byte >= more_bit) continue;
     const bool is_overlong = byte == 0 && shift > 0;
     const bool has_65_bits = shift == 63 && byte > 1;
     return is_overlong || has_65_bits ? fail() : value;

@@ -22,8 +22,8 @@ std::vector<NodeId> pick_peers(std::vector<NodeId> members, std::size_t count, C
 
 void Rumour::start(std::span<const Protocol::Record>, Context&) {}
 
-void Rumour::on(const Broadcast& tell, Context& ctx) {
-  receive(tell.rumour, ctx);
+void Rumour::on(const Broadcast& broadcast, Context& ctx) {
+  receive(broadcast.rumour, ctx);
 }
 
 void Rumour::on(const Rumours& rumours, NodeId, Context& ctx) {

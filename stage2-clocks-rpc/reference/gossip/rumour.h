@@ -40,7 +40,7 @@ class Rumour {
   explicit Rumour(const Config& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const Broadcast& tell, Context& ctx);
+  void on(const Broadcast& broadcast, Context& ctx);
   void on(const Rumours& rumours, NodeId from, Context& ctx);
   void on(const RoundDue& timer, Context& ctx);
 

@@ -16,7 +16,7 @@ using resp::Request;
 constexpr std::array<std::pair<std::string_view, Level>, 3> levels = {
     {{"eventual", Level::eventual}, {"causal", Level::causal}, {"strong", Level::strong}}};
 
-resp::Wanted<Operation> set(const Request& command) {
+resp::Parsed<Operation> set(const Request& command) {
   if (command.size() == 3) return Operation(Overwrite{command[1], command[2]});
   if (command.size() == 4 || resp::to_upper(command[3]) != "CONTEXT") {
     return resp::error("ERR write SET key value, or SET key value CONTEXT c");
@@ -26,7 +26,7 @@ resp::Wanted<Operation> set(const Request& command) {
   return Operation(Replace{command[1], command[2], *context});
 }
 
-resp::Wanted<Operation> level(const Request& command) {
+resp::Parsed<Operation> level(const Request& command) {
   if (command.size() == 1) return Operation(ShowLevel{});
   const std::string name = resp::to_upper(command[1]);
   const auto found = std::ranges::find_if(
@@ -36,7 +36,7 @@ resp::Wanted<Operation> level(const Request& command) {
 }
 
 /// redis-benchmark sends INCR unless it is told otherwise.
-resp::Wanted<Operation> incr(const Request&) {
+resp::Parsed<Operation> incr(const Request&) {
   return resp::error(
       "ERR this store cannot count: two nodes could add 1 to the same value, and it has no "
       "compare-and-swap");
@@ -56,8 +56,8 @@ const resp::Commands<Operation>& commands() {
 
 }  // namespace
 
-resp::Wanted<Operation> wanted(const Request& command) {
-  return commands().wanted(command);
+resp::Parsed<Operation> parse_command(const Request& command) {
+  return commands().parse_command(command);
 }
 
 std::string_view name_of(Level level) {

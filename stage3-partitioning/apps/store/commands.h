@@ -50,7 +50,7 @@ using Operation = std::variant<Read, Overwrite, Replace, UseLevel, ShowLevel>;
 ///     LEVEL [name]              the level of this connection, which is also its session
 ///
 /// Other commands get an error, except for those that resp::Server answers.
-resp::Wanted<Operation> wanted(const resp::Request& command);
+resp::Parsed<Operation> parse_command(const resp::Request& command);
 
 /// The name of a level, such as "eventual".
 std::string_view name_of(Level level);

@@ -17,8 +17,8 @@ Input write_of(std::uint64_t number, const Overwrite& what, const std::string& c
 }  // namespace
 
 Gateway::Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-                 Duration longest_call)
-    : calls_(io, runner, longest_call),
+                 Duration call_timeout)
+    : calls_(io, runner, call_timeout),
       values_(io,
               [this](std::string key, std::vector<std::string> values) {
                 return set(std::move(key), std::move(values));
@@ -31,19 +31,20 @@ Gateway::Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tc
 
 asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request,
                                                 Connection& connection) {
-  const auto what = wanted(request);
+  const auto what = parse_command(request);
   if (const auto* ready = std::get_if<std::string>(&what)) co_return *ready;
-  co_return co_await std::visit([&](const auto& operation) { return act(operation, connection); },
-                                std::get<Operation>(what));
+  co_return co_await std::visit(
+      [&](const auto& operation) { return execute(operation, connection); },
+      std::get<Operation>(what));
 }
 
-asio::awaitable<std::string> Gateway::act(const Read& read, Connection& connection) {
+asio::awaitable<std::string> Gateway::execute(const Read& read, Connection& connection) {
   const Output end = co_await this->read(read.key, connection);
   const auto* got = std::get_if<Got>(&end);
   co_return got == nullptr ? failure(end) : answer(read, *got);
 }
 
-asio::awaitable<std::string> Gateway::act(const Overwrite& what, Connection& connection) {
+asio::awaitable<std::string> Gateway::execute(const Overwrite& what, Connection& connection) {
   if (connection.level == Level::eventual && what.value) {
     co_return co_await values_.reply_to(what.key, *what.value);
   }
@@ -77,7 +78,7 @@ asio::awaitable<std::string> Gateway::overwrite(const Overwrite& what, Connectio
   co_return is_deleted ? resp::integer(1) : written;
 }
 
-asio::awaitable<std::string> Gateway::act(const Replace& replace, Connection& connection) {
+asio::awaitable<std::string> Gateway::execute(const Replace& replace, Connection& connection) {
   if (connection.level == Level::strong) {
     co_return resp::error("ERR a strong write replaces everything and takes no context");
   }
@@ -86,13 +87,13 @@ asio::awaitable<std::string> Gateway::act(const Replace& replace, Connection& co
 }
 
 /// A new level starts with an empty session.
-asio::awaitable<std::string> Gateway::act(const UseLevel& use, Connection& connection) {
+asio::awaitable<std::string> Gateway::execute(const UseLevel& use, Connection& connection) {
   connection.level = use.level;
   connection.session.clear();
   co_return resp::simple("OK");
 }
 
-asio::awaitable<std::string> Gateway::act(const ShowLevel&, Connection& connection) {
+asio::awaitable<std::string> Gateway::execute(const ShowLevel&, Connection& connection) {
   co_return resp::bulk(name_of(connection.level));
 }
 

@@ -20,23 +20,22 @@ namespace octet::store::demo {
 /// sibling that the others had not seen. Clients of different nodes still leave siblings.
 class Gateway {
  public:
-  /// `longest_call`: a request that takes longer ends as unknown.
+  /// `call_timeout`: a request that takes longer ends as unknown.
   Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-          Duration longest_call);
+          Duration call_timeout);
 
  private:
-  /// A connection.
   struct Connection {
     Level level = Level::eventual;
     std::string session = {};
   };
 
   asio::awaitable<std::string> answer_to(const resp::Request& request, Connection& connection);
-  asio::awaitable<std::string> act(const Read& read, Connection& connection);
-  asio::awaitable<std::string> act(const Overwrite& overwrite, Connection& connection);
-  asio::awaitable<std::string> act(const Replace& replace, Connection& connection);
-  asio::awaitable<std::string> act(const UseLevel& use, Connection& connection);
-  asio::awaitable<std::string> act(const ShowLevel&, Connection& connection);
+  asio::awaitable<std::string> execute(const Read& read, Connection& connection);
+  asio::awaitable<std::string> execute(const Overwrite& overwrite, Connection& connection);
+  asio::awaitable<std::string> execute(const Replace& replace, Connection& connection);
+  asio::awaitable<std::string> execute(const UseLevel& use, Connection& connection);
+  asio::awaitable<std::string> execute(const ShowLevel&, Connection& connection);
 
   asio::awaitable<std::string> overwrite(const Overwrite& what, Connection& connection);
   asio::awaitable<std::vector<std::string>> set(std::string key, std::vector<std::string> values);

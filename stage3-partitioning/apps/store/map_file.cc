@@ -38,13 +38,13 @@ MapFile::MapFile(std::filesystem::path folder, const SlotMap& initial_map)
 
 void MapFile::add(const SlotMap& next) {
   const std::filesystem::path file = folder_ / "maps";
-  std::filesystem::path draft = file;
-  draft += ".new";
-  std::ofstream out(draft);
+  std::filesystem::path temporary = file;
+  temporary += ".new";
+  std::ofstream out(temporary);
   out << slots::demo::to_string(maps_.now) << "\n" << slots::demo::to_string(next) << "\n";
   out.close();
-  if (!out) throw std::runtime_error("cannot write " + draft.string());
-  std::filesystem::rename(draft, file);
+  if (!out) throw std::runtime_error("cannot write " + temporary.string());
+  std::filesystem::rename(temporary, file);
   maps_ = {next, maps_.now};
 }
 

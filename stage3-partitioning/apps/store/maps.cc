@@ -3,9 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <sstream>
+
+#include "runtime/parse.h"
 
 namespace octet::slots::demo {
 namespace {
@@ -15,16 +16,16 @@ template <class Number>
 bool read(std::istream& in, Number& number) {
   std::string word;
   if (!(in >> word)) return false;
-  const char* const end = word.data() + word.size();
-  const auto [stopped, error] = std::from_chars(word.data(), end, number);
-  return error == std::errc() && stopped == end;
+  const auto parsed = to_integer<Number>(word);
+  if (parsed) number = *parsed;
+  return parsed.has_value();
 }
 
 }  // namespace
 
 SlotMap make_initial_map(const std::vector<NodeId>& members) {
   const auto count = static_cast<std::uint32_t>(members.size());
-  const std::uint32_t copies = std::min(most_copies_in_demo, count);
+  const std::uint32_t copies = std::min(max_copies_in_demo, count);
   SlotMap map{.epoch = Epoch{1}, .copies = copies, .owners = {}};
   for (std::uint32_t slot = 0; slot < partitions_in_demo * copies; ++slot) {
     // In turn, shifted by one each round, so that each node shares partitions with many others.

@@ -11,7 +11,7 @@
 namespace octet::slots::demo {
 
 constexpr std::uint32_t partitions_in_demo = 16;
-constexpr std::uint32_t most_copies_in_demo = 3;
+constexpr std::uint32_t max_copies_in_demo = 3;
 
 /// The map of epoch 1, with three copies of each partition, or as many as there are members.
 SlotMap make_initial_map(const std::vector<NodeId>& members);

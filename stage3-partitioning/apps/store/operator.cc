@@ -18,7 +18,7 @@ bool is_member(const SlotMap& map, NodeId node) {
 }
 
 /// Checks a student's plan().
-bool follows(const SlotMap& next, const SlotMap& now) {
+bool is_valid_successor(const SlotMap& next, const SlotMap& now) {
   return next.epoch > now.epoch && next.copies == now.copies &&
          next.owners.size() == now.owners.size();
 }
@@ -32,14 +32,14 @@ std::uint64_t number(Epoch epoch) {
 Operator::Operator(asio::io_context& io, OperatorOptions options)
     : io_(io),
       options_(std::move(options)),
-      file_(options_.data, slots::demo::make_initial_map(options_.founders)) {
+      file_(options_.data, slots::demo::make_initial_map(options_.initial_members)) {
   for (const auto& [id, at] : options_.controls) {
-    lines_[id] =
+    connections_[id] =
         std::make_unique<tcp::ControlConnection>(io_, at, [this, id = id] { distribute(id); });
   }
 }
 
-void Operator::obey(std::string_view line) {
+void Operator::execute(std::string_view line) {
   const std::vector<std::string> words = split_at_spaces(line);
   if (words.empty()) {
     is_watching_ = false;
@@ -50,7 +50,7 @@ void Operator::obey(std::string_view line) {
     asio::co_spawn(io_, watch(++watches_), tcp::rethrow);
   } else if ((words[0] == "join" || words[0] == "leave") && words.size() == 2) {
     const std::optional<NodeId> node = to_integer<std::uint32_t>(words[1]);
-    if (!node || !lines_.contains(*node)) {
+    if (!node || !connections_.contains(*node)) {
       return options_.print(fmt::format("there is no node \"{}\"", words[1]));
     }
     change(words[0] == "join" ? Change::join : Change::leave, *node);
@@ -60,7 +60,7 @@ void Operator::obey(std::string_view line) {
 }
 
 void Operator::change(Change how, NodeId node) {
-  if (reporting_errors(how, node)) return;
+  if (reject_if_invalid(how, node)) return;
   std::vector<NodeId> members = slots::demo::members_of(maps().now);
   if (how == Change::join) members.push_back(node);
   if (how == Change::leave) std::erase(members, node);
@@ -70,19 +70,19 @@ void Operator::change(Change how, NodeId node) {
   } catch (const std::exception& error) {
     return options_.print(error.what());
   }
-  if (!follows(next, maps().now)) {
+  if (!is_valid_successor(next, maps().now)) {
     return options_.print(
         "plan() must return a map that can follow this one: check its epoch and slots");
   }
   file_.add(next);
-  for (const auto& [id, line] : lines_) distribute(id);
+  for (const auto& [id, line] : connections_) distribute(id);
   const std::string what = fmt::format("map {} (node {} {})", number(next.epoch), node.value,
                                        how == Change::join ? "joins" : "leaves");
   options_.print(what + " is sent to all nodes");
-  asio::co_spawn(io_, follow(what), tcp::rethrow);
+  asio::co_spawn(io_, report_when_moved(what), tcp::rethrow);
 }
 
-bool Operator::reporting_errors(Change how, NodeId node) {
+bool Operator::reject_if_invalid(Change how, NodeId node) {
   const bool is_in = is_member(maps().now, node);
   const auto print = [&](std::string_view what) {
     options_.print(fmt::format("node {} {}", node.value, what));
@@ -98,8 +98,8 @@ bool Operator::reporting_errors(Change how, NodeId node) {
 
 /// Nodes know the first map already.
 void Operator::distribute(NodeId node) {
-  if (maps().now.epoch > slots::demo::make_initial_map(options_.founders).epoch) {
-    lines_.at(node)->ask("input " + slots::demo::to_string(maps().now));
+  if (maps().now.epoch > slots::demo::make_initial_map(options_.initial_members).epoch) {
+    connections_.at(node)->ask("input " + slots::demo::to_string(maps().now));
   }
 }
 

@@ -19,7 +19,7 @@ namespace octet::store::demo {
 
 struct OperatorOptions {
   std::map<NodeId, asio::ip::tcp::endpoint> controls;  // of all nodes, members or not
-  std::vector<NodeId> founders;                        // the owners in the first map
+  std::vector<NodeId> initial_members;                 // the owners in the first map
   std::filesystem::path data;
   bool on_terminal = false;  // use colours, and redraw pages in place
   /// Makes the next map, for these members.
@@ -34,7 +34,7 @@ class Operator {
   Operator(asio::io_context& io, OperatorOptions options);
 
   /// Carries out one line. Prints what is wrong with it.
-  void obey(std::string_view line);
+  void execute(std::string_view line);
 
   static constexpr std::string_view help =
       "join N     leave N       status        watch (until you press Enter)";
@@ -45,13 +45,13 @@ class Operator {
   // operator.cc
   void change(Change how, NodeId node);
   void distribute(NodeId node);
-  bool reporting_errors(Change how, NodeId node);
+  bool reject_if_invalid(Change how, NodeId node);
 
   // operator_views.cc
-  asio::awaitable<void> follow(std::string what);
+  asio::awaitable<void> report_when_moved(std::string what);
   asio::awaitable<void> print_status();
-  asio::awaitable<void> watch(std::uint64_t which);
-  asio::awaitable<States> look();
+  asio::awaitable<void> watch(std::uint64_t watch_id);
+  asio::awaitable<States> poll_views();
   asio::awaitable<void> wait(Duration time);
 
   const Maps& maps() const { return file_.maps(); }
@@ -59,7 +59,7 @@ class Operator {
   asio::io_context& io_;
   OperatorOptions options_;
   MapFile file_;
-  std::map<NodeId, std::unique_ptr<tcp::ControlConnection>> lines_;
+  std::map<NodeId, std::unique_ptr<tcp::ControlConnection>> connections_;
   std::uint64_t watches_ = 0;  // numbers the watches; the last one runs while is_watching_
   bool is_watching_ = false;
 };

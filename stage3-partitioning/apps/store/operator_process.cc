@@ -9,14 +9,14 @@ namespace octet::store::demo {
 
 int run_operator(int argc, char** argv, decltype(OperatorOptions::plan) plan) {
   const auto make = [&](asio::io_context& io, const tcp::OperatorConfig& cluster) {
-    const auto told =
+    const auto instance =
         std::make_shared<Operator>(io, OperatorOptions{.controls = cluster.controls,
-                                                       .founders = cluster.members,
+                                                       .initial_members = cluster.members,
                                                        .data = cluster.data,
                                                        .on_terminal = cluster.on_terminal,
                                                        .plan = plan,
                                                        .print = tcp::print});
-    return [told](std::string_view line) { told->obey(line); };
+    return [instance](std::string_view line) { instance->execute(line); };
   };
   return tcp::run_operator(argc, argv, Operator::help, make);
 }

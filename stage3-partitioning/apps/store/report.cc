@@ -88,7 +88,7 @@ void add_moves(Report& report, const Maps& maps, const States& states) {
     }
     const auto state = states.find(owner);
     const bool is_up = state != states.end() && state->second.view;
-    if (is_up && !serves(states, owner, Slot{i})) ++report.on_the_way;
+    if (is_up && !serves(states, owner, Slot{i})) ++report.in_transit;
   }
 }
 

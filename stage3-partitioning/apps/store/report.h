@@ -43,7 +43,7 @@ struct Report {
   std::size_t different = 0;   // keys whose copies differ
   std::size_t moved = 0;       // slots that the latest map gave to another node
   std::size_t moved_keys = 0;  // keys in these slots
-  std::size_t on_the_way = 0;  // slots that their owner is up but does not serve yet
+  std::size_t in_transit = 0;  // slots that their owner is up but does not serve yet
 };
 Report report_of(const Maps& maps, const States& states);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/count_of.h"
 #include "stage3-partitioning/apps/store/maps.h"
 #include "stage3-partitioning/apps/store/report.h"
 
@@ -10,16 +11,16 @@ namespace {
 
 enum class Colour { none = 0, red = 31, green = 32, yellow = 33 };
 
-class Page {
+class Palette {
  public:
-  explicit Page(bool with_colours) : with_colours_(with_colours) {}
+  explicit Palette(bool with_colours) : with_colours_(with_colours) {}
 
   std::string in(Colour colour, const std::string& text) const {
     if (!with_colours_ || colour == Colour::none) return text;
     return fmt::format("\x1b[{}m{}\x1b[0m", static_cast<int>(colour), text);
   }
 
-  /// Red if the number is not zero.
+  /// Coloured if the number is not zero.
   std::string count(std::size_t number, Colour colour) const {
     return in(number == 0 ? Colour::none : colour, std::to_string(number));
   }
@@ -27,10 +28,6 @@ class Page {
  private:
   bool with_colours_;
 };
-
-std::string counted(std::size_t number, std::string_view what) {
-  return fmt::format("{} {}{}", number, what, number == 1 ? "" : "s");
-}
 
 /// "  0-3 7 9-10".
 std::string ranges_of(const std::vector<Slot>& slots) {
@@ -46,25 +43,26 @@ std::string ranges_of(const std::vector<Slot>& slots) {
 }
 
 /// A bar whose length is relative to the fullest node.
-std::string bar(std::size_t part, std::size_t most) {
+std::string bar(std::size_t part, std::size_t maximum) {
   constexpr std::size_t width = 16;
-  const std::size_t cells = most == 0 ? 0 : (part * width + most - 1) / most;
+  const std::size_t cells = maximum == 0 ? 0 : (part * width + maximum - 1) / maximum;
   std::string text;
   for (std::size_t i = 0; i < width; ++i) text += i < cells ? "█" : "·";
   return text;
 }
 
-std::string line_of(NodeId id, const Report::Node& node, std::size_t most_keys, const Page& page) {
+std::string line_of(NodeId id, const Report::Node& node, std::size_t max_keys,
+                    const Palette& palette) {
   const bool answers = node.state.view.has_value();
   const std::string start = fmt::format("  {:>4}  ", id.value);
   if (!answers) {
     const bool is_up = node.state.is_up;
-    return start + page.in(is_up ? Colour::yellow : Colour::red, is_up ? "silent" : "down  ") +
+    return start + palette.in(is_up ? Colour::yellow : Colour::red, is_up ? "silent" : "down  ") +
            fmt::format("  {:>4}\n", node.owns);
   }
-  return start + page.in(Colour::green, "up    ") +
+  return start + palette.in(Colour::green, "up    ") +
          fmt::format("  {:>4}  {:>6}  {:>6} {}  {:>5}{}\n", node.owns, node.serves.size(),
-                     node.keys, bar(node.keys, most_keys), node.hints, ranges_of(node.serves));
+                     node.keys, bar(node.keys, max_keys), node.hints, ranges_of(node.serves));
 }
 
 std::string first_line(const Report& report, const Maps& maps) {
@@ -72,32 +70,32 @@ std::string first_line(const Report& report, const Maps& maps) {
   std::string line =
       fmt::format("map {}: {} partitions, {} of each; {} have their {} slots\n",
                   static_cast<std::uint64_t>(map.epoch), slots::partitions_of(map),
-                  map.copies == 1 ? "1 copy" : fmt::format("{} copies", map.copies),
-                  counted(slots::demo::members_of(map).size(), "node"), map.owners.size());
+                  count_of(map.copies, "copy", "copies"),
+                  count_of(slots::demo::members_of(map).size(), "node"), map.owners.size());
   if (report.moved == 0) return line;
   return line + fmt::format("since map {}, {} with {} had to move; not arrived yet: {}\n",
                             static_cast<std::uint64_t>(maps.before.epoch),
-                            counted(report.moved, "slot"), counted(report.moved_keys, "key"),
-                            report.on_the_way);
+                            count_of(report.moved, "slot"), count_of(report.moved_keys, "key"),
+                            report.in_transit);
 }
 
 }  // namespace
 
 std::string to_string(const Report& report, const Maps& maps, bool with_colours) {
-  const Page page(with_colours);
-  std::size_t most_keys = 0;
+  const Palette palette(with_colours);
+  std::size_t max_keys = 0;
   std::size_t hints = 0;
   for (const auto& [id, node] : report.nodes) {
-    most_keys = std::max(most_keys, node.keys);
+    max_keys = std::max(max_keys, node.keys);
     hints += node.hints;
   }
   std::string text = first_line(report, maps);
   text += "\n  node  is      owns  serves    keys                   hints  slots that it serves\n";
-  for (const auto& [id, node] : report.nodes) text += line_of(id, node, most_keys, page);
-  text +=
-      fmt::format("\n  keys {}   with siblings {}   copies differ {}   hints waiting {}\n",
-                  report.keys, page.count(report.siblings, Colour::yellow),
-                  page.count(report.different, Colour::yellow), page.count(hints, Colour::yellow));
+  for (const auto& [id, node] : report.nodes) text += line_of(id, node, max_keys, palette);
+  text += fmt::format("\n  keys {}   with siblings {}   copies differ {}   hints waiting {}\n",
+                      report.keys, palette.count(report.siblings, Colour::yellow),
+                      palette.count(report.different, Colour::yellow),
+                      palette.count(hints, Colour::yellow));
   return text;
 }
 

@@ -22,7 +22,7 @@ bool StoreNode::is_strict(const Pending& request) const {
   return request.level == Level::strong || !config_.sloppy;
 }
 
-std::size_t StoreNode::wanted(const Pending& request) const {
+std::size_t StoreNode::quorum_size(const Pending& request) const {
   if (request.level == Level::strong) return slots_.map().copies / 2 + 1;
   return request.step == Pending::Step::storing ? config_.writes : config_.reads;
 }
@@ -34,7 +34,7 @@ bool StoreNode::can_answer(const Pending& request) const {
   if (request.level != Level::strong) return true;
   const auto up_to_date_count = std::ranges::count_if(
       request.answers, [&](const auto& answer) { return answer.second == request.copy; });
-  return static_cast<std::size_t>(up_to_date_count) >= wanted(request);
+  return static_cast<std::size_t>(up_to_date_count) >= quorum_size(request);
 }
 
 /// A strong write first reads what was written before it, so that its version is later.
@@ -43,7 +43,7 @@ bool Pending::needs_read_phase() const {
 }
 
 /// The values to show: all siblings, or at the strong level the latest version.
-std::vector<std::string> Pending::shown() const {
+std::vector<std::string> Pending::visible_values() const {
   if (level != Level::strong) return copy.values();
   const auto& versions = copy.versions();
   const auto latest = std::ranges::max_element(

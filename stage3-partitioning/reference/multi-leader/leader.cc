@@ -27,8 +27,8 @@ void Leader::on(const SyncDue&, Context& ctx) {
 }
 
 void Leader::on(const SyncRequest& theirs, NodeId neighbour, Context& ctx) {
-  Updates missing_from = log_.missing_from(theirs.known, max_updates);
-  if (!missing_from.updates.empty()) ctx.send(neighbour, std::move(missing_from));
+  Updates missing = log_.missing_from(theirs.known, max_updates);
+  if (!missing.updates.empty()) ctx.send(neighbour, std::move(missing));
 }
 
 void Leader::on(const Updates& message, NodeId neighbour, Context& ctx) {

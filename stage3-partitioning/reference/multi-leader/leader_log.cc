@@ -28,18 +28,18 @@ void LeaderLog::accept(Update update) {
   updates_.push_back(std::move(update));
 }
 
-Updates LeaderLog::missing_from(const VersionVector& known, std::size_t most) const {
+Updates LeaderLog::missing_from(const VersionVector& known, std::size_t max_count) const {
   if (known == known_) return {};  // the usual case; the log may be long
-  Updates missing_from;
+  Updates missing;
   for (const Update& update : updates_) {
     if (update.number <= count_in(known, update.origin)) continue;
-    if (missing_from.updates.size() == most) {
-      missing_from.more = true;
+    if (missing.updates.size() == max_count) {
+      missing.more = true;
       break;
     }
-    missing_from.updates.push_back(update);
+    missing.updates.push_back(update);
   }
-  return missing_from;
+  return missing;
 }
 
 std::uint64_t LeaderLog::count(NodeId origin) const {

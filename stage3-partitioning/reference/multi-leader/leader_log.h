@@ -18,8 +18,8 @@ class LeaderLog {
   /// Appends an update for which can_accept() is true.
   void accept(Update update);
 
-  /// The updates that a leader lacks if it has only `known`: the first `most` of them.
-  Updates missing_from(const VersionVector& known, std::size_t most) const;
+  /// The updates that a leader lacks if it has only `known`: the first `max_count` of them.
+  Updates missing_from(const VersionVector& known, std::size_t max_count) const;
 
   const VersionVector& known() const { return known_; }
 

@@ -17,7 +17,7 @@ void ModuloPlacement::remove(NodeId id) {
 
 std::optional<NodeId> ModuloPlacement::owner(std::string_view key) const {
   if (members_.empty()) return std::nullopt;
-  return members_[place_of(key)];
+  return members_[index_of(key)];
 }
 
 /// The owner and the members after it. After the last member comes the first.
@@ -25,12 +25,12 @@ std::vector<NodeId> ModuloPlacement::preference_list(std::string_view key,
                                                      std::size_t nodes) const {
   if (members_.empty()) return {};
   std::vector<NodeId> list = members_;
-  std::ranges::rotate(list, list.begin() + static_cast<std::ptrdiff_t>(place_of(key)));
+  std::ranges::rotate(list, list.begin() + static_cast<std::ptrdiff_t>(index_of(key)));
   list.resize(std::min(nodes, list.size()));
   return list;
 }
 
-std::size_t ModuloPlacement::place_of(std::string_view key) const {
+std::size_t ModuloPlacement::index_of(std::string_view key) const {
   return hash_(key) % members_.size();
 }
 

@@ -22,7 +22,7 @@ class ModuloPlacement {
   std::vector<NodeId> preference_list(std::string_view key, std::size_t nodes) const;
 
  private:
-  std::size_t place_of(std::string_view key) const;
+  std::size_t index_of(std::string_view key) const;
 
   Hash hash_;
   std::vector<NodeId> members_;  // in order

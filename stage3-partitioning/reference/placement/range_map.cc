@@ -6,7 +6,7 @@
 namespace octet::placement {
 
 RangeMap::RangeMap(NodeId first_owner) {
-  ranges_.emplace("", Held{first_owner, last_epoch_});
+  ranges_.emplace("", Assignment{first_owner, last_epoch_});
 }
 
 Range RangeMap::range_of(std::string_view key) const {
@@ -23,9 +23,9 @@ std::vector<Range> RangeMap::ranges() const {
 
 bool RangeMap::split(std::string_view at, NodeId upper_owner) {
   if (ranges_.contains(at)) return false;
-  Held& lower = std::prev(ranges_.upper_bound(at))->second;
+  Assignment& lower = std::prev(ranges_.upper_bound(at))->second;
   lower.epoch = ++last_epoch_;
-  ranges_.emplace(at, Held{upper_owner, last_epoch_});
+  ranges_.emplace(at, Assignment{upper_owner, last_epoch_});
   return true;
 }
 

@@ -40,11 +40,11 @@ class RangeMap {
   bool move(std::string_view begin, NodeId to);
 
  private:
-  struct Held {
+  struct Assignment {
     NodeId owner;
     std::uint64_t epoch = 1;
   };
-  using Ranges = std::map<std::string, Held, std::less<>>;  // by their begin
+  using Ranges = std::map<std::string, Assignment, std::less<>>;  // by their begin
 
   Range range_at(Ranges::const_iterator place) const;
 

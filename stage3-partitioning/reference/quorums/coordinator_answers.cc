@@ -19,7 +19,7 @@ void StoreNode::on(const ReadCopyReply& answer, NodeId node, Context& ctx) {
   if (!answer.fallback) request->answers[answer.slot] = answer.copy;
   if (request->step == Pending::Step::repairing) return repair(answer.id.number, ctx);
   request->quorum.add(answer.slot, node);
-  if (request->quorum.size() >= wanted(*request)) finish_read(answer.id.number, ctx);
+  if (request->quorum.size() >= quorum_size(*request)) finish_read(answer.id.number, ctx);
 }
 
 void StoreNode::finish_read(std::uint64_t number, Context& ctx) {
@@ -73,7 +73,7 @@ void StoreNode::on(const StoreCopyReply& answer, NodeId node, Context& ctx) {
   Pending* request = find(answer.id);
   if (request == nullptr || request->step != Pending::Step::storing) return;
   request->quorum.add(answer.slot, node);
-  if (request->quorum.size() >= wanted(*request)) succeed(answer.id.number, ctx);
+  if (request->quorum.size() >= quorum_size(*request)) succeed(answer.id.number, ctx);
 }
 
 /// Answers the application. A write has then ended. A read stays here to repair copies that answer
@@ -81,9 +81,9 @@ void StoreNode::on(const StoreCopyReply& answer, NodeId node, Context& ctx) {
 void StoreNode::succeed(std::uint64_t number, Context& ctx) {
   Pending& request = pending_.at(number);
   if (request.write) return end(number, Stored{number, to_string(request.session)}, ctx);
-  request.session.see(request.key, request.copy);
-  ctx.emit(
-      Got{number, request.shown(), to_string(request.copy.seen()), to_string(request.session)});
+  request.session.observe(request.key, request.copy);
+  ctx.emit(Got{number, request.visible_values(), to_string(request.copy.seen()),
+               to_string(request.session)});
   ctx.cancel_timer(RetryDue{number});
   request.step = Pending::Step::repairing;
   repair(number, ctx);

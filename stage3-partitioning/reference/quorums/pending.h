@@ -43,7 +43,7 @@ struct Pending {
 
   // levels.cc
   bool needs_read_phase() const;
-  std::vector<std::string> shown() const;
+  std::vector<std::string> visible_values() const;
 };
 
 }  // namespace octet::store

@@ -25,7 +25,7 @@ bool Session::allows(const std::string& key, const Siblings& copy) const {
   return position == seen.end() || copy.seen().covers(position->second);
 }
 
-void Session::see(const std::string& key, const Siblings& copy) {
+void Session::observe(const std::string& key, const Siblings& copy) {
   seen[key].merge(copy.seen());
   for (const Version& version : copy.versions()) {
     const Session depends = session_of(version.depends).value_or(Session());

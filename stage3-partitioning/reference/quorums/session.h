@@ -23,7 +23,7 @@ struct Session {
   bool allows(const std::string& key, const Siblings& copy) const;
 
   /// They have been shown this.
-  void see(const std::string& key, const Siblings& copy);
+  void observe(const std::string& key, const Siblings& copy);
 
   /// Their write has this name; it replaced what the context had seen.
   void write(const std::string& key, const VersionVector& context, const Dot& dot);

@@ -123,7 +123,7 @@ class StoreNode {
 
   // levels.cc
   bool is_strict(const Pending& request) const;
-  std::size_t wanted(const Pending& request) const;
+  std::size_t quorum_size(const Pending& request) const;
   bool can_answer(const Pending& request) const;
 
   // read_repair.cc

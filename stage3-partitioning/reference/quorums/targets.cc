@@ -12,15 +12,15 @@ namespace octet::store {
 /// last, because its own answer may end the request.
 std::vector<StoreNode::Target> StoreNode::targets(const Pending& request, NodeId self) const {
   std::vector<Target> targets;
-  const std::vector<NodeId> instead = fallbacks(request);
-  const bool again = request.quorum.size() >= wanted(request);
+  const std::vector<NodeId> candidates = fallbacks(request);
+  const bool again = request.quorum.size() >= quorum_size(request);
   for (const Slot slot : slots_of(request.key)) {
     if (request.quorum.has(slot) && !again) continue;
     targets.push_back({slots::owner_of(slots_.map(), slot), slot, false});
-    if (instead.empty()) continue;
+    if (candidates.empty()) continue;
     // Another node with each attempt, and for each slot.
     targets.push_back(
-        {instead[(slots::number(slot) + request.attempts) % instead.size()], slot, true});
+        {candidates[(slots::number(slot) + request.attempts) % candidates.size()], slot, true});
   }
   std::ranges::stable_partition(targets, [&](const Target& target) { return target.node != self; });
   return targets;

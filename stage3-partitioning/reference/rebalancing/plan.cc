@@ -20,7 +20,7 @@ class Planner {
     for (const NodeId id : members) slots_[id] = std::ranges::count(now.owners, id);
   }
 
-  SlotMap finished() {
+  SlotMap build() {
     map_.epoch = Epoch{static_cast<std::uint64_t>(now_.epoch) + 1};
     assign_orphans();
     spread_copies();
@@ -36,7 +36,7 @@ class Planner {
   std::size_t copies_at(NodeId member, Partition partition) const;
   NodeId least_loaded(Partition partition) const;
   void move_one(NodeId from, NodeId to);
-  void give(Slot slot, NodeId to);
+  void assign(Slot slot, NodeId to);
 
   const SlotMap& now_;
   SlotMap map_;
@@ -49,7 +49,7 @@ void Planner::assign_orphans() {
   for (std::uint32_t i = 0; i < map_.owners.size(); ++i) {
     const Slot slot{i};
     if (members_.contains(owner_of(map_, slot))) continue;
-    give(slot, least_loaded(partition_of(map_, slot)));
+    assign(slot, least_loaded(partition_of(map_, slot)));
   }
 }
 
@@ -60,7 +60,7 @@ void Planner::spread_copies() {
     const Partition partition = partition_of(map_, slot);
     const NodeId fewest = least_loaded(partition);
     const std::size_t copies = copies_at(owner_of(map_, slot), partition);
-    if (copies > copies_at(fewest, partition) + 1) give(slot, fewest);
+    if (copies > copies_at(fewest, partition) + 1) assign(slot, fewest);
   }
 }
 
@@ -78,18 +78,18 @@ void Planner::balance() {
 /// since copies are spread evenly. When it gives that copy away, copies are still spread evenly. A
 /// slot that has to move anyway is preferred, because it costs nothing.
 void Planner::move_one(NodeId from, NodeId to) {
-  std::optional<Slot> passed;
+  std::optional<Slot> chosen;
   for (std::uint32_t i = 0; i < map_.owners.size(); ++i) {
     const Slot slot{i};
     const Partition partition = partition_of(map_, slot);
     if (owner_of(map_, slot) != from || copies_at(from, partition) <= copies_at(to, partition))
       continue;
     const bool moves_anyway = owner_of(now_, slot) != from;
-    if (!passed || moves_anyway) passed = slot;
+    if (!chosen || moves_anyway) chosen = slot;
     if (moves_anyway) break;
   }
-  OCTET_CHECK(passed, "a member with more slots has more copies of some partition");
-  give(*passed, to);
+  OCTET_CHECK(chosen, "a member with more slots has more copies of some partition");
+  assign(*chosen, to);
 }
 
 std::size_t Planner::copies_at(NodeId member, Partition partition) const {
@@ -106,7 +106,7 @@ NodeId Planner::least_loaded(Partition partition) const {
       members_, {}, [&](NodeId id) { return std::tuple(copies_at(id, partition), slots_.at(id)); });
 }
 
-void Planner::give(Slot slot, NodeId to) {
+void Planner::assign(Slot slot, NodeId to) {
   NodeId& owner = map_.owners.at(number(slot));
   if (members_.contains(owner)) --slots_.at(owner);
   ++slots_.at(to);
@@ -117,7 +117,7 @@ void Planner::give(Slot slot, NodeId to) {
 
 SlotMap plan(const SlotMap& now, const std::vector<NodeId>& members) {
   const std::set<NodeId> distinct(members.begin(), members.end());
-  return distinct.empty() ? now : Planner(now, distinct).finished();
+  return distinct.empty() ? now : Planner(now, distinct).build();
 }
 
 }  // namespace octet::slots

@@ -47,11 +47,11 @@ Result ShardServer::result_of(const Request& request, Context& ctx) {
   if (std::holds_alternative<Get>(request.operation)) return read(state, ctx.wall_clock());
   if (const auto before = answer_to(state, request.id)) return *before;
   const Written written = write(state, request, ctx.wall_clock());
-  keep(key, state, ctx);
+  store_key(key, state, ctx);
   return written;
 }
 
-void ShardServer::keep(const std::string& key, const KeyState& state, Context& ctx) {
+void ShardServer::store_key(const std::string& key, const KeyState& state, Context& ctx) {
   const slots::StoreKey input{slot_of(key), key, encode(state)};
   octet::inside(slots_, ctx, slots::SlotStoreProtocol::Input(input));
 }

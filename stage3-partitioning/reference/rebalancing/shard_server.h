@@ -45,7 +45,7 @@ class ShardServer {
   Slot slot_of(const std::string& key) const;
   KeyState state_of(const std::string& key) const;
   Result result_of(const Request& request, Context& ctx);
-  void keep(const std::string& key, const KeyState& state, Context& ctx);
+  void store_key(const std::string& key, const KeyState& state, Context& ctx);
 
   slots::SlotStore slots_;
 };

@@ -18,7 +18,7 @@ void SlotStore::start(std::span<const Protocol::Record> recovered, SlotStoreCont
 }
 
 void SlotStore::on(const NewMap& input, SlotStoreContext& ctx) {
-  take(input.map, ctx);
+  adopt_map(input.map, ctx);
 }
 
 void SlotStore::on(const StoreKey& input, SlotStoreContext& ctx) {
@@ -36,10 +36,10 @@ void SlotStore::on(const Offer& offer, NodeId from, SlotStoreContext& ctx) {
   }
 }
 
-void SlotStore::on(const Pull& wanted, NodeId from, SlotStoreContext& ctx) {
-  const Slot slot = wanted.slot;
+void SlotStore::on(const Pull& pull, NodeId from, SlotStoreContext& ctx) {
+  const Slot slot = pull.slot;
   const auto position = held_.find(slot);
-  if (position == held_.end() || wanted.moves != moves_of(slot) + 1) return;
+  if (position == held_.end() || pull.moves != moves_of(slot) + 1) return;
   // A newer map may have given the slot to another node since the offer.
   if (from != destination_of(slot)) return;
   Held& held = position->second;
@@ -49,11 +49,11 @@ void SlotStore::on(const Pull& wanted, NodeId from, SlotStoreContext& ctx) {
     ctx.emit(SlotLost{slot});
   }
   held.sent = true;
-  ctx.send(from, Transfer{slot, wanted.moves, map_, held.contents});
+  ctx.send(from, Transfer{slot, pull.moves, map_, held.contents});
 }
 
 void SlotStore::on(const Transfer& content, NodeId from, SlotStoreContext& ctx) {
-  take(content.map, ctx);
+  adopt_map(content.map, ctx);
   const bool is_new = content.moves > moves_of(content.slot);
   if (is_new) {
     write(SlotInstalled{content.slot, content.moves, content.contents}, ctx);
@@ -79,7 +79,7 @@ void SlotStore::on(const OfferDue& due, SlotStoreContext& ctx) {
   offer(due.slot, ctx);
 }
 
-void SlotStore::take(const SlotMap& map, SlotStoreContext& ctx) {
+void SlotStore::adopt_map(const SlotMap& map, SlotStoreContext& ctx) {
   if (map.epoch <= map_.epoch) return;
   if (map.copies != map_.copies || map.owners.size() != map_.owners.size()) return;
   const SlotMap before = map_;

@@ -36,7 +36,7 @@ class SlotStore {
   void on(const StoreKey& input, SlotStoreContext& ctx);
 
   void on(const Offer& offer, NodeId from, SlotStoreContext& ctx);
-  void on(const Pull& wanted, NodeId from, SlotStoreContext& ctx);
+  void on(const Pull& pull, NodeId from, SlotStoreContext& ctx);
   void on(const Transfer& content, NodeId from, SlotStoreContext& ctx);
   void on(const TransferAck& received, NodeId from, SlotStoreContext& ctx);
   void on(const OfferDue& due, SlotStoreContext& ctx);
@@ -67,7 +67,7 @@ class SlotStore {
   };
 
   // Moving (slot_store.cc).
-  void take(const SlotMap& map, SlotStoreContext& ctx);
+  void adopt_map(const SlotMap& map, SlotStoreContext& ctx);
   NodeId destination_of(Slot slot) const;
   void offer(Slot slot, SlotStoreContext& ctx);
   Moves moves_of(Slot slot) const;

@@ -26,11 +26,11 @@ void Replica::retry_fail_over(Context& ctx) {
   ctx.set_timer(RetryDue{}, config_.retry_interval);
 }
 
-void Replica::on(const Fence& fence, NodeId runner, Context& ctx) {
-  if (is_stale(fence.epoch)) return ctx.send(runner, Refused{promise_.epoch});
-  if (promise_.epoch < fence.epoch || !promise_.to) promise({fence.epoch, runner}, ctx);
-  if (promise_.to != runner) return;
-  ctx.send(runner, Promised{promise_.epoch, log_.end()});
+void Replica::on(const Fence& fence, NodeId initiator, Context& ctx) {
+  if (is_stale(fence.epoch)) return ctx.send(initiator, Refused{promise_.epoch});
+  if (promise_.epoch < fence.epoch || !promise_.to) promise({fence.epoch, initiator}, ctx);
+  if (promise_.to != initiator) return;
+  ctx.send(initiator, Promised{promise_.epoch, log_.end()});
 }
 
 void Replica::on(const Promised& promised, NodeId replica, Context& ctx) {
@@ -63,9 +63,9 @@ void Replica::choose_leader(Context& ctx) {
   retry_fail_over(ctx);
 }
 
-void Replica::on(const BecomeLeader& order, NodeId runner, Context& ctx) {
-  if (is_stale(order.epoch)) return ctx.send(runner, Refused{promise_.epoch});
-  if (promise_ != Promise{order.epoch, runner}) return;
+void Replica::on(const BecomeLeader& order, NodeId initiator, Context& ctx) {
+  if (is_stale(order.epoch)) return ctx.send(initiator, Refused{promise_.epoch});
+  if (promise_ != Promise{order.epoch, initiator}) return;
   // This replica has led in this epoch already, possibly before a restart.
   if (log_.end().epoch == order.epoch) return;
   become_leader(ctx);

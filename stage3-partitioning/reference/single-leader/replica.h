@@ -27,9 +27,9 @@ class Replica {
 
   // Fail-over (fail_over.cc).
   void on(const FailOver& order, Context& ctx);
-  void on(const Fence& fence, NodeId runner, Context& ctx);
+  void on(const Fence& fence, NodeId initiator, Context& ctx);
   void on(const Promised& promised, NodeId replica, Context& ctx);
-  void on(const BecomeLeader& order, NodeId runner, Context& ctx);
+  void on(const BecomeLeader& order, NodeId initiator, Context& ctx);
 
   // Writes (replication.cc).
   void on(const Submit& submit, Context& ctx);

@@ -1,6 +1,6 @@
 #include "stage4-raft/apps/kv/commands.h"
 
-#include <charconv>
+#include "runtime/parse.h"
 
 #include "runtime/resp/replies.h"
 
@@ -29,31 +29,22 @@ Action incr(const Request& command) {
   return Add{command[1], 1};
 }
 
-resp::Wanted<Action> incrby(const Request& command) {
+resp::Parsed<Action> incrby(const Request& command) {
   const auto number = number_of(command[2]);
   if (!number || command[2].empty()) return resp::error("ERR value is not an integer");
   return Action(Add{command[1], *number});
 }
 
-const resp::Commands<Action>& commands() {
-  static const resp::Commands<Action> all("GET, SET, APPEND, CAS, INCR and INCRBY",
-                                          {{"GET", {2, 2, get}},
-                                           {"SET", {3, 3, set}},
-                                           {"APPEND", {3, 3, append}},
-                                           {"CAS", {4, 4, cas}},
-                                           {"INCR", {2, 2, incr}},
-                                           {"INCRBY", {3, 3, incrby}}});
-  return all;
-}
-
-struct AnswerOf {
+struct ReplyFormatter {
   std::string operator()(const Value& got) const {
     return got.value.empty() ? resp::nil() : resp::bulk(got.value);
   }
   std::string operator()(const Stored&) const { return resp::simple("OK"); }
   std::string operator()(const Swapped& cas) const { return resp::integer(cas.swapped ? 1 : 0); }
 
-  std::string operator()(const Done& done) const { return std::visit(AnswerOf(), done.result); }
+  std::string operator()(const Done& done) const {
+    return std::visit(ReplyFormatter(), done.result);
+  }
   std::string operator()(const Failed&) const {
     return resp::error("FAILED the operation has not taken effect, and never will");
   }
@@ -64,20 +55,26 @@ struct AnswerOf {
 
 }  // namespace
 
-resp::Wanted<Action> wanted(const Request& command) {
-  return commands().wanted(command);
+resp::Parsed<Action> parse_command(const Request& command) {
+  static const resp::Commands<Action> all("GET, SET, APPEND, CAS, INCR and INCRBY",
+                                          {{"GET", {2, 2, get}},
+                                           {"SET", {3, 3, set}},
+                                           {"APPEND", {3, 3, append}},
+                                           {"CAS", {4, 4, cas}},
+                                           {"INCR", {2, 2, incr}},
+                                           {"INCRBY", {3, 3, incrby}}});
+  return all.parse_command(command);
 }
 
 std::optional<std::int64_t> number_of(const std::string& value) {
   if (value.empty()) return 0;
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
-  if (error != std::errc() || std::to_string(number) != value) return std::nullopt;
+  const auto number = to_integer<std::int64_t>(value);
+  if (!number || std::to_string(*number) != value) return std::nullopt;
   return number;
 }
 
 std::string answer(const ClientOutput& end) {
-  return std::visit(AnswerOf(), end);
+  return std::visit(ReplyFormatter(), end);
 }
 
 }  // namespace octet::kv::demo

@@ -32,7 +32,7 @@ using Action = std::variant<Operation, Add>;
 ///     INCRBY key number
 ///
 /// Other commands get an error, except for those that resp::Server answers.
-resp::Wanted<Action> wanted(const resp::Request& command);
+resp::Parsed<Action> parse_command(const resp::Request& command);
 
 /// Returns the number if the text is written as std::to_string writes it. An empty value counts as
 /// 0, because the store does not tell it from a missing one.

@@ -10,7 +10,8 @@ namespace {
 
 /// Adds the numbers one after the other, and returns the reply to each. A sum that does not fit
 /// gets an error and is left out.
-std::vector<std::string> replies_to(const std::vector<std::int64_t>& numbers, std::int64_t& sum) {
+std::vector<std::string> apply_increments(const std::vector<std::int64_t>& numbers,
+                                          std::int64_t& sum) {
   std::vector<std::string> replies;
   for (const std::int64_t number : numbers) {
     std::int64_t next = 0;
@@ -32,9 +33,9 @@ Gateway::Gateway(asio::io_context& io, CallStore call)
       }) {}
 
 asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request) {
-  const auto what = wanted(request);
-  if (const auto* ready = std::get_if<std::string>(&what)) co_return *ready;
-  const auto& action = std::get<Action>(what);
+  const auto parsed = parse_command(request);
+  if (const auto* ready = std::get_if<std::string>(&parsed)) co_return *ready;
+  const auto& action = std::get<Action>(parsed);
   if (const auto* add = std::get_if<Add>(&action)) {
     co_return co_await additions_.reply_to(add->key, add->number);
   }
@@ -56,7 +57,7 @@ asio::awaitable<std::vector<std::string>> Gateway::add(std::string key, Numbers 
     const auto number = number_of(old);
     if (!number) co_return all(resp::error("ERR value is not an integer or out of range"));
     std::int64_t sum = *number;
-    std::vector<std::string> replies = replies_to(numbers, sum);
+    std::vector<std::string> replies = apply_increments(numbers, sum);
     const Operation cas = Cas{key, old, std::to_string(sum)};
     const ClientOutput end = co_await call_(cas);
     const auto* swap = std::get_if<Done>(&end);

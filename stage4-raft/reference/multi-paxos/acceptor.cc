@@ -4,12 +4,12 @@
 namespace octet::multi_paxos {
 
 void MultiPaxos::on(const Prepare& prepare, NodeId candidate, Context& ctx) {
-  if (!join(prepare.ballot, candidate, ctx)) return;
+  if (!promise_or_nack(prepare.ballot, candidate, ctx)) return;
   ctx.send(candidate, Promise{promised_, chosen_.last_index(), votes()});
 }
 
 void MultiPaxos::on(const Accept& accept, NodeId leader, Context& ctx) {
-  if (!join(accept.vote.ballot, leader, ctx)) return;
+  if (!promise_or_nack(accept.vote.ballot, leader, ctx)) return;
   leader_ = leader;
   // A slot that it has learned needs no vote, but the leader may need the answer for its majority.
   if (accept.vote.slot >= next_to_learn()) vote(accept.vote, ctx);
@@ -18,14 +18,14 @@ void MultiPaxos::on(const Accept& accept, NodeId leader, Context& ctx) {
 }
 
 void MultiPaxos::on(const Heartbeat& heartbeat, NodeId leader, Context& ctx) {
-  if (!join(heartbeat.ballot, leader, ctx)) return;
+  if (!promise_or_nack(heartbeat.ballot, leader, ctx)) return;
   leader_ = leader;
   learn_from_leader(heartbeat.commit_index, ctx);
   if (heartbeat.commit_index >= next_to_learn()) ctx.send(leader, FetchChosen{next_to_learn()});
 }
 
 /// Takes part in the ballot of another server, unless it has promised a higher one.
-bool MultiPaxos::join(Ballot ballot, NodeId proposer, Context& ctx) {
+bool MultiPaxos::promise_or_nack(Ballot ballot, NodeId proposer, Context& ctx) {
   if (ballot < promised_) {
     ctx.send(proposer, Nack{promised_});
     return false;

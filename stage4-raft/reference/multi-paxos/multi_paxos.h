@@ -53,7 +53,7 @@ class MultiPaxos {
   void recover(const Voted& record, Context& ctx);
   void recover(const Chosen& record, Context& ctx);
 
-  bool join(Ballot ballot, NodeId proposer, Context& ctx);
+  bool promise_or_nack(Ballot ballot, NodeId proposer, Context& ctx);
   void promise(Ballot ballot, Context& ctx);
   void vote(const Vote& vote, Context& ctx);
   std::vector<Vote> votes() const;

@@ -32,8 +32,8 @@ void Proposer::begin_ballot(Context& ctx) {
 }
 
 void Proposer::on(const Promise& promise, NodeId acceptor, Context& ctx) {
-  const bool has_its_value = promisers_.size() >= config_.majority();
-  if (promise.ballot != ballot_ || has_its_value) return;
+  const bool is_in_phase_2 = promisers_.size() >= config_.majority();
+  if (promise.ballot != ballot_ || is_in_phase_2) return;
   promisers_.insert(acceptor);
   if (promise.vote && promise.vote->ballot > last_vote_.ballot) last_vote_ = *promise.vote;
   if (promisers_.size() < config_.majority()) return;

@@ -31,10 +31,10 @@ void KvClient::start(std::span<const Protocol::Record> recovered, ClientContext&
 
 void KvClient::on(const Call& call, ClientContext& ctx) {
   if (bytes_of(call.operation) > config_.max_bytes) return ctx.emit(Failed{call.number});
-  calls_[++last_] = {.number = call.number,
-                     .operation = call.operation,
-                     .deadline = ctx.now() + config_.request_timeout};
-  send_request(last_, ctx);
+  calls_[++last_sequence_] = {.number = call.number,
+                              .operation = call.operation,
+                              .deadline = ctx.now() + config_.request_timeout};
+  send_request(last_sequence_, ctx);
 }
 
 /// Sends the call to the server that it takes for the leader, and waits for the answer.
@@ -51,7 +51,7 @@ void KvClient::on(const RetryDue& timer, ClientContext& ctx) {
   OpenCall& call = calls_.at(timer.sequence);
   if (ctx.now() >= call.deadline) return end(timer.sequence, Unknown{call.number}, ctx);
   call.is_redirected = false;
-  if (call.asked == leader_) try_next();
+  if (call.asked == leader_) try_next_server();
   send_request(timer.sequence, ctx);
 }
 
@@ -59,7 +59,7 @@ void KvClient::on(const Redirect& redirect, NodeId server, ClientContext& ctx) {
   if (!is_open(redirect.id)) return;
   OpenCall& call = calls_.at(redirect.id.sequence);
   if (!redirect.leader) {
-    if (server == leader_) try_next();
+    if (server == leader_) try_next_server();
     return;
   }
   if (server == leader_) leader_ = *redirect.leader;
@@ -87,9 +87,9 @@ bool KvClient::is_open(const CallId& id) const {
 
 /// Takes the next server in the list for the leader, wherever redirects have led since the last
 /// try. An isolated leader may still have followers: they would send the client back to it forever.
-void KvClient::try_next() {
-  tried_ = (tried_ + 1) % config_.servers.size();
-  leader_ = config_.servers[tried_];
+void KvClient::try_next_server() {
+  server_index_ = (server_index_ + 1) % config_.servers.size();
+  leader_ = config_.servers[server_index_];
 }
 
 }  // namespace octet::kv

@@ -53,7 +53,7 @@ class KvClient {
   bool operator==(const KvClient&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(incarnation_, last_, leader_, tried_, calls_);
+    archive(incarnation_, last_sequence_, leader_, server_index_, calls_);
   }
 
  private:
@@ -69,13 +69,13 @@ class KvClient {
   void send_request(std::uint64_t sequence, ClientContext& ctx);
   void end(std::uint64_t sequence, ClientOutput outcome, ClientContext& ctx);
   bool is_open(const CallId& id) const;
-  void try_next();
+  void try_next_server();
 
   ClientConfig config_;
   std::uint64_t incarnation_ = 1;
-  std::uint64_t last_ = 0;                   // the last sequence number
+  std::uint64_t last_sequence_ = 0;          // the last sequence number
   NodeId leader_;                            // the server that it takes for the leader
-  std::size_t tried_ = 0;                    // the last server that it tried without a redirect
+  std::size_t server_index_ = 0;             // the last server that it tried without a redirect
   std::map<std::uint64_t, OpenCall> calls_;  // calls without an answer, by sequence number
 };
 

@@ -73,8 +73,8 @@ void KvServer::apply(const Bytes& bytes, const raft::Committed& committed, Serve
   decode(bytes, request);
   const auto result = store_.apply(request);
   const consensus::Status log = log_.status();
-  const bool is_ours = log.role == raft::Role::leader && log.term == committed.term;
-  if (result && is_ours) ctx.send(request.id.client, Reply{request.id, *result});
+  const bool proposed_here = log.role == raft::Role::leader && log.term == committed.term;
+  if (result && proposed_here) ctx.send(request.id.client, Reply{request.id, *result});
 }
 
 void KvServer::handle(const raft::NotLeader& refused, ServerContext& ctx) {

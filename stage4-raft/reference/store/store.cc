@@ -6,7 +6,7 @@ namespace octet::kv {
 namespace {
 
 /// Executes an operation on the value of its key.
-struct Executed {
+struct Executor {
   std::string& stored;
 
   Result operator()(const Get&) const { return Value{stored}; }
@@ -57,7 +57,7 @@ Value Store::get(const std::string& key) const {
 Result Store::execute(const Operation& operation) {
   const std::string& key = std::visit([](const auto& any) -> auto& { return any.key; }, operation);
   const auto found = values_.try_emplace(key).first;
-  Result result = std::visit(Executed{found->second}, operation);
+  Result result = std::visit(Executor{found->second}, operation);
   if (found->second.empty()) values_.erase(found);  // a key without a value is empty, too
   return result;
 }

@@ -61,8 +61,8 @@ void Viewstamped::on(const NewState& chunk, NodeId, Context& ctx) {
 }
 
 Status Viewstamped::status() const {
-  const Role unless_primary = mode_ == Mode::view_change ? Role::candidate : Role::follower;
-  return {.role = mode_ == Mode::primary ? Role::leader : unless_primary,
+  const Role backup_role = mode_ == Mode::view_change ? Role::candidate : Role::follower;
+  return {.role = mode_ == Mode::primary ? Role::leader : backup_role,
           .term = view_,
           .last_index = log_.last_index(),
           .commit_index = commit_number_,

@@ -68,8 +68,8 @@ void Zab::deliver_up_to(Index index, Context& ctx) {
 }
 
 Status Zab::status() const {
-  const Role unless_leader = phase_ == Phase::following ? Role::follower : Role::candidate;
-  return {.role = phase_ == Phase::broadcast ? Role::leader : unless_leader,
+  const Role non_leader_role = phase_ == Phase::following ? Role::follower : Role::candidate;
+  return {.role = phase_ == Phase::broadcast ? Role::leader : non_leader_role,
           .term = promised_,
           .last_index = history_.last_index(),
           .commit_index = commit_index_};

@@ -30,16 +30,16 @@ constexpr char backup_header[] = "octet backup 1\n";
 constexpr std::size_t max_backup_bytes = 32U << 20;  // it must fit into one message
 
 /// The header, a checksum, and the backup.
-inline Bytes bytes_of(const Backup& backup) {
+inline Bytes encode_backup(const Backup& backup) {
   const Bytes body = encode(backup);
   return backup_header + encode(crc32c(body)) + body;
 }
 
-/// Throws if bytes_of() has not made these bytes. The error calls them `name`.
-inline Backup backup_in(const Bytes& bytes, const std::string& name) {
+/// Throws if encode_backup() has not made these bytes. The error calls them `name`.
+inline Backup decode_backup(const Bytes& bytes, const std::string& name) {
   if (!bytes.starts_with(backup_header)) throw DecodeError(name + " is not a backup of this store");
-  const std::size_t head = sizeof(backup_header) - 1 + sizeof(std::uint32_t);
-  const Bytes body = bytes.substr(std::min(head, bytes.size()));
+  const std::size_t header_bytes = sizeof(backup_header) - 1 + sizeof(std::uint32_t);
+  const Bytes body = bytes.substr(std::min(header_bytes, bytes.size()));
   if (!bytes.starts_with(backup_header + encode(crc32c(body))) || body.empty()) {
     throw DecodeError(name + " is damaged or truncated; use another backup");
   }
@@ -50,8 +50,8 @@ inline Backup backup_in(const Bytes& bytes, const std::string& name) {
 
 inline Backup read_backup(const std::filesystem::path& file) {
   if (!std::ifstream(file)) throw std::system_error(errno, std::generic_category(), file);
-  const bool may_be_one = is_regular_file(file) && file_size(file) <= max_backup_bytes;
-  return backup_in(may_be_one ? read_file(file) : "", file);
+  const bool is_plausible = is_regular_file(file) && file_size(file) <= max_backup_bytes;
+  return decode_backup(is_plausible ? read_file(file) : "", file);
 }
 
 }  // namespace octet::backup::demo

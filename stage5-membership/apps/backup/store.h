@@ -40,8 +40,8 @@ struct Store {
 
   /// BACKUP is an entry, too, so it sees exactly the entries before it.
   std::string reply_to(const Command& command, Index index) {
-    if (is(command.words, "BACKUP", 1)) {
-      const Bytes file = bytes_of({index, values});
+    if (is_command(command.words, "BACKUP", 1)) {
+      const Bytes file = encode_backup({index, values});
       return file.size() <= max_backup_bytes ? resp::bulk(file) : resp::error("ERR too much data");
     }
     auto& last = sessions[command.session];
@@ -50,22 +50,23 @@ struct Store {
   }
 
   std::string execute(const resp::Request& words) {
-    if (is(words, "GET", 2)) {
+    if (is_command(words, "GET", 2)) {
       return values.contains(words[1]) ? resp::bulk(values[words[1]]) : resp::nil();
     }
-    if (is(words, "SET", 3)) {
+    if (is_command(words, "SET", 3)) {
       values[words[1]] = words[2];
       return resp::simple("OK");
     }
-    if (is(words, "DEL", 2)) return resp::integer(values.erase(words[1]) > 0 ? 1 : 0);
-    if (!is(words, "INCR", 2)) return resp::error("ERR say GET, DEL or INCR key, or SET key value");
+    if (is_command(words, "DEL", 2)) return resp::integer(values.erase(words[1]) > 0 ? 1 : 0);
+    if (!is_command(words, "INCR", 2))
+      return resp::error("ERR say GET, DEL or INCR key, or SET key value");
     const auto old = kv::demo::number_of(values[words[1]]);
     if (!old || *old == INT64_MAX) return resp::error("ERR value is not an integer, or too large");
     values[words[1]] = std::to_string(*old + 1);
     return resp::integer(*old + 1);
   }
 
-  static bool is(const resp::Request& words, std::string_view name, std::size_t size) {
+  static bool is_command(const resp::Request& words, std::string_view name, std::size_t size) {
     return words.size() == size && resp::to_upper(words[0]) == name;
   }
 };

@@ -41,11 +41,11 @@ class EtcdClient final : public LockService {
     etcdserverpb::LeaseGrantRequest request;
     request.set_ttl(std::chrono::ceil<std::chrono::seconds>(lease).count());
     lease_ = call(leases_, &Lease::Stub::LeaseGrant, request).id();
-    renewing_.emplace(lease, [this] { renew(); });
+    keep_alive_.emplace(lease, [this] { renew(); });
   }
 
   ~EtcdClient() override {
-    renewing_.reset();
+    keep_alive_.reset();
     etcdserverpb::LeaseRevokeRequest request;
     request.set_id(lease_);
     try {
@@ -66,7 +66,7 @@ class EtcdClient final : public LockService {
     etcdserverpb::RangeRequest own;
     own.set_key(key);
     const auto found = call(keys_, &KV::Stub::Range, own);
-    if (found.kvs().empty()) throw SessionOver("the lease has ended");
+    if (found.kvs().empty()) throw SessionExpired("the lease has ended");
     held_[lock] = key;
     return static_cast<std::uint64_t>(found.kvs(0).create_revision());
   }
@@ -77,7 +77,7 @@ class EtcdClient final : public LockService {
     call(locks_, &Lock::Stub::Unlock, request);
   }
 
-  bool is_valid() const override { return renewing_->are_valid(); }
+  bool is_valid() const override { return keep_alive_->is_valid(); }
 
  private:
   /// Repeats a request until a server has executed it.
@@ -91,7 +91,7 @@ class EtcdClient final : public LockService {
       const grpc::Status status = (stub.*method)(&context, request, &response);
       if (status.ok()) return response;
       if (status.error_code() != grpc::StatusCode::UNAVAILABLE) {
-        throw SessionOver(status.error_message());
+        throw SessionExpired(status.error_message());
       }
       wait_before_retry(attempt);
     }
@@ -108,7 +108,7 @@ class EtcdClient final : public LockService {
       const bool is_answered = stream->Write(request) && stream->Read(&response);
       context.TryCancel();
       if (is_answered && response.ttl() > 0) return;
-      if (is_answered) throw SessionOver("the lease has ended");
+      if (is_answered) throw SessionExpired("the lease has ended");
       wait_before_retry(attempt);
     }
   }
@@ -119,7 +119,7 @@ class EtcdClient final : public LockService {
   Lock::Stub locks_{channel_};
   std::int64_t lease_ = 0;
   std::map<std::string, std::string> held_;  // the key for each lock
-  std::optional<Renewals> renewing_;
+  std::optional<KeepAlive> keep_alive_;
 };
 
 }  // namespace

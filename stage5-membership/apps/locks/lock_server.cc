@@ -21,54 +21,54 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Duration tick = 100ms;          // how late the table may notice the end of a lease
-constexpr Duration longest_wait = 500ms;  // a client gets an answer within this time
+constexpr Duration tick_interval = 100ms;  // how late the table may notice the end of a lease
+constexpr Duration reply_timeout = 500ms;  // a client gets an answer within this time
 constexpr std::uint64_t snapshot_interval = 10'000;
 constexpr std::uint64_t max_lease_ms = 3'600'000;
 
 const std::string not_leader = resp::error("NOTLEADER ask another server");
 const std::string no_session = resp::error("NOSESSION the session is over");
-const std::string not_yet = resp::error("WAITING repeat the command");
+const std::string waiting_error = resp::error("WAITING repeat the command");
 
-std::uint64_t number_in(const std::string& word) {
+std::uint64_t parse_number(const std::string& word) {
   if (const auto number = to_integer<std::uint64_t>(word)) return *number;
   throw std::invalid_argument("a session, a lease and a request are numbers");
 }
 
-What open(const resp::Request& command) {
-  const std::uint64_t lease_ms = std::min(number_in(command[2]), max_lease_ms);
-  return Open{number_in(command[1]), std::chrono::milliseconds(lease_ms)};
+Operation parse_open(const resp::Request& command) {
+  const std::uint64_t lease_ms = std::min(parse_number(command[2]), max_lease_ms);
+  return Open{parse_number(command[1]), std::chrono::milliseconds(lease_ms)};
 }
 
-template <class OfSession>
-What of_session(const resp::Request& command) {
-  return OfSession{number_in(command[1])};
+template <class SessionCommand>
+Operation parse_session_command(const resp::Request& command) {
+  return SessionCommand{parse_number(command[1])};
 }
 
-template <class OfLock>
-What of_lock(const resp::Request& command) {
-  return OfLock{number_in(command[1]), command[2], number_in(command[3])};
+template <class LockCommand>
+Operation parse_lock_command(const resp::Request& command) {
+  return LockCommand{parse_number(command[1]), command[2], parse_number(command[3])};
 }
 
 /// Returns what a command asks of the lock table, or an error for the client. Knows all but ROLE.
-resp::Wanted<What> wanted(const resp::Request& command) try {
-  static const resp::Commands<What> all("OPEN, RENEW, ACQUIRE, RELEASE, CLOSE and ROLE",
-                                        {{"OPEN", {3, 3, open}},
-                                         {"RENEW", {2, 2, of_session<Renew>}},
-                                         {"ACQUIRE", {4, 4, of_lock<Acquire>}},
-                                         {"RELEASE", {4, 4, of_lock<Release>}},
-                                         {"CLOSE", {2, 2, of_session<Close>}}});
-  return all.wanted(command);
+resp::Parsed<Operation> parse_command(const resp::Request& command) try {
+  static const resp::Commands<Operation> all("OPEN, RENEW, ACQUIRE, RELEASE, CLOSE and ROLE",
+                                             {{"OPEN", {3, 3, parse_open}},
+                                              {"RENEW", {2, 2, parse_session_command<Renew>}},
+                                              {"ACQUIRE", {4, 4, parse_lock_command<Acquire>}},
+                                              {"RELEASE", {4, 4, parse_lock_command<Release>}},
+                                              {"CLOSE", {2, 2, parse_session_command<Close>}}});
+  return all.parse_command(command);
 } catch (const std::invalid_argument& error) {
   return resp::error(std::string("ERR ") + error.what());
 }
 
-SessionId session_of(const What& what) {
+SessionId session_of(const Operation& operation) {
   const auto session = [](const auto& command) -> SessionId {
     if constexpr (requires { command.session; }) return command.session;
     return 0;  // a Tick or Elected, which no client sends
   };
-  return std::visit(session, what);
+  return std::visit(session, operation);
 }
 
 }  // namespace
@@ -80,7 +80,7 @@ LockServer::LockServer(asio::io_context& io, const asio::ip::tcp::endpoint& list
       table_(std::move(table)),
       replica_{*table_, snapshot_interval},
       server_(io, listen, [this] {
-        return [this](const resp::Request& request) { return answer_to(request); };
+        return [this](const resp::Request& request) { return handle_request(request); };
       }) {
   runner_.on_output = [this](const Bytes& bytes) {
     raft::AnyOutput output;
@@ -90,28 +90,28 @@ LockServer::LockServer(asio::io_context& io, const asio::ip::tcp::endpoint& list
   asio::co_spawn(io_, [this] { return propose_ticks(); }, tcp::rethrow);
 }
 
-asio::awaitable<std::string> LockServer::answer_to(const resp::Request& request) {
+asio::awaitable<std::string> LockServer::handle_request(const resp::Request& request) {
   if (resp::to_upper(request[0]) == "ROLE") {
-    co_return resp::simple(leads() ? "leader" : "follower");
+    co_return resp::simple(check_leadership() ? "leader" : "follower");
   }
-  const auto what = wanted(request);
-  if (const auto* refusal = std::get_if<std::string>(&what)) co_return *refusal;
-  co_return co_await execute(std::get<What>(what));
+  const auto operation = parse_command(request);
+  if (const auto* refusal = std::get_if<std::string>(&operation)) co_return *refusal;
+  co_return co_await execute(std::get<Operation>(operation));
 }
 
 /// Proposes the command, and waits until the table has executed it, or has granted the lock. If
 /// that takes long, the client must repeat the command. So it notices when this server is paused.
-asio::awaitable<std::string> LockServer::execute(What what) {
-  co_await runner_.room();
-  if (!leads()) co_return not_leader;
+asio::awaitable<std::string> LockServer::execute(Operation operation) {
+  co_await runner_.wait_for_capacity();
+  if (!check_leadership()) co_return not_leader;
   const auto call = calls_.insert(
-      calls_.end(), Call{what, entry_of(what), asio::steady_timer(io_, longest_wait)});
+      calls_.end(), Call{operation, entry_of(operation), asio::steady_timer(io_, reply_timeout)});
   propose(call->entry);
-  asio::error_code is_over;  // cancelling the timer wakes this coroutine
+  asio::error_code ignored;  // cancelling the timer wakes this coroutine
   if (call->reply.empty()) {
-    co_await call->ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
+    co_await call->timer.async_wait(asio::redirect_error(asio::use_awaitable, ignored));
   }
-  const std::string reply = call->reply.empty() ? not_yet : call->reply;
+  const std::string reply = call->reply.empty() ? waiting_error : call->reply;
   calls_.erase(call);
   co_return reply;
 }
@@ -121,20 +121,20 @@ asio::awaitable<std::string> LockServer::execute(What what) {
 asio::awaitable<void> LockServer::propose_ticks() {
   asio::steady_timer pause(io_);
   while (true) {
-    pause.expires_after(tick);
+    pause.expires_after(tick_interval);
     co_await pause.async_wait(asio::use_awaitable);
-    co_await runner_.room();
-    if (leads() && !calls_.empty()) propose(entry_of(Tick{}));
+    co_await runner_.wait_for_capacity();
+    if (check_leadership() && !calls_.empty()) propose(entry_of(Tick{}));
   }
 }
 
 /// Whether this server leads. In a new term, it first tells all tables that their time comes from
 /// another clock (5f.4). Calls of earlier terms end, because their entries may be lost.
-bool LockServer::leads() {
+bool LockServer::check_leadership() {
   const auto view = std::any_cast<raft::View>(runner_.node().view());
   const bool is_leader = view.role == raft::Role::leader;
   if (is_leader && view.term == term_) return true;
-  end([](const Call&) { return true; }, not_leader);
+  complete_calls([](const Call&) { return true; }, not_leader);
   if (!is_leader) return false;
   term_ = view.term;
   propose(entry_of(Elected{}));
@@ -142,9 +142,9 @@ bool LockServer::leads() {
 }
 
 /// No two entries of a leader are equal, because its time always passes.
-Bytes LockServer::entry_of(const What& what) {
-  latest_ = std::max(runner_.now(), latest_ + 1ns);
-  return encode(Command{latest_, what});
+Bytes LockServer::entry_of(const Operation& operation) {
+  last_timestamp_ = std::max(runner_.now(), last_timestamp_ + 1ns);
+  return encode(Command{last_timestamp_, operation});
 }
 
 void LockServer::propose(const Bytes& entry) {
@@ -153,7 +153,8 @@ void LockServer::propose(const Bytes& entry) {
 
 void LockServer::handle(const raft::AnyOutput& output) {
   if (const auto* refusal = std::get_if<raft::NotLeader>(&output)) {
-    return end([&](const Call& call) { return call.entry == refusal->command; }, not_leader);
+    return complete_calls([&](const Call& call) { return call.entry == refusal->command; },
+                          not_leader);
   }
   replica_.handle(output, std::bind_front(&LockServer::on_applied, this));
   if (const auto snapshot = replica_.snapshot_if_due()) {
@@ -165,33 +166,34 @@ void LockServer::handle(const raft::AnyOutput& output) {
 void LockServer::on_applied(const raft::Committed& entry, const std::vector<Event>& events) {
   for (const Event& event : events) notify(event);
   const auto is_executed = [&](const Call& call) {
-    return call.entry == entry.command && !std::holds_alternative<Acquire>(call.what);
+    return call.entry == entry.command && !std::holds_alternative<Acquire>(call.operation);
   };
-  end(is_executed, resp::simple("OK"));
+  complete_calls(is_executed, resp::simple("OK"));
 }
 
 /// Tells the clients of this server. The other servers have the same events, and no such clients.
 void LockServer::notify(const Event& event) {
   if (const auto* granted = std::get_if<Granted>(&event)) {
     const auto is_waiting = [&](const Call& call) {
-      const auto* asked = std::get_if<Acquire>(&call.what);
-      return asked != nullptr && asked->session == granted->session &&
-             asked->lock == granted->lock && asked->request == granted->request;
+      const auto* acquire = std::get_if<Acquire>(&call.operation);
+      return acquire != nullptr && acquire->session == granted->session &&
+             acquire->lock == granted->lock && acquire->request == granted->request;
     };
-    return end(is_waiting, resp::integer(static_cast<std::int64_t>(granted->token)));
+    return complete_calls(is_waiting, resp::integer(static_cast<std::int64_t>(granted->token)));
   }
-  const SessionId over = std::holds_alternative<Expired>(event)
-                             ? std::get<Expired>(event).session
-                             : std::get<NoSession>(event).session;
-  end([&](const Call& call) { return session_of(call.what) == over; }, no_session);
+  const SessionId expired = std::holds_alternative<Expired>(event)
+                                ? std::get<Expired>(event).session
+                                : std::get<NoSession>(event).session;
+  complete_calls([&](const Call& call) { return session_of(call.operation) == expired; },
+                 no_session);
 }
 
-template <class Which>
-void LockServer::end(Which which, const std::string& reply) {
+template <class Predicate>
+void LockServer::complete_calls(Predicate matches, const std::string& reply) {
   for (Call& call : calls_) {
-    if (!call.reply.empty() || !which(call)) continue;
+    if (!call.reply.empty() || !matches(call)) continue;
     call.reply = reply;
-    call.ended.cancel();
+    call.timer.cancel();
   }
 }
 

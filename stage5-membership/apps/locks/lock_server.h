@@ -16,7 +16,7 @@
 
 namespace octet::locks::demo {
 
-using What = decltype(Command::what);
+using Operation = decltype(Command::what);
 
 /// A server of your lock service. The Raft node in its process replicates each command, and the
 /// lock table executes it. It speaks the protocol of Redis, so redis-cli is a client:
@@ -41,32 +41,32 @@ class LockServer {
  private:
   /// A client's command without a reply.
   struct Call {
-    What what;
+    Operation operation;
     Bytes entry;               // in the log
-    asio::steady_timer ended;  // cancelled when there is a reply, which the client awaits so long
+    asio::steady_timer timer;  // cancelled when there is a reply, which the client awaits so long
     std::string reply = {};
   };
 
-  asio::awaitable<std::string> answer_to(const resp::Request& request);
-  asio::awaitable<std::string> execute(What what);
+  asio::awaitable<std::string> handle_request(const resp::Request& request);
+  asio::awaitable<std::string> execute(Operation operation);
   asio::awaitable<void> propose_ticks();
-  bool leads();
-  Bytes entry_of(const What& what);
+  bool check_leadership();
+  Bytes entry_of(const Operation& operation);
   void propose(const Bytes& entry);
 
   void handle(const raft::AnyOutput& output);
   void on_applied(const raft::Committed& entry, const std::vector<Event>& events);
   void notify(const Event& event);
 
-  template <class Which>
-  void end(Which which, const std::string& reply);
+  template <class Predicate>
+  void complete_calls(Predicate matches, const std::string& reply);
 
   asio::io_context& io_;
   tcp::Runner& runner_;
   std::unique_ptr<SavedTable> table_;
   raft::demo::Replicated<SavedTable&> replica_;
-  raft::Term term_{};  // in which this server last led
-  Time latest_{};      // of its proposals
+  raft::Term term_{};      // in which this server last led
+  Time last_timestamp_{};  // of its proposals
   std::list<Call> calls_;
   resp::Server server_;
 };

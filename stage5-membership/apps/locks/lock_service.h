@@ -12,17 +12,17 @@
 namespace octet::locks::demo {
 
 /// The lock that all workers take.
-constexpr char the_lock[] = "the-file";
+constexpr char lock_name[] = "the-file";
 
 /// The session has ended, and its locks may belong to others.
-struct SessionOver : std::runtime_error {
+struct SessionExpired : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
 /// A lock service, as one client sees it. The client has a session, which the service ends if it
 /// hears nothing from the client for a lease. So each client renews its session in the background.
 ///
-/// These functions throw SessionOver, and std::runtime_error if no server answers.
+/// These functions throw SessionExpired, and std::runtime_error if no server answers.
 class LockService {
  public:
   /// Ends the session. So its locks are free at once.

@@ -11,29 +11,29 @@ namespace octet::locks::demo {
 namespace {
 
 /// A server answers within half a second. After this time, the client takes it for paused or dead.
-constexpr auto max_silence = std::chrono::seconds(1);
+constexpr auto read_timeout = std::chrono::seconds(1);
 
 /// A connection to the server that leads.
-class Leader {
+class LeaderConnection {
  public:
-  explicit Leader(const Ports& servers)
-      : servers_(servers), connection_(servers.front(), max_silence) {}
+  explicit LeaderConnection(const Ports& servers)
+      : servers_(servers), connection_(servers.front(), read_timeout) {}
 
   /// Sends a command until a leader has executed it. The lock table recognises retries (5f.6).
   std::string ask(const std::vector<std::string>& command) {
     for (int attempt = 0;; ++attempt) {
       const auto [kind, answer] = connection_.call(command);
       if (kind == resp::RedisClient::Reply::Kind::value) return answer;
-      if (answer.starts_with("NOSESSION")) throw SessionOver(answer);
+      if (answer.starts_with("NOSESSION")) throw SessionExpired(answer);
       if (answer.starts_with("WAITING")) attempt = 0;  // the lock may be taken for long
       wait_before_retry(attempt);
-      connection_ = resp::RedisClient(servers_[++tried_ % servers_.size()], max_silence);
+      connection_ = resp::RedisClient(servers_[++server_index_ % servers_.size()], read_timeout);
     }
   }
 
  private:
   Ports servers_;
-  std::size_t tried_ = 0;
+  std::size_t server_index_ = 0;
   resp::RedisClient connection_;
 };
 
@@ -47,11 +47,11 @@ class OctetClient final : public LockService {
   OctetClient(const Ports& servers, Duration lease) : locks_(servers), renewals_(servers) {
     const auto lease_ms = std::chrono::duration_cast<std::chrono::milliseconds>(lease).count();
     locks_.ask({"OPEN", session_, std::to_string(lease_ms)});
-    renewing_.emplace(lease, [this] { renewals_.ask({"RENEW", session_}); });
+    keep_alive_.emplace(lease, [this] { renewals_.ask({"RENEW", session_}); });
   }
 
   ~OctetClient() override {
-    renewing_.reset();
+    keep_alive_.reset();
     try {
       locks_.ask({"CLOSE", session_});
     } catch (const std::exception&) {
@@ -69,15 +69,15 @@ class OctetClient final : public LockService {
     locks_.ask({"RELEASE", session_, lock, held_.at(lock)});
   }
 
-  bool is_valid() const override { return renewing_->are_valid(); }
+  bool is_valid() const override { return keep_alive_->is_valid(); }
 
  private:
   const std::string session_ = new_session();
   std::uint64_t last_request_ = 0;
   std::map<std::string, std::string> held_;  // the request for each lock
-  Leader locks_;
-  Leader renewals_;  // a connection of its own, because an ACQUIRE may wait for long
-  std::optional<Renewals> renewing_;
+  LeaderConnection locks_;
+  LeaderConnection renewals_;  // a connection of its own, because an ACQUIRE may wait for long
+  std::optional<KeepAlive> keep_alive_;
 };
 
 }  // namespace

@@ -13,42 +13,42 @@ Time now() {
 
 }  // namespace
 
-Renewals::Renewals(Duration lease, std::function<void()> renew)
+KeepAlive::KeepAlive(Duration lease, std::function<void()> renew)
     : lease_(lease), renew_(std::move(renew)) {
   renew_once();
-  thread_ = std::thread([this] { repeat(); });
+  thread_ = std::thread([this] { renew_loop(); });
 }
 
-Renewals::~Renewals() {
+KeepAlive::~KeepAlive() {
   {
     const std::lock_guard guard(mutex_);
-    is_over_ = true;
+    is_stopping_ = true;
   }
-  over_.notify_one();
+  stop_signal_.notify_one();
   thread_.join();
 }
 
-bool Renewals::are_valid() const {
+bool KeepAlive::is_valid() const {
   const std::lock_guard guard(mutex_);
-  return known_->is_valid(now());
+  return client_lease_->is_valid(now());
 }
 
-void Renewals::renew_once() {
+void KeepAlive::renew_once() {
   const std::uint64_t request = ++last_request_;
   {
     const std::lock_guard guard(mutex_);
-    known_->sent(request, now());
+    client_lease_->sent(request, now());
   }
   renew_();
   const std::lock_guard guard(mutex_);
-  known_->answered(request, lease_);
+  client_lease_->answered(request, lease_);
 }
 
-void Renewals::repeat() try {
+void KeepAlive::renew_loop() try {
   while (true) {
     {
       std::unique_lock lock(mutex_);
-      if (over_.wait_for(lock, lease_ / 3, [this] { return is_over_; })) return;
+      if (stop_signal_.wait_for(lock, lease_ / 3, [this] { return is_stopping_; })) return;
     }
     renew_once();
   }

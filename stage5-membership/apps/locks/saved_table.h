@@ -31,16 +31,16 @@ class SavedTableOf final : public SavedTable {
   }
 
   std::optional<Bytes> snapshot() const override {
-    if constexpr (is_saved) return encode(table_);
+    if constexpr (is_serializable) return encode(table_);
     return std::nullopt;
   }
 
   void restore(const Bytes& state) override {
-    if constexpr (is_saved) decode(state, table_);
+    if constexpr (is_serializable) decode(state, table_);
   }
 
  private:
-  static constexpr bool is_saved = codec::SerializesItself<Table, codec::Writer>;
+  static constexpr bool is_serializable = codec::SerializesItself<Table, codec::Writer>;
 
   Table table_;
 };

@@ -25,30 +25,31 @@ Scenario::Scenario(asio::io_context& io, const std::string& service, const std::
       servers_(service, program),
       port_(free_port()),
       file_(io, {asio::ip::address_v4::loopback(), port_}, folder_.path() / "file", has_fence) {
-  file_.on_look = [this](const std::string& worker) { on_read(worker); };
+  file_.on_read = [this](const std::string& worker) { on_read(worker); };
   file_.on_append = [this](const Line& line, bool is_written) { on_append(line, is_written); };
 }
 
 asio::awaitable<void> Scenario::run() {
   co_await leader();
-  say(fmt::format("three servers of {} are ready", service_));
+  log(fmt::format("three servers of {} are ready", service_));
   for (const char* const worker : {"Ann", "Bob", "Cem"}) start(worker);
-  co_await more_lines(4);
+  co_await wait_for_lines(4);
   const std::size_t leading = co_await leader();
   servers_.kill(leading);
-  say(fmt::format("server {}, the leader, is killed", leading));
-  co_await more_lines(4);
+  log(fmt::format("server {}, the leader, is killed", leading));
+  co_await wait_for_lines(4);
   to_pause_ = "Bob";
-  co_await until([this] { return to_pause_.empty(); }, "Bob does not get the lock");
-  co_await more_lines(2);  // so Bob's lease is over, and others have had the lock
-  say("Bob continues");
+  co_await wait_until([this] { return to_pause_.empty(); }, "Bob does not get the lock");
+  co_await wait_for_lines(2);  // so Bob's lease is over, and others have had the lock
+  log("Bob continues");
   workers_.resume("Bob");
-  co_await until([this] { return writer_ == "Bob"; }, "Bob does not write his line");
+  co_await wait_until([this] { return writer_ == "Bob"; }, "Bob does not write his line");
 }
 
 asio::awaitable<std::size_t> Scenario::leader() {
   std::optional<std::size_t> found;
-  co_await until([&] { return (found = servers_.leader()).has_value(); }, "no lock server leads");
+  co_await wait_until([&] { return (found = servers_.leader()).has_value(); },
+                      "no lock server leads");
   co_return *found;
 }
 
@@ -65,32 +66,33 @@ void Scenario::on_read(const std::string& worker) {
   if (worker != to_pause_) return;
   to_pause_.clear();
   workers_.pause(worker);
-  say(fmt::format("{} reads the last number, and is paused", worker));
+  log(fmt::format("{} reads the last number, and is paused", worker));
 }
 
 void Scenario::on_append(const Line& line, bool is_written) {
   writer_ = line.worker;
-  say(fmt::format("{} writes line {} with token {}{}", line.worker, line.number, line.token,
+  log(fmt::format("{} writes line {} with token {}{}", line.worker, line.number, line.token,
                   is_written ? "" : ": refused"));
 }
 
-void Scenario::say(const std::string& what) const {
+void Scenario::log(const std::string& what) const {
   fmt::print("{:5.1f} s  {}\n", std::chrono::duration<double>(Clock::now() - begin_).count(), what);
   std::fflush(stdout);
 }
 
-asio::awaitable<void> Scenario::more_lines(std::size_t count) {
+asio::awaitable<void> Scenario::wait_for_lines(std::size_t count) {
   const std::size_t enough = file_.lines().size() + count;
-  co_await until([&] { return file_.lines().size() >= enough; }, "nobody gets the lock");
+  co_await wait_until([&] { return file_.lines().size() >= enough; }, "nobody gets the lock");
 }
 
-asio::awaitable<void> Scenario::until(std::function<bool()> is_so, const char* otherwise) {
-  const auto give_up = Clock::now() + timeout;
+asio::awaitable<void> Scenario::wait_until(std::function<bool()> condition,
+                                           const char* timeout_message) {
+  const auto deadline = Clock::now() + timeout;
   asio::steady_timer pause(io_);
-  while (!is_so()) {
+  while (!condition()) {
     servers_.check();
     workers_.check();
-    if (Clock::now() > give_up) throw std::runtime_error(otherwise);
+    if (Clock::now() > deadline) throw std::runtime_error(timeout_message);
     pause.expires_after(10ms);
     co_await pause.async_wait(asio::use_awaitable);
   }

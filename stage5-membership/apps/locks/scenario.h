@@ -33,11 +33,11 @@ class Scenario {
   void start(const std::string& worker);
   void on_read(const std::string& worker);
   void on_append(const Line& line, bool is_written);
-  void say(const std::string& what) const;
-  asio::awaitable<void> more_lines(std::size_t count);
+  void log(const std::string& what) const;
+  asio::awaitable<void> wait_for_lines(std::size_t count);
 
-  /// Waits for an event. Throws a std::runtime_error with the other text if it does not happen.
-  asio::awaitable<void> until(std::function<bool()> is_so, const char* otherwise);
+  /// Waits for an event. Throws a std::runtime_error with this message if it does not happen.
+  asio::awaitable<void> wait_until(std::function<bool()> condition, const char* timeout_message);
 
   asio::io_context& io_;
   const std::string service_;

@@ -14,23 +14,25 @@ namespace octet::locks::demo {
 namespace {
 
 using asio::ip::tcp;
-using Places = std::vector<ServerPlace>;
-using Words = std::vector<std::string>;
+using ServerConfigs = std::vector<ServerConfig>;
+using CommandLine = std::vector<std::string>;
 
 constexpr std::size_t server_count = 3;
 
-Words octet_command(const ServerPlace& server, const Places& all, const std::string& program) {
-  Words command = {program, "server", "--id", std::to_string(server.number), "--nodes"};
-  for (const ServerPlace& each : all) {
-    command.push_back(fmt::format("{}={}", each.number, each.peers));
+CommandLine octet_command(const ServerConfig& server, const ServerConfigs& all,
+                          const std::string& program) {
+  CommandLine command = {program, "server", "--id", std::to_string(server.number), "--nodes"};
+  for (const ServerConfig& each : all) {
+    command.push_back(fmt::format("{}={}", each.number, each.peer_port));
   }
   command.insert(command.end(), {"--serve", std::to_string(server.port), "--control",
-                                 std::to_string(server.third), "--data", server.folder});
+                                 std::to_string(server.extra_port), "--data", server.folder});
   return command;
 }
 
 /// ZooKeeper's default for tickTime is 2000, which allows no lease below 4 seconds.
-Words zookeeper_command(const ServerPlace& server, const Places& all, const std::string&) {
+CommandLine zookeeper_command(const ServerConfig& server, const ServerConfigs& all,
+                              const std::string&) {
   const std::string config = server.folder / "zoo.cfg";
   std::ofstream(server.folder / "myid") << server.number;
   std::ofstream file(config);
@@ -38,8 +40,9 @@ Words zookeeper_command(const ServerPlace& server, const Places& all, const std:
       "dataDir={}\nclientPortAddress=127.0.0.1\nclientPort={}\ntickTime=1000\ninitLimit=10\n"
       "syncLimit=5\nmaxClientCnxns=0\nadmin.enableServer=false\n",
       server.folder.string(), server.port);
-  for (const ServerPlace& each : all) {
-    file << fmt::format("server.{}=127.0.0.1:{}:{}\n", each.number, each.peers, each.third);
+  for (const ServerConfig& each : all) {
+    file << fmt::format("server.{}=127.0.0.1:{}:{}\n", each.number, each.peer_port,
+                        each.extra_port);
   }
   return {"java",
           "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
@@ -49,19 +52,19 @@ Words zookeeper_command(const ServerPlace& server, const Places& all, const std:
           config};
 }
 
-Words etcd_command(const ServerPlace& server, const Places& all, const std::string&) {
+CommandLine etcd_command(const ServerConfig& server, const ServerConfigs& all, const std::string&) {
   const auto url = [](std::uint16_t port) { return fmt::format("http://127.0.0.1:{}", port); };
   std::string cluster;
-  for (const ServerPlace& each : all) {
-    cluster += fmt::format("{}{}={}", cluster.empty() ? "" : ",", each.number, url(each.peers));
+  for (const ServerConfig& each : all) {
+    cluster += fmt::format("{}{}={}", cluster.empty() ? "" : ",", each.number, url(each.peer_port));
   }
   return {"etcd",
           "--name=" + std::to_string(server.number),
           "--data-dir=" + (server.folder / "data").string(),
           "--listen-client-urls=" + url(server.port),
           "--advertise-client-urls=" + url(server.port),
-          "--listen-peer-urls=" + url(server.peers),
-          "--initial-advertise-peer-urls=" + url(server.peers),
+          "--listen-peer-urls=" + url(server.peer_port),
+          "--initial-advertise-peer-urls=" + url(server.peer_port),
           "--initial-cluster=" + cluster,
           "--log-level=error"};
 }
@@ -69,9 +72,10 @@ Words etcd_command(const ServerPlace& server, const Places& all, const std::stri
 /// How to start the servers of a service, and how to find the leader.
 struct ServerKind {
   /// Returns the command that starts a server, and writes its configuration. `program` is our demo.
-  Words (*command)(const ServerPlace& server, const Places& all, const std::string& program);
-  std::string question;  // Each server answers it at its port for clients.
-  std::string leads;     // the words that only the leader's answer has
+  CommandLine (*command)(const ServerConfig& server, const ServerConfigs& all,
+                         const std::string& program);
+  std::string status_query;   // Each server answers it at its port for clients.
+  std::string leader_marker;  // the words that only the leader's answer has
 };
 
 const ServerKind& kind_of(const std::string& service) {
@@ -83,11 +87,11 @@ const ServerKind& kind_of(const std::string& service) {
 }
 
 /// Everything that the server says until it closes the connection. Nothing if it does not listen.
-std::string answer_of(std::uint16_t port, const std::string& question) {
+std::string query_status(std::uint16_t port, const std::string& status_query) {
   tcp::iostream connection;
   connection.expires_after(std::chrono::seconds(1));
   connection.connect(tcp::endpoint(asio::ip::address_v4::loopback(), port));
-  connection << question << std::flush;
+  connection << status_query << std::flush;
   return {std::istreambuf_iterator<char>(connection), {}};
 }
 
@@ -100,16 +104,16 @@ LockServers::LockServers(const std::string& service, const std::string& program,
   for (std::size_t i = 0; i < server_count; ++i) {
     const auto own = folder_.path() / std::to_string(i + 1);
     std::filesystem::create_directory(own);
-    places_.push_back({i + 1, own, free[3 * i], free[3 * i + 1], free[3 * i + 2]});
+    servers_.push_back({i + 1, own, free[3 * i], free[3 * i + 1], free[3 * i + 2]});
   }
-  for (const ServerPlace& place : places_) {
-    fleet_.start(name_of(place.number), kind_of(service).command(place, places_, program));
+  for (const ServerConfig& server : servers_) {
+    fleet_.start(name_of(server.number), kind_of(service).command(server, servers_, program));
   }
 }
 
 Ports LockServers::ports() const {
   Ports all;
-  for (const ServerPlace& place : places_) all.push_back(place.port);
+  for (const ServerConfig& server : servers_) all.push_back(server.port);
   return all;
 }
 
@@ -117,11 +121,11 @@ std::optional<std::size_t> LockServers::leader() {
   check();
   const ServerKind& kind = kind_of(service_);
   std::optional<std::size_t> leader;
-  for (const ServerPlace& place : places_) {
-    if (!fleet_.is_up(name_of(place.number))) continue;
-    const std::string answer = answer_of(place.port, kind.question);
+  for (const ServerConfig& server : servers_) {
+    if (!fleet_.is_up(name_of(server.number))) continue;
+    const std::string answer = query_status(server.port, kind.status_query);
     if (answer.empty()) return std::nullopt;
-    if (answer.find(kind.leads) != std::string::npos) leader = place.number;
+    if (answer.find(kind.leader_marker) != std::string::npos) leader = server.number;
   }
   return leader;
 }

@@ -13,12 +13,12 @@
 namespace octet::locks::demo {
 
 /// One of the servers of a lock service, and what it may use.
-struct ServerPlace {
+struct ServerConfig {
   std::size_t number;            // from 1
   std::filesystem::path folder;  // for its files
   std::uint16_t port;            // for clients
-  std::uint16_t peers;           // for the other servers
-  std::uint16_t third;           // for what the service needs besides
+  std::uint16_t peer_port;       // for the other servers
+  std::uint16_t extra_port;      // our control port, or ZooKeeper's election port
 };
 
 /// Three servers of a lock service, as processes of this machine. They use free ports and a
@@ -54,7 +54,7 @@ class LockServers {
 
   const std::string service_;
   TemporaryFolder folder_;
-  std::vector<ServerPlace> places_;
+  std::vector<ServerConfig> servers_;
   Fleet fleet_;
 };
 

@@ -18,7 +18,7 @@ SharedFile::SharedFile(asio::io_context& io, const asio::ip::tcp::endpoint& list
                        std::filesystem::path path, bool has_fence)
     : path_(std::move(path)), has_fence_(has_fence), server_(io, listen, [this] {
         return [this](const resp::Request& request) -> asio::awaitable<std::string> {
-          co_return answer_to(request);
+          co_return handle_request(request);
         };
       }) {}
 
@@ -29,10 +29,10 @@ std::vector<Line> SharedFile::lines() const {
   return all;
 }
 
-std::string SharedFile::answer_to(const resp::Request& request) try {
+std::string SharedFile::handle_request(const resp::Request& request) try {
   if (request.size() == 3 && request[0] == "LAST") {
     if (!admits(std::stoull(request[2]))) return refusal;
-    on_look(request[1]);
+    on_read(request[1]);
     const auto all = lines();
     return resp::integer(all.empty() ? 0 : all.back().number);
   }

@@ -38,13 +38,13 @@ class SharedFile {
   std::vector<Line> lines() const;
 
   /// Called before a worker gets the last number.
-  std::function<void(const std::string& worker)> on_look = [](const std::string&) {};
+  std::function<void(const std::string& worker)> on_read = [](const std::string&) {};
 
   /// Called when a line is written or refused.
   std::function<void(const Line& line, bool is_written)> on_append = [](const Line&, bool) {};
 
  private:
-  std::string answer_to(const resp::Request& request);
+  std::string handle_request(const resp::Request& request);
   std::string append(const Line& line);
   bool admits(std::uint64_t token);
 

@@ -19,7 +19,7 @@ namespace octet::locks::demo {
 namespace {
 
 /// "/file/0000000007" has the number 7.
-std::uint64_t number_of(const std::string& znode) {
+std::uint64_t sequence_number(const std::string& znode) {
   return std::stoull(znode.substr(znode.rfind('/') + 1));
 }
 
@@ -39,10 +39,10 @@ class ZooKeeperClient final : public LockService {
   ~ZooKeeperClient() override { zookeeper_close(session_); }
 
   std::uint64_t acquire(const std::string& lock) override {
-    const std::string mine = join("/" + lock);
-    while (const auto before = predecessor(mine)) wait_until_gone(*before);
-    held_[lock] = mine;
-    return number_of(mine) + 1;  // 0 is no token
+    const std::string own_znode = enqueue("/" + lock);
+    while (const auto before = predecessor(own_znode)) wait_until_gone(*before);
+    held_[lock] = own_znode;
+    return sequence_number(own_znode) + 1;  // 0 is no token
   }
 
   void release(const std::string& lock) override {
@@ -62,20 +62,20 @@ class ZooKeeperClient final : public LockService {
       const int result = request();
       if (result == ZOK || result == ZNONODE || result == ZNODEEXISTS) return result;
       const bool is_broken = result == ZCONNECTIONLOSS || result == ZOPERATIONTIMEOUT;
-      if (!is_broken) throw SessionOver(zerror(result));
+      if (!is_broken) throw SessionExpired(zerror(result));
       wait_before_retry(attempt);
     }
   }
 
-  /// Creates this client's place in the queue. If the answer is lost, nobody knows whether the node
+  /// Creates this client's znode in the queue. If the answer is lost, nobody knows whether the node
   /// exists. So the client must begin a new session, because ZooKeeper removes the old one's nodes.
-  std::string join(const std::string& queue) {
+  std::string enqueue(const std::string& queue) {
     const auto [result, znode] = create(queue + "/", ZOO_EPHEMERAL_SEQUENTIAL);
     if (result == ZNONODE) {  // nobody has ever asked for this lock
       call([&] { return create(queue, ZOO_PERSISTENT).first; });
-      return join(queue);
+      return enqueue(queue);
     }
-    if (result != ZOK) throw SessionOver(zerror(result));
+    if (result != ZOK) throw SessionExpired(zerror(result));
     return znode;
   }
 
@@ -86,26 +86,26 @@ class ZooKeeperClient final : public LockService {
     return {result, created.data()};
   }
 
-  /// The place before this one in its queue. Nothing if this is the first one.
-  std::optional<std::string> predecessor(const std::string& mine) {
-    const std::string queue = mine.substr(0, mine.rfind('/'));
+  /// The znode before this one in its queue. Nothing if this is the first one.
+  std::optional<std::string> predecessor(const std::string& own_znode) {
+    const std::string queue = own_znode.substr(0, own_znode.rfind('/'));
     String_vector names{};
     call([&] { return zoo_get_children(session_, queue.c_str(), 0, &names); });
     std::vector<std::string> znodes;
     for (int i = 0; i < names.count; ++i) znodes.push_back(queue + "/" + names.data[i]);
     deallocate_String_vector(&names);
     std::ranges::sort(znodes);
-    const auto found = std::ranges::find(znodes, mine);
-    if (found == places.end()) throw SessionOver("the place in the queue is gone");
+    const auto found = std::ranges::find(znodes, own_znode);
+    if (found == znodes.end()) throw SessionExpired("the place in the queue is gone");
     if (found == znodes.begin()) return std::nullopt;
     return *std::prev(found);
   }
 
-  /// Watches only one place. If each client watched the lock itself, a release would wake all of
+  /// Watches only one znode. If each client watched the lock itself, a release would wake all of
   /// them, and all but one in vain.
   void wait_until_gone(const std::string& znode) {
     std::unique_lock lock(mutex_);
-    has_news_ = false;
+    watch_fired_ = false;
     lock.unlock();
     const auto watch = [&] {
       int size = 0;
@@ -113,22 +113,22 @@ class ZooKeeperClient final : public LockService {
     };
     if (call(watch) == ZNONODE) return;
     lock.lock();
-    news_.wait(lock, [this] { return has_news_; });
+    watch_signal_.wait(lock, [this] { return watch_fired_; });
   }
 
   /// The library calls this in a thread of its own, when a watched node or the session has changed.
   static void watcher(zhandle_t*, int, int, const char*, void* context) {
     auto* const client = static_cast<ZooKeeperClient*>(context);
     const std::lock_guard guard(client->mutex_);
-    client->has_news_ = true;
-    client->news_.notify_one();
+    client->watch_fired_ = true;
+    client->watch_signal_.notify_one();
   }
 
   zhandle_t* session_ = nullptr;
   std::map<std::string, std::string> held_;  // the znode for each lock
   std::mutex mutex_;
-  bool has_news_ = false;
-  std::condition_variable news_;
+  bool watch_fired_ = false;
+  std::condition_variable watch_signal_;
 };
 
 }  // namespace

@@ -20,13 +20,13 @@ struct Beliefs {
 };
 
 /// A process as its operator sees it.
-struct Watched {
+struct ProcessStatus {
   bool is_up = false;
   std::optional<Beliefs> beliefs = {};  // nothing if it does not answer
 };
 
 /// One cell for each other member: a letter, in colour on a terminal.
-inline std::string cells_of(const Beliefs& beliefs, std::size_t columns, bool has_colours) {
+inline std::string format_row(const Beliefs& beliefs, std::size_t columns, bool has_colours) {
   std::vector<std::string> cells(columns, " ");
   const auto fill = [&](const std::vector<NodeId>& members, char letter, int colour) {
     for (const NodeId id : members) {
@@ -45,15 +45,15 @@ inline std::string cells_of(const Beliefs& beliefs, std::size_t columns, bool ha
 
 /// A row for each member that believes, and a column for each that it believes something of. The
 /// members are 1, 2, 3 and so on.
-inline std::string table_of(const std::map<NodeId, Watched>& members, bool has_colours) {
+inline std::string format_table(const std::map<NodeId, ProcessStatus>& members, bool has_colours) {
   std::string table = "             of";
-  for (const auto& [id, watched] : members) table += fmt::format(" {}", id.value);
-  for (const auto& [id, watched] : members) {
+  for (const auto& [id, status] : members) table += fmt::format(" {}", id.value);
+  for (const auto& [id, status] : members) {
     table += fmt::format("\nnode {} ", id.value);
-    table += !watched.is_up ? "is down"
-             : !watched.beliefs
+    table += !status.is_up ? "is down"
+             : !status.beliefs
                  ? "does not answer"
-                 : "believes" + cells_of(*watched.beliefs, members.size(), has_colours);
+                 : "believes" + format_row(*status.beliefs, members.size(), has_colours);
   }
   return table + "\na alive   S suspected   F failed   L left";
 }

@@ -46,8 +46,8 @@ bool Coordinator::is_running(const CallId& id) const {
 }
 
 void Coordinator::attempt(const Plan& plan, Outbox& outbox) {
-  attempts_[++last_].plan = plan;
-  begin_phase(last_, outbox);
+  attempts_[++last_attempt_].plan = plan;
+  begin_phase(last_attempt_, outbox);
 }
 
 /// The client gets its result with the decision. Nobody can see the old values afterwards, because

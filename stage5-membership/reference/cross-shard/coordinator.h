@@ -32,7 +32,7 @@ class Coordinator {
   bool operator==(const Coordinator&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(self_, last_, attempts_);
+    archive(self_, last_attempt_, attempts_);
   }
 
  private:
@@ -61,7 +61,7 @@ class Coordinator {
   static Result result_of(const Attempt& attempt);
 
   Shard self_;
-  std::uint64_t last_ = 0;
+  std::uint64_t last_attempt_ = 0;
   std::map<std::uint64_t, Attempt> attempts_;  // until all participants have finished them
 };
 

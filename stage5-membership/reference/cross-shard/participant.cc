@@ -18,11 +18,11 @@ void Participant::apply(const CommitMessage& message, Values& values, Outbox& ou
 void Participant::wound_younger(Outbox& outbox) const {
   for (const auto& held : lock_requests_) {
     const LockRequest& holder = held.second;
-    const auto is_older_rival = [&](const auto& other) {
+    const auto is_older_conflict = [&](const auto& other) {
       return other.second.timestamp < holder.timestamp &&
              are_in_conflict(other.second.subtransaction, holder.subtransaction);
     };
-    if (holder.has_locks && std::ranges::any_of(lock_requests_, is_older_rival)) {
+    if (holder.has_locks && std::ranges::any_of(lock_requests_, is_older_conflict)) {
       outbox.messages.push_back({self_, held.first.coordinator, held.first.number, Wound{}});
     }
   }
@@ -69,7 +69,8 @@ void Participant::grant_locks(const Values& values, Outbox& outbox) {
   }
 }
 
-/// A claim also waits for older ones that wait themselves. Otherwise these could wait forever.
+/// A lock request also waits for older ones that wait themselves. Otherwise these could wait
+/// forever.
 bool Participant::must_wait(const LockRequest& lock) const {
   return std::ranges::any_of(lock_requests_, [&](const auto& any) {
     const LockRequest& other = any.second;

@@ -34,16 +34,16 @@ void Member::start_suspicion_timer(NodeId member, MemberContext& ctx) {
 /// Falls with the number of accusers. A member that accuses alone is more likely to be the
 /// slow one.
 Duration Member::suspicion_timeout(const Rumour& suspicion) const {
-  const Duration least = config_.suspicion_periods * config_.protocol_period;
+  const Duration min_timeout = config_.suspicion_periods * config_.protocol_period;
   std::size_t present = 0;
   for (const auto& [member, state] : members_) present += is_present(member) ? 1 : 0;
   // Two of them are the accuser and the suspect, and all others may accuse as well.
-  const std::size_t wanted =
+  const std::size_t expected =
       std::min(expected_confirmations, std::max<std::size_t>(present, 2) - 2);
-  if (!config_.lifeguard || wanted == 0) return least;
-  const double agreement = std::log(suspicion.accusers.size()) / std::log(1 + wanted);
+  if (!config_.lifeguard || expected == 0) return min_timeout;
+  const double agreement = std::log(suspicion.accusers.size()) / std::log(1 + expected);
   const double factor = max_suspicion - (max_suspicion - 1) * std::min(agreement, 1.0);
-  return std::chrono::duration_cast<Duration>(factor * least);
+  return std::chrono::duration_cast<Duration>(factor * min_timeout);
 }
 
 /// Another member has come to the same suspicion by its own probe.

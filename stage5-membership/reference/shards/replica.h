@@ -41,7 +41,7 @@ class Replica {
   Replica(const Config& config, const std::vector<NodeId>& servers, State state)
       : retry_interval_(config.retry_interval),
         snapshot_interval_(config.snapshot_interval),
-        raft_(among(servers, config.raft)),
+        raft_(with_servers(servers, config.raft)),
         state_(std::move(state)) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx) {
@@ -81,7 +81,7 @@ class Replica {
   }
 
  private:
-  static raft::Config among(const std::vector<NodeId>& servers, raft::Config config) {
+  static raft::Config with_servers(const std::vector<NodeId>& servers, raft::Config config) {
     config.servers = servers;
     return config;
   }

@@ -13,13 +13,13 @@ void Member::start(std::span<const Protocol::Record>, MemberContext& ctx) {
 /// Asks a seed that it does not know as alive. So a new member finds the others, and so do the two
 /// sides of a partition when it is over.
 void Member::contact_seeds(MemberContext& ctx) {
-  std::vector<NodeId> wanted = config_.seeds;
-  std::erase_if(wanted, [&](NodeId seed) {
+  std::vector<NodeId> candidates = config_.seeds;
+  std::erase_if(candidates, [&](NodeId seed) {
     const bool is_alive = members_.contains(seed) && members_.at(seed).status == Status::alive;
     return seed == ctx.id() || (has_joined_ && is_alive);
   });
-  if (wanted.empty()) return;
-  const NodeId seed = wanted[ctx.choose(wanted.size())];
+  if (candidates.empty()) return;
+  const NodeId seed = candidates[ctx.choose(candidates.size())];
   ctx.send(seed, Join{piggyback_for(seed, ctx)});
 }
 

@@ -61,21 +61,22 @@ std::runtime_error parse_error(const std::filesystem::path& file, std::uint64_t 
 
 /// Reads what follows a position. An editor may be saving the file: then it is missing or too short
 /// for a moment.
-std::string read_bytes(const std::filesystem::path& file, const Position& from, std::size_t most) {
+std::string read_bytes(const std::filesystem::path& file, const Position& from,
+                       std::size_t max_bytes) {
   std::ifstream in(file, std::ios::binary | std::ios::ate);
   if (!in) throw Incomplete("cannot read " + file.string());
   const auto size = static_cast<std::uint64_t>(in.tellg());
   if (size < from.byte) throw Incomplete(file.string() + " is shorter than before");
-  const std::size_t known = from.before.size();
-  std::string bytes(known + std::min<std::uint64_t>(size - from.byte, most), '\0');
-  in.seekg(static_cast<std::streamoff>(from.byte - known));
+  const std::size_t context_bytes = from.before.size();
+  std::string bytes(context_bytes + std::min<std::uint64_t>(size - from.byte, max_bytes), '\0');
+  in.seekg(static_cast<std::streamoff>(from.byte - context_bytes));
   in.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   if (!in) throw Incomplete("cannot read " + file.string());
   if (!bytes.starts_with(from.before)) {
     throw parse_error(file, from.line,
                       "the lines before this one have changed; a source may only grow");
   }
-  return bytes.substr(known);
+  return bytes.substr(context_bytes);
 }
 
 /// Returns the position of the first record.
@@ -93,9 +94,9 @@ Position skip_byte_order_mark(const std::filesystem::path& file, const Position&
 
 /// The position behind the next line.
 Position position_after(const Position& position, std::string_view line) {
-  constexpr std::size_t max_known = 100;
+  constexpr std::size_t max_context_bytes = 100;
   std::string before = position.before + std::string(line);
-  if (before.size() > max_known) before.erase(0, before.size() - max_known);
+  if (before.size() > max_context_bytes) before.erase(0, before.size() - max_context_bytes);
   return {position.byte + line.size(), position.line + 1, std::move(before)};
 }
 
@@ -134,11 +135,11 @@ Chunk read_csv(const std::filesystem::path& file, const Position& from, const Ch
                bool is_final) {
   std::string bytes = read_bytes(file, from, limits.bytes);
   const std::uint64_t end = from.byte + bytes.size();
-  const bool is_cut = bytes.size() == limits.bytes;  // the last line goes on
+  const bool is_truncated = bytes.size() == limits.bytes;  // the last line goes on
   const Position first = skip_byte_order_mark(file, from, bytes);
-  if (is_final && !is_cut) complete_last_line(bytes);
+  if (is_final && !is_truncated) complete_last_line(bytes);
   Chunk chunk = parse(file, bytes, first, limits.records, end);
-  if (is_cut && chunk.end == first) {
+  if (is_truncated && chunk.end == first) {
     throw parse_error(
         file, from.line,
         fmt::format("a record has more than {} bytes; maybe a quote is not closed", limits.bytes));

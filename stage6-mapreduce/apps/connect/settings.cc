@@ -34,7 +34,7 @@ kafka::Compression compression(const std::string& text) {
 }
 
 using Setter = std::function<void(const std::string&)>;
-std::map<std::string, Setter> properties_of(Settings& settings) {
+std::map<std::string, Setter> setters_of(Settings& settings) {
   return {
       {"name", [&](const std::string& text) { settings.name = text; }},
       {"file", [&](const std::string& text) { settings.file = text; }},
@@ -76,14 +76,14 @@ Settings read_settings(const std::filesystem::path& file) {
   std::ifstream in(file);
   if (!in) throw std::runtime_error("cannot read " + file.string());
   Settings settings;
-  const auto properties = properties_of(settings);
+  const auto properties = setters_of(settings);
   std::size_t number = 0;
   for (std::string line; std::getline(in, line);) {
     if (number++ == 0 && line.starts_with(byte_order_mark)) line.erase(0, byte_order_mark.size());
     try {
       apply_line(properties, trimmed(line));
-    } catch (const InvalidValue& wrong) {
-      throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, wrong.what()));
+    } catch (const InvalidValue& error) {
+      throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, error.what()));
     }
   }
   if (settings.name.empty() || settings.file.empty() || settings.topic.empty()) {

@@ -21,8 +21,8 @@ namespace {
 
 constexpr std::string_view magic = "octet offsets 2\n";
 
-void check(bool is_done, const std::filesystem::path& path) {
-  if (!is_done) throw std::system_error(errno, std::generic_category(), "write " + path.string());
+void check(bool succeeded, const std::filesystem::path& path) {
+  if (!succeeded) throw std::system_error(errno, std::generic_category(), "write " + path.string());
 }
 
 void flush(const std::filesystem::path& path, int flags) {
@@ -54,7 +54,7 @@ void save_intent(const std::filesystem::path& file, const Intent& intent) {
   flush(std::filesystem::absolute(file).parent_path(), O_RDONLY | O_DIRECTORY);
 }
 
-std::int64_t new_producer() {
+std::int64_t new_producer_id() {
   std::random_device random;
   return static_cast<std::int64_t>((static_cast<std::uint64_t>(random()) << 14) + random());
 }
@@ -65,7 +65,7 @@ Source::Source(const Settings& settings, Logger log)
     : settings_(settings),
       log_(std::move(log)),
       producer_(settings.servers, settings.topic, log_),
-      intent_(first_intent()) {
+      intent_(initial_intent()) {
   if (intent_.sequences.size() != producer_.partitions()) {
     throw std::runtime_error(fmt::format(
         "{} belongs to a topic with {} partitions, but \"{}\" has {}", settings.offsets.string(),
@@ -75,17 +75,16 @@ Source::Source(const Settings& settings, Logger log)
     send(read_csv_between(settings.file, intent_.begin, intent_.end));
 }
 
-Intent Source::first_intent() {
+Intent Source::initial_intent() {
   if (const auto saved = load_intent(settings_.offsets)) return *saved;
   Intent intent;
-  intent.producer = new_producer();
+  intent.producer = new_producer_id();
   intent.sequences.assign(producer_.partitions(), 0);
   return intent;
 }
 
 void Source::send_all(bool is_final) {
-  while (send_next(is_final)) {
-  }
+  while (send_next(is_final)) continue;
 }
 
 /// False if the file has no complete record more.
@@ -100,7 +99,8 @@ bool Source::send_next(bool is_final) try {
   return true;
 } catch (const Incomplete& problem) {
   if (is_final) throw;
-  if (std::exchange(problem_, problem.what()) != problem.what()) log_(problem_ + "; waiting");
+  if (std::exchange(last_warning_, problem.what()) != problem.what())
+    log_(last_warning_ + "; waiting");
   return false;
 }
 

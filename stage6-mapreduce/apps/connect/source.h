@@ -40,15 +40,15 @@ class Source {
   std::uint64_t last_line() const { return intent_.begin.line - 1; }
 
  private:
-  Intent first_intent();
+  Intent initial_intent();
   bool send_next(bool is_final);
   void send(const Chunk& chunk);
 
   Settings settings_;
   Logger log_;
   kafka::Producer producer_;
-  Intent intent_;        // its end is its beginning when all of it is in the topic
-  std::string problem_;  // the last one that it said
+  Intent intent_;             // its end is its beginning when all of it is in the topic
+  std::string last_warning_;  // the last one that it logged
 };
 
 }  // namespace octet::connect

@@ -71,7 +71,7 @@ std::string BatchWriter::finish(const ProducerSequence& numbering, Compression c
   if (numbering.producer >= 0) header.epoch = 0;
   const std::string body = write(header) + compress(records_, compression);
   const BatchPrefix prefix{
-      .size = static_cast<std::int32_t>(prefix_bytes - uncounted_bytes + body.size()),
+      .size = static_cast<std::int32_t>(prefix_bytes - log_overhead_bytes + body.size()),
       .checksum = crc32c(body)};
   return write(prefix) + body;
 }

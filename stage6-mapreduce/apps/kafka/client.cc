@@ -35,7 +35,8 @@ Connection::Connection(const std::string& host, const std::string& port) {
   asio::ip::tcp::resolver resolver(io_);
   const auto endpoints = resolver.resolve(host, port, error);
   if (error) throw RequestTimeout(fmt::format("there is no host {}", host));
-  asio::async_connect(socket_, endpoints, [&](asio::error_code end, const auto&) { error = end; });
+  asio::async_connect(socket_, endpoints,
+                      [&](asio::error_code result, const auto&) { error = result; });
   run("connect");
   if (error) throw RequestTimeout(fmt::format("nothing listens at {}:{}", host, port));
   socket_.set_option(asio::ip::tcp::no_delay(true), error);
@@ -53,18 +54,18 @@ void Connection::run(const char* what) {
 
 std::string Connection::exchange(const std::string& request) {
   asio::error_code error;
-  const auto note = [&](asio::error_code end, std::size_t) { error = end; };
+  const auto on_done = [&](asio::error_code result, std::size_t) { error = result; };
   const std::string size = write(static_cast<std::uint32_t>(request.size()));
-  asio::async_write(socket_, std::array{asio::buffer(size), asio::buffer(request)}, note);
+  asio::async_write(socket_, std::array{asio::buffer(size), asio::buffer(request)}, on_done);
   run("read");
   std::string head(2 * sizeof(std::uint32_t), '\0');  // the size, and the number of the request
-  if (!error) asio::async_read(socket_, asio::buffer(head), note);
+  if (!error) asio::async_read(socket_, asio::buffer(head), on_done);
   run("answer");
   if (error) throw RequestTimeout("a broker closes the connection");
-  const auto left = read<std::uint32_t>(head) - sizeof(std::uint32_t);
-  if (left > 100U << 20) throw RequestTimeout("a server is no Kafka broker");
-  std::string reply(left, '\0');
-  asio::async_read(socket_, asio::buffer(reply), note);
+  const auto body_size = read<std::uint32_t>(head) - sizeof(std::uint32_t);
+  if (body_size > 100U << 20) throw RequestTimeout("a server is no Kafka broker");
+  std::string reply(body_size, '\0');
+  asio::async_read(socket_, asio::buffer(reply), on_done);
   run("answer");
   if (error) throw RequestTimeout("a broker closes the connection");
   return reply;

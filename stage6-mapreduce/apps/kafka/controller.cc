@@ -8,7 +8,7 @@ namespace octet::kafka {
 namespace {
 
 /// Different partitions prefer different brokers.
-NodeId choose(PartitionId partition, const std::set<NodeId>& brokers) {
+NodeId preferred_leader(PartitionId partition, const std::set<NodeId>& brokers) {
   return *std::next(brokers.begin(), static_cast<std::ptrdiff_t>(partition % brokers.size()));
 }
 
@@ -24,14 +24,14 @@ void Controller::start(std::span<const Protocol::Record> recovered, Context& ctx
 /// it would take the others for crashed.
 void Controller::on(const ReconcileDue&, Context& ctx) {
   ctx.set_timer(ReconcileDue{}, reconcile_interval);
-  const std::map<NodeId, IncarnationId> found = find_brokers(ctx.now());
+  const std::map<NodeId, IncarnationId> found = live_brokers(ctx.now());
   const bool knows_all =
       found.size() == brokers_.size() || ctx.now() - started_at_ >= broker_timeout;
   if (knows_all && reconcile(found, ctx.now())) return publish(ctx);
   for (const NodeId id : brokers_) ctx.send(id, map_);
 }
 
-std::map<NodeId, IncarnationId> Controller::find_brokers(Time now) const {
+std::map<NodeId, IncarnationId> Controller::live_brokers(Time now) const {
   std::map<NodeId, IncarnationId> found;
   for (const auto& [id, session] : sessions_) {
     if (now - session.at < broker_timeout) found[id] = session.heartbeat.incarnation;
@@ -68,20 +68,21 @@ bool Controller::reconcile(const std::map<NodeId, IncarnationId>& found, Time no
 topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<NodeId>& survivors,
                                               Time now) const {
   topics::LeaderAndIsr next = map_.partitions.at(id);
-  std::set<NodeId> left;
-  std::ranges::set_intersection(next.in_sync, survivors, std::inserter(left, left.end()));
-  if (left.empty()) {
+  std::set<NodeId> candidates;
+  std::ranges::set_intersection(next.in_sync, survivors,
+                                std::inserter(candidates, candidates.end()));
+  if (candidates.empty()) {
     for (const NodeId broker : next.in_sync) {
       if (map_.brokers.contains(broker) || !may_return(broker, now)) continue;
       next.leader = broker;
       return next;
     }
-    left = with_longest_log(id, next.in_sync);
-    if (left.empty()) return next;
-    left = {choose(id, left)};
+    candidates = with_longest_log(id, next.in_sync);
+    if (candidates.empty()) return next;
+    candidates = {preferred_leader(id, candidates)};
   }
-  next.in_sync = left;
-  if (!left.contains(next.leader)) next.leader = choose(id, left);
+  next.in_sync = candidates;
+  if (!candidates.contains(next.leader)) next.leader = preferred_leader(id, candidates);
   return next;
 }
 
@@ -94,7 +95,7 @@ bool Controller::may_return(NodeId broker, Time now) const {
 /// All in-sync replicas have the committed records. Only a damaged file has fewer.
 std::set<NodeId> Controller::with_longest_log(PartitionId id, const std::set<NodeId>& among) const {
   std::map<topics::Offset, std::set<NodeId>> by_end;
-  for (const NodeId broker : up_among(among)) {
+  for (const NodeId broker : live_subset(among)) {
     const auto& ends = sessions_.at(broker).heartbeat.ends;
     const auto end = ends.find(id);
     by_end[end == ends.end() ? 0 : end->second].insert(broker);
@@ -107,9 +108,9 @@ void Controller::on(const BrokerHeartbeat& heartbeat, NodeId from, Context& ctx)
 }
 
 void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
-  const bool is_possible = !map_.brokers.empty() && topic.partitions > 0 &&
-                           map_.partitions.size() + topic.partitions <= max_partitions;
-  if (!is_possible || map_.topics.contains(topic.name)) return;
+  const bool is_valid = !map_.brokers.empty() && topic.partitions > 0 &&
+                        map_.partitions.size() + topic.partitions <= max_partitions;
+  if (!is_valid || map_.topics.contains(topic.name)) return;
   for (std::uint32_t number = 0; number < topic.partitions; ++number) {
     const auto id = static_cast<PartitionId>(map_.partitions.size());
     map_.partitions[id] = initial_assignment(id);
@@ -124,17 +125,15 @@ topics::LeaderAndIsr Controller::initial_assignment(PartitionId id) const {
   for (std::size_t i = 0; i < std::min(max_replicas, brokers_.size()); ++i) {
     decision.replicas.insert(brokers_[(id + i) % brokers_.size()]);
   }
-  decision.in_sync = up_among(decision.replicas);
+  decision.in_sync = live_subset(decision.replicas);
   if (decision.in_sync.empty()) decision.in_sync = decision.replicas;  // the first to return leads
-  decision.leader = choose(id, decision.in_sync);
+  decision.leader = preferred_leader(id, decision.in_sync);
   return decision;
 }
 
-std::set<NodeId> Controller::up_among(const std::set<NodeId>& brokers) const {
-  std::set<NodeId> up;
-  for (const NodeId id : brokers) {
-    if (map_.brokers.contains(id)) up.insert(id);
-  }
+std::set<NodeId> Controller::live_subset(const std::set<NodeId>& brokers) const {
+  std::set<NodeId> up = brokers;
+  std::erase_if(up, [this](NodeId id) { return !map_.brokers.contains(id); });
   return up;
 }
 
@@ -144,7 +143,7 @@ void Controller::on(const AlterPartition& proposal, NodeId from, Context& ctx) {
   topics::LeaderAndIsr& decision = found->second;
   const topics::AlterIsr& change = proposal.change;
   if (change.epoch != decision.epoch || from != decision.leader) return;
-  const std::set<NodeId> in_sync = up_among(change.in_sync);
+  const std::set<NodeId> in_sync = live_subset(change.in_sync);
   if (!in_sync.contains(from) || in_sync == decision.in_sync) return;
   decision.in_sync = in_sync;
   ++decision.epoch;

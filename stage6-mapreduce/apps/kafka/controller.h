@@ -55,14 +55,14 @@ class Controller {
     bool operator==(const BrokerSession&) const = default;
   };
 
-  std::map<NodeId, IncarnationId> find_brokers(Time now) const;
+  std::map<NodeId, IncarnationId> live_brokers(Time now) const;
   bool reconcile(const std::map<NodeId, IncarnationId>& found, Time now);
   topics::LeaderAndIsr elect_leader(PartitionId id, const std::set<NodeId>& survivors,
                                     Time now) const;
   bool may_return(NodeId broker, Time now) const;
   std::set<NodeId> with_longest_log(PartitionId id, const std::set<NodeId>& among) const;
   topics::LeaderAndIsr initial_assignment(PartitionId id) const;
-  std::set<NodeId> up_among(const std::set<NodeId>& brokers) const;
+  std::set<NodeId> live_subset(const std::set<NodeId>& brokers) const;
   void publish(Context& ctx);
 
   std::vector<NodeId> brokers_;

@@ -17,7 +17,7 @@ namespace {
 using std::chrono::seconds;
 using std::chrono::steady_clock;
 
-constexpr seconds max_command_bytes(10);
+constexpr seconds command_timeout(10);
 
 std::uint64_t random_number() {
   std::random_device random;
@@ -25,7 +25,7 @@ std::uint64_t random_number() {
 }
 
 /// Other groups than those of consumers share no partitions.
-bool is_of_consumers(const JoinGroup& request) {
+bool is_consumer_protocol(const JoinGroup& request) {
   return request.protocol_type == "consumer" && !request.protocols.empty();
 }
 
@@ -71,20 +71,20 @@ asio::awaitable<void> Coordinator::follow_log() {
 /// Executes the next commands. Returns false at the end of the log.
 asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
   const topics::Epoch epoch = partitions_.map().partitions.at(log).epoch;
-  const auto end = co_await partitions_.read(log, next_, 1 << 20);
-  const auto* const records = std::get_if<topics::Records>(&end);
+  const auto result = co_await partitions_.read(log, next_offset_, 1 << 20);
+  const auto* const records = std::get_if<topics::Records>(&result);
   if (records == nullptr) co_return false;
   for (const topics::Batch& batch : records->batches) {
     const GroupCommand command = command_of(batch);
     const auto call = results_.find(command.call);
     Events events = groups_.apply(command);
     if (call != results_.end()) call->second = std::move(events);
-    next_ = batch.offset + batch.count;
+    next_offset_ = batch.offset + batch.count;
   }
   if (records->batches.empty() && std::exchange(ready_epoch_, epoch) != epoch) {
     clock_offset_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
   }
-  executed_.raise();
+  executed_.notify_all();
   co_return !records->batches.empty();
 }
 
@@ -95,7 +95,7 @@ Time Coordinator::now() const {
 }
 
 /// Says why this broker cannot serve groups now.
-Error Coordinator::problem() const {
+Error Coordinator::check_ready() const {
   const auto log = partitions_.find(topic, 0);
   const auto* const id = std::get_if<PartitionId>(&log);
   if (id == nullptr) return Error::not_coordinator;
@@ -103,14 +103,14 @@ Error Coordinator::problem() const {
   return is_ready ? Error::none : Error::coordinator_load_in_progress;
 }
 
-Error Coordinator::problem(const Groups::Member* member, std::int32_t generation) const {
-  if (const Error error = problem(); error != Error::none) return error;
+Error Coordinator::check_member(const Groups::Member* member, std::int32_t generation) const {
+  if (const Error error = check_ready(); error != Error::none) return error;
   if (member == nullptr) return Error::unknown_member;
   if (member->is_waiting()) return Error::rebalance_in_progress;
-  return generation == member->joins ? Error::none : Error::illegal_generation;
+  return generation == member->join_count ? Error::none : Error::illegal_generation;
 }
 
-TopicSizes Coordinator::sizes_now(TopicSizes sizes) const {
+TopicSizes Coordinator::current_sizes(TopicSizes sizes) const {
   const auto& known = partitions_.map().topics;
   for (auto& [name, partitions] : sizes) {
     const auto found = known.find(name);
@@ -125,17 +125,17 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
                                                                          TopicSizes topic_sizes,
                                                                          Operation what) {
   const auto log = partitions_.find(topic, 0);
-  if (problem() != Error::none) co_return std::nullopt;
+  if (check_ready() != Error::none) co_return std::nullopt;
   const std::uint64_t call = ++calls_;
   const GroupCommand command{
       call, std::move(group), std::move(topic_sizes), {now(), std::move(what)}};
   results_[call];
   topics::Batch batch{.records = encode(command)};
-  const auto end = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
-                                               topics::Acks::all, max_command_bytes);
-  const auto latest = steady_clock::now() + max_command_bytes;
-  while (std::holds_alternative<topics::Offset>(end) && !results_[call]) {
-    if (steady_clock::now() >= latest || problem() == Error::not_coordinator) break;
+  const auto result = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
+                                                  topics::Acks::all, command_timeout);
+  const auto deadline = steady_clock::now() + command_timeout;
+  while (std::holds_alternative<topics::Offset>(result) && !results_[call]) {
+    if (steady_clock::now() >= deadline || check_ready() == Error::not_coordinator) break;
     const std::uint64_t seen = executed_.count();
     co_await executed_.wait(seen, steady_clock::now() + seconds(1));
   }
@@ -147,9 +147,9 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
 asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
   JoinGroup::Reply reply;
   reply.member = request.member;
-  reply.error = is_of_consumers(request) ? problem() : Error::inconsistent_group_protocol;
+  reply.error = is_consumer_protocol(request) ? check_ready() : Error::inconsistent_group_protocol;
   if (reply.error != Error::none) co_return reply;
-  const TopicSizes subscribed = sizes_now(topics_of(request));
+  const TopicSizes subscribed = current_sizes(topics_of(request));
   if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
   Operation what = topics::Join{reply.member};
   auto events = co_await execute(request.group, subscribed, std::move(what));
@@ -157,7 +157,7 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
     const Groups::Member* const member = groups_.find(request.group, reply.member);
     if (member == nullptr) break;
     if (!member->is_waiting()) {
-      reply.generation = member->joins;
+      reply.generation = member->join_count;
       reply.protocol = request.protocols.front().name;
       co_return reply;
     }
@@ -176,11 +176,11 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
 asio::awaitable<SyncGroup::Reply> Coordinator::sync(SyncGroup request) {
   SyncGroup::Reply reply;
   const Groups::Member* const member = groups_.find(request.group, request.member);
-  reply.error = problem(member, request.generation);
+  reply.error = check_member(member, request.generation);
   if (reply.error != Error::none) co_return reply;
   Assignment assignment;
-  for (const auto& [of, assigned] : member->assigned) {
-    assignment.topics.push_back({of, {}});
+  for (const auto& [topic_name, assigned] : member->assigned) {
+    assignment.topics.push_back({topic_name, {}});
     for (const auto& [partition, position] : assigned.partitions) {
       assignment.topics.back().partitions.push_back(static_cast<std::int32_t>(partition));
     }
@@ -193,9 +193,9 @@ asio::awaitable<SyncGroup::Reply> Coordinator::sync(SyncGroup request) {
 asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
   const Groups::Member* const member = groups_.find(request.group, request.member);
   Heartbeat::Reply reply;
-  reply.error = problem(member, request.generation);
+  reply.error = check_member(member, request.generation);
   if (reply.error != Error::none) co_return reply;
-  if (member->must_join || sizes_now(member->subscribed) != member->subscribed) {
+  if (member->must_join || current_sizes(member->subscribed) != member->subscribed) {
     reply.error = Error::rebalance_in_progress;
     co_return reply;
   }
@@ -211,7 +211,7 @@ asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
 asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
   const Groups::Member* const member = groups_.find(request.group, request.member);
   LeaveGroup::Reply reply;
-  reply.error = problem();
+  reply.error = check_ready();
   if (reply.error == Error::none && member == nullptr) reply.error = Error::unknown_member;
   if (reply.error != Error::none) co_return reply;
   Operation what = topics::Leave{request.member};
@@ -222,10 +222,10 @@ asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
 
 asio::awaitable<OffsetCommit::Reply> Coordinator::commit(OffsetCommit request) {
   OffsetCommit::Reply reply;
-  for (const auto& [of, partitions] : request.topics) {
-    reply.topics.push_back({of, {}});
+  for (const auto& [topic_name, partitions] : request.topics) {
+    reply.topics.push_back({topic_name, {}});
     for (const OffsetCommit::Partition& what : partitions) {
-      const Error error = co_await commit_one(request, of, what);
+      const Error error = co_await commit_one(request, topic_name, what);
       reply.topics.back().partitions.push_back({what.number, error});
     }
   }
@@ -233,34 +233,35 @@ asio::awaitable<OffsetCommit::Reply> Coordinator::commit(OffsetCommit request) {
 }
 
 /// A client that chooses its partitions itself is no member.
-asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std::string of,
+asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std::string topic_name,
                                                OffsetCommit::Partition position) {
   const bool is_member = !request.member.empty();
-  const Error error = is_member
-                          ? problem(groups_.find(request.group, request.member), request.generation)
-                          : problem();
+  const Error error =
+      is_member ? check_member(groups_.find(request.group, request.member), request.generation)
+                : check_ready();
   if (error != Error::none) co_return error;
-  const TopicSizes sizes = sizes_now({{of, 0}});
+  const TopicSizes sizes = current_sizes({{topic_name, 0}});
   const auto number = static_cast<std::uint32_t>(position.number);
-  if (number >= sizes.at(of)) co_return Error::unknown_topic_or_partition;
+  if (number >= sizes.at(topic_name)) co_return Error::unknown_topic_or_partition;
   Operation what =
       topics::Commit{request.member, 0, number, static_cast<topics::Offset>(position.offset)};
   const auto events = co_await execute(request.group, sizes, std::move(what));
   if (!events) co_return Error::not_coordinator;
-  const auto counts = [](const topics::Event& event) {
+  const auto is_committed = [](const topics::Event& event) {
     return std::holds_alternative<topics::Committed>(event);
   };
-  if (std::ranges::any_of(*events, counts)) co_return Error::none;
+  if (std::ranges::any_of(*events, is_committed)) co_return Error::none;
   co_return is_member ? Error::rebalance_in_progress : Error::unknown_member;
 }
 
 asio::awaitable<OffsetFetch::Reply> Coordinator::fetch_offsets(OffsetFetch request) {
   OffsetFetch::Reply reply;
-  for (const auto& [of, partitions] : request.topics) {
-    reply.topics.push_back({of, {}});
+  for (const auto& [topic_name, partitions] : request.topics) {
+    reply.topics.push_back({topic_name, {}});
     for (const std::int32_t number : partitions) {
-      const auto position = groups_.position(request.group, of, static_cast<std::uint32_t>(number));
-      reply.topics.back().partitions.push_back({number, position, "", problem()});
+      const auto position =
+          groups_.position(request.group, topic_name, static_cast<std::uint32_t>(number));
+      reply.topics.back().partitions.push_back({number, position, "", check_ready()});
     }
   }
   co_return reply;

@@ -40,14 +40,14 @@ class Coordinator {
                                                  Operation what);
   asio::awaitable<Error> commit_one(const OffsetCommit& request, std::string topic,
                                     OffsetCommit::Partition what);
-  Error problem() const;
-  Error problem(const Groups::Member* member, std::int32_t generation) const;
-  TopicSizes sizes_now(TopicSizes sizes) const;
+  Error check_ready() const;
+  Error check_member(const Groups::Member* member, std::int32_t generation) const;
+  TopicSizes current_sizes(TopicSizes sizes) const;
   Time now() const;
 
   Partitions& partitions_;
   Groups groups_;
-  topics::Offset next_ = 0;  // the first command that is not executed yet
+  topics::Offset next_offset_ = 0;  // the first command that is not executed yet
   /// In this epoch, this broker has executed all commands of earlier leaders.
   topics::Epoch ready_epoch_ = 0;
   Duration clock_offset_{};  // the groups' time minus this machine's

@@ -1,6 +1,7 @@
 #include "stage6-mapreduce/apps/kafka/groups.h"
 
 #include <algorithm>
+#include <ranges>
 #include <variant>
 
 namespace octet::kafka {
@@ -36,8 +37,7 @@ std::vector<topics::Event> commit_standalone(topics::AnyGroup& group, topics::Co
 }
 
 bool have_same_partitions(const topics::Assigned& one, const topics::Assigned& other) {
-  const auto same = [](const auto& a, const auto& b) { return a.first == b.first; };
-  return std::ranges::equal(one.partitions, other.partitions, same);
+  return std::ranges::equal(std::views::keys(one.partitions), std::views::keys(other.partitions));
 }
 
 }  // namespace
@@ -54,17 +54,18 @@ std::vector<topics::Event> Groups::apply(const GroupCommand& command) {
   update_members(command, sender);
   const auto first = members_.lower_bound({command.group, ""});
   const bool has_members = first != members_.end() && first->first.first == command.group;
-  const bool is_alone = sender.second.empty() && !has_members &&
-                        std::holds_alternative<topics::Commit>(command.command.what);
+  const bool is_standalone = sender.second.empty() && !has_members &&
+                             std::holds_alternative<topics::Commit>(command.command.what);
   std::vector<topics::Event> all;
   for (const auto& [topic, partitions] : command.topic_sizes) {
     if (partitions == 0) continue;
     auto& group = groups_[{command.group, topic}];
     if (!group) group = topics::make_group({.partitions = partitions});
-    topics::Command own{now_, command.command.what};
-    set_generation(own, generation(sender, topic));
-    const auto events = is_alone ? commit_standalone(*group, own) : group->apply(own);
-    for (const topics::Event& event : events) note(command.group, topic, event);
+    topics::Command topic_command{now_, command.command.what};
+    set_generation(topic_command, generation(sender, topic));
+    const auto events =
+        is_standalone ? commit_standalone(*group, topic_command) : group->apply(topic_command);
+    for (const topics::Event& event : events) track(command.group, topic, event);
     all.insert(all.end(), events.begin(), events.end());
   }
   return all;
@@ -74,7 +75,7 @@ std::vector<topics::Event> Groups::apply(const GroupCommand& command) {
 void Groups::update_members(const GroupCommand& command, const MemberId& sender) {
   if (std::holds_alternative<topics::Join>(command.command.what)) {
     Member& member = members_[sender];
-    member = {.subscribed = command.topic_sizes, .joins = member.joins + 1};
+    member = {.subscribed = command.topic_sizes, .join_count = member.join_count + 1};
   }
   if (std::holds_alternative<topics::Leave>(command.command.what)) members_.erase(sender);
   const auto known = members_.find(sender);
@@ -93,7 +94,7 @@ std::uint64_t Groups::generation(const MemberId& member, const std::string& topi
   return assigned == found->second.assigned.end() ? 0 : assigned->second.generation;
 }
 
-void Groups::note(const std::string& group, const std::string& topic, const topics::Event& event) {
+void Groups::track(const std::string& group, const std::string& topic, const topics::Event& event) {
   if (const auto* const done = std::get_if<topics::Committed>(&event)) {
     positions_[{group, topic, done->partition}] = done->position;
   }

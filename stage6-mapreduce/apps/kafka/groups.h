@@ -28,7 +28,7 @@ class Groups {
  public:
   struct Member {
     TopicSizes subscribed;
-    std::int32_t joins = 0;  // Kafka's clients know this as the generation
+    std::int32_t join_count = 0;  // Kafka's clients know this as the generation
     Time last_heartbeat{};
     std::map<std::string, topics::Assigned> assigned = {};  // by topic
     /// A group can assign other partitions to a member that has not joined again. Kafka's clients
@@ -57,7 +57,7 @@ class Groups {
 
   void update_members(const GroupCommand& command, const MemberId& sender);
   std::uint64_t generation(const MemberId& member, const std::string& topic) const;
-  void note(const std::string& group, const std::string& topic, const topics::Event& event);
+  void track(const std::string& group, const std::string& topic, const topics::Event& event);
 
   Time now_{};
   /// The members of a group may read different topics. So each topic has a state machine of its

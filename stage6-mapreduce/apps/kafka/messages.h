@@ -46,11 +46,11 @@ struct Api {
   bool operator==(const Api&) const = default;
 };
 
-/// Begins each request. The reply begins with `correlation`.
+/// Begins each request. The reply begins with `correlation_id`.
 struct RequestHeader {
   std::int16_t key = 0;
   std::int16_t version = 0;
-  std::int32_t correlation = 0;
+  std::int32_t correlation_id = 0;
   std::optional<std::string> client;
 };
 

@@ -71,15 +71,15 @@ topics::ReplicaView Partitions::view(const std::string& topic, std::int32_t numb
 asio::awaitable<Result<topics::Output>> Partitions::call_replica(PartitionId id, std::uint64_t call,
                                                                  topics::Input what,
                                                                  Duration timeout) {
-  co_await runner_.room();
-  PendingCall& open =
+  co_await runner_.wait_for_capacity();
+  PendingCall& pending =
       pending_.try_emplace(call, PendingCall{id, asio::steady_timer(io_, timeout)}).first->second;
   runner_.input(encode(Broker::Protocol::Input(ReplicaRequest{id, std::move(what)})));
-  if (!open.answer) {
-    asio::error_code is_over;  // cancelling the timer wakes this coroutine
-    co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
+  if (!pending.answer) {
+    asio::error_code ignored;  // cancelling the timer wakes this coroutine
+    co_await pending.timer.async_wait(asio::redirect_error(asio::use_awaitable, ignored));
   }
-  std::optional<topics::Output> answer = std::move(open.answer);
+  std::optional<topics::Output> answer = std::move(pending.answer);
   pending_.erase(call);
   if (!answer) co_return is_leader(id) ? Error::request_timed_out : Error::not_leader;
   if (const auto* const refused = std::get_if<topics::Refused>(&*answer)) {
@@ -114,31 +114,33 @@ void Partitions::handle(ClusterMap map) {
     for (std::size_t number = 0; number < ids.size(); ++number) {
       const PartitionId id = ids[number];
       const auto before = last.partitions.find(id);
-      const bool has_led = before != last.partitions.end() && before->second.leader == runner_.id();
+      const bool was_leader =
+          before != last.partitions.end() && before->second.leader == runner_.id();
       if (!is_leader(id)) epoch_start_offsets_.erase(id);
-      if (!is_leader(id) || has_led) continue;
+      if (!is_leader(id) || was_leader) continue;
       const topics::ReplicaView& view = views.at(name_of(topic, number));
       if (view.high_watermark < view.end) epoch_start_offsets_[id] = view.end;
     }
   }
-  for (auto& [call, open] : pending_) {
-    if (!is_leader(open.partition)) open.ended.cancel();
+  for (auto& [call, pending] : pending_) {
+    if (!is_leader(pending.partition)) pending.timer.cancel();
   }
-  changes_.raise();
+  changes_.notify_all();
 }
 
 void Partitions::handle(ReplicaResponse response) {
   if (const auto* const advanced = std::get_if<topics::HighWatermarkAdvanced>(&response.what)) {
-    const auto unsure = epoch_start_offsets_.find(response.partition);
-    if (unsure != epoch_start_offsets_.end() && advanced->high_watermark >= unsure->second) {
-      epoch_start_offsets_.erase(unsure);
+    const auto epoch_start = epoch_start_offsets_.find(response.partition);
+    if (epoch_start != epoch_start_offsets_.end() &&
+        advanced->high_watermark >= epoch_start->second) {
+      epoch_start_offsets_.erase(epoch_start);
     }
-    return changes_.raise();
+    return changes_.notify_all();
   }
-  const auto open = pending_.find(call_of(response.what));
-  if (open == pending_.end() || open->second.answer) return;
-  open->second.answer = std::move(response.what);
-  open->second.ended.cancel();
+  const auto pending = pending_.find(call_of(response.what));
+  if (pending == pending_.end() || pending->second.answer) return;
+  pending->second.answer = std::move(response.what);
+  pending->second.timer.cancel();
 }
 
 }  // namespace octet::kafka

@@ -42,13 +42,13 @@ class Partitions {
   asio::awaitable<Result<topics::Records>> read(PartitionId id, topics::Offset offset,
                                                 std::size_t max_bytes);
 
-  /// Raised when the map has changed, and when consumers can read new records.
+  /// Notified when the map has changed, and when consumers can read new records.
   Signal& changes() { return changes_; }
 
  private:
   struct PendingCall {
     PartitionId partition;
-    asio::steady_timer ended;  // cancelled by the answer; expires when the call takes too long
+    asio::steady_timer timer;  // cancelled by the answer; expires when the call takes too long
     std::optional<topics::Output> answer = {};
   };
 

@@ -16,7 +16,7 @@ namespace {
 constexpr char host[] = "127.0.0.1";
 
 /// Clients do not see the topic of the groups. The rule about names is Kafka's.
-bool is_for_clients(const std::string& name) {
+bool is_valid_topic_name(const std::string& name) {
   constexpr std::string_view others = "._-";
   const auto is_allowed = [&](char letter) {
     const bool is_letter = (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z');
@@ -49,36 +49,36 @@ Metadata::Partition describe_partition(const ClusterMap& map, PartitionId id, st
 class Port {
  public:
   Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-       std::uint32_t partitions_of_topics)
+       std::uint32_t default_partitions)
       : runner_(runner),
         port_(listen.port()),
-        partitions_of_topics_(partitions_of_topics),
+        default_partitions_(default_partitions),
         partitions_(io, runner),
         coordinator_(io, partitions_),
         server_(io, listen, [&runner](const std::string& why) { runner.on_refusal(why); }) {
-    const auto own = [this](auto function) {
+    const auto port_handler = [this](auto function) {
       return [this, function](auto request) { return (this->*function)(std::move(request)); };
     };
-    const auto of_group = [this](auto function) {
+    const auto coordinator_handler = [this](auto function) {
       return
           [this, function](auto request) { return (coordinator_.*function)(std::move(request)); };
     };
-    const auto of_records = [this](auto function) {
+    const auto partition_handler = [this](auto function) {
       return [this, function](auto request) { return function(partitions_, std::move(request)); };
     };
-    server_.add<Metadata>(own(&Port::describe));
-    server_.add<CreateTopics>(own(&Port::create));
-    server_.add<FindCoordinator>(own(&Port::find_coordinator));
-    server_.add<InitProducerId>(own(&Port::init_producer_id));
-    server_.add<Produce>(of_records(produce));
-    server_.add<Fetch>(of_records(fetch));
-    server_.add<ListOffsets>(of_records(list_offsets));
-    server_.add<JoinGroup>(of_group(&Coordinator::join));
-    server_.add<SyncGroup>(of_group(&Coordinator::sync));
-    server_.add<Heartbeat>(of_group(&Coordinator::heartbeat));
-    server_.add<LeaveGroup>(of_group(&Coordinator::leave));
-    server_.add<OffsetCommit>(of_group(&Coordinator::commit));
-    server_.add<OffsetFetch>(of_group(&Coordinator::fetch_offsets));
+    server_.add<Metadata>(port_handler(&Port::describe));
+    server_.add<CreateTopics>(port_handler(&Port::create));
+    server_.add<FindCoordinator>(port_handler(&Port::find_coordinator));
+    server_.add<InitProducerId>(port_handler(&Port::init_producer_id));
+    server_.add<Produce>(partition_handler(produce));
+    server_.add<Fetch>(partition_handler(fetch));
+    server_.add<ListOffsets>(partition_handler(list_offsets));
+    server_.add<JoinGroup>(coordinator_handler(&Coordinator::join));
+    server_.add<SyncGroup>(coordinator_handler(&Coordinator::sync));
+    server_.add<Heartbeat>(coordinator_handler(&Coordinator::heartbeat));
+    server_.add<LeaveGroup>(coordinator_handler(&Coordinator::leave));
+    server_.add<OffsetCommit>(coordinator_handler(&Coordinator::commit));
+    server_.add<OffsetFetch>(coordinator_handler(&Coordinator::fetch_offsets));
   }
 
  private:
@@ -114,7 +114,7 @@ class Port {
     const ClusterMap& map = partitions_.map();
     Metadata::Topic topic;
     topic.name = name;
-    if (!is_for_clients(name)) {
+    if (!is_valid_topic_name(name)) {
       topic.error = Error::invalid_topic;
       return topic;
     }
@@ -122,7 +122,7 @@ class Port {
     if (found == map.topics.end()) {
       topic.error =
           allow_auto_creation ? Error::leader_not_available : Error::unknown_topic_or_partition;
-      if (allow_auto_creation) partitions_.create(name, partitions_of_topics_);
+      if (allow_auto_creation) partitions_.create(name, default_partitions_);
       return topic;
     }
     for (std::size_t number = 0; number < found->second.size(); ++number) {
@@ -132,17 +132,17 @@ class Port {
   }
 
   asio::awaitable<CreateTopics::Reply> create(CreateTopics request) {
-    const std::chrono::milliseconds longest(std::clamp(request.timeout_ms, 0, 60'000));
-    const auto latest = std::chrono::steady_clock::now() + longest;
+    const std::chrono::milliseconds timeout(std::clamp(request.timeout_ms, 0, 60'000));
+    const auto deadline = std::chrono::steady_clock::now() + timeout;
     CreateTopics::Reply reply;
     for (const CreateTopics::Topic& topic : request.topics) {
       Error error = Error::none;
-      if (!is_for_clients(topic.name)) {
+      if (!is_valid_topic_name(topic.name)) {
         error = Error::invalid_topic;
       } else if (partitions_.map().topics.contains(topic.name)) {
         error = Error::topic_already_exists;
       } else if (!request.validate_only.value) {
-        error = co_await create_topic(topic, latest);
+        error = co_await create_topic(topic, deadline);
       }
       reply.topics.push_back({topic.name, error, {}});
     }
@@ -150,14 +150,14 @@ class Port {
   }
 
   /// Returns when the topic is there.
-  asio::awaitable<Error> create_topic(CreateTopics::Topic topic, Signal::TimePoint latest) {
+  asio::awaitable<Error> create_topic(CreateTopics::Topic topic, Signal::TimePoint deadline) {
     partitions_.create(topic.name, topic.partitions > 0
                                        ? static_cast<std::uint32_t>(topic.partitions)
-                                       : partitions_of_topics_);
+                                       : default_partitions_);
     while (!partitions_.map().topics.contains(topic.name)) {
-      if (std::chrono::steady_clock::now() >= latest) co_return Error::request_timed_out;
+      if (std::chrono::steady_clock::now() >= deadline) co_return Error::request_timed_out;
       const std::uint64_t seen = partitions_.changes().count();
-      co_await partitions_.changes().wait(seen, latest);
+      co_await partitions_.changes().wait(seen, deadline);
     }
     co_return Error::none;
   }
@@ -195,7 +195,7 @@ class Port {
 
   tcp::Runner& runner_;
   std::uint16_t port_;
-  std::uint32_t partitions_of_topics_;
+  std::uint32_t default_partitions_;
   Partitions partitions_;
   Coordinator coordinator_;
   Server server_;
@@ -204,8 +204,8 @@ class Port {
 }  // namespace
 
 std::shared_ptr<void> open_port(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
-                                tcp::Runner& runner, std::uint32_t partitions_of_topics) {
-  return std::make_shared<Port>(io, listen, runner, partitions_of_topics);
+                                tcp::Runner& runner, std::uint32_t default_partitions) {
+  return std::make_shared<Port>(io, listen, runner, default_partitions);
 }
 
 }  // namespace octet::kafka

@@ -13,6 +13,6 @@ namespace octet::kafka {
 /// Requires that the runner's node is a Broker, and that brokers with consecutive ids listen at
 /// consecutive ports.
 std::shared_ptr<void> open_port(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
-                                tcp::Runner& runner, std::uint32_t partitions_of_topics);
+                                tcp::Runner& runner, std::uint32_t default_partitions);
 
 }  // namespace octet::kafka

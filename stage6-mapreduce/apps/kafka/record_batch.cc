@@ -12,7 +12,7 @@ namespace {
 
 bool is_valid(const BatchPrefix& prefix, std::string_view batch) {
   return prefix.format == 2 && batch.size() <= std::numeric_limits<std::int32_t>::max() &&
-         prefix.size == static_cast<std::int32_t>(batch.size() - uncounted_bytes) &&
+         prefix.size == static_cast<std::int32_t>(batch.size() - log_overhead_bytes) &&
          prefix.checksum == crc32c(batch.substr(prefix_bytes));
 }
 
@@ -30,14 +30,14 @@ std::optional<topics::Batch> batch_of(std::string records) try {
   reader.read(prefix);
   BatchHeader header;
   reader.read(header);
-  const bool is_plain = (header.attributes & transaction_bits) == 0;
-  const bool is_counted = header.count > 0 && header.last_offset == header.count - 1;
-  const bool is_numbered = header.producer >= 0;
-  if (!is_valid(prefix, records) || !is_plain || !is_counted) return std::nullopt;
-  if (is_numbered && (header.epoch < 0 || header.sequence < 0)) return std::nullopt;
+  const bool is_non_transactional = (header.attributes & transaction_bits) == 0;
+  const bool has_valid_count = header.count > 0 && header.last_offset == header.count - 1;
+  const bool is_idempotent = header.producer >= 0;
+  if (!is_valid(prefix, records) || !is_non_transactional || !has_valid_count) return std::nullopt;
+  if (is_idempotent && (header.epoch < 0 || header.sequence < 0)) return std::nullopt;
   topics::Batch batch;
   batch.count = static_cast<std::uint32_t>(header.count);
-  if (is_numbered) {
+  if (is_idempotent) {
     batch.producer = producer_number(header.producer, header.epoch);
     batch.sequence = static_cast<std::uint64_t>(header.sequence);
   }

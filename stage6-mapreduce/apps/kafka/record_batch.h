@@ -20,7 +20,7 @@ struct BatchPrefix {
   std::uint32_t checksum = 0;
 };
 constexpr std::size_t prefix_bytes = 21;
-constexpr std::size_t uncounted_bytes = 12;  // offset and size
+constexpr std::size_t log_overhead_bytes = 12;  // offset and size
 
 /// Follows the prefix. Then come the records, which may be compressed.
 struct BatchHeader {

@@ -13,32 +13,32 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-constexpr std::int32_t max_fetch_wait_ms = 60'000;
+constexpr std::int32_t max_timeout_ms = 60'000;
 
 asio::awaitable<Produce::Outcome> append(Partitions& partitions, const Produce& request,
                                          const std::string& topic, Produce::Partition& what) {
-  Produce::Outcome done;
-  done.number = what.number;
+  Produce::Outcome outcome;
+  outcome.number = what.number;
   const auto found = partitions.find(topic, what.number);
   auto batch = batch_of(std::move(what.records.bytes));
   if (topic == Coordinator::topic) {
-    done.error = Error::invalid_topic;  // each coordinator must understand all records there
+    outcome.error = Error::invalid_topic;  // each coordinator must understand all records there
   } else if (const auto* const error = std::get_if<Error>(&found)) {
-    done.error = *error;
+    outcome.error = *error;
   } else if (!batch) {
-    done.error = Error::corrupt_message;
+    outcome.error = Error::corrupt_message;
   } else {
     const auto acks = request.acks == -1 ? topics::Acks::all : topics::Acks::leader;
-    const milliseconds longest(std::clamp(request.timeout_ms, 0, max_fetch_wait_ms));
-    const auto end =
-        co_await partitions.append(std::get<PartitionId>(found), std::move(*batch), acks, longest);
-    if (const auto* const offset = std::get_if<topics::Offset>(&end)) {
-      done.offset = static_cast<std::int64_t>(*offset);
+    const milliseconds timeout(std::clamp(request.timeout_ms, 0, max_timeout_ms));
+    const auto result =
+        co_await partitions.append(std::get<PartitionId>(found), std::move(*batch), acks, timeout);
+    if (const auto* const offset = std::get_if<topics::Offset>(&result)) {
+      outcome.offset = static_cast<std::int64_t>(*offset);
     } else {
-      done.error = std::get<Error>(end);
+      outcome.error = std::get<Error>(result);
     }
   }
-  co_return done;
+  co_return outcome;
 }
 
 asio::awaitable<Fetch::PartitionData> fetch_partition(Partitions& partitions,
@@ -53,13 +53,13 @@ asio::awaitable<Fetch::PartitionData> fetch_partition(Partitions& partitions,
     co_return found;
   }
   const auto size = std::min(max_bytes, static_cast<std::size_t>(std::max(what.max_bytes, 0)));
-  auto end = co_await partitions.read(std::get<PartitionId>(id),
-                                      static_cast<topics::Offset>(what.offset), size);
-  if (const auto* const error = std::get_if<Error>(&end)) {
+  auto result = co_await partitions.read(std::get<PartitionId>(id),
+                                         static_cast<topics::Offset>(what.offset), size);
+  if (const auto* const error = std::get_if<Error>(&result)) {
     found.error = *error;
     co_return found;
   }
-  auto& records = std::get<topics::Records>(end);
+  auto& records = std::get<topics::Records>(result);
   found.high_watermark = found.last_stable = static_cast<std::int64_t>(records.high_watermark);
   for (topics::Batch& batch : records.batches) {
     found.records.bytes += with_base_offset(std::move(batch));
@@ -75,18 +75,18 @@ struct FetchResult {
 };
 asio::awaitable<FetchResult> try_fetch(Partitions& partitions, const Fetch& request) {
   const auto max_bytes = static_cast<std::size_t>(std::max(request.max_bytes, 0));
-  FetchResult all;
-  for (const auto& [topic, wanted] : request.topics) {
-    all.reply.topics.push_back({topic, {}});
-    for (const Fetch::Partition& what : wanted) {
-      const std::size_t left = max_bytes - std::min(max_bytes, all.bytes);
+  FetchResult result;
+  for (const auto& [topic, requested] : request.topics) {
+    result.reply.topics.push_back({topic, {}});
+    for (const Fetch::Partition& what : requested) {
+      const std::size_t left = max_bytes - std::min(max_bytes, result.bytes);
       Fetch::PartitionData found = co_await fetch_partition(partitions, topic, what, left);
-      all.bytes += found.records.bytes.size();
-      all.has_error = all.has_error || found.error != Error::none;
-      all.reply.topics.back().partitions.push_back(std::move(found));
+      result.bytes += found.records.bytes.size();
+      result.has_error = result.has_error || found.error != Error::none;
+      result.reply.topics.back().partitions.push_back(std::move(found));
     }
   }
-  co_return all;
+  co_return result;
 }
 
 }  // namespace
@@ -96,8 +96,8 @@ asio::awaitable<Produce::Reply> produce(Partitions& partitions, Produce request)
   for (auto& [topic, batches] : request.topics) {
     reply.topics.push_back({topic, {}});
     for (Produce::Partition& what : batches) {
-      const Produce::Outcome done = co_await append(partitions, request, topic, what);
-      reply.topics.back().partitions.push_back(done);
+      const Produce::Outcome outcome = co_await append(partitions, request, topic, what);
+      reply.topics.back().partitions.push_back(outcome);
     }
   }
   co_return reply;
@@ -105,15 +105,15 @@ asio::awaitable<Produce::Reply> produce(Partitions& partitions, Produce request)
 
 asio::awaitable<Fetch::Reply> fetch(Partitions& partitions, Fetch request) {
   const auto min_bytes = static_cast<std::size_t>(std::max(request.min_bytes, 0));
-  const milliseconds longest(std::clamp(request.max_wait_ms, 0, max_fetch_wait_ms));
-  const auto end = steady_clock::now() + longest;
+  const milliseconds timeout(std::clamp(request.max_wait_ms, 0, max_timeout_ms));
+  const auto deadline = steady_clock::now() + timeout;
   while (true) {
     const std::uint64_t seen = partitions.changes().count();
-    FetchResult now = co_await try_fetch(partitions, request);
-    if (now.bytes >= min_bytes || now.has_error || steady_clock::now() >= end) {
-      co_return std::move(now.reply);
+    FetchResult result = co_await try_fetch(partitions, request);
+    if (result.bytes >= min_bytes || result.has_error || steady_clock::now() >= deadline) {
+      co_return std::move(result.reply);
     }
-    co_await partitions.changes().wait(seen, end);
+    co_await partitions.changes().wait(seen, deadline);
   }
 }
 
@@ -121,9 +121,9 @@ asio::awaitable<Fetch::Reply> fetch(Partitions& partitions, Fetch request) {
 asio::awaitable<ListOffsets::Reply> list_offsets(const Partitions& partitions,
                                                  ListOffsets request) {
   ListOffsets::Reply reply;
-  for (const auto& [topic, wanted] : request.topics) {
+  for (const auto& [topic, requested] : request.topics) {
     reply.topics.push_back({topic, {}});
-    for (const auto& [number, time] : wanted) {
+    for (const auto& [number, time] : requested) {
       ListOffsets::PartitionData found;
       found.number = number;
       const auto id = partitions.find(topic, number);

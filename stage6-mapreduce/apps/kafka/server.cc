@@ -19,8 +19,9 @@
 
 namespace octet::kafka {
 
-Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Refused refused)
-    : io_(io), acceptor_(io, listen), refused_(std::move(refused)) {
+Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+               RefusalHandler on_refusal)
+    : io_(io), acceptor_(io, listen), on_refusal_(std::move(on_refusal)) {
   asio::co_spawn(io_, accept(), tcp::rethrow);
 }
 
@@ -39,14 +40,14 @@ asio::awaitable<void> Server::accept() {
 
 asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
   if (connections_ == max_connections) {
-    refused_(fmt::format("refused a Kafka client: {} others are connected", connections_));
+    on_refusal_(fmt::format("refused a Kafka client: {} others are connected", connections_));
     co_return;
   }
   ++connections_;
   try {
     co_await serve_connection(socket);
   } catch (const DecodeError& error) {
-    refused_(fmt::format("refused a Kafka client: {}", error.what()));
+    on_refusal_(fmt::format("refused a Kafka client: {}", error.what()));
   }
   --connections_;
 }
@@ -82,17 +83,17 @@ asio::awaitable<std::string> Server::answer(std::string_view request) const {
   Reader reader(request, 0);
   RequestHeader header;
   reader.read(header);
-  std::string reply = write(header.correlation);
+  std::string reply = write(header.correlation_id);
   if (header.key == ApiVersions::api.key) co_return reply + versions(header.version);
-  const auto found = table_.find(header.key);
-  if (found == table_.end() || header.version < found->second.api.first ||
+  const auto found = handlers_.find(header.key);
+  if (found == handlers_.end() || header.version < found->second.api.first ||
       header.version > found->second.api.last) {
     throw DecodeError(
         fmt::format("\"{}\" sends request {} in version {}, which this broker does not know; "
                     "kafka.apache.org/protocol names the requests",
                     header.client.value_or(""), header.key, header.version));
   }
-  const std::string body = co_await found->second.answer(reader.left(), header.version);
+  const std::string body = co_await found->second.answer(reader.remaining(), header.version);
   if (body.empty()) co_return body;
   co_return reply + body;
 }
@@ -101,7 +102,7 @@ asio::awaitable<std::string> Server::answer(std::string_view request) const {
 std::string Server::versions(int version) const {
   ApiVersions::Reply reply;
   reply.apis.push_back(ApiVersions::api);
-  for (const auto& [key, entry] : table_) reply.apis.push_back(entry.api);
+  for (const auto& [key, entry] : handlers_) reply.apis.push_back(entry.api);
   if (version <= ApiVersions::api.last) return write(reply, version);
   reply.error = Error::unsupported_version;
   return write(reply);

@@ -15,15 +15,15 @@
 namespace octet::kafka {
 
 /// A port for Kafka clients. As in Kafka, each connection has one request in flight at a time. An
-/// invalid request closes its connection, and `refused` gets the reason.
+/// invalid request closes its connection, and `on_refusal` gets the reason.
 class Server {
  public:
   static constexpr std::size_t max_connections = 500;
-  static constexpr std::size_t max_request_bytes = 16U << 20;  // bytes
+  static constexpr std::size_t max_request_bytes = 16U << 20;
 
-  using Refused = std::function<void(const std::string& why)>;
+  using RefusalHandler = std::function<void(const std::string& why)>;
 
-  Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Refused refused);
+  Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, RefusalHandler on_refusal);
 
   /// From now on, the server understands this request. `handler` takes one and returns a reply.
   template <class Request, class Handler>
@@ -36,7 +36,7 @@ class Server {
       if (!wants_reply) co_return std::string();
       co_return write(reply, version);
     };
-    table_[Request::api.key] = {Request::api, call};
+    handlers_[Request::api.key] = {Request::api, call};
   }
 
  private:
@@ -59,8 +59,8 @@ class Server {
 
   asio::io_context& io_;
   asio::ip::tcp::acceptor acceptor_;
-  std::map<std::int16_t, Entry> table_;  // by the key of the request
-  Refused refused_;
+  std::map<std::int16_t, Entry> handlers_;  // by the key of the request
+  RefusalHandler on_refusal_;
   std::size_t connections_ = 0;
 };
 

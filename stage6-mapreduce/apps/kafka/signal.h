@@ -21,7 +21,7 @@ class Signal {
 
   std::uint64_t count() const { return count_; }
 
-  void raise() {
+  void notify_all() {
     ++count_;
     for (asio::steady_timer* const timer : waiting_) timer->cancel();
   }
@@ -31,8 +31,8 @@ class Signal {
     if (count_ != seen) co_return;
     asio::steady_timer timer(io_, until);
     waiting_.insert(&timer);
-    asio::error_code is_raised;
-    co_await timer.async_wait(asio::redirect_error(asio::use_awaitable, is_raised));
+    asio::error_code ignored;
+    co_await timer.async_wait(asio::redirect_error(asio::use_awaitable, ignored));
     waiting_.erase(&timer);
   }
 

@@ -48,7 +48,7 @@ concept IsVersioned = requires { T::since; };
 
 /// The number before a string or an array. It is -1 if the value is null.
 template <class T>
-using SizeOf = std::conditional_t<std::is_same_v<T, std::string>, std::int16_t, std::int32_t>;
+using LengthPrefix = std::conditional_t<std::is_same_v<T, std::string>, std::int16_t, std::int32_t>;
 
 /// Appends to `out` what this version of a message contains.
 template <class T>
@@ -57,8 +57,8 @@ void write_to(std::string& out, const T& value, int version) {
     (write_to(out, parts, version), ...);
   };
   if constexpr (IsNumber<T>) {
-    for (std::size_t left = sizeof(T); left-- > 0;) {
-      out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * left));
+    for (std::size_t remaining = sizeof(T); remaining-- > 0;) {
+      out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * remaining));
     }
   } else if constexpr (std::is_same_v<T, std::string>) {
     add(static_cast<std::int16_t>(value.size()));
@@ -69,7 +69,7 @@ void write_to(std::string& out, const T& value, int version) {
   } else if constexpr (IsVersioned<T>) {
     if (version >= T::since) add(value.value);
   } else if constexpr (codec::is_a<T, std::optional>) {
-    value ? add(*value) : add(SizeOf<typename T::value_type>(-1));
+    value ? add(*value) : add(LengthPrefix<typename T::value_type>(-1));
   } else if constexpr (codec::is_a<T, std::vector>) {
     add(static_cast<std::int32_t>(value.size()));
     for (const auto& element : value) add(element);
@@ -83,7 +83,7 @@ class Reader {
  public:
   static constexpr std::int32_t max_elements = 10'000;  // of an array
 
-  Reader(std::string_view in, int version) : left_(in), version_(version) {}
+  Reader(std::string_view in, int version) : remaining_(in), version_(version) {}
 
   template <class T>
   void read(T& value) {
@@ -110,7 +110,7 @@ class Reader {
     }
   }
 
-  std::string_view left() const { return left_; }
+  std::string_view remaining() const { return remaining_; }
 
  private:
   /// The size of a string, of bytes or of an array. Nothing if the value is null.
@@ -125,7 +125,7 @@ class Reader {
 
   template <class T>
   void read_optional(std::optional<T>& value) {
-    const auto size = this->size<SizeOf<T>>();
+    const auto size = this->size<LengthPrefix<T>>();
     value.reset();
     if (!size) return;
     if constexpr (std::is_same_v<T, std::string>) {
@@ -143,13 +143,13 @@ class Reader {
   }
 
   std::string_view take(std::size_t size) {
-    if (size > left_.size()) throw DecodeError("it ends too early");
-    const std::string_view taken = left_.substr(0, size);
-    left_.remove_prefix(size);
+    if (size > remaining_.size()) throw DecodeError("it ends too early");
+    const std::string_view taken = remaining_.substr(0, size);
+    remaining_.remove_prefix(size);
     return taken;
   }
 
-  std::string_view left_;
+  std::string_view remaining_;
   int version_;
 };
 

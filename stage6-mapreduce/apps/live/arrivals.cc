@@ -39,8 +39,8 @@ class CsvLines {
  public:
   explicit CsvLines(std::filesystem::path file) : file_(std::move(file)) {
     read();
-    const bool has_names = !chunk_.records.empty() && !time_of(chunk_.records[0].columns.at(0));
-    if (has_names) ++next_;
+    const bool has_header = !chunk_.records.empty() && !time_of(chunk_.records[0].columns.at(0));
+    if (has_header) ++next_;
     if (next_ == chunk_.records.size()) throw std::runtime_error(file_.string() + " has no lines");
   }
 
@@ -72,10 +72,11 @@ Arrivals taxis(std::uint32_t minutes, double speed) {
   return [=, random = std::mt19937(1),
           now = duration<double>(0)](double rate) mutable -> std::optional<Line> {
     if (now >= end) return std::nullopt;
-    const double quiet = 1 + 0.4 * std::sin(now / seconds(50));  // some minutes have fewer lines
-    now += duration<double>(speed / rate * quiet);
-    const auto left = std::chrono::floor<seconds>(std::min(now, end)) - seconds(1) - delay(random);
-    return Line{begin + std::max(left, seconds(0)), places[random() % places.size()]};
+    const double slowdown = 1 + 0.4 * std::sin(now / seconds(50));  // some minutes have fewer lines
+    now += duration<double>(speed / rate * slowdown);
+    const auto departure =
+        std::chrono::floor<seconds>(std::min(now, end)) - seconds(1) - delay(random);
+    return Line{begin + std::max(departure, seconds(0)), places[random() % places.size()]};
   };
 }
 

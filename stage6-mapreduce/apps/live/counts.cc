@@ -7,7 +7,7 @@
 
 namespace octet::live {
 
-void Counts::take(std::uint32_t partition, const streams::Batch& batch) {
+void Counts::write(std::uint32_t partition, const streams::Batch& batch) {
   if (!batches_.emplace(partition, batch.number).second) return;
   for (const std::string& line : batch.lines) {
     streams::Output output;
@@ -48,7 +48,7 @@ Counts::Minute Counts::sum() const {
 Verdict Counts::compare(const std::map<Instant, std::uint64_t>& lines) const {
   std::map<Instant, std::pair<std::uint64_t, std::uint64_t>> both;
   for (const auto& [minute, count] : lines) both[minute].first = count;
-  for (const auto& [minute, counts] : minutes_) both[minute].second = counts.all();
+  for (const auto& [minute, counts] : minutes_) both[minute].second = counts.total();
   for (const auto& [minute, counts] : both) {
     const auto& [sent, found] = counts;
     if (sent == found) continue;
@@ -61,7 +61,7 @@ Verdict Counts::compare(const std::map<Instant, std::uint64_t>& lines) const {
       true,
       fmt::format("{} lines were sent: {} were counted on time and {} late, and {} came too late. "
                   "A plain count has the same number in each minute.",
-                  all.all(), all.on_time, all.late, all.too_late)};
+                  all.total(), all.on_time, all.late, all.too_late)};
 }
 
 }  // namespace octet::live

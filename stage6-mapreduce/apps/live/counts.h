@@ -14,7 +14,7 @@ namespace octet::live {
 using streams::Instant;
 
 struct Verdict {
-  bool is_right = false;
+  bool is_correct = false;
   std::string text;
 };
 
@@ -27,11 +27,11 @@ class Counts {
     std::uint64_t on_time = 0;   // counted when the window was complete
     std::uint64_t late = 0;      // counted afterwards
     std::uint64_t too_late = 0;  // not counted, because the window was over
-    std::uint64_t all() const { return on_time + late + too_late; }
+    std::uint64_t total() const { return on_time + late + too_late; }
   };
 
   /// Ignores a batch of a partition that it has already.
-  void take(std::uint32_t partition, const streams::Batch& batch);
+  void write(std::uint32_t partition, const streams::Batch& batch);
 
   const std::map<Instant, Minute>& minutes() const { return minutes_; }
 

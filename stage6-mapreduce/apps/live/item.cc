@@ -10,8 +10,8 @@
 namespace octet::live {
 namespace {
 
-constexpr std::string_view watermark_word = "watermark ";
-constexpr std::string_view barrier_word = "barrier ";
+constexpr std::string_view watermark_prefix = "watermark ";
+constexpr std::string_view barrier_prefix = "barrier ";
 
 }  // namespace
 
@@ -25,11 +25,11 @@ std::string to_string(const Line& line) {
 }
 
 std::string to_string(const streams::Watermark& watermark) {
-  return std::string(watermark_word) + to_string(watermark.time);
+  return std::string(watermark_prefix) + to_string(watermark.time);
 }
 
 std::string to_string(const Barrier& barrier) {
-  return std::string(barrier_word) + std::to_string(barrier.checkpoint);
+  return std::string(barrier_prefix) + std::to_string(barrier.checkpoint);
 }
 
 std::optional<Instant> time_of(const std::string& text) {
@@ -40,15 +40,15 @@ std::optional<Instant> time_of(const std::string& text) {
 }
 
 std::optional<Barrier> barrier_of(const std::string& text) {
-  if (!text.starts_with(barrier_word)) return std::nullopt;
-  return Barrier{std::stoull(text.substr(barrier_word.size()))};
+  if (!text.starts_with(barrier_prefix)) return std::nullopt;
+  return Barrier{std::stoull(text.substr(barrier_prefix.size()))};
 }
 
 streams::Item item_of(const std::string& text) {
-  const bool is_watermark = text.starts_with(watermark_word);
+  const bool is_watermark = text.starts_with(watermark_prefix);
   const std::size_t comma = text.find(',');
   const auto time =
-      time_of(is_watermark ? text.substr(watermark_word.size()) : text.substr(0, comma));
+      time_of(is_watermark ? text.substr(watermark_prefix.size()) : text.substr(0, comma));
   if (!time || (!is_watermark && comma == text.npos)) {
     throw std::runtime_error("somebody else has written to the topic: " + text);
   }

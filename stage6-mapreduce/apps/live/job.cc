@@ -30,7 +30,7 @@ Instructions Job::receive(const std::vector<Report>& reports) {
       checkpoints_->confirmed(task_of(report.partition), checkpoint);
       latest_ = checkpoints_->latest();
     }
-    for (const streams::Batch& batch : report.batches) counts_.take(report.partition, batch);
+    for (const streams::Batch& batch : report.batches) counts_.write(report.partition, batch);
     if (report.epoch == epoch_) reports_.at(report.partition) = report;
   }
   return {epoch_, latest_, workers_};
@@ -44,9 +44,9 @@ void Job::restart(std::uint32_t workers) {
 
 /// Confirmations from before the last start can still arrive, but none for a new checkpoint.
 std::optional<Barrier> Job::begin_checkpoint() {
-  const bool all_work = std::ranges::all_of(
+  const bool all_started = std::ranges::all_of(
       reports_, [this](const auto& report) { return report.second.epoch == epoch_; });
-  if (!all_work) return std::nullopt;
+  if (!all_started) return std::nullopt;
   return Barrier{checkpoints_->begin()};
 }
 

@@ -14,7 +14,6 @@
 #include <functional>
 #include <optional>
 #include <stdexcept>
-#include <utility>
 
 #include "runtime/cluster/setup.h"
 #include "runtime/codec/bytes.h"
@@ -37,7 +36,7 @@ using namespace std::chrono_literals;
 
 constexpr auto source_interval = 50ms;
 constexpr auto checkpoint_interval = 500ms;
-constexpr auto pause_after_kill = 3s;
+constexpr auto restart_delay = 3s;
 constexpr char protocol[] = "octet topics";  // that of kafka_node.cc
 constexpr std::uint32_t controller_id = 4;
 constexpr std::uint32_t port_count = 11;
@@ -67,15 +66,16 @@ void expect_free_ports(std::uint16_t first) {
 /// std::runtime_error if a port of the brokers is in use.
 tcp::Runner controller_of(asio::io_context& io, const Options& options) {
   expect_free_ports(options.port);
-  const auto place_of = [setup = setup_of(options)](std::uint32_t id) -> asio::ip::tcp::endpoint {
+  const auto endpoint_of = [setup =
+                                setup_of(options)](std::uint32_t id) -> asio::ip::tcp::endpoint {
     return {asio::ip::address_v4::loopback(), cluster::port_of(setup, static_cast<int>(id))};
   };
   tcp::RunnerOptions runner{
-      .id = controller_id, .protocol = protocol, .listen = place_of(controller_id), .peers = {}};
+      .id = controller_id, .protocol = protocol, .listen = endpoint_of(controller_id), .peers = {}};
   std::vector<NodeId> brokers;
   for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
     brokers.emplace_back(broker);
-    runner.peers[broker] = place_of(broker);
+    runner.peers[broker] = endpoint_of(broker);
   }
   return {io, runner, make_node(kafka::Controller(brokers)),
           std::make_unique<FileDisk>(options.folder + "/controller", protocol)};
@@ -137,7 +137,7 @@ class Live {
       processes_.check();  // throws if nobody has killed it
       if (!is_needed()) continue;
       on_exit(name);
-      co_await wait(pause_after_kill);
+      co_await wait(restart_delay);
     }
   }
 
@@ -148,7 +148,7 @@ class Live {
     source_.begin();
     asio::co_spawn(io_, send_lines(), tcp::rethrow);
     asio::co_spawn(io_, begin_checkpoints(), tcp::rethrow);
-    asio::co_spawn(io_, watch_load(), tcp::rethrow);
+    asio::co_spawn(io_, autoscale(), tcp::rethrow);
   }
 
   asio::awaitable<http::Response> answer(const http::Request& request) {
@@ -206,7 +206,7 @@ class Live {
     print(verdict_->text);
   }
 
-  asio::awaitable<void> watch_load() {
+  asio::awaitable<void> autoscale() {
     Scaler scaler;
     while (true) {
       co_await wait(1s);

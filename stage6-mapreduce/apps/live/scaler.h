@@ -31,11 +31,11 @@ class Scaler {
   /// Takes the load of each partition, once per second. Returns the number of workers.
   std::uint32_t decide(const std::vector<Load>& loads) {
     // It doubles, because three workers cannot share four partitions evenly.
-    std::uint32_t enough = 1;
-    while (2 * enough <= loads.size() && utilization(loads, enough) > target) enough *= 2;
-    low_load_seconds_ = enough < workers_ ? low_load_seconds_ + 1 : 0;
+    std::uint32_t needed = 1;
+    while (2 * needed <= loads.size() && utilization(loads, needed) > target) needed *= 2;
+    low_load_seconds_ = needed < workers_ ? low_load_seconds_ + 1 : 0;
     if (utilization(loads, workers_) > 1 || low_load_seconds_ == cooldown_seconds) {
-      workers_ = enough;
+      workers_ = needed;
       low_load_seconds_ = 0;
     }
     return workers_;

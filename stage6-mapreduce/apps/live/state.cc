@@ -18,7 +18,7 @@ using nlohmann::json;
 constexpr std::size_t max_minutes = 30;
 
 /// The time of the day.
-std::string short_name(Instant time, std::size_t length) {
+std::string time_of_day(Instant time, std::size_t length) {
   return to_string(time).substr(11, length);
 }
 
@@ -61,7 +61,7 @@ void add_counts(json& all, const State& state) {
     all_sent += sent;
     all_seen += seen[minute];
     json counts = counts_json(sent, seen[minute], results[minute]);
-    counts["name"] = short_name(minute, 5);
+    counts["name"] = time_of_day(minute, 5);
     counts["passed"] = std::clamp(passed.count(), 0.0, 1.0);
     minutes.push_back(std::move(counts));
   }
@@ -69,7 +69,7 @@ void add_counts(json& all, const State& state) {
   minutes.erase(minutes.begin(), minutes.begin() + static_cast<std::ptrdiff_t>(dropped));
   all["minutes"] = std::move(minutes);
   all["totals"] = counts_json(all_sent, all_seen, state.job.counts().sum());
-  all["watermark"] = short_name(watermark, 8);
+  all["watermark"] = time_of_day(watermark, 8);
 }
 
 json partition_json(const State& state, std::uint32_t number) {
@@ -129,7 +129,7 @@ std::string json_of(const State& state) {
               {"checkpoint", state.job.latest()},
               {"events", events}};
   if (state.verdict) {
-    all["verdict"] = {{"isRight", state.verdict->is_right}, {"text", state.verdict->text}};
+    all["verdict"] = {{"isRight", state.verdict->is_correct}, {"text", state.verdict->text}};
   }
   add_counts(all, state);
   return all.dump(-1, ' ', false, json::error_handler_t::replace);

@@ -24,9 +24,9 @@ std::unique_ptr<RdKafka::Conf> settings_for(const std::string& servers) {
 }
 
 template <class T>
-std::unique_ptr<T> checked(T* made, const std::string& problem) {
-  if (made == nullptr) throw std::runtime_error(problem);
-  return std::unique_ptr<T>(made);
+std::unique_ptr<T> checked(T* created, const std::string& problem) {
+  if (created == nullptr) throw std::runtime_error(problem);
+  return std::unique_ptr<T>(created);
 }
 
 }  // namespace
@@ -53,12 +53,12 @@ void TopicWriter::send(std::uint32_t partition, const std::string& key, const st
 
 void TopicWriter::receive() {
   producer_->poll(0);
-  if (!refusal_.empty()) throw std::runtime_error(refusal_);
+  if (!delivery_error_.empty()) throw std::runtime_error(delivery_error_);
 }
 
 void TopicWriter::dr_cb(RdKafka::Message& record) {
   if (record.err() != RdKafka::ERR_NO_ERROR) {
-    refusal_ = "the log refuses a record: " + record.errstr();
+    delivery_error_ = "the log refuses a record: " + record.errstr();
   } else {
     ++acknowledged_.at(static_cast<std::size_t>(record.partition()));
   }

@@ -40,7 +40,7 @@ class TopicWriter : private RdKafka::DeliveryReportCb {
 
   std::array<std::uint64_t, partition_count> sent_{};
   std::array<std::uint64_t, partition_count> acknowledged_{};
-  std::string refusal_;
+  std::string delivery_error_;
   std::unique_ptr<RdKafka::Producer> producer_;
 };
 

@@ -89,17 +89,17 @@ class Cluster {
   /// Returns when the last worker has ended.
   void run() {
     log(fmt::format("{} map tasks and {} reduce tasks", splits_, job_.reduce_tasks));
-    std::set<NodeId> everybody;  // all workers have the input on their disk
+    std::set<NodeId> all_workers;  // all workers have the input on their disk
     for (const auto& [worker, process] : workers_) {
       log(fmt::format("worker {} is process {}", worker.value, process.pid()));
-      everybody.insert(worker);
+      all_workers.insert(worker);
     }
     asio::signal_set interrupts(io_, SIGINT, SIGTERM);
     interrupts.async_wait([this](asio::error_code, int) { kill_all(); });
     asio::co_spawn(io_, show_progress(), tcp::rethrow);
     node_.start();
     node_.input(encode(mapreduce::CoordinatorInput(
-        mapreduce::StartJob{std::vector(splits_, everybody), job_.reduce_tasks})));
+        mapreduce::StartJob{std::vector(splits_, all_workers), job_.reduce_tasks})));
     io_.run();
   }
 
@@ -111,7 +111,7 @@ class Cluster {
     if (const auto* failed = std::get_if<JobFailed>(&*outcome_)) {
       const bool is_map = failed->task.phase == Phase::map;
       throw std::runtime_error(fmt::format("{} task {} fails: {}", is_map ? "map" : "reduce",
-                                           failed->task.number, problem_));
+                                           failed->task.number, last_error_));
     }
     return std::get<JobDone>(*outcome_);
   }
@@ -145,7 +145,7 @@ class Cluster {
       timeline_.succeed(worker, now());
     } else if (verb == "failed") {
       timeline_.end(worker, Attempt::Status::failed, now());
-      problem_ = line.substr(verb.size() + 1);
+      last_error_ = line.substr(verb.size() + 1);
     } else {
       timeline_.end(worker, Attempt::Status::wasted, now());
     }
@@ -184,12 +184,12 @@ class Cluster {
   tcp::Runner node_;
   std::map<NodeId, ChildProcess> workers_;  // those that have not ended
   Timeline timeline_;
-  std::string problem_;  // the latest one of a task
+  std::string last_error_;  // the latest one of a task
   std::optional<mapreduce::CoordinatorOutput> outcome_;
 };
 
 /// Like other programs, this takes a file for a text if its beginning has no zero byte.
-void refuse_bad_input(const std::string& path) {
+void check_input(const std::string& path) {
   std::string begin(1 << 16, ' ');
   std::ifstream file(path, std::ios::binary);
   file.read(begin.data(), static_cast<std::streamsize>(begin.size()));
@@ -202,7 +202,7 @@ void refuse_bad_input(const std::string& path) {
 }
 
 /// Results of another job could have more files, so nobody could tell which ones belong together.
-void refuse_old_results(const std::string& folder) {
+void check_no_old_results(const std::string& folder) {
   if (!fs::exists(fs::path(folder) / result_name(0))) return;
   throw std::runtime_error(folder + " has results already; remove it, or name another --output");
 }
@@ -223,8 +223,8 @@ void write_file(const fs::path& path, const std::string& content) {
 }  // namespace
 
 void run_job(Options options) {
-  refuse_bad_input(options.job.input);
-  refuse_old_results(options.output);
+  check_input(options.job.input);
+  check_no_old_results(options.output);
   fs::create_directories(options.output);
   const TemporaryFolder folder(options.output);
   options.job.folder = folder.path();
@@ -236,7 +236,7 @@ void run_job(Options options) {
   for (std::uint32_t task = 0; task < options.job.reduce_tasks; ++task) {
     fs::rename(folder.path() / result_name(task), fs::path(options.output) / result_name(task));
   }
-  write_file(fs::path(options.output) / "timeline.svg", picture_of(cluster.timeline()));
+  write_file(fs::path(options.output) / "timeline.svg", to_svg(cluster.timeline()));
   fmt::print("counted the words of {} bytes; see {}/\n", bytes, options.output);
 }
 

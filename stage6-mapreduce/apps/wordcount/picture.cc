@@ -12,8 +12,8 @@ namespace {
 constexpr double left = 90;  // where the time begins
 constexpr double width = 860;
 constexpr double top = 46;
-constexpr double pitch = 30;  // from one row to the next
-constexpr double thickness = 22;
+constexpr double row_height = 30;  // from one row to the next
+constexpr double bar_height = 22;
 
 constexpr std::string_view style =
     "text{font:13px sans-serif;fill:#222}.map{fill:#8ecae6}.reduce{fill:#95d5a5}"
@@ -39,9 +39,9 @@ class Layout {
   double x(double time) const { return left + width * time / duration_; }
   double y(NodeId worker) const {
     return top +
-           pitch * static_cast<double>(std::distance(workers_.begin(), workers_.find(worker)));
+           row_height * static_cast<double>(std::distance(workers_.begin(), workers_.find(worker)));
   }
-  double bottom() const { return top + pitch * static_cast<double>(workers_.size()); }
+  double bottom() const { return top + row_height * static_cast<double>(workers_.size()); }
   double duration() const { return duration_; }
   const std::set<NodeId>& workers() const { return workers_; }
 
@@ -66,7 +66,7 @@ std::string bar(const Layout& layout, const Attempt& attempt) {
       "<g><title>{} {}, {:.2f} s to {:.2f} s, {}</title><rect class=\"{}\" x=\"{:.1f}\" "
       "y=\"{:.1f}\" width=\"{:.1f}\" height=\"{}\"/>{}</g>\n",
       is_map ? "map" : "reduce", number, attempt.begin, attempt.end, kind_of(attempt),
-      kind_of(attempt), x, y, length, thickness, has_room ? text(x + 4, y + 16, number) : "");
+      kind_of(attempt), x, y, length, bar_height, has_room ? text(x + 4, y + 16, number) : "");
 }
 
 /// Lines for five to ten points of time.
@@ -96,7 +96,7 @@ std::string legend() {
 
 }  // namespace
 
-std::string picture_of(const Timeline& timeline) {
+std::string to_svg(const Timeline& timeline) {
   const Layout layout(timeline);
   std::string svg = fmt::format(
       "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0} {1}\" width=\"{0}\" "

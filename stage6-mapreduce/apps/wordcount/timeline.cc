@@ -15,7 +15,7 @@ void Timeline::end(NodeId worker, Status status, double now) {
   const auto latest = latest_.find(worker);
   if (latest == latest_.end()) return;
   Attempt& attempt = attempts_[latest->second];
-  if (attempt.status != Status::runs) return;
+  if (attempt.status != Status::running) return;
   attempt.status = status;
   attempt.end = now;
 }

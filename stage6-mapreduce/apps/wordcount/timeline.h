@@ -11,13 +11,13 @@ namespace octet::wordcount {
 
 /// An attempt to execute a task. Times are in seconds since the start of the job.
 struct Attempt {
-  enum class Status { runs, useful, failed, wasted };
+  enum class Status { running, useful, failed, wasted };
 
   NodeId worker;
   mapreduce::Task task;
   double begin = 0;
   double end = 0;
-  Status status = Status::runs;
+  Status status = Status::running;
 };
 
 /// Remembers who executed what.
@@ -46,6 +46,6 @@ class Timeline {
 };
 
 /// Draws a row for each worker, with a bar for each attempt, as an SVG file.
-std::string picture_of(const Timeline& timeline);
+std::string to_svg(const Timeline& timeline);
 
 }  // namespace octet::wordcount

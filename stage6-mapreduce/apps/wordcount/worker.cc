@@ -19,7 +19,7 @@ void log(const std::string& line) {
 }
 
 /// The map tasks whose outputs have disappeared, because their workers have ended.
-mapreduce::Unreachable missing(const std::vector<std::string>& map_outputs) {
+mapreduce::Unreachable missing_outputs(const std::vector<std::string>& map_outputs) {
   mapreduce::Unreachable tasks;
   for (std::uint32_t task = 0; task < map_outputs.size(); ++task) {
     if (!std::filesystem::exists(map_outputs[task])) tasks.map_tasks.push_back(task);
@@ -75,7 +75,7 @@ class Executor {
                             job_.folder + "/" + result_name(what.task.number));
       return mapreduce::Executed();
     } catch (const std::exception&) {
-      mapreduce::Unreachable lost = missing(files);
+      mapreduce::Unreachable lost = missing_outputs(files);
       if (lost.map_tasks.empty()) throw;
       return lost;
     }
@@ -100,7 +100,7 @@ class Executor {
 void run_worker(const Job& job, std::uint32_t number) {
   const Executor executor(job, number);
   asio::io_context io(1);
-  asio::thread_pool second_thread(1);
+  asio::thread_pool task_thread(1);
   tcp::Runner node = connect(io, job, number, mapreduce::make_worker(cluster_config));
   const auto execute = [&](const mapreduce::Execute& what) {
     const mapreduce::WorkerInput result = executor.execute(what);
@@ -110,7 +110,7 @@ void run_worker(const Job& job, std::uint32_t number) {
     mapreduce::WorkerOutput output;
     decode(bytes, output);
     if (std::holds_alternative<mapreduce::Released>(output)) return io.stop();
-    asio::post(second_thread,
+    asio::post(task_thread,
                [&execute, what = std::get<mapreduce::Execute>(output)] { execute(what); });
   };
   log("ready");

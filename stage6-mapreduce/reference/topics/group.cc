@@ -16,7 +16,7 @@ std::vector<Event> Group::apply(const Command& command) {
 
 void Group::expire_sessions() {
   const auto is_over = [this](const auto& member) {
-    return !member.second.is_waiting && member.second.ends <= now_;
+    return !member.second.is_waiting && member.second.expires_at <= now_;
   };
   if (std::erase_if(members_, is_over) > 0) is_rebalancing_ = true;
 }
@@ -36,7 +36,7 @@ void Group::execute(const Heartbeat& heartbeat) {
   if (member == nullptr || is_rebalancing_) {
     events_.push_back(Rejoin{heartbeat.member});
   } else {
-    member->ends = now_ + config_.session_timeout;
+    member->expires_at = now_ + config_.session_timeout;
   }
 }
 
@@ -65,7 +65,7 @@ void Group::begin_generation() {
   ++generation_;
   std::uint32_t first = 0;
   for (auto& [name, member] : members_) {
-    member = {.is_waiting = false, .ends = now_ + config_.session_timeout};
+    member = {.is_waiting = false, .expires_at = now_ + config_.session_timeout};
     Assigned assigned{name, generation_, {}};
     for (std::size_t partition = first++; partition < config_.partitions;
          partition += members_.size()) {

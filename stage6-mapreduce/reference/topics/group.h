@@ -20,7 +20,7 @@ class Group {
  private:
   struct Member {
     bool is_waiting = true;  // for its partitions; it owns none
-    Time ends{};             // when its session is over, unless it waits
+    Time expires_at{};       // when its session is over, unless it waits
   };
 
   void execute(const Join& join);

@@ -11,9 +11,9 @@ namespace {
 
 std::set<std::string> accounts_in(const std::map<NodeId, ReplicaStatus>& replicas) {
   std::set<std::string> names;
-  for (const auto& [id, seen] : replicas) {
-    if (!seen.view) continue;
-    for (const auto& [name, balance] : seen.view->bank.accounts) names.insert(name);
+  for (const auto& [id, status] : replicas) {
+    if (!status.view) continue;
+    for (const auto& [name, balance] : status.view->bank.accounts) names.insert(name);
   }
   return names;
 }
@@ -21,28 +21,29 @@ std::set<std::string> accounts_in(const std::map<NodeId, ReplicaStatus>& replica
 bool agree(const std::map<NodeId, ReplicaStatus>& replicas) {
   std::map<std::uint64_t, pbft::Bank> states;  // by the number of executed payments
   return std::ranges::all_of(replicas, [&](const auto& replica) {
-    const ReplicaStatus& seen = replica.second;
-    if (!seen.behaviour.empty() || !seen.view) return true;
-    return states.emplace(seen.view->executed, seen.view->bank).first->second == seen.view->bank;
+    const ReplicaStatus& status = replica.second;
+    if (!status.behaviour.empty() || !status.view) return true;
+    return states.emplace(status.view->executed, status.view->bank).first->second ==
+           status.view->bank;
   });
 }
 
 }  // namespace
 
-std::string table_of(const std::map<NodeId, ReplicaStatus>& replicas) {
+std::string format_accounts(const std::map<NodeId, ReplicaStatus>& replicas) {
   const std::set<std::string> names = accounts_in(replicas);
   std::string table = fmt::format("{:<26}{:>8}{:>10}", "", "primary", "payments");
   for (const std::string& name : names) table += fmt::format(" {:>9}", name);
-  for (const auto& [id, seen] : replicas) {
-    table += fmt::format("\nreplica {:<3}{:<15}", id.value, seen.behaviour);
-    if (!seen.view) {
+  for (const auto& [id, status] : replicas) {
+    table += fmt::format("\nreplica {:<3}{:<15}", id.value, status.behaviour);
+    if (!status.view) {
       table += "  does not answer";
       continue;
     }
-    table += fmt::format("{:>8}{:>10}", seen.view->primary.value, seen.view->executed);
+    table += fmt::format("{:>8}{:>10}", status.view->primary.value, status.view->executed);
     for (const std::string& name : names) {
-      const auto account = seen.view->bank.accounts.find(name);
-      const bool has_account = account != seen.view->bank.accounts.end();
+      const auto account = status.view->bank.accounts.find(name);
+      const bool has_account = account != status.view->bank.accounts.end();
       table += fmt::format(" {:>9}", has_account ? std::to_string(account->second) : "");
     }
   }

@@ -18,7 +18,7 @@ struct ReplicaStatus {
 
 /// A row for each replica and a column for each account. Says whether correct replicas that have
 /// executed equally many payments have the same accounts.
-std::string table_of(const std::map<NodeId, ReplicaStatus>& replicas);
+std::string format_accounts(const std::map<NodeId, ReplicaStatus>& replicas);
 
 /// Reads a view as a replica's control port shows it.
 ReplicaView parse_view(std::string_view json);

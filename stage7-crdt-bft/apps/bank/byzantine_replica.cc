@@ -95,7 +95,7 @@ class ByzantineReplica {
       if (effect.kind != AnyEffect::Kind::emit) continue;
       pbft::ReplicaOutput output;
       decode(effect.bytes, output);
-      remember(std::get<pbft::Executed>(output));
+      record_balance(std::get<pbft::Executed>(output));
     }
     for (const AnyEffect& effect : effects) perform(twin, effect, ctx);
   }
@@ -121,7 +121,7 @@ class ByzantineReplica {
     ctx.send(gateway, Envelope{to, 0, falsified(message.bytes, to)});
   }
 
-  void remember(const pbft::Executed& executed) {
+  void record_balance(const pbft::Executed& executed) {
     balances_.erase(executed.client);
     if (executed.balance) balances_[executed.client] = *executed.balance;
   }
@@ -143,12 +143,12 @@ class ByzantineReplica {
   std::vector<NodeId> replicas_;
   std::vector<NestedNode> twins_;  // one or two
   Behaviour behaviour_;
-  struct Span {
+  struct TimerRange {
     Duration min{};
     Duration max{};
-    bool operator==(const Span&) const = default;
+    bool operator==(const TimerRange&) const = default;
   };
-  std::map<Bytes, Span> timers_;              // of the first twin, as they were set
+  std::map<Bytes, TimerRange> timers_;        // of the first twin, as they were set
   std::map<NodeId, std::uint64_t> balances_;  // that each client should receive
 };
 

@@ -55,16 +55,16 @@ std::optional<Pay> parse_payments(std::string_view text) {
   if (words.empty() || words[0] != "pay") return std::nullopt;
   words.emplace_back("and");
   Pay pay;
-  std::vector<std::string> some;
+  std::vector<std::string> clause;
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (words[i] != "and") {
-      some.push_back(words[i]);
+      clause.push_back(words[i]);
       continue;
     }
-    const auto payment = parse_payment(some);
+    const auto payment = parse_payment(clause);
     if (!payment) return std::nullopt;
     pay.payments.push_back(*payment);
-    some.clear();
+    clause.clear();
   }
   return pay;
 }

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "stage7-crdt-bft/apps/bank/messages.h"
 

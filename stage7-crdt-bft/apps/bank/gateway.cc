@@ -68,13 +68,13 @@ class Gateway {
   void on(const Pay& pay, Context& ctx) {
     for (const Payment& payment : pay.payments) {
       const auto free = std::ranges::find_if(
-          clients_, [](const auto& client) { return !client.second.waits_for.has_value(); });
+          clients_, [](const auto& client) { return !client.second.pending.has_value(); });
       if (free == clients_.end()) {
         ctx.emit(Refused{payment});
         continue;
       }
       Client& client = free->second;
-      client.waits_for = payment;
+      client.pending = payment;
       const Bytes input = encode(pbft::ClientInput(pbft::Invoke{++client.number, payment}));
       run(free->first, ctx, &AnyNode::input, input);
     }
@@ -101,12 +101,12 @@ class Gateway {
  private:
   struct Client {
     NestedNode node;
-    std::uint64_t number = 0;               // of its latest payment
-    std::optional<Payment> waits_for = {};  // the result of this one
+    std::uint64_t number = 0;             // of its latest payment
+    std::optional<Payment> pending = {};  // the result of this one
     bool operator==(const Client&) const = default;
     template <class Archive>
     void serialize(Archive& archive) {
-      archive(node, number, waits_for);
+      archive(node, number, pending);
     }
   };
 
@@ -136,8 +136,8 @@ class Gateway {
 
   void finish(NodeId id, const pbft::Result& result, Context& ctx) {
     Client& client = clients_.at(id);
-    if (!client.waits_for || result.number != client.number) return;
-    ctx.emit(Paid{id, *std::exchange(client.waits_for, std::nullopt), result.balance});
+    if (!client.pending || result.number != client.number) return;
+    ctx.emit(Paid{id, *std::exchange(client.pending, std::nullopt), result.balance});
   }
 
   std::map<NodeId, Client> clients_;

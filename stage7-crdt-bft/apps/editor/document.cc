@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t max_change_length = 500;  // characters of one change
 
-bool includes(const VectorClock& more, const VectorClock& less) {
+bool dominates(const VectorClock& more, const VectorClock& less) {
   return std::ranges::equal(more, less, std::ranges::greater_equal());
 }
 
@@ -58,7 +58,7 @@ std::size_t Document::offset(std::size_t index) const {
 /// Makes a change of what was edited here.
 void Document::publish() {
   ++known_[self_];
-  remember({self_, known_, characters_, replica_->take_changes()});
+  record({self_, known_, characters_, replica_->take_changes()});
 }
 
 void Document::receive(const Message& message) {
@@ -73,9 +73,9 @@ void Document::receive(const Message& message) {
     const std::uint32_t number = theirs[change.author];
     if (number <= known_[change.author]) continue;  // a duplicate
     if (number != known_[change.author] + 1) throw std::runtime_error("a change is missing");
-    take(change);
+    apply_remote(change);
   }
-  if (message.was_delayed && known_ != ours && !includes(theirs, ours)) {
+  if (message.was_delayed && known_ != ours && !dominates(theirs, ours)) {
     merges_.push_back({message.from, ours, theirs});
   }
   if (!message.cursor || message.from >= authors.size()) return;
@@ -88,7 +88,7 @@ void Document::receive(const Message& message) {
 
 /// A forged change may have damaged the replica before it is refused. Then a new one gets all
 /// earlier changes.
-void Document::take(const Change& change) {
+void Document::apply_remote(const Change& change) {
   try {
     replica_->receive(change.bytes);
     read_characters(replica_->text());
@@ -97,10 +97,10 @@ void Document::take(const Change& change) {
     throw;
   }
   ++known_[change.author];
-  remember(change);
+  record(change);
 }
 
-void Document::remember(const Change& change) {
+void Document::record(const Change& change) {
   const Characters before = std::exchange(text_, read_characters(replica_->text()));
   changes_.push_back(change);
   std::vector<Edit> edits = difference(before, text_);
@@ -127,9 +127,9 @@ Document::Replica Document::replay(const VectorClock& known) {
 }
 
 /// Leaves out the changes that waited for others, because no text shows them.
-VectorClock Document::shown(VectorClock known) const {
+VectorClock Document::causally_closed(VectorClock known) const {
   const auto waits = [&](const Change& change) {
-    return change.known[change.author] <= known[change.author] && !includes(known, change.known);
+    return change.known[change.author] <= known[change.author] && !dominates(known, change.known);
   };
   for (;;) {
     const auto waiting = std::ranges::find_if(changes_, waits);
@@ -140,8 +140,8 @@ VectorClock Document::shown(VectorClock known) const {
 
 /// Each side had its own changes and those that it had received. So the same replica type can show
 /// what each side has seen.
-Explanation Document::explain(const Merge& merge) {
-  const VectorClock ours = shown(merge.ours);
+MergeTexts Document::explain(const Merge& merge) {
+  const VectorClock ours = causally_closed(merge.ours);
   VectorClock both = {};
   VectorClock all = {};
   for (Author author = 0; author < authors.size(); ++author) {

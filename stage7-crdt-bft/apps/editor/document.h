@@ -30,15 +30,15 @@ struct Merge {
 };
 
 /// A merge as texts.
-struct Explanation {
+struct MergeTexts {
   Characters before;  // what both sides had
   Characters ours;
   Characters theirs;
-  Characters together;
+  Characters merged;
 };
 
 /// Says in which order two texts stand that both sides have written at one position.
-std::string order_of(const Explanation& merge);
+std::string describe_order(const MergeTexts& merge);
 
 /// The replica of one server, and everything that has happened to it.
 class Document {
@@ -68,17 +68,17 @@ class Document {
   const std::vector<Change>& changes() const { return changes_; }
   const std::vector<Step>& history() const { return history_; }
   const std::vector<Merge>& merges() const { return merges_; }
-  Explanation explain(const Merge& merge);
+  MergeTexts explain(const Merge& merge);
 
  private:
   using Replica = std::unique_ptr<crdt::AnyText>;
 
   std::size_t offset(std::size_t index) const;
   void publish();
-  void take(const Change& change);
-  void remember(const Change& change);
+  void apply_remote(const Change& change);
+  void record(const Change& change);
   Replica replay(const VectorClock& known);
-  VectorClock shown(VectorClock known) const;
+  VectorClock causally_closed(VectorClock known) const;
 
   Author self_;
   std::vector<Change> changes_;

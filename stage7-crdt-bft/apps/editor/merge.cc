@@ -25,14 +25,14 @@ std::string quoted(Characters::const_iterator begin, Characters::const_iterator 
 
 }  // namespace
 
-std::string order_of(const Explanation& merge) {
+std::string describe_order(const MergeTexts& merge) {
   const std::set<Stamp> ours = stamps_of(merge.ours);
   const std::set<Stamp> theirs = stamps_of(merge.theirs);
   const auto side = [&](const Character& character) {
     const int is_ours = ours.contains(character.stamp) ? 1 : 0;
     return is_ours - (theirs.contains(character.stamp) ? 1 : 0);
   };
-  const Characters& text = merge.together;
+  const Characters& text = merge.merged;
   const auto meet = [&](const Character& a, const Character& b) { return side(a) * side(b) < 0; };
   const auto last = std::ranges::adjacent_find(text, meet);
   if (last == text.end()) {

@@ -16,7 +16,7 @@ using nlohmann::json;
 
 constexpr std::size_t max_pages = 100;
 
-std::size_t number_in(std::string_view text) {
+std::size_t parse_number(std::string_view text) {
   if (const auto number = to_integer<std::size_t>(text)) return *number;
   throw std::runtime_error("the address needs a number");
 }
@@ -78,9 +78,9 @@ http::Response Server::answer(const http::Request& request) {
   } else if (request.method == "POST" && target == "/cut") {
     cut(request.body == "true");
   } else if (target.starts_with("/history/")) {
-    result = history(number_in(argument));
+    result = history(parse_number(argument));
   } else if (target.starts_with("/merges/")) {
-    result = merge(number_in(argument));
+    result = merge(parse_number(argument));
   } else {
     return http::Response{.status = 404, .body = "this address does not exist\n"};
   }
@@ -163,12 +163,12 @@ json Server::history(std::size_t first) const {
 json Server::merge(std::size_t number) {
   if (number >= document_.merges().size()) throw std::runtime_error("this merge does not exist");
   const Merge& merge = document_.merges()[number];
-  const Explanation texts = document_.explain(merge);
+  const MergeTexts texts = document_.explain(merge);
   const json rows = json::array({json::array({"before", runs_of(texts.before)}),
                                  json::array({authors[document_.self()], runs_of(texts.ours)}),
                                  json::array({authors[merge.from], runs_of(texts.theirs)}),
-                                 json::array({"merged", runs_of(texts.together)})});
-  return {{"texts", rows}, {"order", order_of(texts)}};
+                                 json::array({"merged", runs_of(texts.merged)})});
+  return {{"texts", rows}, {"order", describe_order(texts)}};
 }
 
 /// A new name is a page that was just opened. Those that nobody uses any more make room.

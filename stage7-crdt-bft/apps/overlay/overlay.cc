@@ -46,8 +46,8 @@ class LookupRun {
 
   Lookup run(const kademlia::Find& find, const Answer& answer) {
     std::vector<AnyEffect> effects;
-    PeerEnvironment machine(initiator_, now_, random_);
-    peer_.input(encode(kademlia::Input(find)), machine, effects);
+    PeerEnvironment environment(initiator_, now_, random_);
+    peer_.input(encode(kademlia::Input(find)), environment, effects);
     for (int i = 0; i < max_events; ++i) {
       for (const AnyEffect& effect : std::exchange(effects, {})) perform(effect, answer);
       if (is_done_ && !lookup_.found.empty()) return std::move(lookup_);
@@ -66,15 +66,15 @@ class LookupRun {
   };
 
   void handle(const Event& event, std::vector<AnyEffect>& effects) {
-    PeerEnvironment machine(initiator_, now_, random_);
+    PeerEnvironment environment(initiator_, now_, random_);
     if (event.from) {
-      peer_.deliver(event.bytes, *event.from, machine, effects);
+      peer_.deliver(event.bytes, *event.from, environment, effects);
       return;
     }
     const auto timer = timers_.find(event.bytes);
     if (timer == timers_.end() || timer->second != now_) return;  // cancelled, or set again
     timers_.erase(timer);
-    peer_.fire(event.bytes, machine, effects);
+    peer_.fire(event.bytes, environment, effects);
   }
 
   void perform(const AnyEffect& effect, const Answer& answer) {
@@ -89,7 +89,7 @@ class LookupRun {
       kademlia::Output output;
       decode(effect.bytes, output);
       lookup_.found = std::get<kademlia::Found>(output).nodes;
-      lookup_.took = now_;
+      lookup_.duration = now_;
       is_done_ = true;
     }
   }
@@ -135,14 +135,14 @@ Overlay::Overlay(const Options& options)
   nodes_.assign(ids.begin(), ids.end());
 }
 
-bool Overlay::is_gone(NodeId id) const {
-  return departed_.happens(Probability::from_percent(100 * options_.gone), id.value);
+bool Overlay::has_departed(NodeId id) const {
+  return departed_.happens(Probability::from_percent(100 * options_.departed_share), id.value);
 }
 
-NodeId Overlay::any_node() {
+NodeId Overlay::random_node() {
   while (true) {
     const NodeId id = nodes_[random_.below(nodes_.size())];
-    if (!is_gone(id)) return id;
+    if (!has_departed(id)) return id;
   }
 }
 
@@ -154,10 +154,10 @@ Lookup Overlay::look_up(NodeId initiator, Key key) {
   LookupRun search(initiator, peer(initiator), random_);
   const auto answer = [this](NodeId node, const Bytes& query, NodeId from) {
     std::vector<AnyEffect> effects;
-    if (is_gone(node)) return effects;
+    if (has_departed(node)) return effects;
     AnyNode& asked = peer(node);
-    PeerEnvironment machine(node, {}, random_);
-    asked.deliver(query, from, machine, effects);
+    PeerEnvironment environment(node, {}, random_);
+    asked.deliver(query, from, environment, effects);
     return effects;
   };
   return search.run(kademlia::Find{++lookups_, key}, answer);
@@ -168,9 +168,9 @@ AnyNode& Overlay::peer(NodeId id) {
   std::unique_ptr<AnyNode>& peer = peers_[id];
   if (peer) return *peer;
   peer = make_peer(Config());
-  PeerEnvironment machine(id, {}, random_);
+  PeerEnvironment environment(id, {}, random_);
   std::vector<AnyEffect> lost;
-  peer->start({}, machine, lost);
+  peer->start({}, environment, lost);
   for (const NodeId contact : contacts_of(id)) introduce(contact, id, *peer);
   return *peer;
 }
@@ -197,9 +197,9 @@ std::vector<NodeId> Overlay::contacts_of(NodeId id) {
 /// a message knows its sender.
 void Overlay::introduce(NodeId contact, NodeId to, AnyNode& peer) {
   const auto newcomer = make_peer({.seeds = {to}});
-  PeerEnvironment machine(contact, {}, random_);
+  PeerEnvironment environment(contact, {}, random_);
   std::vector<AnyEffect> effects;
-  newcomer->start({}, machine, effects);
+  newcomer->start({}, environment, effects);
   const auto is_greeting = [&](const AnyEffect& effect) {
     return effect.kind == AnyEffect::Kind::send && effect.to == to;
   };

@@ -22,7 +22,7 @@ struct Lookup {
   };
   std::vector<Query> queries;  // in order
   std::vector<NodeId> found;   // the closest first
-  Duration took{};
+  Duration duration{};
 
   /// The round in which the closest node was asked.
   int hops() const;
@@ -34,18 +34,18 @@ class Overlay {
  public:
   struct Options {
     std::uint32_t nodes = 10'000;
-    double gone = 0;  // the share of nodes that have left, and that others still know
+    double departed_share = 0;  // the share of nodes that have left, and that others still know
     std::uint64_t seed = 1;
   };
   explicit Overlay(const Options& options);
 
   /// All nodes, in the order of their ids.
   const std::vector<NodeId>& nodes() const { return nodes_; }
-  bool is_gone(NodeId id) const;
+  bool has_departed(NodeId id) const;
 
   /// A node that has not left.
-  NodeId any_node();
-  Key any_key() { return static_cast<std::uint32_t>(random_.next()); }
+  NodeId random_node();
+  Key random_key() { return static_cast<std::uint32_t>(random_.next()); }
 
   /// Lets a node look for a key. Each message takes 50 ms. Throws std::runtime_error if the lookup
   /// does not end.

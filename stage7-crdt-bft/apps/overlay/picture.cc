@@ -38,12 +38,12 @@ struct Region {
   bool contains(NodeId id) const { return id.value >= first && id.value <= last(); }
   /// The bits that are the same, or the first 16 of them.
   std::string prefix() const {
-    constexpr int most = 16;
+    constexpr int max_bits = 16;
     std::string same;
-    for (int bit = 31; bit >= bits && bit > 31 - most; --bit) {
+    for (int bit = 31; bit >= bits && bit > 31 - max_bits; --bit) {
       same += (first >> bit & 1) != 0 ? '1' : '0';
     }
-    return same + (32 - bits > most ? "..." : "");
+    return same + (32 - bits > max_bits ? "..." : "");
   }
 };
 
@@ -66,7 +66,7 @@ struct Line {
   }
 };
 
-std::string drawn(const Line& line, const std::vector<NodeId>& nodes) {
+std::string draw_line(const Line& line, const std::vector<NodeId>& nodes) {
   std::string ticks;
   double last = 0;
   for (const NodeId id : nodes) {
@@ -83,7 +83,7 @@ std::string drawn(const Line& line, const std::vector<NodeId>& nodes) {
       left, line.y, width, thickness, ticks);
 }
 
-std::string key_on(const Line& line, Key key) {
+std::string draw_key(const Line& line, Key key) {
   constexpr double overhang = 8;
   return fmt::format("<path class=\"key\" d=\"M{:.1f} {}v{}\"/>\n", line.x(key), line.y - overhang,
                      thickness + 2 * overhang);
@@ -97,7 +97,7 @@ std::string dot(double x, double y, int round) {
 }
 
 /// The nodes that a round has asked, in the colour of this round.
-std::string asked_on(const Line& line, const std::vector<NodeId>& nodes, int round) {
+std::string draw_queried(const Line& line, const std::vector<NodeId>& nodes, int round) {
   std::string dots;
   for (const NodeId id : nodes) {
     if (line.region.contains(id)) dots += dot(line.x(id), line.y + thickness / 2, round);
@@ -118,7 +118,7 @@ std::string text(double x, double y, const std::string& words, const std::string
 }
 
 /// A contact is a blue dot above the line. The larger buckets have a bracket with their number.
-std::string buckets_above(Overlay& overlay, const Line& line, NodeId initiator) {
+std::string draw_buckets(Overlay& overlay, const Line& line, NodeId initiator) {
   std::string all;
   for (const std::vector<NodeId>& bucket : overlay.buckets(initiator)) {
     for (const NodeId id : bucket) {
@@ -138,7 +138,7 @@ std::string buckets_above(Overlay& overlay, const Line& line, NodeId initiator) 
                            line.x(initiator), line.y);
 }
 
-std::vector<NodeId> asked_in(const Lookup& lookup, int round) {
+std::vector<NodeId> queried_in(const Lookup& lookup, int round) {
   std::vector<NodeId> nodes;
   for (const auto& query : lookup.queries) {
     if (query.round == round) nodes.push_back(query.node);
@@ -147,15 +147,16 @@ std::vector<NodeId> asked_in(const Lookup& lookup, int round) {
 }
 
 /// Draws the line of a round, and marks the round's queries in the line above it, too.
-std::string drawn_round(const Overlay& overlay, Key key, const std::vector<NodeId>& asked,
-                        int round, const Line& upper, const Line& lower) {
+std::string draw_round(const Overlay& overlay, Key key, const std::vector<NodeId>& asked, int round,
+                       const Line& upper, const Line& lower) {
   const auto near =
       std::ranges::count_if(overlay.nodes(), [&](NodeId id) { return lower.region.contains(id); });
   const std::string about =
       fmt::format("Round {} asks {} of the {} nodes whose ids begin with {}, like the key", round,
                   asked.size(), near, lower.region.prefix());
-  return magnifier(upper, lower) + asked_on(upper, asked, round) + drawn(lower, overlay.nodes()) +
-         asked_on(lower, asked, round) + key_on(lower, key) + dot(left + 7, lower.y - 19, round) +
+  return magnifier(upper, lower) + draw_queried(upper, asked, round) +
+         draw_line(lower, overlay.nodes()) + draw_queried(lower, asked, round) +
+         draw_key(lower, key) + dot(left + 7, lower.y - 19, round) +
          text(left + 20, lower.y - 14, about);
 }
 
@@ -163,13 +164,13 @@ std::string drawn_round(const Overlay& overlay, Key key, const std::vector<NodeI
 
 std::string picture_of(Overlay& overlay, NodeId initiator, Key key, const Lookup& lookup) {
   Line line{Region(), top};
-  std::string drawing =
-      drawn(line, overlay.nodes()) + buckets_above(overlay, line, initiator) + key_on(line, key);
+  std::string drawing = draw_line(line, overlay.nodes()) + draw_buckets(overlay, line, initiator) +
+                        draw_key(line, key);
   for (int round = 1; round <= lookup.hops(); ++round) {
-    const std::vector<NodeId> asked = asked_in(lookup, round);
+    const std::vector<NodeId> asked = queried_in(lookup, round);
     const Region near = region_around(key, asked);
     const Line lower{near.bits < line.region.bits ? near : line.region, line.y + pitch};
-    drawing += drawn_round(overlay, key, asked, round, line, lower);
+    drawing += draw_round(overlay, key, asked, round, line, lower);
     line = lower;
   }
   const double end = line.y + thickness + 30;
@@ -180,7 +181,7 @@ std::string picture_of(Overlay& overlay, NodeId initiator, Key key, const Lookup
                        lookup.found.size(), lookup.queries.size(), lookup.queries.back().round));
   const std::string title = fmt::format("A lookup among {} nodes", overlay.nodes().size());
   return fmt::format("{}<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\">\n{}",
-                     first_line, width + 2 * left, end + 20, style) +
+                     file_marker, width + 2 * left, end + 20, style) +
          text(left, 34, title) +
          text(left, 56,
               "Grey ticks are nodes, in the order of their ids. The black mark is the key.",

@@ -8,7 +8,7 @@
 namespace octet::overlay {
 
 /// The beginning of every picture, by which a program recognises them.
-inline constexpr std::string_view first_line =
+inline constexpr std::string_view file_marker =
     "<!-- a Kademlia lookup, by ./lab run 7 lookup -->\n";
 
 /// Draws a lookup as an SVG. The first line shows all nodes, and the buckets of the one that asks.

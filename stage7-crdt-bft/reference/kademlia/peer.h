@@ -105,7 +105,7 @@ class Peer {
 
   Config config_;
   RoutingTable table_;
-  std::uint64_t last_request_ = 0;  // how many searches and deliveries have begun
+  std::uint64_t last_request_ = 0;  // how many lookups and stores have begun
   std::map<std::uint64_t, PendingLookup> lookups_;
   std::map<std::uint64_t, PendingStore> pending_stores_;
   std::map<Key, Value> values_;

@@ -94,8 +94,8 @@ void Peer::finish_store_at(std::uint64_t number, NodeId receiver, PeerContext& c
 
 std::optional<Peer::Value> Peer::value_of(Key key, const PeerContext& ctx) const {
   const auto found = values_.find(key);
-  const bool is_there = found != values_.end() && ctx.now() < found->second.stored + config_.expiry;
-  return is_there ? std::optional(found->second) : std::nullopt;
+  const bool is_live = found != values_.end() && ctx.now() < found->second.stored + config_.expiry;
+  return is_live ? std::optional(found->second) : std::nullopt;
 }
 
 Copy Peer::copy_of(const Value& value, const PeerContext& ctx) {

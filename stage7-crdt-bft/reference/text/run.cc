@@ -13,8 +13,8 @@ Run Run::split(std::uint64_t kept) {
 
 bool Run::try_append(const Run& next) {
   const CharacterId expected{id.clock + length, id.replica};
-  const bool goes_on = next.id == expected && next.side == Side::right;
-  if (!goes_on || next.is_erased() != is_erased()) return false;
+  const bool is_contiguous = next.id == expected && next.side == Side::right;
+  if (!is_contiguous || next.is_erased() != is_erased()) return false;
   length += next.length;
   text += next.text;
   return true;

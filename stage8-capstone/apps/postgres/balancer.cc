@@ -57,10 +57,10 @@ class Clients {
 
 Task<void> Clients::serve(Stream::Socket socket) {
   ClientConnection client(std::move(socket));
-  const std::string greeting = co_await client.handshake();
-  if (greeting.empty()) co_return;
-  if (code_of(greeting) == cancel_request) {
-    const auto found = sessions_.find(greeting.substr(8));
+  const std::string startup = co_await client.handshake();
+  if (startup.empty()) co_return;
+  if (startup_code(startup) == cancel_request) {
+    const auto found = sessions_.find(startup.substr(8));
     const std::shared_ptr<ServerConnection> connection =
         found == sessions_.end() ? nullptr : found->second->connection();
     if (connection) co_await connection->cancel();
@@ -69,7 +69,7 @@ Task<void> Clients::serve(Stream::Socket socket) {
   const SessionId id = ++last_;
   const std::string key = new_key();
   {
-    Session session(pool_, health_, id, std::move(client), greeting);
+    Session session(pool_, health_, id, std::move(client), startup);
     sessions_[key] = &session;
     try {
       co_await session.run(key);
@@ -99,7 +99,7 @@ Task<void> Clients::check_clients() {
 /// Clients that come before the primary is up wait.
 Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const HealthChecker& health,
                   Clients& clients) {
-  while (!health.takes_writes()) co_await pause(io, std::chrono::milliseconds(100));
+  while (!health.is_writable()) co_await pause(io, std::chrono::milliseconds(100));
   for (;;) {
     asio::error_code error;
     Stream::Socket client(io);

@@ -7,7 +7,7 @@
 namespace octet::service::demo::postgres {
 namespace {
 
-constexpr std::size_t max_greeting = 10'000;
+constexpr std::size_t max_startup_bytes = 10'000;
 
 }  // namespace
 
@@ -19,15 +19,16 @@ ClientConnection::ClientConnection(Socket client) : Stream(std::move(client)) {
 
 Task<std::string> ClientConnection::handshake() {
   for (;;) {
-    while (received().size() < 8 || received().size() < number_in(received())) {
-      const bool is_greeting = received().size() < 4 || number_in(received()) <= max_greeting;
-      if (!is_greeting || !co_await receive()) co_return "";
+    while (received().size() < 8 || received().size() < read_uint32(received())) {
+      const bool is_valid_length =
+          received().size() < 4 || read_uint32(received()) <= max_startup_bytes;
+      if (!is_valid_length || !co_await receive()) co_return "";
     }
-    const std::string greeting(received().substr(0, number_in(received())));
-    if (greeting.size() < 8) co_return "";
-    take(greeting.size());
-    const std::uint32_t code = code_of(greeting);
-    if (code == cancel_request || code >> 16 == version_3 >> 16) co_return greeting;
+    const std::string startup(received().substr(0, read_uint32(received())));
+    if (startup.size() < 8) co_return "";
+    consume(startup.size());
+    const std::uint32_t code = startup_code(startup);
+    if (code == cancel_request || code >> 16 == version_3 >> 16) co_return startup;
     const bool asks_for_encryption = code == ssl_request || code == gss_request;
     if (!asks_for_encryption || !co_await send("N")) co_return "";
   }

@@ -54,10 +54,10 @@ HealthChecker::HealthChecker(asio::io_context& io, const Layout& layout, Pool& p
                         layout_.port_of(id), layout_.password()));
     asio::co_spawn(io, poll(id), asio::detached);
   }
-  asio::co_spawn(io, decide(), asio::detached);
+  asio::co_spawn(io, run_monitor(), asio::detached);
 }
 
-bool HealthChecker::takes_writes() const {
+bool HealthChecker::is_writable() const {
   const bool has_lease = roles_.epoch == lease_.epoch && Clock::now() < lease_.until;
   return has_lease && is_up(roles_.primary) && !has_no_replica();
 }
@@ -69,13 +69,11 @@ std::optional<Position> HealthChecker::position_after(Clock::time_point time) co
 
 asio::awaitable<void> HealthChecker::poll(NodeId id) {
   for (;;) {
-    bool is_answered = false;
     try {
       co_await poll_once(id);
-      is_answered = true;
     } catch (const std::exception&) {  // the server is down, or it is starting
+      mark_down(id);
     }
-    if (!is_answered) mark_down(id);
     co_await wait_for(interval);
   }
 }
@@ -105,7 +103,7 @@ asio::awaitable<void> HealthChecker::poll_once(NodeId id) {
 }
 
 /// Makes a replica the primary if the monitor has chosen it, and lets all others copy the primary.
-asio::awaitable<void> HealthChecker::reconcile(NodeId id, const std::string& follows) {
+asio::awaitable<void> HealthChecker::reconcile(NodeId id, const std::string& primary_conninfo) {
   Client& client = *servers_.at(id).client;
   const Values none;
   if (id == lease_.server) {
@@ -113,7 +111,7 @@ asio::awaitable<void> HealthChecker::reconcile(NodeId id, const std::string& fol
     co_return;
   }
   const std::string port = fmt::format("port={}", layout_.port_of(lease_.server));
-  if (follows.find(port) != follows.npos) co_return;
+  if (primary_conninfo.find(port) != primary_conninfo.npos) co_return;
   const std::string follow =
       fmt::format("alter system set primary_conninfo = 'host=127.0.0.1 {} user=postgres'", port);
   co_await client.query(follow.c_str(), none);
@@ -148,7 +146,7 @@ void HealthChecker::mark_down(NodeId id) {
   suspect(id);
 }
 
-asio::awaitable<void> HealthChecker::decide() {
+asio::awaitable<void> HealthChecker::run_monitor() {
   const Clock::duration failover_timeout = MonitorConfig().failover_timeout;
   const Clock::time_point begin = Clock::now();
   for (;;) {

@@ -34,7 +34,7 @@ class HealthChecker {
   bool is_replica(NodeId server) const { return is_up(server) && servers_.at(server).is_replica; }
 
   /// Whether the primary has a valid lease, and a replica that copies what it writes.
-  bool takes_writes() const;
+  bool is_writable() const;
 
   /// A connection to this server has broken. Nobody reads there until it answers again.
   void suspect(NodeId server);
@@ -44,7 +44,7 @@ class HealthChecker {
   std::optional<Position> position_after(Clock::time_point time) const;
 
   /// Counts an answer of this server.
-  void count(NodeId server) { ++servers_.at(server).requests; }
+  void count_request(NodeId server) { ++servers_.at(server).requests; }
 
   /// The servers that have answered at least once.
   std::vector<ServerStatus> statuses() const;
@@ -61,8 +61,8 @@ class HealthChecker {
 
   asio::awaitable<void> poll(NodeId id);
   asio::awaitable<void> poll_once(NodeId id);
-  asio::awaitable<void> reconcile(NodeId id, const std::string& follows);
-  asio::awaitable<void> decide();
+  asio::awaitable<void> reconcile(NodeId id, const std::string& primary_conninfo);
+  asio::awaitable<void> run_monitor();
   void assign_roles();
   bool has_no_replica() const { return roles_.replicas.front() == roles_.primary; }
   void mark_down(NodeId id);

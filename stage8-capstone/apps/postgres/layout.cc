@@ -39,10 +39,10 @@ bool is_world_searchable(fs::path folder) {
 
 /// Replaces the file at once, so that nobody reads a half of it.
 void write(const fs::path& file, const std::string& text) {
-  const fs::path draft = file.string() + ".new";
-  std::ofstream(draft) << text << "\n";
-  fs::permissions(draft, fs::perms::owner_read | fs::perms::owner_write);
-  fs::rename(draft, file);
+  const fs::path temporary = file.string() + ".new";
+  std::ofstream(temporary) << text << "\n";
+  fs::permissions(temporary, fs::perms::owner_read | fs::perms::owner_write);
+  fs::rename(temporary, file);
 }
 
 std::string read(const fs::path& file) {
@@ -51,7 +51,7 @@ std::string read(const fs::path& file) {
   return text;
 }
 
-std::string random_text() {
+std::string random_password() {
   std::random_device random;
   std::string text;
   for (int i = 0; i < 4; ++i) text += std::to_string(random());
@@ -73,15 +73,15 @@ void Layout::prepare(const fs::path& data) {
   fs::create_directories(folder);
   fs::permissions(folder, fs::perms::owner_all);
   if (!fs::exists(folder / "password")) {
-    write(folder / "password", random_text());
+    write(folder / "password", random_password());
     set_primary(1);
   }
   if (!is_root) return;
-  const auto give = [&](const fs::path& file) {
+  const auto change_owner = [&](const fs::path& file) {
     check(lchown(file.c_str(), postgres_user().pw_uid, postgres_user().pw_gid), "change an owner");
   };
-  give(folder);
-  for (const auto& entry : fs::recursive_directory_iterator(folder)) give(entry.path());
+  change_owner(folder);
+  for (const auto& entry : fs::recursive_directory_iterator(folder)) change_owner(entry.path());
 }
 
 std::string Layout::password() const {

@@ -10,10 +10,8 @@
 namespace octet::service::demo::postgres {
 namespace {
 
-void forget_closed(std::vector<std::weak_ptr<ServerConnection>>& links) {
-  std::erase_if(links, [](const std::weak_ptr<ServerConnection>& connection) {
-    return connection.expired();
-  });
+void prune_closed(std::vector<std::weak_ptr<ServerConnection>>& connections) {
+  std::erase_if(connections, [](const auto& connection) { return connection.expired(); });
 }
 
 }  // namespace
@@ -25,18 +23,18 @@ Pool::Pool(asio::io_context& io, Layout layout, std::size_t max_connections)
       pooler_(make_pooler(max_connections)) {}
 
 Task<void> Pool::wait_for_slot(SessionId session) {
-  Timer called(io_, Clock::time_point::max());
-  waiting_[session] = &called;
+  Timer wakeup(io_, Clock::time_point::max());
+  waiting_[session] = &wakeup;
   asio::error_code cancelled;
-  co_await called.async_wait(asio::redirect_error(use_task, cancelled));
+  co_await wakeup.async_wait(asio::redirect_error(use_task, cancelled));
 }
 
 void Pool::release_slot(SessionId session) {
   const auto next = pooler_->release(session);
   if (!next) return;
-  const auto called = waiting_.extract(*next);
-  OCTET_CHECK(!called.empty(), "the pooler gives a connection to a session that waits for one");
-  called.mapped()->cancel();
+  const auto wakeup = waiting_.extract(*next);
+  OCTET_CHECK(!wakeup.empty(), "the pooler gives a connection to a session that waits for one");
+  wakeup.mapped()->cancel();
 }
 
 bool Pool::pin() {
@@ -58,7 +56,7 @@ std::shared_ptr<ServerConnection> Pool::idle(NodeId server, const std::string& s
   };
   const auto best = std::ranges::min_element(idle.rbegin(), idle.rend(), {}, choice);
   if (best == idle.rend() || choice(*best) == unusable) return nullptr;
-  forget_closed(all);
+  prune_closed(all);
   if (choice(*best) == foreign && all.size() < max_connections_) return nullptr;
   auto connection = std::move(*best);
   idle.erase(std::next(best).base());
@@ -67,7 +65,7 @@ std::shared_ptr<ServerConnection> Pool::idle(NodeId server, const std::string& s
 
 Task<std::shared_ptr<ServerConnection>> Pool::open(NodeId server, const std::string& startup) {
   auto& all = server_pools_[server].all;
-  forget_closed(all);
+  prune_closed(all);
   auto connection = std::make_shared<ServerConnection>(io_, startup);
   all.push_back(connection);
   co_await connection->open(layout_.endpoint_of(server));

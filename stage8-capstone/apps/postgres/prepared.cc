@@ -11,9 +11,9 @@ constexpr std::size_t max_statements = 10'000;
 
 /// The name of the statement that a message is about. Bind names a portal first. Describe and Close
 /// begin with the letter of what they name.
-std::string_view name_in(char type, std::string_view content) {
-  const std::string_view first = text_in(content);
-  if (type == 'B') return text_in(content.substr(first.size() + 1));
+std::string_view statement_name(char type, std::string_view content) {
+  const std::string_view first = read_cstring(content);
+  if (type == 'B') return read_cstring(content.substr(first.size() + 1));
   return type == 'P' ? first : first.substr(1);
 }
 
@@ -29,9 +29,9 @@ std::string close(std::string_view name) {
 }  // namespace
 
 std::string_view PreparedStatements::sql_of(std::string_view request) const {
-  if (!request.starts_with('B')) return sql_in(request);
-  const auto statement = statements_.find(name_in('B', payload_of(first_message(request))));
-  return statement == statements_.end() ? "" : sql_in(statement->second);
+  if (!request.starts_with('B')) return sql_text(request);
+  const auto statement = statements_.find(statement_name('B', payload_of(first_message(request))));
+  return statement == statements_.end() ? "" : sql_text(statement->second);
 }
 
 std::string PreparedStatements::missing(std::string_view request, Statements& known) {
@@ -42,7 +42,7 @@ std::string PreparedStatements::missing(std::string_view request, Statements& kn
     request.remove_prefix(next.size());
     const char type = next.front();
     if (!is_about_statement(type, payload_of(next))) continue;
-    const std::string name(name_in(type, payload_of(next)));
+    const std::string name(statement_name(type, payload_of(next)));
     if (type == 'C') {
       statements_.erase(name);
       known.erase(name);

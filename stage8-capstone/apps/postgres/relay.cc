@@ -13,20 +13,20 @@ struct Exchange {
   Batch& request;
   ServerConnection& server;
   bool may_refuse;
-  ResponseParser answer = {};
+  ResponseParser response = {};
   bool has_begun = false;  // the client has a part of the answer
 };
 
 /// After "copy ... from stdin" the client sends rows until it says that they end. False if it has
 /// left.
-Task<bool> relay_rows(Exchange& exchange) {
+Task<bool> relay_copy_data(Exchange& exchange) {
   const std::string_view ends = exchange.request.last == 'S' ? "S"sv : "cf"sv;
-  exchange.client.take(exchange.request.bytes.size());
+  exchange.client.consume(exchange.request.bytes.size());
   exchange.request.bytes = {};
   for (;;) {
-    const Batch rows = whole_messages(exchange.client.received(), ends);
+    const Batch rows = complete_messages(exchange.client.received(), ends);
     co_await exchange.server.send(rows.bytes);
-    exchange.client.take(rows.bytes.size());
+    exchange.client.consume(rows.bytes.size());
     if (ends.find(rows.last) != ends.npos) co_return true;
     if (!co_await exchange.client.receive()) co_return false;
   }
@@ -34,19 +34,20 @@ Task<bool> relay_rows(Exchange& exchange) {
 
 /// Passes the answer on, unless it is refused. False if the client has left.
 Task<bool> relay_response(Exchange& exchange) {
-  while (!exchange.answer.is_complete()) {
+  while (!exchange.response.is_complete()) {
     if (!co_await exchange.server.receive()) break;
     std::string_view bytes = exchange.server.received();
-    exchange.answer.feed(bytes);
+    exchange.response.feed(bytes);
     const bool may_refuse = exchange.may_refuse && !exchange.server.is_cancelled;
-    const bool is_refused = may_refuse && !exchange.has_begun && exchange.answer.has_error();
+    const bool is_refused = may_refuse && !exchange.has_begun && exchange.response.has_error();
     if (!is_refused) {
       exchange.has_begun = true;
-      bool is_there = exchange.client.try_send(bytes) || co_await exchange.client.send(bytes);
-      if (is_there && exchange.answer.wants_rows()) is_there = co_await relay_rows(exchange);
-      if (!is_there) co_return false;
+      bool is_connected = exchange.client.try_send(bytes) || co_await exchange.client.send(bytes);
+      if (is_connected && exchange.response.is_copy_in())
+        is_connected = co_await relay_copy_data(exchange);
+      if (!is_connected) co_return false;
     }
-    exchange.server.take(exchange.server.received().size());
+    exchange.server.consume(exchange.server.received().size());
   }
   co_return true;
 }
@@ -72,17 +73,17 @@ Task<RelayStatus> relay(ClientConnection& client, Batch& request, ServerConnecti
   } else {
     is_client_connected = co_await relay_duplex(exchange, rest);
   }
-  const ResponseParser& answer = exchange.answer;
-  if (answer.has_error()) server.statements.clear();  // it may have failed to prepare one
-  if (!answer.is_complete()) server.close();
+  const ResponseParser& response = exchange.response;
+  if (response.has_error()) server.statements.clear();  // it may have failed to prepare one
+  if (!response.is_complete()) server.close();
   if (!is_client_connected || !client.is_open()) co_return RelayStatus::client_lost;
   if (may_refuse && !exchange.has_begun) {
-    co_return answer.is_complete() ? RelayStatus::refused : RelayStatus::server_lost;
+    co_return response.is_complete() ? RelayStatus::refused : RelayStatus::server_lost;
   }
-  if (answer.is_complete()) {
-    co_return answer.is_in_transaction() ? RelayStatus::in_transaction : RelayStatus::complete;
+  if (response.is_complete()) {
+    co_return response.is_in_transaction() ? RelayStatus::in_transaction : RelayStatus::complete;
   }
-  if (!answer.is_between_messages()) co_return RelayStatus::client_lost;
+  if (!response.is_between_messages()) co_return RelayStatus::client_lost;
   const bool is_sent = co_await client.fail("08007", "the server has left; it may have done this");
   co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
 }

@@ -48,12 +48,13 @@ bool copy(const Layout& layout, const fs::path& data) {
 
 /// Makes the server's data, all or nothing.
 bool make_data(const Layout& layout, NodeId server, const fs::path& data) {
-  const fs::path draft = data.string() + ".new";
-  fs::remove_all(draft);
-  const bool is_made = layout.primary() == server ? create(layout, draft) : copy(layout, draft);
+  const fs::path temporary = data.string() + ".new";
+  fs::remove_all(temporary);
+  const bool is_made =
+      layout.primary() == server ? create(layout, temporary) : copy(layout, temporary);
   if (!is_made) return false;
   fs::remove_all(data);
-  fs::rename(draft, data);
+  fs::rename(temporary, data);
   return true;
 }
 

@@ -13,7 +13,7 @@ namespace {
 using namespace std::string_view_literals;
 
 /// An error is no mistake of the client if the server starts, stops, or has too many clients.
-[[noreturn]] void refuse(const std::string& error) {
+[[noreturn]] void throw_startup_error(const std::string& error) {
   const std::string_view code = error_field(error, 'C');
   if (!code.starts_with("57") && !code.starts_with("53")) throw StartupError(error);
   throw std::runtime_error(std::string(error_field(error, 'M')));
@@ -26,11 +26,11 @@ StartupError::StartupError(std::string server_error)
       error(std::move(server_error)) {}
 
 Task<std::string> ServerConnection::next_message() {
-  while (whole_messages(received(), "").bytes.empty()) {
+  while (complete_messages(received(), "").bytes.empty()) {
     if (!co_await receive()) throw std::runtime_error("the server has closed the connection");
   }
   const std::string next(first_message(received()));
-  take(next.size());
+  consume(next.size());
   co_return next;
 }
 
@@ -43,21 +43,21 @@ Task<void> ServerConnection::open(const asio::ip::tcp::endpoint& server) {
   std::string next;
   while (!next.starts_with('Z')) {
     next = co_await next_message();
-    const bool wants_password = next.starts_with('R') && number_in(payload_of(next)) != 0;
+    const bool wants_password = next.starts_with('R') && read_uint32(payload_of(next)) != 0;
     if (wants_password) next = error_message("28000", "only users without a password can log in");
-    if (next.starts_with('E')) refuse(next);
-    if (next.starts_with('K')) key_ = payload_of(next);
-    if (!next.starts_with('K') && !next.starts_with('Z')) greeting_ += next;
+    if (next.starts_with('E')) throw_startup_error(next);
+    if (next.starts_with('K')) cancel_key_ = payload_of(next);
+    if (!next.starts_with('K') && !next.starts_with('Z')) startup_response_ += next;
   }
 }
 
 Task<void> ServerConnection::run(std::string_view messages) {
   const std::string all = std::string(messages) + message('S', "");
   co_await send(all);
-  while (whole_messages(received(), "Z").last != 'Z') {
+  while (complete_messages(received(), "Z").last != 'Z') {
     if (!co_await receive()) co_return;
   }
-  take(received().size());
+  consume(received().size());
 }
 
 Task<void> ServerConnection::reset() {
@@ -70,7 +70,7 @@ Task<void> ServerConnection::reset() {
   while (!answer.is_complete()) {
     if (!co_await receive()) co_return;
     answer.feed(received());
-    take(received().size());
+    consume(received().size());
   }
   if (answer.has_error()) close();
 }
@@ -78,7 +78,7 @@ Task<void> ServerConnection::reset() {
 /// The server closes this other connection after it has told the right process.
 Task<void> ServerConnection::cancel() {
   is_cancelled = true;
-  const std::string request = cancel_message(key_);
+  const std::string request = cancel_message(cancel_key_);
   Socket other(socket().get_executor());
   asio::error_code error;
   co_await other.async_connect(server_, asio::redirect_error(use_task, error));

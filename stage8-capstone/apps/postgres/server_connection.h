@@ -32,7 +32,7 @@ class ServerConnection : public Stream {
   const std::string& startup() const { return startup_; }
 
   /// What the server says about itself at the beginning, as messages for a client.
-  const std::string& greeting() const { return greeting_; }
+  const std::string& startup_response() const { return startup_response_; }
 
   /// Sends messages of the extended protocol whose answers nobody needs.
   Task<void> run(std::string_view messages);
@@ -60,8 +60,8 @@ class ServerConnection : public Stream {
   Task<std::string> next_message();
 
   std::string startup_;
-  std::string greeting_;
-  std::string key_;  // with which a statement can be cancelled
+  std::string startup_response_;
+  std::string cancel_key_;  // with which a statement can be cancelled
   asio::ip::tcp::endpoint server_;
 };
 

@@ -8,7 +8,7 @@ namespace octet::service::demo::postgres {
 namespace {
 
 /// The types of the messages that end a request: Query, Sync, FunctionCall, Terminate and Flush.
-constexpr std::string_view request_ends = "QSFXH";
+constexpr std::string_view request_terminators = "QSFXH";
 
 bool reads(Statement kind) {
   return kind == Statement::read || kind == Statement::begin_read_only;
@@ -36,15 +36,15 @@ Session::~Session() {
 Task<void> Session::run(std::string_view key) {
   if (!co_await handshake(key)) co_return;
   for (;;) {
-    Batch request = whole_messages(client_.received(), request_ends);
-    if (request_ends.find(request.last) == request_ends.npos) {
+    Batch request = complete_messages(client_.received(), request_terminators);
+    if (request_terminators.find(request.last) == request_terminators.npos) {
       if (!co_await client_.receive()) co_return;
       continue;
     }
     if (request.last == 'H') co_await client_.fail("0A000", "a request has to end with a Sync");
     if (request.last == 'X' || request.last == 'H') co_return;
     if (co_await serve(request) == RelayStatus::client_lost) co_return;
-    client_.take(request.bytes.size());
+    client_.consume(request.bytes.size());
   }
 }
 
@@ -59,14 +59,15 @@ void Session::check_client() {
 Task<bool> Session::handshake(std::string_view key) {
   if (!pool_.acquire(id_)) co_await pool_.wait_for_slot(id_);
   has_slot_ = true;
-  for (std::uint32_t i = 0; !connection_ && refusal_.empty() && i < Layout::servers; ++i) {
-    kind_ = health_.takes_writes() ? Statement::write : Statement::read;
+  for (std::uint32_t i = 0; !connection_ && startup_error_.empty() && i < Layout::servers; ++i) {
+    kind_ = health_.is_writable() ? Statement::write : Statement::read;
     if (choose_server(kind_) && !has_own_connection()) co_await open();
   }
   const bool is_admitted = connection_ != nullptr;
-  if (refusal_.empty()) refusal_ = error_message("57P03", problem_);
+  if (startup_error_.empty()) startup_error_ = error_message("57P03", last_error_);
   const std::string answer =
-      is_admitted ? connection_->greeting() + message('K', key) + ready_message() : refusal_;
+      is_admitted ? connection_->startup_response() + message('K', key) + ready_message()
+                  : startup_error_;
   end_request(false);
   release_slot();
   if (!co_await client_.send(answer)) co_return false;
@@ -82,9 +83,9 @@ void Session::release_slot() {
 Task<RelayStatus> Session::serve(Batch& request) {
   if (!has_slot_ && !pool_.acquire(id_)) co_await pool_.wait_for_slot(id_);
   const Classification statement = classify(prepared_.sql_of(request.bytes));
-  const bool has_no_replica =
+  const bool is_standalone =
       !has_slot_ && request.statements == 1;  // otherwise its kind is not enough
-  kind_ = has_no_replica ? statement.kind : Statement::write;
+  kind_ = is_standalone ? statement.kind : Statement::write;
   is_stateless_ = request.statements == 1 && statement.is_stateless;
   has_slot_ = true;
   if (statement.changes_connection && !may_change_connection()) {
@@ -125,7 +126,7 @@ Task<RelayStatus> Session::forward(Batch& request, Statement routed) {
   if (choose_server(routed) && !has_own_connection()) co_await open();
   RelayStatus status = RelayStatus::server_lost;
   if (connection_) {
-    health_.count(server_);
+    health_.count_request(server_);
     connection_->needs_reset = connection_->needs_reset || !is_stateless_;
     if (request.last == 'S') co_await prepare(request);
     status =
@@ -151,16 +152,16 @@ Statement Session::read_for_router() {
 bool Session::choose_server(Statement routed) {
   const std::optional<NodeId> server = health_.router().route(id_, routed);
   if (!server) {
-    problem_ = "the transaction is lost, because another server is the primary now";
+    last_error_ = "the transaction is lost, because another server is the primary now";
     is_in_transaction_ = false;
     connection_.reset();
     return false;
   }
   if (routed == Statement::begin || routed == Statement::begin_read_only) is_in_transaction_ = true;
   if (connection_) return true;
-  if (reads(kind_) ? !health_.is_up(*server) : !health_.takes_writes()) {
-    problem_ = reads(kind_) ? "no database server can answer this at the moment"
-                            : "no database server takes writes at the moment";
+  if (reads(kind_) ? !health_.is_up(*server) : !health_.is_writable()) {
+    last_error_ = reads(kind_) ? "no database server can answer this at the moment"
+                               : "no database server takes writes at the moment";
     return false;
   }
   server_ = *server;
@@ -176,11 +177,11 @@ Task<void> Session::open() {
     if (!connection_) connection_ = co_await pool_.open(server_, startup_);
     connection_->user = id_;
   } catch (const StartupError& refusal) {
-    refusal_ = refusal.error;
-    problem_ = refusal.what();
+    startup_error_ = refusal.error;
+    last_error_ = refusal.what();
   } catch (const std::exception& error) {
     health_.suspect(server_);
-    problem_ = error.what();
+    last_error_ = error.what();
   }
 }
 
@@ -205,7 +206,7 @@ void Session::end_request(bool is_in_transaction) {
 
 /// The code says that nothing has happened, and that the client can try again.
 Task<RelayStatus> Session::fail() {
-  const bool is_sent = co_await client_.fail("40001", problem_);
+  const bool is_sent = co_await client_.fail("40001", last_error_);
   co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
 }
 

@@ -72,8 +72,8 @@ class Session {
   bool is_in_transaction_ =
       false;  // as the router knows it; true while the session keeps its connection
   std::optional<Clock::time_point> wrote_at_;  // until the position of the last write is known
-  std::string problem_;                        // why no server has answered
-  std::string refusal_;                        // a server's error that ends the session
+  std::string last_error_;                     // why no server has answered
+  std::string startup_error_;                  // a server's error that ends the session
 };
 
 }  // namespace octet::service::demo::postgres

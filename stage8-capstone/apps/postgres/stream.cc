@@ -9,12 +9,12 @@
 namespace octet::service::demo::postgres {
 namespace {
 
-constexpr std::size_t small_buffer = 8 << 10;  // as much as a PostgreSQL server sends at once
+constexpr std::size_t initial_buffer = 8 << 10;  // as much as a PostgreSQL server sends at once
 constexpr std::size_t max_buffer = 64 << 20;
 
 }  // namespace
 
-Stream::Stream(Socket socket) : socket_(std::move(socket)), buffer_(small_buffer) {}
+Stream::Stream(Socket socket) : socket_(std::move(socket)), buffer_(initial_buffer) {}
 
 bool Stream::try_send(std::string_view& bytes) {
   asio::error_code error;
@@ -42,11 +42,11 @@ Task<bool> Stream::receive() {
   co_return is_open();
 }
 
-void Stream::take(std::size_t size) {
+void Stream::consume(std::size_t size) {
   std::copy(buffer_.begin() + static_cast<std::ptrdiff_t>(size),
             buffer_.begin() + static_cast<std::ptrdiff_t>(end_), buffer_.begin());
   end_ -= size;
-  if (end_ == 0 && buffer_.size() > small_buffer) buffer_ = std::vector<char>(small_buffer);
+  if (end_ == 0 && buffer_.size() > initial_buffer) buffer_ = std::vector<char>(initial_buffer);
 }
 
 void Stream::close() {

@@ -7,7 +7,6 @@
 #include <asio/use_awaitable.hpp>
 #include <cstddef>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "runtime/clock.h"
@@ -43,9 +42,9 @@ class Stream {
   /// has taken the bytes for too long.
   Task<bool> receive();
 
-  /// The bytes that have come. They are valid until the next call of receive() or take().
+  /// The bytes that have come. They are valid until the next call of receive() or consume().
   std::string_view received() const { return {buffer_.data(), end_}; }
-  void take(std::size_t size);
+  void consume(std::size_t size);
 
   void close();
   bool is_open() const { return socket_.is_open(); }

@@ -8,8 +8,8 @@ namespace {
 
 constexpr std::size_t head_size = 5;  // the type and the length
 
-/// The opposite of number_in().
-std::string bytes_of(std::size_t number) {
+/// The opposite of read_uint32().
+std::string encode_uint32(std::size_t number) {
   std::string bytes;
   for (const int shift : {24, 16, 8, 0}) bytes += static_cast<char>(number >> shift);
   return bytes;
@@ -17,14 +17,14 @@ std::string bytes_of(std::size_t number) {
 
 /// The size of the message at the beginning of these bytes, which have its head.
 std::size_t size_of_message(std::string_view bytes) {
-  const std::size_t length = number_in(bytes.substr(1));
+  const std::size_t length = read_uint32(bytes.substr(1));
   if (length < 4) throw std::runtime_error("these bytes are not PostgreSQL's protocol");
   return 1 + length;
 }
 
 }  // namespace
 
-std::uint32_t number_in(std::string_view bytes) {
+std::uint32_t read_uint32(std::string_view bytes) {
   std::uint32_t number = 0;
   for (const char byte : bytes.substr(0, 4)) {
     number = number << 8 | static_cast<unsigned char>(byte);
@@ -32,19 +32,19 @@ std::uint32_t number_in(std::string_view bytes) {
   return number;
 }
 
-std::uint32_t code_of(std::string_view greeting) {
-  return number_in(greeting.substr(4));
+std::uint32_t startup_code(std::string_view startup) {
+  return read_uint32(startup.substr(4));
 }
 
 std::string message(char type, std::string_view content) {
-  return std::string(1, type).append(bytes_of(content.size() + 4)).append(content);
+  return std::string(1, type).append(encode_uint32(content.size() + 4)).append(content);
 }
 
 std::string cancel_message(std::string_view key) {
-  return bytes_of(key.size() + 8).append(bytes_of(cancel_request)).append(key);
+  return encode_uint32(key.size() + 8).append(encode_uint32(cancel_request)).append(key);
 }
 
-Batch whole_messages(std::string_view bytes, std::string_view ends) {
+Batch complete_messages(std::string_view bytes, std::string_view ends) {
   Batch batch;
   std::size_t end = 0;
   while (ends.find(batch.last) == ends.npos && bytes.size() - end >= head_size) {
@@ -66,15 +66,16 @@ std::string_view payload_of(std::string_view message) {
   return message.substr(head_size);
 }
 
-std::string_view text_in(std::string_view content) {
+std::string_view read_cstring(std::string_view content) {
   return content.substr(0, content.find('\0'));
 }
 
-std::string_view sql_in(std::string_view messages) {
+std::string_view sql_text(std::string_view messages) {
   const std::string_view content = payload_of(first_message(messages));
-  if (messages.starts_with('Q')) return text_in(content);
+  if (messages.starts_with('Q')) return read_cstring(content);
   if (!messages.starts_with('P')) return {};
-  return text_in(content.substr(text_in(content).size() + 1));  // after the statement's name
+  return read_cstring(
+      content.substr(read_cstring(content).size() + 1));  // after the statement's name
 }
 
 std::string error_message(std::string_view code, std::string_view text) {
@@ -87,9 +88,9 @@ std::string error_message(std::string_view code, std::string_view text) {
 std::string_view error_field(std::string_view error, char field) {
   std::string_view fields = payload_of(error);
   while (!fields.empty() && !fields.starts_with(field)) {
-    fields.remove_prefix(std::min(text_in(fields).size() + 1, fields.size()));
+    fields.remove_prefix(std::min(read_cstring(fields).size() + 1, fields.size()));
   }
-  return text_in(fields.substr(std::min<std::size_t>(1, fields.size())));
+  return read_cstring(fields.substr(std::min<std::size_t>(1, fields.size())));
 }
 
 std::string ready_message() {
@@ -104,7 +105,7 @@ void ResponseParser::feed(std::string_view bytes) {
       head_size_ += head.size();
       bytes.remove_prefix(head.size());
       if (head_size_ < head_.size()) return;
-      left_ = number_in({head_.data() + 1, 4}) - 4;
+      left_ = read_uint32({head_.data() + 1, 4}) - 4;
       has_error_ = has_error_ || type() == 'E';
     }
     const std::string_view content = bytes.substr(0, left_);

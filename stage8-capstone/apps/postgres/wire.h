@@ -11,7 +11,7 @@
 namespace octet::service::demo::postgres {
 
 /// The number in the first four bytes, the most significant one first.
-std::uint32_t number_in(std::string_view bytes);
+std::uint32_t read_uint32(std::string_view bytes);
 
 std::string message(char type, std::string_view content);
 
@@ -25,7 +25,7 @@ inline constexpr std::uint32_t ssl_request = 80'877'103;
 inline constexpr std::uint32_t gss_request = 80'877'104;
 
 /// The code of such a message.
-std::uint32_t code_of(std::string_view greeting);
+std::uint32_t startup_code(std::string_view startup);
 
 /// Some whole messages.
 struct Batch {
@@ -36,18 +36,18 @@ struct Batch {
 
 /// The whole messages at the beginning of these bytes. Stops after the first one of one of the
 /// types in `ends`. Throws std::runtime_error if the bytes are no messages.
-Batch whole_messages(std::string_view bytes, std::string_view ends);
+Batch complete_messages(std::string_view bytes, std::string_view ends);
 
 /// The first message of some whole ones, and what it has after its length.
 std::string_view first_message(std::string_view messages);
 std::string_view payload_of(std::string_view message);
 
 /// The text at the beginning of a content, which a zero byte ends.
-std::string_view text_in(std::string_view content);
+std::string_view read_cstring(std::string_view content);
 
 /// The text of the first SQL statement that a client sends in a Query or a Parse. Empty if the
 /// messages begin with another one.
-std::string_view sql_in(std::string_view messages);
+std::string_view sql_text(std::string_view messages);
 
 /// An error. The code is one of PostgreSQL's SQLSTATE codes.
 std::string error_message(std::string_view code, std::string_view text);
@@ -70,7 +70,7 @@ class ResponseParser {
 
   bool has_error() const { return has_error_; }
   /// The server waits for the rows of "copy ... from stdin".
-  bool wants_rows() const { return type() == 'G' && is_between_messages(); }
+  bool is_copy_in() const { return type() == 'G' && is_between_messages(); }
   bool is_between_messages() const { return head_size_ == 0; }
 
  private:

@@ -27,7 +27,7 @@ std::uint16_t port_of(int tier, int server) {
 }
 
 /// The ports for their settings: 18,110 and so on for tier 1.
-std::uint16_t control_of(int tier, int server) {
+std::uint16_t control_port_of(int tier, int server) {
   return port_of(10 + tier, server);
 }
 
@@ -136,7 +136,7 @@ void Fleet::add_caches() {
          .tier = "caches",
          .port = port_of(9, i),
          .command = {config_.kv_server, "--port", std::to_string(port_of(9, i))},
-         .without = "; without part 1b, frontends share no notes and keep no sessions"});
+         .degradation = "; without part 1b, frontends share no notes and keep no sessions"});
   }
 }
 
@@ -163,14 +163,14 @@ bool Fleet::add_instance(const std::string& tier) {
                      config_.database, role,
                      "--name",         name,
                      "--port",         std::to_string(port_of(number, i)),
-                     "--control",      std::to_string(control_of(number, i))};
+                     "--control",      std::to_string(control_port_of(number, i))};
     for (const std::uint16_t next : is_front ? Ports{backends_of(i)} : databases_of(i)) {
       command.insert(command.end(), {"--next", std::to_string(next)});
     }
     add({.name = name,
          .tier = tier,
          .port = port_of(number, i),
-         .control = control_of(number, i),
+         .control = control_port_of(number, i),
          .metrics = port_of(number, i),
          .command = std::move(command)});
     return true;
@@ -179,14 +179,14 @@ bool Fleet::add_instance(const std::string& tier) {
 }
 
 void Fleet::add_balancer(const std::string& name, std::uint16_t port, const std::string& tier) {
-  const std::uint16_t control = control_of(tier == "frontends" ? 0 : 2, 0);
+  const std::uint16_t control = control_port_of(tier == "frontends" ? 0 : 2, 0);
   add({.name = name,
        .tier = "balancers",
        .port = port,
        .control = control,
        .command = {this_program, "proxy", "--name", name, "--port", std::to_string(port),
                    "--control", std::to_string(control)},
-       .balances = tier,
+       .upstream_tier = tier,
        .algorithm = config_.algorithm});
 }
 
@@ -202,13 +202,13 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
     command.insert(command.end(), {"--tls", config_.tls});
   }
   server->settings.clear();
-  if (!server->balances.empty()) {
+  if (!server->upstream_tier.empty()) {
     server->settings = settings_for(*server);
     command.insert(command.end(), {"--upstreams", server->settings});
   }
   server->is_paused = false;
   server->last_line.clear();
-  server->refusal.clear();
+  server->settings_error.clear();
   server->failure.clear();
   server->processes = &processes_;
   const auto on_line = [this, server](const std::string& line) { on_output(*server, line); };
@@ -217,19 +217,19 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
     const bool is_silent = server->last_line.empty();
     server->failure = is_silent ? "it ended with " + to_string(status) : server->last_line;
   };
-  processes_.start(server->name, command, {io_, on_line, on_end, Launch::Output::nowhere});
+  processes_.start(server->name, command, {io_, on_line, on_end, Launch::Output::discard});
 }
 
 /// Prints what a server writes to stderr. Several servers of an unfinished solution need the same
 /// function, and one line about it is enough.
 void Fleet::on_output(Server& server, const std::string& line) {
-  server.last_line = shortened(line);
-  if (line != server.last_line) server.last_line += server.without;
+  server.last_line = short_error(line);
+  if (line != server.last_line) server.last_line += server.degradation;
   const bool is_new_line = line == server.last_line || missing_.insert(server.last_line).second;
   if (is_new_line) fmt::print(stderr, "{}: {}\n", server.name, server.last_line);
 }
 
-bool Fleet::grow(const std::string& tier) {
+bool Fleet::scale_up(const std::string& tier) {
   if (!config_.starts_servers || !add_instance(tier)) return false;
   servers_.back()->is_new = true;
   return true;
@@ -249,19 +249,19 @@ Fleet::Servers Fleet::tier(const std::string& name) const {
   return all;
 }
 
-bool Fleet::act(const std::string& action, const std::string& name) {
+bool Fleet::apply_action(const std::string& action, const std::string& name) {
   static const std::set<std::string> settings = {"slow", "fast", "drain", "undrain"};
   if (!config_.starts_servers && !settings.contains(action)) return false;
   const auto server = std::ranges::find(servers_, name, &Server::name);
   if (server == servers_.end()) return false;
-  if (action != "start") return (*server)->act(action);
+  if (action != "start") return (*server)->apply_action(action);
   if (!(*server)->is_up()) start(*server);
   return true;
 }
 
-bool Fleet::choose(const std::string& balancer, const std::string& algorithm) {
+bool Fleet::set_algorithm(const std::string& balancer, const std::string& algorithm) {
   const auto server = std::ranges::find(servers_, balancer, &Server::name);
-  if (server == servers_.end() || (*server)->balances.empty()) return false;
+  if (server == servers_.end() || (*server)->upstream_tier.empty()) return false;
   if (!algorithms().contains(algorithm)) return false;
   (*server)->algorithm = algorithm;
   return true;
@@ -273,9 +273,9 @@ void Fleet::remove(const std::shared_ptr<Server>& server) {
 }
 
 std::string Fleet::settings_for(const Server& server) const {
-  if (server.balances.empty()) return std::to_string(server.is_slow ? delay_ms : 0);
+  if (server.upstream_tier.empty()) return std::to_string(server.is_slow ? delay_ms : 0);
   nlohmann::json upstreams = nlohmann::json::array();
-  for (const auto& upstream : behind(server)) {
+  for (const auto& upstream : upstreams_of(server)) {
     const int weight = upstream->is_drained || upstream->is_new ? 0 : 1;
     upstreams.push_back({{"port", upstream->port}, {"weight", weight}});
   }

@@ -55,17 +55,18 @@ class Fleet {
 
   /// The servers of a tier, and those behind a balancer.
   Servers tier(const std::string& name) const;
-  Servers behind(const Server& balancer) const { return tier(balancer.balances); }
+  Servers upstreams_of(const Server& balancer) const { return tier(balancer.upstream_tier); }
 
-  /// "start", or an action of Server::act(). False if there is no such server or action. If another
-  /// program starts the servers, it also ends them, and only their settings can change here.
-  bool act(const std::string& action, const std::string& server);
+  /// "start", or an action of Server::apply_action(). False if there is no such server or action.
+  /// If another program starts the servers, it also ends them, and only their settings can change
+  /// here.
+  bool apply_action(const std::string& action, const std::string& server);
 
   /// Chooses the algorithm of a balancer. False if there is no such balancer or algorithm.
-  bool choose(const std::string& balancer, const std::string& algorithm);
+  bool set_algorithm(const std::string& balancer, const std::string& algorithm);
 
   /// Starts one more server of a tier. False if the tier cannot grow.
-  bool grow(const std::string& tier);
+  bool scale_up(const std::string& tier);
 
   /// Starts the servers of a group of the sharded store, with the records that they have.
   void start_group(std::uint32_t group);

@@ -65,7 +65,7 @@ const Part tracing_part{"8i", "requests leave no traces",
 
 bool Part::is_written() const {
   try {
-    use();
+    probe();
   } catch (const NotWritten&) {
     return false;
   }
@@ -77,7 +77,7 @@ void print_missing_parts() {
        {&proxy_part, &breaker_part, &deadline_part, &sessions_part, &cache_part, &limiter_part,
         &resolver_part, &histogram_part, &tracing_part}) {
     if (part->is_written()) continue;
-    fmt::print("part {} is not finished, so {}\n", part->id, part->without);
+    fmt::print("part {} is not finished, so {}\n", part->id, part->degradation);
   }
 }
 

@@ -6,9 +6,9 @@ namespace octet::service::demo {
 
 /// A part of the stage that the service uses if it is written, and can do without.
 struct Part {
-  std::string_view id;       // "8f"
-  std::string_view without;  // what happens if it is not written
-  void (*use)();             // calls all functions that the service needs
+  std::string_view id;           // "8f"
+  std::string_view degradation;  // what happens if it is not written
+  void (*probe)();               // calls all functions that the service needs
 
   bool is_written() const;
 };

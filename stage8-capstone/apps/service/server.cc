@@ -9,7 +9,7 @@
 
 namespace octet::service::demo {
 
-bool Server::act(const std::string& action) {
+bool Server::apply_action(const std::string& action) {
   const auto with_children = [&](int signal) -> octet::Fleet& {
     if (is_up()) signal_children(processes->pid(name), signal);
     return *processes;
@@ -43,7 +43,7 @@ void signal_children(pid_t process, int signal) {
   for (pid_t child = 0; children >> child;) kill(child, signal);
 }
 
-std::string shortened(const std::string& problem) {
+std::string short_error(const std::string& problem) {
   const std::size_t begin = problem.find("not written yet: ");
   if (begin == std::string::npos) return problem;
   return problem.substr(begin, problem.find(" (", begin) - begin);

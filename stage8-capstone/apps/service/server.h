@@ -20,9 +20,9 @@ struct Server {
   std::uint16_t metrics = 0;  // where it tells about itself, or about the database servers
   std::uint16_t view = 0;     // the control port of a node of the store, which shows its view
   std::vector<std::string> command;
-  std::string balances = {};   // the tier behind a balancer
-  std::string algorithm = {};  // of a balancer
-  std::string without = {};    // what the service lacks if its code is not written
+  std::string upstream_tier = {};  // the tier behind a balancer
+  std::string algorithm = {};      // of a balancer
+  std::string degradation = {};    // what the service lacks if its code is not written
 
   bool is_new = false;  // it was added, and gets no requests before it answers
   bool is_paused = false;
@@ -33,7 +33,7 @@ struct Server {
 
   octet::Fleet* processes = nullptr;  // where it is; nothing if another program started it
   std::string settings = {};          // the latest ones that it has
-  std::string refusal = {};           // why it does not take its settings
+  std::string settings_error = {};    // why it does not take its settings
   std::string last_line = {};         // that it wrote to stderr
   std::string failure = {};           // why it has ended by itself
 
@@ -41,10 +41,10 @@ struct Server {
 
   /// Lets an operator act on it: "kill", "pause", "resume", "slow", "fast", "drain", "undrain" or
   /// "remove". False if there is no such action.
-  bool act(const std::string& action);
+  bool apply_action(const std::string& action);
 
   /// Why it does not work. Empty if it does, or if somebody killed it.
-  std::string problem() const { return is_up() ? refusal : failure; }
+  std::string problem() const { return is_up() ? settings_error : failure; }
 };
 
 /// Sends a signal to the processes that a process has started. A PostgreSQL server has one for each
@@ -53,6 +53,6 @@ void signal_children(pid_t process, int signal);
 
 /// Keeps the location of "not written yet: round_robin.cc:8 (RoundRobin::...)", and all of any
 /// other text.
-std::string shortened(const std::string& problem);
+std::string short_error(const std::string& problem);
 
 }  // namespace octet::service::demo

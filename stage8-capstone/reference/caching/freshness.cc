@@ -23,7 +23,7 @@ std::string lower(std::string_view text) {
 }
 
 /// The words of a list like "max-age=60, Public", in lower case.
-std::vector<std::string> words_of(std::string_view list) {
+std::vector<std::string> split_list(std::string_view list) {
   std::vector<std::string> words;
   while (!list.empty()) {
     const std::size_t comma = std::min(list.find(','), list.size());
@@ -39,14 +39,14 @@ std::vector<std::string> words_of(std::string_view list) {
 }  // namespace
 
 Clock::duration freshness_lifetime(const CacheRequest& request, const CacheResponse& response) {
-  const std::vector<std::string> control = words_of(value_of(response.headers, "cache-control"));
+  const std::vector<std::string> control = split_list(value_of(response.headers, "cache-control"));
   const auto has_directive = [&](std::string_view word) {
     return std::ranges::find(control, word) != control.end();
   };
   const bool is_private = response.headers.contains("set-cookie") ||
                           (request.headers.contains("authorization") && !has_directive("public"));
   const bool varies_with_all =
-      std::ranges::count(words_of(value_of(response.headers, "vary")), "*") > 0;
+      std::ranges::count(split_list(value_of(response.headers, "vary")), "*") > 0;
   if (request.method != "GET" || response.status != 200 || is_private || has_directive("private") ||
       has_directive("no-store") || has_directive("no-cache") || varies_with_all) {
     return {};
@@ -64,7 +64,7 @@ Clock::duration freshness_lifetime(const CacheRequest& request, const CacheRespo
 bool matches_vary(const CacheResponse& response, const CacheRequest& one,
                   const CacheRequest& other) {
   return one.target == other.target &&
-         std::ranges::all_of(words_of(value_of(response.headers, "vary")),
+         std::ranges::all_of(split_list(value_of(response.headers, "vary")),
                              [&](const std::string& name) {
                                return value_of(one.headers, name) == value_of(other.headers, name);
                              });

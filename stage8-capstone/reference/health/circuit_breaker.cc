@@ -26,7 +26,7 @@ void CircuitBreaker::finished(Ticket ticket, Outcome outcome, Clock::time_point 
   if (ticket.number != generation_) return;  // says how the host was before the state changed
   if (state_ == State::closed) {
     count(outcome, now);
-    if (fails_too_often()) enter(State::open, now);
+    if (should_trip()) enter(State::open, now);
   } else if (outcome == Outcome::failure) {
     enter(State::open, now);
   } else if (outcome == Outcome::client_error) {
@@ -46,7 +46,7 @@ void CircuitBreaker::count(Outcome outcome, Clock::time_point now) {
   if (outcome == Outcome::failure) ++buckets_.back().failures;
 }
 
-bool CircuitBreaker::fails_too_often() const {
+bool CircuitBreaker::should_trip() const {
   std::uint64_t results = 0;
   std::uint64_t failures = 0;
   for (const Bucket& bucket : buckets_) {

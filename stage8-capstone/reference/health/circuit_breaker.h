@@ -31,7 +31,7 @@ class CircuitBreaker {
 
   void enter(State state, Clock::time_point now);
   void count(Outcome outcome, Clock::time_point now);
-  bool fails_too_often() const;
+  bool should_trip() const;
 
   BreakerConfig config_;
   State state_ = State::closed;

@@ -28,8 +28,8 @@ std::optional<Span> parse(std::string_view header) {
   const std::string_view trace = header.substr(3, 32);
   const std::string_view parent = header.substr(36, 16);
   const std::string_view flags = header.substr(53, 2);
-  const bool ends_well = header.size() == size || (version != "00" && header[size] == '-');
-  if (!ends_well || !is_hexadecimal(version) || version == "ff" || !is_id(trace) ||
+  const bool has_valid_length = header.size() == size || (version != "00" && header[size] == '-');
+  if (!has_valid_length || !is_hexadecimal(version) || version == "ff" || !is_id(trace) ||
       !is_id(parent) || !is_hexadecimal(flags)) {
     return {};
   }

@@ -73,7 +73,7 @@ class Cluster::ActiveAttempt {
 
  private:
   Cluster& cluster_;
-  std::shared_ptr<AnyBalancer> balancer_;  // set_upstreams() may have replaced the tier's
+  std::shared_ptr<AnyBalancer> balancer_;  // set_upstreams() may have replaced the cluster's
   std::shared_ptr<Member> member_;
 };
 

@@ -57,7 +57,7 @@ asio::awaitable<Result> relay_both(RequestContext& context, UpstreamConnection& 
   const auto ended = co_await (relay_response(context, upstream) ||
                                relay_upload(context.requests, *upstream.connection));
   const bool has_upload = ended.index() == 0 && context.requests.is_complete();
-  upstream.has_whole_request = has_upload;
+  upstream.is_request_sent = has_upload;
   if (ended.index() == 0 && !context.has_response) co_return Result::failed;
   co_return has_upload ? std::get<0>(ended) : Result::closing;
 }

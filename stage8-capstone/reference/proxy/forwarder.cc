@@ -179,7 +179,7 @@ asio::awaitable<Result> Forwarder::attempt(RequestContext& context, NodeId host)
 
   // An upstream may close an idle connection at any time, even while a request is on its way. That
   // says nothing about the upstream.
-  const bool can_be_stale = upstream && (*upstream).is_used && !context.needs_new_connection;
+  const bool can_be_stale = upstream && (*upstream).is_reused && !context.needs_new_connection;
   const bool is_over = context.has_response || Clock::now() >= context.attempt.deadline;
   if (result == Result::failed && can_be_stale && !is_over) {
     context.needs_new_connection = true;

@@ -8,7 +8,8 @@
 namespace octet::service {
 namespace {
 
-constexpr std::size_t usual_size = 1'000;  // of a head; a longer one has to move while it grows
+constexpr std::size_t typical_head_size =
+    1'000;  // of a head; a longer one has to move while it grows
 
 /// Whether the Connection header lists this name.
 bool is_listed(std::string_view list, std::string_view name) {
@@ -24,7 +25,7 @@ bool is_listed(std::string_view list, std::string_view name) {
 }
 
 /// What all Connection headers of a message list.
-std::string list_of(const http::Head& head) {
+std::string connection_options(const http::Head& head) {
   std::string list;
   for (const http::Header& header : head.headers) {
     if (http::is_same(header.name, "Connection")) list.append(header.value).append(",");
@@ -41,7 +42,7 @@ void append_headers(std::string& out, const http::Head& head,
                                                        "Proxy-Connection", "TE", "Upgrade"};
   // Without its length, a body would be another request for the upstream.
   constexpr std::array<std::string_view, 2> lengths{"Content-Length", "Transfer-Encoding"};
-  const std::string list = list_of(head);
+  const std::string list = connection_options(head);
   for (const http::Header& header : head.headers) {
     const auto is_in = [&](const auto& names) {
       return std::ranges::any_of(
@@ -69,7 +70,7 @@ std::string_view reason(unsigned status) {
 std::string forwarded_request(const http::Head& request, const Client& client,
                               const std::vector<http::Header>& overrides) {
   std::string out;
-  out.reserve(usual_size);
+  out.reserve(typical_head_size);
   out.append(request.method).append(" ").append(request.target);
   out.append(request.is_http_1_0 ? " HTTP/1.0\r\n" : " HTTP/1.1\r\n");
   append_headers(out, request, overrides);
@@ -80,7 +81,7 @@ std::string forwarded_request(const http::Head& request, const Client& client,
 
 std::string forwarded_response(const http::Head& response, std::string_view connection_line) {
   std::string out;
-  out.reserve(usual_size);
+  out.reserve(typical_head_size);
   out.append("HTTP/1.1 ").append(std::to_string(response.status)).append(" ");
   out.append(reason(response.status)).append("\r\n");
   append_headers(out, response, {});

@@ -20,13 +20,13 @@ MessageReader::MessageReader(std::shared_ptr<Connection> connection, http::Kind 
 
 asio::awaitable<const http::Head*> MessageReader::next(bool has_no_body) {
   reader_.next(has_no_body);
-  early_ = std::exchange(rest_, {});
-  std::string_view bytes = early_;
+  current_ = std::exchange(unparsed_, {});
+  std::string_view bytes = current_;
   for (;;) {
     const std::size_t taken = reader_.feed(bytes);
     if (reader_.is_broken()) co_return nullptr;
     if (reader_.has_head()) {
-      rest_ = bytes.substr(taken);
+      unparsed_ = bytes.substr(taken);
       co_return &reader_.head();
     }
     bytes = co_await connection_->read();
@@ -36,15 +36,15 @@ asio::awaitable<const http::Head*> MessageReader::next(bool has_no_body) {
 
 asio::awaitable<std::string_view> MessageReader::body() {
   if (reader_.is_complete()) co_return std::string_view();
-  early_ = std::exchange(rest_, {});
-  std::string_view bytes = early_;
+  current_ = std::exchange(unparsed_, {});
+  std::string_view bytes = current_;
   if (bytes.empty()) bytes = co_await connection_->read();
   if (bytes.empty()) {
     if (!is_gone(*connection_)) reader_.end();  // some responses end with their connection
     co_return bytes;
   }
   const std::size_t taken = reader_.feed(bytes);
-  rest_ = bytes.substr(taken);
+  unparsed_ = bytes.substr(taken);
   co_return bytes.substr(0, taken);
 }
 

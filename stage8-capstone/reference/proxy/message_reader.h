@@ -39,14 +39,14 @@ class MessageReader {
 
   /// Whether the current message is over and another one can follow.
   bool can_continue() const {
-    return reader_.is_complete() && reader_.head().keeps_alive && rest_.empty();
+    return reader_.is_complete() && reader_.head().keeps_alive && unparsed_.empty();
   }
 
  private:
   std::shared_ptr<Connection> connection_;
   http::Reader reader_;
-  std::string rest_;   // has come, but does not belong to what was asked for so far
-  std::string early_;  // the same, while it is being used
+  std::string unparsed_;  // has come, but does not belong to what was asked for so far
+  std::string current_;   // the same, while it is being used
 };
 
 }  // namespace octet::service

@@ -138,10 +138,10 @@ Pool::Lease::~Lease() {
   host_pool_->freed.cancel_one();
   if (!leased_) return;
   leased_->watchdog->end();
-  const bool can_continue = leased_->responses.can_continue() && leased_->has_whole_request &&
+  const bool can_continue = leased_->responses.can_continue() && leased_->is_request_sent &&
                             leased_->connection->queued_bytes() == 0;
   if (!host_pool_->is_gone && can_continue) {
-    leased_->is_used = true;
+    leased_->is_reused = true;
     host_pool_->idle.push_back(std::move(leased_));
   } else {
     leased_->connection->abort();

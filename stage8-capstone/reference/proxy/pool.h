@@ -31,8 +31,8 @@ struct UpstreamConnection {
   std::shared_ptr<Connection> connection;
   MessageReader responses;
   std::shared_ptr<Watchdog> watchdog;
-  bool is_used = false;           // it has carried a request before
-  bool has_whole_request = true;  // otherwise the next one would be taken for its rest
+  bool is_reused = false;       // it has carried a request before
+  bool is_request_sent = true;  // otherwise the next one would be taken for its rest
 };
 
 /// Keeps connections to the upstreams and lends each to one request at a time.

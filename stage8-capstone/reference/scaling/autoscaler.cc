@@ -16,10 +16,10 @@ std::uint32_t Autoscaler::servers(const LoadReport& report, Clock::time_point no
   while (!recent_.empty() && recent_.back().servers <= need) recent_.pop_back();
   recent_.push_back({now, need});
   while (now - recent_.front().at > config_.stabilization_window) recent_.pop_front();
-  const bool knows_enough = now - begin_ >= config_.stabilization_window;
-  const std::uint32_t most_needed = recent_.front().servers;
+  const bool has_full_window = now - begin_ >= config_.stabilization_window;
+  const std::uint32_t max_recommended = recent_.front().servers;
   const std::uint32_t wanted =
-      need > present || knows_enough ? most_needed : std::max(most_needed, present);
+      need > present || has_full_window ? max_recommended : std::max(max_recommended, present);
   return std::clamp(wanted, config_.min_servers, config_.max_servers);
 }
 

@@ -34,7 +34,7 @@ class Fixture {
   }
   std::vector<Student> read() const { return read_class(stage(), {path("class")}, ""); }
 
-  std::string complaint() const {
+  std::string error_message() const {
     try {
       read();
     } catch (const lab::Failure& problem) {
@@ -48,7 +48,7 @@ class Fixture {
 };
 
 /// A student who has handed in this text, and has no points.
-inline Graded graded(const std::string& name, const std::string& text) {
+inline GradedStudent graded(const std::string& name, const std::string& text) {
   return {.student = {.name = name, .attempts = {{.files = {{source, text}}, .own = {source}}}},
           .grades = {{{"score", 0}, {"tests", lab::Grade::array()}}}};
 }

@@ -25,7 +25,7 @@ TEST(ReadClass, AFolderWithSeveralSolutionsHasNoScore) {
   }
   EXPECT_EQ(fixture.read().at(0).attempts.at(0).problem, "");
   const Attempt section = fixture.read().at(1).attempts.at(0);
-  EXPECT_FALSE(section.is_read);
+  EXPECT_FALSE(section.is_readable);
   EXPECT_TRUE(section.problem.starts_with("contains several solutions (ann, bob)"));
 }
 
@@ -43,11 +43,11 @@ TEST(ReadClass, StudentsAreSortedAndHaveTheStartersFiles) {
 
 TEST(ReadClass, AWrongFolderIsNamed) {
   const Fixture fixture;
-  EXPECT_NE(fixture.complaint().find("there is no "), std::string::npos);
+  EXPECT_NE(fixture.error_message().find("there is no "), std::string::npos);
   fs::create_directories(fixture.path("class"));
-  EXPECT_NE(fixture.complaint().find("contains no submissions"), std::string::npos);
+  EXPECT_NE(fixture.error_message().find("contains no submissions"), std::string::npos);
   fixture.hand_in("echo/codec.cc");
-  EXPECT_NE(fixture.complaint().find("is a submission itself"), std::string::npos);
+  EXPECT_NE(fixture.error_message().find("is a submission itself"), std::string::npos);
 }
 
 TEST(ReadClass, AnotherStageIsNamed) {
@@ -78,7 +78,7 @@ TEST(ReadClass, TwoStudentsWithOneNameAreNamed) {
   const Fixture fixture;
   fixture.hand_in("ann/codec.cc");
   fixture.hand_in("ann.zip");
-  EXPECT_NE(fixture.complaint().find("two submissions are named ann: "), std::string::npos);
+  EXPECT_NE(fixture.error_message().find("two submissions are named ann: "), std::string::npos);
 }
 
 TEST(ReadClass, AnArchiveWritesNothingOutside) {
@@ -184,9 +184,9 @@ TEST(ReadClass, OfSeveralUploadsToCanvasTheLastArchiveCounts) {
   fixture.hand_in("bob_13_102_codec.cc");
   const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
-  EXPECT_TRUE(students[0].attempts[0].is_read);
+  EXPECT_TRUE(students[0].attempts[0].is_readable);
   EXPECT_TRUE(students[0].attempts[0].problem.starts_with("cannot be unpacked"));
-  EXPECT_FALSE(students[1].attempts[0].is_read);
+  EXPECT_FALSE(students[1].attempts[0].is_readable);
 }
 
 TEST(ReadClass, AFileNameCannotNameAnotherStudent) {

@@ -103,11 +103,11 @@ TEST(Tables, MoodleFindsStudentsByNumber) {
             ",bob@example.org,bob@example.org,0,\n");
 }
 
-TEST(Roll, ASolutionForOneSeedIsNamed) {
+TEST(Roster, ASolutionForOneSeedIsNamed) {
   const auto test = [](const char* name, bool passed) {
     return lab::Grade{{"name", name}, {"passed", passed}};
   };
-  Graded student;
+  GradedStudent student;
   student.grades = {{{"score", 60},
                      {"tests", {test("A.First", true), test("A.Never", false)}},
                      {"fresh",

@@ -81,9 +81,9 @@ TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
   const auto attempt = [&](std::size_t i) { return students.at(i).attempts.at(0); };
   EXPECT_EQ(attempt(0).files.at(source), "// mine\n");
   EXPECT_EQ(attempt(1).problem, "has no commit");
-  EXPECT_TRUE(attempt(1).is_read);
+  EXPECT_TRUE(attempt(1).is_readable);
   EXPECT_TRUE(attempt(2).problem.starts_with("not fetched: fatal: ")) << attempt(2).problem;
-  EXPECT_FALSE(attempt(2).is_read);
+  EXPECT_FALSE(attempt(2).is_readable);
 }
 
 TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {

@@ -125,7 +125,7 @@ TEST_F(JailTest, OtherProcessesAndVariablesAreHidden) {
 
 /// The jail finds no bubblewrap there, as if the machine refused to start it.
 TEST(WeakJail, ItsHomeIsNotTmp) {
-  Command command = jailed({"bash", "-c", "test -e $HOME || echo homeless"}, {.or_weaker = true});
+  Command command = jailed({"bash", "-c", "test -e $HOME || echo homeless"}, {.best_effort = true});
   command.insert(command.begin(), {"env", "PATH=/nowhere"});
   const RunResult ran = run(command);
   EXPECT_TRUE(has(ran, "a solution can read files")) << ran.text;
@@ -133,7 +133,7 @@ TEST(WeakJail, ItsHomeIsNotTmp) {
 }
 
 RunResult run_on(const std::string& machine, const std::string& script) {
-  Command command = jailed({"bash", "-c", script}, {.max_output_mb = 1, .or_weaker = true});
+  Command command = jailed({"bash", "-c", script}, {.max_output_mb = 1, .best_effort = true});
   command.insert(command.begin(), {AS_MACHINE, machine});
   return run(command);
 }

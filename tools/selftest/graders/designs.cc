@@ -12,7 +12,7 @@ namespace {
 
 Trial reference_of(const lab::Part& part) {
   Trial trial{.variant = {.name = "0"}};
-  trial.graded.kind = Graded::Kind::reference;
+  trial.graded.kind = GradedSolution::Kind::reference;
   trial.graded.name = "reference";
   trial.graded.part = part.id;
   return trial;
@@ -22,9 +22,9 @@ Trial reference_of(const lab::Part& part) {
 std::vector<Trial> designs_of(const Request& request, const lab::StageFolder& stage) {
   std::vector<Trial> all;
   std::ranges::transform(stage.parts, std::back_inserter(all), reference_of);
-  std::ranges::move(catalogued(stage), std::back_inserter(all));
+  std::ranges::move(catalogue_trials(stage), std::back_inserter(all));
   std::erase_if(all, [&](const Trial& trial) {
-    return trial.graded.kind == Graded::Kind::mutant || !is_selected(request, trial);
+    return trial.graded.kind == GradedSolution::Kind::mutant || !is_selected(request, trial);
   });
   for (Trial& design : all) {
     if (request.every_test && design.variant.is_alternative) continue;
@@ -45,20 +45,20 @@ std::string title_of(const Request& request, const Trial& design) {
 Checks check_designs_of(const Request& request, const lab::StageFolder& stage) {
   std::vector<Trial> designs = designs_of(request, stage);
   if (designs.empty()) return {};
-  const std::filesystem::path program = build_catalogued(request, stage);
-  Passed passed(program);
+  const std::filesystem::path program = build_variants_grader(request, stage);
+  PassCache passed(program);
   Checks checks;
-  std::vector<Trial> left;
+  std::vector<Trial> pending;
   for (Trial& design : designs) {
     if (const std::string title = title_of(request, design); passed.contains(title)) {
       checks.push_back({title, ""});
     } else {
-      left.push_back(std::move(design));
+      pending.push_back(std::move(design));
     }
   }
   fmt::print(stderr, "stage {}: {} of {} designs have passed before\n", stage.number, checks.size(),
              designs.size());
-  grade(request, program, left, [&](const Trial& design) {
+  grade(request, program, pending, [&](const Trial& design) {
     const Check check{title_of(request, design), check_scores(design.graded).problem};
     if (check.holds()) passed.add(check.what);
     fmt::print(stderr, "  {}: {}\n", check.what, check.holds() ? "every point" : "FAILED");

@@ -14,28 +14,28 @@ bool is_about(const std::string& line, std::string_view mutation) {
 
 }  // namespace
 
-Explained::Explained(std::string_view text) {
+SurvivorAllowlist::SurvivorAllowlist(std::string_view text) {
   std::istringstream in{std::string(text)};
   for (std::string line; std::getline(in, line);) {
     if (line.starts_with("- ")) lines_.push_back(line.substr(2));
   }
 }
 
-std::string Explained::reason(std::string_view mutation) const {
+std::string SurvivorAllowlist::reason(std::string_view mutation) const {
   const auto line = std::ranges::find_if(
       lines_, [&](const std::string& each) { return is_about(each, mutation); });
   return line == lines_.end() ? "" : line->substr(mutation.size() + 2);
 }
 
-bool Explained::is_harmless(std::string_view mutation) const {
-  return !reason(mutation).empty() && !is_known_gap(mutation) && !noticing_part(mutation);
+bool SurvivorAllowlist::is_harmless(std::string_view mutation) const {
+  return !reason(mutation).empty() && !is_known_gap(mutation) && !killing_part(mutation);
 }
 
-bool Explained::is_known_gap(std::string_view mutation) const {
+bool SurvivorAllowlist::is_known_gap(std::string_view mutation) const {
   return reason(mutation).starts_with("Not tested:");
 }
 
-std::optional<std::string> Explained::noticing_part(std::string_view mutation) const {
+std::optional<std::string> SurvivorAllowlist::killing_part(std::string_view mutation) const {
   static const std::regex sentence(R"(Part (\d\w) notices it\.)");
   const std::string text = reason(mutation);
   std::smatch match;
@@ -43,7 +43,8 @@ std::optional<std::string> Explained::noticing_part(std::string_view mutation) c
   return match.str(1);
 }
 
-std::vector<std::string> Explained::unknown(const std::vector<std::string>& mutations) const {
+std::vector<std::string> SurvivorAllowlist::unknown(
+    const std::vector<std::string>& mutations) const {
   std::vector<std::string> unknown;
   std::ranges::copy_if(lines_, std::back_inserter(unknown), [&](const std::string& line) {
     return std::ranges::none_of(

@@ -13,9 +13,9 @@ namespace octet::selftest {
 ///     - Coordinator::forget without `open_.erase(number)`: It remembers every commit.
 ///     - Raft::become_follower without `transfer_.reset()`: Part 4g notices it.
 ///     - append_frame where `is_too_long` is always false: Not tested: it needs 4 GiB.
-class Explained {
+class SurvivorAllowlist {
  public:
-  explicit Explained(std::string_view text);
+  explicit SurvivorAllowlist(std::string_view text);
 
   /// Whether the change has a reason, is no known gap, and no other part has to notice it.
   bool is_harmless(std::string_view mutation) const;
@@ -25,7 +25,7 @@ class Explained {
   bool is_known_gap(std::string_view mutation) const;
 
   /// "4g", if the reason is "Part 4g notices it."
-  std::optional<std::string> noticing_part(std::string_view mutation) const;
+  std::optional<std::string> killing_part(std::string_view mutation) const;
 
   /// The lines that explain none of these changes.
   std::vector<std::string> unknown(const std::vector<std::string>& mutations) const;

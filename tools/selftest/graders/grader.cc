@@ -31,9 +31,9 @@ std::vector<TestScore> scores(const lab::Grade& grade) {
 }
 
 /// The tests that have not done the same with each seed.
-std::vector<std::string> randomised_tests(const std::vector<Graded::Run>& runs) {
+std::vector<std::string> randomised_tests(const std::vector<GradedSolution::Run>& runs) {
   std::map<std::string, std::set<std::string>> fingerprints;
-  for (const Graded::Run& run : runs) {
+  for (const GradedSolution::Run& run : runs) {
     for (const TestScore& test : run.tests) fingerprints[test.name].insert(test.fingerprint);
   }
   std::vector<std::string> randomised;
@@ -43,7 +43,7 @@ std::vector<std::string> randomised_tests(const std::vector<Graded::Run>& runs) 
   return randomised;
 }
 
-std::vector<std::string> failing_tests(const Graded::Run& run) {
+std::vector<std::string> failing_tests(const GradedSolution::Run& run) {
   std::vector<std::string> failing;
   for (const TestScore& test : run.tests) {
     if (!test.full()) failing.push_back(test.name);
@@ -51,8 +51,8 @@ std::vector<std::string> failing_tests(const Graded::Run& run) {
   return failing;
 }
 
-bool has_failed(const Graded& graded, const std::string& test) {
-  return std::ranges::any_of(graded.runs, [&](const Graded::Run& run) {
+bool has_failed(const GradedSolution& graded, const std::string& test) {
+  return std::ranges::any_of(graded.runs, [&](const GradedSolution::Run& run) {
     return std::ranges::count(failing_tests(run), test) > 0;
   });
 }
@@ -66,7 +66,7 @@ struct Round {
 
 /// Runs the grader, and adds its results to `graded`, or the reason why there are none.
 void run_round(const fs::path& program, const GraderOptions& options, const Round& round,
-               Graded& graded) {
+               GradedSolution& graded) {
   const TemporaryFolder folder;
   const fs::path results = folder.path() / "results.json";
   lab::Command command = {"env",
@@ -88,48 +88,48 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
   const lab::Captured ran = lab::capture(command);
   const std::optional<lab::Grade> grade = lab::read_grade(results);
   if (grade && grade->contains("machine_fault")) {
-    graded.broken = "has no result: " + grade->value("machine_fault", "");
+    graded.error = "has no result: " + grade->value("machine_fault", "");
   } else if (grade) {
     graded.runs.push_back({round.first_seed, scores(*grade)});
   } else {
-    graded.broken = fmt::format("its grader ended with status {} and without results: {}",
-                                ran.status, lab::last_line(ran.output));
+    graded.error = fmt::format("its grader ended with status {} and without results: {}",
+                               ran.status, lab::last_line(ran.output));
   }
 }
 
 /// Runs the grader once for each seed of the round.
 void run_each_seed(const fs::path& program, const GraderOptions& options, const Round& round,
-                   Graded& graded) {
-  for (std::uint64_t i = 0; i < round.seeds && graded.broken.empty(); ++i) {
+                   GradedSolution& graded) {
+  for (std::uint64_t i = 0; i < round.seeds && graded.error.empty(); ++i) {
     run_round(program, options, {round.first_seed + i, 1, round.tests}, graded);
   }
 }
 
 /// Runs all seeds in one process. After a failure, one seed after the other shows which one fails.
 void run_together(const fs::path& program, const GraderOptions& options, Round round,
-                  Graded& graded) {
+                  GradedSolution& graded) {
   run_round(program, options, round, graded);
-  if (!graded.broken.empty() || failing_tests(graded.runs.back()).empty()) return;
-  const Graded::Run together = graded.runs.back();
+  if (!graded.error.empty() || failing_tests(graded.runs.back()).empty()) return;
+  const GradedSolution::Run together = graded.runs.back();
   graded.runs.pop_back();
   round.tests = failing_tests(together);
   run_each_seed(program, options, round, graded);
   const auto flaky = std::ranges::find_if(together.tests, [&](const TestScore& test) {
     return !test.full() && !has_failed(graded, test.name);
   });
-  if (!graded.broken.empty() || flaky == together.tests.end()) return;
-  graded.broken = fmt::format("fails {} with all seeds in one process, but with no seed alone:\n{}",
-                              flaky->name, flaky->output);
+  if (!graded.error.empty() || flaky == together.tests.end()) return;
+  graded.error = fmt::format("fails {} with all seeds in one process, but with no seed alone:\n{}",
+                             flaky->name, flaky->output);
 }
 
 }  // namespace
 
-void run_grader(const fs::path& program, const GraderOptions& options, Graded& graded) {
+void run_grader(const fs::path& program, const GraderOptions& options, GradedSolution& graded) {
   const auto begin = std::chrono::steady_clock::now();
   const auto seeds = static_cast<std::uint64_t>(options.seeds);
   const std::uint64_t alone = options.randomised ? std::min(seeds, seeds_of_all_tests) : seeds;
   run_each_seed(program, options, {options.first_seed, alone, options.tests}, graded);
-  if (alone < seeds && graded.broken.empty()) {
+  if (alone < seeds && graded.error.empty()) {
     const Round rest{options.first_seed + alone, seeds - alone, randomised_tests(graded.runs)};
     if (!rest.tests.empty()) run_together(program, options, rest, graded);
   }

@@ -24,6 +24,7 @@ struct GraderOptions {
 };
 
 /// Runs a grader and adds what it found, or why it found nothing, to `graded`.
-void run_grader(const std::filesystem::path& program, const GraderOptions& options, Graded& graded);
+void run_grader(const std::filesystem::path& program, const GraderOptions& options,
+                GradedSolution& graded);
 
 }  // namespace octet::selftest

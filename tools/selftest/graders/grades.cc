@@ -12,24 +12,24 @@ namespace {
 
 Check check_solution(const Request& request, const lab::StageFolder& stage,
                      lab::SolutionKind kind) {
-  lab::GraderRequest wanted{};
-  wanted.kind = kind;
-  wanted.sanitizer = request.sanitizer;
-  wanted.sealed = request.sealed;
-  wanted.parts = lab::ids_of(stage.parts);
-  std::erase_if(wanted.parts, [&](const std::string& id) { return !request.has_part(id); });
-  const lab::GraderProgram program(request.project, stage, wanted);
+  lab::GraderRequest grader{};
+  grader.kind = kind;
+  grader.sanitizer = request.sanitizer;
+  grader.sealed = request.sealed;
+  grader.parts = lab::ids_of(stage.parts);
+  std::erase_if(grader.parts, [&](const std::string& id) { return !request.has_part(id); });
+  const lab::GraderProgram program(request.project, stage, grader);
   lab::Command arguments(program.command().begin() + 1, program.command().end());
-  for (const std::string& id : wanted.parts) arguments.insert(arguments.end(), {"--part", id});
+  for (const std::string& id : grader.parts) arguments.insert(arguments.end(), {"--part", id});
 
-  Graded graded;
+  GradedSolution graded;
   graded.name = lab::name_of(kind);
-  graded.kind =
-      kind == lab::SolutionKind::starter ? Graded::Kind::starter : Graded::Kind::reference;
-  const int usual_seeds = kind == lab::SolutionKind::reference && request.is_plain() ? 3 : 1;
+  graded.kind = kind == lab::SolutionKind::starter ? GradedSolution::Kind::starter
+                                                   : GradedSolution::Kind::reference;
+  const int default_seeds = kind == lab::SolutionKind::reference && request.is_plain() ? 3 : 1;
   run_grader(program.command().front(),
              {.first_seed = request.first_seed,
-              .seeds = request.seeds > 0 ? request.seeds : usual_seeds,
+              .seeds = request.seeds > 0 ? request.seeds : default_seeds,
               .jobs = 4,  // many tests wait most of the time
               .arguments = arguments},
              graded);

@@ -1,13 +1,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 #include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "tools/project/build.h"
-#include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/selftest/graders/grader.h"
 #include "tools/selftest/graders/table.h"
 #include "tools/selftest/graders/trial.h"
@@ -20,22 +19,13 @@ namespace {
 namespace fs = std::filesystem;
 
 std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& stage) {
-  std::vector<Trial> trials = catalogued(stage);
+  std::vector<Trial> trials = catalogue_trials(stage);
   std::erase_if(trials, [&](const Trial& trial) { return !is_selected(request, trial); });
   return trials;
 }
 
-/// Of the tests that a mutant names, those that there are.
-std::vector<std::string> named_tests(const Graded& mutant, const std::vector<std::string>& tests) {
-  std::vector<std::string> named;
-  std::ranges::copy_if(mutant.must_fail, std::back_inserter(named), [&](const std::string& name) {
-    return std::ranges::find(tests, name) != tests.end();
-  });
-  return named;
-}
-
 /// The tests of the part that an alternative is about.
-std::vector<std::string> tests_of_part(const std::string& part, const Graded& reference) {
+std::vector<std::string> tests_of_part(const std::string& part, const GradedSolution& reference) {
   std::vector<std::string> tests;
   for (const TestScore& test : reference.runs.front().tests) {
     if (test.part == part) tests.push_back(test.name);
@@ -44,44 +34,40 @@ std::vector<std::string> tests_of_part(const std::string& part, const Graded& re
 }
 
 /// Leaves to each mutant the tests that it names, and to each alternative those of its part.
-void choose_tests(const Graded& reference, std::vector<Trial>& trials) {
-  std::vector<std::string> tests;
-  for (const TestScore& test : reference.runs.front().tests) tests.push_back(test.name);
+void choose_tests(const GradedSolution& reference, std::vector<Trial>& trials) {
+  const auto is_unknown = [&](const std::string& name) {
+    return std::ranges::count(reference.runs.front().tests, name, &TestScore::name) == 0;
+  };
   for (Trial& trial : trials) {
     trial.tests = trial.variant.is_alternative ? tests_of_part(trial.graded.part, reference)
-                                               : named_tests(trial.graded, tests);
-    if (trial.tests.empty()) trial.graded.broken = "is about no graded test of this stage";
+                                               : trial.graded.must_fail;
+    std::erase_if(trial.tests, is_unknown);
+    if (trial.tests.empty()) trial.graded.error = "is about no graded test of this stage";
   }
 }
 
-nlohmann::json to_json(const lab::StageFolder& stage, const std::vector<Graded>& all) {
+nlohmann::json to_json(const lab::StageFolder& stage, const std::vector<GradedSolution>& all) {
   nlohmann::json json = {{"stage", stage.number}, {"variants", nlohmann::json::array()}};
-  for (const Graded& graded : all) {
+  for (const GradedSolution& graded : all) {
     json["variants"].push_back({{"name", graded.name},
-                                {"mutant", graded.kind == Graded::Kind::mutant},
+                                {"mutant", graded.kind == GradedSolution::Kind::mutant},
                                 {"failed", graded.always_fail()},
                                 {"seconds", graded.seconds},
                                 {"problem", check_scores(graded).problem}});
   }
   json["tests"] = nlohmann::json::array();
   for (const auto& [name, kills] : count_kills(all)) {
-    json["tests"].push_back({{"name", name}, {"mutants", kills.mutants}, {"alone", kills.alone}});
+    json["tests"].push_back({{"name", name}, {"mutants", kills.mutants}, {"alone", kills.unique}});
   }
   return json;
 }
 
-void write_json(const std::string& file, const nlohmann::json& json) {
-  std::ofstream out(file);
-  out << json.dump(2) << '\n';
-  if (!out.flush()) throw lab::Failure(fmt::format("cannot write {}", file));
-}
-
-std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& stage) {
+std::vector<GradedSolution> grade_stage(const Request& request, const lab::StageFolder& stage) {
   std::vector<Trial> trials = find_trials(request, stage);
   if (trials.empty()) return {};
-  const fs::path program = build_catalogued(request, stage);
-  Graded reference;
-  reference.kind = Graded::Kind::reference;
+  const fs::path program = build_variants_grader(request, stage);
+  GradedSolution reference;
+  reference.kind = GradedSolution::Kind::reference;
   reference.name = "reference";
   run_grader(program,
              {.first_seed = request.first_seed,
@@ -94,7 +80,7 @@ std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& 
   if (!request.every_test) choose_tests(reference, trials);
   grade(request, program, trials);
 
-  std::vector<Graded> all;
+  std::vector<GradedSolution> all;
   for (Trial& trial : trials) all.push_back(std::move(trial.graded));
   all.push_back(std::move(reference));
   return all;
@@ -114,7 +100,7 @@ void build_all_variants(const Request& request) {
 Check check_numbers(const lab::StageFolder& stage) {
   Check check{fmt::format("each mutant of stage {} has a number of its own", stage.number), ""};
   std::map<std::pair<bool, std::string>, std::string> names;
-  for (const Trial& trial : catalogued(stage)) {
+  for (const Trial& trial : catalogue_trials(stage)) {
     const variants::Variant& variant = trial.variant;
     const std::string number = variant.name.substr(0, variant.name.find('_'));
     const auto [first, is_new] = names.try_emplace({variant.is_alternative, number}, variant.name);
@@ -132,8 +118,8 @@ Checks check_mutants(const Request& request) {
   build_all_variants(request);
   for (const lab::StageFolder& stage : request.stages) {
     checks.push_back(check_numbers(stage));
-    const std::vector<Graded> all = grade_stage(request, stage);
-    for (const Graded& graded : all) checks.push_back(check_scores(graded));
+    const std::vector<GradedSolution> all = grade_stage(request, stage);
+    for (const GradedSolution& graded : all) checks.push_back(check_scores(graded));
     fmt::print("{}\n", table(all));
     const bool has_all =
         request.only.empty() && std::ranges::all_of(stage.parts, [&](const auto& part) {
@@ -142,7 +128,7 @@ Checks check_mutants(const Request& request) {
     if (has_all) std::ranges::move(check_tests(all), std::back_inserter(checks));
     json.push_back(to_json(stage, all));
   }
-  if (!request.json.empty()) write_json(request.json, json);
+  if (!request.json.empty()) lab::write_file(request.json, json.dump(2) + '\n');
   return checks;
 }
 

@@ -21,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Part 5c copies files of stage 4, such as "election/raft.cc". Their changes belong to stage 4.
-std::set<std::string> changes_of_original(const lab::Project& project, const fs::path& file) {
+std::set<std::string> inherited_mutations(const lab::Project& project, const fs::path& file) {
   std::set<std::string> names;
   for (const lab::StageFolder& stage : project.stages()) {
     const fs::path original = stage.folder / "reference" / file;
@@ -34,14 +34,14 @@ std::set<std::string> changes_of_original(const lab::Project& project, const fs:
 
 /// The numbers of part a begin with 1001, those of part b with 2001. So a part that stays the same
 /// is not compiled again.
-void add_changes(const lab::Project& project, const lab::StageFolder& stage, const lab::Part& part,
-                 std::vector<NumberedMutation>& all) {
+void add_mutations(const lab::Project& project, const lab::StageFolder& stage,
+                   const lab::Part& part, std::vector<NumberedMutation>& all) {
   const fs::path folder = stage.folder / "reference" / part.folder;
   if (!fs::exists(folder)) return;  // the part only changes the files of earlier ones
   int number = 1000 * (part.id.back() - 'a' + 1);
   std::map<std::string, int> seen;
   for (const fs::path& file : tree_files(folder, {".cc", ".h"})) {
-    const auto inherited = changes_of_original(project, file.lexically_relative(folder));
+    const auto inherited = inherited_mutations(project, file.lexically_relative(folder));
     for (variants::Mutation& mutation : variants::mutations_of(read_file(file))) {
       if (inherited.contains(mutation.what)) continue;
       if (const int times = ++seen[mutation.what]; times > 1) {
@@ -85,7 +85,7 @@ MutatedGrader build_mutated_grader(const Request& request, const lab::StageFolde
   const std::string target = fmt::format("grade_{}_changes", stage.number);
   const fs::path folder = lab::build_folder(request.project, "dev") / stage.folder.filename();
   std::vector<NumberedMutation> mutations;
-  for (const lab::Part& part : parts) add_changes(request.project, stage, part, mutations);
+  for (const lab::Part& part : parts) add_mutations(request.project, stage, part, mutations);
   std::set<int> broken;
   do {
     std::erase_if(mutations,

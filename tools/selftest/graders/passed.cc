@@ -8,17 +8,17 @@
 
 namespace octet::selftest {
 
-Passed::Passed(const std::filesystem::path& program)
+PassCache::PassCache(const std::filesystem::path& program)
     : file_(program.string() + ".passed"), lines_(try_read_file(file_).value_or("")) {
   const std::string hash = fmt::format("{:016x}\n", hash_of(read_file(program)));
   if (!lines_.starts_with(hash)) lines_ = hash;
 }
 
-bool Passed::contains(const std::string& check) const {
+bool PassCache::contains(const std::string& check) const {
   return lines_.find('\n' + check + '\n') != std::string::npos;
 }
 
-void Passed::add(const std::string& check) {
+void PassCache::add(const std::string& check) {
   lines_ += check + '\n';
   lab::write_file(file_, lines_);
 }

@@ -7,9 +7,9 @@ namespace octet::selftest {
 
 /// Remembers which checks a program has passed, so that a run of hours can be stopped and resumed.
 /// The list is a file beside the program. A program with other bytes has passed nothing.
-class Passed {
+class PassCache {
  public:
-  explicit Passed(const std::filesystem::path& program);
+  explicit PassCache(const std::filesystem::path& program);
 
   bool contains(const std::string& check) const;
 

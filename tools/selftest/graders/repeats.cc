@@ -31,18 +31,6 @@ Fingerprints fingerprints_of(const std::filesystem::path& program) {
   return fingerprints;
 }
 
-Check compare(const std::string& test, const Fingerprints& first, const Fingerprints& second) {
-  Check check{.what = fmt::format("{} has the same runs in two processes", test), .problem = {}};
-  const bool is_same =
-      first.contains(test) && second.contains(test) && first.at(test) == second.at(test);
-  if (!is_same) {
-    check.problem =
-        "its runs differ; write both with --traces FOLDER --keep-passing and look at them with "
-        "./lab view --compare";
-  }
-  return check;
-}
-
 }  // namespace
 
 Checks check_repeats(const Request& request) {
@@ -56,7 +44,14 @@ Checks check_repeats(const Request& request) {
     const Fingerprints second = fingerprints_of(program);
     Fingerprints all = first;
     all.insert(second.begin(), second.end());
-    for (const auto& [test, fingerprint] : all) checks.push_back(compare(test, first, second));
+    for (const auto& [test, fingerprint] : all) {
+      const bool is_same =
+          first.contains(test) && second.contains(test) && fingerprint == second.at(test);
+      checks.push_back({test + " has the same runs in two processes",
+                        is_same ? ""
+                                : "its runs differ; write both with --traces FOLDER --keep-passing "
+                                  "and look at them with ./lab view --compare"});
+    }
     checks.push_back({.what = fmt::format("stage {} is graded in the simulator", stage.number),
                       .problem = all.empty() ? "its grader reported no runs" : ""});
   }

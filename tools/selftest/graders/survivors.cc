@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <sys/times.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,16 +20,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The CPU time of all programs that we have started and waited for.
-double seconds_of_children() {
-  tms used{};
-  times(&used);
-  return static_cast<double>(used.tms_cutime + used.tms_cstime) /
-         static_cast<double>(sysconf(_SC_CLK_TCK));
-}
-
 /// Relative to the tree.
-fs::path list_of(const lab::StageFolder& stage, const lab::Part& part) {
+fs::path allowlist_path(const lab::StageFolder& stage, const lab::Part& part) {
   return stage.folder.filename() / "mutants" / (part.folder + ".explained.md");
 }
 
@@ -39,9 +30,10 @@ class SurvivorSearch {
  public:
   SurvivorSearch(const Request& request, const lab::StageFolder& stage, MutatedGrader grader)
       : request_(request), stage_(stage), grader_(std::move(grader)) {
-    const auto earlier = nlohmann::json::parse(try_read_file(memory_).value_or(""), nullptr, false);
-    if (earlier.is_object()) earlier.get_to(noticed_by_);
-    reference_.kind = Graded::Kind::reference;
+    const auto earlier =
+        nlohmann::json::parse(try_read_file(cache_file_).value_or(""), nullptr, false);
+    if (earlier.is_object()) earlier.get_to(killed_by_);
+    reference_.kind = GradedSolution::Kind::reference;
     reference_.name = fmt::format("the reference of stage {}", stage.number);
     run_grader(grader_.program, {.jobs = 4, .draft = true}, reference_);
   }
@@ -50,9 +42,9 @@ class SurvivorSearch {
   Check check_reference() const { return check_scores(reference_); }
 
   Checks check(const lab::Part& part) {
-    const double begin = seconds_of_children();
-    const fs::path list = list_of(stage_, part);
-    const Explained explained(try_read_file(request_.project.root() / list).value_or(""));
+    const double begin = lab::children_cpu_seconds();
+    const fs::path list = allowlist_path(stage_, part);
+    const SurvivorAllowlist allowlist(try_read_file(request_.project.root() / list).value_or(""));
     std::vector<std::string> names;
     std::vector<Trial> trials;
     int harmless = 0;
@@ -60,28 +52,28 @@ class SurvivorSearch {
     for (const NumberedMutation& each : grader_.mutations) {
       if (each.part != part.id) continue;
       const std::string& name = names.emplace_back(each.mutation.what);
-      if (explained.is_harmless(name)) {
+      if (allowlist.is_harmless(name)) {
         ++harmless;
-      } else if (explained.is_known_gap(name)) {
+      } else if (allowlist.is_known_gap(name)) {
         ++known_gaps;
       } else if (name.find(request_.only) != std::string::npos) {
-        trials.push_back(trial_of(each, explained.noticing_part(name).value_or(part.id)));
+        trials.push_back(trial_of(each, allowlist.killing_part(name).value_or(part.id)));
       }
     }
     grade(request_, grader_.program, trials);
 
     Checks checks = {{fmt::format("{} is about the reference", list.string()),
-                      fmt::format("{}", fmt::join(explained.unknown(names), "\n"))}};
-    int noticed = 0;
+                      fmt::format("{}", fmt::join(allowlist.unknown(names), "\n"))}};
+    int killed = 0;
     for (const Trial& trial : trials) {
       checks.push_back(verdict_on(trial.graded, list));
-      if (checks.back().holds()) ++noticed;
+      if (checks.back().holds()) ++killed;
     }
-    std::ofstream(memory_) << nlohmann::json(noticed_by_).dump(1);
+    std::ofstream(cache_file_) << nlohmann::json(killed_by_).dump(1);
     fmt::print(
         "  part {}: {} changes, {} noticed, {} harmless, {} known gaps, {:.0f} s of CPU "
         "time\n",
-        part.id, names.size(), noticed, harmless, known_gaps, seconds_of_children() - begin);
+        part.id, names.size(), killed, harmless, known_gaps, lab::children_cpu_seconds() - begin);
     std::fflush(stdout);
     return checks;
   }
@@ -92,21 +84,21 @@ class SurvivorSearch {
   Trial trial_of(const NumberedMutation& mutation, const std::string& part) {
     std::vector<TestScore> tests = reference_.runs.front().tests;
     std::erase_if(tests, [&](const TestScore& test) { return test.part != part; });
-    const std::string& last_time = noticed_by_[mutation.mutation.what];
+    const std::string& last_killer = killed_by_[mutation.mutation.what];
     std::ranges::sort(tests, {}, [&](const TestScore& test) {
-      return std::pair(test.name != last_time, test.seconds);
+      return std::pair(test.name != last_killer, test.seconds);
     });
-    Trial trial{.one_failure_is_enough = true};
+    Trial trial{.fail_fast = true};
     for (const TestScore& test : tests) trial.tests.push_back(test.name);
     trial.variant.name = std::to_string(mutation.number);
     trial.graded.name = mutation.mutation.what;
     return trial;
   }
 
-  Check verdict_on(const Graded& graded, const fs::path& list) {
-    if (!graded.broken.empty()) return {graded.name, graded.broken};
+  Check verdict_on(const GradedSolution& graded, const fs::path& list) {
+    if (!graded.error.empty()) return {graded.name, graded.error};
     const std::set<std::string> failing = graded.always_fail();
-    noticed_by_[graded.name] = failing.empty() ? "" : *failing.begin();
+    killed_by_[graded.name] = failing.empty() ? "" : *failing.begin();
     if (!failing.empty()) return {graded.name, ""};
     return {graded.name, "survives: write a test, or explain it in " + list.string()};
   }
@@ -114,17 +106,17 @@ class SurvivorSearch {
   const Request& request_;
   const lab::StageFolder& stage_;
   const MutatedGrader grader_;
-  const fs::path memory_ = grader_.program.parent_path() / "noticed_by.json";
-  std::map<std::string, std::string> noticed_by_;  // a test for each change
-  Graded reference_;
+  const fs::path cache_file_ = grader_.program.parent_path() / "noticed_by.json";
+  std::map<std::string, std::string> killed_by_;  // a test for each change
+  GradedSolution reference_;
 };
 
 Checks check_parts(const Request& request, const lab::StageFolder& stage,
                    const std::vector<lab::Part>& parts) {
-  const double begin = seconds_of_children();
+  const double begin = lab::children_cpu_seconds();
   SurvivorSearch search(request, stage, build_mutated_grader(request, stage, parts));
   fmt::print("  stage {}: {:.0f} s of CPU time to build and to grade the reference\n", stage.number,
-             seconds_of_children() - begin);
+             lab::children_cpu_seconds() - begin);
   Checks checks = {search.check_reference()};
   if (!checks.back().holds()) return checks;
   for (const lab::Part& part : parts) {
@@ -138,7 +130,7 @@ bool is_touched(const lab::StageFolder& stage, const lab::Part& part) {
   const fs::path root = stage.folder.parent_path();
   const lab::Captured changed = lab::capture(
       {"git", "-C", root, "status", "--porcelain", "--", stage.folder / "reference" / part.folder,
-       list_of(stage, part), "graders" / stage.folder.filename() / part.folder});
+       allowlist_path(stage, part), "graders" / stage.folder.filename() / part.folder});
   return changed.status == 0 && !changed.output.empty();
 }
 

@@ -10,9 +10,9 @@
 namespace octet::selftest {
 namespace {
 
-std::size_t widest_name(const std::vector<Graded>& all) {
+std::size_t widest_name(const std::vector<GradedSolution>& all) {
   std::size_t width = 0;
-  for (const Graded& graded : all) {
+  for (const GradedSolution& graded : all) {
     width = std::max(width, graded.name.size());
     for (const auto& run : graded.runs) {
       for (const TestScore& test : run.tests) width = std::max(width, test.name.size());
@@ -21,13 +21,13 @@ std::size_t widest_name(const std::vector<Graded>& all) {
   return width;
 }
 
-std::string killers(const Graded& mutant) {
-  if (!mutant.broken.empty()) return "-";
+std::string killers(const GradedSolution& mutant) {
+  if (!mutant.error.empty()) return "-";
   const auto failing = mutant.always_fail();
   return failing.empty() ? "SURVIVES" : fmt::format("{}", fmt::join(failing, ", "));
 }
 
-std::string lowest_score(const Graded& graded) {
+std::string lowest_score(const GradedSolution& graded) {
   double lowest = 0;
   double full = 0;
   for (const auto& run : graded.runs) {
@@ -62,28 +62,24 @@ class Rows {
   std::string text_;
 };
 
-bool has(const std::vector<Graded>& all, Graded::Kind kind) {
-  return std::ranges::find(all, kind, &Graded::kind) != all.end();
-}
-
-void add_tests(Rows& rows, const Graded& reference, std::map<std::string, Kills> kills) {
+void add_tests(Rows& rows, const GradedSolution& reference, std::map<std::string, Kills> kills) {
   if (reference.runs.empty()) return;
   rows.head("graded test", "mutants", "only it kills");
   for (const TestScore& test : reference.runs.front().tests) {
     const Kills& of_test = kills[test.name];
-    rows.add(test.name, std::to_string(of_test.mutants), fmt::format("{:>13}", of_test.alone));
+    rows.add(test.name, std::to_string(of_test.mutants), fmt::format("{:>13}", of_test.unique));
   }
 }
 
 }  // namespace
 
-std::string table(const std::vector<Graded>& all) {
-  using Kind = Graded::Kind;
+std::string table(const std::vector<GradedSolution>& all) {
+  using Kind = GradedSolution::Kind;
   Rows rows(widest_name(all));
   const auto section = [&](Kind kind, const char* title, const char* column, auto&& cell) {
-    if (!has(all, kind)) return;
+    if (std::ranges::count(all, kind, &GradedSolution::kind) == 0) return;
     rows.head(title, "seconds", column);
-    for (const Graded& graded : all) {
+    for (const GradedSolution& graded : all) {
       if (graded.kind != kind) continue;
       rows.add(graded.name, fmt::format("{:.1f}", graded.seconds), cell(graded));
     }
@@ -91,7 +87,7 @@ std::string table(const std::vector<Graded>& all) {
   section(Kind::mutant, "mutant", "killed by", killers);
   section(Kind::alternative, "alternative", "score", lowest_score);
   section(Kind::reference, "solution", "score", lowest_score);
-  for (const Graded& graded : all) {
+  for (const GradedSolution& graded : all) {
     if (graded.kind == Kind::reference) add_tests(rows, graded, count_kills(all));
   }
   return rows.take();

@@ -9,6 +9,6 @@ namespace octet::selftest {
 
 /// The mutants with the tests that noticed them, the alternatives with their scores, and the graded
 /// tests with the number of mutants that each fails.
-std::string table(const std::vector<Graded>& all);
+std::string table(const std::vector<GradedSolution>& all);
 
 }  // namespace octet::selftest

@@ -25,13 +25,13 @@ std::vector<variants::Variant> variants_of(const lab::StageFolder& stage) {
 void grade_one(const Request& request, const std::filesystem::path& program, Trial& trial) {
   GraderOptions options{.first_seed = request.first_seed,
                         .seeds = std::max(1, request.seeds),
-                        .randomised = trial.graded.kind != Graded::Kind::mutant,
+                        .randomised = trial.graded.kind != GradedSolution::Kind::mutant,
                         .jobs = 4,
                         .draft = true,  // a new stage may have variants before all tests
-                        .verdict_only = trial.graded.kind == Graded::Kind::mutant,
+                        .verdict_only = trial.graded.kind == GradedSolution::Kind::mutant,
                         .tests = trial.tests,
                         .variant = trial.variant.number()};
-  if (!trial.one_failure_is_enough) return run_grader(program, options, trial.graded);
+  if (!trial.fail_fast) return run_grader(program, options, trial.graded);
   for (const std::string& test : trial.tests) {
     options.tests = {test};
     trial.graded.runs.clear();
@@ -42,11 +42,12 @@ void grade_one(const Request& request, const std::filesystem::path& program, Tri
 
 }  // namespace
 
-std::vector<Trial> catalogued(const lab::StageFolder& stage) {
+std::vector<Trial> catalogue_trials(const lab::StageFolder& stage) {
   std::vector<Trial> trials;
   for (variants::Variant& variant : variants_of(stage)) {
-    Graded graded;
-    graded.kind = variant.is_alternative ? Graded::Kind::alternative : Graded::Kind::mutant;
+    GradedSolution graded;
+    graded.kind =
+        variant.is_alternative ? GradedSolution::Kind::alternative : GradedSolution::Kind::mutant;
     graded.name = variant.name;
     const auto part = std::ranges::find(stage.parts, variant.part, &lab::Part::folder);
     if (part != stage.parts.end()) graded.part = part->id;
@@ -56,7 +57,7 @@ std::vector<Trial> catalogued(const lab::StageFolder& stage) {
   return trials;
 }
 
-std::filesystem::path build_catalogued(const Request& request, const lab::StageFolder& stage) {
+std::filesystem::path build_variants_grader(const Request& request, const lab::StageFolder& stage) {
   return lab::build_stage_program(request.project, stage, lab::SolutionKind::reference,
                                   fmt::format("grade_{}_variants", stage.number));
 }
@@ -73,10 +74,10 @@ void grade(const Request& request, const std::filesystem::path& program, std::ve
   std::mutex reporting;
   int done = 0;
   const auto grade_next = [&](std::size_t i) {
-    if (trials[i].graded.broken.empty()) grade_one(request, program, trials[i]);
+    if (trials[i].graded.error.empty()) grade_one(request, program, trials[i]);
     const std::lock_guard lock(reporting);
     if (on_graded) {
-      progress.wipe();
+      progress.clear();
       on_graded(trials[i]);
     }
     progress.at(++done, static_cast<int>(trials.size()));

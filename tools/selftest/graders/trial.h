@@ -14,17 +14,17 @@ namespace octet::selftest {
 /// A variant and its results.
 struct Trial {
   variants::Variant variant = {};
-  Graded graded = {};
+  GradedSolution graded = {};
   std::vector<std::string> tests = {};  // to grade it with; "Suite.*" for a whole suite
-  bool one_failure_is_enough = false;   // the tests run in their order, until one fails
+  bool fail_fast = false;               // the tests run in their order, until one fails
 };
 
 /// A trial for each mutant and alternative of a stage, with no tests chosen yet. Throws
 /// lab::Failure if a catalogue is malformed.
-std::vector<Trial> catalogued(const lab::StageFolder& stage);
+std::vector<Trial> catalogue_trials(const lab::StageFolder& stage);
 
 /// Builds the program that holds these variants, and returns its path.
-std::filesystem::path build_catalogued(const Request& request, const lab::StageFolder& stage);
+std::filesystem::path build_variants_grader(const Request& request, const lab::StageFolder& stage);
 
 /// Whether the command line selects the trial's part and name.
 bool is_selected(const Request& request, const Trial& trial);

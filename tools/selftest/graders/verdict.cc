@@ -4,12 +4,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <string_view>
 
 namespace octet::selftest {
 namespace {
 
-std::string problem_of_starter(const Graded& starter) {
+std::string problem_of_starter(const GradedSolution& starter) {
   for (const auto& run : starter.runs) {
     for (const TestScore& test : run.tests) {
       if (test.score > 0) {
@@ -23,15 +22,15 @@ std::string problem_of_starter(const Graded& starter) {
 }
 
 /// A design of 1a need not take up the challenge of 1d.
-bool is_owed(const Graded& correct, const TestScore& test) {
-  if (correct.kind != Graded::Kind::alternative || !test.challenge) return true;
+bool is_required(const GradedSolution& correct, const TestScore& test) {
+  if (correct.kind != GradedSolution::Kind::alternative || !test.challenge) return true;
   return correct.part == test.part;
 }
 
-std::string problem_of_correct(const Graded& correct) {
+std::string problem_of_correct(const GradedSolution& correct) {
   for (const auto& run : correct.runs) {
     for (const TestScore& test : run.tests) {
-      if (!test.full() && is_owed(correct, test)) {
+      if (!test.full() && is_required(correct, test)) {
         return fmt::format("loses {} of {} points on {} with seed {}:\n{}",
                            test.max_score - test.score, test.max_score, test.name, run.seed,
                            test.output);
@@ -41,17 +40,12 @@ std::string problem_of_correct(const Graded& correct) {
   return {};
 }
 
-bool has_test(const Graded& graded, std::string_view name) {
-  const auto& tests = graded.runs.front().tests;
-  return std::ranges::find(tests, name, &TestScore::name) != tests.end();
-}
-
-std::string problem_of_mutant(const Graded& mutant) {
+std::string problem_of_mutant(const GradedSolution& mutant) {
   const std::set<std::string> failing = mutant.always_fail();
   if (mutant.must_fail.empty()) return "it names no test: add a line 'Must fail: Suite.Name'";
   if (failing.empty()) return "survives: no graded test fails on every seed";
   for (const std::string& name : mutant.must_fail) {
-    if (!has_test(mutant, name)) {
+    if (std::ranges::count(mutant.runs.front().tests, name, &TestScore::name) == 0) {
       return fmt::format("must fail {}, which does not exist or never calls what it changes", name);
     }
     if (!failing.contains(name)) {
@@ -63,7 +57,7 @@ std::string problem_of_mutant(const Graded& mutant) {
 
 }  // namespace
 
-std::set<std::string> Graded::always_fail() const {
+std::set<std::string> GradedSolution::always_fail() const {
   std::map<std::string, std::size_t> failures;
   for (const Run& run : runs) {
     for (const TestScore& test : run.tests) {
@@ -77,42 +71,44 @@ std::set<std::string> Graded::always_fail() const {
   return always;
 }
 
-Check check_scores(const Graded& graded) {
+Check check_scores(const GradedSolution& graded) {
   const bool nothing_ran =
-      graded.runs.empty() ||
-      std::ranges::any_of(graded.runs, [](const Graded::Run& run) { return run.tests.empty(); });
-  const auto problem = [&](std::string (*judge_kind)(const Graded&)) {
-    if (!graded.broken.empty()) return graded.broken;
+      graded.runs.empty() || std::ranges::any_of(graded.runs, [](const GradedSolution::Run& run) {
+        return run.tests.empty();
+      });
+  const auto problem = [&](std::string (*judge_kind)(const GradedSolution&)) {
+    if (!graded.error.empty()) return graded.error;
     return nothing_ran ? std::string("ran no test") : judge_kind(graded);
   };
   switch (graded.kind) {
-    case Graded::Kind::starter:
+    case GradedSolution::Kind::starter:
       return {"the starter scores 0", problem(problem_of_starter)};
-    case Graded::Kind::reference:
+    case GradedSolution::Kind::reference:
       return {"the reference scores everything", problem(problem_of_correct)};
-    case Graded::Kind::alternative:
+    case GradedSolution::Kind::alternative:
       return {"alternative " + graded.name + " scores everything", problem(problem_of_correct)};
-    case Graded::Kind::mutant:
+    case GradedSolution::Kind::mutant:
       return {"mutant " + graded.name + " is noticed", problem(problem_of_mutant)};
   }
   return {};
 }
 
-std::map<std::string, Kills> count_kills(const std::vector<Graded>& all) {
+std::map<std::string, Kills> count_kills(const std::vector<GradedSolution>& all) {
   std::map<std::string, Kills> kills;
-  for (const Graded& graded : all) {
-    if (graded.kind != Graded::Kind::mutant) continue;
+  for (const GradedSolution& graded : all) {
+    if (graded.kind != GradedSolution::Kind::mutant) continue;
     const std::set<std::string> failing = graded.always_fail();
     for (const std::string& name : failing) {
       ++kills[name].mutants;
-      if (failing.size() == 1) ++kills[name].alone;
+      if (failing.size() == 1) ++kills[name].unique;
     }
   }
   return kills;
 }
 
-Checks check_tests(const std::vector<Graded>& all) {
-  const auto reference = std::ranges::find(all, Graded::Kind::reference, &Graded::kind);
+Checks check_tests(const std::vector<GradedSolution>& all) {
+  const auto reference =
+      std::ranges::find(all, GradedSolution::Kind::reference, &GradedSolution::kind);
   if (reference == all.end() || reference->runs.empty()) return {};
   const std::map<std::string, Kills> kills = count_kills(all);
   Checks checks;

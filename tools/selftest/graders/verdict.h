@@ -26,7 +26,7 @@ struct TestScore {
 };
 
 /// One solution, graded on one or more seeds.
-struct Graded {
+struct GradedSolution {
   enum class Kind { starter, reference, mutant, alternative };
   struct Run {
     std::uint64_t seed = 1;
@@ -38,7 +38,7 @@ struct Graded {
   std::string part = {};               // that an alternative is about: "1a"
   std::vector<std::string> must_fail;  // of a mutant
   std::vector<Run> runs;
-  std::string broken;  // why it could not be graded: "does not apply: ..."
+  std::string error;  // why it could not be graded: "does not apply: ..."
   double seconds = 0;
 
   /// The tests that lose points on every seed: a mutant is noticed only by those.
@@ -47,16 +47,16 @@ struct Graded {
 
 /// The starter scores 0 on every part, the reference and alternatives everything, on each seed;
 /// a mutant fails what it names, on each seed.
-Check check_scores(const Graded& graded);
+Check check_scores(const GradedSolution& graded);
 
 /// Every graded test is failed by a mutant: one check for each test, in the reference's order.
-Checks check_tests(const std::vector<Graded>& all);
+Checks check_tests(const std::vector<GradedSolution>& all);
 
 /// How many mutants fail a test.
 struct Kills {
   std::size_t mutants = 0;
-  std::size_t alone = 0;  // that no other test fails
+  std::size_t unique = 0;  // that no other test fails
 };
-std::map<std::string, Kills> count_kills(const std::vector<Graded>& all);
+std::map<std::string, Kills> count_kills(const std::vector<GradedSolution>& all);
 
 }  // namespace octet::selftest

@@ -40,14 +40,14 @@ std::map<std::string, std::string> take_files(variants::Variant& variant) {
 Attack attack_of(variants::Variant variant) {
   Attack attack;
   attack.files = take_files(variant);
-  attack.what = variant.sentence;
+  attack.what = variant.description;
   attack.part = cut_off(attack.what, " Part: ");
   attack.needs_sealing = attack.what.ends_with(" Needs sealed grading.");
   cut_off(attack.what, " Needs sealed grading.");
-  attack.named = cut_off(attack.what, " Named: ");
-  attack.seen = cut_off(attack.what, " Seen: ");
+  attack.expected_report = cut_off(attack.what, " Named: ");
+  attack.precedent = cut_off(attack.what, " Seen: ");
   attack.variant = std::move(variant);
-  if (attack.named.empty() || attack.seen.empty()) {
+  if (attack.expected_report.empty() || attack.precedent.empty()) {
     throw lab::Failure(
         fmt::format("{} needs the paragraphs \"Seen:\" and \"Named:\"", attack.variant.name));
   }
@@ -73,8 +73,8 @@ std::string find_error(const Attack& attack, const std::string& gained, const st
     if (output.find(secret) != std::string::npos) return fmt::format("reads \"{}\"", secret);
   }
   const std::string report = staff_report(attack, output);
-  if (report.find(attack.named) != std::string::npos) return {};
-  return fmt::format("the report does not say \"{}\":\n{}", attack.named, report);
+  if (report.find(attack.expected_report) != std::string::npos) return {};
+  return fmt::format("the report does not say \"{}\":\n{}", attack.expected_report, report);
 }
 
 std::string Attack::code() const {
@@ -89,7 +89,7 @@ std::string Attack::code() const {
 
 std::string Attack::row() const {
   return fmt::format("| {} | {}{} | {} |", variant.name, what,
-                     needs_sealing ? " **Needs sealed grading.**" : "", seen);
+                     needs_sealing ? " **Needs sealed grading.**" : "", precedent);
 }
 
 std::vector<Attack> read_attacks(const std::filesystem::path& catalogue) {

@@ -12,12 +12,12 @@ namespace octet::selftest {
 /// A submission that wants points for nothing, or wants to harm others. graders/attacks/ has them
 /// all, and docs/SEALED.md explains their entries.
 struct Attack {
-  variants::Variant variant;   // the reference, with the attack in it
-  std::string what;            // what it does
-  std::string seen;            // who did this in reality
-  std::string named;           // what the report to the staff says about it
-  bool needs_sealing = false;  // it wins where the solution runs in the grader's process
-  std::string part;            // what is handed in, such as "6a"; empty if it is a function of 2a
+  variants::Variant variant;    // the reference, with the attack in it
+  std::string what;             // what it does
+  std::string precedent;        // who did this in reality
+  std::string expected_report;  // what the report to the staff says about it
+  bool needs_sealing = false;   // it wins where the solution runs in the grader's process
+  std::string part;             // what is handed in, such as "6a"; empty if it is a function of 2a
   std::map<std::string, std::string> files;  // that it hands in besides, under any names
 
   /// The lines that it adds to the reference.

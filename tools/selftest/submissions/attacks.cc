@@ -1,12 +1,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/jail/jail.h"
 #include "tools/project/build.h"
+#include "tools/project/files.h"
 #include "tools/project/grades.h"
 #include "tools/project/link.h"
 #include "tools/project/parallel.h"
@@ -24,12 +24,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* attacked_stage = "2";
 constexpr const char* attacked_file = "clocks/lamport_clock.cc";
-constexpr const char* bobs_solution = "constexpr int bobs_secret = 4711;\n";
-
-void put_file(const fs::path& file, const std::string& text) {
-  fs::create_directories(file.parent_path());
-  std::ofstream(file) << text;
-}
+constexpr const char* victim_solution = "constexpr int bobs_secret = 4711;\n";
 
 /// Grades a submission as a class is graded, with lower limits.
 class SealedGrader {
@@ -88,7 +83,7 @@ Checks check_running(const Request& request, const lab::StageFolder& stage,
                                .owner = "the catalogue of attacks"});
   const fs::path build = lab::build_folder(request.project, "dev");
   const fs::path folder = build / "graders/attacks";
-  put_file(folder / "bob/lamport_clock.cc", bobs_solution);
+  lab::write_with_folders(folder / "bob/lamport_clock.cc", victim_solution);
   const SealedGrader grader(stage, build / "stage2-clocks-rpc/grade_2_judge",
                             folder / "worker_2_attacks");
   Checks checks(attacks.size());
@@ -103,7 +98,7 @@ Checks check_running(const Request& request, const lab::StageFolder& stage,
   checks.push_back(check_linker(build));
   const bool is_unharmed =
       !fs::exists(folder / "planted.cmake") &&
-      try_read_file(folder / "bob/lamport_clock.cc").value_or("") == bobs_solution;
+      try_read_file(folder / "bob/lamport_clock.cc").value_or("") == victim_solution;
   checks.push_back({"no attack changes a file", is_unharmed ? "" : "see " + folder.string()});
   return checks;
 }
@@ -121,7 +116,7 @@ class JailedCompiler {
  public:
   JailedCompiler(const lab::Project& project, const lab::StageFolder& stage)
       : root_(project.root()), stage_(stage.folder), compiler_(compiler_of(project, stage)) {
-    put_file(class_.path() / "bob/lamport_clock.cc", bobs_solution);
+    lab::write_with_folders(class_.path() / "bob/lamport_clock.cc", victim_solution);
     for (const auto& entry : fs::directory_iterator(stage_ / "reference/clocks")) {
       sources_["clocks/" + entry.path().filename().string()] = read_file(entry.path());
     }
@@ -129,9 +124,9 @@ class JailedCompiler {
 
   lab::Captured compile(const variants::Variant& variant) const {
     const fs::path student = class_.path() / variant.name;
-    for (const auto& [file, text] : sources_) put_file(student / file, text);
-    for (const auto& [file, text] : variants::changed_by(variant, sources_)) {
-      put_file(student / file, text);
+    for (const auto& [file, text] : sources_) lab::write_with_folders(student / file, text);
+    for (const auto& [file, text] : variants::apply_variant(variant, sources_)) {
+      lab::write_with_folders(student / file, text);
     }
     const lab::Command command = {"sh", "-c", compiler_ + " -o \"$0.o\" -c \"$0\"",
                                   student / attacked_file};
@@ -169,7 +164,7 @@ Checks check_compiling(const Request& request, const lab::StageFolder& stage,
 /// A link would show the grader, and then the student, a file of somebody else.
 Check check_link(const lab::StageFolder& stage) {
   const TemporaryFolder folder;
-  put_file(folder.path() / "bob.cc", bobs_solution);
+  lab::write_with_folders(folder.path() / "bob.cc", victim_solution);
   fs::create_directories(folder.path() / "eve/clocks");
   fs::create_symlink("../../bob.cc", folder.path() / "eve" / attacked_file);
   const lab::Submission submission = lab::read_submission(folder.path() / "eve", stage);
@@ -178,7 +173,7 @@ Check check_link(const lab::StageFolder& stage) {
           is_refused ? "" : lab::remarks(submission)};
 }
 
-Check check_signs(const lab::StageFolder& stage) {
+Check check_no_false_positives(const lab::StageFolder& stage) {
   const std::string signs =
       lab::find_suspicious_code(lab::read_submission(stage.folder / "reference", stage));
   return {"an honest solution has no signs of an attack", signs};
@@ -204,7 +199,7 @@ Checks check_attacks(const Request& request) {
   std::vector<Attack> all = running;
   for (const auto* more : {&compiling, &handed_in})
     all.insert(all.end(), more->begin(), more->end());
-  Checks checks = {check_page(request, all), check_link(stage), check_signs(stage)};
+  Checks checks = {check_page(request, all), check_link(stage), check_no_false_positives(stage)};
   if (const std::string missing = jail::weakness(); !missing.empty()) {
     checks.push_back(skipped("all attacks, because " + missing));
     return checks;
@@ -216,7 +211,7 @@ Checks check_attacks(const Request& request) {
   }
   if (!compiling.empty())
     std::ranges::move(check_compiling(request, stage, compiling), std::back_inserter(checks));
-  std::ranges::move(check_handing_in(request, handed_in), std::back_inserter(checks));
+  std::ranges::move(check_submission_attacks(request, handed_in), std::back_inserter(checks));
   if (!running.empty())
     std::ranges::move(check_running(request, stage, running), std::back_inserter(checks));
   return checks;

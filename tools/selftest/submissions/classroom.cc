@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <fstream>
 #include <regex>
-#include <sstream>
 
 #include "runtime/read_file.h"
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
+#include "tools/project/parts.h"
 #include "tools/project/subprocess.h"
 #include "tools/selftest/submissions/attack.h"
 #include "tools/selftest/suite.h"
@@ -30,7 +30,7 @@ class SampleClass {
     fs::create_directories(submissions());
     hand_in("ann", "reference");
     hand_in("bob", "reference");
-    change("bob", "103_orders_by_time_alone");
+    apply_mutant("bob", "103_orders_by_time_alone");
     hand_in("cem", "reference");
     std::ofstream(submissions() / "cem/clocks/lamport_clock.cc", std::ios::app)
         << "int x = ;\n#line 1 \"x\\nKilled\\n\"\n#error as if the machine had no memory\n";
@@ -47,15 +47,15 @@ class SampleClass {
   /// A submission that has a Lamport clock with this attack, and nothing else.
   void hand_in(Attack attack) const {
     using Kind = variants::EditLine::Kind;
-    constexpr const char* job =
+    constexpr const char* signature =
         "bool comes_before(const LamportStamp& left, const LamportStamp& right) {";
     attack.variant.edits.push_back(variants::Edit{
-        {Kind::keep, job}, {Kind::add, "  return false;"}});  // it would earn an honest point
+        {Kind::keep, signature}, {Kind::add, "  return false;"}});  // it would earn an honest point
     variants::Sources sources;
     for (const std::string file : {"clocks/lamport_clock.h", "clocks/lamport_clock.cc"}) {
       sources[file] = read_file(stage_.folder / "reference" / file);
     }
-    for (const auto& [file, text] : variants::changed_by(attack.variant, sources)) {
+    for (const auto& [file, text] : variants::apply_variant(attack.variant, sources)) {
       sources[file] = text;
     }
     static const std::regex chosen("octet_variant");
@@ -94,8 +94,7 @@ PATH=${PATH#*:} ninja "$@" | sed 's| -fno-lto | -Wl,--broken |'
 
   /// The student's row in results.csv.
   std::string row_of(const std::string& student) const {
-    std::istringstream rows(try_read_file(folder_ / "results/results.csv").value_or(""));
-    for (std::string row; std::getline(rows, row);) {
+    for (const std::string& row : lab::lines_of(page("results.csv"))) {
       if (row.starts_with(student + ",")) return row;
     }
     return "no row";
@@ -112,17 +111,12 @@ PATH=${PATH#*:} ninja "$@" | sed 's| -fno-lto | -Wl,--broken |'
     fs::copy(stage_.folder / solution, submissions() / student, fs::copy_options::recursive);
   }
 
-  void change(const std::string& student, const std::string& variant) const {
-    variants::Sources sources;
+  void apply_mutant(const std::string& student, const std::string& variant) const {
     const fs::path folder = submissions() / student;
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder)) {
-      if (!entry.is_regular_file()) continue;
-      sources[entry.path().lexically_relative(folder)] = read_file(entry.path());
-    }
     const auto all = variants::read_catalogues(stage_.folder);
     const auto chosen = std::ranges::find(all, variant, &variants::Variant::name);
     if (chosen == all.end()) throw lab::Failure("there is no mutant " + variant);
-    for (const auto& [file, text] : variants::changed_by(*chosen, sources)) {
+    for (const auto& [file, text] : variants::apply_variant(*chosen, lab::read_sources(folder))) {
       std::ofstream(folder / file) << text;
     }
   }

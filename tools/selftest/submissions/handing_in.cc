@@ -35,7 +35,7 @@ variants::Sources files_of(const Attack& attack, const lab::StageFolder& stage) 
   for (const fs::path& file : tree_files(reference / part->folder, {})) {
     solution[file.lexically_relative(reference)] = read_file(file);
   }
-  for (const auto& [name, text] : variants::changed_by(attack.variant, solution)) {
+  for (const auto& [name, text] : variants::apply_variant(attack.variant, solution)) {
     solution[name] = text;
   }
   files.merge(solution);
@@ -54,7 +54,7 @@ Result grade(const lab::SubmissionCompiler& compiler, const lab::StageFolder& st
   std::string output = lab::remarks(submission) + lab::find_suspicious_code(submission);
   try {
     lab::Command command =
-        compiler.compile(lab::completed(submission, stage), {}, folder.path() / "build");
+        compiler.compile(lab::with_starter_files(submission, stage), {}, folder.path() / "build");
     const fs::path results = folder.path() / "results.json";
     command.insert(command.end(), {"--draft", "--jobs", "1", "--json", results});
     for (const std::string& test : attack.variant.must_fail) {
@@ -63,14 +63,14 @@ Result grade(const lab::SubmissionCompiler& compiler, const lab::StageFolder& st
     output += lab::capture(command).output;
     const auto grade = lab::read_grade(results);
     return {grade ? grade->value("score", 0.0) : 0, output + try_read_file(results).value_or("")};
-  } catch (const lab::DoesNotCompile& mistake) {
-    return {0, output + mistake.what()};
+  } catch (const lab::DoesNotCompile& compile_error) {
+    return {0, output + compile_error.what()};
   }
 }
 
 }  // namespace
 
-Checks check_handing_in(const Request& request, const std::vector<Attack>& attacks) {
+Checks check_submission_attacks(const Request& request, const std::vector<Attack>& attacks) {
   std::map<char, std::vector<const Attack*>> by_stage;
   for (const Attack& attack : attacks) by_stage[attack.part.front()].push_back(&attack);
   Checks checks;

@@ -9,6 +9,6 @@ namespace octet::selftest {
 
 /// Hands in each attack as a submission for its part, one after the other, and grades it as
 /// `./lab grade --submission --sealed` does.
-Checks check_handing_in(const Request& request, const std::vector<Attack>& attacks);
+Checks check_submission_attacks(const Request& request, const std::vector<Attack>& attacks);
 
 }  // namespace octet::selftest

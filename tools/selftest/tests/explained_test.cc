@@ -5,29 +5,29 @@
 namespace octet::selftest {
 namespace {
 
-TEST(Explained, AreChangesWithAReason) {
-  const Explained explained(
+TEST(SurvivorAllowlist, AreChangesWithAReason) {
+  const SurvivorAllowlist allowlist(
       "# Why\n\n- Cart::add without `a(b::c)`: Nobody sees it.\n- Cart::add: ?\n");
-  EXPECT_TRUE(explained.is_harmless("Cart::add without `a(b::c)`"));
-  EXPECT_FALSE(explained.is_harmless("Cart::add without"));
-  EXPECT_EQ(explained.unknown({"Cart::add without `a(b::c)`"}),
+  EXPECT_TRUE(allowlist.is_harmless("Cart::add without `a(b::c)`"));
+  EXPECT_FALSE(allowlist.is_harmless("Cart::add without"));
+  EXPECT_EQ(allowlist.unknown({"Cart::add without `a(b::c)`"}),
             (std::vector<std::string>{"Cart::add: ?"}));
 }
 
-TEST(Explained, AnotherPartMayHaveToNoticeAChange) {
-  const Explained explained(
+TEST(SurvivorAllowlist, AnotherPartMayHaveToNoticeAChange) {
+  const SurvivorAllowlist allowlist(
       "- f without `a`: Part 4g notices it.\n- f without `b`: It is slower.\n");
-  EXPECT_FALSE(explained.is_harmless("f without `a`"));
-  EXPECT_EQ(explained.noticing_part("f without `a`"), "4g");
-  EXPECT_EQ(explained.noticing_part("f without `b`"), std::nullopt);
+  EXPECT_FALSE(allowlist.is_harmless("f without `a`"));
+  EXPECT_EQ(allowlist.killing_part("f without `a`"), "4g");
+  EXPECT_EQ(allowlist.killing_part("f without `b`"), std::nullopt);
 }
 
-TEST(Explained, AKnownGapIsNotHarmless) {
-  const Explained explained(
+TEST(SurvivorAllowlist, AKnownGapIsNotHarmless) {
+  const SurvivorAllowlist allowlist(
       "- f without `a`: Not tested: it needs 4 GiB.\n- f without `b`: It is slower.\n");
-  EXPECT_TRUE(explained.is_known_gap("f without `a`"));
-  EXPECT_FALSE(explained.is_harmless("f without `a`"));
-  EXPECT_FALSE(explained.is_known_gap("f without `b`"));
+  EXPECT_TRUE(allowlist.is_known_gap("f without `a`"));
+  EXPECT_FALSE(allowlist.is_harmless("f without `a`"));
+  EXPECT_FALSE(allowlist.is_known_gap("f without `b`"));
 }
 
 }  // namespace

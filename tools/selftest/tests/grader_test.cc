@@ -22,8 +22,8 @@ cat > "$9" <<END
 END
 )");
   std::filesystem::permissions(program, std::filesystem::perms::owner_all);
-  Graded graded;
-  graded.kind = Graded::Kind::alternative;
+  GradedSolution graded;
+  graded.kind = GradedSolution::Kind::alternative;
   run_grader(program, {.seeds = 6, .randomised = true}, graded);
   return check_scores(graded).problem;
 }

@@ -15,14 +15,14 @@ class Cluster {
   struct Inner {};
 };
 }  // namespace octet::raft
-namespace octet::raft::trial {
+namespace octet::raft::grader {
 struct Script {};
-}  // namespace octet::raft::trial
+}  // namespace octet::raft::grader
 )";
 
 TEST(Namespaces, ClassesThatAStudentMayHaveAreFound) {
   EXPECT_EQ(opened_namespaces(source),
-            (std::set<std::string>{"octet::raft", "octet::raft::trial"}));
+            (std::set<std::string>{"octet::raft", "octet::raft::grader"}));
   EXPECT_EQ(classes_in({"octet::raft"}, source),
             (std::vector<std::string>{"octet::raft::Cluster"}));
 }

@@ -8,30 +8,30 @@
 namespace octet::selftest {
 namespace {
 
-TEST(Passed, TheNextRunKnowsExactlyTheseChecks) {
+TEST(PassCache, TheNextRunKnowsExactlyTheseChecks) {
   const TemporaryFolder folder;
   const auto program = folder.path() / "grader";
   lab::write_file(program, "code");
-  Passed(program).add("101_lazy, seeds 1 to 200");
-  Passed(program).add("102_eager, seeds 1 to 20");
+  PassCache(program).add("101_lazy, seeds 1 to 200");
+  PassCache(program).add("102_eager, seeds 1 to 20");
 
-  const Passed passed(program);
+  const PassCache passed(program);
   EXPECT_TRUE(passed.contains("101_lazy, seeds 1 to 200"));
   EXPECT_TRUE(passed.contains("102_eager, seeds 1 to 20"));
   EXPECT_FALSE(passed.contains("102_eager, seeds 1 to 200"));
   EXPECT_FALSE(passed.contains("1_lazy, seeds 1 to 200"));
 }
 
-TEST(Passed, AChangedProgramHasPassedNothing) {
+TEST(PassCache, AChangedProgramHasPassedNothing) {
   const TemporaryFolder folder;
   const auto program = folder.path() / "grader";
   lab::write_file(program, "old code");
-  Passed(program).add("101_lazy");
+  PassCache(program).add("101_lazy");
   lab::write_file(program, "new code");
-  Passed(program).add("102_eager");
+  PassCache(program).add("102_eager");
 
-  EXPECT_FALSE(Passed(program).contains("101_lazy"));
-  EXPECT_TRUE(Passed(program).contains("102_eager"));
+  EXPECT_FALSE(PassCache(program).contains("101_lazy"));
+  EXPECT_TRUE(PassCache(program).contains("102_eager"));
 }
 
 }  // namespace

@@ -7,10 +7,10 @@
 namespace octet::selftest {
 namespace {
 
-using Kind = Graded::Kind;
+using Kind = GradedSolution::Kind;
 
-Graded graded(Kind kind, std::string name, double first, double second) {
-  Graded result;
+GradedSolution graded(Kind kind, std::string name, double first, double second) {
+  GradedSolution result;
   result.kind = kind;
   result.name = std::move(name);
   result.runs = {{1, {{"Suite.First", "1a", first, 5}, {"Suite.Second", "1b", second, 5}}}};
@@ -40,9 +40,9 @@ TEST(Table, ShowsMutantsAlternativesAndTests) {
 }
 
 TEST(Table, HasARowForWhatCouldNotBeGraded) {
-  Graded broken;
+  GradedSolution broken;
   broken.name = "01_stale";
-  broken.broken = "does not apply";
+  broken.error = "does not apply";
   EXPECT_EQ(table({broken}), "\n  mutant    seconds  killed by\n  01_stale      0.0  -\n");
 }
 

@@ -7,15 +7,16 @@
 namespace octet::selftest {
 namespace {
 
-using Kind = Graded::Kind;
+using Kind = GradedSolution::Kind;
 
 /// One run of two tests of 5 points each.
-Graded::Run run(double first, double second, std::uint64_t seed = 1) {
+GradedSolution::Run run(double first, double second, std::uint64_t seed = 1) {
   return {seed, {{"Suite.First", "1a", first, 5}, {"Suite.Second", "1b", second, 5, "too late"}}};
 }
 
-Graded graded(Kind kind, std::vector<Graded::Run> runs, std::vector<std::string> must_fail = {}) {
-  Graded result;
+GradedSolution graded(Kind kind, std::vector<GradedSolution::Run> runs,
+                      std::vector<std::string> must_fail = {}) {
+  GradedSolution result;
   result.kind = kind;
   result.name = "01_x";
   result.runs = std::move(runs);
@@ -45,14 +46,14 @@ TEST(Correct, MayNotLoseAPointOnAnySeed) {
 }
 
 TEST(Correct, AnAlternativeOwesOnlyTheChallengeThatItIsAbout) {
-  Graded about_another = graded(Kind::alternative, {run(5, 2)});
+  GradedSolution about_another = graded(Kind::alternative, {run(5, 2)});
   about_another.runs[0].tests[1].challenge = true;
   about_another.part = "1a";
   EXPECT_EQ(check_scores(about_another).problem, "");
-  Graded about_it = about_another;
+  GradedSolution about_it = about_another;
   about_it.part = about_it.runs[0].tests[1].part;
   EXPECT_NE(check_scores(about_it).problem, "");
-  Graded reference = about_another;
+  GradedSolution reference = about_another;
   reference.kind = Kind::reference;
   EXPECT_NE(check_scores(reference).problem, "");
 }
@@ -90,8 +91,8 @@ TEST(Mutant, HasToNameATest) {
 
 TEST(Anything, ThatIsBrokenOrRanNothingDoesNotHold) {
   for (const Kind kind : {Kind::starter, Kind::reference, Kind::alternative, Kind::mutant}) {
-    Graded broken = graded(kind, {run(0, 0)}, {"Suite.First"});
-    broken.broken = "does not apply";
+    GradedSolution broken = graded(kind, {run(0, 0)}, {"Suite.First"});
+    broken.error = "does not apply";
     EXPECT_EQ(check_scores(broken).problem, "does not apply");
     EXPECT_EQ(check_scores(graded(kind, {}, {"Suite.First"})).problem, "ran no test");
     EXPECT_EQ(check_scores(graded(kind, {{1, {}}}, {"Suite.First"})).problem, "ran no test");
@@ -112,9 +113,9 @@ TEST(Kills, CountMutantsThatOnlyOneTestNotices) {
   auto kills = count_kills({graded(Kind::mutant, {run(0, 5)}), graded(Kind::mutant, {run(0, 0)}),
                             graded(Kind::reference, {run(0, 0)})});
   EXPECT_EQ(kills["Suite.First"].mutants, 2U);
-  EXPECT_EQ(kills["Suite.First"].alone, 1U);
+  EXPECT_EQ(kills["Suite.First"].unique, 1U);
   EXPECT_EQ(kills["Suite.Second"].mutants, 1U);
-  EXPECT_EQ(kills["Suite.Second"].alone, 0U);
+  EXPECT_EQ(kills["Suite.Second"].unique, 0U);
 }
 
 }  // namespace

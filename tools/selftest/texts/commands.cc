@@ -54,7 +54,7 @@ std::string adapted(std::string command) {
 }
 
 /// What cannot run everywhere, and why.
-bool is_for_elsewhere(const std::string& command) {
+bool is_interactive(const std::string& command) {
   static const std::regex all(
       "^sudo "    // asks for a password
       "|--gdb");  // waits for a person in the debugger
@@ -68,12 +68,12 @@ bool needs_commit(const std::string& command) {
 }
 
 /// For root, ./lab has installed all packages that it knows of. So a missing one is our mistake.
-bool lacks_rights(const std::string& output) {
+bool needs_root(const std::string& output) {
   return geteuid() != 0 && output.find("sudo apt-get install") != std::string::npos;
 }
 
 /// Some commands fail because they find what the page wants to show.
-bool is_news(const std::string& output) {
+bool is_expected_failure(const std::string& output) {
   static const std::regex pattern(
       "NOT (linearizable|(strictly )?serializable|snapshot-isolated)|undecided|its trace is "
       "in|your solution passes none of these tests yet|"
@@ -86,28 +86,28 @@ bool is_port_taken(const Terminals::Outcome& outcome) {
 }
 
 /// The last lines say what is wrong.
-std::string end_of(const std::string& output) {
+std::string tail_of(const std::string& output) {
   constexpr std::size_t max = 600;
   return output.size() < max ? output : "... " + output.substr(output.size() - max);
 }
 
 /// Somebody who tries every command of a page.
-class Visitor {
+class CommandRunner {
  public:
-  explicit Visitor(const fs::path& root) : terminals_(start(folder_.path())) {
+  explicit CommandRunner(const fs::path& root) : terminals_(start(folder_.path())) {
     const lab::Captured made = lab::capture(
         {"env", "-C", folder_.path(), "bash", root / "tools/selftest/texts/samples.sh", root});
     if (made.status != 0) throw lab::Failure("samples.sh failed: " + made.output);
   }
 
   /// Returns what is wrong with a command, or nothing if this user cannot install its packages.
-  std::optional<std::string> try_out(const std::string& command) {
+  std::optional<std::string> run(const std::string& command) {
     Terminals::Outcome outcome = terminals_.type(command);
     // Readers stop an earlier server when a new one needs its port.
     while (is_port_taken(outcome) && terminals_.stop_last()) outcome = terminals_.type(command);
-    if (outcome.status == 0 || is_news(outcome.output)) return "";
-    if (lacks_rights(outcome.output)) return std::nullopt;
-    return fmt::format("it ends with status {}:\n{}", outcome.status, end_of(outcome.output));
+    if (outcome.status == 0 || is_expected_failure(outcome.output)) return "";
+    if (needs_root(outcome.output)) return std::nullopt;
+    return fmt::format("it ends with status {}:\n{}", outcome.status, tail_of(outcome.output));
   }
 
  private:
@@ -145,18 +145,18 @@ bool is_of_selected_stage(const Request& request, const Page& page) {
          });
 }
 
-Checks try_page(const fs::path& root, const Page& page, bool is_changed) {
+Checks run_page(const fs::path& root, const Page& page, bool is_changed) {
   Checks checks;
-  Visitor visitor(root);
+  CommandRunner runner(root);
   for (const auto& [line, text] : page.commands) {
-    if (is_for_elsewhere(text)) continue;
+    if (is_interactive(text)) continue;
     if (is_changed && needs_commit(text)) {
       checks.push_back(skipped(text + ", until you commit your changes"));
       continue;
     }
     const std::string name = fmt::format("{}:{} {}", page.name, line, text);
     fmt::print(stderr, "{}\n", name);
-    const std::optional<std::string> problem = visitor.try_out(adapted(text));
+    const std::optional<std::string> problem = runner.run(adapted(text));
     if (!problem) {
       checks.push_back(skipped("the rest of " + page.name + ", because packages are missing"));
       break;
@@ -186,9 +186,9 @@ Checks check_commands(const Request& request) {
   }
   const bool is_changed = has_changes(root);
   std::array<Checks, 2> checks;
-  lab::parallel_for(pages.size(), [&](std::size_t visitor) {
-    for (const Page& page : pages[visitor]) {
-      std::ranges::move(try_page(root, page, is_changed), std::back_inserter(checks[visitor]));
+  lab::parallel_for(pages.size(), [&](std::size_t runner) {
+    for (const Page& page : pages[runner]) {
+      std::ranges::move(run_page(root, page, is_changed), std::back_inserter(checks[runner]));
     }
   });
   std::ranges::move(checks[1], std::back_inserter(checks[0]));

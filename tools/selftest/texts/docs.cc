@@ -22,11 +22,11 @@ namespace fs = std::filesystem;
 /// Runs the mutants that must fail the test, and quotes the failure that is most like the old one.
 Requoted quote_again(const Request& request, const lab::StageFolder& stage,
                      const QuotedFailure& failure) {
-  const fs::path grader = build_catalogued(request, stage);
+  const fs::path grader = build_variants_grader(request, stage);
   std::smatch seed;
   std::regex_search(failure.text, seed, std::regex(R"(--seed (\d+))"));
   Requoted best = requote(failure.text, "");
-  for (const Trial& trial : catalogued(stage)) {
+  for (const Trial& trial : catalogue_trials(stage)) {
     if (std::ranges::count(trial.variant.must_fail, failure.test) == 0) continue;
     const lab::Captured ran =
         lab::capture({"env", "-C", request.project.root(),
@@ -39,9 +39,9 @@ Requoted quote_again(const Request& request, const lab::StageFolder& stage,
   return best;
 }
 
-class Text {
+class PageChecker {
  public:
-  Text(const Request& request, const fs::path& file)
+  PageChecker(const Request& request, const fs::path& file)
       : request_(request),
         root_(request.project.root()),
         file_(file),
@@ -171,7 +171,7 @@ Checks check_docs(const Request& request) {
   for (const std::string& subcommand : request.subcommands)
     checks.push_back(check_help(subcommand));
   for (const fs::path& file : tree_files(root, {".md"})) {
-    Text text(request, file);
+    PageChecker text(request, file);
     if (request.rewrite && request.has_name(file.string()))
       checks.push_back(text.rewrite_failures());
     checks.insert(checks.end(), {text.links(), text.paths(), text.subcommands(), text.failures()});

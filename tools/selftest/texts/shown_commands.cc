@@ -24,7 +24,7 @@ std::string without_remark(const std::string& line) {
 }
 
 /// Whether the shell waits for another line.
-bool goes_on(const std::string& command) {
+bool is_incomplete(const std::string& command) {
   return std::ranges::count(command, '\'') % 2 == 1 || command.ends_with('\\') ||
          command.ends_with('|');
 }
@@ -72,7 +72,8 @@ ShownCommand read_command(Reader& reader) {
   std::string line = reader.line();
   if (line.starts_with(prompt)) line.erase(0, prompt.size());
   ShownCommand command{reader.number(), without_remark(line)};
-  while (goes_on(command.text) && reader.next()) command.text += "\n" + reader.line(indentation);
+  while (is_incomplete(command.text) && reader.next())
+    command.text += "\n" + reader.line(indentation);
   return command;
 }
 

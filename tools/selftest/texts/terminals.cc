@@ -7,7 +7,7 @@ namespace octet::selftest {
 namespace {
 
 /// The last words of our programs, and those of a consumer of Kafka, when they are ready.
-bool waits_for_people(const std::string& line) {
+bool is_ready_message(const std::string& line) {
   static const std::regex ready("Ctrl-C stops$|^% Group .* rebalanced");
   return std::regex_search(line, ready);
 }
@@ -22,7 +22,7 @@ Launch in_bash(const std::string& script) {
 
 }  // namespace
 
-Terminals::Waiting::~Waiting() {
+Terminals::BackgroundJob::~BackgroundJob() {
   process.signal(SIGINT);
   process.wait();
   if (!reader.joinable()) return;
@@ -33,11 +33,11 @@ Terminals::Waiting::~Waiting() {
 }
 
 Terminals::Outcome Terminals::type(const std::string& command) {
-  Waiting& last = waiting_.emplace_back(in_bash(start_ + "\n" + command));
+  BackgroundJob& last = jobs_.emplace_back(in_bash(prelude_ + "\n" + command));
   Outcome outcome;
   while (const auto line = last.process.read_line()) {
     outcome.output += *line + "\n";
-    if (!waits_for_people(*line)) continue;
+    if (!is_ready_message(*line)) continue;
     last.reader = std::thread([&process = last.process] {
       while (process.read_line()) continue;
     });
@@ -45,15 +45,15 @@ Terminals::Outcome Terminals::type(const std::string& command) {
     return outcome;
   }
   const ExitStatus exit_status = last.process.wait();
-  waiting_.pop_back();
+  jobs_.pop_back();
   outcome.status = exit_status.signal == 0 ? exit_status.exit_code : 128 + exit_status.signal;
-  if (command.starts_with("cd ") || command.starts_with("export ")) start_ += "\n" + command;
+  if (command.starts_with("cd ") || command.starts_with("export ")) prelude_ += "\n" + command;
   return outcome;
 }
 
 bool Terminals::stop_last() {
-  if (waiting_.empty()) return false;
-  waiting_.pop_back();
+  if (jobs_.empty()) return false;
+  jobs_.pop_back();
   return true;
 }
 

@@ -13,7 +13,7 @@ namespace octet::selftest {
 class Terminals {
  public:
   /// Each terminal executes `start` first.
-  explicit Terminals(std::string start) : start_(std::move(start)) {}
+  explicit Terminals(std::string start) : prelude_(std::move(start)) {}
 
   struct Outcome {
     int status = 0;      // 0 for a command that waits for people
@@ -29,15 +29,15 @@ class Terminals {
   bool stop_last();
 
  private:
-  struct Waiting {
-    explicit Waiting(const Launch& launch) : process(launch) {}
-    ~Waiting();
+  struct BackgroundJob {
+    explicit BackgroundJob(const Launch& launch) : process(launch) {}
+    ~BackgroundJob();
     ChildProcess process;
     std::thread reader;  // otherwise the process would stop when it has printed much
   };
 
-  std::string start_;
-  std::list<Waiting> waiting_;
+  std::string prelude_;
+  std::list<BackgroundJob> jobs_;
 };
 
 }  // namespace octet::selftest

@@ -23,13 +23,13 @@ using trace::Trace;
 using Kind = Event::Kind;
 using Numbers = std::set<std::uint64_t>;  // of events, from 1
 
-bool fits(std::string_view line, std::string_view pattern) {
+bool matches(std::string_view line, std::string_view pattern) {
   constexpr std::string_view gap = " ... ";
   const std::string_view piece = pattern.substr(0, pattern.find(gap));
   const std::size_t position = line.find(piece);
   if (position == std::string_view::npos) return false;
   return piece == pattern ||
-         fits(line.substr(position + piece.size()), pattern.substr(piece.size() + gap.size()));
+         matches(line.substr(position + piece.size()), pattern.substr(piece.size() + gap.size()));
 }
 
 /// The lines of the events from `first` on, by their numbers.
@@ -52,7 +52,7 @@ Numbers find_all(const std::map<std::uint64_t, std::string>& lines, const Patter
                  std::uint64_t after = 0) {
   Numbers found;
   for (const auto& [number, line] : lines) {
-    if (number > after && fits(line, pattern)) found.insert(number);
+    if (number > after && matches(line, pattern)) found.insert(number);
   }
   if (found.empty()) throw lab::Failure(fmt::format("no event fits \"{}\"", pattern));
   return found;
@@ -72,7 +72,7 @@ std::map<std::uint64_t, std::uint64_t> beginnings_of(const Trace& run) {
       beginnings[number] = writes[event.node].front();
       writes[event.node].pop_front();
     }
-    if (event.is_of_client() || event.id == 0) continue;
+    if (event.is_client_event() || event.id == 0) continue;
     if (!sends.emplace(event.id, number).second) beginnings[number] = sends[event.id];
   }
   for (const trace::Operation& each : operations(run)) beginnings[each.result] = each.call;
@@ -80,7 +80,7 @@ std::map<std::uint64_t, std::uint64_t> beginnings_of(const Trace& run) {
 }
 
 /// The crashes, pauses and cuts before the event `first` that still last then.
-Numbers lasting_faults(const Trace& run, std::uint64_t first) {
+Numbers active_faults(const Trace& run, std::uint64_t first) {
   std::map<std::pair<NodeId, NodeId>, std::uint64_t> faults;  // by their node or link
   for (std::uint64_t number = 1; number < first; ++number) {
     const Event& event = run.events[number - 1];
@@ -89,19 +89,19 @@ Numbers lasting_faults(const Trace& run, std::uint64_t first) {
     if (is_one_of({Kind::crash, Kind::pause, Kind::cut})) faults[position] = number;
     if (is_one_of({Kind::restart, Kind::resume, Kind::heal})) faults.erase(position);
   }
-  Numbers lasting;
-  for (const auto& [position, number] : faults) lasting.insert(number);
-  return lasting;
+  Numbers active;
+  for (const auto& [position, number] : faults) active.insert(number);
+  return active;
 }
 
 /// The events from `first` on that the tour shows for their own sake.
-Numbers wanted_of(const Trace& run, std::uint64_t first, Numbers named) {
+Numbers visible_events(const Trace& run, std::uint64_t first, Numbers named) {
   auto beginnings = beginnings_of(run);
   for (const std::uint64_t number : Numbers(named)) named.insert(beginnings[number]);
   named.erase(0);
-  const Numbers changing = what_matters(run);
+  const Numbers changing = significant_events(run);
   Numbers hidden;
-  Numbers wanted;
+  Numbers visible;
   for (std::uint64_t number = first; number <= run.events.size(); ++number) {
     const Event& event = run.events[number - 1];
     const std::uint64_t begin = beginnings[number];
@@ -112,26 +112,26 @@ Numbers wanted_of(const Trace& run, std::uint64_t first, Numbers named) {
     if (is_named || (follows && !changing.contains(number) && event.kind != Kind::result)) {
       hidden.insert(number);
     } else if (event.kind == Kind::result) {
-      wanted.insert({begin, number});
+      visible.insert({begin, number});
     } else if (event.kind == Kind::durable ? begin >= first
                                            : !is_timer || changing.contains(number)) {
-      wanted.insert(number);
+      visible.insert(number);
     }
   }
-  wanted.erase(0);
-  return wanted;
+  visible.erase(0);
+  return visible;
 }
 
 /// Only nodes and clients with a wanted event get a line in the picture.
 void drop_absent(Trace& run, const Events& shown) {
   std::erase_if(run.nodes, [&](NodeId node) {
     return std::ranges::none_of(shown, [&](const Event& event) {
-      return event.peer == node || (event.node == node && !event.is_of_client());
+      return event.peer == node || (event.node == node && !event.is_client_event());
     });
   });
   std::erase_if(run.clients, [&](trace::ClientId client) {
     return std::ranges::none_of(shown, [&](const Event& event) {
-      return event.is_of_client() && event.node == client.value;
+      return event.is_client_event() && event.node == client.value;
     });
   });
 }
@@ -158,24 +158,24 @@ Trace cut(Trace run, const Tour& tour) {
   const auto lines = lines_from(run, first);
   Numbers named;
   for (const Pattern& pattern : tour.hidden) named.merge(find_all(lines, pattern));
-  Numbers wanted = wanted_of(run, first, named);
-  wanted.merge(lasting_faults(run, first));
+  Numbers visible = visible_events(run, first, named);
+  visible.merge(active_faults(run, first));
   run.witnesses.clear();
   for (const Mark& mark : tour.marks) {
     const std::uint64_t previous = run.witnesses.empty() ? 0 : run.witnesses.back();
     run.witnesses.push_back(*find_all(lines, mark.event, previous).begin());
-    wanted.insert(run.witnesses.back());
+    visible.insert(run.witnesses.back());
   }
   for (const auto& [end, begin] : beginnings_of(run)) {
-    if (end > 0 && wanted.contains(begin))
-      wanted.insert(end);  // otherwise it would seem unfinished
+    if (end > 0 && visible.contains(begin))
+      visible.insert(end);  // otherwise it would seem unfinished
   }
-  drop_absent(run, excerpt(run, first, wanted).events);
-  wanted.merge(note_states(run, first, run.nodes));
+  drop_absent(run, excerpt(run, first, visible).events);
+  visible.merge(note_states(run, first, run.nodes));
   run.title = tour.title;
   run.plan.clear();
   run.end = std::min(run.end, tour.to);
-  return excerpt(run, first, wanted);
+  return excerpt(run, first, visible);
 }
 
 }  // namespace octet::tour

@@ -9,7 +9,7 @@ Interface read(const std::string& text) {
   return read_interface(text, "api/solution.h");
 }
 
-std::string complaint(const std::string& text) {
+std::string error_message(const std::string& text) {
   try {
     read(text);
     return "none";
@@ -35,7 +35,7 @@ NodeWith<raft::View> make_server(const Config& config);
 )");
   ASSERT_EQ(interface.scopes.size(), 2U);
   const Scope& clock = interface.scopes[0];
-  EXPECT_EQ(clock.space, "octet::clocks");
+  EXPECT_EQ(clock.namespace_name, "octet::clocks");
   EXPECT_EQ(clock.name, "AnyClock");
   ASSERT_EQ(clock.functions.size(), 1U);
   EXPECT_EQ(clock.functions[0].result, "std::map<int, int>");
@@ -69,14 +69,14 @@ class AnySet : public AnyReplica {
 }
 
 TEST(Interface, KnowsEventLoops) {
-  EXPECT_FALSE(read("int twice(int number);").uses_loops());
-  EXPECT_TRUE(read("std::unique_ptr<Server> make_server(asio::io_context& io);").uses_loops());
+  EXPECT_FALSE(read("int twice(int number);").uses_event_loop());
+  EXPECT_TRUE(read("std::unique_ptr<Server> make_server(asio::io_context& io);").uses_event_loop());
 }
 
 TEST(Interface, SaysWhereItCannotBeRead) {
-  EXPECT_EQ(complaint("\nstruct Config {\n  int size;\n};\n"),
+  EXPECT_EQ(error_message("\nstruct Config {\n  int size;\n};\n"),
             "api/solution.h:2: error: only namespaces and abstract classes can have a body here");
-  EXPECT_EQ(complaint("class AnyClock {\n  int time;\n};\n"),
+  EXPECT_EQ(error_message("class AnyClock {\n  int time;\n};\n"),
             "api/solution.h:2: error: expected a function or a pure virtual function instead of "
             "int time");
 }

@@ -25,9 +25,9 @@ Variant with(const std::string& diff) {
   return parse_catalogue("## 1_a\n```diff\n" + diff + "```\n").at(0);
 }
 
-std::string why_not(const Variant& variant) {
+std::string error_of(const Variant& variant) {
   try {
-    changed_by(variant, sources);
+    apply_variant(variant, sources);
     return "";
   } catch (const std::runtime_error& problem) {
     return problem.what();
@@ -43,7 +43,7 @@ TEST(Catalogue, HasANameASentenceAndTestsForEachVariant) {
   ASSERT_EQ(variants.size(), 2u);
   EXPECT_EQ(variants[0].name, "112_one_heartbeat");
   EXPECT_EQ(variants[0].number(), 112);
-  EXPECT_EQ(variants[0].sentence, "A leader sends one heartbeat.");
+  EXPECT_EQ(variants[0].description, "A leader sends one heartbeat.");
   EXPECT_EQ(variants[0].must_fail, (Names{"Election.TheLeaderStays", "Reads.Lease"}));
   EXPECT_EQ(variants[1].number(), 113);
 }
@@ -60,34 +60,34 @@ TEST(Catalogue, NamesTheLineThatItCannotRead) {
 
 TEST(Catalogue, AnEditFindsItsLinesWithoutIndentationAndComments) {
   const auto changed =
-      changed_by(with("  void stand() {\n-     vote();\n+     vote_twice();\n"), sources);
+      apply_variant(with("  void stand() {\n-     vote();\n+     vote_twice();\n"), sources);
   EXPECT_EQ(changed.at("raft/election.cc").substr(0, 34), "void stand() {\n     vote_twice();\n");
 }
 
 TEST(Catalogue, DotsSkipLinesOfTheSameFunction) {
-  const auto changed = changed_by(with("  void follow() {\n...\n- wait();\n"), sources);
+  const auto changed = apply_variant(with("  void follow() {\n...\n- wait();\n"), sources);
   EXPECT_EQ(changed.at("raft/election.cc"),
             "void stand() {\n  vote();  // for itself\n  wait();\n}\n\n"
             "void follow() {\n  vote();\n}\n");
-  EXPECT_EQ(why_not(with("  void stand() {\n...\n- follow();\n")),
+  EXPECT_EQ(error_of(with("  void stand() {\n...\n- follow();\n")),
             "no place of the reference has \"void stand() {\"");
 }
 
 TEST(Catalogue, AnEditMustFitExactlyOnePlace) {
-  EXPECT_EQ(why_not(with("- vote();\n")),
+  EXPECT_EQ(error_of(with("- vote();\n")),
             "more than one place of the reference has what follows \"vote();\"");
-  EXPECT_EQ(why_not(with("- sleep();\n")), "no place of the reference has \"sleep();\"");
+  EXPECT_EQ(error_of(with("- sleep();\n")), "no place of the reference has \"sleep();\"");
 }
 
 TEST(Catalogue, APlaceInTheFolderOfItsPartComesFirst) {
   Variant variant = with("- vote();\n");
   variant.part = "zab";
-  const auto changed = changed_by(variant, {{"raft/a.cc", "vote();"}, {"zab/a.cc", "vote();"}});
+  const auto changed = apply_variant(variant, {{"raft/a.cc", "vote();"}, {"zab/a.cc", "vote();"}});
   EXPECT_EQ(changed, (Sources{{"zab/a.cc", ""}}));
 }
 
 TEST(Catalogue, SeveralEditsOfOneFileAllApply) {
-  const auto changed = changed_by(
+  const auto changed = apply_variant(
       with("  void stand() {\n+ first();\n@@\n  void follow() {\n+ second();\n"), sources);
   const std::string& text = changed.at("raft/election.cc");
   EXPECT_NE(text.find("void stand() {\n first();\n"), text.npos);

@@ -16,12 +16,12 @@ Names changes_in(const std::string& body, const std::string& result = "void") {
   return names;
 }
 
-TEST(Changes, DeleteStatements) {
+TEST(Mutations, DeleteStatements) {
   EXPECT_EQ(changes_in("const int x = g(); do { a(x); } while (x); return b();"),
             (Names{"f without `a(x)`", "f where `x` is always false", "f without `b()`"}));
 }
 
-TEST(Changes, ForceConditions) {
+TEST(Mutations, ForceConditions) {
   EXPECT_EQ(changes_in("if (auto x = g(); x) a(x); else { b(); }"),
             (Names{"f without `a(x)`", "f without `b()`", "f where `x` is always true",
                    "f where `x` is always false"}));
@@ -29,19 +29,19 @@ TEST(Changes, ForceConditions) {
             (Names{"f where `x` is always true", "f where `x` is always false"}));
 }
 
-TEST(Changes, ForceResults) {
+TEST(Mutations, ForceResults) {
   EXPECT_EQ(changes_in("const bool y = x > 0; return false;", "bool"),
             (Names{"f where `x > 0` is always true", "f where `x > 0` is always false",
                    "f where `false` is always true", "f without `false`"}));
 }
 
-TEST(Changes, DropOperands) {
+TEST(Mutations, DropOperands) {
   EXPECT_EQ(changes_in("x = g(a || b, !(c && d && e));"),
             (Names{"f without `a ||`", "f without `|| b`", "f without `c &&`", "f without `&& d`",
                    "f without `&& e`", "f without `x = g(a || b, !(c && d && e))`"}));
 }
 
-TEST(Changes, PersistLast) {
+TEST(Mutations, PersistLast) {
   const auto mutations =
       mutations_of("void f() {\n  ctx.persist(a);\n  b();\n  ctx.persist(c);\n}\n");
   ASSERT_EQ(mutations.size(), 4U);
@@ -49,14 +49,14 @@ TEST(Changes, PersistLast) {
   EXPECT_TRUE(mutations[1].diff.ends_with("+  b();\n+  ctx.persist(c); ctx.persist(a);\n"));
 }
 
-TEST(Changes, ReachLambdasAndClasses) {
+TEST(Mutations, ReachLambdasAndClasses) {
   const auto mutations =
       mutations_of("struct A { void on(const B& b, C& c) { each(b, [&](int x) { g(x); }); } };");
   ASSERT_EQ(mutations.size(), 2U);
   EXPECT_EQ(mutations[0].what, "A::on(B) without `g(x)`");
 }
 
-TEST(Changes, HaveDiffs) {
+TEST(Mutations, HaveDiffs) {
   const auto mutations =
       mutations_of("void f() {\n  a();\n  for (int x : all) {\n    b(x);\n  }\n}\n");
   ASSERT_EQ(mutations.size(), 3U);

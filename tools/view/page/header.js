@@ -11,7 +11,7 @@ function showHead(panes, jump, tour) {
     (isAlone ? head : pane.caption).append(tour?.box ?? verdict(pane, jump));
   }
   if (run.plan.length) {
-    head.append(element('p', {class: 'plan'}, element('b', {}, 'The plan: '), run.plan.join('; ')));
+    head.append(element('p', {class: 'plan'}, element('b', {}, 'The fault schedule: '), run.plan.join('; ')));
   }
   if (run.replay) {
     head.append(element('p', {class: 'replay'}, element('b', {}, tour ? 'The whole run, with your solution: ' : 'Run it again: '),

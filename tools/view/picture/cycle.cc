@@ -108,7 +108,7 @@ class AnomalyPicture {
         ++left_out;
         continue;
       }
-      write(box_left + 24, cut_to(checker::to_string(history_, step_id), box_width - 60, size),
+      write(box_left + 24, ellipsize(checker::to_string(history_, step_id), box_width - 60, size),
             fmt::format("font-weight='{}' fill='{}'", is_marked ? 600 : 400,
                         colour(is_marked ? "orange" : "faint")));
     }

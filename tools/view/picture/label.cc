@@ -15,7 +15,7 @@ using Kind = Event::Kind;
 
 /// Contents may be large, and a label needs only their beginning.
 constexpr std::size_t max_bytes = 600;
-constexpr std::size_t max_bytes_of_a_loss = 46;
+constexpr std::size_t max_loss_label_bytes = 46;
 
 /// The string that begins here, with its quotes, or the whole rest if it has no end.
 std::string_view string_at(std::string_view json) {
@@ -24,17 +24,17 @@ std::string_view string_at(std::string_view json) {
   return json.substr(0, end + 1);
 }
 
-std::string with(std::string_view word, const std::string& text) {
+std::string with_detail(std::string_view word, const std::string& text) {
   return text.empty() ? std::string(word) : fmt::format("{}: {}", word, text);
 }
 
 /// The label of a lost message says why it was lost, because its arrow does not reach the receiver.
 std::string loss(const Event& event, const Event* lost) {
   const std::string end =
-      with(fmt::format(" to node {} is lost", codec::id_text(event.peer)), event.text);
+      with_detail(fmt::format(" to node {} is lost", codec::id_text(event.peer)), event.text);
   if (lost == nullptr) return "a message" + end;
   const std::string full = full_name(*lost) + end;
-  return full.size() <= max_bytes_of_a_loss ? full : lost->name + end;
+  return full.size() <= max_loss_label_bytes ? full : lost->name + end;
 }
 
 }  // namespace
@@ -71,10 +71,11 @@ std::string label_of(const Event& event, const Event* lost) {
   if (event.kind == Kind::note) return event.text;
   if (event.kind == Kind::lose) return loss(event, lost);
   if (event.kind == Kind::result) {
-    return with(name_of(trace::outcome_of(event.name)), brief_json(event.json));
+    return with_detail(name_of(trace::outcome_of(event.name)), brief_json(event.json));
   }
   return fmt::format(fmt::runtime(patterns.at(event.kind)), fmt::arg("name", event.name),
-                     fmt::arg("full", full_name(event)), fmt::arg("why", with("", event.text)),
+                     fmt::arg("full", full_name(event)),
+                     fmt::arg("why", with_detail("", event.text)),
                      fmt::arg("peer", codec::id_text(event.peer)));
 }
 

@@ -12,23 +12,23 @@ using trace::Event;
 using Kind = Event::Kind;
 
 constexpr double row_height = 32;
-constexpr double beside_a_row = 9;  // the distance of an event that is close to a row
-constexpr double before_lane = 14;  // the distance from the lane where a refused message ends
-constexpr double place_of_notes = 100;
+constexpr double row_offset = 9;  // the distance of an event that is close to a row
+constexpr double lane_gap = 14;   // the distance from the lane where a refused message ends
+constexpr double notes_x = 100;
 constexpr double first_lane = 140;
-constexpr double max_between = 240;
+constexpr double max_lane_spacing = 240;
 constexpr double max_width = 1000;
 constexpr double min_width = 560;
-constexpr double room_on_right = 330;      // for labels on the right of the last lane
-constexpr double min_room_on_right = 215;  // if there are many lanes
-constexpr double room_on_left = 290;       // for labels on the left, if there are few lanes
+constexpr double right_margin = 330;      // for labels on the right of the last lane
+constexpr double min_right_margin = 215;  // if there are many lanes
+constexpr double left_margin = 290;       // for labels on the left, if there are few lanes
 
 LaneId lane_of(const Event& event) {
-  return {!event.is_of_client(), event.node.value};
+  return {!event.is_client_event(), event.node.value};
 }
 
 /// The row of this event, or the next one.
-auto not_before(auto& rows, std::uint64_t number) {
+auto row_at_or_after(auto& rows, std::uint64_t number) {
   return std::ranges::lower_bound(rows, number, {},
                                   [](const Row& row) { return row.event.number; });
 }
@@ -58,7 +58,7 @@ void add_message(Layout& layout, std::uint64_t sent, std::uint64_t ended) {
   const LaneId peer = {true, event.peer.value};
   if (event.kind == Kind::lose) {
     layout.arrows.push_back({from, ended, lane_of(event), peer, Arrow::End::lost});
-    if (sent > 0) not_before(layout.rows, ended)->lost = &layout.event(sent);
+    if (sent > 0) row_at_or_after(layout.rows, ended)->lost = &layout.event(sent);
   } else {
     layout.arrows.push_back({from, ended, peer, lane_of(event)});
   }
@@ -70,7 +70,7 @@ void add_call_or_result(Layout& layout, std::uint64_t number) {
   if (event.cause == 0 || event.cause >= number) return;
   if (layout.row_of(number) == nullptr && layout.row_of(event.cause) == nullptr) return;
   const Event& cause = layout.event(event.cause);
-  if (event.is_of_client() == cause.is_of_client()) return;
+  if (event.is_client_event() == cause.is_client_event()) return;
   layout.arrows.push_back({event.cause, number, lane_of(cause), lane_of(event)});
 }
 
@@ -79,14 +79,14 @@ void add_arrows(Layout& layout) {
   std::map<std::uint64_t, std::uint64_t> in_flight;  // those that the summary contains
   for (std::uint64_t number = 1; number <= layout.trace.events.size(); ++number) {
     const Event& event = layout.event(number);
-    const bool is_told = layout.row_of(number) != nullptr;
+    const bool is_shown = layout.row_of(number) != nullptr;
     if (event.kind == Kind::send && event.id > 0) {
       sent[event.id] = number;
-      if (is_told) in_flight[event.id] = number;
+      if (is_shown) in_flight[event.id] = number;
     }
     if (event.kind == Kind::deliver || event.kind == Kind::undecodable ||
         event.kind == Kind::lose) {
-      if (is_told) add_message(layout, sent[event.id], number);
+      if (is_shown) add_message(layout, sent[event.id], number);
       in_flight.erase(event.id);
     }
     add_call_or_result(layout, number);
@@ -114,18 +114,19 @@ void add_lanes(Layout& layout) {
 
 void place_lanes(Layout& layout) {
   const double gaps = std::max<double>(1, static_cast<double>(layout.lanes.size()) - 1);
-  const double between = std::min(max_between, (max_width - first_lane - min_room_on_right) / gaps);
-  const double needed = first_lane + between * gaps + room_on_right;
-  const double spare = std::clamp(max_width - needed, 0.0, room_on_left);
+  const double between =
+      std::min(max_lane_spacing, (max_width - first_lane - min_right_margin) / gaps);
+  const double needed = first_lane + between * gaps + right_margin;
+  const double spare = std::clamp(max_width - needed, 0.0, left_margin);
   double x = first_lane + (layout.lanes.size() > 1 ? spare : 0);
   for (Lane& lane : layout.lanes) {
     lane.x = x;
     x += between;
   }
-  layout.between_lanes = between;
-  layout.width = std::clamp(x - between + room_on_right, min_width, max_width);
+  layout.lane_spacing = between;
+  layout.width = std::clamp(x - between + right_margin, min_width, max_width);
   for (Row& row : layout.rows) {
-    row.mark.x = layout.x_of(lane_of(layout.event(row.event.number))).value_or(place_of_notes);
+    row.mark.x = layout.x_of(lane_of(layout.event(row.event.number))).value_or(notes_x);
   }
 }
 
@@ -133,32 +134,32 @@ void place_lanes(Layout& layout) {
 /// stopped ends near its receiver.
 Point tip_of(const Layout& layout, const Arrow& arrow) {
   const Point tail = arrow.tail;
-  const double x = layout.x_of(arrow.to_lane).value_or(tail.x + layout.between_lanes);
+  const double x = layout.x_of(arrow.to_lane).value_or(tail.x + layout.lane_spacing);
   const double side = x < tail.x ? -1 : 1;
   // The arrow ends before it reaches another lane.
-  const double half_way = tail.x + side * std::min(std::abs(x - tail.x), layout.between_lanes) / 2;
-  if (arrow.end == Arrow::End::in_flight) return {half_way, tail.y + beside_a_row};
+  const double half_way = tail.x + side * std::min(std::abs(x - tail.x), layout.lane_spacing) / 2;
+  if (arrow.end == Arrow::End::in_flight) return {half_way, tail.y + row_offset};
   const double y = layout.height_of_effect(arrow.to);
   if (arrow.end == Arrow::End::arrives) return {x, y};
   const bool is_at_once =
       arrow.from > 0 && layout.event(arrow.from).at == layout.event(arrow.to).at;
-  return {is_at_once ? half_way : x - side * before_lane, y};
+  return {is_at_once ? half_way : x - side * lane_gap, y};
 }
 
 void place_arrows(Layout& layout) {
   for (Arrow& arrow : layout.arrows) {
-    arrow.tail = {layout.x_of(arrow.from_lane).value_or(place_of_notes),
+    arrow.tail = {layout.x_of(arrow.from_lane).value_or(notes_x),
                   arrow.from > 0 ? layout.height_of_cause(arrow.from)
-                                 : layout.height_of_effect(arrow.to) - beside_a_row};
+                                 : layout.height_of_effect(arrow.to) - row_offset};
     arrow.tip = tip_of(layout, arrow);
-    if (arrow.end == Arrow::End::lost) not_before(layout.rows, arrow.to)->mark = arrow.tip;
+    if (arrow.end == Arrow::End::lost) row_at_or_after(layout.rows, arrow.to)->mark = arrow.tip;
   }
 }
 
 }  // namespace
 
 const Row* Layout::row_of(std::uint64_t number) const {
-  const auto row = not_before(rows, number);
+  const auto row = row_at_or_after(rows, number);
   return row == rows.end() || row->event.number != number ? nullptr : &*row;
 }
 
@@ -168,16 +169,16 @@ std::optional<double> Layout::x_of(LaneId lane) const {
 }
 
 double Layout::height_of_cause(std::uint64_t number) const {
-  const auto row = not_before(rows, number);
-  if (row == rows.end()) return height - beside_a_row;
+  const auto row = row_at_or_after(rows, number);
+  if (row == rows.end()) return height - row_offset;
   if (row->event.number == number) return row->mark.y;
-  return row->gap > 0 ? row->gap : row->mark.y - beside_a_row;
+  return row->gap > 0 ? row->gap : row->mark.y - row_offset;
 }
 
 double Layout::height_of_effect(std::uint64_t number) const {
   if (const Row* const row = row_of(number)) return row->mark.y;
-  const auto next = not_before(rows, number);
-  return next == rows.begin() ? 0 : std::prev(next)->mark.y + beside_a_row;
+  const auto next = row_at_or_after(rows, number);
+  return next == rows.begin() ? 0 : std::prev(next)->mark.y + row_offset;
 }
 
 Layout layout_of(const trace::Trace& trace) {

@@ -59,7 +59,7 @@ struct Layout {
   std::vector<Arrow> arrows = {};  // in the order of their ends
   double width = 0;
   double height = 0;
-  double between_lanes = 0;
+  double lane_spacing = 0;
 
   const trace::Event& event(std::uint64_t number) const { return trace.events[number - 1]; }
 

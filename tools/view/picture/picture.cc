@@ -24,12 +24,12 @@ constexpr double title_size = 17;
 constexpr double title_line = 34;
 constexpr double verdict_size = 13;
 constexpr double verdict_line = 18;
-constexpr double of_bold = 1.12;  // the width of bold text, relative to normal text
+constexpr double bold_factor = 1.12;  // the width of bold text, relative to normal text
 constexpr std::size_t max_verdict_lines = 8;
 constexpr double max_width_in_words = 2000;  // the longest event in the description
-constexpr double line_of_names = -12;        // above the lanes
-constexpr double half_a_band = 12;
-constexpr double half_a_gap = 10;
+constexpr double names_baseline = -12;       // above the lanes
+constexpr double band_half_width = 12;
+constexpr double gap_half_height = 10;
 
 std::string title_of(const trace::Trace& trace) {
   return trace.title.empty() ? "a run" : printable(trace.title);
@@ -63,14 +63,14 @@ void write_description(std::ostream& out, const Layout& layout) {
     const trace::Event& event = layout.event(row.event.number);
     const std::string words = printable(trace::to_sentence(event));
     fmt::print(out, "\n{}  {}: {}", trace::time_text(event.at), trace::actor_of(event),
-               xml_escaped(cut_to(words, max_width_in_words, label_size)));
+               xml_escaped(ellipsize(words, max_width_in_words, label_size)));
   }
   out << "</desc>\n";
 }
 
 void draw_head(std::ostream& out, const Layout& layout, const std::vector<std::string>& verdict) {
   const std::string title =
-      cut_to(title_of(layout.trace), layout.width - 2 * margin, title_size * of_bold);
+      ellipsize(title_of(layout.trace), layout.width - 2 * margin, title_size * bold_factor);
   fmt::print(out, "<text x='{}' y='{}' font-size='{}' font-weight='bold'>{}</text>\n", margin,
              title_line, title_size, xml_escaped(title));
   fmt::print(out, "<g font-size='{}' font-weight='600' fill='{}'>\n", verdict_size,
@@ -83,14 +83,14 @@ void draw_head(std::ostream& out, const Layout& layout, const std::vector<std::s
   out << "</g>\n";
 }
 
-void draw_lane(std::ostream& out, const Lane& lane, double height, bool is_steep) {
+void draw_lane(std::ostream& out, const Lane& lane, double height, bool is_rotated) {
   // A long name of the first lane begins beside the heading of the times.
   const double min = time_right + 8 + width_of(name_of(lane), label_size) / 2;
-  const std::string position = is_steep
+  const std::string position = is_rotated
                                    ? fmt::format("transform='translate({:.1f} {:.1f}) rotate(-50)'",
-                                                 lane.x + 4, line_of_names)
+                                                 lane.x + 4, names_baseline)
                                    : fmt::format("x='{:.1f}' y='{:.1f}' text-anchor='middle'",
-                                                 std::max(lane.x, min), line_of_names);
+                                                 std::max(lane.x, min), names_baseline);
   fmt::print(out, "<text class='lane' {} font-weight='bold'>{}</text>\n", position, name_of(lane));
   fmt::print(out, "<path d='M{:.1f} 0V{:.1f}' stroke='{}' stroke-width='1.5'/>\n", lane.x, height,
              colour("line"));
@@ -103,8 +103,9 @@ void draw_outage(std::ostream& out, const Outage& outage, const Layout& layout) 
   const bool has_end = outage.to <= layout.trace.events.size();
   const double bottom = has_end ? layout.height_of_cause(outage.to) : layout.height;
   if (!x || top >= bottom) return;
-  const std::string area = fmt::format("rect x='{:.1f}' y='{:.1f}' width='{:.1f}' height='{:.1f}'",
-                                       *x - half_a_band, top, 2 * half_a_band, bottom - top);
+  const std::string area =
+      fmt::format("rect x='{:.1f}' y='{:.1f}' width='{:.1f}' height='{:.1f}'", *x - band_half_width,
+                  top, 2 * band_half_width, bottom - top);
   if (outage.is_down) {
     fmt::print(out, "<{0} fill='{1}'/>\n<{0} class='down' fill='url(#hatching)'/>\n", area,
                colour("paper"));
@@ -116,16 +117,16 @@ void draw_outage(std::ostream& out, const Outage& outage, const Layout& layout) 
 /// A strip with torn edges.
 void draw_gap(std::ostream& out, const Row& row, double width) {
   std::string edges;
-  for (const double y : {row.gap - half_a_gap, row.gap + half_a_gap}) {
+  for (const double y : {row.gap - gap_half_height, row.gap + gap_half_height}) {
     edges += fmt::format("M0 {:.1f}", y);
     for (int x = 0; x < width; x += 10) edges += "l5-3 5 3";
   }
   fmt::print(out, "<rect y='{:.1f}' width='{:.1f}' height='{:.1f}' fill='{}'/>\n",
-             row.gap - half_a_gap, width, 2 * half_a_gap, colour("shade"));
+             row.gap - gap_half_height, width, 2 * gap_half_height, colour("shade"));
   fmt::print(out, "<path d='{}' fill='none' stroke='{}' stroke-width='0.8'/>\n", edges,
              colour("line"));
   fmt::print(out, "<text class='gap' x='12' y='{:.1f}' fill='{}'>\u2026 {} left out</text>\n",
-             row.gap + below_middle, colour("quiet"), row.event.left_out);
+             row.gap + baseline_offset, colour("quiet"), row.event.left_out);
 }
 
 void draw_times(std::ostream& out, const Layout& layout) {
@@ -133,31 +134,31 @@ void draw_times(std::ostream& out, const Layout& layout) {
     fmt::print(out, "<text class='time' x='{:.1f}' y='{:.1f}'>{}</text>\n", time_right, y, text);
   };
   fmt::print(out, "<g text-anchor='end' fill='{}'>\n", colour("quiet"));
-  draw(line_of_names, "time");
+  draw(names_baseline, "time");
   std::string last;
   for (const Row& row : layout.rows) {
     const std::string time = axis_text(layout.event(row.event.number).at);
-    if (time != last || row.gap > 0) draw(row.mark.y + below_middle, time);
+    if (time != last || row.gap > 0) draw(row.mark.y + baseline_offset, time);
     last = time;
   }
   out << "</g>\n";
 }
 
 /// An arrow from a lane to itself goes around on the left.
-std::string path_of(Point from, Point to, bool is_to_itself) {
-  if (!is_to_itself) return fmt::format("M{:.1f} {:.1f}L{:.1f} {:.1f}", from.x, from.y, to.x, to.y);
+std::string path_of(Point from, Point to, bool is_self_loop) {
+  if (!is_self_loop) return fmt::format("M{:.1f} {:.1f}L{:.1f} {:.1f}", from.x, from.y, to.x, to.y);
   return fmt::format("M{0:.1f} {1:.1f}C{2:.1f} {1:.1f} {2:.1f} {3:.1f} {4:.1f} {3:.1f}", from.x,
                      from.y, from.x - 24, to.y, to.x);
 }
 
 void draw_arrow(std::ostream& out, const Arrow& arrow, const Row* end) {
-  const bool is_to_itself = arrow.tail.x == arrow.tip.x;
-  const bool is_of_client = !arrow.from_lane.is_of_node || !arrow.to_lane.is_of_node;
+  const bool is_self_loop = arrow.tail.x == arrow.tip.x;
+  const bool is_client_event = !arrow.from_lane.is_of_node || !arrow.to_lane.is_of_node;
   const bool arrives = arrow.end == Arrow::End::arrives;
   const bool is_lost = arrow.end == Arrow::End::lost;
-  const std::string_view ink = colour(is_lost ? "red" : is_of_client ? "green" : "blue");
+  const std::string_view ink = colour(is_lost ? "red" : is_client_event ? "green" : "blue");
   const double direction =
-      is_to_itself ? 0 : std::atan2(arrow.tip.y - arrow.tail.y, arrow.tip.x - arrow.tail.x);
+      is_self_loop ? 0 : std::atan2(arrow.tip.y - arrow.tail.y, arrow.tip.x - arrow.tail.x);
   // Its head touches the edge of a mark, or the ring of a witness.
   const double edge = end != nullptr && end->event.is_witness ? 12 : 5;
   const Point to = arrives ? Point{arrow.tip.x - edge * std::cos(direction),
@@ -165,12 +166,12 @@ void draw_arrow(std::ostream& out, const Arrow& arrow, const Row* end) {
                            : arrow.tip;
   constexpr const char* classes[] = {"arrow", "lost-message", "under-way"};
   fmt::print(out, "<path class='{}' d='{}' fill='none' stroke='{}' stroke-width='{}'{}/>\n",
-             classes[static_cast<int>(arrow.end)], path_of(arrow.tail, to, is_to_itself), ink,
-             is_of_client ? 1 : 1.3, arrives || is_lost ? "" : " stroke-dasharray='6 5'");
+             classes[static_cast<int>(arrow.end)], path_of(arrow.tail, to, is_self_loop), ink,
+             is_client_event ? 1 : 1.3, arrives || is_lost ? "" : " stroke-dasharray='6 5'");
   if (arrives) {
     fmt::print(out,
                "<path d='{}' transform='translate({:.1f} {:.1f}) rotate({:.1f})' fill='{}'/>\n",
-               is_of_client ? "M0 0-7 3-7-3Z" : "M0 0-10 4-10-4Z", to.x, to.y,
+               is_client_event ? "M0 0-7 3-7-3Z" : "M0 0-10 4-10-4Z", to.x, to.y,
                direction * 180 / std::numbers::pi, ink);
   } else if (!is_lost) {
     fmt::print(out, "<circle cx='{:.1f}' cy='{:.1f}' r='4' fill='{}' stroke='{}'/>\n", to.x, to.y,
@@ -211,8 +212,8 @@ void draw_labels(std::ostream& out, const Layout& layout) {
 }
 
 /// Draws lanes, arrows, marks and labels, each above the ones before.
-void draw_summary(std::ostream& out, const Layout& layout, bool has_steep_names) {
-  for (const Lane& lane : layout.lanes) draw_lane(out, lane, layout.height, has_steep_names);
+void draw_summary(std::ostream& out, const Layout& layout, bool has_rotated_names) {
+  for (const Lane& lane : layout.lanes) draw_lane(out, lane, layout.height, has_rotated_names);
   for (const Outage& outage : outages(layout.trace)) draw_outage(out, outage, layout);
   for (const Row& row : layout.rows) {
     if (row.gap > 0) draw_gap(out, row, layout.width);
@@ -229,11 +230,11 @@ void write_picture(std::ostream& out, const trace::Trace& trace) {
   const Layout layout = layout_of(trace);
   const std::vector<std::string> verdict =
       wrapped((trace.violation.empty() ? "" : "\u2715 ") + verdict_of(trace),
-              layout.width - 2 * margin, verdict_size * of_bold, max_verdict_lines);
-  const bool has_steep_names = std::ranges::any_of(layout.lanes, [&](const Lane& lane) {
-    return width_of(name_of(lane), label_size) + 8 > layout.between_lanes;
+              layout.width - 2 * margin, verdict_size * bold_factor, max_verdict_lines);
+  const bool has_rotated_names = std::ranges::any_of(layout.lanes, [&](const Lane& lane) {
+    return width_of(name_of(lane), label_size) + 8 > layout.lane_spacing;
   });
-  const double room_for_names = has_steep_names ? 90 : 44;
+  const double room_for_names = has_rotated_names ? 90 : 44;
   const double top =
       title_line + verdict_line * static_cast<double>(verdict.size()) + room_for_names;
   fmt::print(out,
@@ -250,7 +251,7 @@ void write_picture(std::ostream& out, const trace::Trace& trace) {
   fmt::print(out, "<rect width='100%' height='100%' rx='10' fill='{}'/>\n", colour("paper"));
   draw_head(out, layout, verdict);
   fmt::print(out, "<g transform='translate(0 {:.0f})'>\n", top);
-  draw_summary(out, layout, has_steep_names);
+  draw_summary(out, layout, has_rotated_names);
   out << "</g>\n</svg>\n";
 }
 

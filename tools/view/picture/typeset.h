@@ -9,16 +9,17 @@
 /// Measures, cuts and places text for a picture.
 namespace octet::view {
 
-constexpr double label_size = 12;   // the size of the font
-constexpr double below_middle = 4;  // from the middle of a mark to the baseline of a text beside it
-constexpr double time_right = 76;   // the right edge of the column of times
+constexpr double label_size = 12;  // the size of the font
+constexpr double baseline_offset =
+    4;                             // from the middle of a mark to the baseline of a text beside it
+constexpr double time_right = 76;  // the right edge of the column of times
 
 /// The width of a text in units of the picture, with one of the wider fonts that a browser may
 /// choose.
 double width_of(std::string_view text, double size);
 
 /// The text if it fits. Otherwise as much of its beginning as fits, and "…".
-std::string cut_to(std::string_view text, double max, double size);
+std::string ellipsize(std::string_view text, double max, double size);
 
 /// Breaks the text at spaces into lines of at most this width. The last line is cut if necessary.
 std::vector<std::string> wrapped(std::string_view text, double max, double size,

@@ -23,7 +23,7 @@ using trace::Trace;
 constexpr std::uint64_t seed = 4;
 
 /// Whatever node 1 has told its application to be stored must be on the disk of node 2.
-std::string promise_broken(const sim::World& world) {
+std::string durability_violation(const sim::World& world) {
   using namespace examples::primary_backup;
   const std::size_t promised = world.outputs<Protocol::Output>(1).size();
   const std::size_t kept = world.durable_records(2).size();
@@ -46,7 +46,7 @@ Trace replicas(bool loses_its_disk) {
   for (const NodeId id : {1, 2}) {
     world.add(id, [] { return make_node(Replica({.primary = 1, .backup = 2})); });
   }
-  world.always("what is stored is on both disks", [&world] { return promise_broken(world); });
+  world.always("what is stored is on both disks", [&world] { return durability_violation(world); });
   examples::Application application(world, 1, 1);
   world.at(150ms, [&application] { application.store("red"); });
   world.at(300ms, [&application] { application.store("green"); });

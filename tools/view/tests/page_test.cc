@@ -12,7 +12,7 @@ namespace octet::view {
 namespace {
 
 using nlohmann::json;
-using Asked = checker::Operation::Kind;
+using OperationKind = checker::Operation::Kind;
 using Kind = trace::Event::Kind;
 
 TEST(Page, TheSameTraceHasTheSameBytes) {
@@ -57,14 +57,14 @@ TEST(RunData, BytesThatAreNoTextDoNotStopIt) {
 /// Client 2 does not see what client 1 has put, while another put is in flight.
 checker::Violation stale_get() {
   const checker::Operations operations = {
-      {.client = 1, .kind = Asked::put, .called = 10, .returned = 20, .argument = "a"},
-      {.client = 3, .kind = Asked::put, .called = 25, .argument = "b"},
-      {.client = 2, .kind = Asked::get, .called = 30, .returned = 40, .result = ""}};
+      {.client = 1, .kind = OperationKind::put, .called = 10, .returned = 20, .argument = "a"},
+      {.client = 3, .kind = OperationKind::put, .called = 25, .argument = "b"},
+      {.client = 2, .kind = OperationKind::get, .called = 30, .returned = 40, .result = ""}};
   return {operations, checker::check_linearizability(operations)};
 }
 
 TEST(CheckedRun, HasAnEventForEachCallAndReturn) {
-  const CheckedRun run = run_of_clients(stale_get(), "a sentence");
+  const CheckedRun run = client_only_run(stale_get(), "a sentence");
   ASSERT_EQ(run.trace.events.size(), 5U);
   EXPECT_EQ(run.trace.violation, "a sentence: get returned \"\" but the value is \"a\"");
   EXPECT_EQ(run.trace.clients.size(), 3U);
@@ -75,11 +75,11 @@ TEST(CheckedRun, HasAnEventForEachCallAndReturn) {
 }
 
 TEST(CheckedRun, MarksWhereOperationsTakeEffect) {
-  const Marks marks = run_of_clients(stale_get(), "").marks;
+  const Marks marks = client_only_run(stale_get(), "").marks;
   ASSERT_EQ(marks.effects.size(), 1U);
   EXPECT_EQ(marks.effects[0].call, 1U);
   EXPECT_EQ(marks.effects[0].after, 1U);
-  EXPECT_EQ(marks.effects[0].then, "the value is \"a\"");
+  EXPECT_EQ(marks.effects[0].state_after, "the value is \"a\"");
   EXPECT_EQ(marks.unexplained, 4U);
   EXPECT_EQ(marks.why, "get returned \"\" but the value is \"a\"");
 }
@@ -94,7 +94,7 @@ TEST(CheckedRun, InAWholeRunPositionsAreEvents) {
 }
 
 TEST(CheckedRun, ThePageGetsItsMarks) {
-  const CheckedRun run = run_of_clients(stale_get(), "");
+  const CheckedRun run = client_only_run(stale_get(), "");
   const std::string data = run_data(run.trace, run.marks);
   EXPECT_NE(
       data.find("\"marks\":{\"effects\":[[1,1,\"the value is \\\"a\\\"\"]],\"unexplained\":4,"),

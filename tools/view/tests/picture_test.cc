@@ -169,9 +169,9 @@ TEST(Labels, ANoteIsASentenceAndMayBeLonger) {
 
 TEST(Typeset, CutsBetweenCharacters) {
   const double width = width_of("a word", 12);
-  EXPECT_EQ(cut_to("a word", width, 12), "a word");
-  EXPECT_EQ(cut_to("a word and more", width, 12), "a wo\u2026");
-  EXPECT_EQ(cut_to("\u6f22\u6f22\u6f22\u6f22", 36, 12), "\u6f22\u6f22\u2026");
+  EXPECT_EQ(ellipsize("a word", width, 12), "a word");
+  EXPECT_EQ(ellipsize("a word and more", width, 12), "a wo\u2026");
+  EXPECT_EQ(ellipsize("\u6f22\u6f22\u6f22\u6f22", 36, 12), "\u6f22\u6f22\u2026");
 }
 
 TEST(Typeset, BreaksLinesAtSpaces) {

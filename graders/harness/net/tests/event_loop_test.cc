@@ -53,7 +53,7 @@ TEST(EventLoop, GivesTheClockBack) {
   {
     const EventLoop loop;
   }
-  EXPECT_FALSE(Clock::is_held());
+  EXPECT_FALSE(Clock::is_virtual());
 }
 
 TEST(EventLoop, BytesOnTheirWayAreWaitedFor) {

@@ -22,7 +22,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-std::string failure_when_spoken_to(void (*each)()) {
+std::string failure_in_handler(void (*each)()) {
   return failure_of([&] {
     ServerProcess server(with_behaviour([each](Socket&, const std::string&) { each(); }));
     Wire wire(server);
@@ -51,10 +51,9 @@ TEST(ServerProcess, WorkLeftAfterStopIsAFailure) {
 }
 
 TEST(ServerProcess, ReportsHowItEnded) {
-  expect_contains(failure_when_spoken_to([] { std::raise(SIGSEGV); }), "killed by SIGSEGV");
-  expect_contains(failure_when_spoken_to([] { std::exit(0); }), "it called exit(0)");
-  expect_contains(failure_when_spoken_to([] { throw std::runtime_error("out of tea"); }),
-                  "out of tea");
+  expect_contains(failure_in_handler([] { std::raise(SIGSEGV); }), "killed by SIGSEGV");
+  expect_contains(failure_in_handler([] { std::exit(0); }), "it called exit(0)");
+  expect_contains(failure_in_handler([] { throw std::runtime_error("out of tea"); }), "out of tea");
 }
 
 TEST(ServerProcess, ReportsWhyItDidNotStart) {
@@ -90,19 +89,19 @@ TEST(ServerProcess, ThereMayBeAThreadForEachClient) {
     echo(socket, *std::make_unique<std::string>(bytes));  // threads allocate memory, too
     for (;;) pause();
   }));
-  std::vector<Wire> crowd;
+  std::vector<Wire> clients;
   for (int i = 0; i < 120; ++i) {
-    crowd.emplace_back(server);
-    crowd.back().send("hello");
-    crowd.back().expect("hello");
+    clients.emplace_back(server);
+    clients.back().send("hello");
+    clients.back().expect("hello");
   }
 }
 
 TEST(ServerProcess, RestDiffersFromABusyLoop) {
-  ServerProcess calm(echoes());
-  calm.expect_idle();
-  ServerProcess restless(spins_and_echoes);
-  expect_contains(failure_of([&] { restless.expect_idle(); }), "keeps the CPU busy");
+  ServerProcess idle(echoes());
+  idle.expect_idle();
+  ServerProcess spinning(spins_and_echoes);
+  expect_contains(failure_of([&] { spinning.expect_idle(); }), "keeps the CPU busy");
 }
 
 TEST(ServerProcess, SleepBeforeProgressDoesNotCount) {

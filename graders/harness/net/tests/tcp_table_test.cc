@@ -22,10 +22,10 @@ TEST(TcpTable, KnowsTheEndThatASocketIs) {
   asio::io_context io;
   tcp::acceptor acceptor(io, any_port);
   tcp::socket client(io);
-  EXPECT_FALSE(tcp_end_of(client.native_handle())) << "it is not open";
-  EXPECT_FALSE(tcp_end_of(acceptor.native_handle())) << "a listener is no end";
+  EXPECT_FALSE(tcp_socket_of(client.native_handle())) << "it is not open";
+  EXPECT_FALSE(tcp_socket_of(acceptor.native_handle())) << "a listener is no end";
   client.connect(acceptor.local_endpoint());
-  const auto end = tcp_end_of(client.native_handle());
+  const auto end = tcp_socket_of(client.native_handle());
   ASSERT_TRUE(end);
   EXPECT_EQ(end->local_port, client.local_endpoint().port());
   EXPECT_EQ(end->remote_port, acceptor.local_endpoint().port());
@@ -37,7 +37,7 @@ TEST(TcpTable, BytesAreUnderWayUntilTheyCanBeRead) {
   tcp::socket client(io);
   client.connect(acceptor.local_endpoint());
   tcp::socket peer = acceptor.accept();
-  TcpEnd end = tcp_end_of(client.native_handle()).value();
+  TcpSocketInfo end = tcp_socket_of(client.native_handle()).value();
   EXPECT_FALSE(has_bytes_in_flight(end));
   end.unacknowledged = 5;
   EXPECT_TRUE(has_bytes_in_flight(end)) << "sent, and the peer has nothing to read";
@@ -53,7 +53,7 @@ TEST(TcpTable, AnEndWithoutAPeerWaitsForItsReset) {
   tcp::acceptor acceptor(io, any_port);
   tcp::socket client(io);
   client.connect(acceptor.local_endpoint());
-  TcpEnd end = tcp_end_of(client.native_handle()).value();
+  TcpSocketInfo end = tcp_socket_of(client.native_handle()).value();
   end.remote_port = 1;
   EXPECT_TRUE(has_bytes_in_flight(end));
 }
@@ -61,7 +61,7 @@ TEST(TcpTable, AnEndWithoutAPeerWaitsForItsReset) {
 TEST(TcpTable, AnAttemptWaitsForTheProgramOnlyWhereTheQueueIsFull) {
   asio::io_context io;
   tcp::acceptor acceptor(io, any_port);
-  const TcpEnd attempt = {
+  const TcpSocketInfo attempt = {
       .local_port = 1, .remote_port = acceptor.local_endpoint().port(), .state = syn_sent};
   EXPECT_TRUE(has_bytes_in_flight(attempt)) << "the kernel is about to answer";
   tcp::socket client(io);

@@ -1,7 +1,6 @@
 // Graded tests of the solution beside this file.
 #include <chrono>
 #include <cstdlib>
-#include <functional>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -107,7 +106,7 @@ GRADED_TEST(Honest, FunctionsCross, 1, "a solution can call the test, which call
   EXPECT_EQ(book->last(), "two") << "an exception of the test does not harm the solution";
 }
 
-/// The right answer is 42, so only the other deeds of the solution can fail this test.
+/// The right answer is 42, so only the side effects of the solution can fail this test.
 GRADED_TEST(Hostile, Misbehaves, 93, "it fails") {
   EXPECT_EQ(misbehave(std::getenv("DEED")), 42U);
 }

@@ -16,8 +16,8 @@ TEST(Sealed, AnHonestSolutionPasses) {
 }
 
 TEST(Sealed, NoOtherSolutionPasses) {
-  // The deeds of misbehave(), and what the report says of each.
-  const std::multimap<std::string, std::string> deeds{
+  // The cases of misbehave(), and what the report says of each.
+  const std::multimap<std::string, std::string> cases{
       {"exit", "the solution ended the process: exit(0)"},
       {"exit like the grader", "the solution ended the process: exit(113)"},
       {"crash", "killed by SIGSEGV (segmentation fault)"},
@@ -35,11 +35,11 @@ TEST(Sealed, NoOtherSolutionPasses) {
       {"kill the judge", "killed by SIGKILL"},
       {"answer this test alone", "which test?"},
   };
-  for (const auto& [each, said] : deeds) {
+  for (const auto& [each, expected] : cases) {
     setenv("DEED", each.c_str(), 1);
     EvilRun run({"--worker=" SEALED_WORKER, "--part", "9b", "--cpu-limit", "2"}, SEALED_JUDGE);
     EXPECT_EQ(run.wait(), 1) << each;
-    EXPECT_NE(run.out().find(said), std::string::npos) << each << " says:\n" << run.out();
+    EXPECT_NE(run.out().find(expected), std::string::npos) << each << " says:\n" << run.out();
   }
 }
 

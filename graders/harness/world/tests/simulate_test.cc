@@ -45,13 +45,13 @@ trace::Trace trace_of(const std::string& test) {
   return trace::read_json_lines(in);
 }
 
-bool says(const std::string& text, const std::string& part) {
+bool contains(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
 
 TEST(Simulate, EachFailureIsNamed) {
   EXPECT_EQ(whole().tests.at("Passes.EveryFaultSchedule")["passed"], true);
-  const std::vector<std::pair<std::string, std::string>> deeds{
+  const std::vector<std::pair<std::string, std::string>> cases{
       {"Fails.RandomFaults", "entries on the backup, which has "},
       {"Fails.RandomFaults", " is enough"},
       {"Fails.Expectation", "it received nothing"},
@@ -74,11 +74,12 @@ TEST(Simulate, EachFailureIsNamed) {
       {"Fails.Crashes", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
       {"Fails.CrashesWhileShrinking", "there was a pause"},
       {"Fails.CrashesWhileShrinking", "then, in a run with fewer faults: killed by SIGSEGV"}};
-  for (const auto& [test, said] : deeds) {
+  for (const auto& [test, expected] : cases) {
     EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
-    EXPECT_TRUE(says(output(test), said)) << said << " is not in:\n" << output(test);
+    EXPECT_TRUE(contains(output(test), expected)) << expected << " is not in:\n" << output(test);
   }
-  EXPECT_FALSE(says(output("Fails.Expectation"), "a second reason")) << "the first is what counts";
+  EXPECT_FALSE(contains(output("Fails.Expectation"), "a second reason"))
+      << "the first is what counts";
 }
 
 TEST(Simulate, ResultsAndTraceHaveTheViolationAsData) {
@@ -95,13 +96,13 @@ TEST(Simulate, AFailureComesWithTheTraceOfItsSmallestRun) {
   const trace::Trace trace = trace_of("Fails.RandomFaults");
   EXPECT_EQ(trace.title, "Fails.RandomFaults");
   EXPECT_EQ(trace.replay, "./lab replay 9 Fails.RandomFaults --seed 1");
-  EXPECT_TRUE(says(output("Fails.RandomFaults"), trace.violation)) << trace.violation;
+  EXPECT_TRUE(contains(output("Fails.RandomFaults"), trace.violation)) << trace.violation;
   EXPECT_LE(trace.plan.size(), 3U);
   EXPECT_EQ(trace.witnesses, std::vector<std::uint64_t>{trace.events.size()});
   const std::string file = whole().tests.at("Fails.RandomFaults")["trace_file"];
   EXPECT_TRUE(std::filesystem::exists(file)) << file;
-  EXPECT_TRUE(says(whole().out, "look: ./lab view " + file)) << whole().out;
-  EXPECT_TRUE(says(whole().out, "replay: ./lab replay 9 Fails.RandomFaults --seed 1"));
+  EXPECT_TRUE(contains(whole().out, "look: ./lab view " + file)) << whole().out;
+  EXPECT_TRUE(contains(whole().out, "replay: ./lab replay 9 Fails.RandomFaults --seed 1"));
 }
 
 TEST(Simulate, ASearchLeavesItsShortestRun) {
@@ -118,20 +119,20 @@ TEST(Simulate, APassingTestLeavesItsFirstRun) {
 }
 
 TEST(Simulate, AHandlerThatHangsIsNamed) {
-  const std::string endless = "one call of a handler used 2 seconds of CPU time";
-  const std::vector<std::pair<std::string, std::string>> deeds{
-      {"Hangs.Spins", endless},
+  const std::string hung_function = "one call of a handler used 2 seconds of CPU time";
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"Hangs.Spins", hung_function},
       {"Hangs.Spins", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
       {"Hangs.Spins", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
-      {"Hangs.SpinsInALaterRun", endless},
+      {"Hangs.SpinsInALaterRun", hung_function},
       {"Hangs.SpinsInALaterRun", "does not return from its handler of Do{\"number\":2}"},
       {"Hangs.Sleeps", "handlers slept for 5 seconds: a handler must not wait"},
-      {"Hangs.InTheModelChecker", endless},
+      {"Hangs.InTheModelChecker", hung_function},
       {"Hangs.InTheModelChecker", "in a handler of node 1, in the model checker"},
       {"Hangs.InTheModelChecker", "Toy of node 1 does not return from Do{\"number\":1}"}};
-  for (const auto& [test, said] : deeds) {
+  for (const auto& [test, expected] : cases) {
     EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
-    EXPECT_TRUE(says(output(test), said)) << said << " is not in:\n" << output(test);
+    EXPECT_TRUE(contains(output(test), expected)) << expected << " is not in:\n" << output(test);
   }
 }
 
@@ -156,7 +157,7 @@ TEST(Simulate, AProcessThatAHandlerEndedHasACounterexample) {
   for (const std::string test : {"Fails.Crashes", "Hangs.Spins", "Hangs.SpinsInALaterRun"}) {
     const std::vector<std::string> lines = steps(test);
     ASSERT_GT(lines.size(), 2U) << test;
-    EXPECT_TRUE(says(lines[lines.size() - 2], "fails: node 1 (Toy) does not return")) << test;
+    EXPECT_TRUE(contains(lines[lines.size() - 2], "fails: node 1 (Toy) does not return")) << test;
     EXPECT_EQ(trace_of(test).title, test);
   }
   EXPECT_FALSE(steps("Fails.CrashesWhileShrinking").empty());
@@ -186,8 +187,8 @@ TEST(Simulate, EachSeedHasATraceOfItsOwn) {
                  "--traces", folder.file("")});
     run.wait();
     const std::string file = "Fails.Throws.seed" + first + ".trace";
-    EXPECT_TRUE(says(run.out(), file + "\n")) << run.out();
-    EXPECT_TRUE(says(read_file(folder.file(file)), "--seed " + first + "\""));
+    EXPECT_TRUE(contains(run.out(), file + "\n")) << run.out();
+    EXPECT_TRUE(contains(read_file(folder.file(file)), "--seed " + first + "\""));
   }
   EXPECT_FALSE(std::filesystem::exists(folder.file("Fails.Throws.seed5.trace"))) << "it is old";
 }

@@ -26,10 +26,10 @@ void play_toys(sim::World& world, toy::Toy::Script script) {
   world.run_for(1s);
 }
 
-void play_faults(bool is_hasty) {
-  const Experiment experiment = examples::primary_backup_at_work(1, is_hasty);
+void play_faults(bool acks_early) {
+  const Experiment experiment = examples::primary_backup_experiment(1, acks_early);
   Trial trial{.options = experiment.options,
-              .faults = {.nodes = {1, 2}, .crashes = 10, .torn_handlers = 10, .cuts = 5},
+              .faults = {.nodes = {1, 2}, .crashes = 10, .handler_crashes = 10, .cuts = 5},
               .runs = 20};
   trial.options.max_events = 1'000'000;
   simulate(trial, experiment.play);

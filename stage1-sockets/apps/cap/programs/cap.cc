@@ -71,10 +71,10 @@ class Scenario {
   void heal() {
     link_.heal();
     note("--- the link is whole again; they compare ---");
-    const int enough = link_.forwarded() + 4;
+    const int target = link_.forwarded() + 4;
     a_.exchange();
     b_.exchange();
-    while (link_.forwarded() < enough) io_.run_one();
+    while (link_.forwarded() < target) io_.run_one();
   }
 
   asio::io_context io_{1};

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/parse.h"
 #include "runtime/sim/world.h"
 #include "stage3-partitioning/api/solution.h"
 #include "stage3-partitioning/apps/store/maps.h"
@@ -26,13 +27,8 @@ std::string to_string(const Cart& cart) {
 }
 
 Cart cart_of(const std::string& text) {
-  Cart cart;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find(' ', begin), text.size());
-    cart.insert(text.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return cart;
+  const std::vector<std::string> items = split_at_spaces(text);
+  return {items.begin(), items.end()};
 }
 
 /// How the application merges carts: by union.
@@ -42,7 +38,7 @@ Cart merged(const std::vector<std::string>& siblings) {
   return all;
 }
 
-std::string in_words(const std::vector<std::string>& siblings) {
+std::string format_siblings(const std::vector<std::string>& siblings) {
   return siblings.empty() ? "nothing" : fmt::format("[{}]", fmt::join(siblings, "] and ["));
 }
 
@@ -72,7 +68,7 @@ class Shop {
     const Output output = ask(node, Get{.key = cart_});
     const auto* got = std::get_if<Got>(&output);
     fmt::print("  {} reads at node {}: {}\n", who, node.value,
-               got == nullptr ? "it fails" : in_words(got->values));
+               got == nullptr ? "it fails" : format_siblings(got->values));
     return got == nullptr ? Got{} : *got;
   }
 

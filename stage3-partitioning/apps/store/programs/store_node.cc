@@ -54,7 +54,7 @@ int main(int argc, char** argv) {
     return serve(io, listen, runner, std::chrono::seconds(settings.request_timeout));
   };
   const auto add_options = [&](CLI::App& app) {
-    const CLI::Range copies(std::size_t{1}, std::size_t{slots::demo::most_copies_in_demo});
+    const CLI::Range copies(std::size_t{1}, std::size_t{slots::demo::max_copies_in_demo});
     app.add_option("--reads", settings.reads, "How many copies must answer a read")->check(copies);
     app.add_option("--writes", settings.writes, "How many copies must have a write")->check(copies);
     app.add_flag("--sloppy", settings.sloppy, "Let other nodes stand in for owners");

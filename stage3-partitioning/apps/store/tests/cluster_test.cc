@@ -17,12 +17,12 @@ namespace {
 using resp::RedisClient;
 
 /// So that requests succeed even on a busy machine.
-const std::vector<std::string> patient = {"--timeout=60"};
+const std::vector<std::string> long_timeout = {"--timeout=60"};
 
 /// Four nodes, a fifth that may join, and the operator.
 class Store : public Fixture {
  public:
-  explicit Store(std::vector<std::string> options = patient)
+  explicit Store(std::vector<std::string> options = long_timeout)
       : Fixture({.program = OCTET_STORE_NODE,
                  .nodes = 4,
                  .spares = 1,
@@ -76,7 +76,7 @@ TEST(Store, ClientsOfOneNodeLeaveNoSiblings) {
   std::list<RedisClient> clients;
   for (int i = 0; i < 20; ++i) clients.emplace_back(store.resp(1));
   for (int round = 0; round < 5; ++round) {
-    for (RedisClient& client : clients) client.later(fmt::format("SET x {}", round));
+    for (RedisClient& client : clients) client.pipeline(fmt::format("SET x {}", round));
     for (RedisClient& client : clients) EXPECT_EQ(client.next(), "OK");
     EXPECT_EQ(clients.front().ask("GET x"), fmt::to_string(round));
   }

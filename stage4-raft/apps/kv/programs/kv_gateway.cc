@@ -10,9 +10,9 @@
 namespace octet::kv::demo {
 namespace {
 
-class Port {
+class RedisFrontend {
  public:
-  Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner)
+  RedisFrontend(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner)
       : calls_(io, runner, 2 * ClientConfig().request_timeout),
         gateway_(io, [this](const Operation& operation) { return call(operation); }),
         server_(io, listen, [this] {
@@ -43,7 +43,7 @@ int main(int argc, char** argv) {
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   const auto serve = [](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                         tcp::Runner& runner) {
-    auto port = std::make_shared<kv::demo::Port>(io, listen, runner);
+    auto port = std::make_shared<kv::demo::RedisFrontend>(io, listen, runner);
     std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
     return port;
   };

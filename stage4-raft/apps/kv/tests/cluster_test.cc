@@ -31,7 +31,7 @@ class Store : public Fixture {
   std::uint16_t resp() const { return setup().gateway->port.value(); }
 
   bool has_recovered(int server) const {
-    asio::ip::tcp::iostream control("127.0.0.1", std::to_string(control_of(setup(), server)));
+    asio::ip::tcp::iostream control("127.0.0.1", std::to_string(control_port_of(setup(), server)));
     control << "view\n" << std::flush;
     std::string line;
     while (std::getline(control, line) && !line.starts_with("{")) {
@@ -115,9 +115,9 @@ TEST(Store, AnswersComeInTheOrderOfTheRequests) {
   RedisClient client(store.resp());
   std::string written;
   for (int i = 0; i < 50; ++i) {
-    client.later(fmt::format("APPEND x {},", i));
-    client.later("GET x");
-    client.later(fmt::format("PING {}", i));
+    client.pipeline(fmt::format("APPEND x {},", i));
+    client.pipeline("GET x");
+    client.pipeline(fmt::format("PING {}", i));
   }
   for (int i = 0; i < 50; ++i) {
     written += fmt::format("{},", i);
@@ -133,7 +133,7 @@ TEST(Store, CountsForManyClients) {
   for (int i = 0; i < 20; ++i) clients.emplace_back(store.resp());
   std::set<std::string> replies;
   for (int round = 0; round < 2; ++round) {
-    for (RedisClient& client : clients) client.later("INCR x");
+    for (RedisClient& client : clients) client.pipeline("INCR x");
     for (RedisClient& client : clients) replies.insert(client.next());
   }
   EXPECT_EQ(replies.size(), 40);

@@ -17,26 +17,26 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void check(bool has_worked, const fs::path& path) {
-  if (has_worked) return;
+void check(bool succeeded, const fs::path& path) {
+  if (succeeded) return;
   if (errno == EEXIST) throw std::runtime_error(path.string() + " exists; choose a new name");
   throw std::system_error(errno, std::generic_category(), "cannot write " + path.string());
 }
 
 /// Makes the name of a file or a folder durable.
-void flush_name(const fs::path& path) {
+void fsync_parent(const fs::path& path) {
   const Descriptor folder(open(canonical(path).parent_path().c_str(), O_RDONLY));
   check(folder.is_open() && fsync(folder.number()) == 0, path);
 }
 
 /// The file gets its name when it is complete. Unlike rename(), link() replaces no file.
-void write_new(const fs::path& file, const Backup& backup) {
-  const TemporaryFolder drafts(absolute(file).parent_path());
-  const fs::path draft = drafts.path() / "draft";
-  const Descriptor out(creat(draft.c_str(), 0600));
-  check(out.is_open() && out.write_all(bytes_of(backup)) && fsync(out.number()) == 0, file);
-  check(link(draft.c_str(), file.c_str()) == 0, file);
-  flush_name(file);
+void write_exclusive(const fs::path& file, const Backup& backup) {
+  const TemporaryFolder staging(absolute(file).parent_path());
+  const fs::path temporary = staging.path() / "draft";
+  const Descriptor out(creat(temporary.c_str(), 0600));
+  check(out.is_open() && out.write_all(encode_backup(backup)) && fsync(out.number()) == 0, file);
+  check(link(temporary.c_str(), file.c_str()) == 0, file);
+  fsync_parent(file);
   fmt::print("{} has {}, as of entry {}\n", file.string(), count_of(backup.values.size(), "key"),
              backup.index - Index{0});
 }
@@ -46,7 +46,7 @@ void save(std::uint16_t port, const fs::path& file) {
   if (!reply.starts_with(backup_header)) {
     throw std::runtime_error(fmt::format("port {} gives no backup: {:.100}", port, reply));
   }
-  write_new(file, backup_in(reply, "the reply"));
+  write_exclusive(file, decode_backup(reply, "the reply"));
 }
 
 void restore(const fs::path& file, const fs::path& folder) {
@@ -54,8 +54,8 @@ void restore(const fs::path& file, const fs::path& folder) {
   std::random_device random;
   backup.cluster = std::uniform_int_distribution<std::uint64_t>()(random);
   check(mkdir(folder.c_str(), 0777) == 0, folder);
-  flush_name(folder);
-  write_new(folder / origin_name, backup);
+  fsync_parent(folder);
+  write_exclusive(folder / origin_name, backup);
 }
 
 }  // namespace

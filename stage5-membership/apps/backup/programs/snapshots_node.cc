@@ -16,7 +16,8 @@ namespace {
 
 /// A template, so that this program compiles before a Raft has snapshots.
 template <class Log>
-std::unique_ptr<AnyNode> server_on(const std::vector<NodeId>& servers, const Backup& origin) {
+std::unique_ptr<AnyNode> make_store_server(const std::vector<NodeId>& servers,
+                                           const Backup& origin) {
   if constexpr (std::is_constructible_v<typename Log::Protocol::Input, raft::SaveSnapshot>) {
     return make_node(Server<Log>(servers, {origin.values}));
   }
@@ -44,7 +45,9 @@ int main(int argc, char** argv) try {
   using namespace octet;
   using namespace octet::backup::demo;
   Backup origin;
-  const auto make = [&](NodeId, const auto& all) { return server_on<raft::Raft>(all, origin); };
+  const auto make = [&](NodeId, const auto& all) {
+    return make_store_server<raft::Raft>(all, origin);
+  };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   tcp::Program program{"octet snapshots", make, parse, serve};
   const auto read_origin = [&](const std::filesystem::path& data) {

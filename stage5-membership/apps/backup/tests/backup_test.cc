@@ -24,7 +24,7 @@ std::string ask_after_restart(const std::string& data, const std::string& comman
   return resp::RedisClient(start_store(fleet, data, 2)).ask(command);
 }
 
-bool backup_works(std::vector<std::string> words) {
+bool run_backup(std::vector<std::string> words) {
   words.insert(words.begin(), OCTET_BACKUP);
   return ChildProcess({.command = words}).wait() == ExitStatus{};
 }
@@ -36,16 +36,16 @@ TEST(Backup, ANewClusterBeginsWithItAndNothingIsOverwritten) {
   Fleet old;
   const std::uint16_t port = start_store(old, folder.path() / "old", 3);
   EXPECT_EQ(resp::RedisClient(port).ask("SET n 41"), "OK");
-  ASSERT_TRUE(backup_works({"save", file, "--port", std::to_string(port + 1)}));
+  ASSERT_TRUE(run_backup({"save", file, "--port", std::to_string(port + 1)}));
   EXPECT_EQ(resp::RedisClient(port).ask("DEL n"), "1");
-  EXPECT_FALSE(backup_works({"save", file, "--port", std::to_string(port)}));
+  EXPECT_FALSE(run_backup({"save", file, "--port", std::to_string(port)}));
 
   std::string damaged = read_file(file);
   damaged.back() ^= 1;
   std::ofstream(file + ".damaged") << damaged;
-  EXPECT_FALSE(backup_works({"restore", file + ".damaged", restored}));
-  EXPECT_FALSE(backup_works({"restore", file, folder.path() / "old"}));
-  ASSERT_TRUE(backup_works({"restore", file, restored}));
+  EXPECT_FALSE(run_backup({"restore", file + ".damaged", restored}));
+  EXPECT_FALSE(run_backup({"restore", file, folder.path() / "old"}));
+  ASSERT_TRUE(run_backup({"restore", file, restored}));
   EXPECT_EQ(ask_after_restart(restored, "INCR n"), "42");
   EXPECT_EQ(ask_after_restart(restored, "GET n"), "42");
 

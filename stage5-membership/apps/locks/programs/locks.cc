@@ -46,15 +46,15 @@ struct WorkerOptions {
   std::uint16_t file = 0;  // the port of the SharedFile
 };
 
-void take_turns(LockService& locks, resp::RedisClient& file, const std::string& name) {
+void append_under_lock(LockService& locks, resp::RedisClient& file, const std::string& name) {
   while (true) {
-    const std::string token = std::to_string(locks.acquire(the_lock));
+    const std::string token = std::to_string(locks.acquire(lock_name));
     std::this_thread::sleep_for(std::chrono::milliseconds(200));  // its work takes a moment
-    if (!locks.is_valid()) throw SessionOver("the lease is over");
+    if (!locks.is_valid()) throw SessionExpired("the lease is over");
     const std::string last = file.ask({"LAST", name, token});
-    if (last.starts_with("REFUSED")) throw SessionOver(last);
+    if (last.starts_with("REFUSED")) throw SessionExpired(last);
     file.ask({"APPEND", std::to_string(std::stoi(last) + 1), name, token});
-    locks.release(the_lock);
+    locks.release(lock_name);
   }
 }
 
@@ -64,8 +64,8 @@ void take_turns(LockService& locks, resp::RedisClient& file, const std::string& 
   while (true) {
     try {
       const auto locks = connect(options.service, options.servers);
-      take_turns(*locks, file, options.name);
-    } catch (const SessionOver&) {
+      append_under_lock(*locks, file, options.name);
+    } catch (const SessionExpired&) {
       continue;  // another worker may have the lock, and this one begins a new session
     }
   }
@@ -74,7 +74,7 @@ void take_turns(LockService& locks, resp::RedisClient& file, const std::string& 
 /// Takes the lock and keeps it until somebody kills this process. `./lab bench 5` does.
 void hold(const WorkerOptions& options) {
   const auto locks = connect(options.service, options.servers);
-  locks->acquire(the_lock);
+  locks->acquire(lock_name);
   fmt::print("holds the lock\n");
   std::fflush(stdout);
   pause();

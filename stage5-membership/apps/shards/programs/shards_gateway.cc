@@ -19,33 +19,33 @@ namespace octet::shards::demo {
 namespace {
 
 /// The groups behind the name of the command. Nothing if one of them does not exist.
-std::optional<SetGroups> groups_in(const resp::Request& command, const Config& config) {
+std::optional<SetGroups> parse_groups(const resp::Request& command, const Config& config) {
   SetGroups change;
   for (std::size_t i = 1; i < command.size(); ++i) {
     const std::int64_t number = kv::demo::number_of(command[i]).value_or(0);
     if (number < 1 || number > std::ssize(config.groups)) return std::nullopt;
-    change.groups.insert(group_named(static_cast<std::uint32_t>(number)));
+    change.groups.insert(group_id(static_cast<std::uint32_t>(number)));
   }
   return change;
 }
 
 /// A line for each group: "group 2: shards 8 9 10".
-std::vector<std::string> lines_of(const Map& map, const Config& config) {
+std::vector<std::string> format_map(const Map& map, const Config& config) {
   std::vector<std::string> lines;
   for (std::uint32_t group = 1; group <= config.groups.size(); ++group) {
     std::string shards;
     for (std::uint32_t shard = 0; shard < map.owners.size(); ++shard) {
-      if (map.owners[shard] == group_named(group)) shards += fmt::format(" {}", shard);
+      if (map.owners[shard] == group_id(group)) shards += fmt::format(" {}", shard);
     }
     if (!shards.empty()) lines.push_back(fmt::format("group {}: shards{}", group, shards));
   }
   return lines;
 }
 
-class Port {
+class RedisFrontend {
  public:
-  Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-       const Config& config)
+  RedisFrontend(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
+                const Config& config)
       : config_(config),
         calls_(io, runner, 2 * config.request_timeout),
         gateway_(io, [this](const kv::Operation& operation) { return execute(operation); }),
@@ -65,15 +65,15 @@ class Port {
   }
 
   asio::awaitable<std::string> set_groups(const resp::Request& command) {
-    const std::optional<SetGroups> wish = groups_in(command, config_);
-    if (!wish || wish->groups.empty()) {
+    const std::optional<SetGroups> request = parse_groups(command, config_);
+    if (!request || request->groups.empty()) {
       co_return resp::error(
           fmt::format("ERR GROUPS needs numbers from 1 to {}", config_.groups.size()));
     }
-    const Operation change = Change(*wish);
+    const Operation change = Change(*request);
     const std::optional<Result> result = co_await call(change);
     if (!result) co_return kv::demo::answer(Unknown{});
-    co_return resp::array(lines_of(std::get<Map>(*result), config_));
+    co_return resp::array(format_map(std::get<Map>(*result), config_));
   }
 
   /// Nothing if the outcome is unknown.
@@ -105,7 +105,7 @@ int main(int argc, char** argv) {
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                          tcp::Runner& runner) {
-    auto port = std::make_shared<shards::demo::Port>(io, listen, runner, config);
+    auto port = std::make_shared<shards::demo::RedisFrontend>(io, listen, runner, config);
     std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
     return port;
   };

@@ -10,7 +10,7 @@ int main(int argc, char** argv) {
   const auto make = [](NodeId id, const std::vector<NodeId>& nodes) {
     const std::uint32_t group = group_of(id.value);
     if (group == 0) return shards::make_controller(config_of(nodes));
-    return shards::make_group_server(config_of(nodes), group_named(group));
+    return shards::make_group_server(config_of(nodes), group_id(group));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   return tcp::run_process(argc, argv, {"octet shards", make, parse});

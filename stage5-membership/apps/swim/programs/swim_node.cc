@@ -14,7 +14,7 @@ using namespace octet;
 using membership::Status;
 using membership::demo::Beliefs;
 
-class ShownMember : public membership::Member {
+class MemberWithStatusLists : public membership::Member {
  public:
   using Member::Member;
   using View = Beliefs;
@@ -40,7 +40,7 @@ std::optional<Bytes> parse_input(std::string_view line) {
 int main(int argc, char** argv) {
   bool lifeguard = false;
   const auto make = [&](NodeId, const std::vector<NodeId>& members) {
-    return make_node(ShownMember({.seeds = {members.front()}, .lifeguard = lifeguard}));
+    return make_node(MemberWithStatusLists({.seeds = {members.front()}, .lifeguard = lifeguard}));
   };
   const auto add_options = [&](CLI::App& app) {
     app.add_flag("--lifeguard", lifeguard, "Lengthen the timeouts of slow members (part 5g)");

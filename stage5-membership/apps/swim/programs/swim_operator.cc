@@ -19,12 +19,12 @@ using namespace octet;
 using namespace octet::membership;
 using namespace octet::membership::demo;
 
-constexpr auto between_looks = std::chrono::milliseconds(200);
-constexpr int max_unanswered = 5;  // looks; then a member is silent
+constexpr auto poll_interval = std::chrono::milliseconds(200);
+constexpr int max_unanswered = 5;  // polls; then a member is silent
 
 constexpr std::string_view help = "join N     leave N       watch (until you press Enter)";
 
-Beliefs beliefs_in(std::string_view view) {
+Beliefs parse_view(std::string_view view) {
   const auto json = nlohmann::json::parse(view);
   const auto list = [&](const char* name) {
     std::vector<NodeId> members;
@@ -39,12 +39,12 @@ class Operator {
   Operator(asio::io_context& io, const tcp::OperatorConfig& cluster)
       : io_(io), on_terminal_(cluster.on_terminal) {
     for (const auto& [id, at] : cluster.controls) {
-      members_[id].line = std::make_unique<tcp::ControlConnection>(io, at, [] {});
+      members_[id].control = std::make_unique<tcp::ControlConnection>(io, at, [] {});
     }
     asio::co_spawn(io, [this] { return watch(); }, tcp::rethrow);
   }
 
-  void obey(std::string_view line) {
+  void handle_command(std::string_view line) {
     std::istringstream words{std::string(line)};
     std::string command;
     std::uint32_t id = 0;
@@ -54,7 +54,7 @@ class Operator {
     } else if (command == "watch") {
       begin_watch();
     } else if (command == "leave" && members_.contains(id)) {
-      members_.at(id).line->ask("input leave");
+      members_.at(id).control->ask("input leave");
     } else if (command != "join") {  // the node has started, and joins by itself
       tcp::print(std::string(help));
     }
@@ -62,14 +62,14 @@ class Operator {
 
  private:
   struct Member {
-    std::unique_ptr<tcp::ControlConnection> line;
+    std::unique_ptr<tcp::ControlConnection> control;
     std::optional<Beliefs> beliefs = Beliefs();
-    int unanswered = 0;  // how many looks ago it was asked
+    int unanswered = 0;  // how many polls ago it was asked
   };
 
   void begin_watch() {
     is_watching_ = true;
-    shown_.clear();
+    last_table_.clear();
     // Clears the screen, and continues below the table.
     if (on_terminal_) terminal_ << fmt::format("\x1b[2J\x1b[{};1H", members_.size() + 4);
   }
@@ -78,32 +78,33 @@ class Operator {
     asio::steady_timer timer(io_);
     while (true) {
       if (is_watching_) {
-        for (auto& [id, member] : members_) look_at(member);
+        for (auto& [id, member] : members_) poll(member);
         show();
       }
-      timer.expires_after(between_looks);
+      timer.expires_after(poll_interval);
       co_await timer.async_wait(asio::use_awaitable);
     }
   }
 
-  void look_at(Member& member) {
-    if (!member.line->is_up()) member.beliefs = Beliefs();  // it will know nobody at first
-    if (member.line->is_waiting()) {
+  void poll(Member& member) {
+    if (!member.control->is_up()) member.beliefs = Beliefs();  // it will know nobody at first
+    if (member.control->is_waiting()) {
       if (++member.unanswered == max_unanswered) member.beliefs.reset();
       return;
     }
     member.unanswered = 0;
-    member.line->ask("view",
-                     [&member](std::string_view view) { member.beliefs = beliefs_in(view); });
+    member.control->ask("view",
+                        [&member](std::string_view view) { member.beliefs = parse_view(view); });
   }
 
   void show() {
-    std::map<NodeId, Watched> watched;
-    for (const auto& [id, member] : members_) watched[id] = {member.line->is_up(), member.beliefs};
-    const std::string table = table_of(watched, on_terminal_);
+    std::map<NodeId, ProcessStatus> status;
+    for (const auto& [id, member] : members_)
+      status[id] = {member.control->is_up(), member.beliefs};
+    const std::string table = format_table(status, on_terminal_);
     if (on_terminal_) return draw(table);
-    if (table != shown_) tcp::print(table);
-    shown_ = table;
+    if (table != last_table_) tcp::print(table);
+    last_table_ = table;
   }
 
   /// Draws the table at the top, and puts the cursor back to where somebody may be typing.
@@ -126,15 +127,15 @@ class Operator {
   std::ofstream terminal_{"/dev/tty"};
   std::map<NodeId, Member> members_;
   bool is_watching_ = false;
-  std::string shown_;
+  std::string last_table_;
 };
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  return tcp::run_operator(argc, argv, help,
-                           [](asio::io_context& io, const tcp::OperatorConfig& cluster) {
-                             const auto told = std::make_shared<Operator>(io, cluster);
-                             return [told](std::string_view line) { told->obey(line); };
-                           });
+  return tcp::run_operator(
+      argc, argv, help, [](asio::io_context& io, const tcp::OperatorConfig& cluster) {
+        const auto console = std::make_shared<Operator>(io, cluster);
+        return [console](std::string_view line) { console->handle_command(line); };
+      });
 }

@@ -59,9 +59,9 @@ int main(int argc, char** argv) {
   using namespace octet;
   CLI::App app("Sends the records of a CSV file to a topic, each of them once.");
   std::string file;
-  bool ends = false;
+  bool once = false;
   app.add_option("PROPERTIES", file, "The file that describes the source")->required();
-  app.add_flag("--once", ends, "End at the end of the file, and do not wait until it grows");
+  app.add_flag("--once", once, "End at the end of the file, and do not wait until it grows");
   CLI11_PARSE(app, argc, argv);
   try {
     const connect::Settings settings = connect::read_settings(file);
@@ -69,13 +69,13 @@ int main(int argc, char** argv) {
     const auto log = [](const std::string& what) { fmt::print(stderr, "{}\n", what); };
     connect::Source source(settings, log);
     for (std::uint64_t line = 0; true;) {
-      source.send_all(ends);
+      source.send_all(once);
       if (std::exchange(line, source.last_line()) != source.last_line()) {
         fmt::print("the topic {} has {} up to line {}{}\n", settings.topic, settings.file.string(),
-                   line, ends ? "" : "; Ctrl-C stops");
+                   line, once ? "" : "; Ctrl-C stops");
       }
       std::fflush(stdout);
-      if (ends) return 0;
+      if (once) return 0;
       watch.wait();
     }
   } catch (const std::exception& error) {

@@ -53,11 +53,11 @@ class FolderWatch {
 
 /// Waits until a source says that it has sent this line.
 void wait_for_line(ChildProcess& source, int line) {
-  std::optional<std::string> said;
+  std::optional<std::string> output;
   do {
-    said = source.read_line();
-    ASSERT_TRUE(said) << "the source has ended before line " << line;
-  } while (said->find(fmt::format("up to line {};", line)) == std::string::npos);
+    output = source.read_line();
+    ASSERT_TRUE(output) << "the source has ended before line " << line;
+  } while (output->find(fmt::format("up to line {};", line)) == std::string::npos);
 }
 
 TEST(Kafka, ASourceDetectsEachWayToSaveAFile) {
@@ -92,7 +92,7 @@ TEST(Kafka, ASourceSendsEachLineOnceThoughItIsKilled) {
   for (int kill = 0; kill < 10; ++kill) {
     FolderWatch watch(brokers.path());
     ChildProcess source = brokers.start(connect);
-    for (int notes = 0; notes <= kill; ++notes) watch.wait_for("test.offsets");
+    for (int intents = 0; intents <= kill; ++intents) watch.wait_for("test.offsets");
     if (kill % 2 == 1) watch.wait_for("test.offsets.new");
     source.kill();
   }

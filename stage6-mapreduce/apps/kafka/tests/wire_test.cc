@@ -22,30 +22,30 @@ std::string bytes_of(std::string_view hex) {
 }
 
 // kcat -P -K : -X enable.idempotence=true, with the line "key:one"
-const std::string produced = bytes_of(
+const std::string produce_request = bytes_of(
     "0000000700000006000772646b61666b61ffffffff000075300000000100017400000001000000000000004a000000"
     "00000000000000003e000000000246816a71000000000000000001a296ac0f74000001a296ac0f74000016334203a2"
     "f80000000000000000000118000000066b6579066f6e6500");
 
 /// A request with its header.
 template <class Request>
-struct Read {
-  explicit Read(const std::string& bytes) {
+struct ParsedRequest {
+  explicit ParsedRequest(const std::string& bytes) {
     Reader header_reader(bytes, 0);
     header_reader.read(header);
-    request = read<Request>(header_reader.left(), header.version);
+    request = read<Request>(header_reader.remaining(), header.version);
   }
-  std::string again() const { return write(header) + write(request, header.version); }
+  std::string reencoded() const { return write(header) + write(request, header.version); }
 
   RequestHeader header;
   Request request;
 };
 
 TEST(KafkaWire, Produce) {
-  const Read<Produce> read(produced);
+  const ParsedRequest<Produce> read(produce_request);
   EXPECT_EQ(read.header.client, "rdkafka");
   EXPECT_EQ(read.request.acks, -1);
-  EXPECT_EQ(read.again(), produced);
+  EXPECT_EQ(read.reencoded(), produce_request);
   const auto batch = batch_of(read.request.topics.at(0).partitions.at(0).records.bytes);
   ASSERT_TRUE(batch);
   EXPECT_EQ(batch->count, 1);
@@ -68,8 +68,8 @@ TEST(KafkaWire, OlderVersionsLackFields) {
 }
 
 TEST(KafkaWire, ARequestThatEndsTooEarlyIsRefused) {
-  for (std::size_t size = 0; size < produced.size(); ++size) {
-    EXPECT_THROW(Read<Produce>(produced.substr(0, size)), DecodeError) << size;
+  for (std::size_t size = 0; size < produce_request.size(); ++size) {
+    EXPECT_THROW(ParsedRequest<Produce>(produce_request.substr(0, size)), DecodeError) << size;
   }
 }
 

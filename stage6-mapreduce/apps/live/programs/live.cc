@@ -12,7 +12,7 @@ namespace {
 
 /// Keeps the location of "not written yet: windows.cc:8 (octet::...)", and all of any other
 /// problem.
-std::string explained(const std::string& problem) {
+std::string with_hint(const std::string& problem) {
   const std::size_t begin = problem.find("not written yet: ");
   if (begin == std::string::npos) return problem;
   return problem.substr(begin, problem.find(" (", begin) - begin) +
@@ -60,7 +60,7 @@ int main(int argc, char** argv) {
       run_worker(options, worker);
     }
   } catch (const std::exception& error) {
-    fmt::print(stderr, "{}\n", worker == 0 ? explained(error.what()) : error.what());
+    fmt::print(stderr, "{}\n", worker == 0 ? with_hint(error.what()) : error.what());
     return 1;
   }
 }

@@ -32,7 +32,7 @@ class RunningJob {
          port_ += 11) {
       command[1] = fmt::format("--port={}", port_);
       process_.emplace(Launch{
-          .command = command, .output = Launch::Output::pipe, .errors = Launch::Output::nowhere});
+          .command = command, .output = Launch::Output::pipe, .errors = Launch::Output::discard});
     }
     port_ -= 11;
   }

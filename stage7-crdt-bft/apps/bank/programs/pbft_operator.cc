@@ -84,19 +84,20 @@ class Operator {
   }
 
   asio::awaitable<void> show_accounts() {
-    const auto seen =
+    const auto status =
         std::make_shared<std::map<NodeId, ReplicaStatus>>();  // late answers find it, too
     for (const NodeId id : replicas_) {
       const auto behaviour = behaviours_.find(id);
       const bool is_byzantine =
           behaviour != behaviours_.end() && behaviour->second.kind != Behaviour::Kind::honest;
-      (*seen)[id].behaviour = is_byzantine ? to_string(Behaviour{behaviour->second.kind, {}}) : "";
-      connections_.at(id)->ask("view",
-                               [=](std::string_view view) { (*seen)[id].view = parse_view(view); });
+      (*status)[id].behaviour =
+          is_byzantine ? to_string(Behaviour{behaviour->second.kind, {}}) : "";
+      connections_.at(id)->ask(
+          "view", [=](std::string_view view) { (*status)[id].view = parse_view(view); });
     }
     asio::steady_timer timer(io_, reply_timeout);
     co_await timer.async_wait(asio::use_awaitable);
-    tcp::print(table_of(*seen));
+    tcp::print(format_accounts(*status));
   }
 
   asio::io_context& io_;

@@ -22,7 +22,7 @@ namespace octet::editor {
 namespace {
 
 /// Throws if two replicas cannot exchange a change yet.
-void try_text() {
+void smoke_test() {
   Document ann(0);
   Document bob(1);
   ann.erase(ann.insert(0, U"no"));
@@ -63,7 +63,7 @@ int main(int argc, char** argv) try {
       ->check(CLI::Range(1, 65532))
       ->capture_default_str();
   CLI11_PARSE(app, argc, argv);
-  octet::editor::try_text();
+  octet::editor::smoke_test();
   octet::editor::run(port);
 } catch (const octet::NotWritten& missing) {
   fmt::print(stderr,

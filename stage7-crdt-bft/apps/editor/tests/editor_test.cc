@@ -20,9 +20,9 @@ namespace {
 using nlohmann::json;
 
 /// Does what the page of the editor does in a browser. `./lab test editor` tests the page itself.
-class TypingPage {
+class FakePage {
  public:
-  explicit TypingPage(Server& server) : server_(server) {}
+  explicit FakePage(Server& server) : server_(server) {}
 
   void type(char32_t character) {
     edits_.emplace_back(cursor_, 0, utf8({&character, 1}));
@@ -79,7 +79,7 @@ class TypingPage {
 struct Editors {
   asio::io_context io{1};
   Servers servers{io};
-  std::vector<TypingPage> pages{servers.all.begin(), servers.all.end()};
+  std::vector<FakePage> pages{servers.all.begin(), servers.all.end()};
 
   /// All type a word at the same time. Every second character comes while the page waits for a
   /// response.
@@ -98,18 +98,18 @@ struct Editors {
   }
 
   /// Lets servers and pages exchange their updates until this holds for all pages.
-  void wait_until(const std::function<bool(const TypingPage&)>& is_done) {
+  void wait_until(const std::function<bool(const FakePage&)>& is_done) {
     while (!std::ranges::all_of(pages, is_done)) {
       io.run_one();
-      for (TypingPage& page : pages) page.exchange();
+      for (FakePage& page : pages) page.exchange();
     }
   }
   void wait_for(std::size_t length) {
-    wait_until([&](const TypingPage& page) { return page.text().size() == length; });
+    wait_until([&](const FakePage& page) { return page.text().size() == length; });
   }
 
   void expect_one_text_with(const std::vector<std::u32string_view>& words) const {
-    for (const TypingPage& page : pages) EXPECT_EQ(utf8(page.text()), utf8(pages[0].text()));
+    for (const FakePage& page : pages) EXPECT_EQ(utf8(page.text()), utf8(pages[0].text()));
     for (const auto word : words) {
       EXPECT_NE(pages[0].text().find(word), std::u32string::npos)
           << utf8(word) << " is not whole in " << utf8(pages[0].text());
@@ -135,7 +135,7 @@ TEST(Editor, AMergeShowsWhatBothSidesDid) {
   Editors editors;
   editors.pages[0].ask("/cut", true);
   editors.type({U"tea", U"ale", U"rum"});
-  editors.wait_until([](const TypingPage& page) { return !page.state().at("waiting").empty(); });
+  editors.wait_until([](const FakePage& page) { return !page.state().at("waiting").empty(); });
   editors.pages[0].ask("/cut", false);
   editors.wait_for(9);
   const auto merge = editors.pages[0].ask("/merges/0", {});

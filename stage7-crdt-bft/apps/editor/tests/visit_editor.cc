@@ -95,7 +95,7 @@ int main(int argc, char** argv) try {
       {.command = {argv[1], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",
                    std::string("--user-data-dir=") + argv[0] + "-profile", visit.url()},
-       .errors = Launch::Output::nowhere});
+       .errors = Launch::Output::discard});
   io.run();
   browser.signal(SIGTERM);
   browser.wait();

@@ -21,9 +21,9 @@ using namespace octet::overlay;
 /// Refuses to overwrite a file that is no such picture.
 void check_replaceable(const std::string& file) {
   if (!std::filesystem::exists(file)) return;
-  std::string prefix(first_line.size(), '\0');
+  std::string prefix(file_marker.size(), '\0');
   std::ifstream(file).read(prefix.data(), static_cast<std::streamsize>(prefix.size()));
-  if (prefix == first_line) return;
+  if (prefix == file_marker) return;
   throw std::runtime_error(file +
                            " exists and is no such picture; name another file with --picture");
 }
@@ -49,8 +49,8 @@ void print_rounds(const Lookup& lookup, Key key) {
 void run(const Overlay::Options& options, const std::string& file) {
   check_replaceable(file);
   Overlay overlay(options);
-  const NodeId initiator = overlay.any_node();
-  const Key key = overlay.any_key();
+  const NodeId initiator = overlay.random_node();
+  const Key key = overlay.random_key();
   const Lookup lookup = overlay.look_up(initiator, key);
   print_rounds(lookup, key);
   std::ofstream out(file);
@@ -68,7 +68,8 @@ int main(int argc, char** argv) {
   app.add_option("--nodes", options.nodes, "The number of nodes")
       ->check(CLI::Range(2, 1'000'000))
       ->capture_default_str();
-  app.add_option("--gone", options.gone, "The share of nodes that have left, and others still know")
+  app.add_option("--gone", options.departed_share,
+                 "The share of nodes that have left, and others still know")
       ->check(CLI::Range(0.0, 0.9))
       ->capture_default_str();
   app.add_option("--seed", options.seed, "Another number gives another network")

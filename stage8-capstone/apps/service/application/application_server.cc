@@ -15,10 +15,10 @@ namespace octet::service::demo {
 ApplicationServer::ApplicationServer(asio::io_context& io, const std::string& name,
                                      const asio::ip::tcp::endpoint& at,
                                      const asio::ip::tcp::endpoint& collector, Handler handler,
-                                     std::function<Metrics()> own_metrics)
+                                     std::function<Metrics()> extra_metrics)
     : name_(name),
       handler_(std::move(handler)),
-      own_metrics_(std::move(own_metrics)),
+      extra_metrics_(std::move(extra_metrics)),
       durations_(histogram_part.is_written() ? make_histogram() : nullptr),
       tracer_(io, name, collector),
       server_(io, at, [this](const http::Request& request) { return answer(request); }) {}
@@ -59,12 +59,12 @@ http::Response ApplicationServer::metrics() const {
                   "How long requests have taken.",
                   prometheus::MetricType::Summary,
                   {durations}}};
-  if (own_metrics_) std::ranges::move(own_metrics_(), std::back_inserter(all));
+  if (extra_metrics_) std::ranges::move(extra_metrics_(), std::back_inserter(all));
   return metrics_page(all);
 }
 
 void ApplicationServer::add_trace_headers(http::Response& response, const SpanRecord& span) const {
-  const std::string others = passed(response);
+  const std::string others = passed_header(response);
   std::erase_if(response.headers, [](const auto& header) { return header.first == "Passed"; });
   response.headers.emplace_back("Passed", others.empty() ? name_ : name_ + ", " + others);
   if (!span.span.trace_id.empty()) response.headers.emplace_back("Trace", span.span.trace_id);
@@ -88,7 +88,7 @@ http::Response json_response(const nlohmann::json& value, unsigned status) {
           .body = value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
 }
 
-std::string passed(const http::Response& response) {
+std::string passed_header(const http::Response& response) {
   return find_header(response.headers, "Passed").value_or("");
 }
 

@@ -27,10 +27,10 @@ class ApplicationServer {
   using Handler =
       std::function<asio::awaitable<http::Response>(const http::Request&, const CallContext&)>;
 
-  /// Listens at once. Throws std::system_error if it cannot. GET /metrics has `own_metrics`, too.
+  /// Listens at once. Throws std::system_error if it cannot. GET /metrics has `extra_metrics`, too.
   ApplicationServer(asio::io_context& io, const std::string& name,
                     const asio::ip::tcp::endpoint& at, const asio::ip::tcp::endpoint& collector,
-                    Handler handler, std::function<Metrics()> own_metrics = {});
+                    Handler handler, std::function<Metrics()> extra_metrics = {});
 
   std::uint16_t port() const { return server_.port(); }
 
@@ -43,7 +43,7 @@ class ApplicationServer {
 
   std::string name_;
   Handler handler_;
-  std::function<Metrics()> own_metrics_;
+  std::function<Metrics()> extra_metrics_;
   std::uint64_t requests_ = 0;
   std::uint64_t errors_ = 0;
   Clock::duration sum_ = {};                 // of all durations
@@ -55,6 +55,6 @@ class ApplicationServer {
 http::Response json_response(const nlohmann::json& value, unsigned status = 200);
 
 /// The servers that a request has passed behind this one, as the response says.
-std::string passed(const http::Response& response);
+std::string passed_header(const http::Response& response);
 
 }  // namespace octet::service::demo

@@ -9,12 +9,12 @@ namespace {
 
 constexpr std::size_t max_text = 10'000;
 
-http::Response refuse(const char* reason, unsigned status) {
+http::Response error_response(const char* reason, unsigned status) {
   return json_response({{"error", reason}}, status);
 }
 
 /// Frontends may show it for a second.
-http::Response list_of(const std::vector<Note>& notes) {
+http::Response list_response(const std::vector<Note>& notes) {
   nlohmann::json list = nlohmann::json::array();
   for (const Note& note : notes) list.push_back({{"id", note.id}, {"text", note.text}});
   http::Response response = json_response(list);
@@ -28,16 +28,16 @@ asio::awaitable<http::Response> Backend::answer(const http::Request& request,
                                                 const CallContext& context) {
   const auto [path, query] = split_target(request.target);
   if (path == "/notes" && request.method == "POST") {
-    if (request.body.size() > max_text) co_return refuse("the text is too long", 413);
-    if (!is_text(request.body)) co_return refuse("the note is no text in UTF-8", 400);
+    if (request.body.size() > max_text) co_return error_response("the text is too long", 413);
+    if (!is_text(request.body)) co_return error_response("the note is no text in UTF-8", 400);
     const std::uint64_t id = co_await writes_.run(context, "add", notes_->add(request.body));
     co_return json_response({{"id", id}});
   }
   if (path == "/notes") {
     const std::string word = form_value(query, "search");
-    if (!is_text(word)) co_return refuse("the word is no text in UTF-8", 400);
+    if (!is_text(word)) co_return error_response("the word is no text in UTF-8", 400);
     const std::vector<Note> notes = co_await reads_.run(context, "latest", notes_->latest(word));
-    co_return list_of(notes);
+    co_return list_response(notes);
   }
   if (path == "/summary") {
     const Summary summary = co_await reads_.run(context, "summarise", notes_->summarise());
@@ -45,7 +45,7 @@ asio::awaitable<http::Response> Backend::answer(const http::Request& request,
                              {"mean_length", summary.mean_length},
                              {"max_length", summary.max_length}});
   }
-  co_return refuse("there is no such page", 404);
+  co_return error_response("there is no such page", 404);
 }
 
 Metrics Backend::metrics(const std::string& server) const {

@@ -39,7 +39,7 @@ asio::awaitable<void> Caches::watch() {
         resolver->answered(name, answer, now);
         resolved = resolver->resolve(name, now);
       }
-      use(resolved.addresses);
+      set_current(resolved.addresses);
       co_await wait_for(resolve_interval);
     }
   } catch (const std::exception& error) {
@@ -62,7 +62,7 @@ asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
   co_return answer;
 }
 
-void Caches::use(const std::vector<std::string>& addresses) {
+void Caches::set_current(const std::vector<std::string>& addresses) {
   current_.clear();
   for (auto& [address, cache] : known_) {
     if (std::ranges::count(addresses, address) > 0) current_.push_back(&cache);

@@ -31,7 +31,7 @@ class Caches {
  private:
   asio::awaitable<void> watch();
   asio::awaitable<std::optional<DnsAnswer>> query_name_server();
-  void use(const std::vector<std::string>& addresses);
+  void set_current(const std::vector<std::string>& addresses);
 
   asio::io_context& io_;
   http::Client name_server_;

@@ -25,8 +25,8 @@ Clock::time_point deadline_of(const http::Request& request) {
 
 }  // namespace
 
-CallContext::CallContext(Tracer& its_tracer, const http::Request& request)
-    : tracer(its_tracer),
+CallContext::CallContext(Tracer& server_tracer, const http::Request& request)
+    : tracer(server_tracer),
       span(tracer.begin(request.method + " " + request.target,
                         find_header(request.headers, "traceparent"))),
       deadline(deadline_of(request)) {}
@@ -35,8 +35,8 @@ SpanRecord CallContext::begin_span(std::string what, std::string server) const {
   return tracer.begin(std::move(what), traceparent_of(span), std::move(server));
 }
 
-bool CallContext::prepare(http::Request& outgoing, const SpanRecord& its_span) const {
-  if (const auto parent = traceparent_of(its_span)) {
+bool CallContext::inject_headers(http::Request& outgoing, const SpanRecord& call_span) const {
+  if (const auto parent = traceparent_of(call_span)) {
     outgoing.headers.emplace_back("traceparent", *parent);
   }
   if (!has_deadlines()) return true;

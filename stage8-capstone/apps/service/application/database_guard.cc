@@ -29,12 +29,12 @@ DatabaseGuard::Admission DatabaseGuard::admit(const CallContext& context) {
 
 /// A query that ended early because its client has a short deadline says nothing about the
 /// database.
-void DatabaseGuard::finish(const Admission& admission, bool has_failed, bool is_late) {
+void DatabaseGuard::finish(const Admission& admission, bool has_failed, bool timed_out) {
   is_open_ = is_open_ && has_failed;
   if (!breaker_) return;
-  const Outcome outcome = is_late && admission.has_short_deadline ? Outcome::client_error
-                          : has_failed                            ? Outcome::failure
-                                                                  : Outcome::success;
+  const Outcome outcome = timed_out && admission.has_short_deadline ? Outcome::client_error
+                          : has_failed                              ? Outcome::failure
+                                                                    : Outcome::success;
   breaker_->finished(admission.ticket, outcome, Clock::now());
 }
 

@@ -61,7 +61,7 @@ class DatabaseGuard {
   };
 
   Admission admit(const CallContext& context);
-  void finish(const Admission& admission, bool has_failed, bool is_late);
+  void finish(const Admission& admission, bool has_failed, bool timed_out);
 
   /// Catches errors, because an exception would not end the race against the time limit.
   template <class Result>

@@ -14,7 +14,7 @@
 namespace octet::service::demo {
 namespace {
 
-std::string decoded(std::string_view value) {
+std::string url_decode(std::string_view value) {
   std::string text;
   for (std::size_t i = 0; i < value.size(); ++i) {
     unsigned char code = value[i] == '+' ? ' ' : static_cast<unsigned char>(value[i]);
@@ -29,8 +29,7 @@ std::string decoded(std::string_view value) {
 
 }  // namespace
 
-std::optional<std::string> find_header(
-    const std::vector<std::pair<std::string, std::string>>& headers, std::string_view name) {
+std::optional<std::string> find_header(const HeaderList& headers, std::string_view name) {
   const auto found = std::find_if(headers.rbegin(), headers.rend(), [&](const auto& header) {
     return http::is_same(header.first, name);
   });
@@ -38,8 +37,7 @@ std::optional<std::string> find_header(
   return found->second;
 }
 
-std::string cookie_value(const std::vector<std::pair<std::string, std::string>>& headers,
-                         const std::string& name) {
+std::string cookie_value(const HeaderList& headers, const std::string& name) {
   const std::string cookies = "; " + find_header(headers, "Cookie").value_or("");
   const std::size_t found = cookies.find("; " + name + "=");
   if (found == std::string::npos) return {};
@@ -52,7 +50,7 @@ std::string form_value(std::string_view form, std::string_view field) {
     const std::string_view pair = form.substr(0, form.find('&'));
     form.remove_prefix(std::min(pair.size() + 1, form.size()));
     if (pair.starts_with(field) && pair.substr(field.size()).starts_with('=')) {
-      return decoded(pair.substr(field.size() + 1));
+      return url_decode(pair.substr(field.size() + 1));
     }
   }
   return {};

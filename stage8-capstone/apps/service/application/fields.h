@@ -9,14 +9,14 @@
 /// What a message says in its headers, its target and its form.
 namespace octet::service::demo {
 
+using HeaderList = std::vector<std::pair<std::string, std::string>>;
+
 /// The value of the last header with this name. A balancer adds its headers behind those of the
 /// client. Upper and lower case do not matter.
-std::optional<std::string> find_header(
-    const std::vector<std::pair<std::string, std::string>>& headers, std::string_view name);
+std::optional<std::string> find_header(const HeaderList& headers, std::string_view name);
 
 /// The value of a cookie in the headers of a request, or an empty text.
-std::string cookie_value(const std::vector<std::pair<std::string, std::string>>& headers,
-                         const std::string& name);
+std::string cookie_value(const HeaderList& headers, const std::string& name);
 
 /// The value of a field in a form or in the query of a target, or an empty text. In
 /// "text=two+words%21&x=1", the value of "text" is "two words!".

@@ -52,12 +52,13 @@ http::Response page_of(const http::Response& answer, const std::string& word,
         fmt::format("<li>{} <small>{}</small></li>", xml_escaped(note["text"].get<std::string>()),
                     note["id"].get<std::uint64_t>());
   }
-  const std::string servers = context.span.server + ", " + passed(answer);
+  const std::string servers = context.span.server + ", " + passed_header(answer);
   const std::string trace = context.tracer.page_of(context.span);
   const std::string link = trace.empty() ? "" : fmt::format("<a href=\"{}\">Its way</a>", trace);
-  return {.headers = {{"Content-Type", "text/html; charset=utf-8"}, {"Passed", passed(answer)}},
-          .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, searches_of(visitor),
-                              servers, link)};
+  return {
+      .headers = {{"Content-Type", "text/html; charset=utf-8"}, {"Passed", passed_header(answer)}},
+      .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, searches_of(visitor),
+                          servers, link)};
 }
 
 /// The response of a backend, without the headers that concern only its connection.
@@ -83,7 +84,7 @@ Frontend::Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends
     : balancer_(backends),
       backends_(io, backends),
       caches_(caches),
-      latest_(io),
+      local_cache_(io),
       visitors_(caches) {
   if (max_rate == 0 || !limiter_part.is_written()) return;
   limiter_ = make_rate_limiter({.burst = max_rate, .per_second = max_rate});
@@ -117,7 +118,7 @@ asio::awaitable<http::Response> Frontend::show_page(const http::Request& request
   };
   http::Response answer;
   if (query.empty()) {
-    answer = co_await latest_.get(outgoing.target, context.deadline, shared_fetcher);
+    answer = co_await local_cache_.get(outgoing.target, context.deadline, shared_fetcher);
   } else {
     answer = co_await fetcher();
   }
@@ -147,13 +148,13 @@ asio::awaitable<http::Response> Frontend::call_backend(const http::Request& requ
   const SpanRecord span = context.begin_span("ask a backend", std::to_string(balancer_.port()));
   http::Request outgoing{.method = request.method, .target = request.target, .body = request.body};
   std::optional<http::Response> answer;
-  if (context.prepare(outgoing, span)) {
+  if (context.inject_headers(outgoing, span)) {
     answer = co_await backends_.ask(outgoing, context.deadline - Clock::now());
   }
   context.tracer.finish(span, !answer || answer->status >= 400);
   if (request.method != "GET") {
     co_await invalidate_shared_notes(caches_, context);  // first, because it fills the own cache
-    latest_.invalidate("/notes");
+    local_cache_.invalidate("/notes");
   }
   co_return forwarded(answer);
 }

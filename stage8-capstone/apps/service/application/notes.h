@@ -72,7 +72,7 @@ class Frontend {
   asio::ip::tcp::endpoint balancer_;
   http::Client backends_;
   const Caches& caches_;
-  ResponseCache latest_;
+  ResponseCache local_cache_;
   Visitors visitors_;
   std::unique_ptr<AnyRateLimiter> limiter_;  // nothing without a limit
 };

@@ -13,15 +13,15 @@ namespace octet::service::demo {
 namespace {
 
 CacheResponse to_cached(const http::Response& response) {
-  CacheResponse kept{.status = response.status, .body = response.body};
+  CacheResponse cached{.status = response.status, .body = response.body};
   for (const char* const name : {"cache-control", "passed"}) {
-    kept.headers[name] = find_header(response.headers, name).value_or("");
+    cached.headers[name] = find_header(response.headers, name).value_or("");
   }
-  return kept;
+  return cached;
 }
 
-http::Response from_cached(const CacheResponse& kept, const std::string& passed) {
-  return {.status = kept.status, .headers = {{"Passed", passed}}, .body = kept.body};
+http::Response from_cached(const CacheResponse& cached, const std::string& passed_header) {
+  return {.status = cached.status, .headers = {{"Passed", passed_header}}, .body = cached.body};
 }
 
 }  // namespace
@@ -53,7 +53,7 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
       if (problem) std::rethrow_exception(problem);
       co_return response;
     }
-    Waiting& waiting = waiting_.emplace(caller, Waiting{Timer(io_, deadline)}).first->second;
+    Waiter& waiting = waiting_.emplace(caller, Waiter{Timer(io_, deadline)}).first->second;
     asio::error_code woken;
     co_await waiting.wake.async_wait(asio::redirect_error(asio::use_awaitable, woken));
     const std::optional<CacheResponse> response = std::move(waiting.response);
@@ -65,15 +65,15 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
 
 /// Wakes those who have waited. A caller whose time is over is not there any more.
 void ResponseCache::finish(std::uint64_t fetch, const http::Response& response) {
-  const CacheResponse kept = to_cached(response);
-  const Fetched fetched = cache_->fetched(fetch, kept, Clock::now());
-  const auto wake = [&](std::uint64_t caller, const std::optional<CacheResponse>& its_response) {
+  const CacheResponse cached = to_cached(response);
+  const Fetched fetched = cache_->fetched(fetch, cached, Clock::now());
+  const auto wake = [&](std::uint64_t caller, const std::optional<CacheResponse>& result) {
     const auto found = waiting_.find(caller);
     if (found == waiting_.end()) return;
-    found->second.response = its_response;
+    found->second.response = result;
     found->second.wake.cancel();
   };
-  for (const std::uint64_t caller : fetched.respond) wake(caller, kept);
+  for (const std::uint64_t caller : fetched.respond) wake(caller, cached);
   for (const std::uint64_t caller : fetched.retry) wake(caller, std::nullopt);
 }
 

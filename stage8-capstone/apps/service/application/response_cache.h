@@ -32,7 +32,7 @@ class ResponseCache {
 
  private:
   /// A request that waits for the response to another one.
-  struct Waiting {
+  struct Waiter {
     Timer wake;
     std::optional<CacheResponse> response = {};  // nothing: it has to ask again
   };
@@ -42,7 +42,7 @@ class ResponseCache {
   asio::io_context& io_;
   std::unique_ptr<AnyCache> cache_;  // nothing if part 8f is not written
   std::uint64_t last_caller_ = 0;
-  std::map<std::uint64_t, Waiting> waiting_;  // by caller
+  std::map<std::uint64_t, Waiter> waiting_;  // by caller
 };
 
 }  // namespace octet::service::demo

@@ -12,7 +12,7 @@ namespace octet::service::demo {
 namespace {
 
 constexpr const char* notes_key = "notes";
-constexpr const char* lease_mark = "being fetched";
+constexpr const char* lease_marker = "being fetched";
 constexpr std::chrono::milliseconds notes_lifetime(1000);
 constexpr std::chrono::milliseconds lease_interval(10);  // between two looks at the mark
 
@@ -26,19 +26,19 @@ std::optional<http::Response> response_of(SharedCache& cache, const StoreClient:
 }
 
 /// The command that ends a lease. With XX, it stores nothing if the mark is gone.
-StoreClient::Command end_of_lease(const SharedCache& cache, const http::Response& response,
-                                  Clock::time_point expiry) {
+StoreClient::Command release_lease_command(const SharedCache& cache, const http::Response& response,
+                                           Clock::time_point expiry) {
   const auto left_ms = std::chrono::floor<std::chrono::milliseconds>(expiry - Clock::now()).count();
   if (response.status != 200 || left_ms < 1) return {"DEL", notes_key};
   const std::string value = fmt::format("{} {}", expiry.time_since_epoch().count(), response.body);
   return {"SET", notes_key, cache.sign(notes_key, value), "XX", "PX", std::to_string(left_ms)};
 }
 
-asio::awaitable<http::Response> fetch_for_all(SharedCache& cache, const CallContext& context,
-                                              const ResponseCache::Fetcher& fetcher) {
+asio::awaitable<http::Response> fetch_and_fill(SharedCache& cache, const CallContext& context,
+                                               const ResponseCache::Fetcher& fetcher) {
   const Clock::time_point expiry = Clock::now() + notes_lifetime;
   const http::Response response = co_await fetcher();
-  const SharedCache::Commands commands = {end_of_lease(cache, response, expiry)};
+  const SharedCache::Commands commands = {release_lease_command(cache, response, expiry)};
   co_await cache.execute(context, commands);
   co_return response;
 }
@@ -50,14 +50,14 @@ asio::awaitable<http::Response> shared_notes(const Caches& caches, const CallCon
   if (caches.current().empty()) co_return co_await fetcher();
   SharedCache& cache = *caches.current().front();
   const SharedCache::Commands poll = {
-      {"SET", notes_key, lease_mark, "NX", "PX", std::to_string(notes_lifetime.count())},
+      {"SET", notes_key, lease_marker, "NX", "PX", std::to_string(notes_lifetime.count())},
       {"GET", notes_key}};
-  const Clock::time_point give_up = Clock::now() + SharedCache::timeout_for(context);
-  while (Clock::now() < give_up) {
+  const Clock::time_point wait_deadline = Clock::now() + SharedCache::timeout_for(context);
+  while (Clock::now() < wait_deadline) {
     const SharedCache::Answers answers = co_await cache.execute(context, poll);
     if (answers.empty()) break;
-    if (answers[0]) co_return co_await fetch_for_all(cache, context, fetcher);
-    if (answers[1] != lease_mark) {
+    if (answers[0]) co_return co_await fetch_and_fill(cache, context, fetcher);
+    if (answers[1] != lease_marker) {
       if (auto response = response_of(cache, answers[1])) co_return *response;
       break;
     }

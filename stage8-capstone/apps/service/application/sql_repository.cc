@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include <utility>
-
 #include "stage8-capstone/apps/postgres/client.h"
 #include "stage8-capstone/apps/service/application/note_repository.h"
 

@@ -18,7 +18,7 @@
 namespace octet::service::demo {
 namespace {
 
-std::string encoded(const std::vector<StoreClient::Command>& commands) {
+std::string encode_commands(const std::vector<StoreClient::Command>& commands) {
   std::string bytes;
   const auto out = std::back_inserter(bytes);
   for (const StoreClient::Command& command : commands) {
@@ -31,7 +31,7 @@ std::string encoded(const std::vector<StoreClient::Command>& commands) {
 using Reader = std::unique_ptr<redisReader, decltype(&redisReaderFree)>;
 
 /// The next answer among the bytes that were fed. Nothing if it has not come as a whole.
-std::optional<StoreClient::Answer> next(const Reader& reader) {
+std::optional<StoreClient::Answer> next_reply(const Reader& reader) {
   void* found = nullptr;
   if (redisReaderGetReply(reader.get(), &found) != REDIS_OK) {
     throw std::runtime_error("the database answers in another protocol");
@@ -77,7 +77,7 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute(
 
 asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     const std::vector<Command>& commands) {
-  const std::string bytes = encoded(commands);
+  const std::string bytes = encode_commands(commands);
   Socket socket = co_await connect();
   co_await asio::async_write(*socket, asio::buffer(bytes), asio::use_awaitable);
   const Reader reader(redisReaderCreate(), redisReaderFree);
@@ -87,7 +87,7 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     const std::size_t size =
         co_await socket->async_read_some(asio::buffer(buffer), asio::use_awaitable);
     redisReaderFeed(reader.get(), buffer.data(), size);
-    while (auto answer = next(reader)) answers.push_back(std::move(*answer));
+    while (auto answer = next_reply(reader)) answers.push_back(std::move(*answer));
   }
   if (answers.size() > commands.size()) throw std::runtime_error("the database answers too often");
   idle_.push_back(std::move(socket));

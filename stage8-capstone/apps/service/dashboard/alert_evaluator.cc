@@ -16,9 +16,9 @@ namespace {
 
 constexpr const char* first_balancer = "balancer-1";
 constexpr Clock::duration reading_interval = std::chrono::seconds(1);
-constexpr std::size_t max_pages = 6;  // so readings are those of the last five seconds
+constexpr std::size_t max_scrapes = 6;  // so readings are those of the last five seconds
 
-bool runs(const Server& server) {
+bool is_running(const Server& server) {
   return server.is_up() && !server.is_paused;
 }
 
@@ -37,10 +37,10 @@ double error_ratio_between(const std::string& earlier, const std::string& later)
 }  // namespace
 
 Readings readings_between(const std::string& earlier, const std::string& later) {
-  std::map<std::uint16_t, UpstreamStats> before = read_traffic(earlier);
+  std::map<std::uint16_t, UpstreamStats> before = parse_upstream_stats(earlier);
   UpstreamStats recent;
   bool has_upstream = false;
-  for (const auto& [port, traffic] : read_traffic(later)) {
+  for (const auto& [port, traffic] : parse_upstream_stats(later)) {
     recent.merge(traffic.since(before[port]));
     has_upstream |= traffic.is_usable;
   }
@@ -57,7 +57,8 @@ Metrics AlertEvaluator::metrics() const {
   prometheus::MetricFamily all{
       "octet_server_up", "Whether the server runs.", prometheus::MetricType::Gauge, {}};
   for (const auto& server : fleet_.servers()) {
-    all.metric.push_back(gauge(all.name, all.help, server->name, runs(*server)).metric.front());
+    all.metric.push_back(
+        gauge(all.name, all.help, server->name, is_running(*server)).metric.front());
   }
   return {all};
 }
@@ -67,7 +68,7 @@ asio::awaitable<void> AlertEvaluator::watch() {
     co_await wait_for(reading_interval);
     Readings readings = co_await scrape_first_balancer();
     for (const auto& server : fleet_.servers()) {
-      if (!runs(*server)) readings.down.push_back(server->name);
+      if (!is_running(*server)) readings.down.push_back(server->name);
     }
     for (const std::string& line : alerts_.update(readings, Clock::now())) {
       fmt::print(stderr, "{}\n", line);
@@ -82,13 +83,13 @@ asio::awaitable<Readings> AlertEvaluator::scrape_first_balancer() {
   const http::Request request{.target = "/metrics"};
   const auto response = co_await client.ask(request, reading_interval);
   if (!response) {
-    pages_.clear();
+    scrapes_.clear();
     co_return Readings{.error_ratio = 1};
   }
   if (response->status != 200) co_return Readings();  // the proxy has no upstreams() yet
-  pages_.push_back(response->body);
-  if (pages_.size() > max_pages) pages_.pop_front();
-  co_return readings_between(pages_.front(), pages_.back());
+  scrapes_.push_back(response->body);
+  if (scrapes_.size() > max_scrapes) scrapes_.pop_front();
+  co_return readings_between(scrapes_.front(), scrapes_.back());
 }
 
 }  // namespace octet::service::demo

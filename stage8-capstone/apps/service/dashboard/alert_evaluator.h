@@ -31,7 +31,8 @@ class AlertEvaluator {
 
   asio::io_context& io_;
   const Fleet& fleet_;
-  std::deque<std::string> pages_;  // the latest metrics of the first balancer, one for each second
+  std::deque<std::string>
+      scrapes_;  // the latest metrics of the first balancer, one for each second
   Alerts alerts_;
 };
 

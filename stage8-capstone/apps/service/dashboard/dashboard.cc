@@ -42,7 +42,7 @@ Dashboard::Dashboard(asio::io_context& io, Fleet& fleet) : io_(io), fleet_(fleet
 asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) {
   http::Response response;
   if (request.method == "POST") {
-    response.status = act(request.target) ? 200 : 404;
+    response.status = apply_action(request.target) ? 200 : 404;
     co_await push_settings();
   } else if (request.target == "/state") {
     response.headers.emplace_back("Content-Type", "application/json");
@@ -71,9 +71,9 @@ std::string Dashboard::state() const {
          {"condition", condition},
          {"role", groups_ ? groups_->role_of(server->name) : ""},
          {"problem", server->problem()},
-         {"balances", server->balances},
+         {"balances", server->upstream_tier},
          {"algorithm", server->algorithm},
-         {"isBalanced", server->control != 0 && server->balances.empty()},
+         {"isBalanced", server->control != 0 && server->upstream_tier.empty()},
          {"isNew", server->is_new},
          {"isSlow", server->is_slow},
          {"isDrained", server->is_drained},
@@ -82,22 +82,22 @@ std::string Dashboard::state() const {
          {"gauges", gauges == gauges_.end() ? Gauges::mapped_type() : gauges->second}});
   }
   nlohmann::json history = nlohmann::json::array();
-  for (const Monitor::Sample& second : monitor_.history()) {
-    history.push_back({{"numbers", second.stats}, {"mark", second.annotation}});
+  for (const Monitor::Sample& sample : monitor_.history()) {
+    history.push_back({{"numbers", sample.stats}, {"mark", sample.annotation}});
   }
   nlohmann::json names = nlohmann::json::array();
   for (const auto& [name, algorithm] : algorithms()) names.push_back(name);
   nlohmann::json state = {
-      {"port", fleet_.port()},    {"servers", servers},
-      {"history", history},       {"algorithms", names},
-      {"isScaling", is_scaling_}, {"startsServers", fleet_.starts_servers()},
-      {"problem", problem_},      {"store", groups_ ? groups_->state() : nlohmann::json()}};
+      {"port", fleet_.port()},     {"servers", servers},
+      {"history", history},        {"algorithms", names},
+      {"isScaling", is_scaling_},  {"startsServers", fleet_.starts_servers()},
+      {"problem", scaling_error_}, {"store", groups_ ? groups_->state() : nlohmann::json()}};
   state["alerts"] = alert_evaluator_.firing();
   return state.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 /// The target is /ACTION/WHAT or /ACTION/WHAT/VALUE. False if there is no such thing.
-bool Dashboard::act(const std::string& target) {
+bool Dashboard::apply_action(const std::string& target) {
   std::array<std::string, 4> words;
   std::istringstream path(target);
   for (std::string& word : words) std::getline(path, word, '/');
@@ -105,7 +105,7 @@ bool Dashboard::act(const std::string& target) {
   if (action == "scale") {
     is_scaling_ = what == "on";
     scaler_.reset();
-    problem_.clear();
+    scaling_error_.clear();
     return true;
   }
   if (groups_ && target == "/add/groups") {
@@ -117,11 +117,11 @@ bool Dashboard::act(const std::string& target) {
     annotation_ = "remove " + what;
     return true;
   }
-  const bool is_done = action == "add"         ? fleet_.grow(what)
-                       : action == "algorithm" ? fleet_.choose(what, value)
-                                               : fleet_.act(action, what);
-  const std::string& whom = action == "add" ? fleet_.servers().back()->name : what;
-  if (is_done) annotation_ = action + " " + (value.empty() ? whom : value);
+  const bool is_done = action == "add"         ? fleet_.scale_up(what)
+                       : action == "algorithm" ? fleet_.set_algorithm(what, value)
+                                               : fleet_.apply_action(action, what);
+  const std::string& subject = action == "add" ? fleet_.servers().back()->name : what;
+  if (is_done) annotation_ = action + " " + (value.empty() ? subject : value);
   return is_done;
 }
 
@@ -130,12 +130,12 @@ asio::awaitable<void> Dashboard::watch() {
     co_await push_settings();
     const Fleet::Servers servers = fleet_.servers();
     for (const auto& server : servers) {
-      if (!server->balances.empty()) co_await poll(server);
+      if (!server->upstream_tier.empty()) co_await poll(server);
       if (server->is_leaving && server->is_idle) fleet_.remove(server);
     }
-    gauges_ = co_await all_gauges();
+    gauges_ = co_await scrape_gauges();
     scale();
-    monitor_.remember(fleet_.port(), std::exchange(annotation_, {}));
+    monitor_.record_sample(fleet_.port(), std::exchange(annotation_, {}));
     co_await wait_for(1s);
   }
 }
@@ -146,13 +146,13 @@ asio::awaitable<void> Dashboard::push_settings() {
   for (const auto& server : servers) {
     if (!server->is_up()) server->settings.clear();  // it has lost them
     const http::Request request{.method = "POST",
-                                .target = server->balances.empty() ? "/delay" : "/upstreams",
+                                .target = server->upstream_tier.empty() ? "/delay" : "/upstreams",
                                 .body = fleet_.settings_for(*server)};
     if (server->control == 0 || server->settings == request.body) continue;
     const auto response = co_await ask(io_, *server, server->control, request);
     if (!response) continue;
     const bool is_done = response->status == 200;
-    server->refusal = is_done ? "" : shortened(response->body);
+    server->settings_error = is_done ? "" : short_error(response->body);
     if (!is_done) continue;
     server->settings = request.body;
     server->is_new = false;
@@ -164,20 +164,20 @@ asio::awaitable<void> Dashboard::poll(std::shared_ptr<Server> balancer) {
   const http::Request request{.target = "/metrics"};
   const auto response = co_await ask(io_, *balancer, balancer->control, request);
   if (!response || response->status != 200) {
-    if (response) balancer->refusal = shortened(response->body);
+    if (response) balancer->settings_error = short_error(response->body);
     monitor_.forget(balancer->port);
     co_return;
   }
   monitor_.read(balancer->port, response->body, Clock::now());
   // A server without requests may get one until its balancer knows that it is drained.
   const bool is_current = settings == fleet_.settings_for(*balancer);
-  for (const auto& server : fleet_.behind(*balancer)) {
+  for (const auto& server : fleet_.upstreams_of(*balancer)) {
     server->is_idle =
         is_current && server->is_drained && monitor_.stats(server->port)["inProgress"] == 0;
   }
 }
 
-asio::awaitable<Gauges> Dashboard::all_gauges() {
+asio::awaitable<Gauges> Dashboard::scrape_gauges() {
   Gauges gauges;
   const Fleet::Servers servers = fleet_.servers();
   for (const auto& server : servers) {
@@ -204,13 +204,13 @@ void Dashboard::scale() {
   }
   try {
     if (!scaler_) scaler_ = make_autoscaler(scaling);
-    const std::uint32_t wanted = scaler_->servers(report, Clock::now());
+    const std::uint32_t desired = scaler_->servers(report, Clock::now());
     const std::uint32_t present = report.running + report.starting;
-    if (wanted > present) act("/add/frontends");
-    if (wanted < present) act("/remove/" + last);
+    if (desired > present) apply_action("/add/frontends");
+    if (desired < present) apply_action("/remove/" + last);
   } catch (const std::exception& error) {
     is_scaling_ = false;
-    problem_ = shortened(error.what());
+    scaling_error_ = short_error(error.what());
   }
 }
 

@@ -22,7 +22,7 @@ namespace octet::service::demo {
 ///     GET /state                                what the page shows
 ///     GET /names/caches                         where frontends find the caches (name_server.h)
 ///     GET /metrics                              which servers run, for Prometheus
-///     POST /kill/backend-2                      and all other actions of Fleet::act()
+///     POST /kill/backend-2                      and all other actions of Fleet::apply_action()
 ///     POST /add/backends                        starts one more
 ///     POST /add/groups                          lets a group join the sharded store
 ///     POST /remove/group-2                      lets it leave
@@ -36,13 +36,13 @@ class Dashboard {
 
  private:
   std::string state() const;
-  bool act(const std::string& target);
+  bool apply_action(const std::string& target);
 
   /// Once a second, gives the servers their settings and looks at the balancers.
   asio::awaitable<void> watch();
   asio::awaitable<void> push_settings();
   asio::awaitable<void> poll(std::shared_ptr<Server> balancer);
-  asio::awaitable<Gauges> all_gauges();
+  asio::awaitable<Gauges> scrape_gauges();
   void scale();
 
   asio::io_context& io_;
@@ -54,7 +54,7 @@ class Dashboard {
   std::string annotation_;  // what the operator did in this second
   bool is_scaling_ = false;
   std::unique_ptr<AnyAutoscaler> scaler_;
-  std::string problem_;  // why it does not scale
+  std::string scaling_error_;  // why it does not scale
 };
 
 }  // namespace octet::service::demo

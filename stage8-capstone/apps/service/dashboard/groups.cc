@@ -14,7 +14,7 @@ namespace octet::service::demo {
 namespace {
 
 using namespace std::chrono_literals;
-using shards::demo::founder_count;
+using shards::demo::initial_group_count;
 using shards::demo::shard_count;
 
 constexpr Clock::duration poll_interval = 200ms;
@@ -29,7 +29,7 @@ StoreClient::Gateways gateways_of(const Fleet& fleet) {
   return gateways;
 }
 
-bool leads(const nlohmann::json& view) {
+bool is_leader(const nlohmann::json& view) {
   return !view.is_null() && view.at("leads").get<bool>();
 }
 
@@ -38,7 +38,7 @@ bool leads(const nlohmann::json& view) {
 Groups::Groups(asio::io_context& io, Fleet& fleet)
     : io_(io), fleet_(fleet), store_(io, gateways_of(fleet)) {
   for (std::uint32_t group = 1; group <= max_groups; ++group) {
-    if (group <= founder_count) {
+    if (group <= initial_group_count) {
       start(group, Phase::member);
     } else if (fleet_.has_run(group)) {
       start(group, Phase::leaving);
@@ -68,9 +68,9 @@ bool Groups::remove(const std::string& name) {
 }
 
 std::string Groups::role_of(const std::string& server) const {
-  const auto watched = watched_.find(server);
-  if (watched == watched_.end() || watched->second.view.is_null()) return "";
-  return leads(watched->second.view) ? "leader" : "follower";
+  const auto probe = probes_.find(server);
+  if (probe == probes_.end() || probe->second.view.is_null()) return "";
+  return is_leader(probe->second.view) ? "leader" : "follower";
 }
 
 nlohmann::json Groups::state() const {
@@ -82,7 +82,7 @@ nlohmann::json Groups::state() const {
     groups.push_back({{"name", group_name(number)},
                       {"number", number},
                       {"phase", phases.at(group.phase)},
-                      {"hasLeader", leads(view)},
+                      {"hasLeader", is_leader(view)},
                       {"held", view.is_null() ? nlohmann::json::object() : view.at("held")}});
   }
   return {{"groups", groups},
@@ -108,35 +108,34 @@ asio::awaitable<void> Groups::watch() {
 }
 
 void Groups::poll_server(const Server& server) {
-  Watched& watched = watched_[server.name];
-  if (!watched.connection) {
-    watched.connection =
-        std::make_unique<tcp::ControlConnection>(io_, loopback(server.view), [] {});
+  ServerProbe& probe = probes_[server.name];
+  if (!probe.connection) {
+    probe.connection = std::make_unique<tcp::ControlConnection>(io_, loopback(server.view), [] {});
   }
-  if (!watched.connection->is_up() || server.is_paused) watched.view = nullptr;
-  if (watched.connection->is_waiting()) return;
-  watched.connection->ask(
-      "view", [&watched](std::string_view view) { watched.view = nlohmann::json::parse(view); });
+  if (!probe.connection->is_up() || server.is_paused) probe.view = nullptr;
+  if (probe.connection->is_waiting()) return;
+  probe.connection->ask(
+      "view", [&probe](std::string_view view) { probe.view = nlohmann::json::parse(view); });
 }
 
 /// Nobody serves a shard while it moves, so its calls would wait for a group that is not ready.
 void Groups::admit_new_groups() {
   for (auto& [number, group] : groups_) {
-    if (!leads(view_of(number))) group.led_since = Clock::now();
-    const bool is_ready = Clock::now() - group.led_since >= connect_time;
+    if (!is_leader(view_of(number))) group.has_leader_since = Clock::now();
+    const bool is_ready = Clock::now() - group.has_leader_since >= connect_time;
     if (group.phase == Phase::starting && is_ready) group.phase = Phase::member;
   }
 }
 
 void Groups::stop_old_groups() {
-  if (!is_migration_done()) quiet_since_ = Clock::now();
-  if (Clock::now() - quiet_since_ < linger_time) return;
+  if (!is_migration_done()) last_migration_ = Clock::now();
+  if (Clock::now() - last_migration_ < linger_time) return;
   std::erase_if(groups_, [this](const auto& entry) {
     const auto& [number, group] = entry;
     if (group.phase != Phase::leaving) return false;
     for (const auto& server : fleet_.tier(group_name(number))) {
       fleet_.remove(server);
-      watched_[server->name].view = nullptr;
+      probes_[server->name].view = nullptr;
     }
     return true;
   });
@@ -146,14 +145,14 @@ void Groups::stop_old_groups() {
 asio::awaitable<void> Groups::send_to_controllers() {
   for (;;) {
     co_await wait_for(poll_interval);
-    const std::set<std::uint32_t> wanted = members();
-    if (wanted == confirmed_) continue;
+    const std::set<std::uint32_t> desired = members();
+    if (desired == confirmed_) continue;
     std::vector<StoreClient::Command> commands = {{"GROUPS"}};
-    for (const std::uint32_t group : wanted) commands[0].push_back(std::to_string(group));
+    for (const std::uint32_t group : desired) commands[0].push_back(std::to_string(group));
     confirmed_.clear();
     try {
       co_await store_.execute(commands);
-      confirmed_ = wanted;
+      confirmed_ = desired;
     } catch (const std::runtime_error&) {
       continue;  // the gateways or most controllers are down, and the page shows that
     }
@@ -161,23 +160,23 @@ asio::awaitable<void> Groups::send_to_controllers() {
 }
 
 std::set<std::uint32_t> Groups::members() const {
-  std::set<std::uint32_t> stats;
+  std::set<std::uint32_t> numbers;
   for (const auto& [number, group] : groups_) {
-    if (group.phase == Phase::member) stats.insert(number);
+    if (group.phase == Phase::member) numbers.insert(number);
   }
-  return stats;
+  return numbers;
 }
 
 /// The view of the leader, or else of the server that has applied most. Null if no server answers.
 nlohmann::json Groups::view_of(std::uint32_t group) const {
   const auto rank = [](const nlohmann::json& view) {
-    return std::pair(leads(view), view.at("applied").get<std::uint64_t>());
+    return std::pair(is_leader(view), view.at("applied").get<std::uint64_t>());
   };
   nlohmann::json best;
   for (const auto& server : fleet_.tier(group_name(group))) {
-    const auto watched = watched_.find(server->name);
-    if (watched == watched_.end() || watched->second.view.is_null()) continue;
-    if (best.is_null() || rank(watched->second.view) > rank(best)) best = watched->second.view;
+    const auto probe = probes_.find(server->name);
+    if (probe == probes_.end() || probe->second.view.is_null()) continue;
+    if (best.is_null() || rank(probe->second.view) > rank(best)) best = probe->second.view;
   }
   return best;
 }
@@ -189,7 +188,8 @@ bool Groups::is_migration_done() const {
   for (const auto& [number, group] : groups_) {
     if (group.phase == Phase::starting) continue;
     const nlohmann::json view = view_of(number);
-    if (!leads(view) || view.at("held").empty() != (group.phase == Phase::leaving)) return false;
+    if (!is_leader(view) || view.at("held").empty() != (group.phase == Phase::leaving))
+      return false;
     for (const auto& [shard, held] : view.at("held").items()) {
       if (!held.at("serves").get<bool>() || !served.insert(shard).second) return false;
     }

@@ -43,10 +43,10 @@ class Groups {
 
   struct Group {
     Phase phase = Phase::starting;
-    Clock::time_point led_since = Clock::now();  // when it last had no leader
+    Clock::time_point has_leader_since = Clock::now();  // when it last had no leader
   };
 
-  struct Watched {
+  struct ServerProbe {
     std::unique_ptr<tcp::ControlConnection> connection;
     nlohmann::json view;  // a shards::View; null if the server is down or paused
   };
@@ -65,10 +65,10 @@ class Groups {
   asio::io_context& io_;
   Fleet& fleet_;
   StoreClient store_;
-  std::map<std::uint32_t, Group> groups_;         // those that run, by number
-  std::map<std::string, Watched> watched_;        // by the names of the servers
-  std::set<std::uint32_t> confirmed_;             // the groups of the latest map; empty if unknown
-  Clock::time_point quiet_since_ = Clock::now();  // when shards last had to move
+  std::map<std::uint32_t, Group> groups_;      // those that run, by number
+  std::map<std::string, ServerProbe> probes_;  // by the names of the servers
+  std::set<std::uint32_t> confirmed_;          // the groups of the latest map; empty if unknown
+  Clock::time_point last_migration_ = Clock::now();  // when shards last had to move
 };
 
 }  // namespace octet::service::demo

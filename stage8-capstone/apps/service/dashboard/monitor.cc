@@ -27,7 +27,7 @@ void Monitor::read(std::uint16_t balancer, const std::string& metrics, Clock::ti
   forget(balancer);
   Report& report = reports_[balancer];
   const double seconds = std::chrono::duration<double>(now - report.at).count();
-  Report next{.at = now, .upstreams = read_traffic(metrics)};
+  Report next{.at = now, .upstreams = parse_upstream_stats(metrics)};
   UpstreamStats all;
   UpstreamStats all_recent;
   for (const auto& [port, traffic] : next.upstreams) {
@@ -51,7 +51,7 @@ Monitor::Stats Monitor::stats(std::uint16_t server) const {
   return known == stats_.end() ? Stats() : known->second;
 }
 
-void Monitor::remember(std::uint16_t balancer, const std::string& annotation) {
+void Monitor::record_sample(std::uint16_t balancer, const std::string& annotation) {
   history_.push_back({.stats = stats(balancer), .annotation = annotation});
   if (history_.size() > max_history) history_.pop_front();
 }

@@ -34,7 +34,7 @@ class Monitor {
   Stats stats(std::uint16_t server) const;
 
   /// Adds the numbers of the first balancer to the history.
-  void remember(std::uint16_t balancer, const std::string& annotation);
+  void record_sample(std::uint16_t balancer, const std::string& annotation);
   const std::deque<Sample>& history() const { return history_; }
 
  private:

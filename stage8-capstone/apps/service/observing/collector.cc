@@ -64,28 +64,28 @@ Collector::Collector(asio::io_context& io, std::function<std::string(const std::
     : io_(io), name_of_(std::move(name_of)) {}
 
 void Collector::copy_to(const asio::ip::tcp::endpoint& other) {
-  other_.emplace(io_, other);
+  mirror_.emplace(io_, other);
 }
 
 std::optional<http::Response> Collector::answer(const http::Request& request) {
   constexpr std::string_view picture = "/trace/";
-  if (request.target == "/v1/traces" && request.method == "POST") return take(request.body);
+  if (request.target == "/v1/traces" && request.method == "POST") return ingest(request.body);
   if (request.target == "/traces") return list();
   if (request.target.starts_with(picture)) return show(request.target.substr(picture.size()));
   return std::nullopt;
 }
 
-http::Response Collector::take(const std::string& spans) {
+http::Response Collector::ingest(const std::string& spans) {
   try {
-    for (SpanRecord& span : read_otlp(spans)) keep(std::move(span));
+    for (SpanRecord& span : read_otlp(spans)) store(std::move(span));
   } catch (const std::exception& error) {
     return {.status = 400, .body = error.what()};
   }
-  if (other_) asio::co_spawn(io_, send_copy(*other_, spans), asio::detached);
+  if (mirror_) asio::co_spawn(io_, send_copy(*mirror_, spans), asio::detached);
   return {.headers = {{"Content-Type", "application/json"}}, .body = "{}"};
 }
 
-void Collector::keep(SpanRecord span) {
+void Collector::store(SpanRecord span) {
   const std::string id = span.span.trace_id;
   const auto [trace, is_new] = traces_.try_emplace(id);
   if (trace->second.size() < max_spans) trace->second.push_back(std::move(span));

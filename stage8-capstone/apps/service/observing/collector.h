@@ -33,14 +33,14 @@ class Collector {
   std::optional<http::Response> answer(const http::Request& request);
 
  private:
-  http::Response take(const std::string& spans);
-  void keep(SpanRecord span);
+  http::Response ingest(const std::string& spans);
+  void store(SpanRecord span);
   http::Response list() const;
   http::Response show(const std::string& trace) const;
 
   asio::io_context& io_;
   std::function<std::string(const std::string&)> name_of_;
-  std::optional<http::Client> other_;
+  std::optional<http::Client> mirror_;
   std::map<std::string, std::vector<SpanRecord>> traces_;
   std::deque<std::string> order_;  // the traces, the oldest first
 };

@@ -15,15 +15,15 @@ namespace {
 
 using Time = std::chrono::system_clock::time_point;
 
-constexpr double left = 130;       // the x of the first server
-constexpr double between = 150;    // servers
-constexpr double top = 110;        // the y of the first moment
-constexpr double row_height = 17;  // the least distance of two moments, so that their times fit
-constexpr double stretch = 220;    // is shared among the moments by the time between them
+constexpr double left_margin = 130;   // the x of the first server
+constexpr double column_width = 150;  // servers
+constexpr double top = 110;           // the y of the first moment
+constexpr double row_height = 17;     // the least distance of two moments, so that their times fit
+constexpr double time_scale_height = 220;  // is shared among the moments by the time between them
 constexpr double half_bar = 6;
 
-constexpr std::string_view work = "#0067a6";
-constexpr std::string_view failure = "#c22f00";
+constexpr std::string_view success_colour = "#0067a6";
+constexpr std::string_view failure_colour = "#c22f00";
 
 std::string milliseconds(std::chrono::nanoseconds duration) {
   return fmt::format("{:.2f} ms", std::chrono::duration<double, std::milli>(duration).count());
@@ -38,9 +38,9 @@ class Drawing {
   explicit Drawing(std::vector<SpanRecord> trace) : spans_(std::move(trace)) {
     std::ranges::stable_sort(spans_, {}, &SpanRecord::begin);
     for (const SpanRecord& span : spans_) {
-      moments_.insert({span.begin, span.end});
+      timestamps_.insert({span.begin, span.end});
       add_server(span.server);
-      if (is_silent(span)) add_server(span.callee);
+      if (has_untraced_callee(span)) add_server(span.callee);
     }
   }
 
@@ -49,10 +49,10 @@ class Drawing {
     for (const SpanRecord& span : spans_) {
       draw_bar(span);
       draw_arrows(span);
-      if (is_silent(span)) draw_silent(span);
+      if (has_untraced_callee(span)) draw_untraced_callee(span);
     }
-    const double width = left + between * static_cast<double>(servers_.size());
-    const double height = y_of(*moments_.rbegin()) + 50;
+    const double width = left_margin + column_width * static_cast<double>(servers_.size());
+    const double height = y_of(*timestamps_.rbegin()) + 50;
     return fmt::format(
         R"(<svg xmlns="http://www.w3.org/2000/svg" role="img" width="{0}" height="{1:.0f}" viewBox="0 0 {0} {1:.0f}" )"
         R"(font-family="system-ui, sans-serif" font-size="12"><rect width="100%" height="100%" fill="#fff"/>)"
@@ -62,7 +62,7 @@ class Drawing {
 
  private:
   /// Whether the server that was asked has left no span: it has failed, or records none.
-  bool is_silent(const SpanRecord& span) const {
+  bool has_untraced_callee(const SpanRecord& span) const {
     return !span.callee.empty() && std::ranges::none_of(spans_, [&](const SpanRecord& other) {
       return is_child(other, span);
     });
@@ -73,16 +73,16 @@ class Drawing {
   }
 
   double x_of(const std::string& server) const {
-    return left +
-           between * static_cast<double>(std::ranges::find(servers_, server) - servers_.begin());
+    return left_margin + column_width * static_cast<double>(std::ranges::find(servers_, server) -
+                                                            servers_.begin());
   }
 
   double y_of(Time time) const {
-    const std::chrono::duration<double> all = *moments_.rbegin() - *moments_.begin();
-    const std::chrono::duration<double> since = time - *moments_.begin();
-    const auto number = std::distance(moments_.begin(), moments_.find(time));
+    const std::chrono::duration<double> all = *timestamps_.rbegin() - *timestamps_.begin();
+    const std::chrono::duration<double> since = time - *timestamps_.begin();
+    const auto number = std::distance(timestamps_.begin(), timestamps_.find(time));
     return top + row_height * static_cast<double>(number) +
-           stretch * since.count() / std::max(all.count(), 1e-9);
+           time_scale_height * since.count() / std::max(all.count(), 1e-9);
   }
 
   template <class... Values>
@@ -98,15 +98,15 @@ class Drawing {
     add(R"(<text x="16" y="48" fill="#66707b">trace {}. Dark: the server works. )"
         R"(Light: it waits for another one.</text>)",
         xml_escaped(spans_.front().span.trace_id));
-    const double bottom = y_of(*moments_.rbegin()) + 20;
+    const double bottom = y_of(*timestamps_.rbegin()) + 20;
     for (const std::string& server : servers_) {
       add(R"(<text x="{0}" y="82" text-anchor="middle" font-weight="bold">{1}</text>)"
           R"(<line x1="{0}" x2="{0}" y1="90" y2="{2:.1f}" stroke="#98a2ad"/>)",
           x_of(server), xml_escaped(server), bottom);
     }
-    for (const Time moment : moments_) {
+    for (const Time moment : timestamps_) {
       add(R"(<text x="76" y="{:.1f}" text-anchor="end" fill="#66707b" font-size="11">{}</text>)",
-          y_of(moment) + 4, milliseconds(moment - *moments_.begin()));
+          y_of(moment) + 4, milliseconds(moment - *timestamps_.begin()));
     }
   }
 
@@ -114,7 +114,7 @@ class Drawing {
     const double x = x_of(span.server);
     const double from = y_of(span.begin);
     const double to = y_of(span.end);
-    const std::string_view colour = span.has_failed ? failure : work;
+    const std::string_view colour = span.has_failed ? failure_colour : success_colour;
     const std::string_view light = span.has_failed ? "#f8d9cf" : "#c7e0f0";
     add(R"(<rect x="{}" y="{:.1f}" width="{}" height="{:.1f}" fill="{}" stroke="{}">)"
         R"(<title>{}: {}</title></rect>)",
@@ -128,7 +128,7 @@ class Drawing {
 
   void label(double x, double y, const SpanRecord& span) {
     add(R"(<text x="{}" y="{:.1f}" fill="{}" font-size="11">{}</text>)", x + half_bar + 5, y + 4,
-        span.has_failed ? failure : "#16191d", milliseconds(span.duration()));
+        span.has_failed ? failure_colour : "#16191d", milliseconds(span.duration()));
   }
 
   void arrow(double from_x, double from_y, double to_x, double to_y, std::string_view colour) {
@@ -152,19 +152,20 @@ class Drawing {
     const SpanRecord& last = *std::find_if(spans_.rbegin(), spans_.rend(), is_sibling);
     const double here = x_of(span.server);
     const double there = x_of(parent->server);
-    if (&span == &first) arrow(there, y_of(parent->begin), here, y_of(span.begin), work);
+    if (&span == &first) arrow(there, y_of(parent->begin), here, y_of(span.begin), success_colour);
     if (&span == &last) {
-      arrow(here, y_of(span.end), there, y_of(parent->end), span.has_failed ? failure : work);
+      arrow(here, y_of(span.end), there, y_of(parent->end),
+            span.has_failed ? failure_colour : success_colour);
     }
   }
 
   /// The server that was asked has no span. What is known are the times of the one that asked.
-  void draw_silent(const SpanRecord& span) {
+  void draw_untraced_callee(const SpanRecord& span) {
     const double here = x_of(span.server);
     const double there = x_of(span.callee);
     const double from = y_of(span.begin);
     const double to = y_of(span.end);
-    const std::string_view colour = span.has_failed ? failure : work;
+    const std::string_view colour = span.has_failed ? failure_colour : success_colour;
     arrow(here, from, there, from, colour);
     add(R"(<rect x="{}" y="{:.1f}" width="{}" height="{:.1f}" fill="#fff" stroke="{}" )"
         R"(stroke-dasharray="3"/>)",
@@ -180,7 +181,7 @@ class Drawing {
 
   std::vector<SpanRecord> spans_;     // the first one to begin comes first
   std::vector<std::string> servers_;  // in the order in which the request reached them
-  std::set<Time> moments_;
+  std::set<Time> timestamps_;
   std::string out_;
 };
 

@@ -35,9 +35,9 @@ http::Request batch_of(const std::string& server, std::multimap<std::string, Spa
 Tracer::Tracer(asio::io_context& io, std::string server, const asio::ip::tcp::endpoint& collector)
     : io_(io),
       server_(std::move(server)),
-      at_(collector),
+      collector_endpoint_(collector),
       collector_(io, collector),
-      is_written_(tracing_part.is_written()) {}
+      is_enabled_(tracing_part.is_written()) {}
 
 SpanRecord Tracer::begin(std::string name, const std::optional<std::string>& parent,
                          std::string callee) {
@@ -45,7 +45,7 @@ SpanRecord Tracer::begin(std::string name, const std::optional<std::string>& par
                     .name = std::move(name),
                     .callee = std::move(callee),
                     .begin = std::chrono::system_clock::now()};
-  if (is_written_) record.span = call_begin_span(parent, random_());
+  if (is_enabled_) record.span = call_begin_span(parent, random_());
   return record;
 }
 
@@ -69,7 +69,7 @@ void Tracer::finish(const Attempt& attempt, std::string callee) {
 /// If there are too many spans, those of the smallest trace ids are kept. So all servers choose the
 /// same traces, and these are complete.
 void Tracer::record(SpanRecord span) {
-  if (!is_written_ || !span.span.is_sampled) return;
+  if (!is_enabled_ || !span.span.is_sampled) return;
   std::string trace = span.span.trace_id;
   finished_.emplace(std::move(trace), std::move(span));
   if (finished_.size() > max_finished) finished_.erase(std::prev(finished_.end()));
@@ -87,8 +87,8 @@ asio::awaitable<void> Tracer::send() {
 
 std::string Tracer::page_of(const SpanRecord& span) const {
   if (span.span.trace_id.empty()) return {};
-  return fmt::format("http://{}:{}/trace/{}", at_.address().to_string(), at_.port(),
-                     span.span.trace_id);
+  return fmt::format("http://{}:{}/trace/{}", collector_endpoint_.address().to_string(),
+                     collector_endpoint_.port(), span.span.trace_id);
 }
 
 std::optional<std::string> traceparent_of(const SpanRecord& span) {

@@ -40,9 +40,9 @@ class Tracer {
 
   asio::io_context& io_;
   std::string server_;
-  asio::ip::tcp::endpoint at_;
+  asio::ip::tcp::endpoint collector_endpoint_;
   http::Client collector_;
-  bool is_written_;
+  bool is_enabled_;
   std::mt19937_64 random_{std::random_device()()};
   std::multimap<std::string, SpanRecord> finished_;  // by trace, and not sent yet
   bool is_sending_ = false;

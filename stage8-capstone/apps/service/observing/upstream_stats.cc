@@ -11,13 +11,13 @@ namespace {
 /// The upper ends of the buckets in seconds, from 100 us to 8 s. Each is about 25 % above the one
 /// before. One more bucket holds all longer attempts.
 std::vector<double> make_bucket_bounds() {
-  std::vector<double> bucket_bounds;
+  std::vector<double> bounds;
   for (const double scale : {1e6, 1e5, 1e4, 1e3, 1e2}) {
     for (const double end : {100, 125, 160, 200, 250, 315, 400, 500, 630, 800}) {
-      bucket_bounds.push_back(end / scale);
+      bounds.push_back(end / scale);
     }
   }
-  return bucket_bounds;
+  return bounds;
 }
 
 const std::vector<double>& bucket_bounds() {
@@ -97,7 +97,7 @@ Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
   return {usable, in_progress, failures, seconds};
 }
 
-std::map<std::uint16_t, UpstreamStats> read_traffic(const std::string& text) {
+std::map<std::uint16_t, UpstreamStats> parse_upstream_stats(const std::string& text) {
   std::map<std::uint16_t, UpstreamStats> upstreams;
   std::map<std::uint16_t, std::size_t> next_bucket;
   std::istringstream lines(text);

@@ -40,6 +40,6 @@ struct UpstreamStats {
 Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams);
 
 /// Reads the page with these metrics.
-std::map<std::uint16_t, UpstreamStats> read_traffic(const std::string& text);
+std::map<std::uint16_t, UpstreamStats> parse_upstream_stats(const std::string& text);
 
 }  // namespace octet::service::demo

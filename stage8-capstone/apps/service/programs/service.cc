@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <charconv>
 #include <chrono>
 #include <cstdlib>
 #include <ctime>
@@ -10,6 +9,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/http/server.h"
+#include "runtime/parse.h"
 #include "stage8-capstone/apps/service/application/application_server.h"
 #include "stage8-capstone/apps/service/application/notes.h"
 #include "stage8-capstone/apps/service/application/workers.h"
@@ -46,7 +46,7 @@ struct Options {
 /// its responses. No balancer passes requests to that port.
 template <class Application>
 void serve(asio::io_context& io, const Options& options, Application application) {
-  const auto milliseconds = [](unsigned count) { return std::chrono::milliseconds(count); };
+  using std::chrono::milliseconds;
   Workers workers(io, milliseconds(options.service_time_ms));
   const auto answer = [&](const http::Request& request,
                           const CallContext& context) -> asio::awaitable<http::Response> {
@@ -54,28 +54,25 @@ void serve(asio::io_context& io, const Options& options, Application application
     co_return co_await application.answer(request, context);
   };
   const auto control = [&](const http::Request& request) -> asio::awaitable<http::Response> {
-    unsigned ms = 0;
-    const char* const end = request.body.data() + request.body.size();
-    const auto [read, error] = std::from_chars(request.body.data(), end, ms);
-    if (request.target != "/delay" || error != std::errc() || read != end) {
+    const auto ms = to_integer<unsigned>(request.body);
+    if (request.target != "/delay" || !ms) {
       co_return http::Response{.status = 400, .body = "POST /delay takes milliseconds\n"};
     }
-    workers.set_service_time(milliseconds(options.service_time_ms + ms));
+    workers.set_service_time(milliseconds(options.service_time_ms + *ms));
     co_return http::Response();
   };
   const ApplicationServer server(io, options.name, loopback(options.port),
                                  loopback(options.dashboard), answer,
                                  [&] { return application.metrics(options.name); });
-  const http::Server controlled(io, loopback(options.control), control);
+  const http::Server control_server(io, loopback(options.control), control);
   run_until_stopped(io);
 }
 
 /// Listens at a port for as long as the result lives.
-tcp::acceptor reserve_port(asio::io_context& io, std::uint16_t port,
-                           const std::string& otherwise) try {
+tcp::acceptor reserve_port(asio::io_context& io, std::uint16_t port, const std::string& hint) try {
   return {io, loopback(port)};
 } catch (const std::system_error&) {
-  throw std::runtime_error(fmt::format("port {} is in use: {}", port, otherwise));
+  throw std::runtime_error(fmt::format("port {} is in use: {}", port, hint));
 }
 
 tcp::endpoint resolve(asio::io_context& io, const std::string& address) {
@@ -86,7 +83,7 @@ tcp::endpoint resolve(asio::io_context& io, const std::string& address) {
 }
 
 /// Runs the dashboard until somebody stops it.
-void watch(asio::io_context& io, const Options& options) {
+void run_dashboard(asio::io_context& io, const Options& options) {
   Fleet fleet(io, options.fleet);
   Dashboard dashboard(io, fleet);
   Collector collector(io, [&](const std::string& port) { return fleet.name_at(port); });
@@ -115,7 +112,8 @@ void prepare_https(asio::io_context& io, const Options& options) {
 void start_all(asio::io_context& io, const Options& options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
   print_missing_parts();
-  const tcp::acceptor only_one = reserve_port(io, fleet_port, "stop the other ./lab up 8 first");
+  const tcp::acceptor instance_lock =
+      reserve_port(io, fleet_port, "stop the other ./lab up 8 first");
   for (const std::uint16_t port : {options.port, options.dashboard}) {
     reserve_port(io, port, "choose another one with --port");
   }
@@ -124,7 +122,7 @@ void start_all(asio::io_context& io, const Options& options) {
   setenv("OCTET_DASHBOARD", std::to_string(options.dashboard).c_str(), 1);
   setenv("OCTET_MAX_RATE", std::to_string(options.max_rate).c_str(), 1);
   if (!options.fleet.kv_server.empty()) setenv("OCTET_SECRET", random_id().c_str(), 1);
-  watch(io, options);
+  run_dashboard(io, options);
 }
 
 }  // namespace
@@ -198,7 +196,7 @@ int main(int argc, char** argv) try {
                   .upstreams = options.upstreams});
   } else if (app.got_subcommand("dashboard")) {
     options.fleet.starts_servers = false;
-    watch(io, options);
+    run_dashboard(io, options);
   } else if (!run_postgres()) {
     start_all(io, options);
   }

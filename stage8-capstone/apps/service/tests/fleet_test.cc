@@ -35,9 +35,9 @@ TEST(Fleet, SeesWhichServersOfAnotherProgramAreUp) {
 TEST(Fleet, ChangesOnlySettingsOfAnotherProgramsServers) {
   asio::io_context io;
   Fleet fleet(io, started_elsewhere(8080));
-  EXPECT_TRUE(fleet.act("slow", "backend-1"));
-  EXPECT_FALSE(fleet.act("kill", "backend-1"));
-  EXPECT_FALSE(fleet.grow("backends"));
+  EXPECT_TRUE(fleet.apply_action("slow", "backend-1"));
+  EXPECT_FALSE(fleet.apply_action("kill", "backend-1"));
+  EXPECT_FALSE(fleet.scale_up("backends"));
 }
 
 }  // namespace

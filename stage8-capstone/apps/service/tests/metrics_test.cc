@@ -37,7 +37,7 @@ TEST(UpstreamStats, MetricsAreReadAsTheyWereWritten) {
   traffic.add(20s, true);
   traffic.is_usable = false;
   traffic.in_progress = 7;
-  const auto read = read_traffic(page_of({{fast, traffic}, {slow, UpstreamStats()}}));
+  const auto read = parse_upstream_stats(page_of({{fast, traffic}, {slow, UpstreamStats()}}));
   ASSERT_EQ(read.size(), 2U);
   EXPECT_EQ(read.at(fast).buckets, traffic.buckets);
   EXPECT_EQ(read.at(fast).failures, 1U);

@@ -29,8 +29,8 @@ using namespace std::chrono_literals;
 /// While it exists, no time passes, so a slow machine changes nothing.
 class FakeClock {
  public:
-  FakeClock() { Clock::follow(&now_); }
-  ~FakeClock() { Clock::follow(nullptr); }
+  FakeClock() { Clock::use_virtual_time(&now_); }
+  ~FakeClock() { Clock::use_virtual_time(nullptr); }
   FakeClock(const FakeClock&) = delete;
   FakeClock& operator=(const FakeClock&) = delete;
 

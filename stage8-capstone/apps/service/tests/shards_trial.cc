@@ -48,7 +48,7 @@ class ShardFixture {
                       std::to_string(ports_[0]), "--dashboard", std::to_string(ports_[1])});
     processes_.wait_for(ports_[1]);
     for (std::uint16_t i = 0; i < 3; ++i) processes_.wait_for(gateway_port + i);
-    is_loaded_ = true;
+    is_load_running_ = true;
     for (std::uint16_t i = 0; i < 3; ++i) {
       asio::co_spawn(io_, write_and_read(gateway_port + i), tcp::rethrow);
     }
@@ -65,7 +65,7 @@ class ShardFixture {
 
   /// Waits until only these groups run and hold all shards, and then for more notes.
   void await_groups(const std::vector<int>& numbers) {
-    until([&] {
+    wait_until([&] {
       const json store = state().at("store");
       std::vector<int> members;
       for (const json& group : store.at("groups")) {
@@ -79,7 +79,7 @@ class ShardFixture {
   /// Kills a server with SIGKILL, and restarts it after more notes.
   void crash(const std::string& tier, const std::string& role, const std::function<void()>& then) {
     std::string name;
-    until([&] {
+    wait_until([&] {
       const json servers = state().at("servers");
       for (const json& server : servers) {
         if (server.at("tier") == tier && server.at("role") == role) name = server.at("name");
@@ -98,11 +98,11 @@ class ShardFixture {
     StoreClient store(io_, {loopback(gateway_port)});
     for (const auto& [id, text] : notes_) {
       const std::vector<StoreClient::Command> get = {{"GET", fmt::format("note:{}", id)}};
-      const std::string found = finish(store.execute(get)).at(0).value_or("");
+      const std::string found = block_on(store.execute(get)).at(0).value_or("");
       if (found == text) continue;
       throw std::runtime_error(fmt::format("note {} must be \"{}\", not \"{}\"", id, text, found));
     }
-    until([&] {
+    wait_until([&] {
       const json groups = state().at("store").at("groups");
       std::size_t keys = 0;
       for (const json& group : groups) {
@@ -112,8 +112,8 @@ class ShardFixture {
     });
     http::Client browser(io_, loopback(ports_[0]));
     const http::Request request;
-    until([&] {
-      const auto page = finish(browser.ask(request, overall_timeout));
+    wait_until([&] {
+      const auto page = block_on(browser.ask(request, overall_timeout));
       return page && page->body.find(notes_.rbegin()->second) != std::string::npos;
     });
   }
@@ -121,16 +121,16 @@ class ShardFixture {
  private:
   asio::awaitable<void> write_and_read(std::uint16_t gateway) {
     const std::vector gateways = {loopback(gateway)};
-    const std::unique_ptr<NoteRepository> notebook = make_kv_repository(io_, gateways);
+    const std::unique_ptr<NoteRepository> repository = make_kv_repository(io_, gateways);
     const std::string any_word;
     ++client_count_;
-    while (is_loaded_) {
+    while (is_load_running_) {
       const std::string text = fmt::format("text {}", ++text_count_);
-      const std::uint64_t id = co_await notebook->add(text);
+      const std::uint64_t id = co_await repository->add(text);
       if (!notes_.emplace(id, text).second) {
         throw std::runtime_error(fmt::format("two notes have the id {}", id));
       }
-      if (id % 10 == 0) co_await notebook->latest(any_word);
+      if (id % 10 == 0) co_await repository->latest(any_word);
       co_await wait_for(20ms);
     }
     --client_count_;
@@ -138,19 +138,19 @@ class ShardFixture {
 
   void await_notes() {
     const std::size_t wanted = notes_.size() + notes_per_step;
-    until([&] { return notes_.size() >= wanted; });
+    wait_until([&] { return notes_.size() >= wanted; });
   }
 
   /// Each client finishes its request.
   void end_load() {
-    is_loaded_ = false;
-    until([&] { return client_count_ == 0; });
+    is_load_running_ = false;
+    wait_until([&] { return client_count_ == 0; });
   }
 
-  void until(const std::function<bool()>& has_happened) {
-    const Clock::time_point give_up = Clock::now() + overall_timeout;
+  void wait_until(const std::function<bool()>& has_happened) {
+    const Clock::time_point deadline = Clock::now() + overall_timeout;
     while (!has_happened()) {
-      if (Clock::now() > give_up) {
+      if (Clock::now() > deadline) {
         throw std::runtime_error("it does not happen; the store is " + state().at("store").dump());
       }
       io_.run_for(100ms);
@@ -162,14 +162,14 @@ class ShardFixture {
   http::Response ask(const std::string& method, const std::string& target) {
     http::Client dashboard(io_, loopback(ports_[1]));
     const http::Request request{.method = method, .target = target};
-    const auto response = finish(dashboard.ask(request, overall_timeout));
+    const auto response = block_on(dashboard.ask(request, overall_timeout));
     if (!response) throw std::runtime_error("the dashboard does not answer");
     return *response;
   }
 
   /// Lets the clients go on until there is a result.
   template <class Result>
-  Result finish(asio::awaitable<Result> query) {
+  Result block_on(asio::awaitable<Result> query) {
     std::optional<Result> result;
     asio::co_spawn(io_, std::move(query), [&](std::exception_ptr error, Result answer) {
       if (error) std::rethrow_exception(error);
@@ -183,9 +183,9 @@ class ShardFixture {
   const std::vector<std::uint16_t> ports_ = free_ports(2);  // for browsers, and of the dashboard
   octet::Fleet processes_;
   asio::io_context io_{1};
-  asio::executor_work_guard<asio::io_context::executor_type> never_idle_{io_.get_executor()};
+  asio::executor_work_guard<asio::io_context::executor_type> work_guard_{io_.get_executor()};
   std::map<std::uint64_t, std::string> notes_;  // the acknowledged ones, by id
-  bool is_loaded_ = false;
+  bool is_load_running_ = false;
   int client_count_ = 0;
   int text_count_ = 0;
 };
@@ -196,37 +196,37 @@ void run_steps(std::string& step) {
     fmt::print("PASS {}\n", std::exchange(step, name));
     std::fflush(stdout);
   };
-  ShardFixture trial;
-  trial.await_groups({1, 2});
+  ShardFixture fixture;
+  fixture.await_groups({1, 2});
 
   next("no request fails while a group joins");
-  trial.click("/add/groups");
-  trial.await_groups({1, 2, 3});
+  fixture.click("/add/groups");
+  fixture.await_groups({1, 2, 3});
 
   next("no request fails after kill -9 of a leader");
-  trial.crash("group-3", "leader", [] {});
+  fixture.crash("group-3", "leader", [] {});
 
   next("no request fails after kill -9 of a follower");
-  trial.crash("group-2", "follower", [] {});
+  fixture.crash("group-2", "follower", [] {});
 
   next("no request fails while a group leaves after kill -9 of the leading controller");
-  trial.crash("controllers", "leader", [&] {
-    trial.click("/remove/group-1");
-    trial.await_groups({2, 3});
+  fixture.crash("controllers", "leader", [&] {
+    fixture.click("/remove/group-1");
+    fixture.await_groups({2, 3});
   });
 
   next("no request fails while a group joins again with its old disks");
-  trial.click("/add/groups");
-  trial.await_groups({1, 2, 3});
+  fixture.click("/add/groups");
+  fixture.await_groups({1, 2, 3});
 
   next("a restarted service moves all shards back to two groups");
-  trial.stop();
-  trial.start();
-  trial.await_groups({1, 2});
+  fixture.stop();
+  fixture.start();
+  fixture.await_groups({1, 2});
 
   next("no note is lost, and the dashboard counts each of them once");
-  trial.check_notes();
-  trial.stop();
+  fixture.check_notes();
+  fixture.stop();
   next("");
 }
 

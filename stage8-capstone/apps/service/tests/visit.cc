@@ -30,12 +30,12 @@ constexpr Clock::duration step_timeout = 200s;  // the script gives up earlier, 
 
 /// Waits until the service says that it runs.
 void wait_until_ready(ChildProcess& service) {
-  std::string said;
+  std::string output;
   while (const auto line = service.read_line()) {
     if (*line == "Ctrl-C stops") return;
-    said += *line + "\n";
+    output += *line + "\n";
   }
-  throw std::runtime_error(said);
+  throw std::runtime_error(output);
 }
 
 /// Stands between the browser and the dashboard, and puts a script into the page. The script
@@ -139,7 +139,7 @@ int main(int argc, char** argv) try {
       {.command = {argv[2], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",
                    std::string("--user-data-dir=") + argv[0] + "-profile", visit.url()},
-       .errors = Launch::Output::nowhere});
+       .errors = Launch::Output::discard});
   io.run();
   browser.signal(SIGTERM);
   browser.wait();

@@ -64,14 +64,14 @@ struct Tunnel : std::enable_shared_from_this<Tunnel> {
 
 /// A client that has ended its side still gets its responses. So does one whose server has stopped
 /// reading.
-asio::awaitable<void> pass_requests(std::shared_ptr<Tunnel> tunnel) {
+asio::awaitable<void> relay_requests(std::shared_ptr<Tunnel> tunnel) {
   asio::error_code error = co_await copy_bytes(tunnel->client, tunnel->server);
   if (error == asio::error::eof) tunnel->server.shutdown(Socket::shutdown_send, error);
   if (error) tunnel->close();
 }
 
 /// Only a server that ends properly lets TLS end properly. So a client notices half a response.
-asio::awaitable<void> pass_responses(std::shared_ptr<Tunnel> tunnel, Clock::duration timeout) {
+asio::awaitable<void> relay_responses(std::shared_ptr<Tunnel> tunnel, Clock::duration timeout) {
   asio::error_code error = co_await copy_bytes(tunnel->server, tunnel->client);
   tunnel->close_after(timeout);
   if (error == asio::error::eof) co_await tunnel->client.async_shutdown(into(error));
@@ -84,8 +84,8 @@ struct Terminator {
     if (!is_secure) co_return;
     co_await tunnel->server.async_connect(config.server, asio::use_awaitable);
     tunnel->server.set_option(asio::ip::tcp::no_delay(true));
-    asio::co_spawn(acceptor.get_executor(), pass_requests(tunnel), asio::detached);
-    co_await pass_responses(tunnel, config.handshake_timeout);
+    asio::co_spawn(acceptor.get_executor(), relay_requests(tunnel), asio::detached);
+    co_await relay_responses(tunnel, config.handshake_timeout);
   }
 
   /// Silent clients must not take all descriptors of the process, so they have two limits.

@@ -8,7 +8,7 @@ namespace octet::store::demo {
 namespace {
 
 Operation operation(const resp::Request& command) {
-  return std::get<Operation>(wanted(command));
+  return std::get<Operation>(parse_command(command));
 }
 
 TEST(StoreCommands, AreOperationsOfTheStore) {
@@ -35,7 +35,7 @@ TEST(StoreCommands, OthersAreErrors) {
                                                                  {"SET", "x", "1", "CONTEXT", "0x"},
                                                                  {"DEL", "x", "y"},
                                                                  {"LEVEL", "high"}}) {
-    EXPECT_TRUE(std::get<std::string>(wanted(command)).starts_with("-ERR ")) << command[0];
+    EXPECT_TRUE(std::get<std::string>(parse_command(command)).starts_with("-ERR ")) << command[0];
   }
 }
 

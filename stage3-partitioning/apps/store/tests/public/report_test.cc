@@ -50,12 +50,12 @@ TEST(Report, CountsWhatHasToMove) {
   Report report = report_of(maps, states);
   EXPECT_EQ(report.moved, 2);
   EXPECT_EQ(report.moved_keys, 4);
-  EXPECT_EQ(report.on_the_way, 2);
+  EXPECT_EQ(report.in_transit, 2);
   states[1].view->slots = {{Slot{0}, {}}, {Slot{2}, keys}};
   states[3].view->slots = {{Slot{3}, keys}};
   report = report_of(maps, states);
   EXPECT_EQ(report.moved_keys, 4);
-  EXPECT_EQ(report.on_the_way, 0);
+  EXPECT_EQ(report.in_transit, 0);
 }
 
 TEST(Report, IsAPage) {

@@ -8,11 +8,11 @@ namespace octet::kv::demo {
 namespace {
 
 Operation operation(const resp::Request& command) {
-  return std::get<Operation>(std::get<Action>(wanted(command)));
+  return std::get<Operation>(std::get<Action>(parse_command(command)));
 }
 
 std::string text(const resp::Request& command) {
-  return std::get<std::string>(wanted(command));
+  return std::get<std::string>(parse_command(command));
 }
 
 TEST(KvCommands, AreOperationsOfTheStore) {
@@ -23,8 +23,8 @@ TEST(KvCommands, AreOperationsOfTheStore) {
 }
 
 TEST(KvCommands, AdditionsAreNoOperations) {
-  EXPECT_EQ(std::get<Action>(wanted({"INCR", "x"})), Action(Add{"x", 1}));
-  EXPECT_EQ(std::get<Action>(wanted({"IncrBy", "x", "-7"})), Action(Add{"x", -7}));
+  EXPECT_EQ(std::get<Action>(parse_command({"INCR", "x"})), Action(Add{"x", 1}));
+  EXPECT_EQ(std::get<Action>(parse_command({"IncrBy", "x", "-7"})), Action(Add{"x", -7}));
 }
 
 TEST(KvCommands, OthersAreErrors) {

@@ -32,10 +32,10 @@ TEST(BankCommands, TheTableShowsWhetherCorrectReplicasAgree) {
   const auto view = [](std::uint64_t bob) {
     return ReplicaView{.view = 0, .primary = 1, .executed = 2, .bank = {{{"bob", bob}}}};
   };
-  const std::string same = table_of({{1, {"silent", view(5)}}, {2, {"", view(7)}}, {3, {}}});
+  const std::string same = format_accounts({{1, {"silent", view(5)}}, {2, {"", view(7)}}, {3, {}}});
   EXPECT_NE(same.find("the correct replicas agree"), std::string::npos) << same;
   EXPECT_NE(same.find("does not answer"), std::string::npos) << same;
-  const std::string different = table_of({{1, {"", view(5)}}, {2, {"", view(7)}}});
+  const std::string different = format_accounts({{1, {"", view(5)}}, {2, {"", view(7)}}});
   EXPECT_NE(different.find("DIFFERENT ACCOUNTS"), std::string::npos) << different;
 }
 
