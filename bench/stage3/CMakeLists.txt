@@ -5,11 +5,9 @@ add_library(bench_3_parts OBJECT EXCLUDE_FROM_ALL
   placement_memory.cc
   placement_section.cc
   staleness.cc
-  store_load.cc
-  store_measure.cc
   store_section.cc)
 target_link_libraries(bench_3_parts
-  PUBLIC octet_bench octet_cluster octet_worlds CLI11::CLI11 fmt::fmt
+  PUBLIC octet_bench octet_worlds CLI11::CLI11 fmt::fmt
   PRIVATE octet_strict)
 foreach(solution starter reference)
   if(NOT TARGET stage3_${solution})

@@ -10,19 +10,12 @@ int main(int argc, char** argv) {
   app.add_option("--rounds", options.rounds, "How often each case is measured")
       ->check(CLI::Range(1, 1000))
       ->capture_default_str();
-  app.add_option("--seconds", options.seconds, "About how long each load of the store takes")
-      ->check(CLI::Range(0.1, 3600.0))
-      ->capture_default_str();
   app.add_option("--keys", options.keys, "How many keys are placed")
       ->check(CLI::Range(200'000, 100'000'000))
       ->capture_default_str();
   app.add_option("--trials", options.trials, "How many reads are simulated for each number")
       ->check(CLI::Range(1, 10'000'000))
       ->capture_default_str();
-  app.add_option("--folder", options.folder, "Where the stores keep their data")
-      ->capture_default_str();
-  app.add_option("--node", options.node, "The program of one node of a solution's store")
-      ->required();
   return octet::bench::run_tables(app, argc, argv, "Partitioning and replication, measured",
                                   {{"placements", [&] { return bench_placements(options); }},
                                    {"quorums", [&] { return bench_store(options); }}});

@@ -9,11 +9,8 @@ namespace octet::bench {
 
 struct Options {
   int rounds = 5;
-  double seconds = 1;  // about how long each load of the store takes
   std::size_t keys = 500'000;
   std::size_t trials = 5'000;
-  std::string folder = ".";  // where servers keep their data: on a disk, not in memory
-  std::string node;          // the program of one node, built from store_node.cc
 };
 
 /// Each of these measures, prints its tables, and returns its section of the page.

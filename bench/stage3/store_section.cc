@@ -2,13 +2,11 @@
 
 #include <chrono>
 
-#include "bench/background_load.h"
-#include "bench/flushes.h"
 #include "bench/interrupt.h"
 #include "bench/page.h"
 #include "bench/plot.h"
-#include "bench/stage3/store_load.h"
-#include "bench/stage3/store_measure.h"
+#include "bench/stage3/sections.h"
+#include "bench/stage3/staleness.h"
 #include "runtime/text_table.h"
 
 namespace octet::bench {
@@ -18,13 +16,6 @@ using namespace std::chrono_literals;
 using Milliseconds = std::chrono::duration<double, std::milli>;
 
 const std::vector<Quorums> simulated_settings = {{1, 1}, {2, 1}, {1, 2}, {2, 2}, {3, 1}};
-const std::vector<Quorums> measured_settings = {{1, 1}, {2, 2}, {3, 1}};
-
-/// What different R and W cost and buy.
-struct StoreReport {
-  std::vector<Staleness> simulated;  // with the same result on every machine
-  MeasuredStores measured;           // with real processes on this machine
-};
 
 std::string as_share(double share) {
   return share == 0 ? "0" : as_percent(share);
@@ -43,12 +34,12 @@ Series line_of(const Staleness& staleness) {
   return line;
 }
 
-std::string missed(const StoreReport& report) {
+std::string missed(const std::vector<Staleness>& report) {
   Plot plot{.title = "Reads that miss a write",
             .x = {.label = "ms after its acknowledgement"},
             .y = {.label = "% of the reads", .is_logarithmic = true}};
   std::string without;
-  for (const Staleness& each : report.simulated) {
+  for (const Staleness& each : report) {
     Series line = line_of(each);
     if (line.points.empty()) {
       without += (without.empty() ? "" : ", ") + line.name;
@@ -60,19 +51,6 @@ std::string missed(const StoreReport& report) {
                 fmt::format("Simulated. No line, since nothing is missed: {}.",
                             without.empty() ? "none" : without),
                 plot.series.empty() ? "" : svg(plot));
-}
-
-void add_measured(TextTable& table, const std::vector<StoreResult>& results) {
-  table.add("\tR/W\tsets/s\tp99 ms\t/ redis\tgets/s\tp99 ms\t/ redis");
-  for (const StoreResult& result : results) {
-    table.add("\n\t{}", result.name);
-    for (const auto kind : {&StoreResult::sets, &StoreResult::gets}) {
-      const Rates& rates = result.*kind;
-      const Summary relative = ratio(rates.per_second, (results.at(0).*kind).per_second);
-      table.add("\t{:.0f}\t{}\t{}", summarise(rates.per_second).median,
-                as_ms(summarise(rates.p99_ms).median), as_text(relative));
-    }
-  }
 }
 
 void add_simulated(TextTable& table, const std::vector<Staleness>& all) {
@@ -87,40 +65,23 @@ void add_simulated(TextTable& table, const std::vector<Staleness>& all) {
   }
 }
 
-std::string describe_setup(const MeasuredStores& measured, const Options& options) {
-  const Summary flushes = summarise(measured.flushes_per_second);
-  return fmt::format(
-      "Three nodes, each with a copy of every key; {} clients at one of them, values of {} bytes.\n"
-      "Medians of {} rounds of {} s, with the lowest and highest ratio in brackets.\n"
-      "Redis is one server, which flushes each write to the disk, as the nodes do.\n"
-      "The disk flushes {:.0f} ({:.0f} to {:.0f}) small records a second. "
-      "Other programs kept {:.1f} of {:.0f} CPUs busy.",
-      load_clients, value_bytes, options.rounds, options.seconds, flushes.median, flushes.min,
-      flushes.max, measured.background_cpus, BackgroundLoad::cpu_count());
-}
-
 }  // namespace
 
-/// Starts with the simulator, which reports a store that is not written yet.
 std::string bench_store(const Options& options) {
   constexpr std::uint64_t seed = 1;
-  refuse_tmpfs(options.folder);
-  StoreReport report;
+  std::vector<Staleness> report;
   for (const Quorums& quorums : simulated_settings) {
     stop_if_interrupted();
     fmt::print(stderr, "simulated: R/W {}\n", as_text(quorums));
-    report.simulated.push_back(simulate_staleness(quorums, options.trials, seed));
+    report.push_back(simulate_staleness(quorums, options.trials, seed));
   }
-  report.measured = measure_stores(options, measured_settings);
 
   TextTable table;
-  table.add("{}\n\n", describe_setup(report.measured, options));
-  add_measured(table, report.measured.results);
   table.add(
-      "\n\nStale reads are simulated, with {} trials for each number: a key is written through one "
+      "Stale reads are simulated, with {} trials for each number: a key is written through one "
       "node\nand read through another one.\n{}.\n\n",
       options.trials, network_description);
-  add_simulated(table, report.simulated);
+  add_simulated(table, report);
   table.print();
   return fmt::format(
       "<h1>Three copies: what R and W cost, and what they buy</h1>\n<pre>{}</pre>\n<div "

@@ -36,8 +36,7 @@ Command subjects(const Project& project, const StageFolder& stage, const Options
     return build_demo(project, of, options.kind(), name, options.preset());
   };
   if (stage.number == 1) return {"--server", demo(stage, "kv_server")};
-  if (stage.number == 2) return {};
-  if (stage.number == 3) return {"--node", demo(stage, "store_node")};
+  if (stage.number <= 3) return {};
   if (stage.number == 4) return {"--node", demo(stage, "kv_node")};
   if (stage.number == 5) {
     return {"--swim-node", demo(stage, "swim_node"), "--locks", demo(stage, "locks")};
@@ -94,7 +93,7 @@ int run_bench(const Project& project, const Options& options) {
   add(subjects(project, stage, options));
   if (stage.number == 8 && options.quick) add({"--quick"});
   if (stage.number <= 2) return run(command);  // they need no files
-  add({"--folder", project.state()});
+  if (stage.number > 3) add({"--folder", project.state()});
   const fs::path page = project.state() / fmt::format("bench-{}.html", stage.number);
   add({"--page", options.page.empty() ? page.string() : options.page});
   return run(command);
