@@ -48,7 +48,7 @@ TEST(ChildProcess, LinesMayBeMany) {
   EXPECT_EQ(all_lines(shell("seq 1 50000")), numbers);
 }
 
-TEST(ChildProcess, WhatNobodyWantsGoesNowhere) {
+TEST(ChildProcess, DiscardedOutputIsNotCaptured) {
   EXPECT_EQ(all_lines(shell("echo out; echo error >&2", Output::pipe, Output::discard)),
             Lines{"out"});
   EXPECT_EQ(all_lines(shell("echo out; echo error >&2", Output::discard, Output::pipe)),
@@ -94,7 +94,7 @@ TEST(ChildProcess, EndsWithTheObject) {
   EXPECT_FALSE(is_alive(pid));
 }
 
-TEST(ChildProcess, EndsWithUs) {
+TEST(ChildProcess, DiesWithItsParent) {
   std::array<int, 2> ends{};
   ASSERT_EQ(pipe(ends.data()), 0);
   const pid_t parent = fork();

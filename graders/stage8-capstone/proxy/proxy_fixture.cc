@@ -67,7 +67,7 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
     const bool is_idle = watch.sample();  // so the look has seen all that the proxy has sent
     if (!std::ranges::all_of(all, is_complete)) break;
     if (is_idle && all.size() >= expected) return all;
-  } while (!watchdog.server_is_ticking() && !watchdog.wait(-1, 0));
+  } while (!watchdog.server_is_mostly_asleep() && !watchdog.wait(-1, 0));
   settle();
   poll(all);
   return all;

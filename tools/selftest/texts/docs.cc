@@ -112,20 +112,23 @@ class PageChecker {
     return fs::exists(root_ / first) || fs::exists(file_.parent_path() / first);
   }
 
-  /// Whether the test begins in that line, or something is expected there.
+  /// Whether the test begins in that line, or something is expected there. Of a macro with several
+  /// lines, GCC names the first and Clang the last.
   bool can_fail_at(const QuotedFailure& failure) const {
     const std::size_t colon = failure.location.rfind(':');
     std::istringstream code(try_read_file(root_ / failure.location.substr(0, colon)).value_or(""));
     std::string line;
     std::string next;
     for (int left = std::stoi(failure.location.substr(colon + 1)); left > 0; --left) {
-      std::getline(code, line);
+      if (line.ends_with(';') || line.ends_with('{')) line.clear();
+      std::getline(code, next);
+      line += next;
     }
     std::getline(code, next);
     if (line.find("expect") != line.npos || line.find("EXPECT") != line.npos) return true;
     std::string name = failure.test;
     name.replace(name.find('.'), 1, ", ");
-    return line.starts_with("GRADED_TEST(") && (line + next).find(name) != line.npos;
+    return line.find("GRADED_TEST(") != line.npos && (line + next).find(name) != line.npos;
   }
 
   Check check(std::string_view what, std::string_view wrong,
