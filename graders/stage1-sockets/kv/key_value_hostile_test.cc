@@ -153,6 +153,7 @@ void expect_reading_to_stop() {
                                .receive_buffer = 32 * kibibyte});
   const std::string echoes = repeated(encode_command(Words{"ECHO", std::string(16'000, 'e')}), 256);
   for (int i = 0; i < 30 && busy.wire().send_until_full(echoes) == echoes.size(); ++i) continue;
+  server.settle();  // the kernel may still hold many megabytes for it
   EXPECT_LE(server.memory(), 100 * mebibyte) << "the server must stop reading from this client";
 }
 
