@@ -20,7 +20,7 @@ Plain<T> plain(const T& argument) {
   if constexpr (std::same_as<T, NodeId>) {
     return mention(argument);
   } else {
-    return argument;
+    return argument;  // NOLINT(bugprone-return-const-ref-from-parameter): it outlives the call
   }
 }
 

@@ -8,6 +8,9 @@ endif()
 if(Protobuf_FOUND AND GRPC_CPP_PLUGIN)
   find_package(gRPC CONFIG QUIET)  # ends the configuration where there is no plugin
 endif()
+if(TARGET re2::re2)  # its -pthread fits no precompiled header, and glibc does not need it
+  set_property(TARGET re2::re2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
+endif()
 
 # add_grpc_interface(TARGET FILES...): a library with the messages and clients of .proto files. A program
 # includes "lock.grpc.pb.h" for lock.proto. Makes no target if gRPC is missing.

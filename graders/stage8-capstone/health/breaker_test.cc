@@ -174,7 +174,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
           fixture.finish(slow.back(), '4');
           slow.back() = expect(1, "a trial has ended with an error of the client (8b.6)")[0];
         }
-        is_open = random.below(2 * config.trial_requests) == 0;
+        is_open = random.below(2UL * config.trial_requests) == 0;
         fixture.finish(slow.back(), is_open ? '-' : '+');
       }
     }

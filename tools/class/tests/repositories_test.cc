@@ -45,7 +45,7 @@ TEST(ReadClass, ARepositoryIsTakenAsItWasAtTheDeadline) {
     git init -q "$0" && cd "$0" && mkdir echo && git config user.name ann && git config user.email a@b
     for day in 1 2; do
       echo "// day $day" >echo/codec.cc && git add . &&
-        GIT_COMMITTER_DATE="2026-10-0$day 12:00" git commit -q -m "day $day"
+        GIT_AUTHOR_DATE="2026-10-0$day 12:00" git commit -q -m "day $day"
     done)";
   ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("ann.git")}).status, 0);
   write_with_folders(fixture.path("list"),

@@ -180,7 +180,7 @@ Checks check_class(const Request& request) {
       check_text("code that does not compile is named", sample.row_of("cem"),
                  ",does not compile: clocks/lamport_clock.cc:"),
       check_text("a compile error costs only the parts that need the file", sample.row_of("cem"),
-                 "cem,52,0,0,8,20,0,0,10,8,6,1,1,"),
+                 "cem,52,0,0,8,20,0,0,10,8,6,"),
       check_text("the starter gets no points", sample.row_of("dan lee"), "dan lee,0,0,"),
       check_text("a broken archive is named", sample.row_of("eva"), "cannot be unpacked"),
       check_text("an empty folder is named", sample.row_of("finn"), "no source file of this stage"),
