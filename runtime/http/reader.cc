@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include <algorithm>
+#include <map>
 
 namespace octet::http {
 namespace {
@@ -26,6 +27,22 @@ const std::string_view* Head::find(std::string_view name) const {
 std::string_view connection_line(const Head& request, bool closes) {
   if (closes) return "Connection: close\r\n";
   return request.is_http_1_0 ? "Connection: keep-alive\r\n" : "";
+}
+
+std::string_view reason_phrase(unsigned status) {
+  static const std::map<unsigned, std::string_view> phrases = {{200, "OK"},
+                                                               {303, "See Other"},
+                                                               {400, "Bad Request"},
+                                                               {403, "Forbidden"},
+                                                               {404, "Not Found"},
+                                                               {408, "Request Timeout"},
+                                                               {413, "Payload Too Large"},
+                                                               {429, "Too Many Requests"},
+                                                               {500, "Internal Server Error"},
+                                                               {502, "Bad Gateway"},
+                                                               {503, "Service Unavailable"},
+                                                               {504, "Gateway Timeout"}};
+  return phrases.contains(status) ? phrases.at(status) : "";
 }
 
 const parser::Callbacks Reader::settings = [] {

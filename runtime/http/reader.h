@@ -38,6 +38,9 @@ bool is_same(std::string_view one, std::string_view other);
 /// waits for its end otherwise. Empty if the client of this request needs no such line.
 std::string_view connection_line(const Head& request, bool closes);
 
+/// "Not Found" for 404. Empty for a rare status, which RFC 9112, §4 allows.
+std::string_view reason_phrase(unsigned status);
+
 enum class Kind { requests, responses };
 
 /// Finds the messages in one direction of an HTTP/1.1 connection. A message that two programs could

@@ -56,15 +56,11 @@ bool expects_continue(const Head& request) {
   return expected != nullptr && is_same(*expected, "100-continue") && !request.is_http_1_0;
 }
 
-std::string_view reason(unsigned status) {
-  return http_status_str(static_cast<http_status>(status));
-}
-
 std::string serialize(const Response& response, const Head& request, bool closes) {
   std::string text;
   const auto out = std::back_inserter(text);
   fmt::format_to(out, "HTTP/1.1 {} {}\r\nContent-Length: {}\r\n", response.status,
-                 reason(response.status), response.body.size());
+                 reason_phrase(response.status), response.body.size());
   for (const auto& [name, value] : response.headers) fmt::format_to(out, "{}: {}\r\n", name, value);
   text.append(connection_line(request, closes)).append("\r\n");
   if (request.method != "HEAD") text += response.body;
@@ -145,7 +141,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
       const Request request = request_of(reader.head(), std::exchange(body, {}));
       response = co_await handle(handler_, request);
     } else {
-      response = {.status = refusal, .body = std::string(reason(refusal)) + "\n"};
+      response = {.status = refusal, .body = std::string(reason_phrase(refusal)) + "\n"};
     }
     const bool closes = refusal != 0 || !reader.head().keeps_alive;
     const std::string text = serialize(response, reader.head(), closes);

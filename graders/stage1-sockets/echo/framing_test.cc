@@ -82,7 +82,7 @@ void expect_decoded(std::string_view bytes, const std::vector<std::size_t>& cuts
   fail("expected " + describe(frames) + "\nbut next() returned " + describe(decoded));
 }
 
-GRADED_TEST(Framing, LengthIsFourBytesBigEndian, 1,
+GRADED_TEST(Framing, LengthIsFourBytesMostSignificantFirst, 1,
             "a frame is the payload's length in four bytes, most significant first, and then the "
             "payload (1a.1)") {
   const std::vector<std::pair<std::size_t, std::string>> lengths = {

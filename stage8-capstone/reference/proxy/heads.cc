@@ -60,10 +60,6 @@ void append_headers(std::string& out, const http::Head& head,
   }
 }
 
-std::string_view reason(unsigned status) {
-  return http_status_str(static_cast<http_status>(status));
-}
-
 }  // namespace
 
 /// A client of HTTP/1.0 understands no chunks, and neither must its upstream send any.
@@ -83,7 +79,7 @@ std::string forwarded_response(const http::Head& response, std::string_view conn
   std::string out;
   out.reserve(typical_head_size);
   out.append("HTTP/1.1 ").append(std::to_string(response.status)).append(" ");
-  out.append(reason(response.status)).append("\r\n");
+  out.append(http::reason_phrase(response.status)).append("\r\n");
   append_headers(out, response, {});
   out.append(connection_line).append("\r\n");
   return out;
@@ -92,7 +88,7 @@ std::string forwarded_response(const http::Head& response, std::string_view conn
 std::string local_reply(unsigned status, std::string_view text, bool closes) {
   return fmt::format(
       "HTTP/1.1 {} {}\r\nContent-Type: text/plain\r\nContent-Length: {}\r\n{}\r\n{}\n", status,
-      reason(status), text.size() + 1, closes ? "Connection: close\r\n" : "", text);
+      http::reason_phrase(status), text.size() + 1, closes ? "Connection: close\r\n" : "", text);
 }
 
 bool is_idempotent(std::string_view method) {
