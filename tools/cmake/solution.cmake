@@ -55,7 +55,8 @@ function(add_solution_folder solution folder whose)
   if(FOLDER_SANITIZER)
     sanitize(${target} ${FOLDER_SANITIZER})
     # A student's file may rely on a header that is otherwise precompiled.
-    target_compile_options(${target} PRIVATE -include tools/cmake/headers/${FOLDER_HEADER}.h)
+    target_compile_options(${target} PRIVATE -include tools/cmake/headers/${FOLDER_HEADER}.h
+      $<$<STREQUAL:${FOLDER_HEADER},sockets>:-Wno-error=infinite-recursion>)  # use_sockets() never runs
   endif()
   target_sources(${solution} PRIVATE $<TARGET_OBJECTS:${target}>)
   set_property(TARGET ${solution} APPEND PROPERTY OBJECTS $<TARGET_OBJECTS:${target}>)
