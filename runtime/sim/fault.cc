@@ -30,43 +30,43 @@ struct FaultText {
   std::string ends;
 };
 
-FaultText text_of(const faults::Crash& fault) {
+FaultText format_fault(const faults::Crash& fault) {
   return {node_text(fault.node) + " crashes", "restarts"};
 }
-FaultText text_of(const faults::CrashInHandler& fault) {
+FaultText format_fault(const faults::CrashInHandler& fault) {
   return {
       node_text(fault.node) + " crashes " + after_effects(fault.effects) + " of its next handler",
       "restarts"};
 }
-FaultText text_of(const faults::Pause& fault) {
+FaultText format_fault(const faults::Pause& fault) {
   return {node_text(fault.node) + " pauses", "continues"};
 }
-FaultText text_of(const faults::LinkCut& fault) {
+FaultText format_fault(const faults::LinkCut& fault) {
   return {"the link from " + id_text(fault.from) + " to " + id_text(fault.to) + " is cut",
           "restored"};
 }
-FaultText text_of(const faults::Partition& fault) {
+FaultText format_fault(const faults::Partition& fault) {
   return {"nodes " + list(fault.group) + " are partitioned from the others", "reconnected"};
 }
-FaultText text_of(const faults::ClockDrift& fault) {
+FaultText format_fault(const faults::ClockDrift& fault) {
   return {node_text(fault.node) + "'s clock runs " + speed_text(fault.parts_per_million),
           "is right"};
 }
-FaultText text_of(const faults::ClockJump& fault) {
+FaultText format_fault(const faults::ClockJump& fault) {
   return {node_text(fault.node) + "'s wall clock jumps by " + duration_text(fault.by),
           "jumps back"};
 }
-FaultText text_of(const faults::SlowDisk& fault) {
+FaultText format_fault(const faults::SlowDisk& fault) {
   return {node_text(fault.node) + "'s disk takes " + duration_text(fault.latency) + " for a write",
           "is quick"};
 }
-FaultText text_of(const faults::Loss&) {
+FaultText format_fault(const faults::Loss&) {
   return {"is lost", ""};
 }
-FaultText text_of(const faults::Duplication&) {
+FaultText format_fault(const faults::Duplication&) {
   return {"is duplicated", ""};
 }
-FaultText text_of(const faults::Delay& fault) {
+FaultText format_fault(const faults::Delay& fault) {
   return {"is delayed by " + duration_text(fault.by), ""};
 }
 
@@ -81,7 +81,8 @@ const faults::Message* Fault::message() const {
 }
 
 std::string to_string(const Fault& fault) {
-  const FaultText words = std::visit([](const auto& what) { return text_of(what); }, fault.what);
+  const FaultText words =
+      std::visit([](const auto& what) { return format_fault(what); }, fault.what);
   if (const faults::Message* const message = fault.message()) {
     return (message->name.empty() ? "a message" : message->name) + " from " +
            id_text(message->from) + " to " + id_text(message->to) + ", sent at " +
