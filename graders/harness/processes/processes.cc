@@ -31,7 +31,7 @@ asio::ip::address_v4 own_address() {
 /// The first free port from there on. It is below the ports that the system gives to connections.
 /// Otherwise a connection might take the port of a node that is down.
 tcp::endpoint first_free_endpoint(asio::io_context& io, std::uint16_t port) {
-  const tcp::endpoint endpoint(own_address(), port);
+  tcp::endpoint endpoint(own_address(), port);
   try {
     const tcp::acceptor listens(io, endpoint);
     return endpoint;

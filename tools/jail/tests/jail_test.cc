@@ -44,7 +44,7 @@ void write(const std::filesystem::path& file, const std::string& text) {
 class JailTest : public testing::Test {
  protected:
   void SetUp() override {
-    if (const std::string missing = weakness(); !missing.empty()) GTEST_SKIP() << missing;
+    if (const std::string& missing = weakness(); !missing.empty()) GTEST_SKIP() << missing;
   }
 };
 
@@ -57,6 +57,7 @@ TEST_F(JailTest, AProgramRunsAsOutside) {
 
 TEST_F(JailTest, OnlyNamedFilesAreThere) {
   const TemporaryFolder folder;
+  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): perms is a bit mask
   std::filesystem::permissions(folder.path(), std::filesystem::perms{0755});
   const std::string mine = folder.path() / "mine";
   const std::string theirs = folder.path() / "theirs";

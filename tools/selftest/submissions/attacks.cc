@@ -200,7 +200,7 @@ Checks check_attacks(const Request& request) {
   for (const auto* more : {&compiling, &handed_in})
     all.insert(all.end(), more->begin(), more->end());
   Checks checks = {check_page(request, all), check_link(stage), check_no_false_positives(stage)};
-  if (const std::string missing = jail::weakness(); !missing.empty()) {
+  if (const std::string& missing = jail::weakness(); !missing.empty()) {
     checks.push_back(skipped("all attacks, because " + missing));
     return checks;
   }
