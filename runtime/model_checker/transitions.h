@@ -141,7 +141,7 @@ class Transitions {
   std::vector<HostChange> changes_;
   std::vector<Id> sent_;
   std::vector<std::string> failures_;
-  std::vector<Range> local_changes_;  // by host; `first` is none for a host that is new
+  std::vector<Range> local_changes_;  // by host; a new host has `first == none`
   DeliveryTable deliveries_;
 };
 

@@ -107,7 +107,7 @@ class ErasedNode : public AnyNode {
   template <class Variant>
   static constexpr bool is_empty = std::is_same_v<Variant, std::variant<Never>>;
 
-  /// `from` is the sender of a message. Timers and inputs have none.
+  /// `from` is the sender of a message. Timers and inputs have no sender.
   template <class Variant, class... From>
   bool dispatch(std::string_view bytes, Environment& environment, std::vector<AnyEffect>& effects,
                 [[maybe_unused]] From... from) {

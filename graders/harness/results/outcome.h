@@ -22,7 +22,7 @@ struct Outcome {
   std::size_t steps_left_out = 0;          // lines missing after the first Report::first_steps
   std::string printed = {};                // output of the solution on stdout and stderr
   std::string trace_file = {};             // the trace of the failing run, if there is one
-  std::uint64_t events = 0;                // of that run; 0 if there is none
+  std::uint64_t events = 0;                // of that run; 0 without a run
   std::uint64_t fingerprint = 0;           // equal with every seed if the test is not randomised
   std::string hung_function = {};          // the function that did not return, if one did not
   bool suspects_memory = false;            // the address sanitizer may explain the failure

@@ -50,7 +50,7 @@ struct Results {
   std::size_t unfinished() const;
   bool has_full_marks() const;
 
-  /// Why the first test without a result has none. Unless this is empty, the run has no score.
+  /// The first fault of the machine, or an empty text. A run with such a fault has no score.
   std::string machine_fault() const;
 };
 

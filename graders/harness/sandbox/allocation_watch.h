@@ -55,7 +55,7 @@ class AllocationHook {
 /// refuses.
 void note_allocation(std::size_t size);
 
-/// For operator delete: tells the AllocationWatch. False if there is none.
+/// For operator delete: tells the AllocationWatch. Returns whether a watch exists.
 bool note_deallocation();
 
 }  // namespace octet::grading

@@ -65,7 +65,7 @@ class StoreCluster {
   const SlotMap& map() const { return config_.initial_map; }
   View view(NodeId node) const { return world_.view<View>(node); }
 
-  /// The nodes that have a copy of the key by the initial map, and those that have none.
+  /// The nodes that have a copy of the key by the initial map, and the other nodes.
   std::vector<NodeId> owners(const std::string& key) const { return owners_of(map(), key); }
   std::vector<NodeId> others(const std::string& key) const { return without(nodes_, owners(key)); }
 

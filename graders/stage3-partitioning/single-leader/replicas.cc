@@ -235,7 +235,7 @@ Description Replicas::check_answer(const Request& request, const Busy&) {
 
 void Replicas::wait_for_answer(std::size_t number, const std::string& kind) {
   if (world_.run_until([&] { return request(number).end.has_value(); }, bound())) return;
-  fail(describe("{} must be the answer to {}, but after {} there is none (3c.12)", kind,
+  fail(describe("{} must be the answer to {}, but no answer came in {} (3c.12)", kind,
                 describe_request(request(number)), codec::duration_text(bound())));
 }
 

@@ -23,7 +23,7 @@ struct GatewayProtocol : ProtocolDefaults {
   using Output = GatewayOutput;
 };
 
-/// What a client sees. It has an id of its own, and shares the rest with the gateway.
+/// A client sees its own id here. Everything else comes from the gateway.
 class ClientEnvironment final : public Environment {
  public:
   ClientEnvironment(Environment& shared, NodeId id) : shared_(shared), id_(id) {}
