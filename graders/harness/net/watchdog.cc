@@ -3,6 +3,7 @@
 #include <poll.h>
 
 #include "graders/harness/net/server_process.h"
+#include "graders/harness/net/tcp_table.h"
 
 namespace octet::grading {
 namespace {
@@ -16,6 +17,17 @@ constexpr int max_polls = 7'500;  // 30 s, if nobody stops this process meanwhil
 // More than any correct answer takes, even with sanitizers. This is the server's own CPU
 // time, so a busy machine makes no difference.
 constexpr auto max_busy_cpu = 3s;
+
+// Most waits are shorter than this, and need not pay for a look at all sockets.
+constexpr auto brief_cpu = 100ms;
+
+std::uint64_t bytes_read_at(std::uint16_t port) {
+  std::uint64_t bytes = 0;
+  for (const TcpSocketInfo& end : tcp_table()) {
+    if (end.local_port == port && end.remote_port != 0) bytes += end.received - end.unread;
+  }
+  return bytes;
+}
 
 }  // namespace
 
@@ -31,7 +43,7 @@ std::optional<Watchdog::Reason> Watchdog::wait(int socket, short events) {
   if (server_->ended()) return Reason::ended;
   if (server_->has_paused_itself()) return Reason::paused;
   if (watch_.sample()) return Reason::idle;
-  if (cpu_time_of(server_->pid()) - cpu_ > max_busy_cpu) return Reason::busy;
+  if (is_busy_without_progress()) return Reason::busy;
   if (++polls_ > max_polls) return Reason::stuck;
   return std::nullopt;
 }
@@ -45,7 +57,19 @@ void Watchdog::progress() {
   reason_.reset();
   watch_.restart();
   cpu_ = cpu_time_of(server_->pid());
+  bytes_read_.reset();
   polls_ = 0;
+}
+
+/// The kernel's buffers hold thousands of requests. A server that works through them makes
+/// progress, however slow the processor is.
+bool Watchdog::is_busy_without_progress() {
+  const auto used = cpu_time_of(server_->pid()) - cpu_;
+  if (!bytes_read_ && used > brief_cpu) bytes_read_ = bytes_read_at(server_->port());
+  if (used <= max_busy_cpu) return false;
+  if (bytes_read_at(server_->port()) == bytes_read_) return true;
+  progress();
+  return false;
 }
 
 }  // namespace octet::grading

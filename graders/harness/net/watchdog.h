@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -19,7 +20,7 @@ class Watchdog {
   enum class Reason {
     ended,   // the process has ended
     idle,    // it waits for something that will not come
-    busy,    // it has used much CPU time without any progress
+    busy,    // it has used much CPU time without any progress, and has read nothing
     paused,  // it has stopped itself, as with SIGSTOP
     stuck,   // it neither ran nor slept for a very long time
   };
@@ -43,11 +44,14 @@ class Watchdog {
   void progress();
 
  private:
+  bool is_busy_without_progress();
+
   ServerProcess* server_;
   IdleWatch watch_;
   std::chrono::nanoseconds cpu_;
-  int polls_ = 0;                 // since the last progress
-  std::optional<Reason> reason_;  // what the last wait_or_fail() has found
+  std::optional<std::uint64_t> bytes_read_;  // by the server, soon after the last progress
+  int polls_ = 0;                            // since the last progress
+  std::optional<Reason> reason_;             // what the last wait_or_fail() has found
 };
 
 }  // namespace octet::grading
