@@ -29,6 +29,7 @@ add_library(octet_history STATIC
   transactions/order_search.cc
   transactions/proof.cc
   transactions/replay_search.cc
+  transactions/session_order.cc
   transactions/topological_order.cc
   transactions/trace_history.cc
   transactions/versions.cc)

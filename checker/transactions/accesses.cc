@@ -19,14 +19,15 @@ void add_write(const Step& step, StepId step_id, Accesses& key) {
 }
 
 /// Returns the earlier step of the same transaction that the read contradicts, if there is one.
-std::optional<StepId> add_read(Values values, StepId step_id, Accesses& key) {
+std::optional<StepId> add_read(Values values, StepId step_id, Level level, Accesses& key) {
   for (const Accesses::Write& own : key.writes | std::views::reverse) {
     if (own.step_id.transaction != step_id.transaction) break;
     if (values.empty() || values.back() != own.value) return own.step_id;
     if (!key.is_list) return std::nullopt;  // the write hides what others wrote
     values = values.first(values.size() - 1);
   }
-  if (key.reads.empty() || key.reads.back().step_id.transaction != step_id.transaction) {
+  if (level == Level::read_committed || key.reads.empty() ||
+      key.reads.back().step_id.transaction != step_id.transaction) {
     key.reads.push_back({step_id, values});
   }
   const Accesses::Read& first = key.reads.back();
@@ -37,7 +38,7 @@ std::optional<StepId> add_read(Values values, StepId step_id, Accesses& key) {
 
 }  // namespace
 
-std::optional<Isolation> collect_accesses(const Transactions& history,
+std::optional<Isolation> collect_accesses(const Transactions& history, Level level,
                                           std::vector<Accesses>& keys) {
   std::unordered_map<std::string_view, std::size_t> indexes;
   for (StepId step_id; step_id.transaction < history.size(); ++step_id.transaction) {
@@ -49,7 +50,7 @@ std::optional<Isolation> collect_accesses(const Transactions& history,
       if (step.kind != Step::Kind::read) {
         add_write(step, step_id, key);
       } else if (transaction.outcome == Transaction::Outcome::committed) {
-        const std::optional<StepId> earlier = add_read(step.seen(), step_id, key);
+        const std::optional<StepId> earlier = add_read(step.seen(), step_id, level, key);
         if (earlier) return anomaly(history, internal_inconsistency, {*earlier, step_id});
       }
     }

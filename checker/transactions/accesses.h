@@ -19,13 +19,14 @@ struct Accesses {
     bool is_last = true;  // of its transaction on this key
   };
   bool is_list = false;
-  std::vector<Read> reads;  // at most one of each committed transaction, and none of the others
+  std::vector<Read> reads;  // of committed transactions; one of each, if reads are repeatable
   std::vector<Write> writes;
 };
 
 /// Sorts the steps into `keys`, which then refer to `history`. Returns an anomaly if a transaction
 /// contradicts itself (Cerone and Gotsman 2016, the axiom INT).
-std::optional<Isolation> collect_accesses(const Transactions& history, std::vector<Accesses>& keys);
+std::optional<Isolation> collect_accesses(const Transactions& history, Level level,
+                                          std::vector<Accesses>& keys);
 
 /// Whether `list` begins with `prefix`.
 bool starts_with(Values list, Values prefix);

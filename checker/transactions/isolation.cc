@@ -3,12 +3,14 @@
 #include "checker/transactions/order_search.h"
 #include "checker/transactions/proof.h"
 #include "checker/transactions/replay_search.h"
+#include "checker/transactions/session_order.h"
 #include "runtime/check.h"
 
 namespace octet::checker {
 namespace {
 
 Scope scope_of(Level level) {
+  if (level == Level::read_committed) return Scope::information;
   if (level == Level::snapshot_isolation) return Scope::snapshots;
   return level == Level::serializable ? Scope::serial : Scope::real_time;
 }
@@ -24,16 +26,24 @@ Cycle worst_cycle(const Transactions& history, const Versions& versions) {
   }
 }
 
+Isolation unknown_writer() {
+  return {Isolation::Verdict::undecided,
+          "",
+          {"A value was written twice to a key, so a read does not show its writer."}};
+}
+
 }  // namespace
 
 Isolation check_isolation(const Transactions& history, Level level, std::uint64_t budget) {
   std::vector<Accesses> keys;
-  if (auto found = collect_accesses(history, keys)) return *found;
+  if (auto found = collect_accesses(history, level, keys)) return *found;
   Versions versions;
-  if (auto found = infer_versions(history, keys, versions)) return *found;
+  if (auto found = infer_versions(history, level, keys, versions)) return *found;
 
   Dependencies dependencies(history, versions, scope_of(level));
   if (dependencies.graph().has_cycle()) return anomaly(history, {worst_cycle(history, versions)});
+  if (level == Level::read_committed) return versions.is_ambiguous ? unknown_writer() : Isolation{};
+  if (holds_in_session_order(history, versions, dependencies, budget)) return {};
   const Isolation searched = search_version_order(history, versions, dependencies, budget);
   if (searched.verdict == Isolation::Verdict::no || !versions.is_ambiguous) return searched;
   return search_by_replay(history, keys, level, budget);

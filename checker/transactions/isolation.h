@@ -9,7 +9,12 @@
 
 namespace octet::checker {
 
-enum class Level : std::uint8_t { snapshot_isolation, serializable, strict_serializable };
+enum class Level : std::uint8_t {
+  read_committed,
+  snapshot_isolation,
+  serializable,
+  strict_serializable
+};
 
 /// The reason why one transaction comes before another (Adya 1999, "direct dependencies").
 struct Dependency {

@@ -22,11 +22,11 @@ class Inference {
     }
   }
 
-  std::optional<Isolation> run() {
+  std::optional<Isolation> run(Level level) {
     if (auto found = key_.is_list ? follow_longest_read() : check_values()) return found;
     if (is_ambiguous_) return std::nullopt;
     if (auto found = find_readers()) return found;
-    return follow_updates();
+    return level == Level::read_committed ? std::nullopt : follow_updates();
   }
 
   bool is_ambiguous() const { return is_ambiguous_; }
@@ -118,7 +118,7 @@ class Inference {
     return std::nullopt;
   }
 
-  /// If a transaction reads a version and writes the key, no level lets another write in between.
+  /// If a transaction reads a version and writes the key, no other write may come in between.
   std::optional<Isolation> follow_updates() {
     for (std::size_t version = 0; version < versions_.size(); ++version) {
       std::vector<StepId> updates;  // a read and a write of each
@@ -187,11 +187,11 @@ void find_chains(VersionOrder& key, const std::vector<bool>& is_effective) {
 
 }  // namespace
 
-std::optional<Isolation> infer_versions(const Transactions& history,
+std::optional<Isolation> infer_versions(const Transactions& history, Level level,
                                         const std::vector<Accesses>& keys, Versions& inferred) {
   for (const Accesses& key : keys) {
     Inference inference(history, key);
-    if (auto found = inference.run()) return found;
+    if (auto found = inference.run(level)) return found;
     inferred.is_ambiguous |= inference.is_ambiguous();
     if (!inference.is_ambiguous()) inferred.keys.push_back({inference.take_versions()});
   }

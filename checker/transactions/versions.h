@@ -36,7 +36,7 @@ struct Versions {
 /// Finds the write that each read has seen. An unknown transaction counts as committed if a read
 /// has seen it, and as aborted otherwise. Returns an anomaly if no order of a key's versions
 /// explains its reads.
-std::optional<Isolation> infer_versions(const Transactions& history,
+std::optional<Isolation> infer_versions(const Transactions& history, Level level,
                                         const std::vector<Accesses>& keys, Versions& inferred);
 
 }  // namespace octet::checker

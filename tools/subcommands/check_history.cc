@@ -38,7 +38,8 @@ constexpr const char* nothing_to_draw = "No page was written: there is no violat
 const std::map<std::string, std::pair<checker::Level, std::string>> levels = {
     {"strict-serializable", {checker::Level::strict_serializable, "strictly serializable"}},
     {"serializable", {checker::Level::serializable, "serializable"}},
-    {"snapshot-isolation", {checker::Level::snapshot_isolation, "snapshot-isolated"}}};
+    {"snapshot-isolation", {checker::Level::snapshot_isolation, "snapshot-isolated"}},
+    {"read-committed", {checker::Level::read_committed, "read committed"}}};
 
 struct Options {
   std::string file;

@@ -120,6 +120,57 @@ TEST(AllOrders, AgreeOnRegistersWithRepeatedValues) {
   expect_the_verdicts_of_all_orders({.writes = Step::Kind::write, .value_count = 3});
 }
 
+/// Whether the `rest` can commit in an order in which each read sees one of the `states` so far.
+bool is_read_committed(const Transactions& rest,
+                       std::vector<std::map<std::string, std::vector<std::uint64_t>>> states) {
+  for (std::size_t i = 0; i < rest.size(); ++i) {
+    auto views = states;  // with the writes of this transaction
+    bool fits = rest[i].outcome != Transaction::Outcome::aborted;
+    for (const Step& step : rest[i].steps) {
+      bool is_explained =
+          step.kind != Step::Kind::read || rest[i].outcome == Transaction::Outcome::unknown;
+      for (auto& view : views) {
+        if (step.kind == Step::Kind::write) view[step.key].clear();
+        if (step.kind != Step::Kind::read) view[step.key].push_back(step.values.front());
+        is_explained |= std::ranges::equal(view[step.key], step.seen());
+      }
+      fits &= is_explained;
+    }
+    Transactions others = rest;
+    others.erase(others.begin() + i);
+    states.push_back(views.back());
+    if (fits && is_read_committed(others, states)) return true;
+    states.pop_back();
+  }
+  return std::ranges::count(rest, Transaction::Outcome::committed, &Transaction::outcome) == 0;
+}
+
+TEST(AllOrders, AgreeOnReadCommitted) {
+  std::map<bool, int> counts;  // of histories without snapshot isolation
+  for (std::uint64_t seed = 0; seed < 3000; ++seed) {
+    const Step::Kind writes = seed % 2 == 0 ? Step::Kind::append : Step::Kind::write;
+    const Transactions history = run_database({.writes = writes, .fault_percent = 40}, seed);
+    const bool exists = is_read_committed(history, {{}});
+    ASSERT_EQ(check_isolation(history, Level::read_committed).verdict,
+              exists ? Isolation::Verdict::yes : Isolation::Verdict::no)
+        << "seed " << seed;
+    counts[exists] += !check_isolation(history, Level::snapshot_isolation).anomaly.empty();
+  }
+  EXPECT_GT(std::min(counts[true], counts[false]), 100);
+}
+
+TEST(Isolation, AcceptsTheLogsOfClientsOneAfterTheOther) {
+  Transactions history =
+      run_database({Level::strict_serializable, Step::Kind::write, 5000, 20, 5000, 15}, 1);
+  std::ranges::stable_sort(history, {}, &Transaction::client);
+  for (std::size_t now = 0; Transaction & transaction : history) {
+    transaction.called = now++;
+    transaction.returned = now++;
+  }
+  EXPECT_EQ(check_isolation(history, Level::serializable, 10'000'000).verdict,
+            Isolation::Verdict::yes);
+}
+
 TEST(Isolation, AcceptsLongHistoriesOfACorrectDatabase) {
   for (const Step::Kind writes : {Step::Kind::append, Step::Kind::write}) {
     for (const Level level : all_levels) {

@@ -20,11 +20,11 @@ Transactions serial_history(const std::vector<std::string>& steps) {
 TEST(Anomalies, HaveTheirNamesFromTheWeakestLevelThatForbidsThem) {
   using enum Level;
   const std::tuple<Level, std::string, std::vector<std::string>> cases[] = {
-      {snapshot_isolation,
+      {read_committed,
        "dirty write",
        {"[:append a 1] [:append a 3]", "[:append a 2]", "[:r a [1 2 3]]"}},
-      {snapshot_isolation, "intermediate read", {"[:w a 1] [:w a 2]", "[:r a 1]"}},
-      {snapshot_isolation, "circular information flow", {"[:w a 1] [:r b 2]", "[:w b 2] [:r a 1]"}},
+      {read_committed, "intermediate read", {"[:w a 1] [:w a 2]", "[:r a 1]"}},
+      {read_committed, "circular information flow", {"[:w a 1] [:r b 2]", "[:w b 2] [:r a 1]"}},
       {snapshot_isolation, "lost update", {"[:r a nil] [:w a 1]", "[:r a nil] [:w a 2]"}},
       {snapshot_isolation,
        "lost update",
@@ -37,12 +37,13 @@ TEST(Anomalies, HaveTheirNamesFromTheWeakestLevelThatForbidsThem) {
       {snapshot_isolation,
        "long fork",
        {"[:w a 1]", "[:w b 1]", "[:r a 1] [:r b nil]", "[:r a nil] [:r b 1]"}},
-      {snapshot_isolation, "duplicated element", {"[:append a 1]", "[:r a [1 1]]"}},
-      {snapshot_isolation, "garbage read", {"[:append a 1]", "[:r a [7]]"}},
-      {snapshot_isolation,
+      {read_committed, "duplicated element", {"[:append a 1]", "[:r a [1 1]]"}},
+      {read_committed, "garbage read", {"[:append a 1]", "[:r a [7]]"}},
+      {read_committed,
        "incompatible orders",
        {"[:append a 1]", "[:append a 2]", "[:r a [1]]", "[:r a [2]]"}},
-      {snapshot_isolation, "internal inconsistency", {"[:append a 1] [:r a []]"}},
+      {read_committed, "internal inconsistency", {"[:append a 1] [:r a []]"}},
+      {snapshot_isolation, "internal inconsistency", {"[:r a nil] [:r a 1]", "[:w a 1]"}},
       {serializable, "write skew", {"[:r a nil] [:w b 1]", "[:r b nil] [:w a 1]"}},
       {strict_serializable, "stale read", {"[:w a 1]", "[:w a 2]", "[:r a 1]"}},
       {strict_serializable, "stale read", {"[:append a 1]", "[:r a []] [:append a 2]"}},
@@ -53,7 +54,8 @@ TEST(Anomalies, HaveTheirNamesFromTheWeakestLevelThatForbidsThem) {
       {strict_serializable, "reordered writes", {"[:append a 1]", "[:append a 2]", "[:r a [2 1]]"}},
       {strict_serializable, "no valid order", {"[:r a 1]", "[:w a 1]", "[:w a 1]"}}};
   for (const auto& [weakest, name, steps] : cases) {
-    for (const Level level : {snapshot_isolation, serializable, strict_serializable}) {
+    for (const Level level :
+         {read_committed, snapshot_isolation, serializable, strict_serializable}) {
       EXPECT_EQ(check_isolation(serial_history(steps), level).anomaly,
                 level >= weakest ? name : "");
     }
