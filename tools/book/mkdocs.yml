@@ -1,0 +1,17 @@
+# The script `book` adds the table of contents.
+site_name: Octet
+use_directory_urls: false
+theme:
+  name: material
+  font: false  # it would come from the network
+  features: [navigation.footer, navigation.top, search.highlight]
+extra_css: [book.css]
+markdown_extensions:
+  - attr_list
+  - md_in_html
+  - sane_lists
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # as on GitHub

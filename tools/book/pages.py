@@ -1,0 +1,114 @@
+"""Chooses the files of the book, and adapts their Markdown from GitHub's dialect to that of MkDocs."""
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+RULE = r"\d[a-z]\.\d+"
+DEFINITION = rf"(?<=^- )\*\*({RULE})\b[^*]*\*\*"
+LINK = r"\[((?:`[^`]*`|[^]`[])*)\]\(([^)#\s]*)(#[^)\s]*)?\)"
+# A book may become public, so it has nobody's solution.
+PRIVATE = {"starter", "reference", "mutants", "alternatives"}
+
+
+def find(folder, patterns):
+    return list(dict.fromkeys(file for pattern in patterns.split() for file in sorted(folder.glob(pattern))))
+
+
+def contents():
+    """The titles of the chapters, each with its pages in reading order."""
+    first = find(ROOT, "README.md") + find(ROOT / "docs", "START.md SETUP.md FAILURES.md SYLLABUS.md")
+    staff = find(ROOT / "docs", "INSTRUCTORS.md GRADING.md SEALED.md")
+    project = find(ROOT / "docs", "ARCHITECTURE.md STYLE.md MUTANTS.md") + find(ROOT, "CONTRIBUTING.md SECURITY.md CHANGELOG.md")
+    guides = [page for page in find(ROOT / "docs", "GLOSSARY.md NODES.md *.md") if page not in first + staff + project]
+    stages = {
+        page.read_text().partition("\n")[0].lstrip("# "): find(page.parent, "README.md *.md apps/*/README.md")
+        for page in find(ROOT, "stage*/README.md")
+    }
+    return {"Getting started": first, **stages, "Glossary and guides": guides, "For instructors": staff, "The project": project}
+
+
+def reindent(text):
+    """MkDocs wants an empty line before each item of a list, and four spaces for each level."""
+    lines, margins, is_fenced = [], [], False  # margins: where the text of each open item begins
+    for line in text.splitlines():
+        indent = len(line) - len(line.lstrip())
+        margins = [margin for margin in margins if margin <= indent or not line]
+        margin = max(margins, default=0)
+        item = not is_fenced and re.match(r"(-|\d+\.) ", line[margin:])
+        if item:
+            lines.append("")
+        lines.append(line and "    " * len(margins) + line[margin:])
+        if item:
+            margins.append(margin + item.end())
+        is_fenced ^= line.lstrip().startswith("```")
+    return "\n".join(lines) + "\n"
+
+
+class Book:
+    """A folder for MkDocs. Adding a page adds all files that it links to."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        self.rules = {
+            rule: page for page in find(ROOT, "stage*/*.md") for rule in re.findall(DEFINITION, page.read_text(), re.M)
+        }
+
+    def add_all(self, chapters):
+        """Returns the setting `nav` of MkDocs."""
+        return [{title: [str(self.add(page)) for page in pages]} for title, pages in chapters.items() if pages]
+
+    def add(self, file):
+        """Returns the file's path in the book."""
+        is_picture = file.suffix in (".svg", ".png", ".gif")
+        name = file.relative_to(ROOT)
+        if file.suffix != ".md" and not is_picture:
+            name = Path(f"{name}.md".lstrip("."))
+        copy = self.folder / name
+        if not copy.exists():
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            copy.touch()  # pages link to each other
+            copy.write_bytes(file.read_bytes() if is_picture else self.markdown(file).encode())
+        return name
+
+    def markdown(self, file):
+        if file.suffix == ".md":
+            return self.with_tour(file, self.page(file))
+        title = f"# {file.relative_to(ROOT)}\n\n"
+        if file.is_dir():
+            return title + "".join(f"- {self.link(file, f'`{entry.name}`', entry)}\n" for entry in find(file, "[!.]*"))
+        language = "cpp" if file.suffix == ".h" else file.suffix[1:]
+        return f"{title}````{language}\n{file.read_text(errors='replace')}\n````\n"
+
+    def link(self, page, text, target, anchor=""):
+        target = target.resolve()
+        if not target.is_relative_to(ROOT) or not target.exists() or PRIVATE & set(target.relative_to(ROOT).parts):
+            return text
+        return f"[{text}]({os.path.relpath(ROOT / self.add(target), page.parent)}{anchor})"
+
+    def page(self, page):
+        def replace(match):
+            defined, text, target, anchor, header, cited = match.groups("")
+            if defined:
+                return f"{match[0]}{{#{defined}}}"
+            if target and ":" not in target:
+                return self.link(page, text, page.parent / target, anchor)
+            if header:
+                return self.link(page, match[0], (page.parent if header.startswith("api/") else ROOT) / header)
+            if cited in self.rules:
+                return self.link(page, cited, self.rules[cited], f"#{cited}")
+            return match[0]
+
+        code = r"^ *```[\s\S]*?^ *```|\n(?:\n    .*)+|`[^`]*`"
+        text = re.sub(r"<!--[\s\S]*?-->\n", "", page.read_text()).replace("<details>", "<details markdown>")
+        return reindent(re.sub(rf"{DEFINITION}|{LINK}|`([\w/-]+\.h)`|{code}|\b({RULE})\b", replace, text, flags=re.M))
+
+    def with_tour(self, page, text):
+        part = page.name.partition("-")[0]
+        if not (page.parent / f"tours/{part}.js").exists():
+            return text
+        subprocess.run([ROOT / "tools/view/tour", part], stdout=subprocess.DEVNULL, check=True)
+        shutil.copy(ROOT / f".lab/{part}.html", self.folder / page.parent.name)
+        return text.replace("\n## ", f"\n[Take the tour: a correct run of {part}]({part}.html){{.md-button}}\n\n## ", 1)
