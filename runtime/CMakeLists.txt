@@ -4,7 +4,8 @@ target_link_libraries(octet_asio PUBLIC Asio::Asio)
 compile_alone(octet_asio)
 
 add_library(octet_runtime STATIC
-  check.cc description.cc codec/id_text.cc random.cc resp/words.cc undefined_behaviour.cc untrusted_text.cc utf8.cc)
+  check.cc description.cc codec/id_text.cc print_buffer.cc random.cc
+  resp/words.cc undefined_behaviour.cc untrusted_text.cc utf8.cc)
 target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimise(octet_runtime)  # the worlds show each state as text
@@ -27,6 +28,7 @@ add_library(octet_worlds STATIC
   codec/bytes.cc
   codec/json.cc
   codec/names.cc
+  codec/schema.cc
   type_erasure/invalid_record.cc
   minimize/minimize.cc
   model_checker/catalogue.cc
@@ -64,29 +66,32 @@ target_link_libraries(octet_worlds
 optimise(octet_worlds)
 set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
-# Nodes as processes.
-add_library(octet_tcp STATIC
+# Addresses and names.
+add_library(octet_net STATIC net/address.cc net/connect.cc net/resolve.cc)
+target_link_libraries(octet_net PUBLIC octet_runtime PRIVATE octet_strict)
+add_subdirectory(tls)
+
+# Nodes with real sockets and files. Graders need no more than this.
+add_library(octet_runner STATIC
   storage/crc32c.cc
+  storage/disk_ids.cc
   storage/file_disk.cc
   storage/record_file.cc
   tcp/backlog.cc
-  tcp/control.cc
   tcp/frames.cc
   tcp/link.cc
-  tcp/control_connection.cc
-  tcp/operator.cc
-  tcp/endpoints.cc
-  tcp/process.cc
   tcp/runner.cc)
-target_link_libraries(octet_tcp
-  PUBLIC octet_worlds
-  PRIVATE octet_strict CLI11::CLI11 fmt::fmt Isal::isal)
+target_link_libraries(octet_runner PUBLIC octet_net octet_worlds PRIVATE octet_strict fmt::fmt Isal::isal)
+
+# Nodes as programs.
+add_library(octet_tcp STATIC tcp/control.cc tcp/control_connection.cc tcp/endpoints.cc tcp/operator.cc tcp/process.cc)
+target_link_libraries(octet_tcp PUBLIC octet_runner octet_tls PRIVATE octet_strict CLI11::CLI11 fmt::fmt)
 
 # The same code with a sanitizer, as objects. Programs that link it take nothing from the libraries above.
 foreach(sanitizer ${sanitizers})
   add_library(octet_sanitized_${sanitizer} INTERFACE)
-  target_link_libraries(octet_sanitized_${sanitizer} INTERFACE Isal::isal)
-  foreach(library octet_asio octet_runtime octet_process octet_worlds octet_tcp)
+  target_link_libraries(octet_sanitized_${sanitizer} INTERFACE Isal::isal octet_tls)
+  foreach(library octet_asio octet_runtime octet_process octet_worlds octet_net octet_runner octet_tcp)
     get_target_property(files ${library} SOURCES)
     get_target_property(links ${library} LINK_LIBRARIES)
     add_library(${library}_${sanitizer} OBJECT EXCLUDE_FROM_ALL ${files})
@@ -99,6 +104,7 @@ endforeach()
 
 add_subdirectory(cluster)
 add_subdirectory(examples)
+add_subdirectory(hosts)
 add_subdirectory(http)
 add_subdirectory(keys)
 # Students have no tests that contain a protocol, and the server of Redis's protocol only after they have written one.

@@ -8,7 +8,9 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/codec/traits.h"
 #include "runtime/node.h"
+#include "runtime/type_erasure/handlers.h"
 
 namespace octet {
 
@@ -85,7 +87,14 @@ template <class Node, class Outer, class... Alternatives, class... From>
 auto inside(Node& node, Context<Outer>& ctx, const std::variant<Alternatives...>& event,
             From... from) {
   Context<typename Node::Protocol> inner(ctx.environment());
-  std::visit([&](const auto& content) { node.on(content, from..., inner); }, event);
+  const auto handle = [&]<class Content>(const Content& content) -> void {
+    if constexpr (type_erasure::Handles<Node, Content, From...>) {
+      node.on(content, from..., inner);
+    } else {
+      static_cast<void>(sizeof(type_erasure::MissingHandler<Node, Content, From...>));
+    }
+  };
+  codec::visit_one(event, handle);
   return detail::forward(inner, ctx);
 }
 

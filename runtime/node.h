@@ -132,6 +132,8 @@ class Context {
       : environment_(environment), effects_(std::move(memory)) {
     effects_.clear();
   }
+  Context(const Context&) = delete;  // pass a Context&: the effects of a copy would be lost
+  Context(Context&&) noexcept = default;
 
   NodeId id() const { return environment_.id(); }
 

@@ -7,6 +7,7 @@ add_library(octet_grading STATIC
   shared_folder.cc
   stage.cc
   text.cc
+  results/causes.cc
   results/outcome.cc
   results/report.cc
   results/results.cc
@@ -18,6 +19,7 @@ add_library(octet_grading STATIC
   sandbox/crash_trace.cc
   sandbox/handler_watch.cc
   sandbox/machine.cc
+  sandbox/prints.cc
   sandbox/process_limit.cc
   sandbox/process_tree.cc
   sandbox/progress.cc

@@ -24,6 +24,8 @@ void add_options(CLI::App& app, GradeOptions& options) {
                  "Repeat the tests with the next seeds for this time")
       ->type_name("MINUTES")
       ->check(CLI::Range(0.0, 100'000.0));
+  app.add_flag("--prints", options.run_one.shows_prints,
+               "Show what the solution prints, even in tests that pass");
   app.add_option("--jobs", options.jobs, "How many tests run at a time; default: one per core")
       ->type_name("N")
       ->check(CLI::Range(1, 1024));
@@ -54,6 +56,7 @@ void add_hidden_options(CLI::App& app, GradeOptions& options) {
     }
   };
   app.add_option_function<std::vector<std::string>>("--broken", add_broken)->group(hidden);
+  app.add_option("--unlisted", options.unlisted)->group(hidden);
   app.add_option("--not-begun", options.not_begun)->group(hidden);
   app.add_option("--run-one", options.run_one.test)->group(hidden);
   app.add_option("--report-descriptor", options.run_one.report_descriptor)->group(hidden);

@@ -181,6 +181,7 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   }
   const Results results = all_results(*finished);
   const bool colour = isatty(STDOUT_FILENO) != 0 && !std::getenv("NO_COLOR");
+  if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));
   fmt::print("{}", scorecard(results, {.colour = colour}));
   std::fflush(stdout);
   files.write(results, true);
@@ -208,8 +209,11 @@ int grade(const Stage& stage, int argc, char** argv) {
   if (!options.run_one.test.empty()) run_in_this_process(options.run_one);
 
   if (const std::string error = find_error(stage, graded_tests());
-      !error.empty() && !options.draft) {
-    fmt::print(stderr, "grade: the declaration of stage {} is wrong: {}\n", stage.number, error);
+      !error.empty() && !options.draft && stage.is_graded) {
+    fmt::print(stderr,
+               "grade: the declaration of stage {} is wrong: {}\nYour own tests belong in "
+               "my-tests/ (docs/TESTING.md)\n",
+               stage.number, error);
     return usage_error;
   }
   try {

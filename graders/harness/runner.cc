@@ -162,6 +162,7 @@ class Runner {
                               .seeds = seeds_per_process_,
                               .traces = options_.traces,
                               .keep_passing = options_.keep_passing,
+                              .shows_prints = options_.run_one.shows_prints,
                               .verdict_only = options_.run_one.verdict_only,
                               .worker = options_.run_one.worker};
     invocation.replay = replay_command(options_.stage, options_.solution, invocation);
@@ -200,7 +201,9 @@ class Runner {
 
   void finish(const Job& ended) {
     waitpid(ended.supervisor, nullptr, 0);
-    record(results_[ended.test], ended.seed, decode(ended.received));
+    Outcome outcome = decode(ended.received);
+    name_unlisted_member(options_.unlisted, outcome);
+    record(results_[ended.test], ended.seed, std::move(outcome));
   }
 
   void record(TestResult& result, std::uint64_t seed, Outcome outcome) {

@@ -1,6 +1,7 @@
 #include "runtime/model_checker/handler.h"
 
 #include "runtime/count_of.h"
+#include "runtime/print_buffer.h"
 #include "runtime/type_erasure/invalid_record.h"
 
 namespace octet::model_checker {
@@ -149,6 +150,7 @@ Run run_handler(const Catalogue& catalogue, const Host& host, const Event& event
                 Environment& environment) {
   Run run;
   try {
+    const HandlerPrints prints(&run.printed);
     handle(catalogue, host, event, environment, run);
   } catch (const NotWritten&) {
     throw;  // there is nothing to judge yet

@@ -76,6 +76,7 @@ struct Run {
   std::vector<AnyEffect> effects;
   bool is_decoded = true;  // false when the event's bytes did not decode: nothing happened
   std::string failure;     // a sentence when the handler threw, or else ""
+  std::string printed;
 };
 
 /// Runs the event's handler on a copy of the host's node. A node that starts is made first.

@@ -126,6 +126,7 @@ void Replay::run(const Event& event) {
   Host& host = this->host(event.node);
   Choices choices(host, event);
   Run run = run_handler(catalogue_, host, event, choices);
+  entries_[handler - 1].printed = std::move(run.printed);
   if (!run.failure.empty()) {
     last_ = write({.kind = Kind::fail, .node = event.node, .cause = handler, .text = run.failure});
     return;

@@ -76,6 +76,10 @@ std::uint64_t Recorder::handler(const Host& host, const NodeEvent& event) {
               .text = is_new_twin ? "a twin of node " + std::to_string(host.id().value) : ""});
 }
 
+std::string* Recorder::printed_by(std::uint64_t handler) {
+  return handler > 0 ? &events_[handler - 1].printed : nullptr;
+}
+
 void Recorder::returned(std::uint64_t handler, const AnyNode& node) {
   if (handler > 0) events_[handler - 1].state = node.view_json();
 }

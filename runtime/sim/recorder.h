@@ -31,6 +31,7 @@ class Recorder {
   Recorder(bool is_on, const Duration& now) : is_on_(is_on), now_(now) {}
 
   bool is_on() const { return is_on_; }
+  void turn_on() { is_on_ = true; }
   void turn_off() { is_on_ = false; }
   const trace::Events& events() const { return events_; }
 
@@ -43,6 +44,7 @@ class Recorder {
 
   // Handlers, and how they ended.
   std::uint64_t handler(const Host& host, const NodeEvent& event);
+  std::string* printed_by(std::uint64_t handler);  // valid until the next event; null for 0
   void returned(std::uint64_t handler, const AnyNode& node);
   void refused(std::uint64_t handler);
 

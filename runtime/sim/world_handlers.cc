@@ -5,6 +5,7 @@
 
 #include "runtime/check.h"
 #include "runtime/codec/json.h"
+#include "runtime/print_buffer.h"
 #include "runtime/sim/world.h"
 #include "runtime/type_erasure/invalid_record.h"
 #include "runtime/untrusted_text.h"
@@ -60,6 +61,7 @@ void World::handle(Host& host, const NodeEvent& event) {
 /// Returns false if the node cannot decode the event or its records.
 bool World::run_handler(Host& host, const NodeEvent& event) {
   const InHandler here(options_.progress, host.address().value, now_.count(), seed_);
+  const HandlerPrints prints(trace_.printed_by(trace_.cause));
   AnyNode& node = *host.node;
   ++host.handled;
   switch (event.kind) {

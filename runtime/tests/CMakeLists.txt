@@ -26,10 +26,3 @@ register_test(asan.runtime COMMAND runtime_test_address BUILDS runtime_test_addr
 # In the share of tsan.1, which needs the same libraries.
 register_test(tsan.runtime COMMAND runtime_test_thread --gtest_filter=Conformance/Tcp.*:TcpProcess.*:*Disk.*:Link.*
   BUILDS runtime_test_thread LABELS tsan runtime share7 PROPERTIES TIMEOUT 600)
-
-# What the compiler says to who forgets a handler.
-add_test(NAME Contract.AMissingHandlerIsOneSentence
-  COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${CMAKE_SOURCE_DIR}
-          ${CMAKE_CURRENT_SOURCE_DIR}/codec/missing_handler.cc)
-set_tests_properties(Contract.AMissingHandlerIsOneSentence PROPERTIES LABELS "units;runtime;quick"
-  PASS_REGULAR_EXPRESSION "a message of the protocol has no handler: write void on\\(")

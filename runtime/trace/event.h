@@ -20,6 +20,14 @@ struct ClientId {
   std::uint32_t value = 0;
 };
 
+/// Nodes that act as one, such as the servers of a replicated shard.
+struct Group {
+  std::string name;  // "group 3"
+  std::vector<NodeId> nodes;
+
+  bool operator==(const Group&) const = default;
+};
+
 /// How an operation of a client ended.
 enum class Outcome : std::uint8_t {
   ok,
@@ -67,6 +75,7 @@ struct Event {
   std::string json = {};    // the content of the message, timer, record, ...
   std::string state = {};   // view() of the node after its handler, in JSON
   std::string text = {};    // for people
+  std::string printed = {};  // by its handler, on stdout and stderr; any bytes
 
   /// Whether it happened at a client and not at a node.
   bool is_client_event() const { return kind == Kind::call || kind == Kind::result; }

@@ -36,6 +36,15 @@ std::vector<std::uint32_t> numbers_of(const std::vector<Id>& ids) {
   return numbers;
 }
 
+std::string groups_json(const std::vector<Group>& groups) {
+  std::string text;
+  for (const Group& group : groups) {
+    text += fmt::format(R"({}{{"name":{},"nodes":{}}})", text.empty() ? '[' : ',',
+                        codec::to_json(group.name), codec::to_json(numbers_of(group.nodes)));
+  }
+  return text + ']';
+}
+
 std::string head_line(const Trace& trace) {
   std::string line = fmt::format("{{\"octet_trace\":{}", format_version);
   append_text(line, "title", trace.title);
@@ -52,6 +61,7 @@ std::string head_line(const Trace& trace) {
   append_json(line, "nodes", codec::to_json(numbers_of(trace.nodes)));
   if (!trace.clients.empty())
     append_json(line, "clients", codec::to_json(numbers_of(trace.clients)));
+  if (!trace.groups.empty()) append_json(line, "groups", groups_json(trace.groups));
   fmt::format_to(std::back_inserter(line), ",\"end\":{}}}", trace.end.count());
   return line;
 }
@@ -67,6 +77,7 @@ std::string event_line(const Event& event, std::size_t number) {
   append_json(line, "content", event.json);
   append_json(line, "state", event.state);
   append_text(line, "text", event.text);
+  append_text(line, "printed", event.printed);
   return line + '}';
 }
 
@@ -116,7 +127,8 @@ Event read_event(const json& fields) {
               .id = fields.value("id", std::uint64_t{0}),
               .cause = fields.value("cause", std::uint64_t{0}),
               .name = fields.value("name", ""),
-              .text = fields.value("text", "")};
+              .text = fields.value("text", ""),
+              .printed = fields.value("printed", "")};
   if (fields.contains("content")) event.json = fields["content"].dump();
   if (fields.contains("state")) event.state = fields["state"].dump();
   return event;
@@ -142,6 +154,9 @@ Trace read_head(const json& head) {
   about.nodes = ids_of<NodeId>(head, "violation_nodes");
   trace.nodes = ids_of<NodeId>(head, "nodes");
   trace.clients = ids_of<ClientId>(head, "clients");
+  for (const json& group : head.value("groups", json::array())) {
+    trace.groups.push_back({group.value("name", ""), ids_of<NodeId>(group, "nodes")});
+  }
   return trace;
 }
 

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 
 #include "runtime/codec/json.h"
 #include "runtime/count_of.h"
 #include "runtime/trace/history.h"
+#include "runtime/untrusted_text.h"
 
 namespace octet::trace {
 namespace {
@@ -79,6 +81,14 @@ std::string to_sentence(const Event& event) {
   return on_one_line(text);
 }
 
+std::vector<std::string> lines_printed_in(const Event& event) {
+  if (event.printed.empty()) return {};
+  std::vector<std::string> lines;
+  std::istringstream text(printable(event.printed));
+  for (std::string line; std::getline(text, line);) lines.push_back(line);
+  return lines;
+}
+
 std::string actor_of(const Event& event) {
   if (event.is_client_event()) return "client " + std::to_string(event.node.value);
   return event.node == NodeId() ? "network" : "node " + codec::id_text(event.node);
@@ -113,6 +123,9 @@ void write_line(std::ostream& out, const Trace& trace, std::uint64_t number) {
   out << fmt::format("{:>6}{} {:>14}  {:<9} {}", number, is_witness ? '*' : ' ',
                      time_text(event.at), actor_of(event), to_sentence(event));
   out << origin(trace, number) << '\n';
+  for (const std::string& line : lines_printed_in(event)) {
+    out << fmt::format("{:34}| {}\n", "", line);
+  }
 }
 
 void write_text(std::ostream& out, const Trace& trace) {

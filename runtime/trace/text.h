@@ -2,6 +2,7 @@
 
 #include <ostream>
 #include <string>
+#include <vector>
 
 #include "runtime/trace/trace.h"
 
@@ -10,6 +11,9 @@ namespace octet::trace {
 
 /// "gets Ping{"number":1} from node 2".
 std::string to_sentence(const Event& event);
+
+/// The lines that the event's handler printed, safe for a terminal.
+std::vector<std::string> lines_printed_in(const Event& event);
 
 /// "node 3", "client 1", or "network" for an event of neither.
 std::string actor_of(const Event& event);
@@ -25,7 +29,7 @@ void write_head(std::ostream& out, const Trace& trace);
 
 /// Writes the line of an event: its number, from 1, a star if it is a witness, the time, the node,
 /// the event in words, and the number of the event that caused it. For a result it adds how long
-/// the operation took.
+/// the operation took. The lines that a handler printed follow.
 void write_line(std::ostream& out, const Trace& trace, std::uint64_t number);
 
 }  // namespace octet::trace

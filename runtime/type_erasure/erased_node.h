@@ -11,6 +11,7 @@
 
 #include "runtime/codec/bytes.h"
 #include "runtime/codec/json.h"
+#include "runtime/codec/schema.h"
 #include "runtime/codec/shown.h"
 #include "runtime/type_erasure/any_node.h"
 #include "runtime/type_erasure/handlers.h"
@@ -32,6 +33,8 @@ Shown show(std::string_view bytes) {
 /// Turns a node's class into an AnyNode.
 template <class Node>
 class ErasedNode : public AnyNode {
+  static_assert(std::is_empty_v<NodeParts<Node>>);
+
  public:
   using Protocol = typename Node::Protocol;
 
@@ -96,6 +99,10 @@ class ErasedNode : public AnyNode {
     return {};
   }
 
+  std::vector<std::string> message_types() const override {
+    return codec::schemas_of(std::type_identity<typename Protocol::Message>());
+  }
+
   std::string_view class_name() const override { return codec::type_name<Node>(); }
 
  protected:
@@ -117,7 +124,13 @@ class ErasedNode : public AnyNode {
       Variant decoded;
       if (!codec::try_decode(bytes, decoded)) return false;
       auto ctx = context(environment);
-      codec::visit_one(decoded, [&](const auto& content) { node_.on(content, from..., ctx); });
+      codec::visit_one(decoded, [&]<class Content>(const Content& content) -> void {
+        if constexpr (Handles<Node, Content, From...>) {
+          node_.on(content, from..., ctx);
+        } else {
+          static_cast<void>(sizeof(MissingHandler<Node, Content, From...>));
+        }
+      });
       take_effects(ctx, effects);
       return true;
     }
@@ -171,7 +184,6 @@ class ErasedNode : public AnyNode {
 
 template <class Node>
 std::unique_ptr<AnyNode> make_node(const Node& node) {
-  static_assert(type_erasure::NodeParts<Node>::handles_everything);
   return std::make_unique<type_erasure::ErasedNode<Node>>(node);
 }
 

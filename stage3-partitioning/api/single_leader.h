@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/strong_number.h"
 
 /// Part 3c: one leader and its followers keep copies of one log of writes. The leader takes writes,
 /// appends them to its log and sends them to its followers. It acknowledges a write when enough

@@ -8,6 +8,7 @@
 
 #include "runtime/node.h"
 #include "runtime/random.h"
+#include "runtime/strong_number.h"
 
 /// Keys are divided into a fixed number of *partitions* (Dynamo, §6.2, strategy 3). Each partition
 /// has the same number of *copies*, and each copy of a partition is one *slot*. When nodes join and

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/strong_number.h"
 
 /// A replicated log: several servers agree on one sequence of commands, even while some of them are
 /// down or isolated. An application gives its server a Propose, and all servers report Committed.

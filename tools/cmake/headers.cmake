@@ -93,7 +93,7 @@ set(optimised $<$<NOT:$<CONFIG:Release>>:-O1>)
 add_header(common LIBRARIES octet_asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
 add_header(optimised OPTIONS ${optimised} LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
 # Clang would remove an endless loop that has no effects, so the grader could not report it.
-add_header(nodes OPTIONS ${checked} ${optimised} -fno-finite-loops LIBRARIES cereal::cereal)
+add_header(nodes OPTIONS ${checked} ${optimised} -fno-finite-loops LIBRARIES cereal::cereal fmt::fmt)
 add_header(sockets OPTIONS ${checked} ${untouched_buffers} LIBRARIES Asio::Asio)
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
   add_common_code()

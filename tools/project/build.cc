@@ -100,6 +100,10 @@ DoesNotCompile explain(const CompilerErrors& errors, const BuildRequest& request
     return DoesNotCompile(fmt::format("{} declares a function but does not define it: {}",
                                       request.owner, first.message));
   }
+  const auto stage = std::filesystem::path(request.folder).parent_path().parent_path();
+  if (const auto location = errors.first_location((stage / my_tests_folder).string())) {
+    return DoesNotCompile(fmt::format("your test does not compile: fix {} first", *location));
+  }
   if (const auto location = errors.first_location(request.folder)) {
     return DoesNotCompile(
         fmt::format("{} does not compile: fix {} first", request.owner, *location));
@@ -156,6 +160,7 @@ void build(const Project& project, const BuildRequest& request) {
   }
   if (status == 0) return;
   check_machine(errors, request, log);
+  if (!request.folder.empty()) errors.locate_handlers(request.folder);
   print_first_errors(errors);
   DoesNotCompile compile_error = explain(errors, request);
   compile_error.object = failed;

@@ -3,7 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <regex>
+#include <set>
 #include <utility>
+
+#include "tools/project/classes.h"
+#include "tools/project/parts.h"
 
 namespace octet::lab {
 namespace {
@@ -31,9 +35,26 @@ bool reports_resource_exhaustion(std::string_view line) {
          });
 }
 
-/// What follows from a missing handler, whose own message comes first.
-bool is_follow_up_error(std::string_view message) {
-  return message == "this node's class lacks a handler" || message == "static assertion failed";
+/// Removes the first argument from "A<B, C>, D>" and returns it.
+std::string take_template_argument(std::string_view& rest) {
+  std::size_t end = 0;
+  for (int depth = 0; end < rest.size(); ++end) {
+    if (depth == 0 && (rest[end] == ',' || rest[end] == '>')) break;
+    if (rest[end] == '<') ++depth;
+    if (rest[end] == '>') --depth;
+  }
+  const std::string argument(rest.substr(0, end));
+  rest.remove_prefix(std::min(end + 2, rest.size()));
+  return argument;
+}
+
+std::string unqualified(const std::string& type) {
+  static const std::regex scope(R"(\boctet::(\w+::)*)");
+  return std::regex_replace(type, scope, "");
+}
+
+void replace_first(std::string& text, std::string_view old, const std::string& by) {
+  if (const auto at = text.find(old); at != std::string::npos) text.replace(at, old.size(), by);
 }
 
 /// Ninja compiles inside build/PRESET, so a path may begin with ../../ there.
@@ -75,16 +96,15 @@ void CompilerErrors::read(std::string_view full_line) {
     locations_.push_back(location);
     if (match[3].str().starts_with("in instantiation of template class ")) {
       read_instantiation(match[3]);
-      if (!errors_.empty()) name_handler(errors_.back().message);
+      if (!errors_.empty()) name_handler(errors_.back());
     }
     if (!match[2].str().ends_with("error")) return;
     if (match[3].str().starts_with("error writing to ")) {
       is_out_of_resources_ = true;
       return;
     }
-    std::string message = readable(match[3]);
-    name_handler(message);
-    if (errors_.empty() || !is_follow_up_error(message)) errors_.push_back({location, message});
+    errors_.push_back({location, readable(match[3])});
+    name_handler(errors_.back());
   } else if (std::regex_search(line.begin(), line.end(), match, undefined)) {
     const std::string location = match[1].matched ? normalised_path(match[1]) : "";
     if (!location.empty()) locations_.push_back(location);
@@ -100,6 +120,24 @@ void CompilerErrors::read(std::string_view full_line) {
   }
 }
 
+void CompilerErrors::locate_handlers(const std::string& folder) {
+  constexpr std::size_t max_located = 10;  // a student can write any number of such errors
+  std::set<std::string> seen;
+  for (CompilerError& error : std::exchange(errors_, {})) {
+    if (!error.node.empty() && seen.size() < max_located) {
+      if (!seen.insert(error.message).second) continue;
+      const auto place =
+          find_handler(read_sources(root_ + "/" + folder), error.node, error.content);
+      if (place) {
+        error.location = folder + place->location;
+        replace_first(error.message, "Context& ctx", place->context + "& ctx");
+        if (errors_.empty()) locations_ = {error.location};
+      }
+    }
+    errors_.push_back(std::move(error));
+  }
+}
+
 std::optional<std::string> CompilerErrors::first_location(std::string_view folder) const {
   const auto inside = std::ranges::find_if(
       locations_, [&](const auto& location) { return location.starts_with(folder); });
@@ -108,19 +146,22 @@ std::optional<std::string> CompilerErrors::first_location(std::string_view folde
 
 /// GCC names the template before its error, and Clang in a note after it.
 void CompilerErrors::read_instantiation(const std::string& line) {
-  static const std::regex pattern(
-      R"(octet::type_erasure::HandlerOf\w+<(?:\w+::)*(\w+), (?:\w+::)*(\w+)>)");
-  std::smatch match;
-  if (!std::regex_search(line, match, pattern)) return;
-  node_ = match[1];
-  content_ = match[2];
+  constexpr std::string_view name = "octet::type_erasure::MissingHandler<";
+  const std::size_t at = line.find(name);
+  if (at == std::string::npos) return;
+  std::string_view arguments = std::string_view(line).substr(at + name.size());
+  node_ = take_template_argument(arguments);
+  content_ = unqualified(take_template_argument(arguments));
 }
 
-/// Names the message, timer or input that lacks a handler.
-void CompilerErrors::name_handler(std::string& message) {
-  static const std::regex content("THE_(?:MESSAGE|TIMER)");
-  if (node_.empty() || !std::regex_search(message, content)) return;
-  message = std::exchange(node_, "") + ": " + std::regex_replace(message, content, content_);
+/// Names the node, and the message, timer or input that lacks a handler.
+void CompilerErrors::name_handler(CompilerError& error) {
+  if (node_.empty() || !error.message.starts_with("NODE needs ")) return;
+  error.node = node_.substr(0, node_.find('<'));
+  error.content = content_;
+  node_.clear();
+  replace_first(error.message, "CONTENT", error.content);
+  replace_first(error.message, "NODE", unqualified(error.node));
 }
 
 /// The line with paths relative to the tree, whose own path may contain spaces.

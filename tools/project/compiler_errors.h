@@ -11,6 +11,8 @@ namespace octet::lab {
 struct CompilerError {
   std::string location;  // "stage1-sockets/starter/x.cc:12"; empty if the message names no location
   std::string message;
+  std::string node = {};     // the class that lacks a handler: "octet::raft::Raft"
+  std::string content = {};  // of that handler: "VoteReply"
 };
 
 /// Finds the errors in the output of a build. Paths become relative to the root of the tree.
@@ -19,6 +21,10 @@ class CompilerErrors {
   explicit CompilerErrors(std::string root) : root_(std::move(root)) {}
 
   void read(std::string_view full_line);
+
+  /// Moves each error about a missing handler to its line in the solution in `folder`, and drops
+  /// its repetitions. Call it after the last line.
+  void locate_handlers(const std::string& folder);
 
   const std::vector<CompilerError>& all() const { return errors_; }
 
@@ -35,7 +41,7 @@ class CompilerErrors {
  private:
   std::string with_relative_paths(std::string_view line) const;
   void read_instantiation(const std::string& line);
-  void name_handler(std::string& message);
+  void name_handler(CompilerError& error);
 
   std::string root_;
   std::string node_;  // the class and the struct that a message of handlers.h is about

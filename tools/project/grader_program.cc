@@ -26,6 +26,7 @@ class PartsBuilder {
   PartsBuilder(const Project& project, const StageFolder& stage, const GraderRequest& request)
       : project_(project),
         stage_(stage),
+        kind_(request.kind),
         files_(read_sources(project.solution(stage, request.kind))),
         request_(solution_request(stage, request.kind)),
         whole_(project, stage,
@@ -34,8 +35,11 @@ class PartsBuilder {
                    : grader_target(stage, request.kind, request.sanitizer, request.on_reference)) {}
 
   LinkCommand link_of(const std::vector<Part>& parts) const {
-    return whole_.with_solution(solution_folders(stage_, parts, files_))
-        .with_grader(grader_folders(stage_, parts));
+    const LinkCommand tests = whole_.with_grader(grader_folders(stage_, parts));
+    if (!are_my_tests(parts)) return tests.with_solution(solution_folders(stage_, parts, files_));
+    std::vector<Part> begun = kind_ == SolutionKind::starter ? started_parts(stage_) : stage_.parts;
+    if (begun.empty() && !stage_.parts.empty()) begun = {stage_.parts.front()};
+    return tests.with_solution(solution_folders(stage_, begun, files_)).with_my_tests(stage_);
   }
 
   /// Throws DoesNotCompile. The errors of a file are printed only once.
@@ -60,6 +64,7 @@ class PartsBuilder {
  private:
   const Project& project_;
   const StageFolder& stage_;
+  SolutionKind kind_;
   SolutionFiles files_;
   BuildRequest request_;
   LinkCommand whole_;
@@ -82,6 +87,8 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
     command_ = sealed_grader(stage, folder_.path() / "judge", program);
   }
   add_broken_parts(command_, broken);
+  add_unlisted_members(command_, read_sources(project.solution(stage, request.kind)),
+                       solution_request(stage, request.kind).folder);
 }
 
 std::vector<std::string> grader_inputs(const Project& project, const StageFolder& stage,

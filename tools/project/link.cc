@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "tools/project/build.h"
+#include "tools/project/classes.h"
 #include "tools/project/errors.h"
 #include "tools/project/shell_quote.h"
 
@@ -14,7 +15,8 @@ namespace octet::lab {
 namespace {
 
 /// The libraries that grader_folders() can name.
-constexpr const char* optional_libraries[] = {"octet_history", "octet_hosted_nodes", "octet_tcp"};
+constexpr const char* optional_libraries[] = {"octet_history", "octet_hosted_nodes", "octet_net",
+                                              "octet_runner"};
 
 /// "election" for ".../CMakeFiles/grader4.election.dir/...", if `kind` is "grader". Empty for all
 /// other words. tools/cmake/ names its object libraries like this.
@@ -55,12 +57,27 @@ LinkCommand LinkCommand::with_solution(const Folders& folders) const {
 LinkCommand LinkCommand::with_grader(const Folders& folders) const {
   LinkCommand smaller = *this;
   keep_folders(smaller.words_, "grader", folders);
+  Folders needed = folders;
+  const auto is_http = [](const std::string& word) { return word.ends_with("/liboctet_http.a"); };
+  if (std::ranges::any_of(words_, is_http)) needed.insert("octet_net");
   for (const char* const library : optional_libraries) {
-    if (folders.contains(library)) continue;
+    if (needed.contains(library)) continue;
     const std::string file = fmt::format("/lib{}.a", library);
     std::erase_if(smaller.words_, [&](const std::string& word) { return word.ends_with(file); });
   }
   return smaller;
+}
+
+LinkCommand LinkCommand::with_my_tests(const StageFolder& stage) const {
+  const std::string main = fmt::format("/grader{}.dir/", stage.number);
+  const std::string library =
+      stage.folder.filename() / fmt::format("libmy_tests{}.a", stage.number);
+  LinkCommand mine = *this;
+  const auto object = std::ranges::find_if(
+      mine.words_, [&](const std::string& word) { return word.find(main) != std::string::npos; });
+  mine.words_.insert(mine.words_.erase(object),
+                     {"-Wl,--whole-archive", library, "-Wl,--no-whole-archive"});
+  return mine;
 }
 
 std::vector<std::string> LinkCommand::inputs() const {
@@ -107,6 +124,12 @@ BrokenParts build_working_parts(const std::vector<Part>& parts,
   if (working.empty()) throw DoesNotCompile(broken.begin()->second);
   if (broken.contains(parts.back().id)) make(working);
   return broken;
+}
+
+void add_unlisted_members(Command& grader, const SolutionFiles& files, const std::string& folder) {
+  for (const std::string& sentence : unlisted_members(files)) {
+    grader.push_back(fmt::format("--unlisted={}{}", folder, sentence));
+  }
 }
 
 void add_broken_parts(Command& grader, const BrokenParts& broken) {

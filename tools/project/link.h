@@ -23,6 +23,9 @@ class LinkCommand {
   LinkCommand with_solution(const Folders& folders) const;
   LinkCommand with_grader(const Folders& folders) const;
 
+  /// Replaces the grader's main() by the student's own tests.
+  LinkCommand with_my_tests(const StageFolder& stage) const;
+
   /// The objects and libraries that have to be built first.
   std::vector<std::string> inputs() const;
 
@@ -52,5 +55,8 @@ BrokenParts build_working_parts(const std::vector<Part>& parts,
 
 /// Adds the options that tell a grader about these parts.
 void add_broken_parts(Command& grader, const BrokenParts& broken);
+
+/// Tells a grader which members the serialize() functions in `folder` lack (classes.h).
+void add_unlisted_members(Command& grader, const SolutionFiles& files, const std::string& folder);
 
 }  // namespace octet::lab

@@ -215,6 +215,7 @@ Command SubmissionCompiler::compile(const SolutionFiles& files,
   Command grader =
       judge_ ? sealed_grader(stage_, judge_->path() / "judge", program) : Command{program};
   add_broken_parts(grader, fewest);
+  add_unlisted_members(grader, files, "");
   return grader;
 }
 
@@ -364,6 +365,7 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     if (status == 1) return "the compiler or the linker refuses it";
     throw NoResult("the compiler was stopped");
   }
+  errors.locate_handlers("");
   const CompilerError& first = errors.all().front();
   for (const Part& part : stage_.compiled_parts()) {
     const auto location = errors.first_location(part.folder + "/");

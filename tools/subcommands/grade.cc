@@ -8,6 +8,7 @@
 
 #include "runtime/temporary_folder.h"
 #include "runtime/version.h"
+#include "tools/hints/offer.h"
 #include "tools/project/files.h"
 #include "tools/project/grader_program.h"
 #include "tools/project/grades.h"
@@ -43,6 +44,10 @@ struct Options {
   SolutionKind kind() const { return reference ? SolutionKind::reference : SolutionKind::starter; }
 };
 
+bool selects_my_tests(const StageFolder& stage, const Options& options) {
+  return are_my_tests(select_parts(stage, options.part, options.test));
+}
+
 /// Checks before the run that the results file can be written.
 void check_writable(const std::string& file) {
   if (file.empty()) return;
@@ -67,7 +72,7 @@ Command listing_command(Command command, const Options& options) {
 /// The ids of the parts to compile. Before a student has begun any, the first one shows where to
 /// begin.
 std::vector<std::string> parts_to_build(const StageFolder& stage, const Options& options) {
-  if (options.list) return {};
+  if (options.list && !selects_my_tests(stage, options)) return {};
   if (options.is_partial() || options.reference) {
     return ids_of(select_parts(stage, options.part, options.test));
   }
@@ -144,6 +149,11 @@ void repeat_with_sanitizer(const Project& project, const StageFolder& stage, con
   }
 }
 
+void offer_hint(const StageFolder& stage, const Grade& grade) {
+  const bool has_mistake = std::ranges::any_of(grade.at("tests"), hints::shows_mistake);
+  if (has_mistake && hints::has_hints(stage.folder)) fmt::print("If you are stuck: ./lab hint\n");
+}
+
 int run_grader(const Project& project, const StageFolder& stage, const Options& options,
                const Command& grader) {
   if (options.list) return run(listing_command(grader, options));
@@ -156,12 +166,14 @@ int run_grader(const Project& project, const StageFolder& stage, const Options& 
   fs::remove(results);
   // The results files then have the score of only some tests.
   if (status == 2 && grade) throw NoResult("the grader could not write its results");
-  const bool is_own = !options.reference && options.submission.empty();
+  const bool is_own =
+      !options.reference && options.submission.empty() && !selects_my_tests(stage, options);
   const bool is_complete = grade && grade->value("complete", false);
   if (status == 0 && !is_complete) throw NoResult("the grader ended without a scorecard");
   if (is_complete && is_own) save_grade(project, stage.number, options, *grade);
   const bool has_sanitizer = options.submission.empty() && !options.sealed && !options.on_reference;
   if (is_complete && has_sanitizer) repeat_with_sanitizer(project, stage, options, *grade);
+  if (is_complete && is_own) offer_hint(stage, *grade);
   return status;
 }
 
@@ -259,6 +271,12 @@ int grade(const Project& project, const Options& options) {
   if (options.sealed && !options.sanitizer.empty()) {
     throw UsageError("sealed grading has no sanitizers");
   }
+  const bool is_for_points =
+      options.sealed || !options.submission.empty() || !options.gradescope.empty() ||
+      std::ranges::any_of(options.part, [](const std::string& id) { return id != my_tests_id; });
+  if (is_for_points && selects_my_tests(stage, options)) {
+    throw UsageError("your own tests run without --part, --sealed, --submission and --gradescope");
+  }
   return options.submission.empty() ? grade_starter_or_reference(project, stage, options)
                                     : grade_submission(project, stage, options);
 }
@@ -273,6 +291,9 @@ Action grade_subcommand(CLI::App& app, const Project& project) {
   for (const char* const name : {"--seed", "--seeds", "--soak", "--time-limit", "--jobs"}) {
     add_forwarded_option(app, name, options->forwarded);
   }
+  app.add_flag_callback("--prints", [options] { options->forwarded.emplace_back("--prints"); });
+  app.add_flag_callback("--my-tests", [options] { options->part.emplace_back(my_tests_id); });
+  app.add_flag("--watch");  // the launcher starts tools/watch instead of this program
   app.add_flag("--reference", options->reference);
   app.add_option("--submission", options->submission);
   app.add_flag("--on-reference", options->on_reference);

@@ -1,5 +1,6 @@
 add_unit_tests(tools_test
   chaos_test.cc
+  classes_test.cc
   launcher_test.cc
   parts_test.cc
   plan_test.cc
@@ -11,7 +12,9 @@ add_unit_tests(tools_test
   syllabus_test.cc
   text_table_test.cc
   subcommands_test.cc
+  watch_test.cc
   LIBRARIES octet_lab octet_chaos octet_plan_formats octet_release octet_replay octet_text_table
   PROGRAMS OCTET_LAB=lab_staff
   TIMEOUT 60)
-target_compile_definitions(tools_test PRIVATE OCTET_ROOT="${CMAKE_SOURCE_DIR}" OCTET_BUILD="${CMAKE_BINARY_DIR}")
+target_compile_definitions(tools_test PRIVATE OCTET_ROOT="${CMAKE_SOURCE_DIR}" OCTET_BUILD="${CMAKE_BINARY_DIR}"
+  OCTET_COMPILER="${CMAKE_CXX_COMPILER}")

@@ -74,47 +74,6 @@ TEST(CompilerErrors, ReadsWhatMoldSays) {
   EXPECT_EQ(errors.all()[1].message, "don't know how to handle this LTO object file");
 }
 
-TEST(CompilerErrors, NamesTheMessageThatLacksAHandler) {
-  CompilerErrors errors("/octet");
-  errors.read(
-      "/octet/runtime/type_erasure/handlers.h: In instantiation of ‘struct "
-      "octet::type_erasure::HandlerOfMessage<"
-      "octet::ping::Pinger, octet::ping::Pong>’:");
-  errors.read("/octet/stage2-x/api/adapters/ping.cc:27:48:   required from here");
-  errors.read(
-      "/octet/runtime/type_erasure/handlers.h:19:17: error: static assertion failed: a message of "
-      "the "
-      "protocol has no handler: write void on(const THE_MESSAGE&, NodeId from, Context& ctx)");
-  errors.read(
-      "/octet/runtime/type_erasure/handlers.h:58:17: error: static assertion failed: this node's "
-      "class "
-      "lacks a handler");
-  errors.read("/octet/runtime/type_erasure/erased_node.h:186:41: error: static assertion failed");
-  ASSERT_EQ(errors.all().size(), 1u);
-  EXPECT_EQ(errors.all()[0].message,
-            "Pinger: a message of the protocol has no handler: write void on(const Pong&, NodeId "
-            "from, Context& ctx)");
-}
-
-TEST(CompilerErrors, NamesEachMissingHandlerFromClangsNotes) {
-  CompilerErrors errors("/octet");
-  for (const std::string message : {"Ping", "Pong"}) {
-    errors.read(
-        "/octet/runtime/type_erasure/handlers.h:19:17: error: static assertion failed due to "
-        "requirement "
-        "'exists': write void on(const THE_MESSAGE&)");
-    errors.read(
-        "/octet/runtime/type_erasure/handlers.h:48:6: note: in instantiation of template class "
-        "'octet::type_erasure::HandlerOfMessage<octet::ping::Pinger, octet::ping::" +
-        message + ">' requested here");
-  }
-  errors.read("/octet/stage1-sockets/starter/x.h:2:72: note: 'on' declared here");
-  ASSERT_EQ(errors.all().size(), 2u);
-  EXPECT_EQ(errors.all()[0].message, "Pinger: write void on(const Ping&)");
-  EXPECT_EQ(errors.all()[1].message, "Pinger: write void on(const Pong&)");
-  EXPECT_EQ(errors.first_location(starter), "stage1-sockets/starter/x.h:2");
-}
-
 TEST(CompilerErrors, AKilledCompilerIsNoMistakeInTheCode) {
   for (const char* line :
        {"c++: fatal error: Killed signal terminated program cc1plus",

@@ -22,6 +22,7 @@
 #include "graders/harness/net/tcp_table.h"
 #include "graders/harness/sandbox/crash_trace.h"
 #include "graders/harness/sandbox/machine.h"
+#include "graders/harness/sandbox/prints.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/process_tree.h"
 
@@ -104,7 +105,10 @@ void ServerProcess::start(const StartServer& start) {
   } else {
     pid_ = child_pid_ = fork();
     if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "fork");
-    if (pid_ == 0) host(start, *state_, ends[1], memory_limit_);
+    if (pid_ == 0) {
+      print_as(name_);
+      host(start, *state_, ends[1], memory_limit_);
+    }
   }
   close(ends[1]);
   if (sealed_) port_ = sealed_->start(start);

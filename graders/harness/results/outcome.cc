@@ -66,9 +66,17 @@ std::string abort_message(const SandboxResult& result) {
       first_lines(std::string_view(text).substr(begin_of_abort_message(text, result)), 25));
 }
 
+/// A failed assertion prints a line and aborts. Only the C library's own checks use the descriptor.
+bool printed_its_abort(const Report& report, const SandboxResult& result) {
+  return WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGABRT &&
+         report.uncaught.length == 0 && result.standard_error.total() == 0;
+}
+
 std::string aborted(const Report& report, const SandboxResult& result) {
   if (report.uncaught.length > 0) return printable(report.uncaught.get());
-  const std::string words = abort_message(result);
+  const std::string words = printed_its_abort(report, result)
+                                ? printable(last_lines(report.prints.text(), 1))
+                                : abort_message(result);
   return words.empty() ? "aborted (SIGABRT)" : "aborted (SIGABRT): " + words;
 }
 
@@ -77,6 +85,11 @@ bool is_out_of_cpu(const SandboxResult& result, const Limits& limits) {
   const int signal = WTERMSIG(result.status);
   return signal == SIGXCPU ||
          (signal == SIGKILL && result.cpu_seconds >= static_cast<double>(limits.cpu.count()));
+}
+
+/// Then the handler that happened to run at the end is not to blame.
+bool is_too_slow(const SandboxResult& result, const Limits& limits) {
+  return is_out_of_cpu(result, limits) && result.was_advancing;
 }
 
 bool has_timed_out(const SandboxResult& result, const Limits& limits) {
@@ -104,6 +117,12 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
     return fmt::format(
         "not finished after {:.0f} seconds, {:.1f} of them at work: it probably waits forever",
         std::chrono::duration<double>(limits.wall).count(), result.cpu_seconds);
+  }
+  if (is_too_slow(result, limits)) {
+    return fmt::format(
+        "the test used all of its {} of CPU time, although your handlers return: look for too many "
+        "messages or timers, or for a handler or view() that copies or searches much state",
+        seconds_of(limits.cpu));
   }
   if (is_out_of_cpu(result, limits)) {
     return fmt::format("used all of its {} of CPU time: probably an endless loop",
@@ -187,8 +206,12 @@ Violation violation_of(const Report& report, const std::string& message) {
   return violation;
 }
 
-std::string printed_by(const SandboxResult& result) {
-  std::string text = result.standard_output.text();
+std::string printed_by(const Report& report, const SandboxResult& result) {
+  std::string text = report.prints.text();
+  if (printed_its_abort(report, result)) {
+    text.resize(static_cast<std::size_t>(last_lines(text, 1).data() - text.data()));
+  }
+  text += result.standard_output.text();
   if (!text.empty() && text.back() != '\n') text += '\n';
   const std::string error = result.standard_error.text();
   return printable(text + error.substr(0, begin_of_abort_message(error, result)));
@@ -214,10 +237,10 @@ void look_for_memory_errors(const Report& report, Outcome& outcome) {
 
 /// If a process died in a simulated run, the number of the handler that ended it, and otherwise 0.
 /// A run that had failed before can be replayed up to that failure, so it has no such handler.
-std::uint64_t fatal_handler(const Report& report) {
+std::uint64_t fatal_handler(const Report& report, bool was_too_slow) {
   if (report.finished) return 0;
   if (report.failure_before_shrinking.length > 0) return std::numeric_limits<std::uint64_t>::max();
-  return report.progress.in_handler ? report.progress.handlers : 0;
+  return report.progress.in_handler && !was_too_slow ? report.progress.handlers : 0;
 }
 
 /// Runs the test in a process and judges it. Returns its fatal handler. Throws std::runtime_error
@@ -243,6 +266,7 @@ std::uint64_t run_test_process(const TestInvocation& invocation, const Limits& l
                      {"--traces", invocation.traces, "--replay", invocation.replay});
   }
   if (invocation.keep_passing) arguments.emplace_back("--keep-passing");
+  if (invocation.shows_prints) arguments.emplace_back("--prints");
   if (invocation.verdict_only) arguments.emplace_back("--verdict-only");
   for (const std::string& word : invocation.worker) arguments.push_back("--worker=" + word);
   const SandboxResult result = run_in_sandbox(arguments, descriptor, *report, limits);
@@ -256,13 +280,14 @@ std::uint64_t run_test_process(const TestInvocation& invocation, const Limits& l
   if (!invocation.worker.empty() && report->test_process == 0) {
     throw std::runtime_error("the judge did not start: " + abort_message(result));
   }
-  return fatal_handler(*report);
+  return fatal_handler(*report, is_too_slow(result, limits));
 }
 
 /// A process that a handler has ended logs no counterexample. `rerun` comes from an equal process,
 /// which stopped the run before that handler.
 void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.steps = std::move(rerun.steps);
+  outcome.printed.insert(0, rerun.printed);
   outcome.steps_left_out = rerun.steps_left_out;
   outcome.trace_file = std::move(rerun.trace_file);
   outcome.events = rerun.events;
@@ -285,12 +310,14 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
     outcome.messages.push_back(clean_message(printable(message.get()), limits));
   });
   if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
-    outcome.messages.push_back(clean_message(reason, limits) + position_in_run(report));
+    outcome.messages.push_back(clean_message(reason, limits));
+    if (!is_too_slow(result, limits)) outcome.messages.back() += position_in_run(report);
   }
   if (!report.finished && report.failure_before_shrinking.length > 0) {
     outcome.messages.insert(outcome.messages.begin(),
                             printable(report.failure_before_shrinking.get()));
     outcome.messages.back().insert(0, "then, in a run with fewer faults: ");
+    if (is_too_slow(result, limits)) outcome.messages.pop_back();  // the grader's own work
   }
   outcome.passed = outcome.messages.empty();
   const bool in_fork =
@@ -299,7 +326,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   if (!outcome.passed && in_fork) {
     outcome.messages.push_back("a sanitizer found: " + abort_message(result));
   }
-  if (!outcome.passed) outcome.trace = trace_of(report, worker);
+  if (!outcome.passed && !is_too_slow(result, limits)) outcome.trace = trace_of(report, worker);
   if (!outcome.passed) outcome.violation = violation_of(report, outcome.messages.front());
   for (const std::string& message : outcome.messages) {
     if (message.starts_with(out_of_memory)) outcome.exhausted = first_lines(message, 1);
@@ -309,7 +336,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   report.steps.visit(
       [&](const Report::Line& line) { outcome.steps.push_back(printable(line.get())); });
   outcome.steps_left_out = report.steps.left_out();
-  outcome.printed = printed_by(result);
+  outcome.printed = printed_by(report, result);
   outcome.trace_file = printable(report.trace_file.get());
   outcome.events = report.events;
   outcome.fingerprint = report.fingerprint;
@@ -331,6 +358,19 @@ Outcome run_test(TestInvocation invocation, const Limits& limits) try {
   return outcome;
 } catch (const std::runtime_error& fault) {
   return no_result(fault.what());
+}
+
+void name_unlisted_member(const std::vector<std::string>& unlisted, Outcome& outcome) {
+  if (unlisted.empty() || outcome.messages.empty()) return;
+  std::string& message = outcome.messages.front();
+  const std::size_t verb = message.find("forgets a field");
+  if (!message.starts_with("serialize() of ") || verb == std::string::npos) return;
+  const auto own = std::ranges::find_if(unlisted, [&](const std::string& sentence) {
+    return sentence.find(message.substr(0, verb)) != std::string::npos;
+  });
+  // If the node lists all of its members, one of them may be of the other class.
+  const std::size_t end = std::min(message.find('\n'), message.size());
+  own != unlisted.end() ? message.replace(0, end, *own) : message.insert(end, "\n" + unlisted[0]);
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out, printed,

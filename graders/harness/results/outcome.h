@@ -46,6 +46,10 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
 /// that may call run_in_sandbox() may call this.
 Outcome run_test(TestInvocation invocation, const Limits& limits);
 
+/// The model checker only knows that a node's serialize() lacks something. This replaces its
+/// sentence by one of `unlisted`, which ./lab has found in the source (tools/project/classes.h).
+void name_unlisted_member(const std::vector<std::string>& unlisted, Outcome& outcome);
+
 /// Encodes an outcome for the pipe from the supervisor to the runner.
 std::string encode(const Outcome& outcome);
 Outcome decode(const std::string& text);

@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "graders/harness/sandbox/allocation_watch.h"
+#include "runtime/print_buffer.h"
 #include "runtime/sim/progress.h"
 #include "runtime/sim/work.h"
 
@@ -47,12 +48,14 @@ struct Report {
     std::size_t length;
     std::array<char, capacity> bytes;
 
-    /// Stores the text. If it is too long, it is cut and ends with "...".
+    /// Stores the text. If it is too long, " ... " replaces its middle.
     void set(std::string_view text) {
-      constexpr std::string_view cut = "...";
+      constexpr std::string_view cut = " ... ";
+      constexpr std::size_t tail = capacity / 2;
       length = text.copy(bytes.data(), capacity);
       if (text.size() <= capacity) return;
-      std::copy(cut.begin(), cut.end(), bytes.end() - cut.size());
+      std::copy(cut.begin(), cut.end(), bytes.end() - tail - cut.size());
+      std::copy(text.end() - tail, text.end(), bytes.end() - tail);
     }
     /// Checks the length, because a solution with a wild pointer may have overwritten it.
     std::string_view get() const { return {bytes.data(), std::min(length, capacity)}; }
@@ -82,6 +85,7 @@ struct Report {
   Message failure_before_shrinking;  // a failure that is being shrunk; it counts if the process
                                      // dies meanwhile
   Message trace_file;
+  PrintBuffer prints;                      // outside of handlers, or in one that did not return
   std::atomic<std::uint64_t> events;       // of the simulated run that the steps show
   std::atomic<std::uint64_t> fingerprint;  // of the first run of each simulation
   sim::Work work;                          // of all simulated runs, without repetitions

@@ -78,6 +78,18 @@ const char* to_string(PartState state) {
   return state == PartState::not_begun ? "not begun" : "does not compile";
 }
 
+std::string prints_text(const Results& results) {
+  std::string text;
+  for (const TestResult& result : results.tests) {
+    const std::string& printed = result.outcome.printed;
+    if (printed.empty()) continue;
+    text += fmt::format("{} printed, with seed {}:\n{}\n", result.registered.name(), result.seed,
+                        printed);
+  }
+  if (!text.empty()) return text;
+  return "No prints to show. The model checker keeps them only for a counterexample.\n\n";
+}
+
 std::string failure_text(const TestResult& result) {
   std::string text;
   for (const std::string& message : result.outcome.messages) text += message + "\n";

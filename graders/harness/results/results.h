@@ -60,6 +60,9 @@ const char* to_string(PartState state);
 /// How many lines of a test's own output a report shows.
 inline constexpr std::size_t printed_lines = 10;
 
+/// For --prints: the output of each test that has run, under its name.
+std::string prints_text(const Results& results);
+
 /// Why a test failed, without its counterexample.
 std::string failure_text(const TestResult& result);
 

@@ -18,6 +18,7 @@
 #include "graders/harness/net/sealing.h"
 #include "graders/harness/results/report.h"
 #include "graders/harness/sandbox/crash_trace.h"
+#include "graders/harness/sandbox/prints.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/uncaught.h"
 #include "graders/harness/sealed/worker_process.h"
@@ -171,6 +172,7 @@ void run_in_this_process(const TestInvocation& invocation) {
   int descriptor = invocation.report_descriptor;
   if (descriptor < 0) make_report(descriptor);
   watch_this_process(descriptor);
+  if (invocation.report_descriptor >= 0) capture_prints();  // a debugger shows them itself
   report()->test_process = getpid();
   report()->progress.fatal = invocation.fatal_handler;
 
@@ -183,6 +185,8 @@ void run_in_this_process(const TestInvocation& invocation) {
     report()->failures.add().set("the solution closed or replaced " + lost +
                                  ", which belongs to the grader");
   }
+  // A test that passes tells nothing about itself, because it may be hidden.
+  if (report()->failures.count == 0 && !invocation.shows_prints) report()->prints.clear();
   report()->finished = true;
   exit_finished();
 }

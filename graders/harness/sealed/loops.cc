@@ -8,6 +8,7 @@
 
 #include "graders/harness/net/hosted.h"
 #include "graders/harness/net/sealing.h"
+#include "graders/harness/sandbox/prints.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/sealed/callbacks.h"
 #include "graders/harness/sealed/protocol.h"
@@ -56,6 +57,7 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
     call_worker(LoopFunction::serve, memory_limit);
     is_listening_ = true;
   }
+  ~ServerWorker() override { grading::import_prints(prints(), server_.name()); }
 
   pid_t pid() override { return process(); }
   pid_t child_pid() override { return WorkerProcess::child_pid(); }

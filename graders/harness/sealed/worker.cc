@@ -15,6 +15,7 @@
 
 #include "graders/harness/results/report.h"
 #include "graders/harness/sandbox/allocation_watch.h"
+#include "graders/harness/sandbox/prints.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/sandbox/uncaught.h"
 #include "graders/harness/sealed/channel.h"
@@ -267,6 +268,7 @@ Judge& judge() {
 int main() {
   using namespace octet;
   grading::watch_this_process(sealed::report_descriptor);
+  grading::capture_prints();
   grading::record_allocations_in(grading::report()->allocations);
   std::signal(SIGXFSZ, SIG_IGN);  // to write too much is an error, as on a full disk
   sealed::Channel channel(sealed::channel_descriptor, sealed::Channel::Side::worker);

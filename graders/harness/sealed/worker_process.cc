@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/prints.h"
 #include "graders/harness/sandbox/process_tree.h"
 #include "graders/harness/sandbox/sandbox.h"
 #include "graders/harness/sandbox/test_process.h"
@@ -181,6 +182,7 @@ void WorkerProcess::wait_or_exit() {
     if (grading::is_paused(solution_pid_)) propagate_stop();
   }
   if (is_watched_) grading::report()->is_worker_running = false;
+  grading::import_prints(prints());
 }
 
 int WorkerProcess::import_exit_status(int status) {
@@ -196,6 +198,7 @@ int WorkerProcess::import_exit_status(int status) {
 }
 
 void WorkerProcess::propagate_exit() {
+  grading::import_prints(prints());
   const int status = import_exit_status(*status_);
   if (WIFSIGNALED(status)) raise(WTERMSIG(status));
   _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 1);

@@ -74,6 +74,7 @@ class WorkerProcess {
   void send(std::string_view frame) { channel_.send(frame); }
   bool receive(std::chrono::milliseconds within) { return channel_.receive(answer_, within); }
 
+  PrintBuffer& prints() { return worker_report_->prints; }
   pid_t child_pid() const { return pid_; }
   /// Copies to the report of this process how the worker says that it has ended. Returns its
   /// status, as if this process had started it without a jail.

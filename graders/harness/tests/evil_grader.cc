@@ -204,7 +204,7 @@ GRADED_TEST(Limits, Allocates, 2, "memory has an end") {
 }
 
 GRADED_TEST(Limits, PrintsForEver, 2, "printing ends") {
-  while (always) std::puts("the same line again and again and again and again");
+  while (always) dprintf(STDOUT_FILENO, "%4000s\n", "the same line again and again");
 }
 
 GRADED_TEST(Limits, LogsForever, 2, "logs have a beginning and an end") {

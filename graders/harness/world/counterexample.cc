@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "graders/harness/text.h"
+#include "graders/harness/world/links.h"
 #include "runtime/trace/digests.h"
 #include "runtime/trace/summary.h"
 #include "runtime/trace/text.h"
@@ -35,15 +37,50 @@ std::string to_string(const trace::SummaryEvent& entry, trace::Event event) {
                      remark.empty() ? "" : fmt::format("  ({})", remark));
 }
 
+/// The event, or a note for all links that change with it.
+trace::Event shown_event(const trace::Trace& trace, std::uint64_t number) {
+  const trace::Event& event = trace.events[number - 1];
+  if (!trace::continues_link_change(trace, number)) return event;
+  const std::string links = describe_links(std::span(trace.events).first(number));
+  return {.at = event.at, .text = "network: " + shortened(links, max_remark)};
+}
+
+/// The printed lines of a counterexample, by the number of their event. Keeps the last few.
+std::map<std::uint64_t, std::vector<std::string>> shown_prints(
+    const trace::Trace& trace, const std::vector<trace::SummaryEvent>& summary) {
+  constexpr std::size_t max_of_one_event = 8;
+  std::size_t left = 20;
+  std::map<std::uint64_t, std::vector<std::string>> shown;
+  for (auto each = summary.rbegin(); each != summary.rend() && left > 0; ++each) {
+    const std::vector<std::string> lines = lines_printed_in(trace.events[each->number - 1]);
+    const std::size_t count = std::min({lines.size(), max_of_one_event, left});
+    left -= count;
+    if (count < lines.size()) shown[each->number].emplace_back("...");
+    for (const std::string& line : std::span(lines).last(count)) {
+      shown[each->number].push_back(shortened(line, max_remark));
+    }
+  }
+  return shown;
+}
+
 }  // namespace
 
 std::vector<std::string> counterexample_of(const trace::Trace& trace) {
   std::vector<std::string> steps;
-  for (const trace::SummaryEvent& each : trace::summary_events(trace)) {
+  const auto summary = trace::summary_events(trace, trace::LinkChanges::folded);
+  auto prints = shown_prints(trace, summary);
+  const auto has_printed = [](const trace::Event& event) { return !event.printed.empty(); };
+  if (std::ranges::count_if(trace.events, has_printed) > std::ssize(prints)) {
+    steps.emplace_back("        (some prints are left out; add --prints to see them)");
+  }
+  for (const trace::SummaryEvent& each : summary) {
     if (each.left_out > 0) {
       steps.push_back(fmt::format("        ... {} events left out ...", each.left_out));
     }
-    steps.push_back(to_string(each, trace.events[each.number - 1]));
+    steps.push_back(to_string(each, shown_event(trace, each.number)));
+    for (const std::string& line : prints[each.number]) {
+      steps.push_back(fmt::format("{:20}| {}", "", line));
+    }
   }
   return steps;
 }

@@ -9,6 +9,7 @@
 #include "graders/harness/results/report.h"
 #include "graders/harness/sandbox/poison.h"
 #include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/text.h"
 #include "graders/harness/world/counterexample.h"
 #include "runtime/model_checker/trace_of.h"
 #include "runtime/trace/changes.h"
@@ -21,11 +22,12 @@ namespace {
 /// How many events shrinking may take in all its runs together: a second or two. Counting events
 /// instead of time gives the same counterexample on every machine.
 constexpr std::uint64_t shrink_event_budget = 300'000;
-constexpr std::uint64_t max_trace_events = 100'000;
 
-/// Notes the failure, so that it still counts if a run crashes the process during shrinking.
-void record_before_shrinking(const std::string& failure) {
-  if (report() != nullptr) report()->failure_before_shrinking.set(failure);
+/// Notes the failure, so that it still counts if a run crashes the process during shrinking. Ends
+/// the test if nobody reads the explanation.
+void record_before_shrinking(const sim::World& failed) {
+  if (current_invocation().verdict_only) fail(failed.failure(), failed.property());
+  if (report() != nullptr) report()->failure_before_shrinking.set(failed.failure());
 }
 
 /// Notes that two runs of one seed differ, and returns the likely reasons.
@@ -41,7 +43,38 @@ std::size_t max_runs(const sim::World& world) {
       std::clamp<std::uint64_t>(shrink_event_budget / (world.events() + 1), 10, 2'000));
 }
 
+/// The trace of the last `max_events` of a run that has `events`.
+trace::Trace traced_end(Experiment experiment, const sim::Plan& plan, std::uint64_t events,
+                        std::uint64_t max_events) {
+  experiment.options.trace_after = events - std::min(events, max_events);
+  return traced(experiment, plan, events + max_events, current_invocation().stop_at);
+}
+
+std::uint64_t count_events(const Experiment& experiment, const sim::Plan& plan) {
+  sim::World world(experiment.seed, experiment.options);
+  world.apply(plan);
+  experiment.play(world);
+  return world.events();
+}
+
+/// For --prints: the prints of this run become the output of the test.
+void show_prints(const trace::Trace& trace) {
+  if (!current_invocation().shows_prints) return;
+  for (const trace::Event& event : trace.events) {
+    for (const std::string& line : lines_printed_in(event)) {
+      fmt::print("{}  {}: {}\n", trace::time_text(event.at), actor_of(event), line);
+    }
+  }
+}
+
+/// A node may print an address or the real time.
+trace::Event without_prints(trace::Event event) {
+  event.printed.clear();
+  return event;
+}
+
 void log_counterexample(const trace::Trace& trace) {
+  show_prints(trace);
   if (report() != nullptr) report()->events = trace.events.size();
   for (std::string& line : counterexample_of(trace)) log_step(std::move(line));
 }
@@ -61,7 +94,7 @@ std::string first_poison(const trace::Trace& trace) {
 void shorten(trace::Trace& trace) {
   std::size_t left = 50'000'000;
   for (trace::Event& event : trace.events) {
-    for (std::string* json : {&event.json, &event.state}) {
+    for (std::string* json : {&event.json, &event.state, &event.printed}) {
       if (json->size() > left) *json = "\"left out, because this trace is too long\"";
       left -= std::min(left, json->size());
     }
@@ -114,18 +147,20 @@ std::string describe_divergence(const trace::Trace& trace, trace::Events::const_
 
 void keep_passing(const Experiment& experiment, const sim::Plan& plan) {
   const TestInvocation& invocation = current_invocation();
-  if (!invocation.keep_passing) return;
-  save_trace(traced(experiment, plan, max_trace_events, invocation.stop_at));
+  if (!invocation.keep_passing && !invocation.shows_prints) return;
+  trace::Trace trace = traced(experiment, plan, max_trace_events, invocation.stop_at);
+  show_prints(trace);
+  if (invocation.keep_passing) save_trace(std::move(trace));
 }
 
 void report_failure(const Experiment& experiment, const sim::Plan& plan, const sim::World& failed) {
-  if (current_invocation().verdict_only) fail(failed.failure(), failed.property());
-  record_before_shrinking(failed.failure());
+  record_before_shrinking(failed);
   const Minimized smallest = minimize(experiment, plan, max_runs(failed));
   if (smallest.property.empty())
     fail(note_difference() + "Only one run failed: " + failed.failure());
+  const Experiment shrunk{experiment.seed, smallest.options, experiment.play};
   const trace::Trace trace =
-      traced(experiment, smallest, max_trace_events, current_invocation().stop_at);
+      traced_end(shrunk, smallest.plan, count_events(shrunk, smallest.plan), max_trace_events);
   save_trace(trace);
   log_counterexample(trace);
   const std::string text =
@@ -133,35 +168,43 @@ void report_failure(const Experiment& experiment, const sim::Plan& plan, const s
   fail({text, smallest.failure.mentions}, smallest.property);
 }
 
-void report_unfinished(const Experiment& experiment, const sim::Plan& plan,
-                       std::uint64_t handlers) {
+void report_without_shrinking(const Experiment& experiment, const sim::Plan& plan,
+                              const sim::World& failed, std::uint64_t handlers,
+                              std::uint64_t max_events) {
+  if (report() == nullptr) fail(failed.failure(), failed.property());
+  record_before_shrinking(failed);
   sim::Progress& progress = report()->progress;
   const bool is_in_run = progress.fatal > handlers && progress.fatal <= progress.handlers;
   progress.fatal = is_in_run ? progress.fatal + progress.handlers - handlers : 0;
-  const trace::Trace trace = traced(experiment, plan, max_trace_events);
+  const trace::Trace trace = traced_end(experiment, plan, failed.events(), max_events);
   save_trace(trace);
   log_counterexample(trace);
-  fail(trace.violation);
+  report()->events += failed.events() - std::min(failed.events(), max_events);
+  fail(failed.failure(), failed.property());
 }
 
 void report_model_check(const model_checker::Model& model, const model_checker::Result& result) {
   // The trace runs every handler once more, which a handler that does not return must not do.
-  const trace::Trace trace = current_invocation().fatal_handler == 0
-                                 ? model_checker::trace_of(model, result)
-                                 : trace::Trace();
-  if (report() != nullptr) report()->events = std::max(trace.events.size(), result.trace.size());
-  if (!trace.events.empty()) save_trace(trace);
-  std::string text = result.report();
-  while (text.ends_with('\n')) text.pop_back();
-  fail({std::move(text), result.violation.mentions}, result.invariant);
+  if (current_invocation().fatal_handler != 0) {
+    for (const std::string& step : result.trace_lines) log_step(std::string(first_lines(step, 1)));
+  } else if (!result.trace.empty()) {
+    trace::Trace trace = model_checker::trace_of(model, result);
+    save_trace(trace);
+    // The last notes list what is on the disks.
+    while (trace.events.back().kind == trace::Event::Kind::note) trace.events.pop_back();
+    log_counterexample(trace);
+  }
+  fail(result.violation + "\nthe model checker found this run; each second stands for one step",
+       result.invariant);
 }
 
 void report_difference(const trace::Trace& first, const trace::Trace& second) {
-  const auto [one, other] = std::ranges::mismatch(first.events, second.events);
+  const auto [one, other] =
+      std::ranges::mismatch(first.events, second.events, {}, without_prints, without_prints);
   const std::string again = save_trace(second, ".again");
   const std::string kept = save_trace(first);
   std::string text = note_difference();
-  if (first.events == second.events) {
+  if (one == first.events.end() && other == second.events.end()) {
     log_counterexample(first);
     fail(text + "In two more runs with the same events the effects were equal.");
   }

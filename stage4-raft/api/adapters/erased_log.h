@@ -11,7 +11,6 @@ namespace octet::consensus {
 /// Turns the server of a challenge into an AnyNode that also tells its status.
 template <class Server>
 class ErasedLog final : public type_erasure::ErasedNode<Server>, public StatusSource {
-  static_assert(type_erasure::NodeParts<Server>::handles_everything);
   static_assert(std::is_same_v<typename Server::Protocol::Input, Input> &&
                     std::is_same_v<typename Server::Protocol::Output, Output>,
                 "the Input and Output of a log must be those of api/log.h");

@@ -7,13 +7,14 @@ async function unpacked(text) {
 }
 
 class Run {
-  constructor({exports, words, labels, clocks, outages, marks}) {
+  constructor({exports, words, labels, clocks, outages, roles, internal, marks}) {
     const [head, ...lines] = exports.jsonl.text.split('\n').slice(0, -2);  // the last one has their number
     const events = lines.map(line => JSON.parse(line));
     const column = (name, none) => events.map(event => event[name] ?? none);
-    Object.assign(this, {title: '', world: '', violation: '', replay: '', clients: []}, JSON.parse(head), {
+    Object.assign(this, {title: '', world: '', violation: '', replay: '', clients: [], groups: []}, JSON.parse(head), {
       exports, words, labels, clocks, lines, count: events.length, kind: column('kind'), at: column('at'),
       node: column('node', 0), peer: column('peer', 0), id: column('id', 0), name: column('name', ''),
+      printed: column('printed', ''),
       content: column('content'), text: column('text', ''), cause: column('cause', 0).map(number => number - 1),
     });
     this.seed = partOf(head, 'seed')?.text ?? 0;  // it may have more bits than a number here
@@ -25,6 +26,10 @@ class Run {
     this.lane = this.node.map((id, i) =>
       this.lanes.findIndex(lane => lane.id === id && lane.isClient === this.isOfClient(i)));
     this.outages = outages.map(([node, isDown, from, to]) => ({lane: this.laneOf.get(node), isDown, from: from - 1, to: to - 1}));
+    this.roles = roles.map(([node, role, text, colour, from, to]) =>
+      ({lane: this.laneOf.get(node), role, text, colour, from: from - 1, to: to - 1}));
+    this.roleChanges = new Set(this.roles.map(({from}) => from));
+    this.internal = new Set(internal.map(number => number - 1));
     this.lamport = lamportTimes(this);
     this.joinMessages();
     this.joinOperations();

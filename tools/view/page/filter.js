@@ -9,6 +9,7 @@ const groups = [
 class Filter {
   constructor(runs) {
     this.compact = true;
+    this.hasGroups = this.foldsGroups = runs.some(run => run.groups.length);
     this.zoom = 1;
     this.hiddenNames = new Set();
     this.hiddenNodes = new Set();
@@ -31,6 +32,7 @@ class Filter {
   }
 
   shows(run, i) {
+    if (this.foldsGroups && run.internal.has(i)) return false;
     const isClient = run.isOfClient(i);
     if (this.hiddenKinds.has(run.kind[i]) || !this.showsLane({id: run.node[i], isClient})) return false;
     if (!this.hiddenNames.has(run.name[i])) return true;
@@ -46,6 +48,7 @@ class Filter {
     };
     into.append(
       box('compact idle gaps', true, isOn => { this.compact = isOn; }),
+      ...(this.hasGroups ? [box('fold groups', true, isOn => { this.foldsGroups = isOn; })] : []),
       menu('Nodes', ...this.nodes.map(id => box('node ' + idText(id), true, toggle(this.hiddenNodes, id)))),
       ...(this.clients.length ? [menu('Clients', box('all clients', true, isOn => { this.hidesClients = !isOn; }),
         ...this.clients.map(id => box('client ' + id, true, toggle(this.hiddenClients, id))))] : []),
@@ -81,7 +84,7 @@ class Search {
       pane.matches = wanted ? new Uint8Array(run.count) : null;
       pane.found = [];
       for (let i = 0; wanted && i < run.count; ++i) {
-        if (!pane.layout.isShown(i) || !run.words[i].toLowerCase().includes(wanted)) continue;
+        if (!pane.layout.isShown(i) || !(run.words[i] + run.printed[i]).toLowerCase().includes(wanted)) continue;
         pane.matches[i] = 1;
         pane.found.push(i);
       }

@@ -10,6 +10,8 @@ function showPanel(pane, choose) {
     element('h2', {}, '#' + (i + 1) + ' ' + actorOf(run, i)),
     element('p', {class: 'sentence'}, shortWords(run, i)),
     factsOf(pane, i, choose));
+  const printed = run.printed[i] || (run.lane[run.cause[i]] === run.lane[i] && run.printed[run.cause[i]]);
+  if (printed) panel.append(element('h3', {}, 'Its handler printed'), element('pre', {class: 'printed'}, printed));
   const content = partOf(run.lines[i], 'content');
   if (content) {
     const title = run.kind[i] === 'result' ? 'What the client got'
@@ -29,7 +31,7 @@ function showPanel(pane, choose) {
         briefJson(before) === briefJson(now) ? 'Nothing changed.' : 'What changed is marked.'));
     }
   }
-  panel.append(element('h3', {}, 'All nodes at this moment'), statesTable(pane, i));
+  if (pane.nodeLanes.length) panel.append(element('footer', {}, element('h3', {}, 'All nodes at this moment'), statesTable(pane, i)));
   panel.scrollTop = 0;
 }
 

@@ -37,6 +37,17 @@ check('the title is shown as it is', () =>
 if (app.panes.length === 1 && run.violation) {
   check('it opens at the failure', () => isInView(pane, failureOf(run)));
 }
+if (run.groups.length) {
+  check('a group is one column without its internal events, until it is unfolded', () => {
+    const counts = () => pane.columns.length - run.clients.length + ' ' + [...run.internal].some(i => pane.layout.isShown(i));
+    const folded = counts();
+    [...document.querySelectorAll('label')].find(label => label.textContent === ' fold groups').click();
+    return differs(folded, run.groups.length + ' false') || differs(counts(), run.nodes.length + ' true');
+  });
+}
+if (run.title.startsWith('PrimaryBackup')) {
+  check('the legend has the roles', () => differs(document.querySelector('.roles').textContent, 'primarybackup'));
+}
 check('every copy of every message is drawn', () => {
   const copies = run.messages.reduce((sum, message) => sum + (message.twin >= 0 ? 2 : 1), 0);
   return differs(pane.layout.arrows.length, copies);
@@ -59,6 +70,13 @@ check('f goes to the failure and shows it', () => {
   press('f');
   return isInView(pane, failureOf(run)) ||
     differs(panel.querySelector('h2').textContent.split(' ')[0], '#' + (failureOf(run) + 1));
+});
+check('the table shows up to five nodes without scrolling', () => {
+  const hidden = [...panel.querySelectorAll('.states th[scope=row]')].slice(0, 5).filter(cell => {
+    const {left, bottom} = cell.getBoundingClientRect();
+    return document.elementFromPoint(left + 4, bottom - 4) !== cell;
+  });
+  return differs(hidden.length, 0);
 });
 check('Escape lets go', () => { press('Escape'); return differs(pane.chosen, -1); });
 check('j and k step through all events', () => {
@@ -199,6 +217,11 @@ if (run.effects.length) {
     return differs(lookOf(unexplained).colour, 'red') || (shown.includes(unexplained.why) ? '' : shown);
   });
 }
+if (run.printed.some(Boolean)) check('the panel shows what a handler printed', () => {
+  const event = run.printed.findIndex(Boolean);
+  app.choose(pane, event);
+  return differs(document.querySelector('.printed').textContent, run.printed[event]);
+});
 if (run.messages.length) check('search finds and n goes there', () => {
   const name = run.name[run.messages[0].send].split(/[\x00-\x1f]/)[0];
   app.search.field.value = name;
@@ -230,7 +253,7 @@ check('without compact gaps there are no breaks', () => {
 });
 check('an event shows the state of every node', () => {
   app.choose(pane, run.count - 1);
-  return differs(panel.querySelectorAll('.states tr:first-child th').length, run.nodes.length + 1);
+  return differs(panel.querySelectorAll('.states th[scope=row]').length, run.nodes.length);
 });
 check('a state leads to the event that made it', () => {
   for (let i = run.count - 1; i >= 0; --i) {

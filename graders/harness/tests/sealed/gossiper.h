@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdio>
 
 #include "runtime/tests/toy.h"
 
@@ -9,6 +10,7 @@ namespace octet::sample {
 /// One of three nodes. It passes a number on to nodes that it chooses at random, again and again.
 inline std::unique_ptr<AnyNode> gossiper(NodeId id) {
   const auto spread = [](toy::Toy& toy, int rumour, toy::Context& ctx) {
+    std::printf("spreads %d", rumour);
     toy.received = rumour;
     ctx.send(static_cast<std::uint32_t>(1 + ctx.choose(3)), toy::Say{rumour});
     ctx.set_timer(toy::Tick{rumour}, std::chrono::seconds(1));

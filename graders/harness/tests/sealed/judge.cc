@@ -73,11 +73,15 @@ using MakeNode = std::unique_ptr<AnyNode> (*)(NodeId);
 const Bytes rumour = toy::input_of(7);
 
 std::uint64_t simulated(MakeNode make) {
-  sim::World world(grading::seed());
+  sim::World world(grading::seed(), {.trace = true});
   for (const NodeId id : {1, 2, 3}) world.add(id, [=] { return make(id); });
   world.input_bytes(1, rumour).run_for(std::chrono::seconds(1));
   world.crash(1).restart(1).input_bytes(1, rumour).run_for(std::chrono::seconds(5));
   EXPECT_EQ(world.view<toy::Toy::View>(3).received, 7);
+  for (const trace::Event& event : world.trace()) {
+    const bool has_spread = !event.state.empty() && event.kind != trace::Event::Kind::start;
+    EXPECT_EQ(event.printed, has_spread ? "spreads 7" : "");
+  }
   return world.fingerprint();
 }
 

@@ -1,0 +1,43 @@
+#include "graders/harness/sandbox/prints.h"
+
+#include <cstdio>
+#include <ext/stdio_sync_filebuf.h>
+#include <iostream>
+
+#include "graders/harness/results/report.h"
+#include "runtime/check.h"
+
+namespace octet::grading {
+namespace {
+
+std::string_view own_name;
+
+ssize_t append_print(void*, const char* bytes, std::size_t size) {
+  captured_prints->append({bytes, size}, own_name);
+  return static_cast<ssize_t>(size);
+}
+
+}  // namespace
+
+void capture_prints() {
+  captured_prints = &report()->prints;
+  std::fflush(stdout);               // what the constructors of globals have printed
+  std::ios::sync_with_stdio(false);  // only the first call replaces the streams' buffers
+  stdout = stderr = fopencookie(nullptr, "w", {nullptr, &append_print, nullptr, nullptr});
+  OCTET_CHECK(stdout != nullptr, "a new process has memory for a stream");
+  std::setvbuf(stdout, nullptr, _IONBF, 0);
+  auto* const buffer = new __gnu_cxx::stdio_sync_filebuf<char>(stdout);  // outlives all globals
+  for (std::ostream* const stream : {&std::cout, &std::cerr, &std::clog}) stream->rdbuf(buffer);
+  std::cerr.tie(nullptr);
+  std::cerr << std::nounitbuf;
+}
+
+void print_as(std::string_view name) {
+  own_name = name;
+}
+
+void import_prints(PrintBuffer& from, std::string_view name) {
+  if (captured_prints != nullptr) from.move_to(*captured_prints, name.empty() ? own_name : name);
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,77 @@
+#pragma once
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <ostream>
+#include <string>
+#include <string_view>
+#include <type_traits>
+
+#include "runtime/codec/json.h"
+
+/// Lets a node print ids, terms, roles and messages as a trace shows them:
+///
+///     std::cout << from << " sends " << request << " in term " << term << '\n';
+///     fmt::print("{} sends {} in term {}\n", from, request, term);
+///
+/// `<<` also takes times, and containers, variants and optionals of these types. For fmt, wrap
+/// them in codec::to_text(). A formatter of your own comes first. An operator<< of your own hides
+/// this one, unless `using octet::operator<<;` stands beside it.
+namespace octet {
+namespace codec {
+
+template <class T>
+consteval bool is_spelled_with(std::string_view text) {
+  const std::string_view spelling = detail::spelled_type<T>();
+  return spelling.find(text, spelling.find("T = ")) != std::string_view::npos;
+}
+
+/// A type of the course or of a solution, for which no library has a format.
+template <class T>
+concept OwnValue = is_spelled_with<T>("T = octet::") && !detail::Range<T> && !detail::Text<T> &&
+                   !std::is_convertible_v<T, int> &&
+                   (std::is_enum_v<T> || PlainStruct<T> ||
+                    requires(T& value, detail::ArrayWriter& archive) { value.serialize(archive); });
+
+template <class T>
+concept HoldsOwnValues =
+    is_spelled_with<T>("octet::") && !detail::Text<T> &&
+    (Container<T> || is_a<T, std::optional> || is_a<T, std::variant> || std::is_same_v<T, Time>);
+
+/// `3`, `leader` or `RequestVote{"term":3}`.
+template <class T>
+std::string to_text(const T& value) {
+  const std::string json = to_json(value);
+  if (json.starts_with('"')) return json.substr(1, json.size() - 2);
+  return std::string(PlainStruct<T> && !detail::Range<T> ? type_name<T>() : "") + json;
+}
+
+}  // namespace codec
+
+template <class T>
+  requires codec::OwnValue<T> || codec::HoldsOwnValues<T>
+std::ostream& operator<<(std::ostream& out, const T& value) {
+  return out << codec::to_text(value);
+}
+
+}  // namespace octet
+
+/// Takes the options of a string, such as {:>4}. Inheriting them would need all of fmt/format.h.
+template <octet::codec::OwnValue T>
+  requires(!requires(const T& value) { format_as(value); })
+struct fmt::formatter<T, char> {
+  constexpr auto parse(format_parse_context& context) {
+    const auto end = std::find(context.begin(), context.end(), '}');
+    options = {context.begin(), end};
+    return end;
+  }
+
+  auto format(const T& value, auto& context) const {
+    std::string text = octet::codec::to_text(value);
+    const std::string pattern = "{:" + std::string(options) + "}";
+    return fmt::vformat_to(context.out(), pattern, fmt::make_format_args(text));
+  }
+
+  std::string_view options;
+};

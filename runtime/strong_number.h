@@ -1,0 +1,43 @@
+#pragma once
+
+#include <concepts>
+#include <cstdint>
+#include <type_traits>
+#include <utility>
+
+namespace octet {
+
+/// A number with a type of its own, such as `enum class Term : std::uint64_t {}`. It counts like an
+/// integer, but nobody can pass a term as an index.
+template <class T>
+concept StrongNumber = std::same_as<std::underlying_type_t<T>, std::uint64_t> ||
+                       std::same_as<std::underlying_type_t<T>, std::uint32_t>;
+
+template <StrongNumber T>
+constexpr T& operator+=(T& number, std::uint64_t count) {
+  return number = static_cast<T>(static_cast<std::uint64_t>(number) + count);
+}
+template <StrongNumber T>
+constexpr T& operator-=(T& number, std::uint64_t count) {
+  return number += -count;
+}
+template <StrongNumber T>
+constexpr T& operator++(T& number) {
+  return number += 1;
+}
+template <StrongNumber T>
+constexpr T& operator--(T& number) {
+  return number -= 1;
+}
+template <StrongNumber T>
+constexpr T operator++(T& number, int) {
+  T next = number;
+  return std::exchange(number, ++next);
+}
+template <StrongNumber T>
+constexpr T operator--(T& number, int) {
+  T next = number;
+  return std::exchange(number, --next);
+}
+
+}  // namespace octet
