@@ -1,5 +1,6 @@
 #include "runtime/process/fleet.h"
 
+#include <sched.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -75,7 +76,10 @@ void Fleet::start(const std::string& name, const Command& command) {
                       .output = Launch::Output::discard,
                       .errors = Launch::Output::discard,
                       .own_group = true,
-                      .prepare = [file = log.number()] { dup2(file, STDERR_FILENO); }};
+                      .prepare = [&, file = log.number()] {
+                        dup2(file, STDERR_FILENO);
+                        enter_host(name);
+                      }};
   programs_[name] = std::make_shared<Program>(launch, std::move(log));
 }
 
@@ -83,7 +87,8 @@ void Fleet::start(const std::string& name, const Command& command, const Listene
   const auto program = std::make_shared<Program>(Launch{.command = command,
                                                         .output = listener.output,
                                                         .errors = Launch::Output::pipe,
-                                                        .own_group = true});
+                                                        .own_group = true,
+                                                        .prepare = [&] { enter_host(name); }});
   programs_[name] = program;
   asio::co_spawn(listener.io, listen(program, program->process.take_output(), listener),
                  tcp::rethrow);
@@ -147,6 +152,12 @@ pid_t Fleet::pid(const std::string& name) const {
 bool Fleet::signal(const std::string& name, int number) {
   const auto program = programs_.find(name);
   return program != programs_.end() && program->second->signal(number);
+}
+
+/// Runs in the child. A program that expects a host must never open its ports on the machine.
+void Fleet::enter_host(const std::string& name) const {
+  const auto host = hosts_.find(name);
+  if (host != hosts_.end() && setns(host->second, CLONE_NEWNET) != 0) _exit(1);
 }
 
 }  // namespace octet

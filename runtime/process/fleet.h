@@ -26,6 +26,9 @@ class Fleet {
  public:
   using Command = std::vector<std::string>;
 
+  /// From now on, the program with this name starts on a host of runtime/hosts/network.h.
+  void place(const std::string& name, int network_namespace) { hosts_[name] = network_namespace; }
+
   /// Starts a program. Its name may be that of a program that has ended. Nobody sees what it
   /// prints, but check() tells why it has ended. Throws std::system_error if it cannot be started.
   void start(const std::string& name, const Command& command);
@@ -69,7 +72,9 @@ class Fleet {
   static asio::awaitable<void> listen(std::weak_ptr<Program> program, Descriptor output,
                                       Listener listener);
   bool signal(const std::string& name, int number);
+  void enter_host(const std::string& name) const;
 
+  std::map<std::string, int> hosts_;
   std::map<std::string, std::shared_ptr<Program>> programs_;
 };
 

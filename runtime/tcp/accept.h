@@ -15,7 +15,7 @@ inline asio::awaitable<void> accept_each(asio::ip::tcp::acceptor& acceptor,
   while (true) {
     asio::error_code error;
     auto socket = co_await acceptor.async_accept(asio::redirect_error(asio::use_awaitable, error));
-    if (error == asio::error::operation_aborted) co_return;
+    if (error == asio::error::operation_aborted || error == asio::error::bad_descriptor) co_return;
     if (!error) {
       serve(std::move(socket));
       continue;
