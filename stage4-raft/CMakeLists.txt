@@ -4,7 +4,7 @@ add_part(4c persistence "Persistence" POINTS 15 HOURS 4 NEEDS 4b EXTENDS 4b SUIT
 add_part(4d store "Key-value service" POINTS 25 HOURS 8 NEEDS 4c CALLS 4a SUITES Store Once Outcomes Processes)
 add_part(4e reads "Reads" POINTS 15 HOURS 6 NEEDS 4d EXTENDS 4d SUITES Reads StoreReads)
 add_part(4f pre-vote "Pre-vote" POINTS 5 HOURS 3 CHALLENGE NEEDS 4e EXTENDS 4b SUITES PreVote)
-add_part(4g transfer "Leadership transfer" POINTS 5 HOURS 3 CHALLENGE NEEDS 4e CALLS 4a SUITES Transfer)
+add_part(4g transfer "Leadership transfer" POINTS 5 HOURS 3 CHALLENGE NEEDS 4f CALLS 4a SUITES Transfer)
 add_part(4h pipelining "Pipelining" POINTS 5 HOURS 3 CHALLENGE NEEDS 4c EXTENDS 4b SUITES Pipelining)
 add_part(4i paxos "Paxos" POINTS 5 HOURS 4 CHALLENGE SUITES Paxos)
 add_part(4j multi-paxos "Multi-Paxos" POINTS 5 HOURS 8 CHALLENGE NEEDS 4d 4i CALLS 4d SUITES MultiPaxos)

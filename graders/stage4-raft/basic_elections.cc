@@ -28,7 +28,8 @@ void vote_in_two_terms(World& world, Duration late) {
     world.heal_one_way(candidate, second).heal_one_way(second, candidate);
     world.run_for(1'200ms);
     EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
-        << name(candidate) << " became leader, although no three servers voted for it in one term";
+        << name(candidate)
+        << " became leader, although no three servers voted for it in one term (4a.4)";
   }
   world.heal();
   cluster.wait_for_stable_leader();
@@ -106,7 +107,7 @@ void expect_one_vote_of_each_server() {
       world.run_for(20s);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although only " << together << " of " << size
-          << " servers reached each other";
+          << " servers reached each other (4a.4)";
       world.heal();
       cluster.wait_for_stable_leader();
     });
@@ -148,7 +149,7 @@ void expect_candidates_to_follow() {
     if (has_rivals && !world.run_until(voter_campaigns, 250ms)) {
       EXPECT_EQ(cluster.view(alone).role, Role::follower)
           << name(alone) << " was a candidate in term " << number(term) << ", in which "
-          << name(leader) << " leads, and has received its heartbeats since";
+          << name(leader) << " leads, and has received its heartbeats since (4a.2)";
       EXPECT_EQ(number(cluster.view(leader).term), number(term))
           << name(leader) << " must keep its term, because it reaches all servers (4a.7)";
     }

@@ -6,10 +6,10 @@
 namespace octet::raft::grader {
 namespace {
 
-constexpr Citations raft_paper = {.agreement = "State Machine Safety, §5.4",
-                                  .majority = "§5.3",
-                                  .leader = "§5.2",
-                                  .progress = "§5.3"};
+constexpr Citations raft_paper = {.agreement = "4b.4, State Machine Safety, §5.4",
+                                  .majority = "4b.5, §5.3",
+                                  .leader = "4a.6, §5.2",
+                                  .progress = "4b.6, §5.3"};
 
 Config with_servers(Config config, std::size_t size) {
   config.servers = servers_of_size(size);
@@ -54,8 +54,8 @@ Index Cluster::end_of_log(NodeId id) const {
 
 void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration within) {
   if (world_.run_until([&] { return has_in_log(id, command); }, within)) return;
-  grading::fail(describe("{} lacks {}, although its leader has it and reaches it (§5.3)", name(id),
-                         in_quotes(command)));
+  grading::fail(describe("{} lacks {}, although its leader has it and reaches it (4b.6, §5.3)",
+                         name(id), in_quotes(command)));
 }
 
 }  // namespace octet::raft::grader

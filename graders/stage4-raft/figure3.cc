@@ -88,11 +88,11 @@ void Figure3Checker::update(Observed& known, const View& view, std::size_t commo
 
 Description Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.term < known.term) {
-    return describe("terms never decrease, but {} went back from term {} to term {} (§5.1)",
+    return describe("terms never decrease, but {} went back from term {} to term {} (4a.2, §5.1)",
                     name(id), number(known.term), number(now.term));
   }
   if (!now.log.empty() && now.log.back().term > now.term) {
-    return describe("{} is in term {}, but its last log entry is of the later term {} (§5.1)",
+    return describe("{} is in term {}, but its last log entry is of the later term {} (4a.2, §5.1)",
                     name(id), number(now.term), number(now.log.back().term));
   }
   return "";
@@ -102,7 +102,7 @@ Description Figure3Checker::check_vote(NodeId id, const Observed& known, const V
   if (known.is_new || known.term != now.term || !known.voted_for) return "";
   if (known.voted_for == now.voted_for) return "";
   return describe(
-      "a server has one vote in a term, but {} voted for {} in term {}, and now {} (§5.2)",
+      "a server has one vote in a term, but {} voted for {} in term {}, and now {} (4a.3, §5.2)",
       name(id), name(*known.voted_for), number(now.term),
       now.voted_for ? "for " + name(*now.voted_for) : "shows no vote");
 }
@@ -112,12 +112,12 @@ Description Figure3Checker::check_commit_index(NodeId id, const Observed& known,
   if (!known.is_new && now.commit_index < known.commit_index) {
     return describe(
         "the commit index never decreases, but that of {} went back from {} to {} "
-        "(Figure 2)",
+        "(4b.5, Figure 2)",
         name(id), number(known.commit_index), number(now.commit_index));
   }
   if (now.commit_index >= now.first + now.log.size()) {
-    return describe("the commit index of {} is {}, which is past the end of its log", name(id),
-                    number(now.commit_index));
+    return describe("the commit index of {} is {}, which is past the end of its log (4b.5)",
+                    name(id), number(now.commit_index));
   }
   return "";
 }
@@ -131,14 +131,14 @@ Description Figure3Checker::check_truncation(NodeId id, const Observed& known, c
   if (known.first + common_prefix <= known.commit_index) {
     return describe(
         "{} removed {} from its log, although it knew that the entry is committed "
-        "(§5.4)",
+        "(4b.2, §5.4)",
         name(id), entry);
   }
   const bool has_led = known.role == Role::leader && now.role == Role::leader;
   if (has_led && known.term == now.term) {
     return describe(
-        "{} leads in term {} and removed {} from its own log (Leader Append-Only, §5.3)", name(id),
-        number(now.term), entry);
+        "{} leads in term {} and removed {} from its own log (4b.1, Leader Append-Only, §5.3)",
+        name(id), number(now.term), entry);
   }
   return check_term_order(id, now, common_prefix);
 }
@@ -150,7 +150,7 @@ Description Figure3Checker::check_term_order(NodeId id, const View& now, std::si
     if (now.log[at - 1].term <= now.log[at].term) continue;
     return describe(
         "terms never decrease along a log, but {} has {} at index {} after an entry of "
-        "term {} (§5.3)",
+        "term {} (4b.2, §5.3)",
         name(id), to_string(now.log[at]), number(now.first + at), number(now.log[at - 1].term));
   }
   return "";
@@ -160,15 +160,16 @@ Description Figure3Checker::check_leader(NodeId id, const View& now) {
   if (now.role != Role::leader) return "";
   const auto [leader, is_new] = leaders_.emplace(now.term, id);
   if (leader->second != id) {
-    return describe("{} and {} both lead in term {} (Election Safety, §5.2)", name(leader->second),
-                    name(id), number(now.term));
+    return describe("{} and {} both lead in term {} (4a.1, Election Safety, §5.2)",
+                    name(leader->second), name(id), number(now.term));
   }
   if (!is_new) return "";
   const auto missing =
       agreement_.first_missing(now.term, [&](const Committed& each) { return has(now, each); });
   if (!missing) return "";
   return describe(
-      "{} leads in term {}, but its log lacks {}, which is committed (Leader Completeness, §5.4)",
+      "{} leads in term {}, but its log lacks {}, which is committed (4b.3, Leader Completeness, "
+      "§5.4)",
       name(id), number(now.term), entry_at(*missing));
 }
 
@@ -186,8 +187,8 @@ Description Figure3Checker::check_log_matching(NodeId id, const View& now,
     if (!seen.before) seen.before = before;
     if (seen.entry == entry && (!before || before == seen.before)) continue;
     return describe(
-        "the logs of {} and {} both have an entry of term {} at index {}, but {}: {}, and {} (Log "
-        "Matching, §5.3)",
+        "the logs of {} and {} both have an entry of term {} at index {}, but {}: {}, and {} "
+        "(4b.2, Log Matching, §5.3)",
         name(seen.at), name(id), number(entry.term), number(index),
         seen.entry == entry ? "the entries before it differ" : "the entries differ",
         to_string(seen.entry), to_string(entry));

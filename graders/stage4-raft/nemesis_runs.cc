@@ -17,7 +17,8 @@ std::size_t run_once(World& world, const NemesisRuns& nemesis) {
     if (!nemesis.transfers || random.below(5) > 0) return;
     world.input(at, Input(Transfer{one_of(random, cluster.servers())}));
   };
-  run_nemesis(world, cluster, random, {nemesis.crashes, config.max_drift_ppm, extra_input});
+  run_nemesis(world, cluster, random,
+              {nemesis.crashes, config.max_drift_ppm, extra_input, nemesis.proposals});
   if (config.reads != Reads::log) reader.expect_read(cluster.servers());
   return cluster.figure3().leaders().size();
 }

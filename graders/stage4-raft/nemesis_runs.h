@@ -4,10 +4,11 @@
 
 namespace octet::raft::grader {
 
-/// What the nemesis does besides proposals, pauses, and faults of clocks, disks and the network.
+/// What the nemesis does besides pauses and faults of clocks, disks and the network.
 struct NemesisRuns {
   Config config = {};  // each run draws its own times and max_bytes
   bool crashes = true;
+  bool proposals = true;
   bool transfers = false;
   std::uint64_t runs = 0;
 };

@@ -23,8 +23,8 @@ Description check_election_safety(const Snapshot& at) {
     if (view == nullptr || view->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(view->term, id);
     if (is_new) continue;
-    return describe("{} and {} both lead in term {} (Election Safety, §5.2)", name(leader->second),
-                    name(id), number(view->term));
+    return describe("{} and {} both lead in term {} (4a.1, Election Safety, §5.2)",
+                    name(leader->second), name(id), number(view->term));
   }
   return "";
 }
@@ -38,7 +38,7 @@ Description check_state_machine_safety(const Snapshot& at) {
       const auto [known, is_new] = applied.try_emplace(committed->index, id, *committed);
       const auto& [other, same] = known->second;
       if (is_new || same == *committed) continue;
-      return describe("{} applies {} at index {}, and {} {} (State Machine Safety, §5.4)",
+      return describe("{} applies {} at index {}, and {} {} (4b.4, State Machine Safety, §5.4)",
                       name(other), to_string({same.term, same.command}), number(same.index),
                       name(id), to_string({committed->term, committed->command}));
     }

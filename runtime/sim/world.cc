@@ -19,7 +19,7 @@ World::World(std::uint64_t seed, const WorldOptions& options)
                }),
       timer_draws_(seed, "timers"),
       crash_draws_(seed, "crashes"),
-      trace_(options.trace, now_) {}
+      trace_(options.trace && options.trace_after == 0, now_) {}
 
 World& World::add(NodeId id, Factory make) {
   return add_host(id, id, std::move(make));
@@ -135,7 +135,23 @@ Host& World::host(NodeId address) const {
   return *found->second;
 }
 
+void World::begin_late_trace() {
+  trace_.turn_on();
+  trace_.note("the run is too large for a whole trace: this is its end, with the faults that last");
+  const std::vector<NodeId> all = ids();
+  for (const NodeId id : all) {
+    if (!is_up(id)) trace_.fault(Kind::crash, id);
+    if (host(id).is_paused) trace_.fault(Kind::pause, id);
+  }
+  for (const NodeId from : all) {
+    for (const NodeId to : all) {
+      if (network_.is_cut(from, to)) trace_.fault(Kind::cut, from, to);
+    }
+  }
+}
+
 void World::dispatch(Pending event) {
+  if (options_.trace && !trace_.is_on() && events_ == options_.trace_after) begin_late_trace();
   if (++events_ > options_.max_events) {
     return end_run("the nodes come to rest",
                    "the nodes never come to rest: " + std::to_string(options_.max_events) +

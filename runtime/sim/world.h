@@ -37,8 +37,9 @@ struct WorldOptions {
   bool keep_fingerprint = true;  // for fingerprint(); hashes every effect
   /// A run with more events fails. Otherwise nodes that never come to rest would make it endless.
   std::uint64_t max_events = std::numeric_limits<std::uint64_t>::max();
-  Progress* progress = nullptr;  // updated during the run, if not null
-  std::uint64_t stop_at = 0;     // number of the event before whose handler stop_here() is called
+  Progress* progress = nullptr;   // updated during the run, if not null
+  std::uint64_t stop_at = 0;      // number of the event before whose handler stop_here() is called
+  std::uint64_t trace_after = 0;  // the trace begins when events() has reached this number
 };
 
 /// Does nothing. A debugger can stop here, just before the handler `class_name`::`function` runs.
@@ -239,6 +240,9 @@ class World {
   std::uint64_t fingerprint() const;
 
   const trace::Events& trace() const { return trace_.events(); }
+  /// Pictures fold these nodes into one lane. The run does not change.
+  void add_group(trace::Group group) { groups_.push_back(std::move(group)); }
+  const std::vector<trace::Group>& groups() const { return groups_; }
   /// Adds a line of text to the trace.
   World& note(std::string_view text) {
     trace_.note(text);
@@ -266,6 +270,7 @@ class World {
   World& end_call(std::uint64_t operation, trace::Outcome outcome, std::string result);
   void deliver_input(NodeId id, Bytes input, std::uint64_t cause);
 
+  void begin_late_trace();
   void dispatch(Pending event);
   void dispatch_to(Host& host, Pending& event);
   void receive(Host& host, const Pending& message);
@@ -315,6 +320,7 @@ class World {
   std::uint64_t last_operation_ = 0;
   std::map<std::uint64_t, trace::ClientId> open_operations_;
   std::set<trace::ClientId> clients_;
+  std::vector<trace::Group> groups_;
   std::uint64_t events_ = 0;
   std::uint64_t delivered_ = 0;
   std::uint64_t decode_errors_ = 0;

@@ -18,6 +18,7 @@ constexpr std::size_t fault_context = 4;
 constexpr std::size_t tail_length = 12;
 constexpr std::size_t idle_tail_length = 4;
 constexpr std::size_t max_faults = 6;
+constexpr std::size_t max_folded_contexts = 3;  // folded faults seldom share their context
 constexpr std::size_t max_application_events = 8;
 constexpr std::size_t max_twins = 4;
 constexpr std::size_t small_gap = 2;  // events in a gap this small are shown
@@ -51,6 +52,15 @@ bool is_fault(const Event& event) {
     default:
       return false;
   }
+}
+
+/// The model checker finds a shortest run, so each of its steps matters.
+bool is_shortest(const Trace& trace) {
+  return trace.world == "search";
+}
+
+bool changes_link(const Event& event) {
+  return event.kind == Kind::cut || event.kind == Kind::heal;
 }
 
 /// A start that needs words is that of a twin. Without it, nobody knows whose twin acts later.
@@ -122,8 +132,8 @@ void keep_end(const std::vector<bool>& idle, std::vector<bool>& keep) {
 
 /// Chooses the events to keep: the end of the run, the last faults with the events just before
 /// each, and the last inputs and outputs.
-std::vector<bool> chosen(const Trace& trace, const Numbers& lines) {
-  std::vector<bool> keep(lines.size(), lines.size() <= short_run_length);
+std::vector<bool> chosen(const Trace& trace, const Numbers& lines, LinkChanges links) {
+  std::vector<bool> keep(lines.size(), is_shortest(trace) || lines.size() <= short_run_length);
   const auto keep_upto = [&](std::size_t last, std::size_t count) {
     for (std::size_t i = last + 1 - std::min(last + 1, count); i <= last; ++i) keep[i] = true;
   };
@@ -135,7 +145,12 @@ std::vector<bool> chosen(const Trace& trace, const Numbers& lines) {
       --max;
     }
   };
-  keep_last(is_fault, max_faults, fault_context);
+  keep_last(is_fault, links == LinkChanges::folded ? max_folded_contexts : max_faults,
+            fault_context);
+  if (links == LinkChanges::folded) {
+    keep_last(is_fault, max_faults, 0);
+    keep_last(changes_link, max_faults, 0);
+  }
   keep_last(is_application_event, max_application_events, 0);
   keep_last(is_twin_start, max_twins, 0);
   return keep;
@@ -168,10 +183,21 @@ std::string remark_on(const Event& event, const std::string* before, bool is_clu
 
 }  // namespace
 
-std::vector<SummaryEvent> summary_events(const Trace& trace) {
-  const Numbers lines = candidates(trace);
+bool continues_link_change(const Trace& trace, std::uint64_t number) {
+  if (number < 2 || number > trace.events.size()) return false;
+  const Event& before = trace.events[number - 2];
+  const Event& event = trace.events[number - 1];
+  return changes_link(before) && changes_link(event) && before.at == event.at;
+}
+
+std::vector<SummaryEvent> summary_events(const Trace& trace, LinkChanges links) {
+  Numbers lines = candidates(trace);
+  if (links == LinkChanges::folded) {
+    std::erase_if(lines,
+                  [&](std::uint64_t each) { return continues_link_change(trace, each + 1); });
+  }
   const std::set<std::uint64_t> witnesses = shown_witnesses(trace, lines);
-  std::vector<bool> keep = chosen(trace, lines);
+  std::vector<bool> keep = chosen(trace, lines, links);
   const std::map<std::uint64_t, std::string> found = clues(trace);
   const std::vector<const std::string*> before = states_before(trace);
   for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -185,11 +211,13 @@ std::vector<SummaryEvent> summary_events(const Trace& trace) {
     const std::uint64_t number = lines[i];
     const auto clue = found.find(number);
     const bool is_clue = clue != found.end();
+    const Event& event = trace.events[number - 1];
+    const bool is_step = is_shortest(trace) && !changes_nothing(event, before[number - 1]);
     summary.push_back({.number = number,
                        .left_out = gap,
                        .is_witness = witnesses.contains(number),
                        .clue = is_clue ? clue->second : "",
-                       .remark = remark_on(trace.events[number - 1], before[number - 1], is_clue)});
+                       .remark = remark_on(event, before[number - 1], is_clue || is_step)});
   }
   return summary;
 }

@@ -21,7 +21,13 @@ struct SummaryEvent {
   std::string remark = {};   // what its node shows afterwards, if that is worth a remark
 };
 
+/// A partition changes many links at once. With `folded`, the last of these events stands for all.
+enum class LinkChanges { each, folded };
+
+/// Whether this event and the one before it change links at the same time.
+bool continues_link_change(const Trace& trace, std::uint64_t number);
+
 /// The summary of a trace, in its order. It contains every witness that such an event can show.
-std::vector<SummaryEvent> summary_events(const Trace& trace);
+std::vector<SummaryEvent> summary_events(const Trace& trace, LinkChanges links = LinkChanges::each);
 
 }  // namespace octet::trace

@@ -4,14 +4,25 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
+#include <span>
 #include <vector>
+
+#include "graders/harness/results/causes.h"
 
 namespace octet::grading {
 namespace {
 
 constexpr int bar_width = 20;
-constexpr std::size_t max_step_lines = 60;
+constexpr std::size_t text_width = 100;
+constexpr std::ptrdiff_t max_failure_lines = 60;  // only the first failure may need more
+
+/// How much of a failure is printed.
+struct Detail {
+  std::size_t expectations;
+  std::size_t steps;
+};
+constexpr Detail of_single_test{.expectations = 16, .steps = 100};
+constexpr Detail of_many_tests{.expectations = 2, .steps = 40};
 
 class Palette {
  public:
@@ -76,22 +87,10 @@ bool is_reported(const Results& results, const TestResult& result) {
          (results.only_challenges() || !result.registered.part->challenge);
 }
 
-/// The failures to print, in the stage's order. Those that show a simulated run are sorted by its
-/// length in each part, because a short run is easier to understand.
-std::vector<const TestResult*> failures(const Results& results) {
-  std::vector<const TestResult*> all;
-  std::vector<const TestResult*> runs;
+Failures failures(const Results& results) {
+  Failures all;
   for (const TestResult& result : results.tests) {
-    if (!is_reported(results, result) || !missing_code(result).empty()) continue;
-    all.push_back(&result);
-    if (result.outcome.events > 0) runs.push_back(&result);
-  }
-  std::ranges::stable_sort(runs, {}, [](const TestResult* result) {
-    return std::pair(result->registered.part, result->outcome.events);
-  });
-  auto next = runs.begin();
-  for (const TestResult*& result : all) {
-    if (result->outcome.events > 0) result = *next++;
+    if (is_reported(results, result) && missing_code(result).empty()) all.push_back(&result);
   }
   return all;
 }
@@ -118,7 +117,41 @@ std::string indented(std::string_view text, std::string_view by) {
   return result;
 }
 
-std::string counterexample_block(const TestResult& result) {
+/// The names of the tests behind a label, in as many lines as they need.
+std::string test_names(std::string line, std::span<const TestResult* const> tests) {
+  std::string text;
+  for (const TestResult* const test : tests) {
+    const std::string name = " " + test->registered.name();
+    if (line.size() + name.size() > text_width) {
+      text += line + "\n";
+      line = "     ";
+    }
+    line += name;
+  }
+  return tests.empty() ? "" : text + line + "\n";
+}
+
+/// A test checks many rules besides that of its claim.
+std::string broken_rule(const Stage& stage, const std::string& rule, const Palette& palette) {
+  if (rule.empty()) return {};
+  std::string text = "broken rule: " + rule;
+  const auto part = std::ranges::find(stage.parts, rule.substr(0, rule.find('.')), &Part::id);
+  if (part != stage.parts.end()) {
+    text += fmt::format(" in stage{}-{}/{}", stage.number, stage.name, part->page);
+  }
+  return fmt::format("    {}\n", palette.strong(text));
+}
+
+std::string messages_block(TestResult result, std::size_t max_expectations) {
+  std::size_t count = 0;
+  const std::size_t left_out = std::erase_if(result.outcome.messages, [&](const std::string& each) {
+    return each.find("\nat ") != std::string::npos && ++count > max_expectations;
+  });
+  const std::string more = left_out == 0 ? "" : "... and more expectations fail";
+  return indented(failure_text(result) + more, "    ");
+}
+
+std::string counterexample_block(const TestResult& result, std::size_t max_step_lines) {
   const std::vector<std::string> lines = numbered_steps(result.outcome);
   if (lines.empty()) return {};
   std::string text = "    the counterexample:\n";
@@ -129,12 +162,16 @@ std::string counterexample_block(const TestResult& result) {
 }
 
 std::string failed_test(const Results& results, const TestResult& result, const Palette& palette) {
-  std::string text =
-      fmt::format("\n{}  0/{}  part {}\n", palette.bad("FAILED " + result.registered.name()),
-                  result.registered.test.points, result.registered.part->id);
-  text += fmt::format("    {}\n", palette.strong(result.registered.test.claim));
-  text += indented(failure_text(result), "    ");
-  text += counterexample_block(result);
+  std::string text = "\n" + palette.bad("FAILED " + result.registered.name());
+  if (results.stage->is_graded) {
+    text +=
+        fmt::format("  0/{}  part {}", result.registered.test.points, result.registered.part->id);
+  }
+  text += fmt::format("\n    {}\n", palette.strong(result.registered.test.claim));
+  text += broken_rule(*results.stage, result.outcome.violation.rule, palette);
+  const Detail detail = results.tests.size() == 1 ? of_single_test : of_many_tests;
+  text += messages_block(result, detail.expectations);
+  text += counterexample_block(result, detail.steps);
   if (!result.outcome.printed.empty()) {
     text += "    it printed:\n";
     text += indented(last_lines(result.outcome.printed, printed_lines), "      ");
@@ -147,39 +184,55 @@ std::string failed_test(const Results& results, const TestResult& result, const 
   return text + fmt::format("    again: {}\n", rerun_command(results, result));
 }
 
-/// One block for all tests in which the same function does not return.
-std::string failed_tests(const Results& results, const Palette& palette) {
-  const std::vector<const TestResult*> all = failures(results);
-  std::string text;
-  for (auto each = all.begin(); each != all.end(); ++each) {
-    const std::string& hung_function = (*each)->outcome.hung_function;
-    const auto is_same = [&](const TestResult* other) {
-      return !hung_function.empty() && other->outcome.hung_function == hung_function;
-    };
-    if (std::any_of(all.begin(), each, is_same)) continue;
-    text += failed_test(results, **each, palette);
-    std::string others;
-    for (auto other = each + 1; other != all.end(); ++other) {
-      if (is_same(*other)) others += " " + (*other)->registered.name();
+/// The names of the failures for which there is no room, by their rules.
+std::string other_causes(const Results& results, std::span<const Failures> causes) {
+  if (causes.empty()) return {};
+  std::string text =
+      "\nFix that first. These tests fail in other ways, perhaps for the same mistake:\n";
+  Failures without_rule;
+  for (const Failures& cause : causes) {
+    const std::string& rule = cause.front()->outcome.violation.rule;
+    if (rule.empty()) {
+      without_rule.insert(without_rule.end(), cause.begin(), cause.end());
+    } else {
+      text += test_names("    rule " + rule + ":", cause);
     }
-    if (!others.empty()) text += "    the same function does not return in" + others + "\n";
   }
-  return text;
+  return text + test_names("   ", without_rule) +
+         fmt::format("    see one: {}\n", rerun_command(results, *causes.front().front()));
+}
+
+/// The simplest failure of each cause, as long as there is room, and the others by name.
+std::string failed_tests(const Results& results, const Palette& palette) {
+  const std::vector<Failures> causes = group_by_cause(failures(results));
+  std::span<const Failures> left = causes;
+  std::string text;
+  for (; !left.empty(); left = left.subspan(1)) {
+    const std::span<const TestResult* const> cause = left.front();
+    const std::string block = failed_test(results, *cause.front(), palette) +
+                              test_names("    the same in:", cause.subspan(1));
+    if (!text.empty() && std::ranges::count(text + block, '\n') > max_failure_lines) break;
+    text += block;
+  }
+  return text + other_causes(results, left);
 }
 
 /// One line per place where code is missing, instead of one block per test that needs it.
 std::string missing_locations(const Results& results, const Palette& palette) {
   std::vector<std::string> locations;
-  std::map<std::string, std::string> tests;
+  std::map<std::string, Failures> tests;
   for (const TestResult& result : results.tests) {
     const std::string location = missing_code(result);
     if (location.empty() || !is_reported(results, result)) continue;
     if (tests[location].empty()) locations.push_back(location);
-    tests[location] += " " + result.registered.name();
+    tests[location].push_back(&result);
   }
   std::string text;
   for (const std::string& location : locations) {
-    text += fmt::format("  {} {}\n", location, palette.faint("for" + tests[location]));
+    const Failures& all = tests[location];
+    std::string names = "for " + all.front()->registered.name();
+    if (all.size() > 1) names += " and " + count_of(all.size() - 1, "other test");
+    text += fmt::format("  {} {}\n", location, palette.faint(names));
   }
   return text.empty() ? text : "\nNot written yet:\n" + text;
 }
@@ -233,12 +286,15 @@ std::string where_to_begin(const Results& results, const TestResult& first) {
       rerun_command(results, first));
 }
 
-/// Names the next part, if all parts before it have every point.
+/// Names the next part, if all parts before it have every point. It may count as begun because
+/// it shares files with them.
 std::string next_part(const Results& results) {
   const auto open = std::ranges::find_if_not(results.tests, &TestResult::passed);
-  if (open == results.tests.end() || open->state != PartState::not_begun) return {};
+  if (open == results.tests.end() || open->outcome.no_result || open->seeds_left > 0) return {};
   const Part& part = *open->registered.part;
-  if (part.challenge) return {};
+  const bool is_first = &part == results.tests.front().registered.part;
+  if (part.challenge || open->state == PartState::broken) return {};
+  if (is_first && open->state == PartState::compiled) return {};
   return fmt::format("\nNext: read stage{}-{}/{}, then: {}\n", results.stage->number,
                      results.stage->name, part.page, grade_command(results, "--part " + part.id));
 }
@@ -282,6 +338,10 @@ std::string total(const Results& results, const Palette& palette) {
   if (!results.only_challenges() && results.bonus() > 0) {
     text += fmt::format(" + {} bonus", results.bonus());
   }
+  if (!results.stage->is_graded) {
+    text = fmt::format("passed: {}/{}; your own tests give no points", results.score(),
+                       results.max_score());
+  }
   return "\n" + (results.has_full_marks() ? palette.good(text) : palette.strong(text)) + "\n";
 }
 
@@ -292,7 +352,8 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
   std::string text = palette.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
                                                 results.stage->name, results.solution)) +
                      "\n" + parts_table(results, palette) + hidden_points(*results.stage, palette);
-  if (const TestResult* const first = first_if_untouched(results)) {
+  if (const TestResult* const first = first_if_untouched(results);
+      first && results.stage->is_graded) {
     return text + where_to_begin(results, *first) + total(results, palette);
   }
   return text + failed_tests(results, palette) + missing_locations(results, palette) +

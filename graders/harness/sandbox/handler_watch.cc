@@ -1,5 +1,7 @@
 #include "graders/harness/sandbox/handler_watch.h"
 
+#include <algorithm>
+
 #include "graders/harness/net/proc.h"
 #include "graders/harness/sandbox/process_tree.h"
 
@@ -11,15 +13,17 @@ void HandlerWatch::sample(bool is_quiet) {
       cpu_time_of(process_) + (worker != 0 ? cpu_time_of(worker) : std::chrono::nanoseconds());
   const std::chrono::nanoseconds used = now - before_;
   before_ = now;
-  const std::uint64_t handler = progress.in_handler ? progress.handlers : 0;
-  if (handler != handler_) {
-    handler_ = handler;
+  const bool in_handler = progress.in_handler;
+  if (const std::uint64_t begun = progress.handlers; begun != begun_) {
+    begun_ = begun;
     began_ = now;
+    stalled_ = {};
   }
-  cpu_time_ = handler == 0 ? std::chrono::nanoseconds() : now - began_;
+  stalled_ = std::max(stalled_, now - began_);  // a process that has died shows no time
+  cpu_time_ = in_handler ? stalled_ : std::chrono::nanoseconds();
   // On a busy machine a process that has work waits for a CPU, and does not sleep.
   const auto all_sleep = [&] { return is_asleep(process_) && (worker == 0 || is_asleep(worker)); };
-  if (handler != 0 && is_quiet && used < interval / 10 && all_sleep()) asleep_ += interval;
+  if (in_handler && is_quiet && used < interval / 10 && all_sleep()) asleep_ += interval;
 }
 
 }  // namespace octet::grading

@@ -28,13 +28,16 @@ class HandlerWatch {
   std::chrono::nanoseconds cpu_time() const { return cpu_time_; }
   /// The time that all handlers have slept.
   std::chrono::nanoseconds asleep() const { return asleep_; }
+  /// Whether a handler began in the last second of CPU time. Then the run is not stuck.
+  bool is_advancing() const { return begun_ > 0 && stalled_ < std::chrono::seconds(1); }
 
  private:
   pid_t process_;
   const Report& report_;
-  std::uint64_t handler_ = 0;          // the one that ran at the last look
-  std::chrono::nanoseconds began_{};   // CPU time of the process when it was first seen
-  std::chrono::nanoseconds before_{};  // CPU time at the last look
+  std::uint64_t begun_ = 0;             // how many handlers had begun at the last look
+  std::chrono::nanoseconds began_{};    // CPU time of the process when that number was first seen
+  std::chrono::nanoseconds before_{};   // CPU time at the last look
+  std::chrono::nanoseconds stalled_{};  // CPU time since began_
   std::chrono::nanoseconds cpu_time_{};
   std::chrono::nanoseconds asleep_{};
 };

@@ -178,6 +178,7 @@ class ChildMonitor {
     if (is_stopping_ && SteadyClock::now() >= deadline_) kill(child_, SIGKILL);
     if (is_stopping_) return;
     result_.hit_handler_limit = handlers_.cpu_time() >= limits_.handler;
+    result_.was_advancing = handlers_.is_advancing();
     result_.hit_sleep_limit = handlers_.asleep() >= limits_.sleep;
     // On a busy machine, a test that could run may wait long for a CPU. That time does not
     // count.

@@ -37,6 +37,7 @@ struct SandboxResult {
   bool hit_sleep_limit = false;
   bool hit_wall_limit = false;
   bool hit_output_limit = false;
+  bool was_advancing = false;  // handlers were still returning at the end
   bool paused_itself = false;  // with SIGSTOP; it was killed
   double cpu_seconds = 0;
   double wall_seconds = 0;

@@ -90,10 +90,33 @@ TEST(Scorecard, TheShortestRunComesFirst) {
 TEST(Scorecard, OneBlockReportsAFunctionThatHangsEverywhere) {
   const std::string text =
       scorecard_of({{.hung_function = "f()"}, {.hung_function = "g()"}, {.hung_function = "f()"}});
-  EXPECT_NE(text.find("    the same function does not return in A.T3\n"), std::string::npos)
-      << text;
+  EXPECT_NE(text.find("    the same in: A.T3\n"), std::string::npos) << text;
   EXPECT_NE(text.find("FAILED A.T2"), std::string::npos) << text;
   EXPECT_EQ(text.find("FAILED A.T3"), std::string::npos) << text;
+}
+
+Outcome breaking(const std::string& rule, std::uint64_t events) {
+  Outcome outcome{.messages = {"it is wrong"}, .events = events, .violation = {.rule = rule}};
+  for (std::uint64_t i = 1; i <= events; ++i) outcome.steps.push_back("step " + std::to_string(i));
+  return outcome;
+}
+
+TEST(Scorecard, TheSimplestFailureStandsForItsCause) {
+  const std::string text = scorecard_of(
+      {breaking("7a.2", 90), breaking("7a.1", 80), breaking("7a.2", 70), breaking("7a.1", 75)});
+  for (const char* const expected :
+       {"FAILED A.T3", "broken rule: 7a.2 in stage7-demo/README.md\n", "step 70\n",
+        "the same in: A.T1\n", "rule 7a.1: A.T4 A.T2\n", "see one: ./lab grade 7 --test A.T4"}) {
+    EXPECT_NE(text.find(expected), std::string::npos) << expected << " is not in:\n" << text;
+  }
+  EXPECT_LE(std::ranges::count(text, '\n'), 60) << text;
+}
+
+TEST(Scorecard, MessagesWithOtherNumbersAndValuesHaveOneCause) {
+  const std::string text = scorecard_of({{.messages = {"node 1 lacks \"a\"\nat one.cc:1"}},
+                                         {.messages = {"node 1 has \"a\""}},
+                                         {.messages = {"node 22 lacks \"b\"\nat two.cc:2"}}});
+  EXPECT_NE(text.find("the same in: A.T3\n\nFAILED A.T2"), std::string::npos) << text;
 }
 
 /// A part with all points, and two parts whose tests have this state and this outcome.
@@ -124,6 +147,20 @@ Next: read stage7-demo/7b.md, then: ./lab grade 7 --part 7b
 
 score: 40/100
 )");
+}
+
+TEST(Scorecard, APartThatSharesFilesWithAFinishedOneIsTheNextStep) {
+  const std::string text = scorecard(
+      one_good_part_and(PartState::compiled, {.messages = {"not written yet: b.cc:3"}}), {});
+  EXPECT_NE(text.find("b.cc:3 for B.Test and 1 other test\n\nNext: read stage7-demo/7b.md"),
+            std::string::npos)
+      << text;
+}
+
+TEST(Report, ALongTextKeepsItsEnd) {
+  Report::Text<16> text{};
+  text.set("the first step and the last");
+  EXPECT_EQ(text.get(), "the ... the last");
 }
 
 TEST(Scorecard, BrokenPartsShareTheirCompileError) {

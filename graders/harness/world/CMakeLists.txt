@@ -1,6 +1,7 @@
 # For graders of nodes. Stage 1 has no nodes, so it does not link the worlds.
 add_library(octet_trials STATIC
   guard.cc
+  links.cc
   report_run.cc
   model_check.cc
   simulate.cc

@@ -1,6 +1,5 @@
 #include "graders/harness/world/model_check.h"
 
-#include "graders/harness/graded_test.h"
 #include "graders/harness/results/report.h"
 #include "graders/harness/world/report_run.h"
 
@@ -12,7 +11,6 @@ model_checker::Result model_check(const model_checker::Model& model,
   if (report() != nullptr) watched.progress = &report()->progress;
   model_checker::Result result = model_checker::explore(watched, bounds);
   if (!result.ok()) report_model_check(watched, result);
-  log_step("the model checker: " + result.summary());
   return result;
 }
 

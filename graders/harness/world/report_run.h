@@ -7,16 +7,21 @@
 
 namespace octet::grading {
 
+/// The trace of a longer run that fails has only its end.
+inline constexpr std::uint64_t max_trace_events = 100'000;
+
 /// Ends the test with an explanation of a failed run. Looks for the smallest run that fails in the
 /// same way, writes its trace, and logs the counterexample. `failed` is the world at the end of the
 /// run.
 [[noreturn]] void report_failure(const Experiment& experiment, const sim::Plan& plan,
                                  const sim::World& failed);
 
-/// Ends the test with the counterexample of a failed run that it does not shrink, because a handler
-/// ended an equal process (sim/progress.h). `handlers` is the number of handlers before the run.
-[[noreturn]] void report_unfinished(const Experiment& experiment, const sim::Plan& plan,
-                                    std::uint64_t handlers);
+/// Ends the test with the last `max_events` of a failed run that it does not shrink: the run is too
+/// large, or a handler ended an equal process (sim/progress.h). `handlers` is the number of
+/// handlers before the run.
+[[noreturn]] void report_without_shrinking(const Experiment& experiment, const sim::Plan& plan,
+                                           const sim::World& failed, std::uint64_t handlers,
+                                           std::uint64_t max_events);
 
 /// Ends the test with the run that the model checker has found.
 [[noreturn]] void report_model_check(const model_checker::Model& model,

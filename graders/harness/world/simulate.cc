@@ -42,15 +42,20 @@ void check_determinism(const Experiment& experiment, const sim::Plan& plan,
   report_difference(rerun, traced(experiment, plan));
 }
 
+std::uint64_t handlers_so_far() {
+  return report() != nullptr ? report()->progress.handlers : 0;
+}
+
 void run_once(const Experiment& experiment, const sim::Plan& plan, bool is_first) {
-  const std::uint64_t handlers = report() != nullptr ? report()->progress.handlers : 0;
+  const std::uint64_t handlers = handlers_so_far();
   sim::World world(experiment.seed, experiment.options);
   world.apply(plan);
   sim::work_so_far() = {.runs = 1};
   experiment.play(world);
   if (report() != nullptr) report()->work += sim::work_so_far();
   const bool is_crash_replay = current_invocation().fatal_handler != 0 && !world.failure().empty();
-  if (is_crash_replay) report_unfinished(experiment, plan, handlers);
+  if (is_crash_replay)
+    report_without_shrinking(experiment, plan, world, handlers, max_trace_events);
   if (is_first) check_determinism(experiment, plan, world);
   if (!world.failure().empty()) report_failure(experiment, plan, world);
 }
@@ -74,11 +79,14 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
 
 void simulate_untraced(const sim::WorldOptions& options,
                        const std::function<void(sim::World&)>& play) {
-  sim::WorldOptions watched = options;
-  if (report() != nullptr) watched.progress = &report()->progress;
-  sim::World world(seed(), watched);
-  guarded(play)(world);
-  if (!world.failure().empty()) fail(world.failure(), world.property());
+  constexpr std::uint64_t traced_events = 60;
+  Experiment experiment{.seed = seed(), .options = options, .play = guarded(play)};
+  if (report() != nullptr) experiment.options.progress = &report()->progress;
+  const std::uint64_t handlers = handlers_so_far();
+  sim::World world(experiment.seed, experiment.options);
+  experiment.play(world);
+  if (world.failure().empty()) return;
+  report_without_shrinking(experiment, {}, world, handlers, traced_events);
 }
 
 }  // namespace octet::grading

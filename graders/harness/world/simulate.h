@@ -41,8 +41,9 @@ void simulate(const Trial& trial, Scenario scenario, First first, Others... othe
   simulate(trial, [=](sim::World& world) { scenario(world, first, others...); });
 }
 
-/// Runs a scenario once, with this test's seed, and writes no trace. For nodes with so much state
-/// that a trace, which shows the state after each event, would be too large.
+/// Runs a scenario once, with this test's seed. For nodes with so much state that a trace, which
+/// shows the state after each event, would be too large. A run that fails is repeated, and only its
+/// last events are traced.
 void simulate_untraced(const sim::WorldOptions& options,
                        const std::function<void(sim::World&)>& play);
 

@@ -2,6 +2,7 @@
 
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
+#include "graders/stage3-partitioning/repair/away.h"
 
 /// Levels that a request cannot reach (3g.4).
 namespace octet::store::grader {
@@ -143,6 +144,7 @@ GRADED_TEST(Strong, AMajorityOrNothing, 1,
   simulate({}, a_majority_is_enough);
   simulate({.runs = 30}, ask_any_majority);
   for (const bool moved : {false, true}) simulate({}, answer_late, Level::strong, moved);
+  for (const bool sloppy : {false, true}) simulate({}, ask_one_copy, sloppy, Level::strong);
 }
 
 }  // namespace

@@ -104,9 +104,7 @@ GRADED_TEST(Quorums, RequestsTimeOut, 1,
     store.write(node, "k", "b");
     store.read(node, "k");
   });
-  for (const Level level : {Level::eventual, Level::strong}) {
-    for (const bool moved : {false, true}) simulate({}, answer_late, level, moved);
-  }
+  for (const bool moved : {false, true}) simulate({}, answer_late, Level::eventual, moved);
 }
 
 /// Sends requests to a node that then crashes; the copies' answers arrive in its next incarnation,

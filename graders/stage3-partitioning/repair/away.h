@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/repair/repairs.h"
+#include "runtime/describe.h"
 
 namespace octet::store::grader {
 
@@ -52,5 +53,29 @@ struct OwnerAway : StoreCluster {
     wait_for_handoff(*this);
   }
 };
+
+/// Two of three owners are away.
+inline void ask_one_copy(World& world, bool sloppy, Level level) {
+  OwnerAway store(world, {.nodes = 5, .partitions = 5, .sloppy = sloppy});
+  const std::vector<NodeId>& owners = store.copies;
+  const std::string key = store.key("x");
+  store.write(owners[0], key, "old", {}, level);
+  world.run_for(store.request_bound());
+  world.isolate(owners[1]).isolate(owners[2]);
+  for (const NodeId node : {owners[0], store.non_owners[0]}) {
+    for (const std::size_t asked : {store.put(node, key, "new", {}, level),
+                                    store.del(node, key, {}, level), store.get(node, key, level)}) {
+      if (!is_success(store.wait(asked))) continue;
+      fail(
+          describe("a request at {} must not succeed: it needs two copies and reaches one; "
+                   "hints do not count ({})",
+                   name(node), level == Level::strong ? "3g.4" : "3f.2"));
+    }
+  }
+  if (sloppy) store.write(owners[0], "", "by a sloppy quorum");
+  world.heal();
+  store.write(owners[0], key, "in the end", {}, level);
+  store.read(owners[1], key, level);
+}
 
 }  // namespace octet::store::grader

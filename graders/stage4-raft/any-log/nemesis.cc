@@ -22,19 +22,20 @@ void change_links(World& world, LogCluster& cluster, NodeId id, Random& random) 
 }
 
 /// Lets one thing happen to this server, or nothing.
-void inject_fault(World& world, LogCluster& cluster, NodeId id, bool crashes, Random& random) {
+void inject_fault(World& world, LogCluster& cluster, NodeId id, const NemesisOptions& options,
+                  Random& random) {
   const std::uint64_t what = random.below(24);
   if (what < 8) change_links(world, cluster, id, random);
   if (what == 8) world.pause(id);
   if (what == 9) world.jump_clock(id, one_of<Duration>(random, {-1h, 1h}));
   if (what == 10) world.slow_disk(id, one_of<Duration>(random, {500us, 500us, 20ms}));
-  if (what == 11 || what == 12) cluster.propose(id);
+  if (options.proposals && (what == 11 || what == 12)) cluster.propose(id);
   if (what == 15 || what == 16) {  // both start an election at the same moment
     const NodeId rival = one_of(random, cluster.others({id}));
     world.pause(id).pause(rival).run_for(2 * cluster.election_timeout());
     world.resume(id).resume(rival);
   }
-  if (!crashes || !cluster.may_crash(id)) return;
+  if (!options.crashes || !cluster.may_crash(id)) return;
   if (cluster.has_disks() && (what == 13 || what == 14))
     world.crash_after_effects(id, random.below(4));
   if (what >= 20) world.crash(id).restart(id);
@@ -91,10 +92,10 @@ void run_nemesis(World& world, LogCluster& cluster, Random& random, const Nemesi
     // The outputs of a server must be handled before its next incarnation begins.
     for (const NodeId each : cluster.servers()) world.resume(each).run_for(0ms).restart(each);
     world.run_for(0ms);
-    inject_fault(world, cluster, id, options.crashes, random);
+    inject_fault(world, cluster, id, options, random);
     std::vector<NodeId> targets = cluster.leaders();
     for (const NodeId leader : targets) {
-      if (random.below(5) == 0) {
+      if (options.proposals && random.below(5) == 0) {
         const auto size = random.below(30);
         cluster.propose_many(leader, 1 + random.below(3), size);
       }
@@ -106,7 +107,8 @@ void run_nemesis(World& world, LogCluster& cluster, Random& random, const Nemesi
   cluster.connect_all();
   if (options.crashes) world.run_for(3 * timeout);  // until the last crashes have happened
   for (const NodeId id : cluster.servers()) world.restart(id);
-  cluster.expect_agreement();
+  if (options.proposals) return cluster.expect_agreement();
+  cluster.wait_for_stable_leader();
 }
 
 }  // namespace octet::raft::grader

@@ -40,6 +40,7 @@ struct NemesisOptions {
   bool crashes = true;
   std::int64_t drift_ppm = 10'000;
   std::function<void(NodeId)> extra_input = {};  // gives other inputs than proposals to a server
+  bool proposals = true;  // without them, a stable leader is enough in the end
 };
 
 /// Whenever a server changes, something may happen to it at once: a proposal, a pause, a crash, or

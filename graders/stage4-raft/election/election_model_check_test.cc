@@ -12,7 +12,7 @@ namespace {
 
 using model_checker::Snapshot;
 
-GRADED_TEST(Election, ModelCheck, 1,
+GRADED_TEST(Election, ModelCheck, 2,
             "no order of messages and timeouts lets two servers lead in one term (4a.1)") {
   Script script(3, {});
   const NodeId first = script.servers()[0];
@@ -38,7 +38,7 @@ Description leader_without_quorum(const Snapshot& at) {
     const auto are_in_it = std::ranges::count_if(
         at.nodes(), [&](NodeId id) { return at.view<View>(id)->term >= term; });
     if (static_cast<std::size_t>(are_in_it) > at.nodes().size() / 2) continue;
-    return describe("{} leads in term {}, which only {} of {} servers have reached (§5.2)",
+    return describe("{} leads in term {}, which only {} of {} servers have reached (4a.4, §5.2)",
                     name(leader), number(term), are_in_it, at.nodes().size());
   }
   return "";

@@ -4,7 +4,7 @@
 namespace octet::raft::grader {
 namespace {
 
-GRADED_TEST(Election, PartitionsAndPauses, 1,
+GRADED_TEST(Election, PartitionsAndPauses, 2,
             "at most one server leads in a term, despite partitions, one-way cuts and pauses (4a.1 "
             "to 4a.4, 4a.6)") {
   const sim::WorldOptions options = {
@@ -26,10 +26,10 @@ GRADED_TEST(Election, PartitionsAndPauses, 1,
   }
 }
 
-GRADED_TEST(Election, StepInvariants, 1,
-            "each step of a server follows the rules of elections, with any logs and any late "
-            "messages (4a.1 to 4a.7)") {
-  simulate_with_nemesis({.crashes = false, .runs = 120});
+GRADED_TEST(Election, StepInvariants, 2,
+            "each step of a server follows the rules of elections, with any late messages "
+            "(4a.1 to 4a.7)") {
+  simulate_with_nemesis({.crashes = false, .proposals = false, .runs = 120});
 }
 
 }  // namespace

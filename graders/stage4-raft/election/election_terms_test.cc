@@ -15,5 +15,13 @@ GRADED_TEST(Election, ACandidateStepsDown, 1,
   expect_candidates_to_follow();
 }
 
+GRADED_TEST(Election, AStaleLeaderIsIgnored, 1,
+            "a leader of an earlier term changes nothing at the other servers (4a.2)") {
+  simulate({.options = limited, .runs = 3}, [](World& world) {
+    Cluster cluster(world, 5);
+    elect_despite_a_send_only_leader(world, cluster);
+  });
+}
+
 }  // namespace
 }  // namespace octet::raft::grader

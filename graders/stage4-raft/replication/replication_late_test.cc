@@ -46,7 +46,7 @@ GRADED_TEST(Replication, DuplicatedMessages, 1,
   expect_duplicates_to_cause_nothing();
 }
 
-GRADED_TEST(Replication, RandomFaults, 2,
+GRADED_TEST(Replication, RandomFaults, 1,
             "each step follows the rules despite message loss, partitions and pauses, and all logs "
             "become equal afterwards (4a.1 to 4b.8)") {
   simulate_with_nemesis({.crashes = false, .runs = 120});

@@ -107,7 +107,8 @@ void check_late_replies() {
   model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Description {
     if (!has_committed_e(at)) return "";
     if (has_in_log(at, three, "e") && has_in_log(at, four, "e")) return "";
-    return name(one) + " commits \"e\", but fewer than a majority of the servers have it (§5.3)";
+    return name(one) +
+           " commits \"e\", but fewer than a majority of the servers have it (4b.5, §5.3)";
   });
   model.goal(
       "the late reply has arrived, and the command is not committed", [=](const Snapshot& at) {

@@ -1,7 +1,7 @@
 // Part 4b: all servers apply the same commands in the same order. Begin with this file. Then read
 // replication_majority_test.cc, replication_catch_up_test.cc and replication_figures_test.cc, which
-// has the logs of the paper. The other files have late messages, costs, random faults and every
-// order of events.
+// has the logs of the paper. The other files have votes, late messages, costs, random faults and
+// every order of events.
 
 #include <algorithm>
 #include <string>
@@ -18,7 +18,7 @@ std::ptrdiff_t times_committed(const Cluster& cluster, const std::string& comman
   return std::ranges::count(cluster.committed(), command, &Committed::command);
 }
 
-GRADED_TEST(Replication, AllApplyTheSame, 2,
+GRADED_TEST(Replication, AllApplyTheSame, 1,
             "every server applies every command in the same order, within ten heartbeats "
             "(4b.4, 4b.6)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {

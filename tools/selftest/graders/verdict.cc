@@ -21,8 +21,10 @@ std::string problem_of_starter(const GradedSolution& starter) {
   return {};
 }
 
-/// A design of 1a need not take up the challenge of 1d.
+/// A design of 1a need not take up the challenge of 1d. One without later parts need not pass their
+/// tests.
 bool is_required(const GradedSolution& correct, const TestScore& test) {
+  if (correct.name.ends_with("_without_later_parts")) return test.part <= correct.part;
   if (correct.kind != GradedSolution::Kind::alternative || !test.challenge) return true;
   return correct.part == test.part;
 }

@@ -45,6 +45,15 @@ TEST(Correct, MayNotLoseAPointOnAnySeed) {
   }
 }
 
+TEST(Correct, ADesignWithoutLaterPartsOwesOnlyThoseUpToItsOwn) {
+  GradedSolution early = graded(Kind::alternative, {run(5, 2)});
+  early.name = "199_without_later_parts";
+  early.part = "1a";
+  EXPECT_EQ(check_scores(early).problem, "");
+  early.part = early.runs[0].tests[1].part;
+  EXPECT_NE(check_scores(early).problem, "");
+}
+
 TEST(Correct, AnAlternativeOwesOnlyTheChallengeThatItIsAbout) {
   GradedSolution about_another = graded(Kind::alternative, {run(5, 2)});
   about_another.runs[0].tests[1].challenge = true;

@@ -45,6 +45,31 @@ TEST(Counterexample, LeavesOutTheMiddle) {
   EXPECT_TRUE(steps[1].starts_with("    89  ")) << steps[1];
 }
 
+TEST(Counterexample, OfTheModelCheckerHasEveryStep) {
+  trace::Trace trace = messages(40);
+  trace.world = "search";
+  EXPECT_EQ(counterexample_of(trace).size(), 40u);
+}
+
+TEST(Counterexample, FoldsLinksThatChangeTogether) {
+  trace::Trace trace;
+  const auto change = [&](Kind kind, int second,
+                          const std::vector<std::pair<NodeId, NodeId>>& links) {
+    for (const auto& [from, to] : links) {
+      trace.events.push_back(
+          {.kind = kind, .at = std::chrono::seconds(second), .node = from, .peer = to});
+    }
+  };
+  change(Kind::cut, 1, {{1, 2}, {2, 1}, {1, 3}, {3, 1}});
+  change(Kind::heal, 2, {{2, 1}, {3, 1}});
+  change(Kind::heal, 3, {{1, 2}, {1, 3}});
+  EXPECT_EQ(
+      counterexample_of(trace),
+      (std::vector<std::string>{"     4  1.000000 s  network: links are cut between {2, 3} and {1}",
+                                "     6  2.000000 s  network: links are cut from {1} to {2, 3}",
+                                "     8  3.000000 s  network: all links work again"}));
+}
+
 TEST(Counterexample, ShowsWhatWouldBeASmallGap) {
   EXPECT_EQ(counterexample_of(messages(25)).size(), 25u);
   trace::Trace trace = messages(100);

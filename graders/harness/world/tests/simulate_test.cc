@@ -16,14 +16,12 @@ namespace {
 struct WholeRun {
   TemporaryFolder folder;
   std::string seed;
-  std::string out;
   std::map<std::string, nlohmann::json> tests;
 
   explicit WholeRun(std::string first_seed = "1") : seed(std::move(first_seed)) {
     EvilRun run({"--seed", seed, "--json", folder.file("json"), "--traces", folder.file(""),
                  "--keep-passing"});
     run.wait();
-    out = run.out();
     tests = tests_in(folder.file("json"));
   }
   std::string trace_text(const std::string& test) const {
@@ -67,7 +65,9 @@ TEST(Simulate, EachFailureIsNamed) {
       {"Fails.NotRepeatable", "--test Fails.NotRepeatable --seed 1 --sanitizer address"},
       {"Fails.Endless", "the nodes never come to rest: 1000 events in "},
       {"Fails.ModelCheck", "\"toy 2 receives nothing\" does not hold: toy 2 received it"},
-      {"Fails.ModelCheck", "node 2 receives Say{\"number\":1} from 1"},
+      {"Fails.ModelCheck", "node 2: gets Say{\"number\":1} from node 1"},
+      {"Fails.Untraced", "network: links are cut between {2} and {1}"},
+      {"Fails.Untraced", "its timer Tick{\"number\":499} fires"},
       {"Fails.ModelCheckNotWritten", "not written yet: graders/harness/world/tests/toy_grader.cc:"},
       {"Fails.Crashes", "killed by SIGSEGV"},
       {"Fails.Crashes", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
@@ -101,8 +101,6 @@ TEST(Simulate, AFailureComesWithTheTraceOfItsSmallestRun) {
   EXPECT_EQ(trace.witnesses, std::vector<std::uint64_t>{trace.events.size()});
   const std::string file = whole().tests.at("Fails.RandomFaults")["trace_file"];
   EXPECT_TRUE(std::filesystem::exists(file)) << file;
-  EXPECT_TRUE(contains(whole().out, "look: ./lab view " + file)) << whole().out;
-  EXPECT_TRUE(contains(whole().out, "replay: ./lab replay 9 Fails.RandomFaults --seed 1"));
 }
 
 TEST(Simulate, ASearchLeavesItsShortestRun) {
@@ -134,6 +132,12 @@ TEST(Simulate, AHandlerThatHangsIsNamed) {
     EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
     EXPECT_TRUE(contains(output(test), expected)) << expected << " is not in:\n" << output(test);
   }
+}
+
+TEST(Simulate, NoHandlerIsBlamedForATestThatIsOnlySlow) {
+  const std::string text = output("Hangs.IsOnlySlow");
+  EXPECT_TRUE(contains(text, "of CPU time, although your handlers return")) << text;
+  EXPECT_FALSE(contains(text, "node 1") || contains(text, "toy_grader.cc")) << text;
 }
 
 /// The lines of the counterexample without numbers and times.
@@ -187,7 +191,9 @@ TEST(Simulate, EachSeedHasATraceOfItsOwn) {
                  "--traces", folder.file("")});
     run.wait();
     const std::string file = "Fails.Throws.seed" + first + ".trace";
-    EXPECT_TRUE(contains(run.out(), file + "\n")) << run.out();
+    EXPECT_TRUE(contains(run.out(), "look: ./lab view ") && contains(run.out(), file + "\n"))
+        << run.out();
+    EXPECT_TRUE(contains(run.out(), "replay: ./lab replay 9 Fails.Throws --seed " + first));
     EXPECT_TRUE(contains(read_file(folder.file(file)), "--seed " + first + "\""));
   }
   EXPECT_FALSE(std::filesystem::exists(folder.file("Fails.Throws.seed5.trace"))) << "it is old";

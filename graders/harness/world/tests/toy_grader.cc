@@ -1,4 +1,6 @@
 // A grader of nodes in the simulator. Its tests fail in every possible way.
+#include <sys/resource.h>
+
 #include <chrono>
 #include <csignal>
 #include <cstdint>
@@ -85,10 +87,21 @@ GRADED_TEST(Fails, NotRepeatable, 10, "a node keeps something outside of itself"
   });
 }
 
-GRADED_TEST(Fails, Endless, 10, "a node is busy forever") {
+GRADED_TEST(Fails, Endless, 5, "a node is busy forever") {
   simulate({.options = {.max_events = 1'000}}, [](sim::World& world) {
     const auto again = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{1}, 0s); };
     play_toys(world, {.on_do = again, .on_tick = again});
+  });
+}
+
+GRADED_TEST(Fails, Untraced, 5, "a large run fails late") {
+  simulate_untraced({}, [](sim::World& world) {
+    const auto count = [](toy::Toy&, int number, toy::Context& ctx) {
+      if (number == 500) throw std::out_of_range("too far");
+      ctx.set_timer(toy::Tick{number + 1}, 1ms);
+    };
+    world.at(1ms, [&] { world.isolate(1); });
+    play_toys(world, {.on_do = count, .on_tick = count});
   });
 }
 
@@ -125,7 +138,7 @@ GRADED_TEST(Fails, CrashesWhileShrinking, 10, "a fault and a crash") {
   std::abort();
 }
 
-GRADED_TEST(Hangs, Spins, 2, "a handler waits for what cannot happen") {
+GRADED_TEST(Hangs, Spins, 1, "a handler waits for what cannot happen") {
   simulate({}, [](sim::World& world) {
     play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) { spin(); }});
   });
@@ -139,6 +152,18 @@ GRADED_TEST(Hangs, SpinsInALaterRun, 2, "a handler hangs in one run of many") {
     play_toys(world, script);
     const bool is_first = world.seed() == seed();
     world.input(1, toy::Protocol::Input(toy::Do{is_first ? 1 : 2})).run_for(1s);
+  });
+}
+
+GRADED_TEST(Hangs, IsOnlySlow, 1, "handlers return, but use up the test's time") {
+  const rlimit seconds{.rlim_cur = 1, .rlim_max = 5};
+  setrlimit(RLIMIT_CPU, &seconds);
+  simulate({}, [](sim::World& world) {
+    const auto work = [](toy::Toy&, int, toy::Context& ctx) {
+      for (volatile int i = 0; i < 1'000'000;) i = i + 1;
+      ctx.set_timer(toy::Tick{1}, 0s);
+    };
+    play_toys(world, {.on_do = work, .on_tick = work});
   });
 }
 

@@ -1,6 +1,6 @@
 #include "graders/stage4-raft/cluster.h"
 
-/// The logs decide which server may lead (§5.4.1). These tests also need replication.
+/// The logs decide which server may lead (§5.4.1). Part 4a cannot test this: its logs are empty.
 namespace octet::raft::grader {
 namespace {
 
@@ -24,9 +24,25 @@ void elect_from_a_long_and_a_new_log(World& world) {
   cluster.wait_until_committed(cluster.propose(winner), {old, newer}, 2s);
 }
 
-GRADED_TEST(Election, TheNewerLogWins, 1,
-            "a log with a later last term beats a longer log (4a.5)") {
+/// The server with the long log still leads in its old term when it returns.
+void return_as_a_stale_leader(World& world) {
+  Cluster cluster(world, 3);
+  const NodeId old = cluster.wait_for_stable_leader();
+  world.isolate(old);
+  cluster.propose_many(old, 5);
+  const std::vector<NodeId> others = cluster.others({old});
+  const NodeId leader = cluster.wait_for_stable_leader(others);
+  cluster.wait_until_committed(cluster.propose(leader), others, 2s);
+  world.crash(leader).heal().run_for(50ms);  // the old leader does not know the later term yet
+  cluster.wait_for_stable_leader(cluster.others({leader}));
+  cluster.expect_progress(cluster.others({leader}));
+}
+
+GRADED_TEST(
+    Replication, TheNewerLogWins, 1,
+    "a log with a later last term beats a longer log, even that of a stale leader (4a.2, 4a.5)") {
   simulate({.options = limited, .runs = 12}, elect_from_a_long_and_a_new_log);
+  simulate({.options = limited, .runs = 5}, return_as_a_stale_leader);
 }
 
 /// One of two servers lacks committed entries. The other one has them, and knows that they are
@@ -62,62 +78,41 @@ void depose_the_longer_log(World& world) {
   cluster.expect_progress({behind, leader});
 }
 
-GRADED_TEST(Election, TheLongerLogWins, 1,
-            "of two logs with the same last term, the longer one wins (4a.5)") {
+/// A candidate with a short log reaches only one voter.
+void refuse_the_shorter_log(World& world) {
+  Cluster cluster(world, 5);
+  const NodeId leader = cluster.wait_for_stable_leader();
+  const NodeId stale = cluster.others({leader}).front();
+  const NodeId voter = cluster.others({leader}).back();
+  world.isolate(stale);
+  cluster.propose_many(leader, 5);
+  world.run_for(2s);
+  world.isolate(voter).run_for(1s);  // long enough to give up on its leader
+  world.heal().partition({{stale, voter}});
+  const auto asked = measure(world, {voter}, stale);
+  for (int i = 0; i < 10; ++i) {
+    const Term before = cluster.view(stale).term;
+    asked->messages = 0;
+    const auto campaigns = [&] { return cluster.view(stale).term > before; };
+    if (!world.run_until(campaigns, 2s)) break;
+    world.run_for(50ms);
+    if (asked->messages == 0) continue;
+    EXPECT_GE(number(cluster.view(voter).term), number(before) + 1)
+        << name(voter) << " keeps its term, although " << name(stale)
+        << ", a candidate of a later term, has sent it a message (4a.2)";
+  }
+  world.heal();
+  cluster.wait_for_stable_leader();
+}
+
+GRADED_TEST(Replication, TheLongerLogWins, 1,
+            "with equal last terms the longer log wins, but a voter that refuses still adopts the "
+            "later term (4a.2, 4a.5)") {
   for (const bool knows_it : {true, false}) {
     simulate({.options = limited, .runs = 12}, elect_from_a_short_and_a_long_log, knows_it);
   }
   simulate({.options = limited, .runs = 5}, depose_the_longer_log);
-}
-
-GRADED_TEST(Election, AStaleLeaderIsIgnored, 1,
-            "a leader of an earlier term changes nothing at the other servers (4a.2)") {
-  simulate({.options = limited, .runs = 5}, [](World& world) {
-    Cluster cluster(world, 3);
-    const NodeId old = cluster.wait_for_stable_leader();
-    world.isolate(old);
-    cluster.propose_many(old, 5);
-    const std::vector<NodeId> others = cluster.others({old});
-    const NodeId leader = cluster.wait_for_stable_leader(others);
-    cluster.wait_until_committed(cluster.propose(leader), others, 2s);
-    world.crash(leader).heal().run_for(50ms);  // the old leader does not know the later term yet
-    cluster.wait_for_stable_leader(cluster.others({leader}));
-    cluster.expect_progress(cluster.others({leader}));
-  });
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 5);
-    elect_despite_a_send_only_leader(world, cluster);
-  });
-}
-
-GRADED_TEST(Election, AVoterAdoptsAHigherTerm, 1,
-            "a server adopts the later term of a candidate, even when it refuses its vote "
-            "(4a.2)") {
-  simulate({.options = limited, .runs = 5}, [](World& world) {
-    Cluster cluster(world, 5);
-    const NodeId leader = cluster.wait_for_stable_leader();
-    const NodeId stale = cluster.others({leader}).front();
-    const NodeId voter = cluster.others({leader}).back();
-    world.isolate(stale);
-    cluster.propose_many(leader, 5);
-    world.run_for(2s);
-    world.isolate(voter).run_for(1s);  // long enough to give up on its leader
-    world.heal().partition({{stale, voter}});
-    const auto asked = measure(world, {voter}, stale);
-    for (int i = 0; i < 10; ++i) {
-      const Term before = cluster.view(stale).term;
-      asked->messages = 0;
-      const auto campaigns = [&] { return cluster.view(stale).term > before; };
-      if (!world.run_until(campaigns, 2s)) break;
-      world.run_for(50ms);
-      if (asked->messages == 0) continue;
-      EXPECT_GE(number(cluster.view(voter).term), number(before) + 1)
-          << name(voter) << " keeps its term, although " << name(stale)
-          << ", a candidate of a later term, has sent it a message";
-    }
-    world.heal();
-    cluster.wait_for_stable_leader();
-  });
+  simulate({.options = limited, .runs = 5}, refuse_the_shorter_log);
 }
 
 }  // namespace
