@@ -24,6 +24,7 @@ double sum(const Grade& tests, const char* what, bool challenge) {
 
 Grade merged(Grade previous, const Grade& partial) {
   Grade& tests = previous["tests"];
+  for (Grade& test : tests) test["earlier"] = true;
   for (const Grade& test : partial.at("tests")) {
     const auto same = std::ranges::find_if(
         tests, [&](const Grade& other) { return other.at("name") == test.at("name"); });

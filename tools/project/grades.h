@@ -16,7 +16,7 @@ namespace octet::lab {
 using Grade = nlohmann::json;
 
 /// Combines grades: the results of `partial` for the tests that it ran, and the previous ones for
-/// the others.
+/// the others. These get the key "earlier".
 Grade merged(Grade previous, const Grade& partial);
 
 /// The points of the stage's core: 100, or less while parts are missing.

@@ -36,17 +36,19 @@ std::string message_of(const Contents& contents) {
   if (!contents.hidden_tests.empty()) {
     message += fmt::format("Octet-hidden: {}\n", fmt::join(contents.hidden_tests, " "));
   }
+  if (contents.has_hints) message += "Octet-hints: yes\n";
   return message;
 }
 
 Contents contents_of(const std::string& message) {
-  Contents contents;
+  Contents contents{.has_hints = false};
   for (const std::string& line : lab::lines_of(message)) {
     std::istringstream words(line);
     std::string key;
     words >> key;
     if (key == "Octet-stages:") words >> contents.through;
     if (key == "Octet-solutions:") words >> contents.solutions;
+    if (key == "Octet-hints:") contents.has_hints = true;
     for (std::string word; words >> word;) {
       if (key == "Octet-left-out:") contents.left_out.push_back(word);
       if (key == "Octet-hidden:") contents.hidden_tests.push_back(word);

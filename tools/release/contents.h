@@ -11,6 +11,7 @@ struct Contents {
   int solutions = 0;                           // the last stage whose solution they get
   std::vector<std::string> hidden_tests = {};  // tests that they do not get: "4e", "Reads.*"
   std::vector<std::string> left_out = {};      // stages and parts that the course skips: "3", "1e"
+  bool has_hints = true;                       // for ./lab hint
 };
 
 /// "stages 1 to 3, with our solutions of stages 1 to 2".

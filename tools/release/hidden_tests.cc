@@ -159,17 +159,20 @@ void add_part_option(const fs::path& stage, const std::string& part, const std::
   lab::write_file(file, text.insert(begin, option + " "));
 }
 
-/// The names of the graded tests in a commit.
-std::set<std::string> tests_in(const Git& git, const std::string& commit) {
+std::set<std::string> test_names(const std::string& code) {
   static const std::regex head(R"(GRADED_TEST\(\s*(\w+),\s*(\w+),)");  // may take two lines
-  const std::string found = git.try_run({"grep", "--no-color", "--no-line-number", "--no-column",
-                                         "-h", "-A1", "^GRADED_TEST(", commit, "--", "graders"})
-                                .output;
   std::set<std::string> names;
-  for (std::sregex_iterator at(found.begin(), found.end(), head), end; at != end; ++at) {
+  for (std::sregex_iterator at(code.begin(), code.end(), head), end; at != end; ++at) {
     names.insert(at->str(1) + "." + at->str(2));
   }
   return names;
+}
+
+/// The names of the graded tests in a commit.
+std::set<std::string> tests_in(const Git& git, const std::string& commit) {
+  return test_names(git.try_run({"grep", "--no-color", "--no-line-number", "--no-column", "-h",
+                                 "-A1", "^GRADED_TEST(", commit, "--", "graders"})
+                        .output);
 }
 
 }  // namespace
@@ -196,6 +199,16 @@ void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stag
   for (const lab::Part& part : stage.left_out) {
     add_part_option(tree / stage.folder.filename(), part.id, "LEFT_OUT");
   }
+}
+
+std::set<std::string> tests_of(const fs::path& tree, const lab::StageFolder& stage) {
+  const fs::path graders = tree / "graders" / stage.folder.filename();
+  std::set<std::string> tests;
+  if (!fs::exists(graders)) return tests;
+  for (const fs::path& file : tree_files(graders, {".cc"})) {
+    tests.merge(test_names(read_file(file)));
+  }
+  return tests;
 }
 
 std::vector<std::string> hidden_too_late(const lab::Project& project, const fs::path& course,

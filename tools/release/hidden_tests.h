@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,9 @@ void hide_tests(const std::filesystem::path& tree, const std::vector<lab::StageF
 
 /// The same for all tests of the stage's left-out parts. Their declarations then say LEFT_OUT.
 void remove_tests_of_left_out(const std::filesystem::path& tree, const lab::StageFolder& stage);
+
+/// The names of the graded tests that a tree has for this stage.
+std::set<std::string> tests_of(const std::filesystem::path& tree, const lab::StageFolder& stage);
 
 /// The names of the tests that the commit `release` of the course's repository lacks, but an
 /// earlier commit has. So students can find them in the history.

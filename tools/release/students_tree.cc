@@ -10,6 +10,7 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/hints/mistakes.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
 #include "tools/release/git.h"
@@ -29,7 +30,8 @@ void check_committed(const Git& git) {
                                    lab::lines_of(last.output).front()));
   }
   const auto changed =
-      git.lines({"diff", "--name-only", "HEAD", "--", ".", ":(exclude,glob)stage*/starter/**"});
+      git.lines({"diff", "--name-only", "HEAD", "--", ".", ":(exclude,glob)stage*/starter/**",
+                 ":(exclude,glob)stage*/my-tests/**"});
   if (changed.empty()) return;
   const std::string more =
       changed.size() > 1 ? fmt::format(" and {} more", changed.size() - 1) : "";
@@ -111,6 +113,15 @@ void hold_back(const fs::path& tree, const lab::StageFolder& stage, const Conten
   if (stage.number > contents.solutions) fs::remove_all(tree / name / "reference");
 }
 
+/// Requires that the tree has lost all tests that students do not get.
+void add_hints(const fs::path& tree, const Stages& stages) {
+  for (const lab::StageFolder& stage : stages) {
+    if (stage.parts.empty()) continue;
+    hints::release_mistakes(hints::read_mistakes(stage.folder), tests_of(tree, stage),
+                            tree / stage.folder.filename());
+  }
+}
+
 }  // namespace
 
 void write_students_tree(const lab::Project& project, const Contents& contents,
@@ -123,13 +134,16 @@ void write_students_tree(const lab::Project& project, const Contents& contents,
   hold_back_answers(tree, stages);
   hide_tests(tree, project.stages(), contents.hidden_tests);
   leave_out(tree, stages);
+  if (contents.has_hints) add_hints(tree, stages);
   for (const char* file : {"docs/INSTRUCTORS.md", "docs/GRADING.md", "docs/MUTANTS.md",
                            "docs/SEALED.md", "graders/attacks"}) {
     fs::remove_all(tree / file);
   }
   write_for_students(tree, project.stages());
   fs::create_directories(tree / ".github/workflows");
-  fs::rename(tree / "tools/release/github/grade.yml", tree / ".github/workflows/grade.yml");
+  for (const char* workflow : {"grade.yml", "book.yml"}) {
+    fs::rename(tree / "tools/release/github" / workflow, tree / ".github/workflows" / workflow);
+  }
 }
 
 void write_autograder(const lab::Project& project, const lab::StageFolder& stage,

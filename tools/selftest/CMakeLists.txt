@@ -38,7 +38,7 @@ add_library(octet_selftest STATIC
   tours/tours.cc)
 target_link_libraries(octet_selftest
   PUBLIC octet_lab octet_worlds
-  PRIVATE octet_jailed octet_replay octet_variants octet_view octet_strict)
+  PRIVATE octet_hints octet_jailed octet_replay octet_variants octet_view octet_strict)
 add_dependencies(octet_selftest octet_jail)
 
 add_unit_tests(testing_tests

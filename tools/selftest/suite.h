@@ -27,6 +27,7 @@ struct Settings {
   std::string sanitizer;          // for the reference
   bool sealed = false;            // grade the reference in a process of its own
   bool every_test = false;        // grade variants with all tests of the stage
+  bool whole_part = false;        // grade mutants with all tests of their part
   bool general = false;           // only the pages that belong to no stage
   bool rewrite = false;           // write generated files instead of comparing them
   std::optional<unsigned> share;  // of the general pages and the files to lint; none: all

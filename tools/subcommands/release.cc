@@ -27,6 +27,7 @@ struct Options {
   std::vector<std::string> hide;
   std::vector<std::string> leave_out;
   std::vector<std::string> only;
+  std::string hints;
   std::string out;
   bool update = false;
   bool correct_starters = false;
@@ -76,6 +77,7 @@ release::Contents contents_of(const Project& project, const Options& options,
   release::Contents contents = last;
   if (!options.through.empty()) contents.through = project.stage(options.through).number;
   if (!options.solutions.empty()) contents.solutions = project.stage(options.solutions).number;
+  if (!options.hints.empty()) contents.has_hints = options.hints == "yes";
   contents.hidden_tests = with_words(last.hidden_tests, options.hide);
   contents.left_out = left_out_of(project, options, last);
   if (contents.through == 0) throw UsageError("say which stage is the last one: --through 1");
@@ -105,6 +107,7 @@ void print_result(const Project& project, const fs::path& out, const release::Co
     fmt::print("Our solution of stage {} also solves {}\n", stage.number,
                fmt::join(ids_of(stage.left_out), ", "));
   }
+  fmt::print("Hints: {}\n", contents.has_hints ? "yes; --hints no leaves them out" : "no");
   if (contents.hidden_tests.empty()) return;
   fmt::print("Hidden: the tests of {}\n", fmt::join(contents.hidden_tests, ", "));
 }
@@ -256,6 +259,7 @@ Action release_subcommand(CLI::App& app, const Project& project) {
   app.add_option("--hide", options->hide)->allow_extra_args(false);
   app.add_option("--leave-out", options->leave_out)->delimiter(',')->allow_extra_args(false);
   app.add_option("--only", options->only)->delimiter(',')->allow_extra_args(false);
+  app.add_option("--hints", options->hints)->check(CLI::IsMember({"yes", "no"}));
   app.add_option("--out", options->out);
   app.add_flag("--update", options->update);
   app.add_flag("--correct-starters", options->correct_starters)->needs("--update");

@@ -32,12 +32,15 @@ struct Subcommand {
 std::span<const Subcommand> subcommands();
 
 Action bench_subcommand(CLI::App& options, const Project& project);
+Action certificates_subcommand(CLI::App& options, const Project& project);
 Action chaos_subcommand(CLI::App& options, const Project& project);
 Action check_history_subcommand(CLI::App& options, const Project& project);
 Action cluster_subcommand(CLI::App& options, const Project& project);
 Action compare_subcommand(CLI::App& options, const Project& project);
 Action grade_class_subcommand(CLI::App& options, const Project& project);
 Action grade_subcommand(CLI::App& options, const Project& project);
+Action hint_subcommand(CLI::App& options, const Project& project);
+Action hosts_subcommand(CLI::App& options, const Project& project);
 Action plan_subcommand(CLI::App& options, const Project& project);
 Action release_subcommand(CLI::App& options, const Project& project);
 Action replay_subcommand(CLI::App& options, const Project& project);

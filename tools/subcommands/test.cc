@@ -172,6 +172,7 @@ Action test_subcommand(CLI::App& app, const Project& project) {
   app.add_option("--seeds", settings.seeds);
   app.add_option("--only", settings.only);
   app.add_flag("--every-test", settings.every_test);
+  app.add_flag("--whole-part", settings.whole_part);
   app.add_option("--json", settings.json);
   CLI::Option* const sealed = app.add_flag("--sealed", settings.sealed);
   app.add_option("--sanitizer", settings.sanitizer)

@@ -80,6 +80,28 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   EXPECT_FALSE(fs::exists(fixture.course() / ".git/hooks"));
 }
 
+TEST(Release, HintsHaveNoCodeAndNothingOfHiddenTests) {
+  const ReleaseFixture fixture;
+  fixture.write("stage1-first/mutants/sums.md",
+                "## 1_a\nAdds one.\nMust fail: Sums.Easy, Sums.Hard\n```diff\n- six()\n```\n"
+                "## 2_b\nFails with two and two.\nMust fail: Sums.Hard\n");
+  fixture.write("stage1-first/mutants/symptoms.txt", "Sums.Easy 1=aa 2=bb\nSums.Hard 1=cc 2=dd\n");
+  ReleaseFixture::commit(fixture.project().root());
+  fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}});
+  EXPECT_EQ(fixture.text("stage1-first/hints.json"), R"([
+{"must_fail":["Sums.Easy"],"sentence":"Adds one.","symptoms":{"Sums.Easy":"aa"}}
+]
+)");
+  EXPECT_TRUE(last_contents(fixture.course()).has_hints);
+}
+
+TEST(Release, HintsCanBeLeftOut) {
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1, .has_hints = false});
+  EXPECT_FALSE(fixture.has("stage1-first/hints.json"));
+  EXPECT_FALSE(last_contents(fixture.course()).has_hints);
+}
+
 TEST(Release, HiddenTestsLeaveNothingBehind) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1, .hidden_tests = {"Sums.H*"}});
@@ -157,6 +179,18 @@ TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
 
   merge(fixture.course(), fixture.draft({.through = 1}, true));
   EXPECT_EQ(fixture.text(starter), "long answer() { YOUR_CODE_HERE; }\n");
+}
+
+TEST(Release, AnUpdateChangesNoTestOfAStudent) {
+  const ReleaseFixture fixture;
+  const std::string example = "stage1-first/my-tests/example_test.cc";
+  fixture.write(example, "// first\n");
+  ReleaseFixture::commit(fixture.project().root());
+  fixture.release({.through = 1, .hidden_tests = {"1a"}});
+  fixture.write(example, "// second\n");
+  ReleaseFixture::commit(fixture.project().root());
+  merge(fixture.course(), fixture.draft({.through = 2}));
+  EXPECT_EQ(fixture.text(example), "// first\n");
 }
 
 TEST(Release, AConflictIsReportedBeforeAnythingIsWritten) {

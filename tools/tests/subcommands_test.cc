@@ -35,6 +35,14 @@ testing::AssertionResult has(const std::string& text, const std::string& part) {
   return testing::AssertionResult(text.find(part) != std::string::npos) << text;
 }
 
+TEST(HintSubcommand, RefusesFilesWithoutResults) {
+  const Terminal terminal;
+  EXPECT_EQ(terminal.lab({"hint", "--results", "."}), "1 lab: there is no file .\n");
+  EXPECT_EQ(terminal.lab({"hint", "--results", "run.jsonl"}),
+            "1 lab: run.jsonl has no results of ./lab grade --json\n");
+  EXPECT_TRUE(has(terminal.lab({"hint", "1z"}), "2 lab: there is no stage or part \"1z\""));
+}
+
 TEST(ViewSubcommand, WritesThePageBesideTheTraceAndReplacesNothingElse) {
   const Terminal terminal;
   EXPECT_EQ(terminal.lab({"view", "run.jsonl"}), "0 run.html\n");

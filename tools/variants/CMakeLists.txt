@@ -1,7 +1,11 @@
-add_library(octet_variants STATIC catalogue.cc mutations.cc diff.cc mutant_schemata.cc)
-target_include_directories(octet_variants PUBLIC ${CMAKE_SOURCE_DIR})
-target_link_libraries(octet_variants PRIVATE octet_source octet_strict fmt::fmt)
-optimise(octet_variants)  # it looks for each of 1,000 variants in all lines
+add_library(octet_catalogue STATIC catalogue.cc)
+target_include_directories(octet_catalogue PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_libraries(octet_catalogue PRIVATE octet_strict fmt::fmt)
+optimise(octet_catalogue)  # it looks for each of 1,000 variants in all lines
+
+add_library(octet_variants STATIC mutations.cc diff.cc mutant_schemata.cc)
+target_link_libraries(octet_variants PUBLIC octet_catalogue PRIVATE octet_source octet_strict fmt::fmt)
+optimise(octet_variants)
 
 add_executable(write_schemata main.cc)
 target_link_libraries(write_schemata PRIVATE octet_variants octet_strict fmt::fmt)

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "runtime/temporary_folder.h"
+#include "tools/hints/symptoms.h"
 #include "tools/project/grades.h"
 #include "tools/project/last_line.h"
 #include "tools/project/subprocess.h"
@@ -25,7 +26,7 @@ std::vector<TestScore> scores(const lab::Grade& grade) {
   for (const auto& test : grade.at("tests")) {
     tests.push_back({test.at("name"), test.at("part"), test.at("score"), test.at("max_score"),
                      test.at("output"), test.value("challenge", false),
-                     test.value("fingerprint", ""), test.at("seconds")});
+                     test.value("fingerprint", ""), test.at("seconds"), hints::message_of(test)});
   }
   return tests;
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "tools/hints/symptoms.h"
 #include "tools/project/build.h"
 #include "tools/project/files.h"
 #include "tools/selftest/graders/grader.h"
@@ -24,7 +25,7 @@ std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& s
   return trials;
 }
 
-/// The tests of the part that an alternative is about.
+/// The tests of the part that a variant is about.
 std::vector<std::string> tests_of_part(const std::string& part, const GradedSolution& reference) {
   std::vector<std::string> tests;
   for (const TestScore& test : reference.runs.front().tests) {
@@ -34,16 +35,41 @@ std::vector<std::string> tests_of_part(const std::string& part, const GradedSolu
 }
 
 /// Leaves to each mutant the tests that it names, and to each alternative those of its part.
-void choose_tests(const GradedSolution& reference, std::vector<Trial>& trials) {
+void choose_tests(const Request& request, const GradedSolution& reference,
+                  std::vector<Trial>& trials) {
   const auto is_unknown = [&](const std::string& name) {
     return std::ranges::count(reference.runs.front().tests, name, &TestScore::name) == 0;
   };
   for (Trial& trial : trials) {
     trial.tests = trial.variant.is_alternative ? tests_of_part(trial.graded.part, reference)
                                                : trial.graded.must_fail;
+    if (request.whole_part && !trial.variant.is_alternative) {
+      std::ranges::move(tests_of_part(trial.graded.part, reference),
+                        std::back_inserter(trial.tests));
+    }
     std::erase_if(trial.tests, is_unknown);
     if (trial.tests.empty()) trial.graded.error = "is about no graded test of this stage";
   }
+}
+
+/// Keeps the symptoms of tests that have not run, unless the test or the mutant is gone.
+void record_symptoms(const lab::StageFolder& stage, const GradedSolution& reference,
+                     const std::vector<Trial>& trials) {
+  hints::RecordedSymptoms known = hints::read_symptoms(stage.folder);
+  for (const Trial& trial : trials) {
+    if (trial.variant.is_alternative || trial.graded.runs.empty()) continue;
+    for (const TestScore& test : trial.graded.runs.front().tests) {
+      known[trial.variant.number()][test.name] = test.full() ? "" : hints::symptom_of(test.message);
+    }
+  }
+  hints::RecordedSymptoms kept;
+  for (const Trial& trial : catalogue_trials(stage)) {
+    const int mutant = trial.variant.number();
+    for (const TestScore& test : reference.runs.front().tests) {
+      kept[mutant].insert(known[mutant].extract(test.name));
+    }
+  }
+  hints::write_symptoms(stage.folder, kept);
 }
 
 nlohmann::json to_json(const lab::StageFolder& stage, const std::vector<GradedSolution>& all) {
@@ -77,8 +103,9 @@ std::vector<GradedSolution> grade_stage(const Request& request, const lab::Stage
               .draft = true},
              reference);
   if (reference.runs.empty()) return {std::move(reference)};  // nothing else would run, either
-  if (!request.every_test) choose_tests(reference, trials);
+  if (!request.every_test) choose_tests(request, reference, trials);
   grade(request, program, trials);
+  if (request.rewrite) record_symptoms(stage, reference, trials);
 
   std::vector<GradedSolution> all;
   for (Trial& trial : trials) all.push_back(std::move(trial.graded));

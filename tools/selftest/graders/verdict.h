@@ -21,6 +21,7 @@ struct TestScore {
   bool challenge = false;        // its part is a bonus
   std::string fingerprint = {};  // of what its seed has decided
   double seconds = 0;
+  std::string message = {};  // the first one of its failure
 
   bool full() const { return score >= max_score; }
 };

@@ -1,0 +1,132 @@
+#include <gtest/gtest.h>
+
+#include "runtime/temporary_folder.h"
+#include "tools/hints/hint.h"
+#include "tools/hints/offer.h"
+#include "tools/hints/pages.h"
+#include "tools/hints/ranking.h"
+#include "tools/project/files.h"
+
+namespace octet::hints {
+namespace {
+
+namespace fs = std::filesystem;
+using Texts = std::vector<std::string>;
+
+constexpr auto no_leader = "expected a leader, but there was none for 12s";
+constexpr auto two_leaders = "servers 4 and 9 both lead in term 3";
+
+lab::Grade failed(const char* name, const char* part, const char* message) {
+  return {{"name", name},    {"part", part},          {"part_state", "compiled"},
+          {"passed", false}, {"messages", {message}}, {"claim", "it works (1a.2)"}};
+}
+
+lab::Grade grade_of(const std::vector<lab::Grade>& tests) {
+  return {{"tests", tests}};
+}
+
+TEST(Symptoms, DependOnlyOnTheWords) {
+  EXPECT_EQ(symptom_of("node 4 lacks \"tea\" (4b.3)\nat graders/log_test.cc:7"),
+            symptom_of("node 21 lacks \"milk\"\n9 faults happened:\n  - node 2 crashes"));
+  const Symptom reworded = symptom_of("expected one leader, but there was none for 3s");
+  EXPECT_GT(similarity(symptom_of(no_leader), reworded), 0.5);
+  EXPECT_LT(similarity(symptom_of(no_leader), symptom_of(two_leaders)), 0.3);
+  EXPECT_EQ(symptom_of(no_leader), "zfodljxj") << "the recorded symptoms need the same function";
+}
+
+TEST(Symptoms, AreReadAsTheyWereWritten) {
+  const TemporaryFolder stage;
+  EXPECT_TRUE(read_symptoms(stage.path()).empty());
+  fs::create_directory(stage.path() / "mutants");
+  const RecordedSymptoms recorded = {{1, {{"A.One", ""}, {"A.Two", "abcdefgh"}}},
+                                     {2, {{"A.One", "hgfedcba"}, {"A.Two", ""}}}};
+  write_symptoms(stage.path(), recorded);
+  EXPECT_EQ(read_symptoms(stage.path()), recorded);
+}
+
+TEST(Ranking, MessagesDecideBetweenMistakesOfOneTestEvenAfterItIsRenamed) {
+  for (const char* const recorded : {"A.One", "A.OldName"}) {
+    const std::vector<Mistake> mistakes = {
+        {"votes twice", {"A.One"}, {{recorded, symptom_of(two_leaders)}}},
+        {"waits forever", {"A.One"}, {{recorded, symptom_of(no_leader)}}},
+        {"is of another part", {"B.One"}, {{"B.One", symptom_of(no_leader)}}}};
+    EXPECT_EQ(likely_mistakes({.failed = {{"A.One", {symptom_of(no_leader)}}}}, mistakes, 3),
+              (Texts{"waits forever", "votes twice"}));
+  }
+}
+
+TEST(Ranking, TestsAndRulesAreEnoughWithoutSymptoms) {
+  const std::vector<Mistake> mistakes = {
+      {"a (1a.1)", {"A.One", "A.Two"}}, {"b (1a.1)", {"A.One"}}, {"c (1a.2)", {"A.One"}}};
+  const Evidence evidence{{{"A.One", {symptom_of(no_leader), {"1a.2"}}}}, {"A.Two"}};
+  EXPECT_EQ(likely_mistakes(evidence, mistakes, 2), (Texts{"c (1a.2)", "b (1a.1)"}));
+}
+
+TEST(Pages, CitationsMayBeRanges) {
+  EXPECT_EQ(cited_rules("at 1.5s (L3, 4a.9 to 4a.11, §5.2)"),
+            (Texts{"L3", "4a.9", "4a.10", "4a.11"}));
+}
+
+TEST(Pages, HaveEachRuleThatAMistakeCites) {
+  std::set<std::string> rules;
+  for (const fs::directory_entry& stage : fs::directory_iterator(OCTET_ROOT)) {
+    if (!exists(stage.path() / "mutants")) continue;
+    for (const Mistake& mistake : read_mistakes(stage)) {
+      for (const std::string& rule : cited_rules(mistake.sentence)) rules.insert(rule);
+    }
+  }
+  for (const std::string& rule : rules) EXPECT_NE(find_rule(OCTET_ROOT, rule).text, "") << rule;
+}
+
+TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
+  const TemporaryFolder root;
+  const fs::path stage = root.path() / "stage1-first";
+  lab::write_with_folders(stage / "1a-sums.md",
+                          "- **1a.1 Carry.** Add [it](x.md)\n  too (§2).\n- **1a.2 Signs.**\n\n"
+                          "## Reading\n\n- Ries, 1522.\n- Others.\n");
+  lab::write_with_folders(stage / "mutants/sums.md",
+                          "## 1_x\nDrops the carry.\nMust fail: A.One\n```diff\n- secret\n```\n");
+  const Texts hints = hints_for(grade_of({failed("A.One", "1a", "5 + 5 is 0 (1a.1)")}), stage);
+  ASSERT_EQ(hints.size(), 2U);
+  EXPECT_TRUE(
+      hints[0].ends_with("stage1-first/1a-sums.md:\n\n- 1a.1 Carry. Add it\n  too (§2).\n\n"
+                         "To read more:\n\n- Ries, 1522.\n"))
+      << hints[0];
+  EXPECT_NE(hints[1].find(":\n\n- Drops the carry.\n\nYour"), std::string::npos) << hints[1];
+}
+
+TEST(Hints, AreAboutTheFirstPartThatFailsInTheLatestRun) {
+  const TemporaryFolder root;
+  const auto is_about = [&](const lab::Grade& grade, const char* part, const char* test) {
+    return hints_for(grade, root.path() / "stage", part).at(0).find(test) != std::string::npos;
+  };
+  const lab::Grade whole = grade_of({failed("A.One", "1a", ""), failed("B.One", "1b", "")});
+  const lab::Grade later = lab::merged(whole, grade_of({failed("B.One", "1b", "")}));
+  EXPECT_TRUE(is_about(whole, "", "A.One."));
+  EXPECT_TRUE(is_about(later, "", "B.One."));
+  EXPECT_TRUE(is_about(later, "1a", "A.One."));
+}
+
+TEST(Hints, NeedAFailureOfWrittenCode) {
+  const lab::Grade others = {{"passed", true},
+                             {"no_result", true},
+                             {"part_state", "does not compile"},
+                             {"missing_code", "sums.cc:3"}};
+  for (const auto& other : others.items()) {
+    lab::Grade test = failed("A.One", "1a", "");
+    test[other.key()] = other.value();
+    EXPECT_FALSE(shows_mistake(test)) << other.key();
+  }
+}
+
+TEST(Hints, ComeOneAtATimeAndBeginAgainWithAnotherFailure) {
+  const TemporaryFolder folder;
+  const fs::path shown = folder.path() / "shown";
+  EXPECT_TRUE(next_hint({"one\n", "two\n"}, shown).starts_with("one\n\nFor the next"));
+  EXPECT_EQ(next_hint({"one\n", "two\n"}, shown), "two\n");
+  EXPECT_EQ(next_hint({"one\n", "two\n"}, shown), "one\n\ntwo\n");
+  EXPECT_TRUE(next_hint({"new\n", "two\n"}, shown).starts_with("new\n\nFor the next"));
+}
+
+}  // namespace
+}  // namespace octet::hints
