@@ -18,6 +18,8 @@ dependencies:
   - libseccomp
   - libsodium
   - libutf8proc
+  - mkdocs-material
   - ninja
   - nlohmann_json
+  - openssl
   - zlib

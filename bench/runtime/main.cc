@@ -157,8 +157,7 @@ struct Persister {
 double records_per_second(const TemporaryFolder& folder, int concurrency) {
   asio::io_context io(1);
   tcp::Runner runner(
-      io,
-      {.id = 1, .protocol = "ledger", .listen = {asio::ip::address_v4::loopback(), 0}, .peers = {}},
+      io, {.id = 1, .protocol = "ledger", .listen = net::loopback(0), .peers = {}},
       make_node(Persister()),
       std::make_unique<FileDisk>(folder.path() / std::to_string(concurrency), "ledger"));
   const Bytes entry = encode(Ledger::Input(Entry{std::string(record_bytes, 'x')}));

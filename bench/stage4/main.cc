@@ -112,16 +112,19 @@ class Bench {
   int round_ = 0;
 };
 
-Candidate octet_on(const std::string& name, const std::string& protocol, const Options& options) {
-  return {name, [protocol, node = options.node](const std::filesystem::path& folder) {
-            return start_octet(node, protocol, folder);
-          }};
+Candidate octet_on(const std::string& name, const OctetOptions& options) {
+  return {name, std::bind_front(start_octet, options)};
 }
 
 std::string measure_puts(Options options) {
   if (options.clients.empty()) options.clients = {1, 10, 100, 500};
   const auto results =
-      Bench(options, {{"etcd", start_etcd}, octet_on("octet", "raft", options)}).run();
+      Bench(options,
+            {{"etcd", start_etcd},
+             octet_on("octet", {options.node, "raft"}),
+             octet_on("octet, TLS",
+                      {.node_program = options.node, .protocol = "raft", .has_tls = true})})
+          .run();
   print_tables(results);
   print_analysis_link("stage4-raft");
   return plots("The store and etcd", results);
@@ -136,7 +139,7 @@ std::string measure_protocols(Options options) {
       for (const int clients : options.clients) {
         costs[{protocol, clients}] = count_costs(consensus::demo::algorithms.at(protocol), clients);
       }
-      candidates.push_back(octet_on(protocol, protocol, options));
+      candidates.push_back(octet_on(protocol, {options.node, protocol}));
     } catch (const NotWritten&) {
       fmt::print("{} is not written yet, so the table leaves it out\n", protocol);
     } catch (const std::runtime_error& error) {

@@ -1,5 +1,4 @@
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
 #include <deque>
 #include <stdexcept>
 #include <string>
@@ -13,34 +12,42 @@
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/tls/certificates.h"
+#include "runtime/tls/transport.h"
 #include "stage4-raft/api/solution.h"
 
 namespace octet::bench {
 namespace {
 
 using namespace std::chrono_literals;
-using asio::ip::tcp;
 
 constexpr int servers = 3;
 constexpr int clients = 2;
 constexpr auto timeout = 30s;  // for a leader
 
-using Endpoints = std::map<NodeId, tcp::endpoint>;
+tcp::RunnerOptions runner_options(const cluster::Setup& setup, NodeId id) {
+  tcp::RunnerOptions options{
+      .id = id, .protocol = "octet store on a log", .listen = {}, .peers = {}};
+  for (const int node : cluster::ids_of(setup))
+    options.peers[node] = cluster::address_of(setup, node);
+  options.listen = options.peers.extract(id).mapped();
+  if (!setup.certificates.empty())
+    options.transport = tls::mutual_tls(setup.certificates, id.value);
+  return options;
+}
 
 /// A client of the store, as a node in this process.
 class OctetClient : public Client {
  public:
-  OctetClient(NodeId id, Endpoints nodes, const std::filesystem::path& folder, NodeId first) {
+  OctetClient(NodeId id, const cluster::Setup& setup, NodeId first) {
     kv::ClientConfig config;
     config.servers = {first};
     for (std::uint32_t server = 1; server <= servers; ++server) {
       if (server != first.value) config.servers.emplace_back(server);
     }
-    const tcp::endpoint own = nodes.extract(id).mapped();
     runner_ = std::make_unique<octet::tcp::Runner>(
-        io_, octet::tcp::RunnerOptions{id, "octet store on a log", own, std::move(nodes)},
-        kv::make_kv_client(config),
-        std::make_unique<FileDisk>(folder / std::to_string(id.value), "octet store on a log"));
+        io_, runner_options(setup, id), kv::make_kv_client(config),
+        std::make_unique<FileDisk>(setup.data / std::to_string(id.value), "octet store on a log"));
     runner_->on_output = [this](const Bytes& bytes) { on_output(bytes); };
     runner_->start();
   }
@@ -78,14 +85,17 @@ class OctetClient : public Client {
 
 class Octet : public Store {
  public:
-  Octet(const std::filesystem::path& program, const std::string& protocol,
-        const std::filesystem::path& folder)
+  Octet(const OctetOptions& options, const std::filesystem::path& folder)
       : folder_(folder),
-        setup_{.program = program,
+        setup_{.program = options.node_program,
                .data = folder_.path(),
                .nodes = servers,
                .spares = clients,
-               .options = {"--protocol", protocol}} {
+               .options = {"--protocol", options.protocol}} {
+    if (options.has_tls) {
+      setup_.certificates = folder_.path() / "certificates";
+      tls::make_certificates(setup_.certificates, cluster::certified_ids(setup_));
+    }
     cluster::choose_ports(setup_);
     cluster::start(processes_, setup_);
     find_leader();
@@ -94,21 +104,13 @@ class Octet : public Store {
   std::unique_ptr<Client> connect(Target target, int) override {
     const int first = target == Target::leader ? leader_ : leader_ % servers + 1;
     const int own = servers + ++clients_;
-    return std::make_unique<OctetClient>(own, endpoints(), folder_.path(), first);
+    return std::make_unique<OctetClient>(own, setup_, first);
   }
 
   void kill_leader() override { processes_.kill(cluster::title_of(leader_)); }
   void check() override { processes_.check(); }
 
  private:
-  Endpoints endpoints() const {
-    Endpoints endpoints;
-    for (int id = 1; id <= servers + clients; ++id) {
-      endpoints[id] = {asio::ip::address_v4::loopback(), cluster::port_of(setup_, id)};
-    }
-    return endpoints;
-  }
-
   void find_leader() {
     const auto deadline = Clock::now() + timeout;
     while (leader_ == 0) {
@@ -130,10 +132,9 @@ class Octet : public Store {
 
 }  // namespace
 
-std::unique_ptr<Store> start_octet(const std::filesystem::path& node_program,
-                                   const std::string& protocol,
+std::unique_ptr<Store> start_octet(const OctetOptions& options,
                                    const std::filesystem::path& folder) {
-  return std::make_unique<Octet>(node_program, protocol, folder);
+  return std::make_unique<Octet>(options, folder);
 }
 
 }  // namespace octet::bench

@@ -65,10 +65,15 @@ struct Candidate {
 /// defaults.
 std::unique_ptr<Store> start_etcd(const std::filesystem::path& folder);
 
-/// Starts three servers of a solution's store, each as a process of node_program with this
-/// protocol. The clients are nodes that run in this process, with one connection to each server.
-std::unique_ptr<Store> start_octet(const std::filesystem::path& node_program,
-                                   const std::string& protocol,
+struct OctetOptions {
+  std::filesystem::path node_program;
+  std::string protocol;
+  bool has_tls = false;  // on all links, also those of the clients
+};
+
+/// Starts three servers of a solution's store, each as a process. The clients are nodes that run in
+/// this process, with one connection to each server.
+std::unique_ptr<Store> start_octet(const OctetOptions& options,
                                    const std::filesystem::path& folder);
 
 }  // namespace octet::bench

@@ -57,9 +57,8 @@ class TcpService : public Service {
              std::function<void(const Output&)> on_output) {
     const std::vector<std::uint16_t> ports = free_ports(nodes.size());
     auto port = ports.begin();
-    std::map<NodeId, asio::ip::tcp::endpoint> endpoints;
-    for (const auto& [id, node] : nodes)
-      endpoints[id] = {asio::ip::address_v4::loopback(), *port++};
+    std::map<NodeId, net::Address> endpoints;
+    for (const auto& [id, node] : nodes) endpoints[id] = net::loopback(*port++);
     for (auto& [id, node] : nodes) {
       octet::tcp::RunnerOptions own{id, protocol, endpoints.at(id), endpoints};
       own.peers.erase(id);

@@ -1,12 +1,12 @@
 # Nodes as processes of this machine.
-add_library(octet_cluster STATIC cluster.cc setup.cc)
-target_link_libraries(octet_cluster PUBLIC octet_fleet PRIVATE octet_strict fmt::fmt)
+add_library(octet_cluster STATIC cluster.cc cluster_file.cc setup.cc)
+target_link_libraries(octet_cluster PUBLIC octet_authority octet_net octet_fleet octet_hosts PRIVATE octet_strict fmt::fmt)
 
 # Runs a cluster for a test. Tests of stages use it, too.
 add_library(octet_cluster_fixture STATIC tests/fixture.cc)
 target_link_libraries(octet_cluster_fixture PUBLIC octet_cluster PRIVATE octet_strict GTest::gtest)
 
-add_unit_tests(cluster_test tests/cluster_test.cc LIBRARIES octet_cluster_fixture)
+add_unit_tests(cluster_test tests/cluster_file_test.cc tests/cluster_test.cc LIBRARIES octet_cluster_fixture)
 add_dependencies(cluster_test primary_backup_node)
 target_compile_definitions(cluster_test PRIVATE
   OCTET_PRIMARY_BACKUP_NODE="$<TARGET_FILE:primary_backup_node>")

@@ -29,8 +29,15 @@ std::string to_sentence(const ExitStatus& status) {
 
 }  // namespace
 
-Cluster::Cluster(asio::io_context& io, Setup setup, Print print)
-    : io_(io), setup_(std::move(setup)), ids_(ids_of(setup_)), print_(std::move(print)) {}
+Cluster::Cluster(asio::io_context& io, Setup setup, Print print, hosts::Network* network)
+    : io_(io),
+      setup_(std::move(setup)),
+      ids_(ids_of(setup_)),
+      print_(std::move(print)),
+      network_(network) {
+  if (network_ == nullptr) return;
+  for (const int id : ids_) processes_.place(name_of(id), network_->add(host_of(id)));
+}
 
 void Cluster::start() {
   std::vector<int> first = ids_;
@@ -45,16 +52,29 @@ bool Cluster::start(int id) {
   failed_.erase(id);
   controls_.erase(id);
   const auto on_line = [this, id](const std::string& line) {
+    const bool is_ready = line.ends_with("is ready");
+    if (is_ready) publish_ports(id);
     print_from(id, line);
-    if (line.ends_with("is ready")) connect(id);
+    if (is_ready) connect(id);
   };
   const auto on_end = [this, id](const ExitStatus& status) {
     controls_.erase(id);
+    published_.erase(id);
     if (status != ExitStatus{}) failed_.insert(id);
     print_from(id, to_sentence(status));
   };
   processes_.start(name_of(id), command_of(setup_, id), {io_, on_line, on_end});
   return true;
+}
+
+/// The ports are open only while the process is up, so clients can tell that it is down.
+void Cluster::publish_ports(int id) {
+  if (network_ == nullptr || id == Operator::id) return;
+  published_.erase(id);
+  published_.emplace(id, network_->publish(control_port_of(setup_, id), host_of(id)));
+  if (const auto port = client_port_of(setup_, id)) {
+    published_.emplace(id, network_->publish(*port, host_of(id)));
+  }
 }
 
 void Cluster::connect(int id) {
@@ -87,8 +107,13 @@ bool Cluster::send(int id, const std::string& line) {
   return !error;
 }
 
+bool Cluster::is_remote(int id) const {
+  return id != Operator::id && std::ranges::find(ids_, id) == ids_.end();
+}
+
 /// Why a process cannot be reached.
 std::string_view Cluster::state_of(int id) const {
+  if (is_remote(id)) return "on another machine";
   return processes_.is_up(name_of(id)) ? "not ready" : "down";
 }
 
@@ -111,6 +136,10 @@ bool Cluster::run_command(const std::vector<std::string>& words, std::string_vie
     view(which);
   } else if (words[0] == "heal" && words.size() == 1) {
     for (const int id : ids_) send(id, "heal");
+    if (network_ != nullptr) network_->heal();
+  } else if (words[0] == "move" && words.size() == 2 && network_ != nullptr) {
+    const int id = parse_id(words[1]);
+    print_from(id, "has the address " + network_->move(host_of(id)));
   } else if (words[0] == "cut" && words.size() == 3) {
     cut(parse_id(words[1]), parse_id(words[2]));
   } else if (words[0] == "input" && words.size() > 2) {
@@ -133,6 +162,7 @@ bool Cluster::run_node_command(const std::vector<std::string>& words) {
   const auto found = commands.find(words[0]);
   if (found == commands.end()) return false;
   const int id = parse_id(words[1]);
+  if (is_remote(id)) throw CommandError(fmt::format("{} is {}", title_of(id), state_of(id)));
   const bool was_up = processes_.is_up(name_of(id));
   if (!(this->*found->second)(id)) {
     throw CommandError(fmt::format("{} is already {}", title_of(id), was_up ? "up" : "down"));
@@ -144,6 +174,7 @@ bool Cluster::run_node_command(const std::vector<std::string>& words) {
 bool Cluster::kill(int id) {
   asio::error_code ignored;
   if (const auto control = controls_.extract(id)) control.mapped()->close(ignored);
+  published_.erase(id);
   return processes_.kill(name_of(id));
 }
 
@@ -155,8 +186,9 @@ void Cluster::view(const std::vector<int>& which) {
 
 void Cluster::cut(int one, int other) {
   if (one == other) throw CommandError("a node has no link to itself; name two nodes");
+  if (network_ != nullptr) return network_->cut(host_of(one), host_of(other));
   for (const auto& [id, peer] : {std::pair(one, other), std::pair(other, one)}) {
-    if (send(id, fmt::format("cut {}", peer))) continue;
+    if (send(id, fmt::format("cut {}", node_id_of(setup_, peer)))) continue;
     print_from(id, fmt::format("is {}, so it does not know about the cut", state_of(id)));
   }
 }

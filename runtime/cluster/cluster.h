@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "runtime/cluster/setup.h"
+#include "runtime/hosts/network.h"
 #include "runtime/process/fleet.h"
 
 namespace octet::cluster {
@@ -21,7 +22,9 @@ class Cluster {
  public:
   using Print = std::function<void(const std::string&)>;
 
-  Cluster(asio::io_context& io, Setup setup, Print print);
+  /// With a network, each process runs on the host that spread_over_hosts() has named, and a cut
+  /// drops packets. Control ports and ports for other programs are still at 127.0.0.1.
+  Cluster(asio::io_context& io, Setup setup, Print print, hosts::Network* network = nullptr);
 
   /// Starts all processes, except for spare nodes that join by starting. When all are ready, prints
   /// "Ctrl-C stops".
@@ -43,10 +46,13 @@ class Cluster {
   using Control = std::shared_ptr<asio::ip::tcp::socket>;
 
   bool start(int id);
+  std::string host_of(int id) const { return address_of(setup_, id).host; }
+  void publish_ports(int id);
   void connect(int id);
   asio::awaitable<void> listen(int id, Control control);
   void print_from(int id, const std::string& line);
   bool send(int id, const std::string& line);
+  bool is_remote(int id) const;
   std::string_view state_of(int id) const;
   bool run_command(const std::vector<std::string>& words, std::string_view line);
   bool run_node_command(const std::vector<std::string>& words);
@@ -63,9 +69,11 @@ class Cluster {
   const Setup setup_;
   const std::vector<int> ids_;  // without the operator
   Print print_;
+  hosts::Network* network_;
   std::size_t starting_ = 0;         // processes that are not ready yet, at the start
   std::set<int> failed_;             // ended by themselves and with an error
   std::map<int, Control> controls_;  // of the processes that are ready
+  std::multimap<int, hosts::PublishedPort> published_;
   Fleet processes_;
 };
 

@@ -7,11 +7,14 @@
 #include <set>
 
 #include "runtime/process/ports.h"
+#include "runtime/tls/certificates.h"
 
 namespace octet::cluster {
 namespace {
 
 using Words = std::vector<std::string>;
+
+constexpr int gateway_ids = 110;  // in a split cluster, the gateway beside node 2 is node 112
 
 int node_count(const Setup& setup) {
   return setup.nodes + setup.spares;
@@ -26,34 +29,74 @@ std::uint16_t serve_port_of(const Setup& setup, int id) {
   return static_cast<std::uint16_t>(*setup.serve + id - 1);
 }
 
-/// Lists the nodes with their ports: "1=7700" and so on.
-template <class PortOf>
-Words endpoints(const Setup& setup, int first, int last, PortOf port) {
-  Words words;
-  for (int id = first; id <= last; ++id) {
-    words.push_back(fmt::format("{}={}", id, port(setup, id)));
+bool is_here(const Setup& setup, int node) {
+  return setup.here.empty() || setup.here.contains(node);
+}
+
+bool has_many_gateways(const Setup& setup) {
+  return is_split(setup) && setup.gateway && setup.gateway->port && !setup.gateway->host;
+}
+
+/// The node whose host and ports a process shares.
+int node_beside(const Setup& setup, int id) {
+  if (id == Gateway::id && has_many_gateways(setup)) return *setup.here.begin();
+  if (id > gateway_ids) return id - gateway_ids;
+  return is_member(id) ? id : 1;
+}
+
+/// The processes that are no members at first, as far as this process talks to them.
+std::vector<int> clients_of(const Setup& setup, int id) {
+  std::vector<int> ids;
+  for (int spare = setup.nodes + 1; spare <= node_count(setup); ++spare) ids.push_back(spare);
+  if (is_member(id) && has_many_gateways(setup)) {
+    for (int node = 1; node <= node_count(setup); ++node) ids.push_back(gateway_ids + node);
+  } else if (setup.gateway) {
+    ids.push_back(node_id_of(setup, Gateway::id));
+  }
+  if (setup.controller) ids.push_back(Controller::id);
+  return ids;
+}
+
+/// A port alone is on the loopback.
+std::string short_form(const net::Address& address) {
+  const bool is_default = address.host.empty() || address == net::loopback(address.port);
+  return is_default ? std::to_string(address.port) : to_string(address);
+}
+
+/// The arguments with the addresses of all nodes. The operator gets the control ports.
+Words address_options(const Setup& setup, int id) {
+  Words words = {"--nodes"};
+  const auto add = [&](int other) {
+    const net::Address address = id == Operator::id ? net::loopback(control_port_of(setup, other))
+                                                    : address_of(setup, other);
+    words.push_back(fmt::format("{}={}", other, short_form(address)));
+  };
+  for (int node = 1; node <= setup.nodes; ++node) add(node);
+  const std::vector<int> clients = clients_of(setup, id);
+  if (!clients.empty()) words.emplace_back("--clients");
+  for (const int client : clients) add(client);
+  return words;
+}
+
+/// The arguments of the port for other programs, if the process has one.
+Words serve_options(const Setup& setup, int id) {
+  const auto port = client_port_of(setup, id);
+  if (!port) return {};
+  Words words = {"--serve", short_form({setup.serve_host, *port})};
+  if (setup.is_open) words.emplace_back("--open");
+  if (!setup.controller || !is_split(setup)) return words;
+  words.emplace_back("--advertise");  // each broker tells clients where the others are
+  for (const auto& [node, address] : setup.addresses) {
+    words.push_back(
+        fmt::format("{}={}", node, short_form({address.host, serve_port_of(setup, node)})));
   }
   return words;
 }
 
-/// The option with these values. Empty if there are no values.
-Words option(const std::string& name, const Words& words) {
-  Words all = {name};
-  all.insert(all.end(), words.begin(), words.end());
-  return words.empty() ? Words() : all;
-}
-
-/// The arguments with the ports of all nodes. The operator gets the control ports.
-template <class PortOf>
-Words address_options(const Setup& setup, PortOf port) {
-  Words words = option("--nodes", endpoints(setup, 1, setup.nodes, port));
-  Words others = endpoints(setup, setup.nodes + 1, node_count(setup), port);
-  for (const int id : ids_of(setup)) {
-    if (!is_member(id)) others.push_back(fmt::format("{}={}", id, port(setup, id)));
-  }
-  const Words clients = option("--clients", others);
-  words.insert(words.end(), clients.begin(), clients.end());
-  return words;
+/// Several shares of a split cluster may be tried on one machine.
+std::filesystem::path folder_of(const Setup& setup, int id) {
+  if (node_id_of(setup, id) == id) return setup.data / name_of(id);
+  return setup.data / fmt::format("{}-{}", name_of(id), node_beside(setup, id));
 }
 
 std::filesystem::path program_of(const Setup& setup, int id) {
@@ -66,13 +109,9 @@ std::filesystem::path program_of(const Setup& setup, int id) {
 Words own_options(const Setup& setup, int id) {
   if (id == Operator::id)
     return setup.operator_program->on_terminal ? Words{"--terminal"} : Words();
-  if (id == Controller::id) return {};
-  if (id == Gateway::id) {
-    const auto port = setup.gateway->port;
-    return port ? Words{"--serve", std::to_string(*port)} : Words();
-  }
-  Words words = setup.options;
-  if (setup.serve) words.insert(words.end(), {"--serve", std::to_string(serve_port_of(setup, id))});
+  Words words = is_member(id) ? setup.options : Words();
+  if (!setup.certificates.empty())
+    words.insert(words.end(), {"--certificates", setup.certificates.string()});
   return words;
 }
 
@@ -80,9 +119,8 @@ std::vector<std::uint16_t> ports_of(const Setup& setup) {
   std::vector<std::uint16_t> ports;
   for (const int id : ids_of(setup)) {
     ports.insert(ports.end(), {port_of(setup, id), control_port_of(setup, id)});
-    if (setup.serve && is_member(id)) ports.push_back(serve_port_of(setup, id));
+    if (const auto port = client_port_of(setup, id)) ports.push_back(*port);
   }
-  if (setup.gateway && setup.gateway->port) ports.push_back(*setup.gateway->port);
   if (setup.operator_program) ports.push_back(control_port_of(setup, Operator::id));
   return ports;
 }
@@ -99,12 +137,37 @@ std::string title_of(int id) {
   return fmt::format("{} {}", is_member(id) ? "node" : "the", name_of(id));
 }
 
+bool is_split(const Setup& setup) {
+  return !setup.here.empty() && std::ssize(setup.here) < node_count(setup);
+}
+
 std::vector<int> ids_of(const Setup& setup) {
   std::vector<int> ids;
   for (int id = 1; id <= node_count(setup); ++id) ids.push_back(id);
   if (setup.gateway) ids.push_back(Gateway::id);
   if (setup.controller) ids.push_back(Controller::id);
+  std::erase_if(ids, [&](int id) { return !is_here(setup, node_beside(setup, id)); });
   return ids;
+}
+
+int node_id_of(const Setup& setup, int id) {
+  return id == Gateway::id && has_many_gateways(setup) ? gateway_ids + node_beside(setup, id) : id;
+}
+
+std::vector<std::uint32_t> certified_ids(const Setup& setup) {
+  std::vector<std::uint32_t> ids = {Gateway::id, Controller::id};
+  for (int node = 1; node <= node_count(setup); ++node) {
+    for (const int id : {node, gateway_ids + node}) ids.push_back(static_cast<std::uint32_t>(id));
+  }
+  return ids;
+}
+
+net::Address address_of(const Setup& setup, int id) {
+  if (setup.addresses.empty()) return net::loopback(port_of(setup, id));
+  std::optional<std::string> host;
+  if (id == Gateway::id) host = setup.gateway->host;
+  if (id == Controller::id) host = setup.controller->host;
+  return {host.value_or(setup.addresses.at(node_beside(setup, id)).host), port_of(setup, id)};
 }
 
 bool starts_initially(const Setup& setup, int id) {
@@ -112,9 +175,13 @@ bool starts_initially(const Setup& setup, int id) {
   return !is_spare || setup.serve.has_value();
 }
 
-/// Each node has two ports. Then come two ports for the gateway or the controller, and one for the
-/// operator.
+/// Without addresses, each node has two ports. Then come two ports for the gateway or the
+/// controller, and one for the operator.
 std::uint16_t port_of(const Setup& setup, int id) {
+  if (!setup.addresses.empty()) {
+    const int offset = id == Operator::id ? ports_per_node - 1 : is_member(id) ? 0 : 1;
+    return static_cast<std::uint16_t>(setup.addresses.at(node_beside(setup, id)).port + offset);
+  }
   const int behind_nodes = setup.first_port + 2 * node_count(setup);
   const int port = id == Operator::id ? behind_nodes + 2
                    : is_member(id)    ? setup.first_port + id - 1
@@ -123,8 +190,15 @@ std::uint16_t port_of(const Setup& setup, int id) {
 }
 
 std::uint16_t control_port_of(const Setup& setup, int id) {
-  const int behind = id == Operator::id ? 0 : is_member(id) ? node_count(setup) : 1;
+  if (id == Operator::id) return port_of(setup, id);
+  const int behind = !setup.addresses.empty() ? 2 : is_member(id) ? node_count(setup) : 1;
   return static_cast<std::uint16_t>(port_of(setup, id) + behind);
+}
+
+std::optional<std::uint16_t> client_port_of(const Setup& setup, int id) {
+  if (id == Gateway::id) return setup.gateway->port;
+  if (is_member(id) && setup.serve) return serve_port_of(setup, id);
+  return std::nullopt;
 }
 
 std::vector<std::string> command_of(const Setup& setup, int id) {
@@ -132,12 +206,12 @@ std::vector<std::string> command_of(const Setup& setup, int id) {
   const auto add = [&](const Words& words) {
     command.insert(command.end(), words.begin(), words.end());
   };
-  if (id != Operator::id) add({"--id", std::to_string(id)});
+  if (id != Operator::id) add({"--id", std::to_string(node_id_of(setup, id))});
   add({"--control", std::to_string(control_port_of(setup, id))});
-  add({"--data", (setup.data / name_of(id)).string()});
+  add({"--data", folder_of(setup, id).string()});
   add(own_options(setup, id));
-  add(id == Operator::id ? address_options(setup, control_port_of)
-                         : address_options(setup, port_of));
+  add(serve_options(setup, id));
+  add(address_options(setup, id));
   return command;
 }
 
@@ -163,6 +237,18 @@ void choose_ports(Setup& setup) {
     if (setup.gateway && setup.gateway->port) setup.gateway->port = serve;
     if (!taken_port(setup)) return;
   }
+}
+
+/// The hosts use different ports, because the machine's loopback leads to all their control ports.
+void spread_over_hosts(Setup& setup) {
+  for (int id = 1; id <= node_count(setup); ++id) {
+    const int port = setup.first_port + ports_per_node * (id - 1);
+    setup.addresses[id] = {"node-" + name_of(id), static_cast<std::uint16_t>(port)};
+  }
+  if (setup.gateway) setup.gateway->host = Gateway::name;
+  if (setup.controller) setup.controller->host = Controller::name;
+  setup.certificates = setup.data / "certificates";
+  tls::make_certificates(setup.certificates, certified_ids(setup));
 }
 
 void start(Fleet& fleet, const Setup& setup) {

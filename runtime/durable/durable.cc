@@ -89,6 +89,8 @@ class Durable final : public AnyNode {
   std::string view_json() const override { return inner_->view_json(); }
   std::string_view class_name() const override { return inner_->class_name(); }
 
+  std::vector<std::string> message_types() const override { return inner_->message_types(); }
+
   Shown show(List list, std::string_view bytes) const override {
     if (list == List::message) {
       Packet packet;

@@ -1,6 +1,6 @@
 # Finds the messages in an HTTP/1.1 connection, for proxies and servers.
 add_library(octet_http STATIC client.cc lines.cc reader.cc server.cc signature.cc)
-target_link_libraries(octet_http PUBLIC octet_runtime PRIVATE octet_strict fmt::fmt Sodium::Sodium)
+target_link_libraries(octet_http PUBLIC octet_net PRIVATE octet_strict fmt::fmt Sodium::Sodium)
 if(HttpParser_FOUND)
   target_link_libraries(octet_http PUBLIC HttpParser::HttpParser)
 else()  # conda-forge does not have it

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "runtime/http/reader.h"
+#include "runtime/net/connect.h"
 
 namespace octet::http {
 namespace {
@@ -50,14 +51,13 @@ asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
     if (auto response = co_await ask_on(socket, text, request.method == "HEAD")) co_return response;
     deadline.cancel();
   }
-  const auto socket = std::make_shared<asio::ip::tcp::socket>(io_);
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline.expiry() - Clock::now());
+  auto connected = co_await net::connect(server_, left);
+  if (!connected) co_return std::nullopt;
+  const auto socket = std::make_shared<asio::ip::tcp::socket>(std::move(*connected));
   deadline.async_wait([socket](asio::error_code cancelled) {
     if (!cancelled) socket->close(cancelled);
   });
-  asio::error_code error;
-  co_await socket->async_connect(server_, asio::redirect_error(asio::use_awaitable, error));
-  if (error) co_return std::nullopt;
-  socket->set_option(asio::ip::tcp::no_delay(true), error);
   co_return co_await ask_on(socket, text, request.method == "HEAD");
 }
 

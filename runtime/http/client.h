@@ -9,6 +9,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/http/message.h"
+#include "runtime/net/resolve.h"
 
 namespace octet::http {
 
@@ -16,7 +17,10 @@ namespace octet::http {
 /// and idle connections are used again.
 class Client {
  public:
-  Client(asio::io_context& io, const asio::ip::tcp::endpoint& server) : io_(io), server_(server) {}
+  /// Resolves the address again for each new connection.
+  Client(asio::io_context& io, net::Address server) : io_(io), server_(std::move(server)) {}
+  Client(asio::io_context& io, const asio::ip::tcp::endpoint& server)
+      : Client(io, net::address_of(server)) {}
 
   /// Returns nothing if the connection is refused or breaks, if the response is malformed, or if
   /// none arrives within `timeout`.
@@ -29,7 +33,7 @@ class Client {
                                                   bool is_head);
 
   asio::io_context& io_;
-  asio::ip::tcp::endpoint server_;
+  net::Address server_;
   std::vector<Socket> idle_;
 };
 

@@ -4,7 +4,7 @@ target_link_libraries(octet_resp PUBLIC octet_tcp PRIVATE octet_strict Hiredis::
 
 # A client of such a port.
 add_library(octet_redis_client STATIC redis_client.cc)
-target_link_libraries(octet_redis_client PUBLIC octet_runtime PRIVATE octet_strict Hiredis::hiredis)
+target_link_libraries(octet_redis_client PUBLIC octet_net PRIVATE octet_strict Hiredis::hiredis)
 
 add_unit_tests(resp_test
   tests/batches_test.cc

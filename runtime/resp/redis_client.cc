@@ -35,12 +35,14 @@ void append(redisContext* context, const std::vector<std::string>& words) {
 
 }  // namespace
 
-RedisClient::RedisClient(std::uint16_t port, std::chrono::milliseconds timeout)
-    : context_(redisConnect("127.0.0.1", port)) {
-  if (context_->err != REDIS_OK) return;
+RedisClient::RedisClient(const net::Address& server, std::chrono::milliseconds timeout) {
   const auto seconds = std::chrono::floor<std::chrono::seconds>(timeout);
   const std::chrono::microseconds rest = timeout - seconds;
-  redisSetTimeout(context_.get(), {.tv_sec = seconds.count(), .tv_usec = rest.count()});
+  const timeval limit{.tv_sec = seconds.count(), .tv_usec = rest.count()};
+  const char* const host = server.host.c_str();
+  context_.reset(timeout.count() == 0 ? redisConnect(host, server.port)
+                                      : redisConnectWithTimeout(host, server.port, limit));
+  if (context_->err == REDIS_OK) redisSetTimeout(context_.get(), limit);
 }
 
 RedisClient::Reply RedisClient::call(const std::vector<std::string>& words) {

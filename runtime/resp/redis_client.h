@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "runtime/net/address.h"
+
 struct redisContext;
 
 namespace octet::resp {
@@ -14,7 +16,9 @@ namespace octet::resp {
 class RedisClient {
  public:
   /// Without an answer for `timeout`, the connection is broken. 0 means that it waits forever.
-  explicit RedisClient(std::uint16_t port, std::chrono::milliseconds timeout = {});
+  explicit RedisClient(const net::Address& server, std::chrono::milliseconds timeout = {});
+  explicit RedisClient(std::uint16_t port, std::chrono::milliseconds timeout = {})
+      : RedisClient(net::loopback(port), timeout) {}
 
   struct Reply {
     enum class Kind { value, error, disconnected } kind;

@@ -9,6 +9,7 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
+#include <cstdio>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -118,6 +119,13 @@ asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
     is_open = co_await answer_all(connection, requests, socket);
   }
   --connections_;
+}
+
+void print_usage(const asio::ip::tcp::endpoint& listen) {
+  const asio::ip::address ip = listen.address();
+  const bool is_default = ip.is_unspecified() || ip == asio::ip::address_v4::loopback();
+  const std::string host = is_default ? "" : " -h " + ip.to_string();
+  std::printf("for Redis clients: redis-cli%s -p %u\n", host.c_str(), listen.port());
 }
 
 }  // namespace octet::resp

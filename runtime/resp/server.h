@@ -37,4 +37,7 @@ class Server {
   std::size_t connections_ = 0;
 };
 
+/// Prints the command with which people reach a server on this machine.
+void print_usage(const asio::ip::tcp::endpoint& listen);
+
 }  // namespace octet::resp

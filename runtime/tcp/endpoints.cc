@@ -6,19 +6,21 @@
 
 namespace octet::tcp {
 
-std::map<NodeId, asio::ip::tcp::endpoint> parse_endpoints(const std::vector<std::string>& texts) {
-  std::map<NodeId, asio::ip::tcp::endpoint> nodes;
+std::map<NodeId, net::Address> parse_endpoints(const std::vector<std::string>& texts) {
+  std::map<NodeId, net::Address> nodes;
   for (const std::string& text : texts) {
     const std::string_view all = text;
     const auto equals = all.find('=');
     const auto id = to_integer<std::uint32_t>(all.substr(0, equals));
-    const auto port = to_integer<std::uint16_t>(all.substr(equals + 1));
-    if (equals == std::string::npos || !id || !port) {
-      throw std::runtime_error("\"" + text + "\" is no node; write NUMBER=PORT");
+    if (equals == std::string::npos || !id) {
+      throw std::invalid_argument("\"" + text + "\" is no node; write NUMBER=HOST:PORT");
     }
-    if (!nodes.emplace(*id, asio::ip::tcp::endpoint(asio::ip::address_v4::loopback(), *port))
-             .second) {
-      throw std::runtime_error("node " + std::to_string(*id) + " is named twice");
+    const net::Address address = net::parse_address(all.substr(equals + 1));
+    if (is_wildcard(address) || address.port == 0) {
+      throw std::invalid_argument("nobody can connect to " + text + "; name one host and its port");
+    }
+    if (!nodes.emplace(*id, address).second) {
+      throw std::invalid_argument("node " + std::to_string(*id) + " is named twice");
     }
   }
   return nodes;

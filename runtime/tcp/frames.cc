@@ -10,19 +10,27 @@
 
 namespace octet::tcp {
 
-asio::awaitable<std::optional<Bytes>> FrameReader::next() {
+FrameReader::FrameReader(asio::ip::tcp::socket& socket)
+    : read_some_([&socket](asio::mutable_buffer into, asio::error_code& error) {
+        return socket.async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
+      }) {}
+
+FrameReader::FrameReader(net::Stream& stream)
+    : read_some_(std::bind_front(&net::Stream::read_some, &stream)) {}
+
+asio::awaitable<std::optional<Bytes>> FrameReader::next(std::uint32_t limit) {
   do {
-    if (auto frame = take()) co_return frame;
+    if (auto frame = take(limit)) co_return frame;
   } while (co_await read_more());
   co_return std::nullopt;
 }
 
-std::optional<Bytes> FrameReader::take() {
+std::optional<Bytes> FrameReader::take(std::uint32_t limit) {
   const std::size_t left = buffer_.size() - consumed_;
   std::uint32_t length = 0;
   if (left < sizeof(length)) return std::nullopt;
   std::memcpy(&length, buffer_.data() + consumed_, sizeof(length));
-  if (length > max_frame) throw DecodeError("the bytes are no frame of a node");
+  if (length > limit) throw DecodeError("the bytes are no frame of a node");
   if (left < sizeof(length) + length) return std::nullopt;
   Bytes frame = buffer_.substr(consumed_ + sizeof(length), length);
   consumed_ += sizeof(length) + length;
@@ -36,8 +44,7 @@ asio::awaitable<bool> FrameReader::read_more() {
   const std::size_t before = buffer_.size();
   buffer_.resize(before + max);
   asio::error_code error;
-  const std::size_t more = co_await socket_.async_read_some(
-      asio::buffer(buffer_.data() + before, max), asio::redirect_error(asio::use_awaitable, error));
+  const std::size_t more = co_await read_some_(asio::buffer(buffer_.data() + before, max), error);
   buffer_.resize(before + more);
   co_return !error;
 }

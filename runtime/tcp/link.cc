@@ -5,9 +5,9 @@
 #include <asio/co_spawn.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
-#include <asio/write.hpp>
 #include <utility>
 
+#include "runtime/net/connect.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
 
@@ -16,21 +16,20 @@ namespace {
 
 using std::chrono::milliseconds;
 constexpr milliseconds min_backoff{10};
-constexpr milliseconds max_backoff{1000};
+constexpr milliseconds max_backoff{500};
+constexpr milliseconds connect_timeout{1000};  // TCP itself would retry ever more seldom
 
 }  // namespace
 
-Link::Link(asio::io_context& io, asio::ip::tcp::endpoint to, Bytes hello)
-    : to_(std::move(to)),
-      hello_(std::move(hello)),
-      socket_(io),
+Link::Link(asio::io_context& io, LinkOptions options)
+    : options_(std::move(options)),
       pause_(io),
       more_to_send_(io, asio::steady_timer::time_point::max()) {}
 
 void Link::start() {
-  open_queue();
+  is_open_ = true;  // so a node's first message waits for the connection
   asio::co_spawn(
-      socket_.get_executor(), [self = shared_from_this()] { return self->stay_connected(); },
+      pause_.get_executor(), [self = shared_from_this()] { return self->stay_connected(); },
       rethrow);
 }
 
@@ -60,35 +59,48 @@ asio::awaitable<void> Link::stay_connected() {
   const auto self = shared_from_this();
   milliseconds pause = min_backoff;
   while (!is_closed_) {
-    asio::error_code error;
-    if (!is_cut_) {
-      co_await socket_.async_connect(to_, asio::redirect_error(asio::use_awaitable, error));
-      if (!error && !is_closed_) {
-        pause = min_backoff;
-        co_await write_queue();
-      }
-      disconnect();
-    }
+    const auto start = std::chrono::steady_clock::now();
+    if (!is_cut_) co_await use_connection();
+    disconnect();
     if (is_closed_) co_return;
+    // A connection that ends at once is no success: the peer may have refused it.
+    if (std::chrono::steady_clock::now() - start > max_backoff) pause = min_backoff;
     pause_.expires_after(pause);
-    co_await pause_.async_wait(asio::redirect_error(asio::use_awaitable, error));
+    asio::error_code cancelled;
+    co_await pause_.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
     pause = std::min(2 * pause, max_backoff);
-    open_queue();
+    is_open_ = true;
   }
 }
 
-/// From now on messages wait, even before the connection exists. So a node's first message arrives.
-void Link::open_queue() {
-  queue_.clear();
-  append_frame(queue_, hello_);
-  is_open_ = true;
+/// Returns when connecting has failed, or the connection has ended.
+asio::awaitable<void> Link::use_connection() {
+  auto socket = co_await net::connect(options_.address, connect_timeout);
+  if (!is_open_) co_return;
+  if (!socket) co_return report("is unreachable; still trying");
+  const auto stream = options_.transport(std::move(*socket));
+  stream_ = stream;
+  asio::error_code error;
+  const std::string refusal = co_await stream->handshake(net::Stream::Side::client, error);
+  if (!is_open_) co_return;
+  if (!refusal.empty()) co_return report("is refused: " + refusal);
+  if (error) co_return report("does not complete the TLS handshake; still trying");
+  if (!stream->is_node(options_.peer.value)) {
+    co_return report("is refused: the peer's certificate belongs to another node");
+  }
+  report("is reachable");
+  asio::co_spawn(
+      pause_.get_executor(), [self = shared_from_this(), stream] { return self->watch(stream); },
+      rethrow);
+  std::string hello;
+  append_frame(hello, options_.hello());
+  queue_.insert(0, hello);
+  co_await write_queue(*stream);
 }
 
-/// Sends all waiting messages in one write. The other node never answers on this connection, so
-/// only a failed write shows its end.
-asio::awaitable<void> Link::write_queue() {
+/// Sends all waiting messages in one write.
+asio::awaitable<void> Link::write_queue(net::Stream& stream) {
   asio::error_code error;
-  socket_.set_option(asio::ip::tcp::no_delay(true), error);
   while (!error && is_open_) {
     if (queue_.empty()) {
       asio::error_code cancelled;  // cancelling the timer wakes this coroutine
@@ -96,16 +108,29 @@ asio::awaitable<void> Link::write_queue() {
       continue;
     }
     const std::string frames = std::exchange(queue_, {});
-    co_await asio::async_write(socket_, asio::buffer(frames),
-                               asio::redirect_error(asio::use_awaitable, error));
+    co_await stream.write(asio::buffer(frames), error);
   }
+}
+
+/// The other node never answers on this connection. So a read returns when the connection ends,
+/// even if there is nothing to send.
+asio::awaitable<void> Link::watch(std::shared_ptr<net::Stream> stream) {
+  char byte = 0;
+  asio::error_code end;
+  co_await stream->read_some(asio::buffer(&byte, 1), end);
+  if (stream == stream_) disconnect();
+}
+
+void Link::report(const std::string& status) {
+  if (std::exchange(status_, status) == status) return;
+  options_.on_status("node " + std::to_string(options_.peer.value) + " at " +
+                     to_string(options_.address) + " " + status);
 }
 
 void Link::disconnect() {
   is_open_ = false;
   queue_.clear();
-  asio::error_code ignored;  // the socket may not be open
-  socket_.close(ignored);
+  if (stream_) std::exchange(stream_, nullptr)->close();
   more_to_send_.cancel();
 }
 

@@ -3,24 +3,35 @@
 #include <asio/awaitable.hpp>
 #include <asio/ip/tcp.hpp>
 #include <asio/steady_timer.hpp>
+#include <functional>
 #include <memory>
 #include <string>
 
 #include "runtime/codec/bytes.h"
+#include "runtime/net/address.h"
+#include "runtime/net/stream.h"
 
 namespace octet::tcp {
 
-/// The connection to another node. It connects and reconnects by itself, with pauses of up to a
-/// second. Messages wait while it connects. A message that cannot be sent is dropped, as a network
-/// would drop it: when connecting fails and during these pauses, while the link is cut, when the
-/// queue is full because the other node is slow, or when the message is longer than a frame may be.
-/// A message longer than the queue is sent alone.
+struct LinkOptions {
+  NodeId peer;
+  net::Address address;          // is resolved again for each connection
+  std::function<Bytes()> hello;  // makes the first frame of a connection
+  net::Transport transport = net::plain_tcp;
+  /// Gets a sentence when the peer becomes reachable or unreachable.
+  std::function<void(const std::string&)> on_status = [](const std::string&) {};
+};
+
+/// The connection to another node. It connects and reconnects by itself, with pauses of up to half
+/// a second. Messages wait while it connects. A message that cannot be sent is dropped, as a
+/// network would drop it: when connecting fails and during these pauses, while the link is cut,
+/// when the queue is full because the other node is slow, or when the message is longer than a
+/// frame may be. A message longer than the queue is sent alone.
 class Link : public std::enable_shared_from_this<Link> {
  public:
   static constexpr std::size_t max_queue = 16U << 20;  // bytes
 
-  /// `hello` is the first frame of every connection.
-  Link(asio::io_context& io, asio::ip::tcp::endpoint to, Bytes hello);
+  Link(asio::io_context& io, LinkOptions options);
 
   /// Runs until close().
   void start();
@@ -34,13 +45,15 @@ class Link : public std::enable_shared_from_this<Link> {
  private:
   bool has_room(const Bytes& message) const;
   asio::awaitable<void> stay_connected();
-  void open_queue();
-  asio::awaitable<void> write_queue();
+  asio::awaitable<void> use_connection();
+  asio::awaitable<void> write_queue(net::Stream& stream);
+  asio::awaitable<void> watch(std::shared_ptr<net::Stream> stream);
+  void report(const std::string& status);
   void disconnect();
 
-  asio::ip::tcp::endpoint to_;
-  Bytes hello_;
-  asio::ip::tcp::socket socket_;
+  LinkOptions options_;
+  std::shared_ptr<net::Stream> stream_;
+  std::string status_;  // the last one reported
   asio::steady_timer pause_;
   asio::steady_timer more_to_send_;  // never expires; its cancellation wakes write_queue()
   std::string queue_;                // frames

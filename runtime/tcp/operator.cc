@@ -9,6 +9,7 @@
 #include <exception>
 
 #include "runtime/lines.h"
+#include "runtime/net/resolve.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/spawn.h"
 
@@ -24,12 +25,12 @@ struct OperatorArguments {
 };
 
 OperatorConfig config_of(const OperatorArguments& arguments) {
-  OperatorConfig cluster{.controls = parse_endpoints(arguments.nodes),
-                         .members = {},
-                         .data = arguments.data,
-                         .on_terminal = arguments.on_terminal};
-  for (const auto& [id, at] : cluster.controls) cluster.members.push_back(id);
-  cluster.controls.merge(parse_endpoints(arguments.clients));
+  OperatorConfig cluster{
+      .controls = {}, .members = {}, .data = arguments.data, .on_terminal = arguments.on_terminal};
+  auto addresses = parse_endpoints(arguments.nodes);
+  for (const auto& [id, at] : addresses) cluster.members.push_back(id);
+  addresses.merge(parse_endpoints(arguments.clients));
+  for (const auto& [id, at] : addresses) cluster.controls[id] = net::endpoint_of(at);
   return cluster;
 }
 

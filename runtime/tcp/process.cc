@@ -11,9 +11,12 @@
 #include <system_error>
 #include <utility>
 
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
+#include "runtime/tls/transport.h"
 
 namespace octet::tcp {
 namespace {
@@ -23,14 +26,13 @@ struct Arguments {
   std::vector<std::string> nodes;
   std::vector<std::string> clients;
   std::uint16_t control = 0;
-  std::uint16_t serve = 0;
+  std::optional<net::Address> listen;
+  net::Address serve;
+  bool is_open = false;
+  std::string certificates;
   std::string data;
   bool only_check = false;
 };
-
-asio::ip::tcp::endpoint loopback(std::uint16_t port) {
-  return {asio::ip::address_v4::loopback(), port};
-}
 
 std::vector<std::string> all_endpoints(const Arguments& arguments) {
   std::vector<std::string> all = arguments.nodes;
@@ -44,14 +46,30 @@ std::vector<NodeId> members(const Arguments& arguments) {
   return ids;
 }
 
+void require_loopback(const net::Address& address) {
+  if (is_loopback(address)) return;
+  throw std::invalid_argument(
+      to_string(address) +
+      " is beyond the loopback, so add --certificates; ./lab certificates makes them");
+}
+
 RunnerOptions runner_options(const Arguments& arguments, const Program& program) {
   RunnerOptions options{.id = arguments.id,
                         .protocol = program.protocol,
                         .listen = {},
                         .peers = parse_endpoints(all_endpoints(arguments))};
   const auto own = options.peers.extract(options.id);
-  if (!own) throw std::runtime_error("--nodes does not name node " + std::to_string(arguments.id));
-  options.listen = own.mapped();
+  if (!own)
+    throw std::invalid_argument("--nodes does not name node " + std::to_string(arguments.id));
+  // The node's own name may not exist yet, or may mean the loopback on its own machine.
+  const net::Address everywhere{"*", own.mapped().port};
+  options.listen = arguments.listen.value_or(is_loopback(own.mapped()) ? own.mapped() : everywhere);
+  if (arguments.certificates.empty()) {
+    for (const auto& [id, address] : options.peers) require_loopback(address);
+    require_loopback(options.listen);
+  } else {
+    options.transport = tls::mutual_tls(arguments.certificates, arguments.id);
+  }
   return options;
 }
 
@@ -73,19 +91,48 @@ class ErrorLog {
   std::set<std::string> reported_;
 };
 
+std::vector<std::string> message_types(const AnyNode& node, const Program& program) {
+  std::vector<std::string> types = node.message_types();
+  if (!program.inner_message_types) return types;
+  for (const std::string& type : program.inner_message_types()) types.push_back(type);
+  return types;
+}
+
+/// Clients come and go, and people see the processes of their own machine. So this reports only the
+/// members on other machines.
+void report_links(Runner& runner, const Arguments& arguments) {
+  runner.on_link_status = [id = arguments.id, nodes = parse_endpoints(arguments.nodes)](
+                              NodeId peer, const std::string& status) {
+    if (!nodes.contains(peer) || is_loopback(nodes.at(peer))) return;
+    std::fprintf(stderr, "node %u: %s\n", id, status.c_str());
+  };
+}
+
 void run(const Arguments& arguments, const Program& program) {
-  const RunnerOptions options = runner_options(arguments, program);
+  RunnerOptions options = runner_options(arguments, program);
+  check_open_port(arguments.serve, arguments.is_open);
+  if (arguments.only_check) return;
   asio::io_context io(1);
   asio::signal_set stop(io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
-  auto disk = std::make_unique<FileDisk>(arguments.data, program.protocol);
+  const std::filesystem::path data = arguments.data;
+  if (!exists(data / "records")) remove_all(data / "disk-ids");  // an id vouches for the records
+  auto disk = std::make_unique<FileDisk>(data, program.protocol);
+  if (program.trusts_peers) {
+    options.disk_ids = std::make_shared<DiskIds>(
+        options.id, std::make_unique<FileDisk>(data / "disk-ids", "disk ids"));
+  }
   const std::size_t torn = disk->torn_bytes();
-  Runner runner(io, options, program.make(options.id, members(arguments)), std::move(disk));
-  const Control control(io, loopback(arguments.control), runner, program.parse_input);
+  auto node = program.make(options.id, members(arguments));
+  options.message_types = message_types(*node, program);
+  Runner runner(io, options, std::move(node), std::move(disk));
+  const Control control(io, endpoint_of(net::loopback(arguments.control)), runner,
+                        program.parse_input);
   if (program.on_output) runner.on_output = program.on_output;
   const auto served =
-      program.serve ? program.serve(io, loopback(arguments.serve), runner) : nullptr;
+      program.serve ? program.serve(io, endpoint_of(arguments.serve), runner) : nullptr;
   runner.on_refusal = ErrorLog(arguments.id);
+  report_links(runner, arguments);
   if (torn > 0) {
     std::fprintf(stderr, "node %u: a crash left an incomplete record; removed its %zu bytes\n",
                  arguments.id, torn);
@@ -96,21 +143,34 @@ void run(const Arguments& arguments, const Program& program) {
   io.run();
 }
 
+const char* explain(const std::system_error& error) {
+  if (error.code() == asio::error::address_in_use)
+    return "one of its ports is in use; choose others";
+  if (error.code().value() != EADDRNOTAVAIL) return error.what();
+  return "it cannot listen at an address of another machine; the host * means this one";
+}
+
 }  // namespace
 
 int run_process(int argc, char** argv, const Program& program) {
   CLI::App app("A node of the protocol " + program.protocol + " as a process.");
   Arguments arguments;
   app.add_option("--id", arguments.id, "The number of this node")->required();
-  app.add_option("--nodes", arguments.nodes, "All nodes and their ports: 1=7001 2=7002")
+  app.add_option("--nodes", arguments.nodes,
+                 "All nodes and their addresses: 1=7001 2=bob.local:7700")
       ->required();
   app.add_option("--clients", arguments.clients,
-                 "Nodes that use these and are no members, and their ports: 9=7009");
-  app.add_option("--control", arguments.control, "The port for people and tools")->required();
+                 "Nodes that use these and are no members, and their addresses: 9=7009");
+  net::add_address(app, "--listen", arguments.listen,
+                   "Where it listens for nodes; default: the port at which they find it");
+  app.add_option("--certificates", arguments.certificates,
+                 "The folder of ./lab certificates; turns on mutual TLS");
+  app.add_option("--control", arguments.control, "The local port for people and tools")->required();
   app.add_option("--data", arguments.data, "The folder of this node's records")->required();
   if (program.serve) {
-    app.add_option("--serve", arguments.serve, "The port for programs that use this node")
+    net::add_address(app, "--serve", arguments.serve, "The port for programs that use this node")
         ->required();
+    net::add_open_flag(app, arguments.is_open);
   }
   app.add_flag("--check", arguments.only_check, "Only check the command line");
   if (program.add_options) program.add_options(app);
@@ -124,14 +184,18 @@ int run_process(int argc, char** argv, const Program& program) {
     std::fprintf(stderr, "%s: %s (see --help)\n", program.protocol.c_str(), error.what());
     return 2;
   }
-  if (arguments.only_check) return 0;
   try {
     run(arguments, program);
     return 0;
+  } catch (const std::invalid_argument& error) {
+    std::fprintf(stderr, "node %u: %s\n", arguments.id, error.what());
+    return 2;
+  } catch (const LostRecords& error) {
+    std::fprintf(stderr, "node %u: %s; %s\n", arguments.id, error.what(),
+                 program.replacement.c_str());
+    return 1;
   } catch (const std::system_error& error) {
-    const bool is_taken = error.code() == asio::error::address_in_use;
-    std::fprintf(stderr, "node %u: %s\n", arguments.id,
-                 is_taken ? "one of its ports is in use; choose others" : error.what());
+    std::fprintf(stderr, "node %u: %s\n", arguments.id, explain(error));
     return 1;
   } catch (const std::exception& error) {
     std::fprintf(stderr, "node %u: %s\n", arguments.id, error.what());

@@ -1,5 +1,6 @@
 #include "runtime/tcp/runner.h"
 
+#include <algorithm>
 #include <asio/co_spawn.hpp>
 #include <asio/post.hpp>
 #include <asio/redirect_error.hpp>
@@ -9,12 +10,25 @@
 #include <string_view>
 #include <utility>
 
+#include "runtime/net/resolve.h"
+#include "runtime/storage/crc32c.h"
 #include "runtime/tcp/accept.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/type_erasure/invalid_record.h"
 
 namespace octet::tcp {
+namespace {
+
+/// A client may know only the first message types of its servers.
+bool have_same_messages(const Hello& one, const Hello& other) {
+  const auto &ours = one.message_types, &theirs = other.message_types;
+  if (one.node_class == other.node_class) return ours == theirs;
+  const auto difference = std::ranges::mismatch(ours, theirs);
+  return difference.in1 == ours.end() || difference.in2 == theirs.end();
+}
+
+}  // namespace
 
 Runner::Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyNode> node,
                std::unique_ptr<Disk> disk)
@@ -22,11 +36,17 @@ Runner::Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyN
       io_(io),
       node_(std::move(node)),
       disk_(std::move(disk)),
-      acceptor_(io, options_.listen),
+      acceptor_(io, net::endpoint_of(options_.listen)),
       not_full_(io, asio::steady_timer::time_point::max()) {
-  for (const auto& [peer, endpoint] : options_.peers) {
-    const Bytes hello = encode(Hello{.protocol = options_.protocol, .from = options_.id});
-    links_.emplace(peer, std::make_shared<Link>(io, endpoint, hello));
+  for (const auto& [id, address] : options_.peers) {
+    const NodeId peer = id;
+    const LinkOptions link{
+        .peer = peer,
+        .address = address,
+        .hello = [this, peer] { return encode(own_hello(peer)); },
+        .transport = options_.transport,
+        .on_status = [this, peer](const std::string& status) { on_link_status(peer, status); }};
+    links_.emplace(peer, std::make_shared<Link>(io, link));
   }
 }
 
@@ -38,7 +58,7 @@ Runner::~Runner() {
 void Runner::start() {
   for (const auto& [peer, link] : links_) link->start();
   const auto begin = [this](asio::ip::tcp::socket socket) {
-    asio::co_spawn(io_, receive(std::move(socket)), rethrow);
+    asio::co_spawn(io_, receive(options_.transport(std::move(socket))), rethrow);
   };
   asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
   const std::vector<Bytes> records = disk_->read();
@@ -69,39 +89,77 @@ WallTime Runner::wall_clock() const {
   return std::chrono::system_clock::now();
 }
 
+Hello Runner::own_hello(NodeId peer) const {
+  Hello hello{.protocol = options_.protocol,
+              .from = options_.id,
+              .node_class = std::string(node_->class_name())};
+  for (const std::string& schema : options_.message_types)
+    hello.message_types.push_back(crc32c(schema));
+  if (options_.disk_ids) hello.disks = options_.disk_ids->pair_for(peer);
+  return hello;
+}
+
 /// Receives messages until the connection ends. Refuses a peer that is no node of this cluster or
 /// sends an invalid frame.
-asio::awaitable<void> Runner::receive(asio::ip::tcp::socket socket) {
-  FrameReader frames(socket);
-  const auto first = co_await next(frames, "refused a connection: ");
-  if (!first) co_return;
-  Hello hello;
-  if (!codec::try_decode(*first, hello)) hello.magic.clear();  // so validate() refuses it
-  if (const std::string wrong = validate(hello); !wrong.empty()) {
-    co_return on_refusal("refused a connection: " + wrong);
+asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream) {
+  if (strangers_.size() == max_strangers) {
+    strangers_.front()->close();
+    strangers_.pop_front();
   }
-  const std::string name = "node " + std::to_string(hello.from.value);
+  strangers_.push_back(stream);
+  FrameReader frames(*stream);
+  const std::optional<NodeId> peer = co_await identify(*stream, frames);
+  std::erase(strangers_, stream);
+  if (!peer) co_return;
+  const NodeId from = *peer;
+  const std::string name = "node " + std::to_string(from.value);
   const std::string closed = "closed a connection of " + name + ": ";
   while (const auto message = co_await next(frames, closed)) {
     co_await wait_for_capacity();
-    if (cut_.contains(hello.from)) continue;
-    const auto deliver = [&] { return node_->deliver(*message, hello.from, *this, effects_); };
+    if (cut_.contains(from)) continue;
+    const auto deliver = [&] { return node_->deliver(*message, from, *this, effects_); };
     if (!handle(deliver)) on_refusal("dropped a message of " + name + " that cannot be decoded");
   }
 }
 
+/// Returns the node at the other end, or nothing if it is refused or has hung up.
+asio::awaitable<std::optional<NodeId>> Runner::identify(net::Stream& stream, FrameReader& frames) {
+  const std::string refused = "refused a connection: ";
+  asio::error_code error;
+  const std::string refusal = co_await stream.handshake(net::Stream::Side::server, error);
+  if (!refusal.empty()) on_refusal(refused + refusal);
+  if (error) co_return std::nullopt;
+  const auto first = co_await next(frames, refused, max_hello);
+  if (!first) co_return std::nullopt;
+  Hello hello;
+  if (!codec::try_decode(*first, hello)) hello.magic.clear();  // so validate() refuses it
+  std::string wrong = validate(hello, stream);
+  if (wrong.empty() && options_.disk_ids && !options_.disk_ids->admit(hello.from, hello.disks)) {
+    wrong = "node " + std::to_string(hello.from.value) + " has lost its records";
+  }
+  if (wrong.empty()) co_return hello.from;
+  on_refusal(refused + wrong);
+  co_return std::nullopt;
+}
+
 /// Says why a peer is refused, without quoting it: its bytes may be anything.
-std::string Runner::validate(const Hello& hello) const {
+std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
   if (hello.magic != Hello().magic) return "the peer is no node";
   if (hello.protocol != options_.protocol) return "the node uses another protocol";
   if (!options_.peers.contains(hello.from)) return "the node does not belong to this cluster";
+  if (!stream.is_node(hello.from.value)) return "the peer's certificate belongs to another node";
+  if (!have_same_messages(own_hello(hello.from), hello)) {
+    return "node " + std::to_string(hello.from.value) +
+           " has other message types; run the same code and protocol on all machines";
+  }
   return "";
 }
 
 asio::awaitable<std::optional<Bytes>> Runner::next(FrameReader& frames,
-                                                   std::string_view error_prefix) {
+                                                   std::string_view error_prefix,
+                                                   std::uint32_t limit) {
   try {
-    co_return co_await frames.next();
+    co_return co_await frames.next(limit);
   } catch (const DecodeError& error) {
     on_refusal(std::string(error_prefix) + error.what());
     co_return std::nullopt;

@@ -6,6 +6,7 @@
 #include <asio/steady_timer.hpp>
 #include <asio/thread_pool.hpp>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -27,8 +28,11 @@ namespace octet::tcp {
 struct RunnerOptions {
   NodeId id;
   std::string protocol;  // peers of another one are refused
-  asio::ip::tcp::endpoint listen;
-  std::map<NodeId, asio::ip::tcp::endpoint> peers;  // the others
+  net::Address listen;
+  std::map<NodeId, net::Address> peers;         // the others
+  net::Transport transport = net::plain_tcp;    // beyond the loopback, use tls::mutual_tls()
+  std::vector<std::string> message_types = {};  // their schemas; peers with others are refused
+  std::shared_ptr<DiskIds> disk_ids = {};       // without them, nobody notices a lost disk
 };
 
 /// Runs a node as a real process: messages over TCP, timers of the machine, records on a disk. The
@@ -36,6 +40,9 @@ struct RunnerOptions {
 /// is too far behind, no message is read and no timer fires.
 class Runner final : public Environment {
  public:
+  /// Of the connections that have not sent their Hello, a further one closes the oldest.
+  static constexpr std::size_t max_strangers = 128;
+
   /// Opens the port. start() starts the node. Throws std::system_error if the port is in use.
   Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyNode> node,
          std::unique_ptr<Disk> disk);
@@ -58,6 +65,10 @@ class Runner final : public Environment {
   /// many times.
   std::function<void(const std::string&)> on_refusal = [](const std::string&) {};
 
+  /// Called with a sentence when a peer becomes reachable or unreachable.
+  std::function<void(NodeId peer, const std::string&)> on_link_status = [](NodeId,
+                                                                           const std::string&) {};
+
   /// Cuts the links to and from this node until heal().
   void cut(NodeId peer);
   void heal();
@@ -75,9 +86,12 @@ class Runner final : public Environment {
   std::uint64_t choose(std::uint64_t options) override { return random_() % options; }
 
  private:
-  asio::awaitable<void> receive(asio::ip::tcp::socket socket);
-  asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view error_prefix);
-  std::string validate(const Hello& hello) const;
+  Hello own_hello(NodeId peer) const;
+  asio::awaitable<void> receive(std::shared_ptr<net::Stream> stream);
+  asio::awaitable<std::optional<NodeId>> identify(net::Stream& stream, FrameReader& frames);
+  asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view error_prefix,
+                                             std::uint32_t limit = max_frame);
+  std::string validate(const Hello& hello, net::Stream& stream) const;
   void perform(AnyEffect effect);
   void set_timer(const AnyEffect& effect);
   void write_batch();
@@ -97,6 +111,7 @@ class Runner final : public Environment {
   std::unique_ptr<Disk> disk_;
   asio::ip::tcp::acceptor acceptor_;
   std::map<NodeId, std::shared_ptr<Link>> links_;
+  std::deque<std::shared_ptr<net::Stream>> strangers_;  // the oldest first
   std::set<NodeId> cut_;
   std::map<Bytes, std::shared_ptr<asio::steady_timer>> timers_;
 

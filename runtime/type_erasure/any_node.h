@@ -60,6 +60,9 @@ class AnyNode {
   /// Throws DecodeError.
   virtual Shown show(List list, std::string_view bytes) const = 0;
 
+  /// The schema of each message (codec/schema.h). Nodes that only tests use need none.
+  virtual std::vector<std::string> message_types() const { return {}; }
+
   /// "Pinger".
   virtual std::string_view class_name() const = 0;
 };

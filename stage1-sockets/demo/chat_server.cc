@@ -8,11 +8,10 @@
 
 int main(int argc, char** argv) {
   CLI::App app("A chat server. Use it with nc from several terminals.");
-  std::uint16_t port = 7002;
+  octet::sockets::demo::Listen listen(app, 7002);
   octet::sockets::ChatConfig config;
-  app.add_option("--port", port, "listen here")->capture_default_str();
   app.add_option("--max-queued", config.max_queued_bytes, "bytes that may wait for a slow reader")
       ->capture_default_str();
   CLI11_PARSE(app, argc, argv);
-  return octet::sockets::demo::run_server<octet::sockets::ChatServer>(port, config);
+  return octet::sockets::demo::run_server<octet::sockets::ChatServer>(listen, config);
 }

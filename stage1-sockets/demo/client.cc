@@ -16,6 +16,8 @@
 #include <thread>
 
 #include "runtime/clock.h"
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
 
 namespace {
 
@@ -27,8 +29,7 @@ using octet::sockets::Reply;
 using std::chrono::milliseconds;
 
 struct Options {
-  std::string host = "127.0.0.1";
-  std::uint16_t port = 7000;
+  octet::net::Address server = octet::net::loopback(7000);
   int timeout_ms = 1000;
   int every_ms = 0;  // 0: the lines that you type
   int count = 0;     // 0: no limit
@@ -57,9 +58,7 @@ std::string text(const Reply& reply) {
 class Requester {
  public:
   Requester(asio::io_context& io, const Options& options)
-      : options_(options),
-        client_(io, {asio::ip::make_address(options.host), options.port}, config()),
-        next_(io) {}
+      : options_(options), client_(io, endpoint_of(options.server), config()), next_(io) {}
 
   void send(std::string body) {
     const int number = ++sent_;
@@ -130,8 +129,8 @@ int main(int argc, char** argv) {
   CLI::App app(
       "Sends the lines that you type, or one request per interval, and prints how each ended.");
   Options options;
-  app.add_option("--host", options.host, "IP address of the server")->capture_default_str();
-  app.add_option("--port", options.port, "port of the server")->capture_default_str();
+  octet::net::add_address(app, "--server,--port", options.server, "address of the server")
+      ->default_str("7000");
   app.add_option("--timeout", options.timeout_ms, "ms until a request times out")
       ->check(CLI::Range(1, 3'600'000))
       ->capture_default_str();

@@ -5,7 +5,6 @@
 #include <CLI/CLI.hpp>
 #include <array>
 #include <asio/buffer.hpp>
-#include <asio/connect.hpp>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <asio/write.hpp>
@@ -14,6 +13,8 @@
 #include <string>
 
 #include "echo/frame_codec.h"
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
 #include "stage1-sockets/api/frames.h"
 
 namespace {
@@ -29,10 +30,10 @@ std::string receive_frame(asio::ip::tcp::socket& socket, FrameDecoder& decoder) 
   }
 }
 
-void talk(const std::string& host, const std::string& port) {
+void talk(const octet::net::Address& server) {
   asio::io_context io;
   asio::ip::tcp::socket socket(io);
-  asio::connect(socket, asio::ip::tcp::resolver(io).resolve(host, port));
+  socket.connect(endpoint_of(server));
   FrameDecoder decoder(octet::sockets::default_max_payload);
   for (std::string line; std::getline(std::cin, line);) {
     std::string frame;
@@ -46,15 +47,14 @@ void talk(const std::string& host, const std::string& port) {
 
 int main(int argc, char** argv) {
   CLI::App app("Sends lines as frames and prints the frames that come back.");
-  std::string host = "127.0.0.1";
-  std::string port = "7000";
-  app.add_option("--host", host, "address of the server")->capture_default_str();
-  app.add_option("--port", port, "port of the server")->capture_default_str();
+  octet::net::Address server = octet::net::loopback(7000);
+  octet::net::add_address(app, "--server,--port", server, "address of the server")
+      ->default_str("7000");
   CLI11_PARSE(app, argc, argv);
   try {
-    talk(host, port);
+    talk(server);
   } catch (const std::exception& error) {
-    fmt::print(stderr, "{}:{}: {}\n", host, port, error.what());
+    fmt::print(stderr, "{}: {}\n", to_string(server), error.what());
     return 1;
   }
 }

@@ -9,9 +9,8 @@
 
 int main(int argc, char** argv) {
   CLI::App app("Sends every frame back to its client.");
-  std::uint16_t port = 7000;
-  app.add_option("--port", port, "listen here")->capture_default_str();
+  octet::sockets::demo::Listen listen(app, 7000);
   CLI11_PARSE(app, argc, argv);
-  return octet::sockets::demo::run_server<octet::sockets::EchoServer>(port,
+  return octet::sockets::demo::run_server<octet::sockets::EchoServer>(listen,
                                                                       octet::sockets::EchoConfig{});
 }

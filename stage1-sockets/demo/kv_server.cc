@@ -7,9 +7,8 @@
 
 int main(int argc, char** argv) {
   CLI::App app("A key-value server for redis-cli and other Redis clients.");
-  std::uint16_t port = 7001;
-  app.add_option("--port", port, "listen here")->capture_default_str();
+  octet::sockets::demo::Listen listen(app, 7001);
   CLI11_PARSE(app, argc, argv);
-  return octet::sockets::demo::run_server<octet::sockets::KvServer>(port,
+  return octet::sockets::demo::run_server<octet::sockets::KvServer>(listen,
                                                                     octet::sockets::KvConfig{});
 }

@@ -11,14 +11,31 @@
 #include <exception>
 #include <system_error>
 
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
+
 namespace octet::sockets::demo {
 
-/// Runs a server on a port of this machine until Ctrl-C. Returns the exit status of the program.
+/// The options that say where a server listens.
+struct Listen {
+  Listen(CLI::App& app, std::uint16_t default_port) : address(net::loopback(default_port)) {
+    net::add_address(app, "--listen,--port", address, "listen here; the host * means every address")
+        ->default_str(to_string(address));
+    net::add_open_flag(app, is_open);
+  }
+
+  net::Address address;
+  bool is_open = false;
+};
+
+/// Runs a server until Ctrl-C. Returns the exit status of the program.
 template <class S, class Config>
-int run_server(std::uint16_t port, Config config) try {
+int run_server(const Listen& listen, Config config) try {
+  check_open_port(listen.address, listen.is_open);
   asio::io_context io(1);
-  S server(io, {asio::ip::address_v4::loopback(), port}, config);
-  fmt::print("listening on 127.0.0.1:{}; Ctrl-C stops\n", server.port());
+  S server(io, endpoint_of(listen.address), config);
+  fmt::print("listening on {}; Ctrl-C stops\n",
+             net::to_string({listen.address.host, server.port()}));
   std::fflush(stdout);
 
   asio::signal_set interrupt(io, SIGINT, SIGTERM);
@@ -27,11 +44,14 @@ int run_server(std::uint16_t port, Config config) try {
   return 0;
 } catch (const std::system_error& error) {
   if (error.code() == asio::error::address_in_use) {
-    fmt::print(stderr, "port {} is in use; choose another with --port\n", port);
+    fmt::print(stderr, "port {} is in use; choose another with --listen\n", listen.address.port);
   } else {
     fmt::print(stderr, "{}\n", error.what());
   }
   return 1;
+} catch (const std::invalid_argument& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 2;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
   return 1;

@@ -5,7 +5,7 @@
 function(add_demos)
   find_files(files ${CMAKE_CURRENT_SOURCE_DIR}/demo/*.cc)
   foreach(file IN LISTS files)
-    add_program(${file})
+    add_program(${file} $<$<EQUAL:${stage_number},1>:octet_net>)  # those of stage 1 take addresses
   endforeach()
 endfunction()
 

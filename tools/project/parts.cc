@@ -84,7 +84,7 @@ void add_included(const fs::path& root, const std::string& own, const std::strin
     } else if (path.starts_with("checker/")) {
       needed.insert("octet_history");
     } else if (path.starts_with("graders/harness/processes/")) {
-      needed.insert({"octet_hosted_nodes", "octet_tcp"});
+      needed.insert({"octet_hosted_nodes", "octet_net", "octet_runner"});
     }
   }
 }
@@ -107,6 +107,11 @@ std::string digest_line(const std::string& folder, const SolutionFiles& files) {
 
 std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::string>& ids,
                                const std::vector<std::string>& patterns) {
+  const auto is_mine = [](const std::string& pattern) { return pattern.starts_with("My."); };
+  if (std::ranges::count(ids, my_tests_id) > 0 ||
+      (!patterns.empty() && std::ranges::all_of(patterns, is_mine))) {
+    return {{.id = my_tests_id, .folder = my_tests_folder, .title = {}}};
+  }
   const auto is_named = [&](const std::string& suite) {
     return std::ranges::any_of(patterns, [&](const auto& each) { return may_match(suite, each); });
   };
@@ -116,6 +121,10 @@ std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::
     if (patterns.empty() || std::ranges::any_of(part.suites, is_named)) parts.push_back(part);
   }
   return parts;
+}
+
+bool are_my_tests(const std::vector<Part>& parts) {
+  return !parts.empty() && parts.front().id == my_tests_id;
 }
 
 SolutionFiles read_sources(const fs::path& folder) {
@@ -148,6 +157,11 @@ Folders grader_folders(const StageFolder& stage, const std::vector<Part>& parts)
   Graph graph;
   for (const auto& [name, text] : read_sources(root / own)) {
     add_included(root, own, text, graph[grader_folder(name)]);
+  }
+  if (are_my_tests(parts)) {
+    for (const auto& [name, text] : read_sources(stage.folder / my_tests_folder)) {
+      add_included(root, own, text, graph[my_tests_folder]);
+    }
   }
   Folders needed;
   for (const Part& part : parts) add_reachable(graph, part.folder, needed);

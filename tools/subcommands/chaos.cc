@@ -6,6 +6,8 @@
 #include <csignal>
 #include <cstdio>
 
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
 #include "tools/chaos/proxy.h"
 #include "tools/subcommands/subcommand.h"
 
@@ -15,8 +17,9 @@ namespace {
 using asio::ip::tcp;
 
 struct Options {
-  std::string listen;
-  std::string to;
+  net::Address listen;
+  net::Address to;
+  bool is_open = false;
   std::uint64_t seed = 1;
   bool quiet = false;
   chaos::Faults faults;
@@ -42,23 +45,6 @@ void add_faults(CLI::App& app, chaos::Faults& faults) {
   app.add_option("--bandwidth", faults.bandwidth)->transform(CLI::AsSizeValue(true));
 }
 
-/// "7000" on this machine alone, or "ADDRESS:7000".
-tcp::endpoint parse_endpoint(const std::string& option, const std::string& text) {
-  const std::size_t colon = text.rfind(':');
-  const bool has_address = colon != std::string::npos;
-  const std::string port = has_address ? text.substr(colon + 1) : text;
-  std::error_code error;
-  const auto address =
-      asio::ip::make_address(has_address ? text.substr(0, colon) : "127.0.0.1", error);
-  const bool is_number = !port.empty() && port.size() <= 5 &&
-                         port.find_first_not_of("0123456789") == std::string::npos;
-  if (error || !is_number || std::stoi(port) > 65535) {
-    throw UsageError(
-        fmt::format("{}: \"{}\" is not a port; write 7000 or 127.0.0.1:7000", option, text));
-  }
-  return {address, static_cast<std::uint16_t>(std::stoi(port))};
-}
-
 /// Prints a line at once, so that a pipe or a log shows it without delay.
 void print(const std::string& line) {
   fmt::print("{}\n", line);
@@ -66,8 +52,8 @@ void print(const std::string& line) {
 }
 
 chaos::Proxy listen(asio::io_context& io, const Options& options) {
-  const tcp::endpoint at = parse_endpoint("--listen", options.listen);
-  const tcp::endpoint server = parse_endpoint("--to", options.to);
+  const tcp::endpoint at = endpoint_of(options.listen);
+  const tcp::endpoint server = endpoint_of(options.to);
   const auto log = [&options, start = Clock::now()](const std::string& line, bool is_error) {
     const std::chrono::duration<double> time = Clock::now() - start;
     if (!options.quiet || is_error) print(fmt::format("{:8.3f}s  {}", time.count(), line));
@@ -79,23 +65,27 @@ chaos::Proxy listen(asio::io_context& io, const Options& options) {
   }
 }
 
-int run_chaos(const Options& options) {
+int run_chaos(const Options& options) try {
+  check_open_port(options.listen, options.is_open);
   asio::io_context io;
   chaos::Proxy proxy = listen(io, options);
   print(fmt::format("listening on port {}, forwarding to {}, seed {}; Ctrl-C stops", proxy.port(),
-                    options.to, options.seed));
+                    to_string(options.to), options.seed));
   asio::signal_set interrupt(io, SIGINT, SIGTERM);
   interrupt.async_wait([&](std::error_code, int) { io.stop(); });
   io.run();
   return 0;
+} catch (const std::invalid_argument& error) {
+  throw UsageError(error.what());
 }
 
 }  // namespace
 
 Action chaos_subcommand(CLI::App& app, const Project&) {
   const auto options = std::make_shared<Options>();
-  app.add_option("--listen", options->listen)->required();
-  app.add_option("--to", options->to)->required();
+  net::add_address(app, "--listen", options->listen)->required();
+  net::add_address(app, "--to", options->to)->required();
+  net::add_open_flag(app, options->is_open);
   app.add_option("--seed", options->seed);
   app.add_flag("--quiet", options->quiet);
   add_faults(app, options->faults);

@@ -3,27 +3,27 @@
 
 #include <algorithm>
 #include <asio/io_context.hpp>
-#include <asio/post.hpp>
 #include <asio/signal_set.hpp>
 #include <csignal>
-#include <iostream>
 #include <memory>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "runtime/cluster/cluster.h"
+#include "runtime/cluster/cluster_file.h"
+#include "runtime/net/options.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/build.h"
 #include "tools/project/terminal.h"
 #include "tools/subcommands/subcommand.h"
+#include "tools/subcommands/typed_lines.h"
 
 namespace octet::lab {
 namespace {
 
 const std::vector<std::string> examples = {"ping", "primary_backup"};
-constexpr int max_nodes = 9;
+using cluster::max_nodes;
 constexpr std::uint16_t default_kafka_port = 9092;
 constexpr auto no_resp =
     "--resp works only for nodes with a port for Redis clients: ./lab cluster 4";
@@ -39,22 +39,15 @@ struct Options {
   std::string protocol;               // of the log in stage 4
   std::string data;
   std::uint16_t port = 7700;
-  std::optional<std::uint16_t> resp;   // the gateway's port, or the first node's
-  std::optional<std::uint16_t> kafka;  // the first node's port
+  std::optional<net::Address> resp;   // the gateway's port, or the first node's
+  std::optional<net::Address> kafka;  // the first node's port
+  bool is_open = false;
+  std::string file;
+  std::map<int, net::Address> addresses;  // from the file
+  std::vector<int> here;
+  std::string certificates;
+  bool netns = false;
 };
-
-/// Reads stdin in its own thread, because stdin may be a file or a pipe. Nobody joins the thread at
-/// the end, because it may wait for a line that never comes.
-void read_lines(const std::shared_ptr<asio::io_context>& io, cluster::Cluster& cluster) {
-  std::thread([io, &cluster] {
-    for (std::string line; std::getline(std::cin, line);) {
-      asio::post(*io, [io, &cluster, line] {
-        if (!cluster.execute(line)) io->stop();
-      });
-    }
-    asio::post(*io, [io] { io->stop(); });
-  }).detach();
-}
 
 /// The nodes to run, and the programs beside them in the stage's demo folder.
 struct Nodes {
@@ -147,7 +140,7 @@ void check_usage(const Nodes& nodes, const Options& options) {
     throw UsageError("--protocol works only for the store of stage 4: ./lab cluster 4");
   }
   if (nodes.name == "shards" && options.nodes.value_or(max_nodes) != max_nodes) {
-    throw UsageError("the sharded store has three controllers and two groups; leave out --nodes");
+    throw UsageError("the sharded store has three controllers and two groups, so it needs 9 nodes");
   }
   const int spares = options.spares.value_or(0);
   if (spares > 0 && (!nodes.has_operator || nodes.has_gateway)) {
@@ -161,8 +154,8 @@ void check_usage(const Nodes& nodes, const Options& options) {
 
 /// Lets one node check the command line, so that an error is printed once and not by every node.
 void check_settings(const cluster::Setup& setup) {
-  if (setup.options.empty()) return;
-  Command command = cluster::command_of(setup, 1);
+  if (setup.options.empty() && setup.certificates.empty()) return;
+  Command command = cluster::command_of(setup, cluster::ids_of(setup).front());
   command.emplace_back("--check");
   const Captured result = capture(command);
   if (result.status != 0) throw UsageError(result.output.substr(0, result.output.find('\n')));
@@ -172,9 +165,56 @@ bool has_redis_port(const cluster::Setup& setup) {
   return setup.serve || (setup.gateway && setup.gateway->port);
 }
 
+/// Fills in the options that follow from the cluster file.
+void read_file_into(Options& options) {
+  options.addresses = cluster::read_cluster_file(options.file);
+  options.nodes = static_cast<int>(options.addresses.size());
+  options.spares = 0;
+  for (const int id : options.here) {
+    if (!options.addresses.contains(id))
+      throw UsageError(fmt::format("--here: {} has no node {}", options.file, id));
+  }
+  if (options.certificates.empty() && !is_loopback(options.addresses.at(1))) {
+    options.certificates = cluster::certificates_beside(options.file);
+  }
+}
+
+/// Says where the processes run, and who may reach them.
+void place(cluster::Setup& setup, const Options& options) {
+  setup.addresses = options.addresses;
+  setup.here = {options.here.begin(), options.here.end()};
+  setup.certificates = options.certificates;
+  setup.is_open = options.is_open;
+  if (const auto serve = options.resp ? options.resp : options.kafka)
+    setup.serve_host = serve->host;
+  if (!is_split(setup)) return;
+  setup.operator_program.reset();  // it needs all control ports, and these stay local
+  if (setup.controller && !options.is_open && !is_loopback(setup.addresses.at(1))) {
+    throw UsageError("Kafka clients must reach every broker, so add --kafka '*:9092' --open");
+  }
+}
+
+void check_client_port(const Options& options) try {
+  const auto serve = options.resp ? options.resp : options.kafka;
+  if (serve && (serve->port < 1024 || serve->port > 65000)) {
+    throw UsageError("choose a port for clients from 1024 to 65000");
+  }
+  if (options.is_open && (!serve || is_loopback(*serve))) {
+    throw UsageError(
+        "--open needs an address to open, such as --resp '*:7400' or --kafka '*:9092'");
+  }
+  if (options.netns && serve && *serve != net::loopback(serve->port)) {
+    throw UsageError("with --netns, clients connect to 127.0.0.1; give only a port");
+  }
+  if (serve && !options.is_open) check_open_port(*serve, false);
+} catch (const std::invalid_argument& error) {
+  throw UsageError(error.what());
+}
+
 cluster::Setup setup_of(const Project& project, const Options& options) {
   const Nodes nodes = find_nodes(project, options);
   check_usage(nodes, options);
+  check_client_port(options);
   const SolutionKind kind = options.reference ? SolutionKind::reference : SolutionKind::starter;
   const int size = size_of(nodes, options);
   const std::vector<std::string> settings = node_options(options);
@@ -186,14 +226,19 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
   const std::string folder = stage == 0
                                  ? fmt::format("{}-{}", nodes.name, size)
                                  : fmt::format("{}-{}-{}-{}", stage, label, name_of(kind), size);
+  // Records of an earlier cluster on this machine alone must not join those of other machines.
+  const std::string prefix =
+      options.file.empty() ? "" : std::filesystem::path(options.file).stem().string() + "-";
   cluster::Setup setup{.program = built("node"),
-                       .data = options.data.empty() ? project.state() / "cluster" / folder
-                                                    : std::filesystem::absolute(options.data),
+                       .data = options.data.empty()
+                                   ? project.state() / "cluster" / (prefix + folder)
+                                   : std::filesystem::absolute(options.data),
                        .nodes = size,
                        .spares = options.spares.value_or(0),
                        .first_port = options.port,
                        .options = settings};
-  const std::uint16_t resp = options.resp.value_or(static_cast<std::uint16_t>(7'000 + 100 * stage));
+  const std::uint16_t resp =
+      options.resp ? options.resp->port : static_cast<std::uint16_t>(7'000 + 100 * stage);
   if (nodes.has_gateway) {
     setup.gateway = {.program = built("gateway"), .port = {}};
     if (supports_resp(setup.gateway->program)) setup.gateway->port = resp;
@@ -208,9 +253,10 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
   if (nodes.is_standalone) setup.serve = resp;
   if (options.resp && !has_redis_port(setup)) throw UsageError(no_resp);
   if (nodes.has_controller) {
-    setup.serve = options.kafka.value_or(default_kafka_port);
+    setup.serve = options.kafka ? options.kafka->port : default_kafka_port;
     setup.controller = {.program = built("controller")};
   }
+  place(setup, options);
   return setup;
 }
 
@@ -227,31 +273,37 @@ int run_cluster(const Project& project, const Options& options) {
   // Viewstamped Replication does not survive the end of all its nodes, so each run is a new
   // cluster.
   std::optional<TemporaryFolder> new_folder;
-  if (options.protocol == "vr" && options.data.empty()) setup.data = new_folder.emplace().path();
+  if (options.protocol == "vr" && options.data.empty() && !is_split(setup)) {
+    setup.data = new_folder.emplace().path();
+  }
+  const auto network = options.netns ? std::make_unique<hosts::Network>() : nullptr;
+  if (network) spread_over_hosts(setup);
   check_settings(setup);
   const auto io = std::make_shared<asio::io_context>(1);
   if (const auto port = cluster::taken_port(setup)) {
     throw Failure(fmt::format(
-        "port {} is in use, maybe by another ./lab cluster; choose other ports with --port{}",
-        *port,
+        "port {} is in use, maybe by another ./lab cluster; choose other ports with {}{}", *port,
+        options.file.empty() ? "--port" : "the cluster file",
         setup.controller        ? " and --kafka"
         : has_redis_port(setup) ? " and --resp"
                                 : ""));
   }
   asio::signal_set stop(*io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io->stop(); });
-  cluster::Cluster cluster(*io, setup, [](const std::string& line) {
+  const auto print = [](const std::string& line) {
     fmt::print("{}\n", shortened(line));
     std::fflush(stdout);
-  });
+  };
+  cluster::Cluster cluster(*io, setup, print, network.get());
   fmt::print("the nodes' records are kept in {}\n{}\n", setup.data.string(),
              cluster::Cluster::help);
+  if (network) fmt::print("move N     gives its host a new address\n");
   const auto helper_name = setup.controller ? cluster::Controller::name : cluster::Gateway::name;
   if (setup.controller || setup.gateway) {
     fmt::print("N, A and B are numbers of nodes, or {}\n", helper_name);
   }
   cluster.start();
-  read_lines(io, cluster);
+  execute_typed_lines(io, [&](const std::string& line) { return cluster.execute(line); });
   io->run();
   return cluster.has_failed() ? 1 : 0;
 }
@@ -271,9 +323,15 @@ Action cluster_subcommand(CLI::App& app, const Project& project) {
       ->check(CLI::IsMember({"raft", "multi-paxos", "vr", "zab"}));
   app.add_option("--data", options->data);
   app.add_option("--port", options->port)->check(CLI::Range(1024, 65000));
-  app.add_option("--resp", options->resp)->check(CLI::Range(1024, 65000));
-  app.add_option("--kafka", options->kafka)->check(CLI::Range(1024, 65000));
+  net::add_address(app, "--resp", options->resp);
+  net::add_address(app, "--kafka", options->kafka);
+  net::add_open_flag(app, options->is_open);
+  app.add_option("--file", options->file)->excludes("--nodes", "--pbft", "--spare", "--port");
+  app.add_option("--here", options->here)->needs("--file");
+  app.add_option("--certificates", options->certificates);
+  app.add_flag("--netns", options->netns)->excludes("--file", "--certificates", "--open");
   return [options, project] {
+    if (!options->file.empty()) read_file_into(*options);
     if (options->replicas) {
       if (!options->node.empty()) throw UsageError("--pbft N already says which nodes run");
       options->node = "pbft";

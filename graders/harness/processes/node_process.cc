@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "runtime/net/resolve.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/runner.h"
@@ -37,7 +38,8 @@ class SlowDisk final : public Disk {
 
 octet::tcp::RunnerOptions options_of(const NodeSpec& spec) {
   octet::tcp::RunnerOptions options{
-      .id = spec.id, .protocol = spec.protocol, .listen = {}, .peers = spec.nodes};
+      .id = spec.id, .protocol = spec.protocol, .listen = {}, .peers = {}};
+  for (const auto& [id, at] : spec.nodes) options.peers[id] = octet::net::address_of(at);
   options.listen = options.peers.extract(spec.id).mapped();
   return options;
 }

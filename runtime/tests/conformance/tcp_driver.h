@@ -30,7 +30,7 @@ class TcpDriver : public Rules {
     const auto pid = static_cast<std::uint32_t>(getpid());
     const asio::ip::address_v4 address(0x7f800000U | (pid & 0x3fffffU));
     for (const NodeId id : {1, 2}) {
-      nodes_[id] = {address, static_cast<std::uint16_t>(7000 + id.value)};
+      nodes_[id] = {address.to_string(), static_cast<std::uint16_t>(7000 + id.value)};
     }
     for (const NodeId id : {1, 2}) restart(id);
     wait_until_connected();
@@ -110,7 +110,7 @@ class TcpDriver : public Rules {
   }
 
   TemporaryFolder folder_;
-  std::map<NodeId, asio::ip::tcp::endpoint> nodes_;
+  std::map<NodeId, net::Address> nodes_;
   std::map<NodeId, std::unique_ptr<Process>> running_;
   std::map<NodeId, Strings> outputs_;
   bool is_connected_ = false;

@@ -42,7 +42,9 @@ class Receiver {
   asio::io_context io_{1};
   asio::ip::tcp::acceptor acceptor_{io_, {asio::ip::address_v4::loopback(), 0}};
   std::vector<Bytes> received_;
-  std::shared_ptr<Link> link_ = std::make_shared<Link>(io_, acceptor_.local_endpoint(), "hello");
+  std::shared_ptr<Link> link_ = std::make_shared<Link>(
+      io_,
+      LinkOptions{2, net::loopback(acceptor_.local_endpoint().port()), [] { return "hello"; }});
 };
 
 TEST(Link, AMessageThatIsLongerThanTheQueueGoesAlone) {

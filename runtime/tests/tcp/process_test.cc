@@ -271,13 +271,18 @@ TEST(TcpProcess, WhatKeepsANodeFromStartingIsOneLine) {
   EXPECT_EQ(error_line(same), "node 1: one of its ports is in use; choose others");
   auto other = pair.command(2);
   other[2] = "3";
-  EXPECT_EQ(error_line(other), "node 3: --nodes does not name node 3");
+  EXPECT_EQ(error_line(other, 2), "node 3: --nodes does not name node 3");
   other = pair.command(2);
   other[5] = "2:7000";
-  EXPECT_EQ(error_line(other), "node 2: \"2:7000\" is no node; write NUMBER=PORT");
+  EXPECT_EQ(error_line(other, 2), "node 2: \"2:7000\" is no node; write NUMBER=HOST:PORT");
+  for (const char* beyond : {"--clients=9=bob.invalid:7000", "--listen=*:7000"}) {
+    other = pair.command(2);
+    other.emplace_back(beyond);
+    EXPECT_NE(error_line(other, 2).find("so add --certificates"), std::string::npos);
+  }
   other = pair.command(2);
   other[4] = other[5];
-  EXPECT_EQ(error_line(other), "node 2: node 2 is named twice");
+  EXPECT_EQ(error_line(other, 2), "node 2: node 2 is named twice");
   other[2] = "one";
   EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
   other.push_back("--check");

@@ -52,7 +52,7 @@ const tcp::endpoint loopback{asio::ip::address_v4::loopback(), 0};
 struct Node {
   Node() : Node(std::make_unique<BlockedDisk>(held)) {}
   explicit Node(std::unique_ptr<Disk> disk)
-      : runner(io, {.id = 1, .protocol = "puppet", .listen = loopback, .peers = {{peer, loopback}}},
+      : runner(io, {.id = 1, .protocol = "puppet", .listen = {}, .peers = {{peer, net::Address()}}},
                make_node(ScriptedNode()), std::move(disk)) {
     runner.on_output = [this](const Bytes& output) {
       Protocol::Output decoded{conformance::Saw()};

@@ -57,6 +57,8 @@ class ServedQueue final : public AnyNode {
   std::any view() const override { return queue_->view(); }
   std::string view_json() const override { return queue_->view_json(); }
   std::string_view class_name() const override { return "ServedQueue"; }
+  std::vector<std::string> message_types() const override { return server_->message_types(); }
+
   Shown show(List list, std::string_view bytes) const override {
     if (list == List::timer) {
       return (bytes.starts_with(queue_prefix) ? queue_ : server_)->show(list, bytes.substr(1));

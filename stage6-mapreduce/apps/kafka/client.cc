@@ -11,21 +11,20 @@
 #include <thread>
 #include <utility>
 
+#include "runtime/net/address.h"
+
 namespace octet::kafka {
 namespace {
 
 constexpr auto retry_backoff = std::chrono::milliseconds(200);
 
 std::string endpoint_of(const Metadata::Broker& broker) {
-  return fmt::format("{}:{}", broker.host, broker.port);
+  return net::to_string({broker.host, static_cast<std::uint16_t>(broker.port)});
 }
 
 std::unique_ptr<Connection> connect(const std::string& address) {
-  const std::size_t colon = address.rfind(':');
-  if (colon == std::string::npos) {
-    throw std::runtime_error("\"" + address + "\" is no server; write HOST:PORT");
-  }
-  return std::make_unique<Connection>(address.substr(0, colon), address.substr(colon + 1));
+  const net::Address server = net::parse_address(address);
+  return std::make_unique<Connection>(server.host, std::to_string(server.port));
 }
 
 }  // namespace

@@ -2,18 +2,18 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdio>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "runtime/net/resolve.h"
 #include "stage6-mapreduce/apps/kafka/coordinator.h"
 #include "stage6-mapreduce/apps/kafka/records.h"
 #include "stage6-mapreduce/apps/kafka/server.h"
 
 namespace octet::kafka {
 namespace {
-
-constexpr char host[] = "127.0.0.1";
 
 /// Clients do not see the topic of the groups. The rule about names is Kafka's.
 bool is_valid_topic_name(const std::string& name) {
@@ -49,10 +49,10 @@ Metadata::Partition describe_partition(const ClusterMap& map, PartitionId id, st
 class Port {
  public:
   Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-       std::uint32_t default_partitions)
+       PortOptions options)
       : runner_(runner),
-        port_(listen.port()),
-        default_partitions_(default_partitions),
+        listen_(net::address_of(listen)),
+        options_(std::move(options)),
         partitions_(io, runner),
         coordinator_(io, partitions_),
         server_(io, listen, [&runner](const std::string& why) { runner.on_refusal(why); }) {
@@ -81,11 +81,13 @@ class Port {
     server_.add<OffsetFetch>(coordinator_handler(&Coordinator::fetch_offsets));
   }
 
- private:
-  std::int32_t port_of(NodeId broker) const {
-    return static_cast<std::int32_t>(port_ + broker.value - runner_.id().value);
+  net::Address advertised(NodeId broker) const {
+    if (options_.advertised.contains(broker)) return options_.advertised.at(broker);
+    const auto port = static_cast<std::uint16_t>(listen_.port + broker.value - runner_.id().value);
+    return is_wildcard(listen_) ? net::loopback(port) : net::Address{listen_.host, port};
   }
 
+ private:
   asio::awaitable<Metadata::Reply> describe(Metadata request) {
     const ClusterMap& map = partitions_.map();
     Metadata::Reply reply;
@@ -95,7 +97,8 @@ class Port {
       reply.controller.value = static_cast<std::int32_t>(map.brokers.begin()->first.value);
     }
     for (const auto& [id, incarnation] : map.brokers) {
-      reply.brokers.push_back({static_cast<std::int32_t>(id.value), host, port_of(id), {}});
+      const net::Address at = advertised(id);
+      reply.brokers.push_back({static_cast<std::int32_t>(id.value), at.host, at.port, {}});
     }
     const bool wants_all = request.version.number == 0 && request.topics && request.topics->empty();
     if (!request.topics || wants_all) {
@@ -122,7 +125,7 @@ class Port {
     if (found == map.topics.end()) {
       topic.error =
           allow_auto_creation ? Error::leader_not_available : Error::unknown_topic_or_partition;
-      if (allow_auto_creation) partitions_.create(name, default_partitions_);
+      if (allow_auto_creation) partitions_.create(name, options_.default_partitions);
       return topic;
     }
     for (std::size_t number = 0; number < found->second.size(); ++number) {
@@ -153,7 +156,7 @@ class Port {
   asio::awaitable<Error> create_topic(CreateTopics::Topic topic, Signal::TimePoint deadline) {
     partitions_.create(topic.name, topic.partitions > 0
                                        ? static_cast<std::uint32_t>(topic.partitions)
-                                       : default_partitions_);
+                                       : options_.default_partitions);
     while (!partitions_.map().topics.contains(topic.name)) {
       if (std::chrono::steady_clock::now() >= deadline) co_return Error::request_timed_out;
       const std::uint64_t seen = partitions_.changes().count();
@@ -177,8 +180,8 @@ class Port {
     if (!map.brokers.contains(leader)) co_return reply;
     reply.error = Error::none;
     reply.id = static_cast<std::int32_t>(leader.value);
-    reply.host = host;
-    reply.port = port_of(leader);
+    reply.host = advertised(leader).host;
+    reply.port = advertised(leader).port;
     co_return reply;
   }
 
@@ -194,8 +197,8 @@ class Port {
   }
 
   tcp::Runner& runner_;
-  std::uint16_t port_;
-  std::uint32_t default_partitions_;
+  net::Address listen_;
+  PortOptions options_;
   Partitions partitions_;
   Coordinator coordinator_;
   Server server_;
@@ -204,8 +207,10 @@ class Port {
 }  // namespace
 
 std::shared_ptr<void> open_port(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
-                                tcp::Runner& runner, std::uint32_t default_partitions) {
-  return std::make_shared<Port>(io, listen, runner, default_partitions);
+                                tcp::Runner& runner, const PortOptions& options) {
+  auto port = std::make_shared<Port>(io, listen, runner, options);
+  std::printf("for Kafka clients: kcat -b %s\n", to_string(port->advertised(runner.id())).c_str());
+  return port;
 }
 
 }  // namespace octet::kafka

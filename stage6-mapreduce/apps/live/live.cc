@@ -66,16 +66,15 @@ void expect_free_ports(std::uint16_t first) {
 /// std::runtime_error if a port of the brokers is in use.
 tcp::Runner controller_of(asio::io_context& io, const Options& options) {
   expect_free_ports(options.port);
-  const auto endpoint_of = [setup =
-                                setup_of(options)](std::uint32_t id) -> asio::ip::tcp::endpoint {
-    return {asio::ip::address_v4::loopback(), cluster::port_of(setup, static_cast<int>(id))};
+  const auto address_of = [setup = setup_of(options)](std::uint32_t id) {
+    return cluster::address_of(setup, static_cast<int>(id));
   };
   tcp::RunnerOptions runner{
-      .id = controller_id, .protocol = protocol, .listen = endpoint_of(controller_id), .peers = {}};
+      .id = controller_id, .protocol = protocol, .listen = address_of(controller_id), .peers = {}};
   std::vector<NodeId> brokers;
   for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
     brokers.emplace_back(broker);
-    runner.peers[broker] = endpoint_of(broker);
+    runner.peers[broker] = address_of(broker);
   }
   return {io, runner, make_node(kafka::Controller(brokers)),
           std::make_unique<FileDisk>(options.folder + "/controller", protocol)};

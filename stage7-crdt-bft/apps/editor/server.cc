@@ -48,18 +48,17 @@ json json_of(const std::vector<Edit>& edits) {
 
 }  // namespace
 
-Server::Server(asio::io_context& io, Author self, std::uint16_t port)
+Server::Server(asio::io_context& io, Author self, const asio::ip::tcp::endpoint& at)
     : io_(io),
       document_(self),
-      listener_(io, {asio::ip::address_v4::loopback(), port},
-                [this](const http::Request& request) -> asio::awaitable<http::Response> {
-                  co_return answer(request);
-                }) {}
+      listener_(io, at, [this](const http::Request& request) -> asio::awaitable<http::Response> {
+        co_return answer(request);
+      }) {}
 
-void Server::connect(std::span<const Server> all) {
+void Server::connect(std::span<const Server> all, const asio::ip::address& host) {
   for (const Server& peer : all) {
     if (&peer == this) continue;
-    const asio::ip::tcp::endpoint endpoint(asio::ip::address_v4::loopback(), peer.port());
+    const asio::ip::tcp::endpoint endpoint(host, peer.port());
     links_.try_emplace(peer.document_.self(), io_, document_, endpoint);
   }
 }
@@ -193,9 +192,12 @@ void Server::cut(bool is_cut) {
   for (auto& [author, link] : links_) link.cut(is_cut);
 }
 
-Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, authors.size()>& ports)
-    : all{Server(io, 0, ports[0]), Server(io, 1, ports[1]), Server(io, 2, ports[2])} {
-  for (Server& server : all) server.connect(all);
+Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, authors.size()>& ports,
+                 const asio::ip::address& host)
+    : all{Server(io, 0, {host, ports[0]}), Server(io, 1, {host, ports[1]}),
+          Server(io, 2, {host, ports[2]})} {
+  const asio::ip::address own = host.is_unspecified() ? asio::ip::address_v4::loopback() : host;
+  for (Server& server : all) server.connect(all, own);
 }
 
 http::Response html(std::string_view page) {

@@ -27,13 +27,13 @@ namespace octet::editor {
 ///     GET /merges/0        the texts of a merge
 class Server {
  public:
-  /// Listens at this port of the machine itself. Throws std::system_error if it cannot.
-  Server(asio::io_context& io, Author self, std::uint16_t port);
+  /// Listens at once. Throws std::system_error if it cannot.
+  Server(asio::io_context& io, Author self, const asio::ip::tcp::endpoint& at);
 
   std::uint16_t port() const { return listener_.port(); }
 
-  /// Sends changes to the other servers from now on.
-  void connect(std::span<const Server> all);
+  /// Sends changes to the other servers at this host from now on.
+  void connect(std::span<const Server> all, const asio::ip::address& host);
 
   http::Response answer(const http::Request& request);
 
@@ -58,7 +58,8 @@ class Server {
 /// A server for each of the people, connected with the others. The system chooses a port that is 0.
 struct Servers {
   explicit Servers(asio::io_context& io,
-                   const std::array<std::uint16_t, authors.size()>& ports = {});
+                   const std::array<std::uint16_t, authors.size()>& ports = {},
+                   const asio::ip::address& host = asio::ip::address_v4::loopback());
   std::array<Server, authors.size()> all;
 };
 

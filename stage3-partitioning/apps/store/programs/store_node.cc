@@ -1,7 +1,6 @@
 // A node of the store as a process: your StoreNode, with its records in a file and a port for Redis
 // clients.
 #include <CLI/CLI.hpp>
-#include <cstdio>
 
 #include "runtime/tcp/process.h"
 #include "stage3-partitioning/api/solution.h"
@@ -38,7 +37,7 @@ std::optional<Bytes> parse_input(std::string_view line) {
 std::shared_ptr<void> serve(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                             tcp::Runner& runner, Duration request_timeout) {
   auto gateway = std::make_shared<store::demo::Gateway>(io, listen, runner, 2 * request_timeout);
-  std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
+  resp::print_usage(listen);
   return gateway;
 }
 

@@ -1,5 +1,4 @@
 // A client of the store as a process, with a port for Redis clients. It finds the leader for them.
-#include <cstdio>
 
 #include "runtime/resp/calls.h"
 #include "runtime/resp/server.h"
@@ -44,7 +43,7 @@ int main(int argc, char** argv) {
   const auto serve = [](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                         tcp::Runner& runner) {
     auto port = std::make_shared<kv::demo::RedisFrontend>(io, listen, runner);
-    std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
+    resp::print_usage(listen);
     return port;
   };
   return tcp::run_process(argc, argv, {"octet store on a log", make, parse, serve});

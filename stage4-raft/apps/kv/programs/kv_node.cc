@@ -4,19 +4,33 @@
 #include <string>
 
 #include "runtime/tcp/process.h"
+#include "stage4-raft/api/challenge.h"
 #include "stage4-raft/demo/logs.h"
 
 int main(int argc, char** argv) {
   using namespace octet;
   using consensus::demo::algorithms;
   std::string protocol = "raft";
+  std::string reads = "log";
   const auto add_options = [&](CLI::App& app) {
     app.add_option("--protocol", protocol, "The protocol of the log; default: raft")
         ->check(CLI::IsMember(algorithms));
+    app.add_option("--reads", reads, "How Raft reads (part 4e); default: log")
+        ->check(CLI::IsMember({"log", "index"}))
+        ->excludes("--protocol");
   };
   const auto make = [&](NodeId, const std::vector<NodeId>& servers) {
-    return kv::make_kv_server({.servers = servers}, algorithms.at(protocol));
+    const raft::Reads mode = reads == "log" ? raft::Reads::log : raft::Reads::index;
+    return kv::make_kv_server({.servers = servers, .reads = mode}, algorithms.at(protocol));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
-  return tcp::run_process(argc, argv, {"octet store on a log", make, parse, {}, add_options});
+  tcp::Program program{"octet store on a log", make, parse, {}, add_options};
+  program.replacement = tcp::copy_the_leader;
+  program.inner_message_types = [&] {
+    if (protocol == "raft") return std::vector<std::string>();  // the store's own types have them
+    return consensus::Challenge(algorithms.at(protocol), {.servers = {1, 2, 3}})
+        .node()
+        .message_types();
+  };
+  return tcp::run_process(argc, argv, program);
 }

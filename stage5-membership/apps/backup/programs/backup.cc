@@ -8,6 +8,7 @@
 
 #include "runtime/count_of.h"
 #include "runtime/descriptor.h"
+#include "runtime/net/options.h"
 #include "runtime/resp/redis_client.h"
 #include "runtime/temporary_folder.h"
 #include "stage5-membership/apps/backup/backup_file.h"
@@ -41,10 +42,10 @@ void write_exclusive(const fs::path& file, const Backup& backup) {
              backup.index - Index{0});
 }
 
-void save(std::uint16_t port, const fs::path& file) {
-  const std::string reply = resp::RedisClient(port, std::chrono::minutes(1)).ask("BACKUP");
+void save(const net::Address& server, const fs::path& file) {
+  const std::string reply = resp::RedisClient(server, std::chrono::minutes(1)).ask("BACKUP");
   if (!reply.starts_with(backup_header)) {
-    throw std::runtime_error(fmt::format("port {} gives no backup: {:.100}", port, reply));
+    throw std::runtime_error(fmt::format("{} gives no backup: {:.100}", to_string(server), reply));
   }
   write_exclusive(file, decode_backup(reply, "the reply"));
 }
@@ -65,10 +66,11 @@ int main(int argc, char** argv) try {
   CLI::App app("Saves and restores the store of ./lab cluster 5 snapshots.");
   std::string file;
   std::string folder;
-  std::uint16_t port = 7500;
+  octet::net::Address server = octet::net::loopback(7500);
   CLI::App* const save = app.add_subcommand("save", "Write the running store into a new file");
   save->add_option("FILE", file)->required();
-  save->add_option("--port", port, "Any server's port for Redis clients; default: 7500");
+  octet::net::add_address(*save, "--server,--port", server,
+                          "Any server's port for Redis clients; default: 7500");
   CLI::App* const restore = app.add_subcommand("restore", "Make the folder of a new cluster");
   restore->add_option("FILE", file)->required();
   restore->add_option("FOLDER", folder)->required();
@@ -77,7 +79,7 @@ int main(int argc, char** argv) try {
   } catch (const CLI::Success& help) {
     return app.exit(help);
   }
-  *save ? octet::backup::demo::save(port, file) : octet::backup::demo::restore(file, folder);
+  *save ? octet::backup::demo::save(server, file) : octet::backup::demo::restore(file, folder);
 } catch (const CLI::ParseError& error) {
   fmt::print(stderr, "{}; say save FILE, or restore FILE FOLDER\n", error.what());
   return 2;

@@ -34,7 +34,7 @@ std::shared_ptr<void> serve(asio::io_context& io, const asio::ip::tcp::endpoint&
     if (end) co_return std::get<Answer>(*end).reply;
     co_return resp::error("UNKNOWN no leader answers: is a majority up, and does 5c pass?");
   };
-  fmt::print("for Redis clients: redis-cli -p {}\n", listen.port());
+  resp::print_usage(listen);
   return std::make_shared<resp::Server>(io, listen, [session] { return session; });
 }
 
@@ -50,6 +50,7 @@ int main(int argc, char** argv) try {
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   tcp::Program program{"octet snapshots", make, parse, serve};
+  program.replacement = tcp::copy_the_leader;
   const auto read_origin = [&](const std::filesystem::path& data) {
     if (!exists(data.parent_path() / origin_name)) return;
     origin = read_backup(data.parent_path() / origin_name);

@@ -4,8 +4,6 @@
 //     GROUPS 1 3      gives all shards to these groups, and returns the shards of each
 #include <fmt/format.h>
 
-#include <cstdio>
-
 #include "runtime/resp/calls.h"
 #include "runtime/resp/replies.h"
 #include "runtime/resp/server.h"
@@ -106,7 +104,7 @@ int main(int argc, char** argv) {
   const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                          tcp::Runner& runner) {
     auto port = std::make_shared<shards::demo::RedisFrontend>(io, listen, runner, config);
-    std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
+    resp::print_usage(listen);
     return port;
   };
   return tcp::run_process(argc, argv, {"octet shards", make, parse, serve});

@@ -1,7 +1,7 @@
 // A broker as a process: your replicas, your consumer groups, and a port for Kafka clients.
 #include <CLI/CLI.hpp>
-#include <cstdio>
 
+#include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/process.h"
 #include "runtime/type_erasure/erased_node.h"
 #include "stage6-mapreduce/api/solution.h"
@@ -12,21 +12,23 @@ int main(int argc, char** argv) {
   using namespace octet;
   topics::ReplicaConfig config{.max_lag = std::chrono::seconds(10)};
   std::uint32_t partitions = 4;
+  std::vector<std::string> advertised;
   const auto make = [&](NodeId, const std::vector<NodeId>&) {
     return make_node(kafka::Broker([config] { return topics::make_replica(config); }));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                          tcp::Runner& runner) {
-    auto port = kafka::open_port(io, listen, runner, partitions);
-    std::printf("for Kafka clients: kcat -b 127.0.0.1:%u\n", listen.port());
-    return port;
+    return kafka::open_port(io, listen, runner, {partitions, tcp::parse_endpoints(advertised)});
   };
   const auto add_options = [&](CLI::App& app) {
     app.add_option("--partitions", partitions, "How many partitions a new topic gets")
         ->check(CLI::Range(1, 100));
+    app.add_option("--advertise", advertised, "Where clients find each broker: 2=bob.local:9093");
     app.add_option("--min-in-sync", config.min_in_sync, "How many replicas must have each record")
         ->check(CLI::Range(1, 3));
   };
-  return tcp::run_process(argc, argv, {"octet topics", make, parse, serve, add_options});
+  tcp::Program program{"octet topics", make, parse, serve, add_options};
+  program.inner_message_types = [&] { return topics::make_replica(config)->message_types(); };
+  return tcp::run_process(argc, argv, program);
 }

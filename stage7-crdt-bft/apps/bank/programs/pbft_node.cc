@@ -1,18 +1,25 @@
 // A replica of the bank as a process: your Replica, which lies when somebody tells it to.
 #include "runtime/tcp/process.h"
+#include "stage7-crdt-bft/api/solution.h"
 #include "stage7-crdt-bft/apps/bank/commands.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
 
 int main(int argc, char** argv) {
   using namespace octet;
   using namespace octet::bank;
-  const auto make = [](NodeId id, const std::vector<NodeId>& replicas) {
-    return make_byzantine_replica(id, {.common = {.replicas = replicas}});
+  pbft::Config config;
+  const auto make = [&](NodeId id, const std::vector<NodeId>& replicas) {
+    const Setup setup{.common = {.replicas = replicas}};
+    config = setup.configs().at(id);
+    return make_byzantine_replica(id, setup);
   };
   const auto parse = [](std::string_view line) -> std::optional<Bytes> {
     const auto behaviour = parse_behaviour(line);
     if (!behaviour) return std::nullopt;
     return encode(ReplicaInput(*behaviour));
   };
-  return tcp::run_process(argc, argv, {"octet bank", make, parse});
+  tcp::Program program{"octet bank", make, parse};
+  program.inner_message_types = [&] { return pbft::make_replica(config)->message_types(); };
+  program.trusts_peers = false;
+  return tcp::run_process(argc, argv, program);
 }

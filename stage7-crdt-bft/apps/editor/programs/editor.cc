@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 #include <asio/io_context.hpp>
+#include <asio/ip/host_name.hpp>
 #include <asio/signal_set.hpp>
 #include <csignal>
 #include <cstdint>
@@ -14,6 +15,8 @@
 
 #include "runtime/check.h"
 #include "runtime/http/server.h"
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
 #include "stage7-crdt-bft/apps/editor/document.h"
 #include "stage7-crdt-bft/apps/editor/page.h"
 #include "stage7-crdt-bft/apps/editor/server.h"
@@ -37,14 +40,17 @@ asio::awaitable<http::Response> show_overview(const http::Request& request) {
   co_return http::Response{.status = 404};
 }
 
-void run(std::uint16_t port) {
+void run(const net::Address& listen, const asio::ip::tcp::endpoint& at) {
   asio::io_context io(1);
-  const http::Server overview(io, {asio::ip::address_v4::loopback(), port}, show_overview);
-  const auto after = [=](int count) { return static_cast<std::uint16_t>(port + count); };
-  Servers servers(io, {after(1), after(2), after(3)});
-  fmt::print("all three  http://127.0.0.1:{}\n", port);
+  const http::Server overview(io, at, show_overview);
+  const auto after = [&](std::size_t count) {
+    return static_cast<std::uint16_t>(listen.port + count);
+  };
+  Servers servers(io, {after(1), after(2), after(3)}, at.address());
+  const std::string host = is_wildcard(listen) ? asio::ip::host_name() : listen.host;
+  fmt::print("all three  http://{}\n", net::to_string({host, listen.port}));
   for (Author author = 0; author < authors.size(); ++author) {
-    fmt::print("{}        http://127.0.0.1:{}\n", authors[author], port + 1 + author);
+    fmt::print("{}        http://{}\n", authors[author], net::to_string({host, after(1 + author)}));
   }
   fmt::print("Ctrl-C stops\n");
   std::fflush(stdout);
@@ -53,18 +59,33 @@ void run(std::uint16_t port) {
   io.run();
 }
 
+/// Throws std::invalid_argument if the command line is wrong.
+asio::ip::tcp::endpoint checked_endpoint(const net::Address& listen, bool is_open) try {
+  if (listen.port == 0 || listen.port > 65532)
+    throw std::invalid_argument("choose a port from 1 to 65532");
+  check_open_port(listen, is_open);
+  return endpoint_of(listen);
+} catch (const std::runtime_error& unknown_host) {
+  throw std::invalid_argument(unknown_host.what());
+}
+
 }  // namespace
 }  // namespace octet::editor
 
 int main(int argc, char** argv) try {
   CLI::App app("A text that three people edit, each in a replica of their own.");
-  std::uint16_t port = 7700;
-  app.add_option("--port", port, "The port of the first page; the servers have the next three")
-      ->check(CLI::Range(1, 65532))
-      ->capture_default_str();
+  octet::net::Address listen = octet::net::loopback(7700);
+  bool is_open = false;
+  octet::net::add_address(app, "--listen,--port", listen,
+                          "The port of the first page; the servers have the next three")
+      ->default_str("7700");
+  octet::net::add_open_flag(app, is_open);
   CLI11_PARSE(app, argc, argv);
   octet::editor::smoke_test();
-  octet::editor::run(port);
+  octet::editor::run(listen, octet::editor::checked_endpoint(listen, is_open));
+} catch (const std::invalid_argument& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 2;
 } catch (const octet::NotWritten& missing) {
   fmt::print(stderr,
              "{}\nThe editor needs part 7c, except backups. Write it first, or run ours: "

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <filesystem>
+#include <map>
+
+#include "runtime/net/address.h"
+
+namespace octet::cluster {
+
+constexpr int max_nodes = 9;
+
+/// Reads the file that all machines of a cluster share. It numbers the nodes from 1:
+///
+///     1 alice.local:7700
+///     2 192.168.1.20:7700   # Bob
+///     3 [fd00::3]:7700
+///
+/// Throws std::runtime_error, which names the line with the mistake.
+std::map<int, net::Address> read_cluster_file(const std::filesystem::path& file);
+
+/// The usual folder of the cluster's certificates.
+inline std::filesystem::path certificates_beside(const std::filesystem::path& file) {
+  return file.parent_path() / "certificates";
+}
+
+}  // namespace octet::cluster

@@ -1,0 +1,67 @@
+#include "runtime/net/connect.h"
+
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
+#include <asio/redirect_error.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/this_coro.hpp>
+#include <asio/use_awaitable.hpp>
+#include <list>
+#include <memory>
+
+#include "runtime/check.h"
+#include "runtime/net/resolve.h"
+
+namespace octet::net {
+namespace {
+
+/// Attempts to connect that run at the same time. The destructor ends those that are left.
+struct Race {
+  explicit Race(const asio::any_io_executor& executor) : deadline(executor) {}
+
+  asio::steady_timer deadline;  // is cancelled when the race is decided
+  std::list<asio::ip::tcp::socket> sockets;
+  std::size_t failures = 0;
+  std::optional<asio::ip::tcp::socket> winner;
+};
+
+void attempt(const std::shared_ptr<Race>& race, const asio::ip::tcp::endpoint& endpoint) {
+  auto& socket = race->sockets.emplace_back(race->deadline.get_executor());
+  socket.async_connect(endpoint, [weak = std::weak_ptr(race), &socket](asio::error_code error) {
+    const auto running = weak.lock();
+    if (!running || running->winner) return;
+    if (!error) socket.set_option(asio::ip::tcp::no_delay(true), error);
+    if (!error) running->winner = std::move(socket);
+    if (!error || ++running->failures == running->sockets.size()) running->deadline.cancel();
+  });
+}
+
+}  // namespace
+
+asio::awaitable<std::optional<asio::ip::tcp::socket>> connect(Address address,
+                                                              std::chrono::milliseconds timeout) {
+  const auto executor = co_await asio::this_coro::executor;
+  const auto race = std::make_shared<Race>(executor);
+  race->deadline.expires_after(timeout);
+  const auto endpoints = co_await resolve(address, timeout);
+  if (endpoints.empty()) co_return std::nullopt;
+  for (const auto& endpoint : endpoints) attempt(race, endpoint);
+  asio::error_code cancelled;
+  co_await race->deadline.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
+  co_return std::move(race->winner);
+}
+
+void limit_silence(asio::ip::tcp::socket& socket, std::chrono::milliseconds limit) {
+  constexpr int probe_interval_s = 1;
+  const auto set = [&](int level, int option, int value) {
+    const int result = setsockopt(socket.native_handle(), level, option, &value, sizeof(value));
+    OCTET_CHECK(result == 0, "every open TCP socket of Linux has these options");
+  };
+  set(IPPROTO_TCP, TCP_KEEPIDLE, probe_interval_s);
+  set(IPPROTO_TCP, TCP_KEEPINTVL, probe_interval_s);
+  set(IPPROTO_TCP, TCP_USER_TIMEOUT, static_cast<int>(limit.count()));
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+}
+
+}  // namespace octet::net

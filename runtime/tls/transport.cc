@@ -1,0 +1,111 @@
+#include "runtime/tls/transport.h"
+
+#include <asio/ssl.hpp>
+#include <asio/ssl/impl/src.hpp>
+#include <asio/steady_timer.hpp>
+#include <stdexcept>
+
+#include "runtime/net/connect.h"
+#include "runtime/tls/certificates.h"
+
+namespace octet::tls {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto handshake_timeout = 10s;
+constexpr auto max_client_silence = 2s;   // so no pause between two retransmissions is longer
+constexpr auto max_server_silence = 10s;  // it only frees what a client has given up
+
+bool names(X509* certificate, std::uint32_t id) {
+  return certificate != nullptr && X509_check_host(certificate, common_name(id).c_str(), 0,
+                                                   X509_CHECK_FLAG_NO_WILDCARDS, nullptr) == 1;
+}
+
+/// Ends a sentence about a certificate that OpenSSL does not accept.
+std::string flaw_of(long result) {
+  if (result == X509_V_ERR_CERT_HAS_EXPIRED) return "has expired";
+  if (result == X509_V_ERR_CERT_NOT_YET_VALID) return "is not valid yet by this machine's clock";
+  return "belongs to another cluster";
+}
+
+class TlsStream final : public net::Stream, public std::enable_shared_from_this<TlsStream> {
+ public:
+  TlsStream(asio::ip::tcp::socket connected, asio::ssl::context& context)
+      : Stream(std::move(connected)), tls_(socket(), context) {}
+
+  asio::awaitable<std::string> handshake(Side side, asio::error_code& error) override {
+    const bool is_client = side == Side::client;
+    if (socket().is_open())
+      net::limit_silence(socket(), is_client ? max_client_silence : max_server_silence);
+    asio::steady_timer deadline(socket().get_executor(), handshake_timeout);
+    deadline.async_wait([self = shared_from_this()](asio::error_code cancelled) {
+      if (!cancelled) self->close();
+    });
+    const auto role = is_client ? asio::ssl::stream_base::client : asio::ssl::stream_base::server;
+    co_await tls_.async_handshake(role, asio::redirect_error(asio::use_awaitable, error));
+    if (!error || error.category() != asio::error::get_ssl_category()) co_return "";
+    const long result = SSL_get_verify_result(tls_.native_handle());
+    if (result == X509_V_OK) co_return "the peer shows no certificate of this cluster";
+    co_return "the peer's certificate " + flaw_of(result);
+  }
+
+  bool is_node(std::uint32_t id) override {
+    return names(SSL_get0_peer_certificate(tls_.native_handle()), id);
+  }
+
+  asio::awaitable<std::size_t> read_some(asio::mutable_buffer into,
+                                         asio::error_code& error) override {
+    return tls_.async_read_some(into, asio::redirect_error(asio::use_awaitable, error));
+  }
+  asio::awaitable<std::size_t> write(asio::const_buffer bytes, asio::error_code& error) override {
+    return asio::async_write(tls_, bytes, asio::redirect_error(asio::use_awaitable, error));
+  }
+
+ private:
+  asio::ssl::stream<asio::ip::tcp::socket&> tls_;
+};
+
+/// Checks the node's own certificate as its peers will.
+int verify_own(SSL_CTX* context) {
+  const std::unique_ptr<X509_STORE_CTX, decltype(&X509_STORE_CTX_free)> check(X509_STORE_CTX_new(),
+                                                                              X509_STORE_CTX_free);
+  if (!check || X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context),
+                                    SSL_CTX_get0_certificate(context), nullptr) != 1) {
+    throw std::bad_alloc();
+  }
+  return X509_verify_cert(check.get()) == 1 ? X509_V_OK : X509_STORE_CTX_get_error(check.get());
+}
+
+void load_files(asio::ssl::context& context, const std::filesystem::path& folder,
+                std::uint32_t id) {
+  const auto fail = [](const std::string& problem) {
+    throw std::runtime_error(problem +
+                             "; run ./lab certificates once, and copy its folder to each machine");
+  };
+  const std::string own = node_file(folder, id);
+  asio::error_code error;
+  context.load_verify_file(authority_file(folder), error);
+  if (error) fail("cannot read " + authority_file(folder).string());
+  context.use_certificate_chain_file(own, error);
+  if (!error) context.use_private_key_file(own, asio::ssl::context::pem, error);
+  if (error) fail("cannot read " + own);
+  if (!names(SSL_CTX_get0_certificate(context.native_handle()), id))
+    fail(own + " belongs to another node");
+  const int result = verify_own(context.native_handle());
+  if (result != X509_V_OK) fail(own + " " + flaw_of(result) + "; remove the old folder");
+}
+
+}  // namespace
+
+net::Transport mutual_tls(const std::filesystem::path& folder, std::uint32_t id) {
+  const auto context = std::make_shared<asio::ssl::context>(asio::ssl::context::tlsv13);
+  context->set_verify_mode(asio::ssl::verify_peer | asio::ssl::verify_fail_if_no_peer_cert);
+  SSL_CTX_set_num_tickets(context->native_handle(), 0);  // no link resumes a session
+  load_files(*context, folder, id);
+  return [context](asio::ip::tcp::socket socket) {
+    return std::make_shared<TlsStream>(std::move(socket), *context);
+  };
+}
+
+}  // namespace octet::tls
