@@ -20,7 +20,8 @@ struct Stage {
   int number = 0;
   std::string name;  // "sockets", as in the folder's name
   std::vector<Part> parts;
-  int left_out = 0;  // core points of further parts, which the course skips
+  int left_out = 0;       // core points of further parts, which the course skips
+  bool is_graded = true;  // false for a student's own tests (my_test.h), which are only counted
 };
 
 /// Reads a stage as tools/cmake/describe.cmake writes it. Throws if the text is something else.

@@ -159,6 +159,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
                      .violation = {printable(world.failure()), world.failure().mentions},
                      .nodes = world.ids(),
                      .clients = world.clients(),
+                     .groups = world.groups(),
                      .end = world.now(),
                      .events = world.trace()};
   if (!world.failure().empty() && !trace.events.empty()) {

@@ -19,7 +19,7 @@
 ///     {"n":3,"at":0,"kind":"send","node":1,"peer":2,"id":1,"cause":2,"name":"Ping",...}
 ///     {"events":3}
 ///
-/// Empty fields are left out, and so is an empty list of clients in the head. `at` is in
+/// Empty fields are left out, and so are empty lists of clients and groups. `at` is in
 /// nanoseconds. Equal traces have equal bytes.
 namespace octet::trace {
 

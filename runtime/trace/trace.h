@@ -20,6 +20,7 @@ struct Trace {
   std::string replay = {};                    // the command that runs it again
   std::vector<NodeId> nodes = {};
   std::vector<ClientId> clients = {};  // those that made a call
+  std::vector<Group> groups = {};
   Duration end{};
   Events events = {};
 

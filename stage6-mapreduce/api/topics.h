@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -145,6 +146,10 @@ struct ReplicaView {
   Offset start = 0;           // of the first record that is not deleted
   Offset end = 0;             // one more than that of the last record
   Offset high_watermark = 0;  // as far as this replica knows
+
+  // Only for pictures, which colour a replica's line by them.
+  Epoch epoch = 0;
+  std::optional<NodeId> leader = {};
 };
 
 }  // namespace octet::topics

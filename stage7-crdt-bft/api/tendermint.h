@@ -18,7 +18,11 @@ using hotstuff::Input;
 using hotstuff::Output;
 using hotstuff::Submit;
 
-/// Graders look at no state of these replicas.
-struct View {};
+/// For pictures. Graders look at no state of these replicas.
+struct View {
+  std::uint64_t height = 0;
+  std::uint64_t round = 0;
+  NodeId leader = {};  // the proposer of this round
+};
 
 }  // namespace octet::tendermint

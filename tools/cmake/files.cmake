@@ -12,5 +12,6 @@ function(find_files variable)
   endif()
   string(REPLACE "[" "[[]" patterns "${FIND_UNPARSED_ARGUMENTS}")
   file(${glob} files ${relative} CONFIGURE_DEPENDS ${patterns})
+  list(FILTER files EXCLUDE REGEX "(^|/)[.][#_][^/]*$")  # the locks of Emacs, and the metadata of macOS
   set(${variable} ${files} PARENT_SCOPE)
 endfunction()

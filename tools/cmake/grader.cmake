@@ -65,6 +65,22 @@ function(add_grader_main name stage)
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/main.cc ${list})
 endfunction()
 
+# add_my_tests(NUMBER NAME LIBRARIES...): the library my_testsN has a student's own tests and their main(). No target
+# depends on it, so it cannot break a grader. ./lab links it (tools/project/link.h).
+function(add_my_tests number name)
+  set(target my_tests${number})
+  add_library(${target} STATIC EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/graders/harness/my_tests_main.cc)
+  find_files(files RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/my-tests/*.cc)
+  foreach(file IN LISTS files)
+    if(EXISTS "${file}")  # a broken link would stop the configuration
+      target_sources(${target} PRIVATE "${file}")
+    endif()
+  endforeach()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  target_compile_definitions(${target} PRIVATE OCTET_MY_TESTS_STAGE=${number} OCTET_MY_TESTS_NAME="${name}")
+  target_link_libraries(${target} PRIVATE ${ARGN} fmt::fmt octet_student)
+endfunction()
+
 # write_stubs(HEADER FOLDER): writes three files for this api/solution.h (tools/stubs/). FOLDER/judge.cc stands for a sealed
 # solution, worker.cc is a table of its functions, and absent.cc stands for the parts that are not linked.
 function(write_stubs header folder)

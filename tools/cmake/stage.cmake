@@ -42,6 +42,7 @@ function(add_stage)
                  PARTS ${parts})
   add_grader(grader${n} FOLDER ${CMAKE_SOURCE_DIR}/graders/stage${n}-${STAGE_NAME} STAGE "${json}" PARTS ${parts}
              LIBRARIES ${harness} ${STAGE_GRADED_WITH} ${STAGE_LIBRARIES} OPTIMISED ${STAGE_NODES})
+  add_my_tests(${n} ${STAGE_NAME} ${harness} ${STAGE_LIBRARIES})
   add_stubs(${n} ${world})
   link_program(grade_${n}_judge grader${n} judge${n})
 

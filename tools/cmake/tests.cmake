@@ -87,6 +87,7 @@ function(add_stage_tests n)
   endif()
   add_suite(mutants.${n} mutants ${n} BUILDS grade_${n}_variants ${rotating0} PROPERTIES RUN_SERIAL ON)
   add_suite(asan.${n} grades ${n} --sanitizer address SUITE asan BUILDS ${grader}_address ${rotating2})
+  add_lab_test(my_tests.${n} COMMAND lab_grade grade ${n} --reference --my-tests BUILDS lab_grade ${rotating2})
   # Shown commands use fixed ports, install packages and build.
   add_suite(commands.${n} commands ${n} ${rotating4} PROPERTIES RUN_SERIAL ON)
   if(TESTED_NODES)

@@ -14,9 +14,13 @@ namespace octet::lab {
 using Folders = std::set<std::string>;
 
 /// The parts with these ids in which a test can match one of these patterns ("Election.*"). An
-/// empty list selects everything.
+/// empty list selects everything. Patterns that all begin with "My." select the student's own
+/// tests.
 std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::string>& ids,
                                const std::vector<std::string>& patterns = {});
+
+/// Whether select_parts() has returned the student's own tests. They never come with another part.
+bool are_my_tests(const std::vector<Part>& parts);
 
 /// Reads the C++ files in a folder such as starter/, and in the folders below it.
 SolutionFiles read_sources(const std::filesystem::path& folder);

@@ -24,6 +24,10 @@ struct Part {
   std::string page() const { return id + "-" + folder + ".md"; }
 };
 
+/// A student's own tests are selected like a part with this id. They are in this folder of a stage.
+inline constexpr const char* my_tests_id = "my";
+inline constexpr const char* my_tests_folder = "my-tests";
+
 /// A stage of this tree.
 struct StageFolder {
   int number = 0;

@@ -26,10 +26,11 @@ constexpr std::size_t max_files = 1'000;
 constexpr std::size_t max_entries = 100'000;  // with everything that is skipped
 constexpr std::size_t max_name = 100;
 
-/// Files of programs, and other stages.
+/// Files of programs, the student's own tests, and other stages.
 bool is_skipped(const std::string& name, const StageFolder& stage) {
   const bool is_stage = name.starts_with("stage") && name.find('-') == 6;
-  return is_tool_artifact(name) || (is_stage && name != stage.folder.filename());
+  return is_tool_artifact(name) || name == my_tests_folder ||
+         (is_stage && name != stage.folder.filename());
 }
 
 /// The files in `folder`, relative to it, with the outermost first.
@@ -68,6 +69,9 @@ std::string read_source(const fs::path& folder, const fs::path& file, std::strin
                             "read " + printable_line(file.string()));
   }
   text.resize(static_cast<std::size_t>(count));
+  if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
+    return "is a test, so it is not used";
+  }
   return text.find('\0') == std::string::npos ? "" : "is no text";
 }
 

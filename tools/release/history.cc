@@ -19,6 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr auto starters = ":(glob)stage*/starter/**";
+constexpr auto my_tests = ":(glob)stage*/my-tests/**";
 
 /// Returns the commit of the last release, or "" if the tree has no release.
 std::string find_release(const fs::path& course) {
@@ -82,7 +83,7 @@ Draft draft_release(const fs::path& course, const fs::path& tree, const Contents
   Draft draft;
   if (!correct_starters) {
     draft.kept = git.lines({"diff", "--cached", "--name-only", "--no-renames", "--diff-filter=MD",
-                            last, "--", starters});
+                            last, "--", starters, my_tests});
   }
   if (!draft.kept.empty()) {
     lab::Command restore = {"reset", "--quiet", last, "--"};

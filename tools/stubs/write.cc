@@ -108,7 +108,8 @@ class Writer {
       for (const Function& function : scope.functions) {
         code_ += fmt::format(
             "namespace {0} {{\n[[gnu::weak]] {1} {2}({3}) {{\n  throw std::logic_error(\"{2}() is "
-            "not linked: define it, or include a header of the part that does\");\n}}\n}}\n",
+            "not linked: begin its part, define it, or include a header of the part that "
+            "does\");\n}}\n}}\n",
             scope.namespace_name, function.result, function.name, joined(function.parameters));
       }
     }

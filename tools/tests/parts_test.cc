@@ -33,6 +33,11 @@ TEST(Parts, APatternSelectsThePartsOfItsSuites) {
   EXPECT_EQ(ids_of(select_parts(small_raft(), {"4a"}, {"*Leads"})), PartIds{"4a"});
 }
 
+TEST(Parts, OwnTestsRunOnlyOnRequest) {
+  EXPECT_TRUE(are_my_tests(select_parts(small_raft(), {}, {"My.*"})));
+  EXPECT_EQ(ids_of(select_parts(small_raft(), {}, {"*"})), ids_of(small_raft().parts));
+}
+
 TEST(Parts, APartNeedsWhatItCallsOrIncludes) {
   const StageFolder stage = small_raft();
   const SolutionFiles files = {{"store/kv.h", "# include \"../election/raft.h\"\n"}};

@@ -60,6 +60,13 @@ TEST(Submission, AFolderInsideAFolderIsFound) {
   EXPECT_EQ(fixture.read().missing, (std::vector<fs::path>{"echo/frame_codec.h", "kv/client.cc"}));
 }
 
+TEST(Submission, TheStudentsOwnTestsAreNotTaken) {
+  const SubmissionFixture fixture;
+  fixture.submit("my-tests/helper.cc");
+  fixture.submit("echo_test.cc", "#include \"graders/harness/my_test.h\"\n");
+  EXPECT_EQ(fixture.taken(), Destinations{});
+}
+
 TEST(Submission, APartThatIsMissingIsOneRemark) {
   const SubmissionFixture fixture;
   fixture.submit("frame_codec.cc");

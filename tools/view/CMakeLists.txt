@@ -1,11 +1,12 @@
 find_package(ZLIB REQUIRED)
 
 embed_page(.
-  json data causality words layout cuts glyphs arrows operations draw pane minimap panel states header filter compare
+  json data causality words layout cuts glyphs arrows roles operations draw pane minimap panel states header filter compare
   tour keys main)
 
 add_library(octet_view STATIC
   checked_run.cc
+  groups.cc
   outages.cc
   page.cc
   picture/cycle.cc
@@ -13,7 +14,9 @@ add_library(octet_view STATIC
   picture/label.cc
   picture/layout.cc
   picture/picture.cc
+  picture/role_bands.cc
   picture/typeset.cc
+  roles.cc
   run_data.cc
   ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 target_link_libraries(octet_view

@@ -7,8 +7,10 @@
 
 #include "runtime/codec/json.h"
 #include "tools/view/formats.h"
+#include "tools/view/groups.h"
 #include "tools/view/outages.h"
 #include "tools/view/picture/label.h"
+#include "tools/view/roles.h"
 
 namespace octet::view {
 namespace {
@@ -47,6 +49,15 @@ ordered_json outages_of(const trace::Trace& trace) {
   return all;
 }
 
+ordered_json roles_of(const trace::Trace& trace) {
+  ordered_json all = ordered_json::array();
+  for (const RoleSpan& each : role_spans(trace)) {
+    all.push_back(
+        {each.node.value, each.role, each.text(), colour_of_role(each.role), each.from, each.to});
+  }
+  return all;
+}
+
 ordered_json marks_of(const Marks& marks) {
   ordered_json effects = ordered_json::array();
   for (const Effect& each : marks.effects) {
@@ -72,6 +83,8 @@ std::string run_data(const trace::Trace& trace, const Marks& marks) {
                              {"labels", labels},
                              {"clocks", trace::vector_clocks(trace)},
                              {"outages", outages_of(trace)},
+                             {"roles", roles_of(trace)},
+                             {"internal", internal_events(trace)},
                              {"marks", marks_of(marks)}};
   return data.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
 }

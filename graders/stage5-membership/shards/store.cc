@@ -34,10 +34,13 @@ Store::Store(World& world, const Layout& layout)
       ownership_(world, config_),
       calls_(world),
       maps_{config_.initial_map} {
+  world.add_group({"client nodes", {admin, alice, bob, carol}});
+  world.add_group({"controllers", controllers});
   for (const NodeId id : controllers) {
     world.add(id, [config = config_] { return make_controller(config); });
   }
   for (const auto& [group, servers] : config_.groups) {
+    world.add_group({fmt::format("group {}", group), servers});
     for (const NodeId id : servers) {
       world.add(id, [config = config_, group = group] { return make_group_server(config, group); });
     }

@@ -35,7 +35,7 @@ class Replica {
   void on(const FetchResponse& response, NodeId leader, Context& ctx);
   void on(const FetchTimeout&, Context& ctx);
 
-  View view() const { return {log_.start(), log_.end(), high_watermark_}; }
+  View view() const { return {log_.start(), log_.end(), high_watermark_, epoch_, leader_}; }
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {

@@ -27,7 +27,7 @@ class Replica {
   // replica.cc
   void on(const StepTimeout& timer, ReplicaContext& ctx);
 
-  View view() const { return {}; }
+  View view() const { return {height_, round_, proposer_of(height_, round_)}; }
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {

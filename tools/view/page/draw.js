@@ -1,6 +1,7 @@
 // Draws only the visible part of a pane, so the cost of a frame does not depend on the length of the run.
 
-const laneHead = 26;
+const laneHead = 38;
+const widestLabel = 420;
 
 // Makes the canvas as sharp as the screen.
 function contextOf(canvas, width, height) {
@@ -26,12 +27,14 @@ function drawPane(pane) {
   pane.shapes = [];
   drawBreaks(range);
   drawLanes(range);
+  drawRoles(range);
   drawBands(range);
   drawCuts(range);
   drawOperations(range);
   drawLinks(range);
   drawMessages(range);
   drawDisk(range);
+  drawRoleChanges(range);
   drawEvents(range);
   drawEnd(range);
   drawAxis(range);
@@ -63,7 +66,8 @@ function drawBands({c, pane, layout, top, bottom}) {
     if (isDown) c.fillRect(x - 1, y0, 2, y1 - y0);  // the line of a node ends while it is down
     c.fillStyle = isDown ? pane.hatching(c) : colours.yellow;
     c.globalAlpha = isDown ? 1 : 0.3;
-    c.fillRect(x - 20, y0, Math.min(pane.laneWidth - 16, 40), y1 - y0);
+    const width = pane.columnOf.get(lane).isGroup ? memberSpacing : 40;
+    c.fillRect(x - width / 2, y0, width, y1 - y0);
     c.globalAlpha = 1;
   }
 }
@@ -146,7 +150,7 @@ function drawEvents({c, pane, layout, run, top, bottom}) {
       if (!isCut) pane.shapes.push({event: i, path: new Path2D(`M${x - 8} ${y}h16`)});
       if (!isCut && run.kind[i] !== 'lose') {
         drawGlyph(c, glyphOf(run, i), x, y);
-        drawLabel(c, pane, i, y);
+        drawLabel(c, pane, i, layout.instants[k], y);
       }
       drawRings(c, pane, i, x, y);
       c.globalAlpha = 1;
@@ -154,13 +158,19 @@ function drawEvents({c, pane, layout, run, top, bottom}) {
   }
 }
 
-function drawLabel(c, pane, i, y) {
+function drawLabel(c, pane, i, instant, y) {
   const text = pane.run.isOfClient(i) ? '' : pane.run.labels[i];  // a bar has its own text
-  const room = text ? pane.labelRoom(i) : 0;
-  if (room < 30) return;
-  const short = text.length * 6 > room ? fitted(c, text, room) : text;
-  const x = pane.labelX(i);
-  pane.shapes.unshift({event: i, path: new Path2D(`M${x} ${y}h${Math.min(90, room)}`)});  // below arrows
+  if (!text) return;
+  const member = pane.columnOf.get(pane.run.lane[i])?.isGroup ? idText(pane.run.node[i]) + ': ' : '';
+  const label = fitted(c, member + text, pane.run.kind[i] === 'note' ? pane.width : widestLabel);
+  const place = pane.labelPlace(i, instant, c.measureText(label).width);
+  if (place.room < 30) return;
+  const short = fitted(c, label, place.room);
+  const {width} = c.measureText(short);
+  const x = place.isLeft ? place.x - width : place.x;
+  pane.shapes.unshift({event: i, path: new Path2D(`M${x} ${y}h${width}`)});  // below arrows
+  c.fillStyle = colours.paper + 'b0';  // the lines behind the label fade
+  c.fillRect(x, y - 6, width, 13);
   writeAbove(c, short, x, y + 0.5, glyphs[pane.run.kind[i]][1]);
 }
 
@@ -176,6 +186,7 @@ function writeAbove(c, text, x, y, colour) {
 }
 
 function fitted(c, text, room) {
+  if (c.measureText(text).width <= room) return text;
   let length = Math.min(text.length, Math.floor(room / 4));
   while (length > 1 && c.measureText(text.slice(0, length) + '…').width > room) --length;
   return length < text.length ? text.slice(0, length) + '…' : text;
@@ -224,8 +235,11 @@ function drawLaneHeads(c, pane, width) {
   c.font = 'bold 12px system-ui, sans-serif';
   c.textAlign = 'left';
   if (pane.netWidth > 40) c.fillText('cuts', pane.axisWidth + 6, laneHead / 2);
-  for (const lane of pane.lanes) {
-    c.fillText(pane.run.lanes[lane].name, pane.laneX(lane) - (pane.run.lanes[lane].isClient ? 10 : 18), laneHead / 2);
+  for (const column of pane.columns) {
+    const [lane] = column.lanes;
+    const x = pane.laneX(lane) - (pane.run.lanes[lane].isClient ? 10 : 18);
+    c.fillText(column.name, x, pane.run.roles.length ? 11 : laneHead / 2);
+    drawRoleInHead(c, pane, column, x, 27);
   }
   c.fillStyle = colours.shade;
   c.fillRect(pane.scroller.scrollLeft, 0, pane.axisWidth - 1, laneHead - 1);

@@ -5,6 +5,7 @@ function showHead(panes, jump, tour) {
   const {run} = panes[0];
   const isAlone = panes.length === 1;
   document.title = (run.title || 'a run') + ' – space-time view';
+  head.append(roleLegend(panes.map(pane => pane.run)));
   head.append(element('h1', {}, run.title || 'a run', ' ', element('small', {}, isAlone ? factsOfRun(run).join(' · ') : '')));
   for (const pane of panes) {
     if (!isAlone) pane.caption.append(nameOfOne(pane.run, panes));
@@ -35,7 +36,7 @@ function nameOfOne(run, panes) {
 function verdict(pane, jump) {
   const {run} = pane;
   const line = element('p', {class: run.violation ? 'verdict bad' : 'verdict good'});
-  line.append(run.violation ? '✕ ' + run.violation : '✓ No property was violated in this run.');
+  line.append(run.violation ? '✕ ' + run.violation.trim().replace(/\n\s*/g, ' · ') : '✓ No property was violated in this run.');
   for (const witness of run.witnesses) {
     line.append(' ', element('button', {class: 'witness', onclick: () => jump(pane, witness)},
       '#' + (witness + 1) + ' ' + actorOf(run, witness) + ', ' + spanText(run.at[witness])));

@@ -10,8 +10,9 @@ const openHeight = 72;  // the height of the bar of an operation without a resul
 const tallest = 8e6;  // browsers limit the height of a page
 
 class Layout {
-  // `shows(i)` says whether to show an event. `zoom` stretches time.
-  constructor(run, {compact, shows, zoom = 1}) {
+  // `shows(i)` says whether to show an event. `zoom` stretches time. `columnOf` maps lanes to their columns.
+  constructor(run, {compact, shows, columnOf, zoom = 1}) {
+    this.columnOf = columnOf;
     this.run = run;
     this.y = new Float64Array(run.count).fill(-1);
     this.instants = this.findInstants(shows);
@@ -39,18 +40,19 @@ class Layout {
       for (const cause of causes) {
         if (cause >= last.first && cause < i) row = Math.max(row, this.row[cause] + 1);
       }
+      const height = run.roleChanges.has(i) ? 2 : 1;  // the new role is below its event
       if (run.kind[i] === 'cut' || run.kind[i] === 'heal') row = 0;
-      else rows.set(lane, row + 1);
+      else rows.set(lane, row + height);
       this.row[i] = row;
       last.events.push(i);
-      last.rows = Math.max(last.rows, row + 1);
+      last.rows = Math.max(last.rows, row + height);
     }
     return instants;
   }
 
   // A message is lost between the nodes, beside their events.
   laneKey(i) {
-    return this.run.kind[i] === 'lose' ? 'lost to ' + this.run.peer[i] : this.run.node[i];
+    return this.run.kind[i] === 'lose' ? 'lost to ' + this.run.peer[i] : this.columnOf.get(this.run.lane[i]) ?? this.run.node[i];
   }
 
   // Pixels per nanosecond. The usual distance between two moments is about a row.
@@ -122,6 +124,7 @@ class Layout {
     this.disk = run.writes.filter(write => this.isShown(write.from))
       .map(write => ({...write, y0: this.y[write.from],
         y1: this.isShown(write.to) ? this.y[write.to] : this.endY}));
+    this.roles = run.roles.map(span => ({...span, y0: this.yNear(span.from), y1: this.yNear(span.to)}));
     this.collectBars();
     this.links = run.links.filter(({from, to}) => this.isShown(from) && this.isShown(to))
       .map(link => ({...link, y0: this.y[link.from], y1: this.y[link.to]}));

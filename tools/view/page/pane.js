@@ -2,6 +2,7 @@
 // pointer.
 
 const mostTails = 6;  // tails of operations without a result, side by side
+const memberSpacing = 8;  // between the lines of a folded group
 
 class Pane {
   constructor(run, into, options) {
@@ -35,10 +36,22 @@ class Pane {
     const shown = this.run.lanes.map((unused, lane) => lane).filter(lane => filter.showsLane(this.run.lanes[lane]));
     this.nodeLanes = shown.filter(lane => !this.run.lanes[lane].isClient);
     this.clientLanes = shown.filter(lane => this.run.lanes[lane].isClient);
-    this.lanes = [...this.clientLanes, ...this.nodeLanes];  // from the left
+    this.columns = this.findColumns(filter.foldsGroups ? this.run.groups : []);
+    this.columnOf = new Map(this.columns.flatMap(column => column.lanes.map(lane => [lane, column])));
+    this.lanes = [...this.columnOf.keys()];  // from the left
     this.layout = new Layout(this.run, {
-      compact: filter.compact, zoom: filter.zoom, shows: i => filter.shows(this.run, i)});
+      compact: filter.compact, zoom: filter.zoom, columnOf: this.columnOf, shows: i => filter.shows(this.run, i)});
     this.resize();
+  }
+
+  // A column has a name, and the lane of a client or node, or those of a folded group.
+  findColumns(groups) {
+    const {run} = this;
+    const alone = lane => ({name: run.lanes[lane].name, lanes: [lane]});
+    const groupOf = lane => groups.find(({nodes}) => nodes.includes(run.nodes[lane]));
+    const folded = groups.map(group => ({name: group.name, isGroup: true, lanes: this.nodeLanes.filter(lane => groupOf(lane) === group)}));
+    return [...this.clientLanes.map(alone), ...folded.filter(({lanes}) => lanes.length),
+      ...this.nodeLanes.filter(lane => !groupOf(lane)).map(alone)];
   }
 
   resize() {
@@ -57,7 +70,7 @@ class Pane {
   // Clients get the width that their bars need, and the nodes share the rest.
   placeLanes() {
     const room = this.scroller.clientWidth - this.axisWidth - this.netWidth;
-    const share = room / Math.max(this.lanes.length, 1);
+    const share = room / Math.max(this.columns.length, 1);
     const most = Math.max(90, 0.4 * room / Math.max(this.clientLanes.length, 1));
     this.clientWidth = new Map(this.clientLanes.map(lane => {
       const columns = this.layout.bars.filter(bar => bar.lane === lane)
@@ -65,12 +78,12 @@ class Pane {
       return [lane, Math.min(most, Math.max(Math.min(share, 190), 110 * columns))];
     }));
     const taken = [...this.clientWidth.values()].reduce((sum, width) => sum + width, 0);
-    this.laneWidth = Math.max(104, (room - taken) / Math.max(this.nodeLanes.length, 1));
+    this.laneWidth = Math.max(104, (room - taken) / Math.max(this.columns.length - this.clientLanes.length, 1));
     this.leftOf = new Map();
     let x = this.axisWidth + this.netWidth;
-    for (const lane of this.lanes) {
-      this.leftOf.set(lane, x);
-      x += this.clientWidth.get(lane) ?? this.laneWidth;
+    for (const {lanes} of this.columns) {
+      lanes.forEach((lane, k) => this.leftOf.set(lane, x + k * memberSpacing));
+      x += this.clientWidth.get(lanes[0]) ?? this.laneWidth;
     }
     this.width = Math.max(this.scroller.clientWidth, x);
   }
@@ -107,16 +120,28 @@ class Pane {
     return x;
   }
 
-  labelX(i) {
-    const {run} = this;
-    if (run.node[i] === 0) return this.eventX(i) + 10;
-    // The head of an arrow from the right is where the text would begin.
-    const isFromRight = run.kind[i] === 'deliver' && run.laneOf.get(run.peer[i]) > run.lane[i];
-    return this.laneX(run.lane[i]) + (isFromRight ? 18 : run.witnesses.includes(i) ? 15 : 10);
+  // The first and the last line of a lane's column.
+  edgesOf(lane) {
+    const {lanes} = this.columnOf.get(lane);
+    return {left: this.laneX(lanes[0]), right: this.laneX(lanes.at(-1))};
   }
 
-  labelRoom(i) {
-    return this.run.node[i] === 0 ? this.width - this.labelX(i) : this.laneX(this.run.lane[i]) + this.laneWidth - 24 - this.labelX(i);
+  // The place of a label that needs this width. It may cross other lines, up to the next event of its row.
+  // If it does not fit, it goes to the side with more room.
+  labelPlace(i, instant, needed) {
+    const {run, layout} = this;
+    const own = this.eventX(i);
+    const {left, right} = run.isOfNode(i) ? this.edgesOf(run.lane[i]) : {left: own, right: own};
+    const isInRow = k => layout.row[k] === layout.row[i] || run.roleChanges.has(k) && layout.row[k] + 1 === layout.row[i];
+    const others = instant.events.filter(k => k !== i && isInRow(k) && run.isOfNode(k) && !['cut', 'heal'].includes(run.kind[k]))
+      .map(k => this.eventX(k));
+    // The head of an arrow from the right is where the text would begin.
+    const isFromRight = run.kind[i] === 'deliver' && this.laneX(run.laneOf.get(run.peer[i])) > right;
+    const x = right + (isFromRight ? 18 : run.witnesses.includes(i) ? 15 : 10);
+    const room = Math.min(this.width - 4, ...others.filter(other => other > right).map(other => other - 24)) - x;
+    const end = left - (run.witnesses.includes(i) ? 36 : 24);
+    const roomOnLeft = others.some(other => other < left) ? 0 : end - this.leftOf.get(this.lanes[this.clientLanes.length]);
+    return room < needed && room < roomOnLeft ? {x: end, room: roomOnLeft, isLeft: true} : {x, room};
   }
 
   hatching(c) {

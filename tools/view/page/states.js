@@ -1,29 +1,29 @@
-// The states of all nodes at one moment, a column for each. Marks fields in which they differ.
+// The states of all nodes at one moment, a row for each. Marks fields in which they differ.
 
 function statesTable(pane, i) {
-  const {run} = pane;
-  const rows = new Map();
-  const columns = pane.nodeLanes.map(lane => {
-    if (isDown(run, lane, i)) return {lane, down: true};
-    const state = run.statesAt(lane, i).now;
-    const fields = !state ? [] : state.fields || [['state', state]];
-    for (const [name] of fields) rows.set(name, true);
-    return {lane, fields: new Map(fields)};
-  });
-  const head = element('tr', {}, element('th', {}), ...columns.map(({lane, down}) =>
-    element('th', {scope: 'col'}, 'node ' + idText(run.nodes[lane]) + (down ? ' (down)' : ''))));
-  const table = element('table', {class: 'states'}, head);
-  for (const name of rows.keys()) {
-    const values = columns.map(({fields}) => fields && fields.has(name) ? briefJson(fields.get(name)) : null);
-    const there = values.filter(value => value !== null);
+  const {run, nodeLanes} = pane;
+  const states = nodeLanes.map(lane => new Map(isDown(run, lane, i) ? [] : fieldsOf(run.statesAt(lane, i).now)));
+  const head = element('tr', {}, element('th', {}, 'node'));
+  const rows = nodeLanes.map(lane => element('tr', {},
+    element('th', {scope: 'row', style: `box-shadow: inset 5px 0 var(--${roleAt(run, lane, i)?.colour ?? 'paper'})`},
+      idText(run.nodes[lane]) + (isDown(run, lane, i) ? ' (down)' : ''))));
+  for (const name of new Set(states.flatMap(fields => [...fields.keys()]))) {
+    const values = states.map(fields => briefJson(fields.get(name)));
+    const there = values.filter(Boolean);
     const differs = new Set(there).size > 1;
     const usual = mostFrequent(there);
-    table.append(element('tr', {class: differs ? 'differs' : ''},
-      element('th', {scope: 'row'}, (differs ? '≠ ' : '') + name),
-      ...values.map(value => element('td', {title: value || ''},
-        value === null ? '–' : differs && value !== usual ? element('mark', {}, value) : value))));
+    head.append(element('th', {scope: 'col', class: differs ? 'differs' : ''}, (differs ? '≠ ' : '') + name));
+    values.forEach((value, k) => rows[k].append(element('td', {title: value},
+      !value ? '–' : differs && value !== usual ? element('mark', {}, value) : value)));
   }
-  return element('div', {class: 'wide'}, table);
+  return element('div', {class: 'wide'}, element('table', {class: 'states'}, head, ...rows));
+}
+
+// The columns of a state. An inner status has one for each of its fields.
+function fieldsOf(state) {
+  if (!state) return [];
+  return (state.fields || [['state', state]]).flatMap(([name, value]) =>
+    ['status', 'log'].includes(name) && value.fields || [[name, value]]);
 }
 
 // The most frequent value; null if there is none.

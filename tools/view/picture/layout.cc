@@ -12,6 +12,7 @@ using trace::Event;
 using Kind = Event::Kind;
 
 constexpr double row_height = 32;
+constexpr double tag_height = 14;
 constexpr double row_offset = 9;  // the distance of an event that is close to a row
 constexpr double lane_gap = 14;   // the distance from the lane where a refused message ends
 constexpr double notes_x = 100;
@@ -33,11 +34,19 @@ auto row_at_or_after(auto& rows, std::uint64_t number) {
                                   [](const Row& row) { return row.event.number; });
 }
 
-void add_rows(Layout& layout) {
+/// Leaves room for a tag below each row or gap in which a role begins.
+void add_rows(Layout& layout, const std::vector<RoleSpan>& roles) {
+  auto next = roles.begin();
+  const auto pass_roles = [&](std::uint64_t up_to) {
+    if (next != roles.end() && next->from <= up_to) layout.height += tag_height;
+    while (next != roles.end() && next->from <= up_to) ++next;
+  };
   for (const trace::SummaryEvent& event : summary_events(layout.trace)) {
     Row& row = layout.rows.emplace_back(Row{.event = event});
     if (event.left_out > 0) row.gap = layout.height += row_height;
+    pass_roles(event.number - 1);
     row.mark.y = layout.height += row_height;
+    pass_roles(event.number);
   }
   layout.height += row_height;
 }
@@ -59,7 +68,7 @@ void add_message(Layout& layout, std::uint64_t sent, std::uint64_t ended) {
   if (event.kind == Kind::lose) {
     layout.arrows.push_back({from, ended, lane_of(event), peer, Arrow::End::lost});
     if (sent > 0) row_at_or_after(layout.rows, ended)->lost = &layout.event(sent);
-  } else {
+  } else if (sent > 0 || group_of(layout.trace, event.peer) == nullptr) {
     layout.arrows.push_back({from, ended, peer, lane_of(event)});
   }
 }
@@ -108,20 +117,31 @@ void add_lanes(Layout& layout) {
     if (used.erase(lane) > 0) layout.lanes.push_back({lane});
   };
   for (const trace::ClientId client : layout.trace.clients) take({false, client.value});
+  for (const trace::Group& group : layout.trace.groups) {
+    std::size_t count = 0;
+    for (const NodeId node : group.nodes) count += used.erase({true, node.value});
+    if (count == 0) continue;
+    for (const NodeId node : group.nodes) {
+      layout.lanes.push_back(
+          {.id = {true, node.value}, .group = &group, .is_named = node == group.nodes.front()});
+    }
+  }
   for (const NodeId node : layout.trace.nodes) take({true, node.value});
   for (const LaneId lane : used) layout.lanes.push_back({lane});
 }
 
 void place_lanes(Layout& layout) {
-  const double gaps = std::max<double>(1, static_cast<double>(layout.lanes.size()) - 1);
+  const auto count = std::ranges::count_if(layout.lanes, &Lane::is_named);
+  const double gaps = std::max<double>(1, static_cast<double>(count) - 1);
   const double between =
       std::min(max_lane_spacing, (max_width - first_lane - min_right_margin) / gaps);
   const double needed = first_lane + between * gaps + right_margin;
   const double spare = std::clamp(max_width - needed, 0.0, left_margin);
-  double x = first_lane + (layout.lanes.size() > 1 ? spare : 0);
+  double x = first_lane + (count > 1 ? spare : 0);
+  double previous = 0;
   for (Lane& lane : layout.lanes) {
-    lane.x = x;
-    x += between;
+    previous = lane.x = lane.is_named ? x : previous + member_spacing;
+    if (lane.is_named) x += between;
   }
   layout.lane_spacing = between;
   layout.width = std::clamp(x - between + right_margin, min_width, max_width);
@@ -156,6 +176,17 @@ void place_arrows(Layout& layout) {
   }
 }
 
+/// A role that begins and ends among the events that are left out has no band.
+void add_roles(Layout& layout, const std::vector<RoleSpan>& roles) {
+  for (const RoleSpan& span : roles) {
+    const auto x = layout.x_of({true, span.node.value});
+    const double top = layout.height_of_cause(span.from);
+    const bool has_end = span.to <= layout.trace.events.size();
+    const double bottom = has_end ? layout.height_of_cause(span.to) : layout.height;
+    if (x && top < bottom) layout.roles.push_back({span, {*x, top}, bottom});
+  }
+}
+
 }  // namespace
 
 const Row* Layout::row_of(std::uint64_t number) const {
@@ -183,11 +214,13 @@ double Layout::height_of_effect(std::uint64_t number) const {
 
 Layout layout_of(const trace::Trace& trace) {
   Layout layout{trace};
-  add_rows(layout);
+  const std::vector<RoleSpan> roles = role_spans(trace);
+  add_rows(layout, roles);
   add_arrows(layout);
   add_lanes(layout);
   place_lanes(layout);
   place_arrows(layout);
+  add_roles(layout, roles);
   return layout;
 }
 

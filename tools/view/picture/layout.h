@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "runtime/trace/summary.h"
+#include "tools/view/groups.h"
+#include "tools/view/roles.h"
 
 /// The positions in the picture of a summary: a row for each event, a lane for each node and
 /// client, and the arrows between them. Lanes go down from 0. The head above them is not part of
@@ -30,6 +32,18 @@ struct LaneId {
 struct Lane {
   LaneId id;
   double x = 0;
+  const trace::Group* group = nullptr;  // the lines of its members are close to each other
+  bool is_named = true;                 // of a group, only the first line is
+};
+
+/// The distance between the lines of a group.
+constexpr double member_spacing = 9;
+
+/// The piece of a node's line in which it has one role.
+struct RoleBand {
+  RoleSpan span;
+  Point top;
+  double bottom = 0;
 };
 
 struct Row {
@@ -57,6 +71,7 @@ struct Layout {
   std::vector<Row> rows = {};
   std::vector<Lane> lanes = {};    // clients first, each in the order of the trace's list
   std::vector<Arrow> arrows = {};  // in the order of their ends
+  std::vector<RoleBand> roles = {};
   double width = 0;
   double height = 0;
   double lane_spacing = 0;

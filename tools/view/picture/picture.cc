@@ -14,6 +14,7 @@
 #include "tools/view/picture/glyphs.h"
 #include "tools/view/picture/label.h"
 #include "tools/view/picture/layout.h"
+#include "tools/view/picture/role_bands.h"
 #include "tools/view/picture/typeset.h"
 
 namespace octet::view {
@@ -40,6 +41,7 @@ std::string verdict_of(const trace::Trace& trace) {
 }
 
 std::string name_of(const Lane& lane) {
+  if (lane.group != nullptr) return printable_line(lane.group->name);
   const auto [is_of_node, number] = lane.id;
   return is_of_node ? "node " + codec::id_text(number) : fmt::format("client {}", number);
 }
@@ -91,7 +93,10 @@ void draw_lane(std::ostream& out, const Lane& lane, double height, bool is_rotat
                                                  lane.x + 4, names_baseline)
                                    : fmt::format("x='{:.1f}' y='{:.1f}' text-anchor='middle'",
                                                  std::max(lane.x, min), names_baseline);
-  fmt::print(out, "<text class='lane' {} font-weight='bold'>{}</text>\n", position, name_of(lane));
+  if (lane.is_named) {
+    fmt::print(out, "<text class='lane' {} font-weight='bold'>{}</text>\n", position,
+               xml_escaped(name_of(lane)));
+  }
   fmt::print(out, "<path d='M{:.1f} 0V{:.1f}' stroke='{}' stroke-width='1.5'/>\n", lane.x, height,
              colour("line"));
 }
@@ -103,9 +108,10 @@ void draw_outage(std::ostream& out, const Outage& outage, const Layout& layout) 
   const bool has_end = outage.to <= layout.trace.events.size();
   const double bottom = has_end ? layout.height_of_cause(outage.to) : layout.height;
   if (!x || top >= bottom) return;
-  const std::string area =
-      fmt::format("rect x='{:.1f}' y='{:.1f}' width='{:.1f}' height='{:.1f}'", *x - band_half_width,
-                  top, 2 * band_half_width, bottom - top);
+  const bool is_member = group_of(layout.trace, outage.node) != nullptr;
+  const double half_width = is_member ? member_spacing / 2 : band_half_width;
+  const std::string area = fmt::format("rect x='{:.1f}' y='{:.1f}' width='{:.1f}' height='{:.1f}'",
+                                       *x - half_width, top, 2 * half_width, bottom - top);
   if (outage.is_down) {
     fmt::print(out, "<{0} fill='{1}'/>\n<{0} class='down' fill='url(#hatching)'/>\n", area,
                colour("paper"));
@@ -203,7 +209,10 @@ void draw_labels(std::ostream& out, const Layout& layout) {
              colour("paper"));
   for (const Row& row : layout.rows) {
     const trace::Event& event = layout.event(row.event.number);
-    const Label label = label_beside(row, printable(label_of(event, row.lost)), layout);
+    const bool is_member =
+        !event.is_client_event() && group_of(layout.trace, event.node) != nullptr;
+    const std::string member = is_member ? codec::id_text(event.node) + ": " : "";
+    const Label label = label_beside(row, member + printable(label_of(event, row.lost)), layout);
     fmt::print(out, "<text class='label' x='{:.1f}' y='{:.1f}' fill='{}'{}>{}</text>\n", label.at.x,
                label.at.y, colour_of_label(event.kind), label.is_left ? " text-anchor='end'" : "",
                xml_escaped(label.text));
@@ -214,12 +223,14 @@ void draw_labels(std::ostream& out, const Layout& layout) {
 /// Draws lanes, arrows, marks and labels, each above the ones before.
 void draw_summary(std::ostream& out, const Layout& layout, bool has_rotated_names) {
   for (const Lane& lane : layout.lanes) draw_lane(out, lane, layout.height, has_rotated_names);
+  draw_role_bands(out, layout);
   for (const Outage& outage : outages(layout.trace)) draw_outage(out, outage, layout);
   for (const Row& row : layout.rows) {
     if (row.gap > 0) draw_gap(out, row, layout.width);
   }
   draw_times(out, layout);
   for (const Arrow& arrow : layout.arrows) draw_arrow(out, arrow, layout.row_of(arrow.to));
+  draw_role_names(out, layout, layout.height + margin);
   draw_marks(out, layout);
   draw_labels(out, layout);
 }
@@ -227,7 +238,9 @@ void draw_summary(std::ostream& out, const Layout& layout, bool has_rotated_name
 }  // namespace
 
 void write_picture(std::ostream& out, const trace::Trace& trace) {
-  const Layout layout = layout_of(trace);
+  const trace::Trace shown = folded(trace);
+  const Layout layout = layout_of(shown);
+  const double bottom_margin = layout.roles.empty() ? margin : 2 * margin;  // for the legend
   const std::vector<std::string> verdict =
       wrapped((trace.violation.empty() ? "" : "\u2715 ") + verdict_of(trace),
               layout.width - 2 * margin, verdict_size * bold_factor, max_verdict_lines);
@@ -241,7 +254,7 @@ void write_picture(std::ostream& out, const trace::Trace& trace) {
              "<svg xmlns='http://www.w3.org/2000/svg' role='img' viewBox='0 0 {0:.0f} {1:.0f}' "
              "width='{0:.0f}' height='{1:.0f}' font-family='system-ui, sans-serif' "
              "font-size='{2}' fill='{3}'>\n",
-             layout.width, top + layout.height + margin, label_size, colour("ink"));
+             layout.width, top + layout.height + bottom_margin, label_size, colour("ink"));
   write_description(out, layout);
   fmt::print(out,
              "<defs><pattern id='hatching' width='6' height='6' patternUnits='userSpaceOnUse' "

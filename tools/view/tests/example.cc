@@ -151,6 +151,7 @@ Trace faulty_run(std::uint32_t requests) {
           .replay = "build/dev/tools/view/view_example faulty run.jsonl",
           .nodes = world.ids(),
           .clients = world.clients(),
+          .groups = {{"left", {1, 2}}, {"right", {3, 4, 5}}},
           .end = world.now(),
           .events = world.trace()};
 }

@@ -69,6 +69,44 @@ Texts texts(const Trace& trace, const std::string& class_name) {
   return all;
 }
 
+TEST(Roles, ComeFromTheNamesOfFields) {
+  for (const auto& [state, expected] : std::initializer_list<std::pair<std::string, Texts>>{
+           {R"({"role":"candidate","term":2})", {"candidate, term 2"}},
+           {R"({"log":{"role":"leader","term":1}})", {"leader, term 1"}},
+           {R"({"status":{"role":"follower","is_recovering":true}})", {"recovering"}},
+           {R"({"view":3,"primary":2})", {"backup, view 3"}},
+           {R"({"status":"normal","leader":1})", {"leader"}},
+           {R"({"members":{"1":{"status":"alive","incarnation":4}}})", {"alive, incarnation 4"}},
+           {R"({"role":"<b>"})", {"&lt;b&gt;"}},
+           {R"({"values":{"role":"leader"},"role":[],"term":""})", {}},
+           {"7", {}}}) {
+    EXPECT_EQ(texts({.events = {{.kind = Kind::fire, .node = 1, .state = state}}}, "role"),
+              expected);
+  }
+}
+
+TEST(Roles, ATwinLeadsUntilItCrashes) {
+  const std::string state = R"({"leader":1})";
+  const auto spans = role_spans(
+      {.events = {{.kind = Kind::start, .node = 9, .state = state, .text = "a twin of node 1"},
+                  {.kind = Kind::fire, .node = 9, .state = state},
+                  {.kind = Kind::crash, .node = 9}}});
+  ASSERT_EQ(spans.size(), 1u);
+  EXPECT_EQ(spans[0].role, "leader");
+  EXPECT_EQ(spans[0].to, 3u);
+}
+
+TEST(Groups, HideOnlyWhatStaysInside) {
+  Trace trace = ping({arrival(2ms)});
+  trace.groups = {{"one", {1, 2}}};
+  EXPECT_EQ(texts(trace, "lane"), (Texts{"one", "node 3"}));
+  EXPECT_EQ(texts(trace, "label"), (Texts{"1: fires Due", "Ping"}));
+  trace.groups = {{"all", {1, 2, 3}}};
+  EXPECT_EQ(texts(trace, "label"), Texts{});
+  trace.witnesses = {3};
+  EXPECT_EQ(texts(trace, "label"), Texts{"3: Ping"});
+}
+
 TEST(Arrows, AllCopiesLeaveTheHandlerThatSentAtOnce) {
   const Trace trace = ping({arrival(2ms), arrival(4ms)});
   const Layout layout = layout_of(trace);
