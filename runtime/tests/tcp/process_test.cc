@@ -235,7 +235,7 @@ TEST(TcpProcess, WhoSpeaksGarbageIsNotListenedTo) {
 
 TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
   Pair pair(primary_backup_node);
-  std::vector<std::string> command = {"sh", "-c", "trap '' XFSZ; ulimit -f 1; exec \"$0\" \"$@\""};
+  std::vector<std::string> command = {"sh", "-c", "trap '' XFSZ; ulimit -f 8; exec \"$0\" \"$@\""};
   for (const std::string& word : pair.command(1)) command.push_back(word);
   ChildProcess node(with_pipes(command));
   ASSERT_EQ(node.read_line(), "node 1 is ready");
