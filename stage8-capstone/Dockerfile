@@ -1,4 +1,4 @@
-# All programs of the service. compose.yaml starts them.
+# All programs of the service. compose.yaml and kubernetes/ start them.
 FROM debian:12
 # The same layer as in tools/docker/Dockerfile, so a machine stores it once.
 COPY tools/packages/build.txt /packages/
@@ -7,7 +7,7 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/*
 COPY stage8-capstone/apps/service/packages.txt /packages/
 RUN apt-get update \
- && xargs -a /packages/packages.txt apt-get install -y --no-install-recommends curl socat \
+ && xargs -a /packages/packages.txt apt-get install -y --no-install-recommends curl \
  && rm -rf /var/lib/apt/lists/*
 
 WORKDIR /octet
@@ -16,8 +16,10 @@ ARG SERVICE=reference
 RUN cmake --preset dev \
  && cmake --build build/dev --parallel "$(tools/build-jobs)" \
     --target "demo_8_service_$SERVICE" demo_1_kv_server_reference demo_4_kv_node_reference demo_4_kv_gateway_reference \
+    octet_certificates \
  && cp "build/dev/stage8-capstone/demo_8_service_$SERVICE" /usr/local/bin/octet_service \
  && cp build/dev/stage1-sockets/demo_1_kv_server_reference /usr/local/bin/kv_server \
  && cp build/dev/stage4-raft/demo_4_kv_node_reference /usr/local/bin/kv_node \
  && cp build/dev/stage4-raft/demo_4_kv_gateway_reference /usr/local/bin/kv_gateway \
+ && cp build/dev/runtime/tls/octet_certificates /usr/local/bin/ \
  && rm -r build

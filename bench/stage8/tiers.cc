@@ -100,7 +100,7 @@ Deployment::Ports Deployment::start_store(std::size_t servers) {
     start(name, command, control);
   };
   for (std::size_t i = 1; i <= servers; ++i) {
-    start_node(fmt::format("database-{}", i), programs_.kv_node, i, {});
+    start_node(fmt::format("database-{}", i), programs_.kv_node, i, {"--reads", "index"});
   }
   Ports gateways;
   for (std::size_t i = 1; i <= servers; ++i) {

@@ -9,25 +9,14 @@
 #include <vector>
 
 #include "runtime/http/server.h"
+#include "runtime/net/options.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/algorithms.h"
 #include "stage8-capstone/demo/event_loop.h"
+#include "stage8-capstone/demo/named_upstreams.h"
 
 namespace octet::service::demo {
 namespace {
-
-using asio::ip::tcp;
-
-/// "127.0.0.1:8191" or "8191".
-tcp::endpoint endpoint_of(const std::string& text) {
-  const std::size_t colon = text.rfind(':');
-  const auto address = colon == std::string::npos
-                           ? asio::ip::address(asio::ip::address_v4::loopback())
-                           : asio::ip::make_address(text.substr(0, colon));
-  const int port = std::stoi(text.substr(colon == std::string::npos ? 0 : colon + 1));
-  if (port < 1 || port > 65'535) throw CLI::ValidationError(text, "is no port");
-  return {address, static_cast<std::uint16_t>(port)};
-}
 
 /// An HTTP server that answers every request with its name.
 std::unique_ptr<http::Server> sample_server(asio::io_context& io, const std::string& name) {
@@ -39,45 +28,49 @@ std::unique_ptr<http::Server> sample_server(asio::io_context& io, const std::str
 }
 
 struct Options {
-  std::uint16_t port = 8080;
-  std::vector<std::string> upstreams;
+  net::Address listen = net::loopback(8080);
+  bool is_open = false;
+  std::vector<NamedUpstreams::Target> upstreams;
   std::size_t threads = 1;
   ProxyConfig proxy = {};
 };
 
 /// A proxy with an event loop of its own.
 struct Worker {
-  Worker(const Options& options, std::uint64_t seed) {
+  Worker(const Options& options, std::uint64_t seed)
+      : names(io, [this, algorithm = options.proxy.algorithm] {
+          proxy->set_upstreams(names.upstreams(), algorithm);
+        }) {
+    names.set_targets(options.upstreams);
     ProxyConfig config = options.proxy;
+    config.upstreams = names.upstreams();
     config.balancer.seed = seed;
     config.shares_port = options.threads > 1;
-    proxy = make_proxy(io, loopback(options.port), config);
+    proxy = make_proxy(io, net::endpoint_of(options.listen), config);
   }
 
   asio::io_context io{ASIO_CONCURRENCY_HINT_UNSAFE};  // one thread needs no locks
+  NamedUpstreams names;
   std::unique_ptr<AnyProxy> proxy;
 };
 
 void run(Options options) {
+  check_open_port(options.listen, options.is_open);
   asio::io_context io(1);
   std::vector<std::unique_ptr<http::Server>> samples;
-  for (const std::string& upstream : options.upstreams) {
-    options.proxy.upstreams.push_back({.endpoint = endpoint_of(upstream)});
-  }
   if (options.upstreams.empty()) {
     for (const char* const name : {"server 1", "server 2", "server 3"}) {
       samples.push_back(sample_server(io, name));
-      options.proxy.upstreams.push_back({.endpoint = loopback(samples.back()->port())});
+      options.upstreams.push_back({net::loopback(samples.back()->port())});
     }
   }
-  std::uint32_t id = 0;
-  for (Upstream& upstream : options.proxy.upstreams) upstream.host.id = ++id;
 
   std::vector<std::unique_ptr<Worker>> workers;
   for (std::size_t i = 0; i < options.threads; ++i) {
     workers.push_back(std::make_unique<Worker>(options, i));
   }
-  fmt::print("balancing http://127.0.0.1:{} over {} servers; Ctrl-C stops\n", options.port, id);
+  fmt::print("balancing http://{} over {} servers; Ctrl-C stops\n", to_string(options.listen),
+             options.upstreams.size());
   std::fflush(stdout);
   std::vector<std::jthread> threads;
   for (const auto& worker : workers) threads.emplace_back([&worker] { worker->io.run(); });
@@ -90,15 +83,23 @@ void run(Options options) {
 int main(int argc, char** argv) try {
   CLI::App app("A load balancer for HTTP servers.");
   octet::service::demo::Options options;
-  app.add_option("--port", options.port, "listen here")->capture_default_str();
-  app.add_option("--upstream", options.upstreams, "a server, as ADDRESS:PORT or PORT; repeatable");
+  octet::net::add_address(app, "--listen,--port", options.listen, "listen here; default: 8080");
+  octet::net::add_open_flag(app, options.is_open);
+  std::vector<std::string> upstreams;
+  app.add_option("--upstream", upstreams, "a server, as HOST:PORT or PORT; repeatable");
   app.add_option("--algorithm", options.proxy.algorithm, "how it chooses the server of a request")
       ->transform(CLI::CheckedTransformer(octet::service::demo::algorithms()));
   app.add_option("--threads", options.threads, "how many processors it may use")
       ->check(CLI::Range(1, 64))
       ->capture_default_str();
   CLI11_PARSE(app, argc, argv);
+  for (const std::string& text : upstreams) {
+    options.upstreams.push_back({octet::net::parse_address(text)});
+  }
   octet::service::demo::run(options);
+} catch (const std::invalid_argument& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 2;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
   return 1;

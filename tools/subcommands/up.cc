@@ -13,6 +13,8 @@ struct Options {
   bool reference = false;
   bool on_reference = false;
   bool https = false;
+  bool is_open = false;
+  bool has_netns = false;
   std::uint16_t port = 8080;
   std::string algorithm = "least-connections";
   std::string database = "store";
@@ -36,7 +38,10 @@ int up(const Project& project, const Options& options) {
   };
   const std::filesystem::path data = project.state() / "service" / name_of(store_kind);
   add({"--data", is_sharded ? data / "shards" : data});
-  add({"--port", std::to_string(options.port), "--dashboard", std::to_string(options.port + 1)});
+  add({"--listen", (options.is_open ? "*:" : "") + std::to_string(options.port)});
+  add({"--dashboard", std::to_string(options.port + 1)});
+  if (options.is_open) add({"--open"});
+  if (options.has_netns) add({"--netns"});
   add({"--algorithm", options.algorithm, "--database", options.database});
   add(options.forwarded);
   add({"--kv-server", build_demo(project, project.stage("1"), store_kind, "kv_server")});
@@ -65,6 +70,8 @@ Action up_subcommand(CLI::App& app, const Project& project) {
       ->check(CLI::IsMember({"store", "shards", "postgres"}));
   add_forwarded_option(app, "--max-rate", options->forwarded)->check(CLI::Range(0, 1'000'000'000));
   add_forwarded_option(app, "--traces", options->forwarded);
+  app.add_flag("--open", options->is_open);
+  app.add_flag("--netns", options->has_netns)->excludes("--open", "--traces");
   return [options, project] { return up(project, *options); };
 }
 

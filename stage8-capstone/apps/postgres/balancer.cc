@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "runtime/http/server.h"
+#include "runtime/net/resolve.h"
 #include "stage8-capstone/apps/postgres/processes.h"
 #include "stage8-capstone/apps/postgres/session.h"
 #include "stage8-capstone/demo/event_loop.h"
@@ -121,7 +122,7 @@ void run_balancer(const Layout& layout, const MetricsPage& page) {
   Pool pool(io, layout, pool_size);
   HealthChecker health(io, layout, pool);
   Clients clients(io, pool, health);
-  tcp::acceptor acceptor(io, loopback(layout.port));
+  tcp::acceptor acceptor(io, net::endpoint_of({layout.host, layout.port}));
   asio::co_spawn(io, accept(io, acceptor, health, clients), asio::detached);
   const http::Server metrics(io, loopback(layout.metrics_port()),
                              [&](const http::Request&) -> asio::awaitable<http::Response> {

@@ -13,7 +13,8 @@ namespace octet::service::demo::postgres {
 struct Layout {
   static constexpr std::uint32_t servers = 3;  // 1, 2 and 3
 
-  std::uint16_t port = 18'040;  // of the balancer
+  std::string host = "127.0.0.1";  // where the balancer listens; the servers stay on the loopback
+  std::uint16_t port = 18'040;     // of the balancer
   std::filesystem::path folder;
 
   /// http://127.0.0.1:18041/metrics

@@ -1,7 +1,6 @@
 # The service: an application in three tiers, and the page on which a person breaks it.
-find_package(OpenSSL 3 QUIET)
 find_package(prometheus-cpp CONFIG QUIET)
-if(NOT TARGET app_postgres OR NOT OpenSSL_FOUND OR NOT prometheus-cpp_FOUND)
+if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
   return()
 endif()
 embed_page(dashboard cards shards picture charts main)
@@ -11,5 +10,5 @@ find_files(sources ${patterns})
 add_library(app_service STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 group_by_folder(app_service ${sources})
 target_link_libraries(app_service
-  PUBLIC app_postgres octet_fleet octet_http OpenSSL::SSL prometheus-cpp::core
-  PRIVATE octet_tcp octet_strict CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)
+  PUBLIC app_postgres octet_fleet octet_hosts octet_http OpenSSL::SSL prometheus-cpp::core
+  PRIVATE octet_authority octet_tcp octet_strict CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)

@@ -13,33 +13,33 @@
 #include "stage8-capstone/apps/service/tls/terminator.h"
 #include "stage8-capstone/demo/algorithms.h"
 #include "stage8-capstone/demo/event_loop.h"
+#include "stage8-capstone/demo/named_upstreams.h"
 
 namespace octet::service::demo {
 namespace {
 
-/// The upstreams and the algorithm of a text like that of POST /upstreams.
-ProxyConfig config_of(const std::string& text) {
-  const nlohmann::json json = nlohmann::json::parse(text);
-  const auto name = json.at("algorithm").get<std::string>();
-  const auto algorithm = algorithms().find(name);
-  if (algorithm == algorithms().end()) throw std::runtime_error("no algorithm is called " + name);
-  ProxyConfig config{.algorithm = algorithm->second};
-  for (const nlohmann::json& upstream : json.at("upstreams")) {
-    const auto port = upstream.at("port").get<std::uint16_t>();
-    const Host host{.id = port, .weight = upstream.at("weight").get<std::uint32_t>()};
-    config.upstreams.push_back({.host = host, .endpoint = loopback(port)});
-  }
-  return config;
+Algorithm algorithm_of(const std::string& name) {
+  if (!algorithms().contains(name)) throw std::runtime_error("no algorithm is called " + name);
+  return algorithms().at(name);
 }
 
-/// The id of an upstream is its port.
-http::Response page_of(const AnyProxy& proxy, std::map<NodeId, UpstreamStats> traffic,
-                       Metrics all) {
-  std::map<std::uint16_t, UpstreamStats> upstreams;
+std::vector<NamedUpstreams::Target> targets_of(const nlohmann::json& weights) {
+  std::vector<NamedUpstreams::Target> targets;
+  for (const auto& weight : weights.items()) {
+    targets.push_back({net::parse_address(weight.key()), weight.value().get<std::uint32_t>()});
+  }
+  return targets;
+}
+
+/// All upstreams of one name count together.
+http::Response page_of(const AnyProxy& proxy, const NamedUpstreams& names,
+                       std::map<std::string, UpstreamStats> traffic, Metrics all) {
+  std::map<std::string, UpstreamStats> upstreams;
   for (const UpstreamState& state : proxy.upstreams()) {
-    traffic[state.host].is_usable = state.is_usable;
-    traffic[state.host].in_progress = state.in_progress;
-    upstreams.emplace(static_cast<std::uint16_t>(state.host.value), traffic[state.host]);
+    const std::string& target = names.target_of(state.host);
+    const auto [entry, is_first] = upstreams.emplace(target, traffic[target]);
+    entry->second.is_usable = state.is_usable || (!is_first && entry->second.is_usable);
+    entry->second.in_progress += state.in_progress;
   }
   for (const auto& family : metrics_of(upstreams)) all.push_back(family);
   return metrics_page(all);
@@ -50,35 +50,48 @@ http::Response page_of(const AnyProxy& proxy, std::map<NodeId, UpstreamStats> tr
 void run_balancer(const BalancerOptions& options) {
   asio::io_context io(1);
   Tracer tracer(io, options.name, options.collector);
-  std::map<NodeId, UpstreamStats> traffic;
+  std::map<std::string, UpstreamStats> traffic;
   RequestCounter requests;
-  ProxyConfig config = config_of(options.upstreams);
+  ProxyConfig config{.algorithm = algorithm_of(options.algorithm)};
+  std::unique_ptr<AnyProxy> proxy;
+  NamedUpstreams names(io, [&] { proxy->set_upstreams(names.upstreams(), config.algorithm); });
+  std::vector<NamedUpstreams::Target> targets;
+  for (const net::Address& address : options.next) targets.push_back({address});
+  names.set_targets(targets);
+  config.upstreams = names.upstreams();
   if (tracing_part.is_written()) {
     config.on_attempt = [&](const Attempt& attempt) {
-      traffic[attempt.host].add(attempt.end - attempt.begin, attempt.outcome == Outcome::failure);
+      const std::string& target = names.target_of(attempt.host);
+      traffic[target].add(attempt.end - attempt.begin, attempt.outcome == Outcome::failure);
       requests.add(attempt.span.trace_id, attempt.outcome == Outcome::failure, attempt.end);
-      tracer.finish(attempt, std::to_string(attempt.host.value));
+      tracer.finish(attempt, target);
     };
   }
-  const auto proxy = make_proxy(io, loopback(options.port), config);
+  proxy = make_proxy(io, endpoint_of(options.listen), config);
   if (!options.tls.empty()) {
-    terminate_tls({io, loopback(https_port(options.port))},
-                  {.certificate = {options.tls}, .server = loopback(options.port)});
+    const auto& [host, port] = options.listen;
+    const auto plain = is_wildcard(options.listen) ? loopback(port) : endpoint_of(options.listen);
+    terminate_tls({io, net::endpoint_of({host, https_port(port)})},
+                  {.certificate = {options.tls}, .server = plain});
   }
 
   // If something throws, http::Server puts the reason into the response.
   const auto answer = [&](const http::Request& request) -> asio::awaitable<http::Response> {
+    if (const auto refusal = options.control.refusal(request)) co_return *refusal;
     if (request.target == "/metrics") {
-      co_return page_of(*proxy, traffic, requests.metrics(options.name, Clock::now()));
+      co_return page_of(*proxy, names, traffic, requests.metrics(options.name, Clock::now()));
     }
     if (request.target != "/upstreams" || request.method != "POST") {
       co_return http::Response{.status = 404};
     }
-    const ProxyConfig changed = config_of(request.body);
-    proxy->set_upstreams(changed.upstreams, changed.algorithm);
+    const nlohmann::json settings = nlohmann::json::parse(request.body);
+    const Algorithm algorithm = algorithm_of(settings.at("algorithm").get<std::string>());
+    names.set_targets(targets_of(settings.at("weights")));
+    proxy->set_upstreams(names.upstreams(), algorithm);
+    config.algorithm = algorithm;  // only now, because it may not be written yet
     co_return http::Response();
   };
-  const http::Server control(io, loopback(options.control), answer);
+  const http::Server control(io, endpoint_of(options.control.address()), answer);
   run_until_stopped(io);
 }
 

@@ -5,6 +5,7 @@
 #include <csignal>
 #include <memory>
 
+#include "runtime/net/options.h"
 #include "runtime/process/child_process.h"
 #include "stage8-capstone/apps/postgres/processes.h"
 #include "stage8-capstone/apps/service/observing/metrics.h"
@@ -58,9 +59,10 @@ std::vector<Server> members(const Layout& layout) {
                  .port = layout.port,
                  .metrics = layout.metrics_port(),
                  .command = {this_program, "database-balancer"}});
+  const std::string listen = to_string(net::Address{layout.host, layout.port});
   for (Server& member : all) {
     member.command.insert(member.command.end(),
-                          {"--folder", layout.folder, "--port", std::to_string(layout.port)});
+                          {"--folder", layout.folder, "--open", "--listen", listen});
   }
   return all;
 }
@@ -68,6 +70,8 @@ std::vector<Server> members(const Layout& layout) {
 std::function<bool()> add_commands(CLI::App& app) {
   struct Options {
     Layout layout;
+    net::Address listen = net::loopback(layout.port);
+    bool is_open = false;
     std::uint32_t id = 1;
     std::filesystem::path data;
   };
@@ -82,9 +86,13 @@ std::function<bool()> add_commands(CLI::App& app) {
   }
   tier->add_option("--data", options->data, "a folder for the databases")->required();
   for (CLI::App* const command : {server, balancer, tier}) {
-    command->add_option("--port", options->layout.port, "the balancer's port");
+    net::add_address(*command, "--listen,--port", options->listen, "the balancer's port");
+    net::add_open_flag(*command, options->is_open);
   }
   return [=] {
+    if (!*server) check_open_port(options->listen, options->is_open);
+    options->layout.host = options->listen.host;
+    options->layout.port = options->listen.port;
     if (*server) exec_server(options->layout, options->id);
     if (*balancer) run_balancer(options->layout, page_of_databases);
     if (*tier) run_tier(options->data, options->layout);

@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
 #include <csignal>
 #include <iterator>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "runtime/tls/certificates.h"
 #include "stage8-capstone/apps/service/database_tier.h"
 #include "stage8-capstone/apps/service/parts.h"
 #include "stage8-capstone/demo/algorithms.h"
@@ -31,12 +34,6 @@ std::uint16_t control_port_of(int tier, int server) {
   return port_of(10 + tier, server);
 }
 
-/// The port at which a frontend finds the backends. Without part 8d, it asks one of them directly.
-std::uint16_t backends_of(int frontend) {
-  return proxy_part.is_written() ? port_of(2, 0)
-                                 : port_of(3, 1 + (frontend - 1) % initial_instances);
-}
-
 /// "group-2a" for the first server of group 2.
 std::string server_name(std::uint32_t group, int server) {
   return group_name(group) + static_cast<char>('a' + server - 1);
@@ -54,31 +51,44 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
   add_balancer("balancer-2", port_of(2, 0), "backends");
   if (!config_.kv_server.empty() || !config_.starts_servers) add_caches();
   for (int i = 1; i <= initial_instances; ++i) add_instance("frontends");
-  add_balancer("balancer-1", config.port, "frontends");
+  add_balancer("balancer-1", port(), "frontends");
+}
+
+std::string Fleet::host_of(const std::string& server) const {
+  return has_hosts() ? server : net::Address().host;
+}
+
+std::string Fleet::address_of(const std::string& server, std::uint16_t port) const {
+  return to_string(net::Address{host_of(server), port});
+}
+
+std::string Fleet::listen_at(std::uint16_t port) const {
+  return address_of("0.0.0.0", port);
+}
+
+std::string Fleet::node_name(int id) const {
+  const auto group = static_cast<std::uint32_t>((id - 1) / initial_instances);
+  if (group > 0) return server_name(group, 1 + (id - 1) % initial_instances);
+  return fmt::format("{}-{}", is_sharded() ? "controller" : "database", id);
 }
 
 /// Three servers or controllers of the store, and a client of it for each backend. The client finds
 /// the leader.
 void Fleet::add_database() {
   for (int i = 1; i <= initial_instances; ++i) {
-    if (is_sharded()) {
-      add_node(i, fmt::format("controller-{}", i), "controllers");
-    } else {
-      add_node(i, fmt::format("database-{}", i), "database");
-    }
+    add_node(i, is_sharded() ? "controllers" : "database");
   }
   for (int i = 1; i <= initial_instances; ++i) {
     const std::string name = fmt::format("gateway-{}", i);
     Words command = node_command(config_.kv_gateway, 100 + i, port_of(8, i), name);
-    command.insert(command.end(), {"--serve", std::to_string(port_of(4, i))});
+    command.insert(command.end(), {"--open", "--serve", listen_at(port_of(4, i))});
     add({.name = name, .tier = "gateways", .port = port_of(4, i), .command = std::move(command)});
   }
 }
 
 void Fleet::start_group(std::uint32_t group) {
   for (int i = 1; i <= initial_instances; ++i) {
-    add_node(initial_instances * static_cast<int>(group) + i, server_name(group, i),
-             group_name(group));
+    add_node(initial_instances * static_cast<int>(group) + i, group_name(group));
   }
 }
 
@@ -88,16 +98,15 @@ bool Fleet::has_run(std::uint32_t group) const {
          exists(config_.data / server_name(group, 2));
 }
 
-void Fleet::add_node(int id, const std::string& name, const std::string& tier) {
+void Fleet::add_node(int id, const std::string& tier) {
+  const std::string name = node_name(id);
   const std::uint16_t control = node_port(20 + id);
-  add({.name = name,
-       .tier = tier,
-       .port = node_port(id),
-       .view = control,
-       .command = node_command(config_.kv_node, id, control, name)});
+  Words command = node_command(config_.kv_node, id, control, name);
+  if (!is_sharded()) command.insert(command.end(), {"--reads", "index"});
+  add({.name = name, .tier = tier, .port = node_port(id), .view = control, .command = command});
 }
 
-/// Each node knows the ports of all others, even of groups that have never run.
+/// Each node knows the addresses of all others, even of groups that have never run.
 Words Fleet::node_command(const std::filesystem::path& program, int id, std::uint16_t control,
                           const std::string& name) const {
   Words command = {program,
@@ -109,10 +118,19 @@ Words Fleet::node_command(const std::filesystem::path& program, int id, std::uin
                    config_.data / name,
                    "--nodes"};
   const int node_count = initial_instances * (is_sharded() ? 1 + static_cast<int>(max_groups) : 1);
-  for (int i = 1; i <= node_count; ++i) command.push_back(fmt::format("{}={}", i, node_port(i)));
+  for (int i = 1; i <= node_count; ++i) {
+    command.push_back(fmt::format("{}={}", i, address_of(node_name(i), node_port(i))));
+  }
   command.emplace_back("--clients");
-  for (int i = 1; i <= initial_instances; ++i)
-    command.push_back(fmt::format("{}={}", 100 + i, port_of(6, i)));
+  for (int i = 1; i <= initial_instances; ++i) {
+    const std::string gateway = address_of(fmt::format("gateway-{}", i), port_of(6, i));
+    command.push_back(fmt::format("{}={}", 100 + i, gateway));
+  }
+  if (has_network()) {
+    const std::filesystem::path certificates = config_.data / "certificates";
+    tls::make_certificates(certificates, {static_cast<std::uint32_t>(id)});
+    command.insert(command.end(), {"--certificates", certificates});
+  }
   return command;
 }
 
@@ -135,18 +153,27 @@ void Fleet::add_caches() {
     add({.name = fmt::format("cache-{}", i),
          .tier = "caches",
          .port = port_of(9, i),
-         .command = {config_.kv_server, "--port", std::to_string(port_of(9, i))},
+         .command = {config_.kv_server, "--open", "--listen", listen_at(port_of(9, i))},
          .degradation = "; without part 1b, frontends share no notes and keep no sessions"});
   }
 }
 
-/// The ports at which a backend finds the database. Its own gateway to the store comes first.
-Fleet::Ports Fleet::databases_of(int backend) const {
-  if (config_.database == "postgres") return {port_of(4, 0)};
-  Ports ports;
-  for (int i = 0; i < initial_instances; ++i)
-    ports.push_back(port_of(4, 1 + (backend - 1 + i) % initial_instances));
-  return ports;
+/// Where a frontend finds the backends. Without part 8d, it asks one of them directly.
+std::string Fleet::backends_of(int frontend) const {
+  if (proxy_part.is_written()) return address_of("balancer-2", port_of(2, 0));
+  const int backend = 1 + (frontend - 1) % initial_instances;
+  return address_of(fmt::format("backend-{}", backend), port_of(3, backend));
+}
+
+/// Where a backend finds the database. Its own gateway to the store comes first.
+Words Fleet::databases_of(int backend) const {
+  if (config_.database == "postgres") return {std::to_string(port_of(4, 0))};
+  Words addresses;
+  for (int i = 0; i < initial_instances; ++i) {
+    const int gateway = 1 + (backend - 1 + i) % initial_instances;
+    addresses.push_back(address_of(fmt::format("gateway-{}", gateway), port_of(4, gateway)));
+  }
+  return addresses;
 }
 
 /// A new server gets the first free name. Frontends talk to the balancer of the backends, and
@@ -159,13 +186,11 @@ bool Fleet::add_instance(const std::string& tier) {
     const std::string name = fmt::format("{}-{}", role, i);
     if (std::ranges::count(servers_, name, &Server::name) > 0) continue;
     const int number = is_front ? 1 : 3;
-    Words command = {this_program,     "--database",
-                     config_.database, role,
-                     "--name",         name,
-                     "--port",         std::to_string(port_of(number, i)),
-                     "--control",      std::to_string(control_port_of(number, i))};
-    for (const std::uint16_t next : is_front ? Ports{backends_of(i)} : databases_of(i)) {
-      command.insert(command.end(), {"--next", std::to_string(next)});
+    Words command = {this_program, role, "--name", name, "--database", config_.database, "--open"};
+    command.insert(command.end(), {"--listen", listen_at(port_of(number, i)), "--control",
+                                   listen_at(control_port_of(number, i))});
+    for (const std::string& next : is_front ? Words{backends_of(i)} : databases_of(i)) {
+      command.insert(command.end(), {"--next", next});
     }
     add({.name = name,
          .tier = tier,
@@ -180,19 +205,33 @@ bool Fleet::add_instance(const std::string& tier) {
 
 void Fleet::add_balancer(const std::string& name, std::uint16_t port, const std::string& tier) {
   const std::uint16_t control = control_port_of(tier == "frontends" ? 0 : 2, 0);
+  const bool is_chosen = tier == "frontends" && !has_hosts();
+  const std::string listen = is_chosen ? to_string(config_.listen) : listen_at(port);
   add({.name = name,
        .tier = "balancers",
        .port = port,
        .control = control,
-       .command = {this_program, "proxy", "--name", name, "--port", std::to_string(port),
-                   "--control", std::to_string(control)},
+       .command = {this_program, "proxy", "--name", name, "--open", "--listen", listen, "--control",
+                   listen_at(control)},
        .upstream_tier = tier,
        .algorithm = config_.algorithm});
 }
 
 void Fleet::add(Server server) {
+  server.host = host_of(server.name);
+  if (has_network()) processes_.place(server.name, config_.network->add(server.name));
   servers_.push_back(std::make_shared<Server>(std::move(server)));
-  if (config_.starts_servers) start(servers_.back());
+  if (config_.starts_servers) return start(servers_.back());
+  asio::co_spawn(io_, probe(servers_.back()), asio::detached);
+}
+
+/// Reconnecting a host ends all its cuts, even those to hosts that must stay isolated.
+void Fleet::set_isolated(Server& server, bool is_isolated) {
+  server.is_isolated = is_isolated;
+  if (!is_isolated) config_.network->reconnect(server.name);
+  for (const auto& any : servers_) {
+    if (any->is_isolated) config_.network->isolate(any->name);
+  }
 }
 
 /// A balancer knows its upstreams from the start.
@@ -203,8 +242,11 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
   }
   server->settings.clear();
   if (!server->upstream_tier.empty()) {
-    server->settings = settings_for(*server);
-    command.insert(command.end(), {"--upstreams", server->settings});
+    command.insert(command.end(), {"--algorithm", server->algorithm});
+    for (const auto& upstream : upstreams_of(*server)) {
+      if (upstream->is_drained || upstream->is_new) continue;
+      command.insert(command.end(), {"--next", to_string(upstream->address())});
+    }
   }
   server->is_paused = false;
   server->last_line.clear();
@@ -223,6 +265,7 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
 /// Prints what a server writes to stderr. Several servers of an unfinished solution need the same
 /// function, and one line about it is enough.
 void Fleet::on_output(Server& server, const std::string& line) {
+  if (line.starts_with("warning: everybody")) return;  // this program has warned, if it is true
   server.last_line = short_error(line);
   if (line != server.last_line) server.last_line += server.degradation;
   const bool is_new_line = line == server.last_line || missing_.insert(server.last_line).second;
@@ -232,14 +275,15 @@ void Fleet::on_output(Server& server, const std::string& line) {
 bool Fleet::scale_up(const std::string& tier) {
   if (!config_.starts_servers || !add_instance(tier)) return false;
   servers_.back()->is_new = true;
+  if (has_network()) set_isolated(*servers_.back(), false);
   return true;
 }
 
-std::string Fleet::name_at(const std::string& port) const {
+std::string Fleet::name_at(const std::string& address) const {
   for (const auto& server : servers_) {
-    if (std::to_string(server->port) == port) return server->name;
+    if (to_string(server->address()) == address) return server->name;
   }
-  return port;
+  return address;
 }
 
 Fleet::Servers Fleet::tier(const std::string& name) const {
@@ -254,6 +298,10 @@ bool Fleet::apply_action(const std::string& action, const std::string& name) {
   if (!config_.starts_servers && !settings.contains(action)) return false;
   const auto server = std::ranges::find(servers_, name, &Server::name);
   if (server == servers_.end()) return false;
+  if (has_network() && (action == "isolate" || action == "reconnect")) {
+    set_isolated(**server, action == "isolate");
+    return true;
+  }
   if (action != "start") return (*server)->apply_action(action);
   if (!(*server)->is_up()) start(*server);
   return true;
@@ -274,12 +322,11 @@ void Fleet::remove(const std::shared_ptr<Server>& server) {
 
 std::string Fleet::settings_for(const Server& server) const {
   if (server.upstream_tier.empty()) return std::to_string(server.is_slow ? delay_ms : 0);
-  nlohmann::json upstreams = nlohmann::json::array();
+  nlohmann::json weights = nlohmann::json::object();
   for (const auto& upstream : upstreams_of(server)) {
-    const int weight = upstream->is_drained || upstream->is_new ? 0 : 1;
-    upstreams.push_back({{"port", upstream->port}, {"weight", weight}});
+    weights[to_string(upstream->address())] = upstream->is_drained || upstream->is_new ? 0 : 1;
   }
-  const nlohmann::json settings = {{"algorithm", server.algorithm}, {"upstreams", upstreams}};
+  const nlohmann::json settings = {{"algorithm", server.algorithm}, {"weights", weights}};
   return settings.dump();
 }
 

@@ -5,7 +5,8 @@
 #include <csignal>
 #include <fstream>
 
-#include "runtime/process/ports.h"
+#include "runtime/net/connect.h"
+#include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
 
@@ -35,7 +36,15 @@ bool Server::apply_action(const std::string& action) {
 }
 
 bool Server::is_up() const {
-  return processes ? processes->is_up(name) : !is_free(port);
+  return processes ? processes->is_up(name) : is_reachable;
+}
+
+asio::awaitable<void> probe(std::shared_ptr<Server> server) {
+  const net::Address address = server->address();
+  for (;;) {
+    server->is_reachable = (co_await net::connect(address, std::chrono::seconds(1))).has_value();
+    co_await wait_for(std::chrono::milliseconds(500));
+  }
 }
 
 void signal_children(pid_t process, int signal) {

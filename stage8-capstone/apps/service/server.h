@@ -1,9 +1,12 @@
 #pragma once
 
+#include <asio/awaitable.hpp>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
+#include "runtime/net/address.h"
 #include "runtime/process/fleet.h"
 
 namespace octet::service::demo {
@@ -15,6 +18,7 @@ constexpr const char* this_program = "/proc/self/exe";
 struct Server {
   std::string name;  // "backend-2"
   std::string tier;  // "backends"
+  std::string host = "127.0.0.1";
   std::uint16_t port = 0;
   std::uint16_t control = 0;  // its port for settings; 0 if it has none
   std::uint16_t metrics = 0;  // where it tells about itself, or about the database servers
@@ -26,17 +30,20 @@ struct Server {
 
   bool is_new = false;  // it was added, and gets no requests before it answers
   bool is_paused = false;
+  bool is_isolated = false;  // the network drops all packets of its host
   bool is_slow = false;
   bool is_drained = false;  // it gets no new requests
   bool is_leaving = false;  // it is removed as soon as it is idle
   bool is_idle = false;     // it is drained, and its last request has ended
 
   octet::Fleet* processes = nullptr;  // where it is; nothing if another program started it
+  bool is_reachable = false;          // if another program started it
   std::string settings = {};          // the latest ones that it has
   std::string settings_error = {};    // why it does not take its settings
   std::string last_line = {};         // that it wrote to stderr
   std::string failure = {};           // why it has ended by itself
 
+  net::Address address() const { return {host, port}; }
   bool is_up() const;
 
   /// Lets an operator act on it: "kill", "pause", "resume", "slow", "fast", "drain", "undrain" or
@@ -46,6 +53,9 @@ struct Server {
   /// Why it does not work. Empty if it does, or if somebody killed it.
   std::string problem() const { return is_up() ? settings_error : failure; }
 };
+
+/// Keeps `is_reachable` up to date, for as long as the event loop runs.
+asio::awaitable<void> probe(std::shared_ptr<Server> server);
 
 /// Sends a signal to the processes that a process has started. A PostgreSQL server has one for each
 /// connection, and they are not in its group.

@@ -30,13 +30,15 @@ class Store : public Fixture {
 
   std::uint16_t resp() const { return setup().gateway->port.value(); }
 
-  bool has_recovered(int server) const {
+  bool has_recovered(int server) const { return shows(server, R"("is_recovering":false)"); }
+
+  bool shows(int server, const std::string& text) const {
     asio::ip::tcp::iostream control("127.0.0.1", std::to_string(control_port_of(setup(), server)));
     control << "view\n" << std::flush;
     std::string line;
     while (std::getline(control, line) && !line.starts_with("{")) {
     }
-    return line.find(R"("is_recovering":false)") != std::string::npos;
+    return line.find(text) != std::string::npos;
   }
 };
 
@@ -110,6 +112,46 @@ TEST_P(StoreOn, SurvivesAKillAPauseAndACutOfEachServer) {
 
 INSTANTIATE_TEST_SUITE_P(AnotherLog, StoreOn, testing::Values("multi-paxos", "vr", "zab"));
 
+class LostDisk : public testing::TestWithParam<std::string> {};
+
+TEST_P(LostDisk, StopsAServerUntilItGetsACopyOfTheLeadersFolder) {
+  Store store(GetParam());
+  RedisClient client(store.resp());
+  const auto folder_of = [&](int server) { return store.setup().data / std::to_string(server); };
+  const auto recover = [&] {
+    store.restart("3");
+    while (!store.has_recovered(3)) client.ask("GET x");
+  };
+  for (int start = 0; start < 2; ++start) {  // so that it counts more starts than the leader
+    store.type("kill 3");
+    recover();
+  }
+  for (const std::string other : {"1", "2"}) {  // so that both have met it
+    store.type("pause " + other);
+    ASSERT_EQ(client.ask("APPEND x " + other), "OK");
+    store.type("resume " + other);
+  }
+
+  store.type("kill 3");
+  remove(folder_of(3) / "records");
+  store.type("restart 3");
+  ASSERT_TRUE(store.wait_for_text("must not take part; let its group commit a write"));
+  ASSERT_TRUE(store.wait_for_line("3 | ended with exit code 1"));
+
+  ASSERT_EQ(client.ask("APPEND x 3"), "OK");
+  int leader = 1;
+  while (!store.shows(leader, R"("role":"leader")")) leader = 3 - leader;
+  remove_all(folder_of(3));
+  store.type(fmt::format("pause {}", leader));  // a write could damage the copy
+  copy(folder_of(leader), folder_of(3), std::filesystem::copy_options::recursive);
+  store.type(fmt::format("resume {}", leader));
+  recover();
+  store.type(fmt::format("kill {}", leader));
+  EXPECT_EQ(client.ask("GET x"), "123");
+}
+
+INSTANTIATE_TEST_SUITE_P(AnyLog, LostDisk, testing::Values("raft", "multi-paxos", "vr", "zab"));
+
 TEST(Store, AnswersComeInTheOrderOfTheRequests) {
   Store store;
   RedisClient client(store.resp());
@@ -141,6 +183,8 @@ TEST(Store, CountsForManyClients) {
   EXPECT_EQ(clients.front().ask("SET x word"), "OK");
   EXPECT_TRUE(clients.front().ask("INCR x").starts_with("ERR "));
   EXPECT_EQ(clients.front().ask("GET x"), "word");
+  EXPECT_EQ(clients.front().ask("SET y other"), "OK");
+  EXPECT_EQ(clients.front().ask("GETEACH y missing x"), "[other  word]");
 }
 
 TEST(Store, ANewGatewayHasTheSameStore) {

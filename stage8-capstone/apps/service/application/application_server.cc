@@ -14,7 +14,7 @@ namespace octet::service::demo {
 
 ApplicationServer::ApplicationServer(asio::io_context& io, const std::string& name,
                                      const asio::ip::tcp::endpoint& at,
-                                     const asio::ip::tcp::endpoint& collector, Handler handler,
+                                     const net::Address& collector, Handler handler,
                                      std::function<Metrics()> extra_metrics)
     : name_(name),
       handler_(std::move(handler)),

@@ -29,7 +29,7 @@ class ApplicationServer {
 
   /// Listens at once. Throws std::system_error if it cannot. GET /metrics has `extra_metrics`, too.
   ApplicationServer(asio::io_context& io, const std::string& name,
-                    const asio::ip::tcp::endpoint& at, const asio::ip::tcp::endpoint& collector,
+                    const asio::ip::tcp::endpoint& at, const net::Address& collector,
                     Handler handler, std::function<Metrics()> extra_metrics = {});
 
   std::uint16_t port() const { return server_.port(); }

@@ -1,5 +1,6 @@
 #include <nlohmann/json.hpp>
 
+#include "runtime/parse.h"
 #include "stage8-capstone/apps/service/application/application_server.h"
 #include "stage8-capstone/apps/service/application/fields.h"
 #include "stage8-capstone/apps/service/application/notes.h"
@@ -34,9 +35,14 @@ asio::awaitable<http::Response> Backend::answer(const http::Request& request,
     co_return json_response({{"id", id}});
   }
   if (path == "/notes") {
-    const std::string word = form_value(query, "search");
-    if (!is_text(word)) co_return error_response("the word is no text in UTF-8", 400);
-    const std::vector<Note> notes = co_await reads_.run(context, "latest", notes_->latest(word));
+    NoteFilter filter{.word = form_value(query, "search")};
+    if (!is_text(filter.word)) co_return error_response("the word is no text in UTF-8", 400);
+    if (const std::string before = form_value(query, "before"); !before.empty()) {
+      const std::int64_t id = to_integer<std::int64_t>(before).value_or(0);
+      if (id < 1) co_return error_response("before needs the id of a note", 400);
+      filter.before = static_cast<std::uint64_t>(id);
+    }
+    const std::vector<Note> notes = co_await reads_.run(context, "latest", notes_->latest(filter));
     co_return list_response(notes);
   }
   if (path == "/summary") {

@@ -21,8 +21,8 @@ constexpr Clock::duration name_timeout = std::chrono::milliseconds(500);
 
 }  // namespace
 
-Caches::Caches(asio::io_context& io, const asio::ip::tcp::endpoint& name_server, std::string secret)
-    : io_(io), name_server_(io, name_server), secret_(std::move(secret)) {
+Caches::Caches(asio::io_context& io, const net::Address& name_server, std::string secret)
+    : name_server_(io, name_server), secret_(std::move(secret)) {
   if (!secret_.empty() && resolver_part.is_written()) asio::co_spawn(io, watch(), asio::detached);
 }
 
@@ -55,8 +55,7 @@ asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
   DnsAnswer answer{.addresses = {}, .ttl = std::chrono::seconds(json.at("ttl_s").get<int>())};
   for (const auto& server : json.at("addresses").items()) {
     const auto address = server.value().get<std::string>();
-    const auto port = static_cast<std::uint16_t>(std::stoi(address.substr(address.find(':') + 1)));
-    known_.try_emplace(address, io_, server.key(), loopback(port), secret_);
+    known_.try_emplace(address, server.key(), net::parse_address(address), secret_);
     answer.addresses.push_back(address);
   }
   co_return answer;

@@ -2,7 +2,6 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
 #include <map>
 #include <optional>
 #include <string>
@@ -18,7 +17,7 @@ namespace octet::service::demo {
 class Caches {
  public:
   /// All frontends have the same secret. A frontend with an empty one finds no caches.
-  Caches(asio::io_context& io, const asio::ip::tcp::endpoint& name_server, std::string secret);
+  Caches(asio::io_context& io, const net::Address& name_server, std::string secret);
   Caches(const Caches&) = delete;
   Caches& operator=(const Caches&) = delete;
 
@@ -33,7 +32,6 @@ class Caches {
   asio::awaitable<std::optional<DnsAnswer>> query_name_server();
   void set_current(const std::vector<std::string>& addresses);
 
-  asio::io_context& io_;
   http::Client name_server_;
   std::string secret_;
   std::map<std::string, SharedCache> known_;  // by address

@@ -29,7 +29,7 @@ constexpr std::string_view page = R"(<!doctype html>
 <form method="post" action="/"><input name="text" autofocus required maxlength="1000" aria-label="A new note">
 <button>Add</button></form>
 <form action="/"><input name="search" type="search" value="{}" aria-label="A word"><button>Search</button></form>
-<ol>{}</ol>
+<ol>{}</ol>{}
 <p>{}</p>
 <footer>This page came through {}. {}</footer>
 )";
@@ -43,22 +43,34 @@ std::string searches_of(const Visitor& visitor) {
                                  fmt::join(visitor.searches, ", ")));
 }
 
+/// A full page may not be the last one.
+std::string link_to_older(const nlohmann::json& notes, const std::string& word) {
+  if (notes.size() < page_size) return "";
+  return fmt::format(R"(<a href="/?search={}&amp;before={}">Older notes</a>)", url_encode(word),
+                     notes.back()["id"].get<std::uint64_t>());
+}
+
 /// The page with the notes that a backend has listed.
 http::Response page_of(const http::Response& answer, const std::string& word,
-                       const Visitor& visitor, const CallContext& context) {
+                       const Visitor& visitor, const CallContext& context,
+                       const std::string& dashboard_url) {
+  const nlohmann::json notes = nlohmann::json::parse(answer.body);
   std::string items;
-  for (const nlohmann::json& note : nlohmann::json::parse(answer.body)) {
+  for (const nlohmann::json& note : notes) {
     items +=
         fmt::format("<li>{} <small>{}</small></li>", xml_escaped(note["text"].get<std::string>()),
                     note["id"].get<std::uint64_t>());
   }
   const std::string servers = context.span.server + ", " + passed_header(answer);
-  const std::string trace = context.tracer.page_of(context.span);
-  const std::string link = trace.empty() ? "" : fmt::format("<a href=\"{}\">Its way</a>", trace);
+  const std::string& trace = context.span.span.trace_id;
+  const std::string link =
+      trace.empty() || dashboard_url.empty()
+          ? ""
+          : fmt::format(R"(<a href="{}/trace/{}">Its way</a>)", dashboard_url, trace);
   return {
       .headers = {{"Content-Type", "text/html; charset=utf-8"}, {"Passed", passed_header(answer)}},
-      .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, searches_of(visitor),
-                          servers, link)};
+      .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, link_to_older(notes, word),
+                          searches_of(visitor), servers, link)};
 }
 
 /// The response of a backend, without the headers that concern only its connection.
@@ -79,9 +91,10 @@ http::Response too_many_requests() {
 
 }  // namespace
 
-Frontend::Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends,
-                   const Caches& caches, std::uint32_t max_rate)
+Frontend::Frontend(asio::io_context& io, const net::Address& backends, const Caches& caches,
+                   std::uint32_t max_rate, std::string dashboard_url)
     : balancer_(backends),
+      dashboard_url_(std::move(dashboard_url)),
       backends_(io, backends),
       caches_(caches),
       local_cache_(io),
@@ -111,7 +124,7 @@ asio::awaitable<http::Response> Frontend::show_page(const http::Request& request
   const std::string_view query = split_target(request.target).second;
   const std::string word = form_value(query, "search");
   http::Request outgoing{.target = "/notes"};
-  if (!word.empty()) outgoing.target += "?search=" + url_encode(word);
+  if (!query.empty()) outgoing.target += fmt::format("?{}", query);
   const ResponseCache::Fetcher fetcher = [&] { return call_backend(outgoing, context); };
   const ResponseCache::Fetcher shared_fetcher = [&] {
     return shared_notes(caches_, context, fetcher);
@@ -124,7 +137,7 @@ asio::awaitable<http::Response> Frontend::show_page(const http::Request& request
   }
   if (answer.status != 200) co_return answer;
   const Visitor visitor = co_await visitors_.visit(request, word, context);
-  http::Response response = page_of(answer, word, visitor, context);
+  http::Response response = page_of(answer, word, visitor, context, dashboard_url_);
   if (!visitor.set_cookie.empty()) response.headers.emplace_back("Set-Cookie", visitor.set_cookie);
   co_return response;
 }
@@ -145,7 +158,7 @@ asio::awaitable<http::Response> Frontend::add_note(const http::Request& request,
 
 asio::awaitable<http::Response> Frontend::call_backend(const http::Request& request,
                                                        const CallContext& context) {
-  const SpanRecord span = context.begin_span("ask a backend", std::to_string(balancer_.port()));
+  const SpanRecord span = context.begin_span("ask a backend", to_string(balancer_));
   http::Request outgoing{.method = request.method, .target = request.target, .body = request.body};
   std::optional<http::Response> answer;
   if (context.inject_headers(outgoing, span)) {

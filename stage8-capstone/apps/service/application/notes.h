@@ -2,7 +2,6 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -22,8 +21,9 @@ namespace octet::service::demo {
 
 /// A backend keeps the notes in the database and speaks JSON:
 ///
-///     GET /notes              the latest notes: [{"id": 7, "text": "..."}, ...]
+///     GET /notes              the latest 20 notes: [{"id": 7, "text": "..."}, ...]
 ///     GET /notes?search=milk  those that contain the word
+///     GET /notes?before=7     those with smaller ids, for the next page of a list or a search
 ///     POST /notes             stores the body as a new note: {"id": 8}
 ///     GET /summary            {"notes": 8, "mean_length": 21.5, "max_length": 80}
 class Backend {
@@ -46,14 +46,15 @@ class Backend {
 ///
 ///     GET /                   the page; may be two seconds old (shared_notes.h)
 ///     GET /?search=milk       with the notes that contain the word; begins a session (visitors.h)
+///     GET /?before=7          with older notes
 ///     POST /                  adds the note of the page's form
 ///     /notes, /summary        as at a backend
 class Frontend {
  public:
   /// Accepts `max_rate` requests per second from each client, and as many at once (part 8f). 0: any
-  /// number.
-  Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends, const Caches& caches,
-           std::uint32_t max_rate);
+  /// number. Pages link to their traces at `dashboard_url`, unless it is empty.
+  Frontend(asio::io_context& io, const net::Address& backends, const Caches& caches,
+           std::uint32_t max_rate, std::string dashboard_url = {});
 
   asio::awaitable<http::Response> answer(const http::Request& request, const CallContext& context);
 
@@ -69,7 +70,8 @@ class Frontend {
   asio::awaitable<http::Response> call_backend(const http::Request& request,
                                                const CallContext& context);
 
-  asio::ip::tcp::endpoint balancer_;
+  net::Address balancer_;
+  std::string dashboard_url_;
   http::Client backends_;
   const Caches& caches_;
   ResponseCache local_cache_;

@@ -14,9 +14,12 @@
 
 namespace octet::service::demo {
 
-SharedCache::SharedCache(asio::io_context& io, std::string name, const asio::ip::tcp::endpoint& at,
-                         std::string secret)
-    : name_(std::move(name)), port_(at.port()), secret_(std::move(secret)), client_(io, {at}) {}
+SharedCache::SharedCache(std::string name, const net::Address& at, std::string secret)
+    : name_(std::move(name)), secret_(std::move(secret)), client_({at}) {}
+
+NodeId SharedCache::id() const {
+  return static_cast<std::uint32_t>(std::stoul(name_.substr(name_.rfind('-') + 1)));
+}
 
 Clock::duration SharedCache::timeout_for(const CallContext& context) {
   return std::min<Clock::duration>(std::chrono::milliseconds(100),
@@ -26,7 +29,7 @@ Clock::duration SharedCache::timeout_for(const CallContext& context) {
 asio::awaitable<SharedCache::Answers> SharedCache::execute(const CallContext& context,
                                                            const Commands& commands) {
   using asio::experimental::awaitable_operators::operator||;
-  const SpanRecord span = context.begin_span("ask a cache", std::to_string(port_));
+  const SpanRecord span = context.begin_span("ask a cache", name_);
   auto first = co_await (try_request(commands) || wait_for(timeout_for(context)));
   Answers answers = first.index() == 0 ? std::move(std::get<0>(first)) : Answers();
   context.tracer.finish(span, answers.empty());

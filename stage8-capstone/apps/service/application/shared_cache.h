@@ -1,13 +1,11 @@
 #pragma once
 
 #include <asio/awaitable.hpp>
-#include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "runtime/node.h"
 #include "stage8-capstone/apps/service/application/call_context.h"
 #include "stage8-capstone/apps/service/application/store_client.h"
 
@@ -19,11 +17,12 @@ class SharedCache {
   using Commands = std::vector<StoreClient::Command>;
   using Answers = std::vector<StoreClient::Answer>;
 
-  SharedCache(asio::io_context& io, std::string name, const asio::ip::tcp::endpoint& at,
-              std::string secret);
+  SharedCache(std::string name, const net::Address& at, std::string secret);
 
   const std::string& name() const { return name_; }  // "cache-1"
-  std::uint16_t port() const { return port_; }
+
+  /// The number in its name, so all frontends agree on it.
+  NodeId id() const;
 
   /// How long a request waits for a cache: 100 ms, or less if the request has little time left.
   static Clock::duration timeout_for(const CallContext& context);
@@ -42,7 +41,6 @@ class SharedCache {
   void log_failure();
 
   std::string name_;
-  std::uint16_t port_;
   std::string secret_;
   StoreClient client_;
   bool has_logged_failure_ = false;

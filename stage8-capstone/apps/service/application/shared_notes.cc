@@ -16,11 +16,17 @@ constexpr const char* lease_marker = "being fetched";
 constexpr std::chrono::milliseconds notes_lifetime(1000);
 constexpr std::chrono::milliseconds lease_interval(10);  // between two looks at the mark
 
-/// A value begins with its expiry time, because a wrong cache may keep it forever. All frontends
-/// run on one machine, so they have the same clock.
+/// Each machine's Clock begins at another time, so frontends compare their wall clocks.
+std::int64_t wall_time_of(Clock::time_point time) {
+  static const Clock::duration offset =
+      std::chrono::system_clock::now().time_since_epoch() - Clock::now().time_since_epoch();
+  return (time.time_since_epoch() + offset).count();
+}
+
+/// A value begins with its expiry time, because a wrong cache may keep it forever.
 std::optional<http::Response> response_of(SharedCache& cache, const StoreClient::Answer& answer) {
   const std::optional<std::string> value = cache.verify(notes_key, answer);
-  if (!value || Clock::now().time_since_epoch().count() >= std::stoll(*value)) return std::nullopt;
+  if (!value || wall_time_of(Clock::now()) >= std::stoll(*value)) return std::nullopt;
   return http::Response{.headers = {{"Cache-Control", "max-age=1"}, {"Passed", cache.name()}},
                         .body = value->substr(value->find(' ') + 1)};
 }
@@ -30,7 +36,7 @@ StoreClient::Command release_lease_command(const SharedCache& cache, const http:
                                            Clock::time_point expiry) {
   const auto left_ms = std::chrono::floor<std::chrono::milliseconds>(expiry - Clock::now()).count();
   if (response.status != 200 || left_ms < 1) return {"DEL", notes_key};
-  const std::string value = fmt::format("{} {}", expiry.time_since_epoch().count(), response.body);
+  const std::string value = fmt::format("{} {}", wall_time_of(expiry), response.body);
   return {"SET", notes_key, cache.sign(notes_key, value), "XX", "PX", std::to_string(left_ms)};
 }
 

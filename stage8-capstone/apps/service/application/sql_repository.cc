@@ -17,9 +17,8 @@ constexpr const char* create_table =
 
 class SqlNoteRepository final : public NoteRepository {
  public:
-  SqlNoteRepository(asio::io_context& io, const asio::ip::tcp::endpoint& at)
-      : database_(io, fmt::format("host={} port={} user=notes dbname=notes",
-                                  at.address().to_string(), at.port())) {}
+  SqlNoteRepository(asio::io_context& io, const net::Address& at)
+      : database_(io, fmt::format("host={} port={} user=notes dbname=notes", at.host, at.port)) {}
 
   asio::awaitable<std::uint64_t> add(const std::string& text) override {
     const Values values = {text};
@@ -27,10 +26,11 @@ class SqlNoteRepository final : public NoteRepository {
     co_return std::stoull(rows.at(0).at(0));
   }
 
-  asio::awaitable<std::vector<Note>> latest(const std::string& word) override {
-    const Values values = {word};
+  asio::awaitable<std::vector<Note>> latest(const NoteFilter& filter) override {
+    const Values values = {filter.word, std::to_string(filter.before), std::to_string(page_size)};
     const Rows rows = co_await query(
-        "select id, text from notes where position($1 in text) > 0 order by id desc limit 20",
+        "select id, text from notes where position($1 in text) > 0 and id < $2 "
+        "order by id desc limit $3",
         values);
     std::vector<Note> notes;
     for (const Values& row : rows) notes.push_back({std::stoull(row.at(0)), row.at(1)});
@@ -67,8 +67,7 @@ class SqlNoteRepository final : public NoteRepository {
 
 }  // namespace
 
-std::unique_ptr<NoteRepository> make_sql_repository(asio::io_context& io,
-                                                    const asio::ip::tcp::endpoint& at) {
+std::unique_ptr<NoteRepository> make_sql_repository(asio::io_context& io, const net::Address& at) {
   return std::make_unique<SqlNoteRepository>(io, at);
 }
 

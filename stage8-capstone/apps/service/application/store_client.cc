@@ -5,18 +5,22 @@
 
 #include <array>
 #include <asio/buffer.hpp>
-#include <asio/connect.hpp>
 #include <asio/error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
+#include <chrono>
 #include <iterator>
 #include <optional>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
 
+#include "runtime/net/connect.h"
+
 namespace octet::service::demo {
 namespace {
+
+constexpr std::chrono::seconds connect_timeout(1);
 
 std::string encode_commands(const std::vector<StoreClient::Command>& commands) {
   std::string bytes;
@@ -30,20 +34,29 @@ std::string encode_commands(const std::vector<StoreClient::Command>& commands) {
 
 using Reader = std::unique_ptr<redisReader, decltype(&redisReaderFree)>;
 
-/// The next answer among the bytes that were fed. Nothing if it has not come as a whole.
-std::optional<StoreClient::Answer> next_reply(const Reader& reader) {
+void add_answers(const redisReply& reply, std::vector<StoreClient::Answer>& answers) {
+  if (reply.type == REDIS_REPLY_ERROR) throw std::runtime_error(std::string(reply.str, reply.len));
+  if (reply.type == REDIS_REPLY_ARRAY) {
+    for (std::size_t i = 0; i < reply.elements; ++i) add_answers(*reply.element[i], answers);
+  } else if (reply.type == REDIS_REPLY_NIL) {
+    answers.emplace_back();
+  } else if (reply.type == REDIS_REPLY_INTEGER) {
+    answers.emplace_back(std::to_string(reply.integer));
+  } else {
+    answers.emplace_back(std::string(reply.str, reply.len));
+  }
+}
+
+/// Takes the next reply among the bytes that were fed. False if it has not come as a whole.
+bool take_reply(const Reader& reader, std::vector<StoreClient::Answer>& answers) {
   void* found = nullptr;
   if (redisReaderGetReply(reader.get(), &found) != REDIS_OK) {
     throw std::runtime_error("the database answers in another protocol");
   }
-  if (found == nullptr) return std::nullopt;
+  if (found == nullptr) return false;
   const std::unique_ptr<void, decltype(&freeReplyObject)> owner(found, freeReplyObject);
-  const auto& reply = *static_cast<const redisReply*>(found);
-  if (reply.type == REDIS_REPLY_ERROR) throw std::runtime_error(std::string(reply.str, reply.len));
-  if (reply.type == REDIS_REPLY_NIL) return StoreClient::Answer();
-  if (reply.type == REDIS_REPLY_INTEGER) return std::to_string(reply.integer);
-  if (reply.type == REDIS_REPLY_ARRAY) return std::string();  // no caller reads its elements
-  return std::string(reply.str, reply.len);
+  add_answers(*static_cast<const redisReply*>(found), answers);
+  return true;
 }
 
 }  // namespace
@@ -54,43 +67,53 @@ asio::awaitable<StoreClient::Socket> StoreClient::connect() {
     idle_.pop_back();
     co_return socket;
   }
-  auto socket = std::make_unique<asio::ip::tcp::socket>(io_);
-  co_await asio::async_connect(*socket, gateways_, asio::use_awaitable);
-  socket->set_option(asio::ip::tcp::no_delay(true));
-  co_return socket;
+  const net::Address& gateway = gateways_[failovers_ % gateways_.size()];
+  std::optional<Socket> socket = co_await net::connect(gateway, connect_timeout);
+  if (!socket) {
+    throw std::system_error(make_error_code(std::errc::not_connected), to_string(gateway));
+  }
+  co_return std::move(*socket);
 }
 
 asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute(
     const std::vector<Command>& commands) {
   // A gateway that is being killed may still accept a connection, so one more try may not be
   // enough.
-  for (std::size_t tries = 0; tries < gateways_.size(); ++tries) {
+  for (std::size_t tries = 0;; ++tries) {
+    const std::size_t failovers = failovers_;
     try {
       co_return co_await execute_once(commands);
     } catch (const std::system_error& error) {
-      if (error.code() == asio::error::operation_aborted) throw;  // the caller wants no answer
-      idle_.clear();  // these connections have ended with their gateway, too
+      // A lost host closes no connection. It shows only in callers that give up.
+      if (failovers == failovers_) {
+        ++failovers_;
+        idle_.clear();
+      }
+      if (error.code() == asio::error::operation_aborted || tries == gateways_.size()) throw;
     }
   }
-  co_return co_await execute_once(commands);
 }
 
 asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     const std::vector<Command>& commands) {
   const std::string bytes = encode_commands(commands);
+  const std::size_t failovers = failovers_;
   Socket socket = co_await connect();
-  co_await asio::async_write(*socket, asio::buffer(bytes), asio::use_awaitable);
+  co_await asio::async_write(socket, asio::buffer(bytes), asio::use_awaitable);
   const Reader reader(redisReaderCreate(), redisReaderFree);
   std::vector<Answer> answers;
   std::array<char, 16 << 10> buffer;
-  while (answers.size() < commands.size()) {
+  std::size_t replies = 0;
+  while (replies < commands.size()) {
     const std::size_t size =
-        co_await socket->async_read_some(asio::buffer(buffer), asio::use_awaitable);
+        co_await socket.async_read_some(asio::buffer(buffer), asio::use_awaitable);
     redisReaderFeed(reader.get(), buffer.data(), size);
-    while (auto answer = next_reply(reader)) answers.push_back(std::move(*answer));
+    while (take_reply(reader, answers)) ++replies;
   }
-  if (answers.size() > commands.size()) throw std::runtime_error("the database answers too often");
-  idle_.push_back(std::move(socket));
+  if (replies > commands.size() || answers.size() < replies) {
+    throw std::runtime_error("the database gives a wrong number of answers");
+  }
+  if (failovers == failovers_) idle_.push_back(std::move(socket));
   co_return answers;
 }
 

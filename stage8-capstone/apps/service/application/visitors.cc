@@ -65,15 +65,15 @@ asio::awaitable<Visitor> Visitors::visit(const http::Request& request, const std
   co_return co_await save(std::move(visitor), *cache, id, context);
 }
 
-/// Nothing if no frontend has made this cookie, or if its cache is gone. A host's id is its port.
+/// Nothing if no frontend has made this cookie, or if its cache is gone.
 SharedCache* Visitors::cache_of(const std::string& cookie) {
   std::vector<Host> hosts;
-  for (const SharedCache* const cache : caches_.current()) hosts.push_back({.id = cache->port()});
+  for (const SharedCache* const cache : caches_.current()) hosts.push_back({.id = cache->id()});
   sessions_->set_hosts(hosts);
   if (cookie.size() <= id_size + 1) return nullptr;
   const std::optional<NodeId> host = sessions_->host_of(cookie.substr(id_size + 1));
   for (SharedCache* const cache : caches_.current()) {
-    if (host == NodeId(cache->port())) return cache;
+    if (host == cache->id()) return cache;
   }
   return nullptr;
 }
@@ -84,7 +84,7 @@ asio::awaitable<Visitor> Visitors::save(Visitor visitor, SharedCache& cache, std
   if (id.empty()) {
     id = random_id();
     visitor.set_cookie = fmt::format("session={}.{}; Path=/; HttpOnly; SameSite=Lax", id,
-                                     sessions_->cookie_for(cache.port()));
+                                     sessions_->cookie_for(cache.id()));
   }
   const std::string value = cache.sign(session_key(id), nlohmann::json(visitor.searches).dump());
   const SharedCache::Commands commands = {

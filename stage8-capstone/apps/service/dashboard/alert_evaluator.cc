@@ -19,7 +19,7 @@ constexpr Clock::duration reading_interval = std::chrono::seconds(1);
 constexpr std::size_t max_scrapes = 6;  // so readings are those of the last five seconds
 
 bool is_running(const Server& server) {
-  return server.is_up() && !server.is_paused;
+  return server.is_up() && !server.is_paused && !server.is_isolated;
 }
 
 double error_ratio_between(const std::string& earlier, const std::string& later) {
@@ -37,11 +37,11 @@ double error_ratio_between(const std::string& earlier, const std::string& later)
 }  // namespace
 
 Readings readings_between(const std::string& earlier, const std::string& later) {
-  std::map<std::uint16_t, UpstreamStats> before = parse_upstream_stats(earlier);
+  std::map<std::string, UpstreamStats> before = parse_upstream_stats(earlier);
   UpstreamStats recent;
   bool has_upstream = false;
-  for (const auto& [port, traffic] : parse_upstream_stats(later)) {
-    recent.merge(traffic.since(before[port]));
+  for (const auto& [address, traffic] : parse_upstream_stats(later)) {
+    recent.merge(traffic.since(before[address]));
     has_upstream |= traffic.is_usable;
   }
   // A balancer without upstreams refuses all requests, and has no attempts to count.
@@ -79,7 +79,7 @@ asio::awaitable<void> AlertEvaluator::watch() {
 /// A dead balancer counts no errors, although all clients see one.
 asio::awaitable<Readings> AlertEvaluator::scrape_first_balancer() {
   const auto balancer = std::ranges::find(fleet_.servers(), first_balancer, &Server::name);
-  http::Client client(io_, loopback((*balancer)->control));
+  http::Client client(io_, net::Address{(*balancer)->host, (*balancer)->control});
   const http::Request request{.target = "/metrics"};
   const auto response = co_await client.ask(request, reading_interval);
   if (!response) {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "runtime/http/client.h"
+#include "stage8-capstone/apps/service/control_port.h"
 #include "stage8-capstone/apps/service/dashboard/name_server.h"
 #include "stage8-capstone/apps/service/dashboard/page.h"
 #include "stage8-capstone/demo/algorithms.h"
@@ -27,8 +28,8 @@ constexpr ScalingConfig scaling{.min_servers = 2, .max_servers = 6, .stabilizati
 asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const Server& server,
                                                    std::uint16_t port,
                                                    const http::Request& request) {
-  if (!server.is_up() || server.is_paused) co_return std::nullopt;
-  http::Client client(io, loopback(port));
+  if (!server.is_up() || server.is_paused || server.is_isolated) co_return std::nullopt;
+  http::Client client(io, net::Address{server.host, port});
   co_return co_await client.ask(request, request_timeout);
 }
 
@@ -75,10 +76,12 @@ std::string Dashboard::state() const {
          {"algorithm", server->algorithm},
          {"isBalanced", server->control != 0 && server->upstream_tier.empty()},
          {"isNew", server->is_new},
+         {"canIsolate", fleet_.has_network()},
+         {"isIsolated", server->is_isolated},
          {"isSlow", server->is_slow},
          {"isDrained", server->is_drained},
          {"isIdle", server->is_idle},
-         {"numbers", monitor_.stats(server->port)},
+         {"numbers", monitor_.stats(server->address())},
          {"gauges", gauges == gauges_.end() ? Gauges::mapped_type() : gauges->second}});
   }
   nlohmann::json history = nlohmann::json::array();
@@ -135,7 +138,7 @@ asio::awaitable<void> Dashboard::watch() {
     }
     gauges_ = co_await scrape_gauges();
     scale();
-    monitor_.record_sample(fleet_.port(), std::exchange(annotation_, {}));
+    monitor_.record_sample(fleet_.entrance(), std::exchange(annotation_, {}));
     co_await wait_for(1s);
   }
 }
@@ -147,6 +150,7 @@ asio::awaitable<void> Dashboard::push_settings() {
     if (!server->is_up()) server->settings.clear();  // it has lost them
     const http::Request request{.method = "POST",
                                 .target = server->upstream_tier.empty() ? "/delay" : "/upstreams",
+                                .headers = {authorization(fleet_.secret())},
                                 .body = fleet_.settings_for(*server)};
     if (server->control == 0 || server->settings == request.body) continue;
     const auto response = co_await ask(io_, *server, server->control, request);
@@ -165,15 +169,15 @@ asio::awaitable<void> Dashboard::poll(std::shared_ptr<Server> balancer) {
   const auto response = co_await ask(io_, *balancer, balancer->control, request);
   if (!response || response->status != 200) {
     if (response) balancer->settings_error = short_error(response->body);
-    monitor_.forget(balancer->port);
+    monitor_.forget(balancer->address());
     co_return;
   }
-  monitor_.read(balancer->port, response->body, Clock::now());
+  monitor_.read(balancer->address(), response->body, Clock::now());
   // A server without requests may get one until its balancer knows that it is drained.
   const bool is_current = settings == fleet_.settings_for(*balancer);
   for (const auto& server : fleet_.upstreams_of(*balancer)) {
     server->is_idle =
-        is_current && server->is_drained && monitor_.stats(server->port)["inProgress"] == 0;
+        is_current && server->is_drained && monitor_.stats(server->address())["inProgress"] == 0;
   }
 }
 
@@ -199,7 +203,7 @@ void Dashboard::scale() {
     last = server->name;
     ++(server->is_new ? report.starting : report.running);
     if (server->is_new) continue;
-    const double load = monitor_.stats(server->port)["load"];
+    const double load = monitor_.stats(server->address())["load"];
     report.busy_percent.push_back(static_cast<std::uint32_t>(100 * load / full_load));
   }
   try {

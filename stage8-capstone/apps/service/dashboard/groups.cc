@@ -24,7 +24,7 @@ constexpr Clock::duration linger_time = 2s;   // of a group that has left (5h.6)
 StoreClient::Gateways gateways_of(const Fleet& fleet) {
   StoreClient::Gateways gateways;
   for (const auto& server : fleet.servers()) {
-    if (server->tier == "gateways") gateways.push_back(loopback(server->port));
+    if (server->tier == "gateways") gateways.push_back(server->address());
   }
   return gateways;
 }
@@ -36,7 +36,7 @@ bool is_leader(const nlohmann::json& view) {
 }  // namespace
 
 Groups::Groups(asio::io_context& io, Fleet& fleet)
-    : io_(io), fleet_(fleet), store_(io, gateways_of(fleet)) {
+    : io_(io), fleet_(fleet), store_(gateways_of(fleet)) {
   for (std::uint32_t group = 1; group <= max_groups; ++group) {
     if (group <= initial_group_count) {
       start(group, Phase::member);

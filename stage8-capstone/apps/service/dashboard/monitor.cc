@@ -23,35 +23,37 @@ Monitor::Stats stats_of(const UpstreamStats& traffic, const UpstreamStats& recen
 
 }  // namespace
 
-void Monitor::read(std::uint16_t balancer, const std::string& metrics, Clock::time_point now) {
+void Monitor::read(const net::Address& balancer, const std::string& metrics,
+                   Clock::time_point now) {
   forget(balancer);
-  Report& report = reports_[balancer];
+  Report& report = reports_[to_string(balancer)];
   const double seconds = std::chrono::duration<double>(now - report.at).count();
   Report next{.at = now, .upstreams = parse_upstream_stats(metrics)};
   UpstreamStats all;
   UpstreamStats all_recent;
-  for (const auto& [port, traffic] : next.upstreams) {
-    const UpstreamStats recent = traffic.since(report.upstreams[port]);
-    stats_[port] = stats_of(traffic, recent, seconds);
-    stats_[port]["usable"] = traffic.is_usable ? 1 : 0;
+  for (const auto& [address, traffic] : next.upstreams) {
+    const UpstreamStats recent = traffic.since(report.upstreams[address]);
+    stats_[address] = stats_of(traffic, recent, seconds);
+    stats_[address]["usable"] = traffic.is_usable ? 1 : 0;
     all.merge(traffic);
     all_recent.merge(recent);
   }
-  stats_[balancer] = stats_of(all, all_recent, seconds);
+  stats_[to_string(balancer)] = stats_of(all, all_recent, seconds);
   report = std::move(next);
 }
 
-void Monitor::forget(std::uint16_t balancer) {
-  stats_.erase(balancer);
-  for (const auto& [port, traffic] : reports_[balancer].upstreams) stats_.erase(port);
+void Monitor::forget(const net::Address& balancer) {
+  stats_.erase(to_string(balancer));
+  for (const auto& [address, traffic] : reports_[to_string(balancer)].upstreams)
+    stats_.erase(address);
 }
 
-Monitor::Stats Monitor::stats(std::uint16_t server) const {
-  const auto known = stats_.find(server);
+Monitor::Stats Monitor::stats(const net::Address& server) const {
+  const auto known = stats_.find(to_string(server));
   return known == stats_.end() ? Stats() : known->second;
 }
 
-void Monitor::record_sample(std::uint16_t balancer, const std::string& annotation) {
+void Monitor::record_sample(const net::Address& balancer, const std::string& annotation) {
   history_.push_back({.stats = stats(balancer), .annotation = annotation});
   if (history_.size() > max_history) history_.pop_front();
 }

@@ -15,7 +15,7 @@ namespace octet::service::demo {
 inline http::Response addresses_of(const Fleet::Servers& tier) {
   nlohmann::json addresses = nlohmann::json::object();
   for (const auto& server : tier) {
-    if (server->is_up()) addresses[server->name] = "127.0.0.1:" + std::to_string(server->port);
+    if (server->is_up()) addresses[server->name] = to_string(server->address());
   }
   return json_response({{"addresses", addresses}, {"ttl_s", 2}});
 }

@@ -63,7 +63,7 @@ asio::awaitable<void> send_copy(http::Client& other, std::string spans) {
 Collector::Collector(asio::io_context& io, std::function<std::string(const std::string&)> name_of)
     : io_(io), name_of_(std::move(name_of)) {}
 
-void Collector::copy_to(const asio::ip::tcp::endpoint& other) {
+void Collector::copy_to(const net::Address& other) {
   mirror_.emplace(io_, other);
 }
 

@@ -2,7 +2,6 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
 #include <deque>
 #include <functional>
 #include <map>
@@ -23,11 +22,11 @@ namespace octet::service::demo {
 ///     GET /trace/ID     a picture of one request
 class Collector {
  public:
-  /// `name_of` knows the name of the server with this port.
-  Collector(asio::io_context& io, std::function<std::string(const std::string& port)> name_of);
+  /// `name_of` knows the name of the server with this address.
+  Collector(asio::io_context& io, std::function<std::string(const std::string& address)> name_of);
 
   /// Sends a copy of all spans to another collector, such as Jaeger.
-  void copy_to(const asio::ip::tcp::endpoint& other);
+  void copy_to(const net::Address& other);
 
   /// Nothing if the request is not for the collector.
   std::optional<http::Response> answer(const http::Request& request);

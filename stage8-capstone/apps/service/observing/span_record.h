@@ -12,7 +12,7 @@ namespace octet::service::demo {
 struct SpanRecord {
   std::string server;       // "frontend-2"
   std::string name;         // "GET /notes"
-  std::string callee = {};  // the server that it waited for, by its name or port; may be empty
+  std::string callee = {};  // the server that it waited for, by name or address; may be empty
   Span span = {};
   std::chrono::system_clock::time_point begin = {};
   std::chrono::system_clock::time_point end = {};

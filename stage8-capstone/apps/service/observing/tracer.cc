@@ -1,7 +1,5 @@
 #include "stage8-capstone/apps/service/observing/tracer.h"
 
-#include <fmt/format.h>
-
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <iterator>
@@ -32,10 +30,9 @@ http::Request batch_of(const std::string& server, std::multimap<std::string, Spa
 
 }  // namespace
 
-Tracer::Tracer(asio::io_context& io, std::string server, const asio::ip::tcp::endpoint& collector)
+Tracer::Tracer(asio::io_context& io, std::string server, const net::Address& collector)
     : io_(io),
       server_(std::move(server)),
-      collector_endpoint_(collector),
       collector_(io, collector),
       is_enabled_(tracing_part.is_written()) {}
 
@@ -83,12 +80,6 @@ asio::awaitable<void> Tracer::send() {
     co_await collector_.ask(batch, 1s);
   }
   is_sending_ = false;
-}
-
-std::string Tracer::page_of(const SpanRecord& span) const {
-  if (span.span.trace_id.empty()) return {};
-  return fmt::format("http://{}:{}/trace/{}", collector_endpoint_.address().to_string(),
-                     collector_endpoint_.port(), span.span.trace_id);
 }
 
 std::optional<std::string> traceparent_of(const SpanRecord& span) {

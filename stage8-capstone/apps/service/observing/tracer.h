@@ -2,7 +2,6 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
 #include <map>
 #include <optional>
 #include <random>
@@ -18,7 +17,7 @@ namespace octet::service::demo {
 /// that: while the collector is away, its spans are lost.
 class Tracer {
  public:
-  Tracer(asio::io_context& io, std::string server, const asio::ip::tcp::endpoint& collector);
+  Tracer(asio::io_context& io, std::string server, const net::Address& collector);
 
   /// Begins a span. `parent` is the traceparent header of the request that causes it, and `callee`
   /// the server that it waits for, if it does.
@@ -31,16 +30,12 @@ class Tracer {
   /// An attempt of a balancer, which ends now.
   void finish(const Attempt& attempt, std::string callee);
 
-  /// The address at which the collector shows the trace of this span. Empty without part 8i.
-  std::string page_of(const SpanRecord& span) const;
-
  private:
   void record(SpanRecord span);
   asio::awaitable<void> send();
 
   asio::io_context& io_;
   std::string server_;
-  asio::ip::tcp::endpoint collector_endpoint_;
   http::Client collector_;
   bool is_enabled_;
   std::mt19937_64 random_{std::random_device()()};

@@ -65,7 +65,7 @@ double UpstreamStats::percentile(double share) const {
   return 1000 * (begin + (bucket_bounds()[bucket] - begin) * (rank - below) / inside);
 }
 
-Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
+Metrics metrics_of(const std::map<std::string, UpstreamStats>& upstreams) {
   using prometheus::ClientMetric;
   using prometheus::MetricType;
   prometheus::MetricFamily usable{
@@ -78,9 +78,9 @@ Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
                                     {}};
   prometheus::MetricFamily seconds{
       "octet_upstream_seconds", "How long attempts have taken.", MetricType::Histogram, {}};
-  for (const auto& [port, traffic] : upstreams) {
+  for (const auto& [address, traffic] : upstreams) {
     ClientMetric metric;
-    metric.label = {{"upstream", std::to_string(port)}};
+    metric.label = {{"upstream", address}};
     metric.gauge.value = traffic.is_usable ? 1 : 0;
     usable.metric.push_back(metric);
     metric.gauge.value = static_cast<double>(traffic.in_progress);
@@ -97,22 +97,23 @@ Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
   return {usable, in_progress, failures, seconds};
 }
 
-std::map<std::uint16_t, UpstreamStats> parse_upstream_stats(const std::string& text) {
-  std::map<std::uint16_t, UpstreamStats> upstreams;
-  std::map<std::uint16_t, std::size_t> next_bucket;
+std::map<std::string, UpstreamStats> parse_upstream_stats(const std::string& text) {
+  std::map<std::string, UpstreamStats> upstreams;
+  std::map<std::string, std::size_t> next_bucket;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
     const std::size_t label = line.find("{upstream=\"");
     if (label == std::string::npos) continue;
     const std::string name = line.substr(0, label);
-    const auto port = static_cast<std::uint16_t>(std::stoul(line.substr(label + 11)));
+    const std::size_t begin = line.find('"', label) + 1;
+    const std::string address = line.substr(begin, line.find('"', begin) - begin);
     const std::string value = line.substr(line.rfind(' ') + 1);
-    UpstreamStats& traffic = upstreams[port];
+    UpstreamStats& traffic = upstreams[address];
     if (name.ends_with("_usable")) traffic.is_usable = value == "1";
     if (name.ends_with("_in_progress")) traffic.in_progress = std::stoull(value);
     if (name.ends_with("_failures_total")) traffic.failures = std::stoull(value);
     if (name.ends_with("_sum")) traffic.seconds = std::stod(value);
-    if (name.ends_with("_bucket")) traffic.buckets.at(next_bucket[port]++) = std::stoull(value);
+    if (name.ends_with("_bucket")) traffic.buckets.at(next_bucket[address]++) = std::stoull(value);
   }
   return upstreams;
 }

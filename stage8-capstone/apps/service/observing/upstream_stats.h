@@ -36,10 +36,10 @@ struct UpstreamStats {
   double percentile(double share) const;
 };
 
-/// The upstreams of a balancer, by their ports.
-Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams);
+/// The upstreams of a balancer, by their addresses.
+Metrics metrics_of(const std::map<std::string, UpstreamStats>& upstreams);
 
 /// Reads the page with these metrics.
-std::map<std::uint16_t, UpstreamStats> parse_upstream_stats(const std::string& text);
+std::map<std::string, UpstreamStats> parse_upstream_stats(const std::string& text);
 
 }  // namespace octet::service::demo

@@ -1,19 +1,23 @@
-// The whole service on one machine: `./lab up 8`. The same program is each of its servers.
+// The whole service: `./lab up 8`. The same program is each of its servers, on any machine.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <cstdlib>
 #include <ctime>
+#include <list>
 #include <string>
 
 #include "runtime/clock.h"
 #include "runtime/http/server.h"
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
 #include "runtime/parse.h"
 #include "stage8-capstone/apps/service/application/application_server.h"
 #include "stage8-capstone/apps/service/application/notes.h"
 #include "stage8-capstone/apps/service/application/workers.h"
 #include "stage8-capstone/apps/service/balancer.h"
+#include "stage8-capstone/apps/service/control_port.h"
 #include "stage8-capstone/apps/service/dashboard/dashboard.h"
 #include "stage8-capstone/apps/service/database_tier.h"
 #include "stage8-capstone/apps/service/fleet.h"
@@ -26,19 +30,20 @@
 namespace octet::service::demo {
 namespace {
 
-using asio::ip::tcp;
+using Acceptor = asio::ip::tcp::acceptor;
 
 struct Options {
   std::string name;
-  std::uint16_t port = 8080;
-  std::uint16_t control = 0;  // for the dashboard
-  std::uint16_t dashboard = 8081;
-  std::string traces;                     // another collector, as HOST:PORT
-  std::uint32_t max_rate = 0;             // of a client at a frontend, in requests per second
-  std::string secret;                     // of all frontends
-  std::vector<std::uint16_t> next = {0};  // the ports of the next tier
+  net::Address listen = net::loopback(8080);
+  bool is_open = false;  // clients may come from other machines
+  bool has_netns = false;
+  net::Address control;  // for the dashboard
+  net::Address dashboard = net::loopback(8081);
+  std::string dashboard_url;       // for browsers; empty: pages do not link to their traces
+  net::Address traces;             // another collector, unless the port is 0
+  std::uint32_t max_rate = 0;      // of a client at a frontend, in requests per second
+  std::vector<net::Address> next;  // the next tier
   unsigned service_time_ms = 0;
-  std::string upstreams;
   FleetConfig fleet;
 };
 
@@ -53,76 +58,120 @@ void serve(asio::io_context& io, const Options& options, Application application
     co_await workers.serve();
     co_return co_await application.answer(request, context);
   };
+  const ControlPort port(options.control, options.fleet.secret);
   const auto control = [&](const http::Request& request) -> asio::awaitable<http::Response> {
+    if (const auto refusal = port.refusal(request)) co_return *refusal;
     const auto ms = to_integer<unsigned>(request.body);
-    if (request.target != "/delay" || !ms) {
+    if (request.method != "POST" || request.target != "/delay" || !ms) {
       co_return http::Response{.status = 400, .body = "POST /delay takes milliseconds\n"};
     }
     workers.set_service_time(milliseconds(options.service_time_ms + *ms));
     co_return http::Response();
   };
-  const ApplicationServer server(io, options.name, loopback(options.port),
-                                 loopback(options.dashboard), answer,
-                                 [&] { return application.metrics(options.name); });
-  const http::Server control_server(io, loopback(options.control), control);
+  const ApplicationServer server(io, options.name, endpoint_of(options.listen), options.dashboard,
+                                 answer, [&] { return application.metrics(options.name); });
+  const http::Server control_server(io, endpoint_of(options.control), control);
   run_until_stopped(io);
 }
 
 /// Listens at a port for as long as the result lives.
-tcp::acceptor reserve_port(asio::io_context& io, std::uint16_t port, const std::string& hint) try {
+Acceptor reserve_port(asio::io_context& io, std::uint16_t port, const std::string& hint) try {
   return {io, loopback(port)};
 } catch (const std::system_error&) {
   throw std::runtime_error(fmt::format("port {} is in use: {}", port, hint));
 }
 
-tcp::endpoint resolve(asio::io_context& io, const std::string& address) {
-  const std::size_t colon = address.rfind(':');
-  if (colon == std::string::npos) throw std::runtime_error("--traces needs HOST:PORT");
-  tcp::resolver resolver(io);
-  return *resolver.resolve(address.substr(0, colon), address.substr(colon + 1)).begin();
+/// Where this machine finds a server that listens at the address.
+net::Address reachable(const net::Address& address) {
+  return is_wildcard(address) ? net::loopback(address.port) : address;
+}
+
+std::string url_of(const net::Address& address) {
+  return "http://" + to_string(reachable(address));
 }
 
 /// Runs the dashboard until somebody stops it.
 void run_dashboard(asio::io_context& io, const Options& options) {
+  const ControlPort port(options.dashboard, options.fleet.secret);
   Fleet fleet(io, options.fleet);
   Dashboard dashboard(io, fleet);
-  Collector collector(io, [&](const std::string& port) { return fleet.name_at(port); });
-  if (!options.traces.empty()) collector.copy_to(resolve(io, options.traces));
+  Collector collector(io, [&](const std::string& address) { return fleet.name_at(address); });
+  if (options.traces.port != 0) collector.copy_to(options.traces);
   const auto answer = [&](const http::Request& request) -> asio::awaitable<http::Response> {
     if (auto response = collector.answer(request)) co_return std::move(*response);
+    if (const auto refusal = port.refusal(request)) co_return *refusal;
     co_return co_await dashboard.answer(request);
   };
-  const http::Server server(io, loopback(options.dashboard), answer);
+  // Only our own servers are in a network of namespaces, so listening there opens nothing.
+  const std::string host = options.has_netns ? "*" : options.dashboard.host;
+  const http::Server server(io, net::endpoint_of({host, options.dashboard.port}), answer);
   fmt::print(
-      "the service      http://127.0.0.1:{0}\nbreak its parts  http://127.0.0.1:{1}\n"
-      "follow requests  http://127.0.0.1:{1}/traces\nCtrl-C stops\n",
-      options.port, options.dashboard);
+      "the service      {0}\nbreak its parts  {1}\n"
+      "follow requests  {1}/traces\nCtrl-C stops\n",
+      url_of(options.fleet.listen), url_of(options.dashboard));
   std::fflush(stdout);
   run_until_stopped(io);
 }
 
 void prepare_https(asio::io_context& io, const Options& options) {
-  reserve_port(io, https_port(options.port), "choose another one with --port");
+  reserve_port(io, https_port(options.listen.port), "choose another one with --port");
   const Certificate certificate{options.fleet.tls};
   certificate.ensure_valid(std::time(nullptr));
   fmt::print("with TLS         https://127.0.0.1:{}\nits certificate  {}\n",
-             https_port(options.port), proximate(certificate.file()).string());
+             https_port(options.listen.port), proximate(certificate.file()).string());
 }
 
-void start_all(asio::io_context& io, const Options& options) {
+/// Gives the dashboard and each server a host. The ports for browsers stay on the loopback.
+void run_in_namespaces(asio::io_context& io, Options options) {
+  hosts::Network network;
+  std::list<hosts::PublishedPort> published;
+  const auto publish = [&](std::uint16_t port, const std::string& host) {
+    network.add(host);
+    published.push_back(network.publish(port, host));
+  };
+  publish(options.dashboard.port, "dashboard");
+  publish(options.listen.port, "balancer-1");
+  if (!options.fleet.tls.empty()) publish(https_port(options.listen.port), "balancer-1");
+  network.enter("dashboard");
+  setenv("OCTET_DASHBOARD", fmt::format("dashboard:{}", options.dashboard.port).c_str(), 1);
+  options.fleet.network = &network;
+  run_dashboard(io, options);
+}
+
+void start_all(asio::io_context& io, Options options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
+  check_open_port(options.dashboard, options.is_open);
+  if (options.has_netns && (options.fleet.database != "store" || !proxy_part.is_written())) {
+    throw std::invalid_argument("--netns needs the store of stage 4, and the proxy of part 8d");
+  }
   print_missing_parts();
-  const tcp::acceptor instance_lock =
-      reserve_port(io, fleet_port, "stop the other ./lab up 8 first");
-  for (const std::uint16_t port : {options.port, options.dashboard}) {
+  const Acceptor instance_lock = reserve_port(io, fleet_port, "stop the other ./lab up 8 first");
+  for (const std::uint16_t port : {options.listen.port, options.dashboard.port}) {
     reserve_port(io, port, "choose another one with --port");
   }
   if (!options.fleet.tls.empty()) prepare_https(io, options);
   // All servers run this program, and find these options in their environment.
-  setenv("OCTET_DASHBOARD", std::to_string(options.dashboard).c_str(), 1);
+  setenv("OCTET_DASHBOARD", to_string(reachable(options.dashboard)).c_str(), 1);
+  setenv("OCTET_DASHBOARD_URL", url_of(options.dashboard).c_str(), 0);
   setenv("OCTET_MAX_RATE", std::to_string(options.max_rate).c_str(), 1);
-  if (!options.fleet.kv_server.empty()) setenv("OCTET_SECRET", random_id().c_str(), 1);
+  if (options.fleet.secret.empty()) options.fleet.secret = random_id();
+  setenv("OCTET_SECRET", options.fleet.secret.c_str(), 1);
+  options.fleet.listen = options.listen;
+  if (options.has_netns) return run_in_namespaces(io, options);
   run_dashboard(io, options);
+}
+
+/// The options of the whole program may follow the name of a server, too.
+CLI::App* add_server(CLI::App& app, const char* role, Options& options) {
+  CLI::App* const server = app.add_subcommand(role, "one server")->fallthrough();
+  server->add_option("--name", options.name, "its name");
+  net::add_address(*server, "--control", options.control, "the port of its operator");
+  const auto set_next = [&options](const std::vector<std::string>& texts) {
+    for (const std::string& text : texts) options.next.push_back(net::parse_address(text));
+  };
+  server->add_option_function<std::vector<std::string>>(
+      "--next", set_next, "[HOST:]PORT of the next tier; a backend or proxy can have several");
+  return server;
 }
 
 }  // namespace
@@ -130,14 +179,16 @@ void start_all(asio::io_context& io, const Options& options) {
 
 int main(int argc, char** argv) try {
   using namespace octet::service::demo;
+  using octet::net::add_address;
   CLI::App app("A notebook in three balanced tiers. ./lab up 8 starts it with the right options.");
   Options options;
-  app.add_option("--port", options.port, "for browsers")->capture_default_str();
-  app.add_option("--dashboard", options.dashboard, "for you")
-      ->envname("OCTET_DASHBOARD")
-      ->capture_default_str();
-  app.add_option("--traces", options.traces,
-                 "send a copy of all traces to this collector: HOST:PORT");
+  add_address(app, "--listen,--port", options.listen, "for clients; default: 8080");
+  octet::net::add_open_flag(app, options.is_open);
+  add_address(app, "--dashboard", options.dashboard, "for you; default: 8081")
+      ->envname("OCTET_DASHBOARD");
+  app.add_option("--dashboard-url", options.dashboard_url, "where browsers find it")
+      ->envname("OCTET_DASHBOARD_URL");
+  add_address(app, "--traces", options.traces, "send a copy of all traces to this collector");
   app.add_option("--max-rate", options.max_rate,
                  "requests per second that a frontend accepts from one client; 0: any")
       ->envname("OCTET_MAX_RATE");
@@ -145,7 +196,8 @@ int main(int argc, char** argv) try {
                  "a server of the store of stage 4, or of part 5h");
   app.add_option("--kv-gateway", options.fleet.kv_gateway, "its port for programs");
   app.add_option("--kv-server", options.fleet.kv_server, "a cache: the server of part 1b");
-  app.add_option("--secret", options.secret, "of all frontends; without it, they use no caches")
+  app.add_option("--secret", options.fleet.secret,
+                 "for caches, and control ports beyond the loopback")
       ->envname("OCTET_SECRET");
   app.add_option("--data", options.fleet.data, "the folder of the database");
   app.add_option("--tls", options.fleet.tls, "serve HTTPS too, with a certificate in this folder");
@@ -156,50 +208,48 @@ int main(int argc, char** argv) try {
       app.add_option("--database", options.fleet.database, "what stores the notes")
           ->check(CLI::IsMember({"store", "shards", "postgres"}))
           ->capture_default_str();
+  app.add_flag("--netns", options.has_netns, "give each server a host in a network namespace");
   const auto run_postgres = postgres::add_commands(app);
   for (const char* const role : {"frontend", "backend"}) {
-    CLI::App* const server = app.add_subcommand(role, "one server");
-    server->add_option("--name", options.name, "its name");
-    server->add_option("--port", options.port, "its port");
-    server->add_option("--control", options.control, "the port of its operator");
-    server->add_option("--next", options.next,
-                       "a port of the next tier; a backend can have several");
+    CLI::App* const server = add_server(app, role, options);
+    server->get_option("--next")->required();
     server->add_option("--service-time", options.service_time_ms,
                        "the ms that each request takes, as if the server waited for a disk");
   }
-  CLI::App* const proxy = app.add_subcommand("proxy", "one balancer");
-  proxy->add_option("--name", options.name, "its name");
-  proxy->add_option("--port", options.port, "its port");
-  proxy->add_option("--control", options.control, "the port of its operator");
-  proxy->add_option("--tls", options.fleet.tls, "the folder of its certificate, for HTTPS");
-  proxy->add_option("--upstreams", options.upstreams, "its servers, as in POST /upstreams");
-  app.add_subcommand("dashboard", "the dashboard alone, for servers that run already")
+  app.get_subcommand("frontend")->get_option("--next")->expected(1);
+  add_server(app, "proxy", options);
+  app.add_subcommand("dashboard", "the dashboard alone, for the servers of compose.yaml")
+      ->fallthrough()
       ->excludes(database);
   CLI11_PARSE(app, argc, argv);
-  options.fleet.port = options.port;
+  check_open_port(options.listen, options.is_open);
   asio::io_context io(1);
-  std::vector<tcp::endpoint> next;
-  for (const std::uint16_t port : options.next) next.push_back(loopback(port));
+  const auto& next = options.next;
   if (app.got_subcommand("frontend")) {
-    Caches caches(io, loopback(options.dashboard), options.secret);
-    serve(io, options, Frontend(io, next.front(), caches, options.max_rate));
+    Caches caches(io, options.dashboard, options.fleet.secret);
+    serve(io, options, Frontend(io, next.front(), caches, options.max_rate, options.dashboard_url));
   } else if (app.got_subcommand("backend")) {
     const bool is_store = options.fleet.database != "postgres";
     serve(io, options,
-          Backend(is_store ? make_kv_repository(io, next) : make_sql_repository(io, next.front())));
+          Backend(is_store ? make_kv_repository(next) : make_sql_repository(io, next.front())));
   } else if (app.got_subcommand("proxy")) {
     run_balancer({.name = options.name,
-                  .collector = loopback(options.dashboard),
-                  .port = options.port,
-                  .control = options.control,
+                  .collector = options.dashboard,
+                  .listen = options.listen,
+                  .control = {options.control, options.fleet.secret},
                   .tls = options.fleet.tls,
-                  .upstreams = options.upstreams});
+                  .algorithm = options.fleet.algorithm,
+                  .next = next});
   } else if (app.got_subcommand("dashboard")) {
     options.fleet.starts_servers = false;
+    if (app.count("--listen") > 0) options.dashboard = options.listen;
     run_dashboard(io, options);
   } else if (!run_postgres()) {
     start_all(io, options);
   }
+} catch (const std::invalid_argument& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 2;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
   return 1;

@@ -1,6 +1,6 @@
 # The service's application with the reference, in one process.
 add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc service_test.cc
-  alerts_test.cc tls_test.cc
+  alerts_test.cc kv_repository_test.cc tls_test.cc
   LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json
   LABELS reference)
 
@@ -22,3 +22,17 @@ target_compile_definitions(shards_trial PRIVATE
   OCTET_SERVICE="$<TARGET_FILE:demo_8_service_reference>"
   OCTET_SHARDS_NODE="$<TARGET_FILE:demo_5_shards_node_reference>"
   OCTET_SHARDS_GATEWAY="$<TARGET_FILE:demo_5_shards_gateway_reference>")
+
+find_library(YAML_CPP_LIBRARY yaml-cpp)
+if(YAML_CPP_LIBRARY)
+  add_unit_tests(service_hosts_test compose.cc hosts_test.cc
+    LIBRARIES octet_hosts octet_runtime ${YAML_CPP_LIBRARY} fmt::fmt nlohmann_json::nlohmann_json
+    PROGRAMS OCTET_SERVICE=demo_8_service_reference OCTET_CERTIFICATES=octet_certificates
+             OCTET_KV_SERVER=demo_1_kv_server_reference OCTET_KV_NODE=demo_4_kv_node_reference
+             OCTET_KV_GATEWAY=demo_4_kv_gateway_reference
+    LABELS reference)
+  target_compile_definitions(service_hosts_test PRIVATE OCTET_COMPOSE_FILE="${CMAKE_SOURCE_DIR}/stage8-capstone/compose.yaml")
+else()
+  missing_packages(reason ${CMAKE_CURRENT_SOURCE_DIR}/../packages-test.txt)
+  add_skipped_test(service_hosts_test "${reason}")
+endif()

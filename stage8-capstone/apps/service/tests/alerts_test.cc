@@ -21,7 +21,7 @@ Clock::time_point second(int count) {
 /// The metrics of the first balancer, which has one upstream.
 std::string balancer_page(RequestCounter& requests, Clock::time_point now,
                           const UpstreamStats& traffic = {}) {
-  return metrics_page(metrics_of({{18'011, traffic}})).body +
+  return metrics_page(metrics_of({{"frontend-1:18011", traffic}})).body +
          metrics_page(requests.metrics("balancer-1", now)).body;
 }
 

@@ -2,42 +2,46 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
-#include <asio/ip/tcp.hpp>
-#include <cstdint>
-#include <optional>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+
+#include "stage8-capstone/apps/service/control_port.h"
+#include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
 namespace {
 
-using asio::ip::tcp;
-
-/// Another program starts the servers. The first balancer has this port.
-FleetConfig started_elsewhere(std::uint16_t port) {
-  FleetConfig config;
-  config.port = port;
-  config.starts_servers = false;
-  return config;
-}
-
 TEST(Fleet, SeesWhichServersOfAnotherProgramAreUp) {
   asio::io_context io;
-  std::optional<tcp::acceptor> balancer(std::in_place, io,
-                                        tcp::endpoint(asio::ip::address_v4::loopback(), 0));
-  const Fleet fleet(io, started_elsewhere(balancer->local_endpoint().port()));
-  const auto server = std::ranges::find(fleet.servers(), "balancer-1", &Server::name);
-  ASSERT_NE(server, fleet.servers().end());
-  EXPECT_TRUE((*server)->is_up());
-  balancer.reset();
-  EXPECT_FALSE((*server)->is_up());
+  asio::ip::tcp::acceptor acceptor(io, loopback(0));
+  const auto server = std::make_shared<Server>();
+  server->port = acceptor.local_endpoint().port();
+  asio::co_spawn(io, probe(server), asio::detached);
+  while (!server->is_up()) io.run_one();
+  acceptor.close();
+  while (server->is_up()) io.run_one();
 }
 
 TEST(Fleet, ChangesOnlySettingsOfAnotherProgramsServers) {
   asio::io_context io;
-  Fleet fleet(io, started_elsewhere(8080));
+  FleetConfig config;
+  config.starts_servers = false;
+  Fleet fleet(io, config);
   EXPECT_TRUE(fleet.apply_action("slow", "backend-1"));
   EXPECT_FALSE(fleet.apply_action("kill", "backend-1"));
   EXPECT_FALSE(fleet.scale_up("backends"));
+}
+
+TEST(ControlPort, IsLocalOrNeedsTheSecret) {
+  EXPECT_THROW(ControlPort({"*", 1}, ""), std::invalid_argument);
+  const ControlPort open({"*", 1}, "right");
+  EXPECT_FALSE(open.refusal({.target = "/metrics"}));
+  EXPECT_TRUE(open.refusal({.method = "POST"}));
+  EXPECT_TRUE(open.refusal({.method = "POST", .headers = {authorization("wrong")}}));
+  EXPECT_FALSE(open.refusal({.method = "POST", .headers = {authorization("right")}}));
+  const ControlPort local(net::loopback(1), "");
+  EXPECT_FALSE(local.refusal({.method = "POST"}));
+  EXPECT_TRUE(local.refusal({.method = "POST", .headers = {{"Sec-Fetch-Site", "cross-site"}}}));
 }
 
 }  // namespace

@@ -10,9 +10,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::uint16_t balancer = 8080;
-constexpr std::uint16_t fast = 18'011;
-constexpr std::uint16_t slow = 18'012;
+const net::Address balancer{"balancer", 80};
+constexpr const char* fast = "fast:80";
+constexpr const char* slow = "[fd00::1]:80";
 
 UpstreamStats traffic_of(Clock::duration duration, int count) {
   UpstreamStats traffic;
@@ -20,7 +20,7 @@ UpstreamStats traffic_of(Clock::duration duration, int count) {
   return traffic;
 }
 
-std::string page_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
+std::string page_of(const std::map<std::string, UpstreamStats>& upstreams) {
   return metrics_page(metrics_of(upstreams)).body;
 }
 
@@ -65,8 +65,8 @@ TEST(Monitor, NumbersAreThoseOfTheLatestTime) {
   monitor.read(balancer, page_of({{fast, traffic}}), begin);
   traffic.merge(traffic_of(3ms, 50));
   monitor.read(balancer, page_of({{fast, traffic}, {slow, traffic_of(250ms, 10)}}), begin + 2s);
-  EXPECT_EQ(monitor.stats(fast)["rate"], 25);
-  EXPECT_LT(monitor.stats(fast)["p99"], 4);
+  EXPECT_EQ(monitor.stats(net::parse_address(fast))["rate"], 25);
+  EXPECT_LT(monitor.stats(net::parse_address(fast))["p99"], 4);
   EXPECT_EQ(monitor.stats(balancer)["rate"], 30);
   EXPECT_GT(monitor.stats(balancer)["p99"], 190);
 }
@@ -76,9 +76,9 @@ TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
   const Clock::time_point begin(1h);
   monitor.read(balancer, page_of({{fast, traffic_of(3ms, 100)}}), begin);
   monitor.forget(balancer);
-  EXPECT_TRUE(monitor.stats(fast).empty());
+  EXPECT_TRUE(monitor.stats(net::parse_address(fast)).empty());
   monitor.read(balancer, page_of({{fast, traffic_of(3ms, 8)}}), begin + 2s);
-  EXPECT_EQ(monitor.stats(fast)["rate"], 4);
+  EXPECT_EQ(monitor.stats(net::parse_address(fast))["rate"], 4);
 }
 
 }  // namespace

@@ -43,6 +43,7 @@ class FakeClock {
 /// What a test knows about the database.
 struct Database {
   std::vector<Note> notes = {};
+  NoteFilter filter = {};  // of the last query
   int queries = 0;
   bool fails = false;
 };
@@ -55,7 +56,8 @@ class InMemoryRepository final : public NoteRepository {
     database_.notes.insert(database_.notes.begin(), {database_.notes.size() + 1, text});
     co_return database_.notes.size();
   }
-  asio::awaitable<std::vector<Note>> latest(const std::string&) override {
+  asio::awaitable<std::vector<Note>> latest(const NoteFilter& filter) override {
+    database_.filter = filter;
     ++database_.queries;
     if (database_.fails) throw std::runtime_error("the disk is full");
     co_return database_.notes;
@@ -79,8 +81,8 @@ class Service {
   /// A new frontend gets all requests from now on. It has found the caches.
   void change_frontend() {
     const Caches& found =
-        found_.emplace_back(io_, loopback(collector_.port()), caches.empty() ? "" : "secret");
-    frontends_.emplace_back(io_, loopback(backend_server_.port()), found, 0);
+        found_.emplace_back(io_, net::loopback(collector_.port()), caches.empty() ? "" : "secret");
+    frontends_.emplace_back(io_, net::loopback(backend_server_.port()), found, 0);
     io_.restart();
     while (!caches.empty() && found.current().empty()) io_.run_one();
   }
@@ -145,13 +147,14 @@ class Service {
   std::size_t awaited_ = SIZE_MAX;
   http::Server collector_{io_, loopback(0), [this](const http::Request& r) { return collect(r); }};
   Backend backend_{std::make_unique<InMemoryRepository>(database)};
-  ApplicationServer backend_server_{io_, "backend-1", loopback(0), loopback(collector_.port()),
+  ApplicationServer backend_server_{io_, "backend-1", loopback(0), net::loopback(collector_.port()),
                                     [this](const http::Request& r, const CallContext& context) {
                                       return backend_.answer(r, context);
                                     }};
   std::deque<Caches> found_;
   std::deque<Frontend> frontends_;
-  ApplicationServer frontend_server_{io_, "frontend-1", loopback(0), loopback(collector_.port()),
+  ApplicationServer frontend_server_{io_, "frontend-1", loopback(0),
+                                     net::loopback(collector_.port()),
                                      [this](const http::Request& r, const CallContext& context) {
                                        return frontends_.back().answer(r, context);
                                      }};
@@ -176,6 +179,17 @@ TEST(Service, ANewNoteIsOnTheNextPage) {
 
 bool has(const std::string& page, const std::string& text) {
   return page.find(text) != std::string::npos;
+}
+
+TEST(Service, AFullPageLeadsToOlderNotes) {
+  const FakeClock clock;
+  Service service;
+  service.database.notes.assign(page_size, {7, "milk"});
+  EXPECT_TRUE(has(service.browse("/?search=milk"), "/?search=milk&amp;before=7"));
+  service.database.notes.pop_back();
+  EXPECT_FALSE(has(service.browse("/?search=milk&before=7"), "Older notes"));
+  EXPECT_EQ(service.database.filter.before, 7u);
+  EXPECT_EQ(service.ask({{.target = "/?before=x"}}).at(0).status, 400u);
 }
 
 TEST(Service, FrontendsShareTheNotesUntilAWrite) {

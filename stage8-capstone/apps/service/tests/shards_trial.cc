@@ -12,6 +12,7 @@
 #include <functional>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <stdexcept>
 #include <string>
 
@@ -21,7 +22,7 @@
 #include "runtime/tcp/spawn.h"
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/service/application/note_repository.h"
-#include "stage8-capstone/apps/service/application/store_client.h"
+#include "stage8-capstone/apps/service/tests/block_on.h"
 #include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
@@ -95,10 +96,12 @@ class ShardFixture {
   /// Reads every acknowledged note, and counts the keys on the dashboard.
   void check_notes() {
     end_load();
-    StoreClient store(io_, {loopback(gateway_port)});
+    const auto repository = make_kv_repository({net::loopback(gateway_port)});
+    std::set<std::uint64_t> buckets;
     for (const auto& [id, text] : notes_) {
-      const std::vector<StoreClient::Command> get = {{"GET", fmt::format("note:{}", id)}};
-      const std::string found = block_on(store.execute(get)).at(0).value_or("");
+      buckets.insert((id - 1) / page_size);
+      const std::vector<Note> page = block_on(io_, repository->latest({.before = id + 1}));
+      const std::string found = page.empty() ? "" : page.front().text;
       if (found == text) continue;
       throw std::runtime_error(fmt::format("note {} must be \"{}\", not \"{}\"", id, text, found));
     }
@@ -108,21 +111,21 @@ class ShardFixture {
       for (const json& group : groups) {
         for (const json& shard : group.at("held")) keys += shard.at("keys").get<std::size_t>();
       }
-      return keys == notes_.size() + 1;  // one key counts the notes
+      return keys == buckets.size() + 1;  // one key counts the notes
     });
     http::Client browser(io_, loopback(ports_[0]));
     const http::Request request;
     wait_until([&] {
-      const auto page = block_on(browser.ask(request, overall_timeout));
+      const auto page = block_on(io_, browser.ask(request, overall_timeout));
       return page && page->body.find(notes_.rbegin()->second) != std::string::npos;
     });
   }
 
  private:
   asio::awaitable<void> write_and_read(std::uint16_t gateway) {
-    const std::vector gateways = {loopback(gateway)};
-    const std::unique_ptr<NoteRepository> repository = make_kv_repository(io_, gateways);
-    const std::string any_word;
+    const std::vector gateways = {net::loopback(gateway)};
+    const std::unique_ptr<NoteRepository> repository = make_kv_repository(gateways);
+    const NoteFilter any_note;
     ++client_count_;
     while (is_load_running_) {
       const std::string text = fmt::format("text {}", ++text_count_);
@@ -130,7 +133,7 @@ class ShardFixture {
       if (!notes_.emplace(id, text).second) {
         throw std::runtime_error(fmt::format("two notes have the id {}", id));
       }
-      if (id % 10 == 0) co_await repository->latest(any_word);
+      if (id % 10 == 0) co_await repository->latest(any_note);
       co_await wait_for(20ms);
     }
     --client_count_;
@@ -162,21 +165,9 @@ class ShardFixture {
   http::Response ask(const std::string& method, const std::string& target) {
     http::Client dashboard(io_, loopback(ports_[1]));
     const http::Request request{.method = method, .target = target};
-    const auto response = block_on(dashboard.ask(request, overall_timeout));
+    const auto response = block_on(io_, dashboard.ask(request, overall_timeout));
     if (!response) throw std::runtime_error("the dashboard does not answer");
     return *response;
-  }
-
-  /// Lets the clients go on until there is a result.
-  template <class Result>
-  Result block_on(asio::awaitable<Result> query) {
-    std::optional<Result> result;
-    asio::co_spawn(io_, std::move(query), [&](std::exception_ptr error, Result answer) {
-      if (error) std::rethrow_exception(error);
-      result.emplace(std::move(answer));
-    });
-    while (!result) io_.run_one();
-    return *std::move(result);
   }
 
   const TemporaryFolder data_;
@@ -224,7 +215,7 @@ void run_steps(std::string& step) {
   fixture.start();
   fixture.await_groups({1, 2});
 
-  next("no note is lost, and the dashboard counts each of them once");
+  next("no note is lost, and the dashboard counts each key once");
   fixture.check_notes();
   fixture.stop();
   next("");

@@ -6,7 +6,6 @@
 #include <asio/detached.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/ssl.hpp>
-#include <asio/ssl/impl/src.hpp>
 #include <asio/write.hpp>
 #include <deque>
 #include <memory>

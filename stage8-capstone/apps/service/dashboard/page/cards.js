@@ -6,6 +6,7 @@ const cards = new Map();  // by the names of their servers
 const buttons = [
   server => server.condition === 'down' ? ['start', 'restart', true] : ['kill', 'kill -9'],
   server => ({up: ['pause', 'pause'], paused: ['resume', 'resume', true]})[server.condition],
+  server => server.canIsolate && (server.isIsolated ? ['reconnect', 'isolate', true] : ['isolate', 'isolate']),
   server => server.isBalanced && (server.isSlow ? ['fast', 'slow', true] : ['slow', 'slow']),
   server => server.isBalanced && (server.isDrained ? ['undrain', 'drain', true] : ['drain', 'drain']),
   server => server.isBalanced && ['remove', '×'],
@@ -38,6 +39,7 @@ function conditionOf(server) {
   const stopped = stoppedBy(server.gauges);
   if (server.condition === 'down') return ['bad', 'down' + hasNoticed + lag];
   if (server.condition === 'paused') return ['warn', 'paused' + hasNoticed + lag];
+  if (server.isIsolated) return ['bad', 'isolated' + hasNoticed];
   if (server.role) return [server.role === 'leader' ? 'leads' : '', server.role];
   if (server.gauges.octet_primary) return ['', 'primary'];
   if (lag) return ['', 'replica' + lag];

@@ -8,9 +8,14 @@ function complain(text) {
   problem.hidden = !text;
 }
 
-// POST /kill/backend-2, for example.
+// POST /kill/backend-2, for example. A dashboard that other machines can reach wants the secret.
 async function act(...words) {
-  await fetch('/' + words.join('/'), {method: 'POST'});
+  const headers = {Authorization: `Bearer ${sessionStorage.secret}`};
+  const {status} = await fetch('/' + words.join('/'), {method: 'POST', headers});
+  if (status === 401) {
+    sessionStorage.secret = prompt('The secret of the service (OCTET_SECRET):') ?? '';
+    if (sessionStorage.secret) return act(...words);
+  }
   await show();
 }
 

@@ -1,0 +1,37 @@
+#include "stage8-capstone/apps/service/control_port.h"
+
+#include <stdexcept>
+
+#include "runtime/http/signature.h"
+#include "stage8-capstone/apps/service/application/fields.h"
+
+namespace octet::service::demo {
+
+ControlPort::ControlPort(net::Address address, std::string secret)
+    : address_(std::move(address)), secret_(std::move(secret)) {
+  if (is_loopback(address_) || !secret_.empty()) return;
+  throw std::invalid_argument("other machines could control the service at " + to_string(address_) +
+                              ": set OCTET_SECRET to a long random text");
+}
+
+std::optional<http::Response> ControlPort::refusal(const http::Request& request) const {
+  if (request.method != "POST") return std::nullopt;
+  // Any page in a browser of this machine can send a form to the loopback.
+  if (find_header(request.headers, "Sec-Fetch-Site") == "cross-site") {
+    return http::Response{.status = 403, .body = "other sites cannot control the service\n"};
+  }
+  if (is_loopback(address_)) return std::nullopt;
+  const auto [name, expected] = authorization(secret_);
+  const std::string given = find_header(request.headers, name).value_or("");
+  // The time for comparing the texts themselves would tell how much of a guess is right.
+  if (http::signature(secret_, given) == http::signature(secret_, expected)) return std::nullopt;
+  return http::Response{.status = 401,
+                        .headers = {{"WWW-Authenticate", "Bearer"}},
+                        .body = "this needs the header Authorization: Bearer $OCTET_SECRET\n"};
+}
+
+std::pair<std::string, std::string> authorization(const std::string& secret) {
+  return {"Authorization", "Bearer " + secret};
+}
+
+}  // namespace octet::service::demo

@@ -1,0 +1,34 @@
+# No port for clients has a password, so only the pods of this namespace may connect.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: only-the-service}
+spec:
+  podSelector: {}
+  ingress: [{from: [{podSelector: {}}]}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: balancer-1}
+spec: {selector: {app: balancer-1}, ports: [{port: 8080}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: balancer-2}
+spec: {selector: {app: balancer-2}, ports: [{port: 8080}]}
+---
+# The name of a headless service has the addresses of all ready pods. Our balancers choose among them.
+apiVersion: v1
+kind: Service
+metadata: {name: frontend}
+spec: {selector: {app: frontend}, clusterIP: None, ports: [{port: 8080}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: backend}
+spec: {selector: {app: backend}, clusterIP: None, ports: [{port: 8080}]}
+---
+# Gives each pod of the store a name, such as store-1.store, which follows it to a new address.
+apiVersion: v1
+kind: Service
+metadata: {name: store}
+spec: {selector: {app: store}, clusterIP: None, publishNotReadyAddresses: true}

@@ -1,0 +1,72 @@
+# The servers without state, in the order in which a request passes them.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: balancer-1}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: balancer-1}}
+  template:
+    metadata: {labels: {app: balancer-1}}
+    spec:
+      containers:
+        - name: proxy
+          image: octet-service
+          command: [octet_service, proxy, --name, $(POD), --listen, "*:8080", --open]
+          args: [--next, "frontend:8080"]
+          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          readinessProbe: {tcpSocket: {port: 8080}}
+          livenessProbe: {tcpSocket: {port: 8080}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: frontend}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: frontend}}
+  template:
+    metadata: {labels: {app: frontend}}
+    spec:
+      containers:
+        - name: frontend
+          image: octet-service
+          command: [octet_service, frontend, --name, $(POD), --listen, "*:8080", --open]
+          args: [--next, "balancer-2:8080"]
+          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          readinessProbe: {httpGet: {path: /health, port: 8080}}
+          livenessProbe: {httpGet: {path: /health, port: 8080}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: balancer-2}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: balancer-2}}
+  template:
+    metadata: {labels: {app: balancer-2}}
+    spec:
+      containers:
+        - name: proxy
+          image: octet-service
+          command: [octet_service, proxy, --name, $(POD), --listen, "*:8080", --open]
+          args: [--next, "backend:8080"]
+          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          readinessProbe: {tcpSocket: {port: 8080}}
+          livenessProbe: {tcpSocket: {port: 8080}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: backend}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: backend}}
+  template:
+    metadata: {labels: {app: backend}}
+    spec:
+      containers:
+        - name: backend
+          image: octet-service
+          command: [octet_service, backend, --name, $(POD), --listen, "*:8080", --open]
+          args: [--next, "store-1.store:7400", "store-2.store:7400", "store-3.store:7400"]
+          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          readinessProbe: {httpGet: {path: /health, port: 8080}}
+          livenessProbe: {httpGet: {path: /health, port: 8080}}
