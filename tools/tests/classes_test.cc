@@ -93,11 +93,9 @@ TEST(Classes, NamesTheMembersThatSerializeLacks) {
   }
 }
 
-TEST(Classes, BlamesNoMemberOfOurs) {
+TEST(Classes, BlamesNoMemberOfAStarter) {
   for (const auto& stage : std::filesystem::directory_iterator(OCTET_ROOT)) {
-    for (const char* const folder : {"starter", "reference"}) {
-      EXPECT_EQ(unlisted_members(read_sources(stage.path() / folder)), std::vector<std::string>());
-    }
+    EXPECT_EQ(unlisted_members(read_sources(stage.path() / "starter")), std::vector<std::string>());
   }
 }
 

@@ -368,9 +368,13 @@ void name_unlisted_member(const std::vector<std::string>& unlisted, Outcome& out
   const auto own = std::ranges::find_if(unlisted, [&](const std::string& sentence) {
     return sentence.find(message.substr(0, verb)) != std::string::npos;
   });
-  // If the node lists all of its members, one of them may be of the other class.
   const std::size_t end = std::min(message.find('\n'), message.size());
-  own != unlisted.end() ? message.replace(0, end, *own) : message.insert(end, "\n" + unlisted[0]);
+  if (own != unlisted.end()) {
+    message.replace(0, end, *own);
+    return;
+  }
+  // The node lists all of its members, but one of them may be of such a class.
+  for (const std::string& sentence : unlisted) message.insert(end, "\nperhaps " + sentence);
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out, printed,
