@@ -8,11 +8,12 @@
 
 namespace octet::cluster {
 
-Fixture::Fixture(Setup setup) : setup_(std::move(setup)) {
+Fixture::Fixture(Setup setup, hosts::Network* network) : setup_(std::move(setup)) {
   setup_.data = folder_.path();
   choose_ports(setup_);
-  cluster_ = std::make_unique<Cluster>(io_, setup_,
-                                       [this](const std::string& line) { lines_.push_back(line); });
+  if (network != nullptr) spread_over_hosts(setup_);
+  cluster_ = std::make_unique<Cluster>(
+      io_, setup_, [this](const std::string& line) { lines_.push_back(line); }, network);
   cluster_->start();
 }
 

@@ -20,7 +20,7 @@ class Fixture {
  public:
   /// `setup` has no folder and no ports yet. If it has a port for Redis clients, the port is
   /// replaced.
-  explicit Fixture(Setup setup);
+  explicit Fixture(Setup setup, hosts::Network* network = nullptr);
 
   bool type(std::string_view line) { return cluster_->execute(line); }
 

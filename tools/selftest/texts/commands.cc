@@ -30,6 +30,9 @@ std::string adapted(std::string command) {
       {std::regex(R"(\./lab (grade|run|cluster|up|replay) )"), "./lab $1 --reference "},
       {std::regex(R"(\./lab cluster (?!.*--data))"), "./lab cluster --data $$(mktemp -d -p ..) "},
       {std::regex(R"(\./lab bench )"), "./lab bench --quick "},
+      // The three laptops share this machine's loopback.
+      {std::regex(R"((\d) \w+\.local:7700)"), "$1 127.0.0.1:2$01700"},
+      {std::regex("--here ([23])$"), "$& --resp 740$1"},
       {std::regex(" --starter"), ""},
       {std::regex(R"(\./lab compare [^4]$)"), "$& --diff"},  // each would compile a starter again
       // Other pages make releases that compile a starter and measure our solution.
@@ -72,6 +75,10 @@ bool needs_root(const std::string& output) {
   return geteuid() != 0 && output.find("sudo apt-get install") != std::string::npos;
 }
 
+bool needs_namespaces(const std::string& output) {
+  return output.find("cannot make hosts in network namespaces") != std::string::npos;
+}
+
 /// Some commands fail because they find what the page wants to show.
 bool is_expected_failure(const std::string& output) {
   static const std::regex pattern(
@@ -100,13 +107,13 @@ class CommandRunner {
     if (made.status != 0) throw lab::Failure("samples.sh failed: " + made.output);
   }
 
-  /// Returns what is wrong with a command, or nothing if this user cannot install its packages.
+  /// Returns what is wrong with a command, or nothing if this user lacks packages or rights for it.
   std::optional<std::string> run(const std::string& command) {
     Terminals::Outcome outcome = terminals_.type(command);
     // Readers stop an earlier server when a new one needs its port.
     while (is_port_taken(outcome) && terminals_.stop_last()) outcome = terminals_.type(command);
     if (outcome.status == 0 || is_expected_failure(outcome.output)) return "";
-    if (needs_root(outcome.output)) return std::nullopt;
+    if (needs_root(outcome.output) || needs_namespaces(outcome.output)) return std::nullopt;
     return fmt::format("it ends with status {}:\n{}", outcome.status, tail_of(outcome.output));
   }
 
@@ -158,7 +165,7 @@ Checks run_page(const fs::path& root, const Page& page, bool is_changed) {
     fmt::print(stderr, "{}\n", name);
     const std::optional<std::string> problem = runner.run(adapted(text));
     if (!problem) {
-      checks.push_back(skipped("the rest of " + page.name + ", because packages are missing"));
+      checks.push_back(skipped("the rest of " + page.name + ", because packages or rights are missing"));
       break;
     }
     checks.push_back({name, *problem});

@@ -26,7 +26,7 @@ target_compile_definitions(shards_trial PRIVATE
 find_library(YAML_CPP_LIBRARY yaml-cpp)
 if(YAML_CPP_LIBRARY)
   add_unit_tests(service_hosts_test compose.cc hosts_test.cc
-    LIBRARIES octet_hosts octet_runtime ${YAML_CPP_LIBRARY} fmt::fmt nlohmann_json::nlohmann_json
+    LIBRARIES octet_hosts octet_runtime ${YAML_CPP_LIBRARY} fmt::fmt
     PROGRAMS OCTET_SERVICE=demo_8_service_reference OCTET_CERTIFICATES=octet_certificates
              OCTET_KV_SERVER=demo_1_kv_server_reference OCTET_KV_NODE=demo_4_kv_node_reference
              OCTET_KV_GATEWAY=demo_4_kv_gateway_reference
