@@ -165,7 +165,8 @@ Checks run_page(const fs::path& root, const Page& page, bool is_changed) {
     fmt::print(stderr, "{}\n", name);
     const std::optional<std::string> problem = runner.run(adapted(text));
     if (!problem) {
-      checks.push_back(skipped("the rest of " + page.name + ", because packages or rights are missing"));
+      checks.push_back(
+          skipped("the rest of " + page.name + ", because packages or rights are missing"));
       break;
     }
     checks.push_back({name, *problem});
