@@ -10,3 +10,8 @@ add_part(3g consistency "Consistency levels" POINTS 6 HOURS 4 NEEDS 3f EXTENDS 3
 add_stage(NUMBER 3 NAME partitioning NODES GRADED_WITH octet_history octet_hosted_nodes)
 
 add_app(store USES 3b 3e 3f 3g)
+
+# Tests of the reference, which released trees do not contain.
+if(TARGET stage3_reference AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/tests)
+  add_subdirectory(tests)
+endif()

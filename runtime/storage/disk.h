@@ -13,6 +13,11 @@ struct DiskError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// The records of a node are damaged or gone, so somebody must replace them.
+struct LostRecords : DiskError {
+  using DiskError::DiskError;
+};
+
 /// Stores the records of a node.
 class Disk {
  public:

@@ -79,8 +79,8 @@ void FileDisk::open_file() {
   const auto scanned = record_file::scan(std::string_view(content).substr(header_.size()));
   const std::size_t valid_size = header_.size() + scanned.valid_bytes;
   if (scanned.is_damaged) {
-    throw DiskError(fmt::format("record {} in {} was damaged, at byte {}; nothing was changed",
-                                scanned.records.size() + 1, path_.string(), valid_size));
+    throw LostRecords(fmt::format("record {} in {} was damaged, at byte {}; nothing was changed",
+                                  scanned.records.size() + 1, path_.string(), valid_size));
   }
   if (!file_.is_open()) file_ = open_or_throw(path_, O_WRONLY);
   end_ = valid_size;

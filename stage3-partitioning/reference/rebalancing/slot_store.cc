@@ -30,7 +30,7 @@ void SlotStore::on(const StoreKey& input, SlotStoreContext& ctx) {
 /// gets another one.
 void SlotStore::on(const Offer& offer, NodeId from, SlotStoreContext& ctx) {
   if (offer.moves > moves_of(offer.slot)) {
-    ctx.send(from, Pull{offer.slot, offer.moves});
+    ctx.send(from, Pull{offer.slot, offer.moves, arriving_[offer.slot].next});
   } else {
     ctx.send(from, TransferAck{offer.slot, offer.moves});
   }
@@ -43,20 +43,22 @@ void SlotStore::on(const Pull& pull, NodeId from, SlotStoreContext& ctx) {
   // A newer map may have given the slot to another node since the offer.
   if (from != destination_of(slot)) return;
   Held& held = position->second;
-  if (held.sent) return;  // the answer to a delayed or duplicated offer
+  if (held.sent && pull.first.empty()) return;  // the answer to a delayed or duplicated offer
   if (!held.promised_to) {
     write(Promised{slot, from}, ctx);
     ctx.emit(SlotLost{slot});
   }
   held.sent = true;
-  ctx.send(from, Transfer{slot, pull.moves, map_, held.contents});
+  send_chunk(pull, from, ctx);
 }
 
 void SlotStore::on(const Transfer& content, NodeId from, SlotStoreContext& ctx) {
   adopt_map(content.map, ctx);
   const bool is_new = content.moves > moves_of(content.slot);
   if (is_new) {
-    write(SlotInstalled{content.slot, content.moves, content.contents}, ctx);
+    if (!collect(content, from, ctx)) return;
+    Contents all = std::move(arriving_.extract(content.slot).mapped().contents);
+    write(SlotInstalled{content.slot, content.moves, std::move(all)}, ctx);
     ctx.emit(SlotGained{content.slot});
   }
   ctx.send(from, TransferAck{content.slot, content.moves});

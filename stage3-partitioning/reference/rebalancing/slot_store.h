@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include "runtime/chunk_backoff.h"
 #include "slot_store_messages.h"
 
 namespace octet::slots {
@@ -56,6 +57,7 @@ class SlotStore {
   template <class Archive>
   void serialize(Archive& archive) {
     archive(map_, moves_, held_, log_size_);
+    archive(arriving_);
   }
 
  private:
@@ -63,7 +65,13 @@ class SlotStore {
     Contents contents;
     std::optional<NodeId> promised_to = {};
     bool sent = false;  // since the last offer
+    ChunkBackoff<std::string> backoff = {};
     bool operator==(const Held&) const = default;
+  };
+  struct Arriving {
+    Contents contents;
+    std::string next;  // where the next chunk begins
+    bool operator==(const Arriving&) const = default;
   };
 
   // Moving (slot_store.cc).
@@ -71,6 +79,10 @@ class SlotStore {
   NodeId destination_of(Slot slot) const;
   void offer(Slot slot, SlotStoreContext& ctx);
   Moves moves_of(Slot slot) const;
+
+  // Chunks (slot_store_chunks.cc).
+  void send_chunk(const Pull& pull, NodeId to, SlotStoreContext& ctx);
+  bool collect(const Transfer& chunk, NodeId from, SlotStoreContext& ctx);
 
   // Records (slot_store_records.cc).
   void recover(std::span<const Protocol::Record> records);
@@ -87,7 +99,8 @@ class SlotStore {
   Duration retry_;
   std::map<Slot, Moves> moves_;  // the highest number so far, of each slot that was ever here
   std::map<Slot, Held> held_;
-  std::size_t log_size_ = 0;  // on disk, in keys and records
+  std::map<Slot, Arriving> arriving_;  // not on disk: after a crash, a transfer starts over
+  std::size_t log_size_ = 0;           // on disk, in keys and records
 };
 
 }  // namespace octet::slots

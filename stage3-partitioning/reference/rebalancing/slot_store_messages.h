@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <variant>
 
@@ -24,17 +25,20 @@ struct Offer {
   Slot slot{};
   Moves moves = 0;
 };
-/// The new owner asks for the content.
+/// The new owner asks for the content from the key `first` on. This acknowledges all earlier keys.
 struct Pull {
   Slot slot{};
   Moves moves = 0;
+  std::string first = {};
 };
-/// The whole slot in one message, with the latest map of the sender.
+/// A chunk of the content, with the latest map of the sender.
 struct Transfer {
   Slot slot{};
   Moves moves = 0;
   SlotMap map;
   Contents contents;
+  std::string first = {};                // as in the Pull
+  std::optional<std::string> next = {};  // where the next chunk begins, unless this is the last
 };
 /// The content is on the disk of the new owner, or was there and has moved on.
 struct TransferAck {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "replication/raft_log.h"
+#include "runtime/chunk_backoff.h"
 
 namespace octet::vr {
 
@@ -30,7 +31,8 @@ class Backups {
   /// Whether the backup has acknowledged its last batch, and lacks more.
   bool needs_batch(NodeId backup, const raft::RaftLog& log) const;
 
-  /// The first entries that the backup has not acknowledged. They are now in flight.
+  /// The first entries that the backup has not acknowledged. They are now in flight. The batch is
+  /// empty while the primary backs off.
   Batch next_batch(NodeId backup, const raft::RaftLog& log, const Config& config);
 
   /// The last index that a majority has, including the primary with this log. Nothing while the
@@ -47,6 +49,7 @@ class Backups {
   struct Progress {
     Index acknowledged{};
     Index sent{};
+    ChunkBackoff<Index> backoff = {};
     bool operator==(const Progress&) const = default;
   };
 

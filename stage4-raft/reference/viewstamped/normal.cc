@@ -37,6 +37,8 @@ void Viewstamped::send_prepare(NodeId backup, Context& ctx) {
 }
 
 void Viewstamped::on(const Prepare& prepare, NodeId primary, Context& ctx) {
+  // A long transfer must not start over while its source is alive, even during a recovery.
+  if (transfer_ && prepare.view == view_) reset_view_timer(ctx);
   if (mode_ == Mode::recovering || prepare.view < view_) return;
   if (prepare.view > view_) enter_view(prepare.view, ctx);
   reset_view_timer(ctx);

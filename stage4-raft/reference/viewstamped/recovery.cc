@@ -12,8 +12,10 @@ void Viewstamped::on(const Recovery& recovery, NodeId replica, Context& ctx) {
 }
 
 void Viewstamped::on(const RecoveryResponse& response, NodeId replica, Context& ctx) {
-  const bool has_nonce =
-      response.report.crash_vector.at(ctx.id()) == reports_.crash_vector().at(ctx.id());
+  const std::uint64_t nonce = response.report.crash_vector.at(ctx.id());
+  // If its disk was replaced, the others may remember more starts than this replica has counted.
+  if (nonce > reports_.crash_vector().at(ctx.id())) reports_.merge({{ctx.id(), nonce + 1}});
+  const bool has_nonce = nonce == reports_.crash_vector().at(ctx.id());
   if (mode_ != Mode::recovering || transfer_ || !has_nonce) return;
   reports_.add(replica, response.report);
   if (reports_.all().size() < config_.majority()) return;

@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "runtime/chunk_backoff.h"
 #include "stage4-raft/api/log.h"
 
 /// Copies the end of another replica's log, in chunks (§5.2, §5.3).
@@ -31,9 +32,16 @@ struct StateTransfer {
   Index first{};  // the replica has the entries before this one
   Index last{};
   std::vector<Entry> entries = {};
+  ChunkBackoff<Index> backoff = {};
 
   GetState request() const { return {view, first + entries.size()}; }
   bool is_complete() const { return first + entries.size() > last; }
+
+  /// Asks for the next chunk. Most transfers end with one small chunk, so only later ones back off.
+  void send_request(const Config& config, auto& ctx) {
+    if (!entries.empty() && !backoff.admits(request().first, config.max_bytes)) return;
+    ctx.send(source, request());
+  }
 
   /// Takes the chunk if it is the next one.
   bool append(const NewState& chunk) {

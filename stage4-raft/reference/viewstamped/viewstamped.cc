@@ -42,7 +42,7 @@ void Viewstamped::fetch(NodeId source, Term view, Index last, Context& ctx) {
 }
 
 void Viewstamped::continue_transfer(Context& ctx) {
-  if (!transfer_->is_complete()) return ctx.send(transfer_->source, transfer_->request());
+  if (!transfer_->is_complete()) return transfer_->send_request(config_, ctx);
   log_.replace(transfer_->first, transfer_->entries);
   transfer_.reset();
   begin_normal_operation(ctx);

@@ -30,6 +30,8 @@ inline Group group_id(std::uint32_t number) {
 /// machine sets OCTET_REQUEST_TIMEOUT, in seconds.
 inline Config config_of(const std::vector<NodeId>& nodes) {
   Config config{.controllers = {}, .groups = {}, .initial_map = {Epoch{1}, 1, {}}};
+  config.raft.max_bytes = 256 * 1024;      // each chunk of a moving shard waits for two commits
+  config.raft.reads = raft::Reads::index;  // a store may ignore this, and read through its log
   for (const NodeId node : nodes) {
     const std::uint32_t group = group_of(node.value);
     (group == 0 ? config.controllers : config.groups[group_id(group)]).push_back(node);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "messages.h"
 #include "sessions.h"
@@ -14,7 +15,9 @@ class ControllerState {
   explicit ControllerState(const Config& config) : map_(config.initial_map) {}
 
   Envelopes apply(const Message& message);
+  std::optional<Message> read(const Request&) const { return std::nullopt; }
   Envelopes retransmissions() const { return {}; }
+  Message trimmed(Message message) const { return message; }
   const Map& map() const { return map_; }
   std::map<Shard, View::Held> held() const { return {}; }
 

@@ -1,7 +1,5 @@
 #include "group_state.h"
 
-#include "runtime/codec/bytes.h"
-
 namespace octet::shards {
 
 GroupState::GroupState(const Config& config, Group self)
@@ -14,20 +12,26 @@ GroupState::GroupState(const Config& config, Group self)
 Envelopes GroupState::apply(const Message& message) {
   Envelopes out;
   std::visit([&](const auto& content) { on(content, out); }, message);
+  for (const auto& [shard, handover] : leaving_) maybe_stop_serving(shard);
   return out;
 }
 
 Envelopes GroupState::retransmissions() const {
   Envelopes out = {{config_.controllers, QueryMap{map_.epoch}}};
-  for (const auto& [shard, handover] : leaving_) {
-    out.push_back({servers_of(handover.map, shard), handover});
-  }
+  for (const auto& [shard, handover] : leaving_) out.push_back(next_chunk(shard));
   for (const auto& [shard, state] : served_) {
     for (const CommitMessage& message : state.retransmissions().messages) {
       out.push_back({servers_of(map_, message.to), message});
     }
   }
   return out;
+}
+
+std::optional<Message> GroupState::read(const Request& get) const {
+  const Shard shard = home_of(map_, get.operation);
+  if (arriving_.contains(shard)) return std::nullopt;  // the old owner may still serve it
+  if (!served_.contains(shard)) return NewMap{map_};
+  return served_.at(shard).read(get);
 }
 
 std::map<Shard, View::Held> GroupState::held() const {
@@ -39,13 +43,18 @@ std::map<Shard, View::Held> GroupState::held() const {
 
 /// The shard may have left since the leader took the request, so only now can the group decide.
 void GroupState::on(const Request& request, Envelopes& out) {
-  const auto home = served_.find(home_of(map_, request.operation));
+  const Shard shard = home_of(map_, request.operation);
+  if (arriving_.contains(shard)) return forward(shard, request, out);
+  if (is_copying(shard)) record(shard, request);
+  const auto home = served_.find(shard);
   if (home == served_.end()) return out.push_back({{request.id.client}, NewMap{map_}});
   route(home->second.apply(request, map_), out);
 }
 
 /// If the shard is not here, its sender repeats the message, in time with a later map.
 void GroupState::on(const CommitMessage& message, Envelopes& out) {
+  if (arriving_.contains(message.to)) return forward(message.to, message, out);
+  if (is_copying(message.to)) record(message.to, message);
   const auto receiver = served_.find(message.to);
   if (receiver != served_.end()) route(receiver->second.apply(message), out);
 }
@@ -58,23 +67,6 @@ void GroupState::on(const NewMap& update, Envelopes& out) {
   }
 }
 
-/// Confirms a repeated handover, too: the first confirmation may have been lost.
-void GroupState::on(const Handover& handover, Envelopes& out) {
-  const Epoch epoch = handover.map.epoch;
-  out.push_back({config_.groups.at(handover.from), HandoverAck{handover.shard, epoch}});
-  if (epoch <= arrived_[handover.shard]) return;
-  arrived_[handover.shard] = epoch;
-  decode(handover.content, served_[handover.shard]);
-  leaving_.erase(handover.shard);  // if it comes back, it has arrived where this group sent it
-  // With an older map, this group would send the shard back. With a later one, it may send it on.
-  on(NewMap{handover.map}, out);
-}
-
-void GroupState::on(const HandoverAck& received, Envelopes&) {
-  const auto old = leaving_.find(received.shard);
-  if (old != leaving_.end() && old->second.map.epoch == received.epoch) leaving_.erase(old);
-}
-
 /// Shards of the same group hear each other at once, in the same log entry.
 void GroupState::route(const Outbox& outbox, Envelopes& out) {
   for (const Reply& reply : outbox.replies) out.push_back({{reply.id.client}, reply});
@@ -85,14 +77,6 @@ void GroupState::route(const Outbox& outbox, Envelopes& out) {
       out.push_back({servers_of(map_, message.to), message});
     }
   }
-}
-
-/// From here on the shard belongs to the new owner, whatever later maps say: it may have arrived.
-void GroupState::hand_over(Shard shard, Envelopes& out) {
-  const ShardState& state = served_.at(shard);
-  leaving_[shard] = {shard, self_, map_, state.keys(), encode(state)};
-  served_.erase(shard);
-  out.push_back({servers_of(map_, shard), leaving_.at(shard)});
 }
 
 const std::vector<NodeId>& GroupState::servers_of(const Map& map, Shard shard) const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -22,15 +23,22 @@ struct NewMap {
   Map map;
 };
 
-/// A group has stopped serving a shard, and gives it to its owner in `map`. Each handover of a
-/// shard has a later map than the one before, so the epoch identifies it.
+/// One chunk of a shard that a group gives to its owner in `map`. Each handover of a shard has a
+/// later map than the one before, so the epoch identifies it.
 struct Handover {
   Shard shard{};
   Group from;
   Map map;
-  std::uint64_t keys = 0;  // for View::Held
-  std::string content;     // an encoded ShardState
-  bool operator==(const Handover&) const = default;
+  std::optional<std::uint64_t> size;  // of all chunks, once the group has stopped serving the shard
+  std::uint64_t offset = 0;           // of this one
+  std::string chunk;
+};
+
+/// The first `received` bytes of a handover are in the log of the new owner, which needs more.
+struct ChunkAck {
+  Shard shard{};
+  Epoch epoch{};
+  std::uint64_t received = 0;
 };
 
 /// The handover with this epoch is in the log of the new owner. The old owner may delete its copy.
@@ -40,7 +48,7 @@ struct HandoverAck {
 };
 
 using Message =
-    std::variant<Request, Reply, QueryMap, NewMap, Handover, HandoverAck, CommitMessage>;
+    std::variant<Request, Reply, QueryMap, NewMap, Handover, HandoverAck, CommitMessage, ChunkAck>;
 
 /// A message that a group wants to send, with its receivers.
 struct Envelope {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <string>
 #include <utility>
@@ -9,6 +10,7 @@
 
 #include "election/raft.h"
 #include "messages.h"
+#include "runtime/chunk_backoff.h"
 #include "runtime/codec/bytes.h"
 #include "runtime/inside.h"
 
@@ -29,6 +31,8 @@ struct ReplicaProtocol : ProtocolDefaults {
 ///
 ///     Envelopes apply(const Message& message);  // depends only on the state and the message
 ///     Envelopes retransmissions() const;        // even of messages that another leader sent
+///     std::optional<Message> read(const Request& get) const;  // nothing if it needs the log
+///     Message trimmed(Message message) const;   // without the bytes that the state already has
 ///     const Map& map() const;                   // the latest that it knows
 ///     std::map<Shard, View::Held> held() const;
 template <class State>
@@ -41,6 +45,7 @@ class Replica {
   Replica(const Config& config, const std::vector<NodeId>& servers, State state)
       : retry_interval_(config.retry_interval),
         snapshot_interval_(config.snapshot_interval),
+        read_mode_(config.raft.reads),
         raft_(with_servers(servers, config.raft)),
         state_(std::move(state)) {}
 
@@ -55,7 +60,8 @@ class Replica {
       if (state_.map().epoch > query->known) ctx.send(from, Message(NewMap{state_.map()}));
       return;
     }
-    if (leads()) propose(encode(message), ctx);
+    if (leads() && skips_log(message)) return begin_read(std::get<Request>(message), ctx);
+    if (leads()) propose(encode(state_.trimmed(message)), ctx);
   }
 
   void on(const RetransmitDue&, Context& ctx) {
@@ -77,6 +83,7 @@ class Replica {
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
+    archive(last_read_, open_reads_, backoffs_);
     archive(raft_, state_, applied_, saved_);
   }
 
@@ -96,6 +103,24 @@ class Replica {
     step_raft(raft::Propose{std::move(command)}, ctx);
   }
 
+  bool skips_log(const Message& message) const {
+    const auto* request = std::get_if<Request>(&message);
+    return read_mode_ != raft::Reads::log && request != nullptr && is_get(request->operation);
+  }
+
+  /// Raft confirms that this server still leads, as in part 4e.
+  void begin_read(const Request& get, Context& ctx) {
+    open_reads_.emplace(++last_read_, get);
+    step_raft(raft::Read{last_read_}, ctx);
+  }
+
+  /// Only a leader reads, so it has applied the log up to the index of the read.
+  void finish_read(const raft::ReadAt& read, Context& ctx) {
+    const Request get = std::move(open_reads_.extract(read.number).mapped());
+    if (const auto answer = state_.read(get)) return ctx.send(get.id.client, *answer);
+    propose(encode(Message(get)), ctx);
+  }
+
   void step_raft(const raft::Protocol::Input& input, Context& ctx) {
     handle_outputs(octet::inside(raft_, ctx, input), ctx);
   }
@@ -104,6 +129,11 @@ class Replica {
     for (const auto& output : outputs) {
       if (const auto* entry = std::get_if<raft::Committed>(&output)) apply(*entry, ctx);
       if (const auto* snapshot = std::get_if<raft::Install>(&output)) install(*snapshot);
+    }
+    // Reads come last, because they must see all entries above.
+    for (const auto& output : outputs) {
+      if (const auto* read = std::get_if<raft::ReadAt>(&output)) finish_read(*read, ctx);
+      if (const auto* read = std::get_if<raft::NoRead>(&output)) open_reads_.erase(read->number);
     }
     if (applied_ - saved_ < snapshot_interval_) return;
     saved_ = applied_;
@@ -124,14 +154,25 @@ class Replica {
     applied_ = saved_ = snapshot.index;
   }
 
-  static void send(const Envelopes& envelopes, Context& ctx) {
+  bool backs_off(const Handover& handover) {
+    const std::pair position(handover.map.epoch, handover.offset);
+    return !backoffs_[handover.shard].admits(position, handover.chunk.size());
+  }
+
+  void send(const Envelopes& envelopes, Context& ctx) {
     for (const Envelope& envelope : envelopes) {
+      const auto* handover = std::get_if<Handover>(&envelope.message);
+      if (handover != nullptr && backs_off(*handover)) continue;
       for (const NodeId to : envelope.to) ctx.send(to, envelope.message);
     }
   }
 
   Duration retry_interval_;
   std::uint64_t snapshot_interval_;
+  raft::Reads read_mode_;
+  std::uint64_t last_read_ = 0;
+  std::map<std::uint64_t, Request> open_reads_;  // by their numbers, until Raft answers
+  std::map<Shard, ChunkBackoff<std::pair<Epoch, std::uint64_t>>> backoffs_;
   raft::Raft raft_;
   State state_;
   raft::Index applied_{};  // the last command that `state_` reflects

@@ -21,6 +21,7 @@ struct Request {
   CallId id;
   std::uint64_t first_open = 0;  // earlier calls have ended, so their results can be forgotten
   Operation operation;
+  bool operator==(const Request&) const = default;
 };
 
 struct Reply {
@@ -30,6 +31,10 @@ struct Reply {
 
 inline const std::string& key_of(const kv::Operation& operation) {
   return std::visit([](const auto& any) -> const std::string& { return any.key; }, operation);
+}
+
+inline bool is_get(const Operation& operation) {
+  return std::get_if<kv::Get>(std::get_if<kv::Operation>(&operation)) != nullptr;
 }
 
 /// The shard that executes an operation on keys and remembers its result: that of the first key.

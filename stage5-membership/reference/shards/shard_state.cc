@@ -31,6 +31,12 @@ Outbox ShardState::apply(const CommitMessage& message) {
   return cache_replies(std::move(outbox));
 }
 
+std::optional<Reply> ShardState::read(const Request& get) const {
+  const std::string& key = key_of(std::get<kv::Operation>(get.operation));
+  if (participant_.is_requested(key)) return std::nullopt;
+  return Reply{get.id, kv::Result(kv::Value{values_.get(key)})};
+}
+
 Outbox ShardState::retransmissions() const {
   Outbox outbox;
   coordinator_.retransmit(outbox);

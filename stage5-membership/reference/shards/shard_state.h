@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 
 #include "cross-shard/coordinator.h"
 #include "cross-shard/participant.h"
@@ -21,6 +22,10 @@ class ShardState {
 
   /// Takes a step of a transaction (part 5i).
   Outbox apply(const CommitMessage& message);
+
+  /// Answers a Get, unless it must wait for a transaction. A repeated Get does no harm, so it needs
+  /// no session.
+  std::optional<Reply> read(const Request& get) const;
 
   /// What this shard has told other shards without an answer.
   Outbox retransmissions() const;

@@ -23,14 +23,18 @@ void Raft::compact_log(const Snapshot& snapshot, Context& ctx) {
                LogFrom{snapshot.index + 1, {entries.begin(), entries.end()}}});
 }
 
+/// While the leader backs off, an empty chunk is its heartbeat.
 void Raft::send_chunk(NodeId to, Context& ctx) {
   const Snapshot& all = log_.snapshot();
-  const std::uint64_t offset = followers_.at(to).offset;
+  Progress& follower = followers_.at(to);
+  std::size_t bytes = std::min(all.state.size(), config_.max_bytes);
+  if (!follower.backoff.admits(follower.offset, bytes)) bytes = 0;
+  const std::uint64_t offset = follower.offset;
   ctx.send(to, InstallSnapshot{.term = current_term_,
                                .snapshot = {.index = all.index,
                                             .term = all.term,
                                             .members = all.members,
-                                            .state = all.state.substr(offset, config_.max_bytes)},
+                                            .state = all.state.substr(offset, bytes)},
                                .offset = offset,
                                .size = all.state.size(),
                                .round = round_});

@@ -36,7 +36,9 @@ int serve(int argc, char** argv) {
     return std::make_shared<LockServer>(io, listen, runner,
                                         std::make_unique<SavedTableOf<LockTable>>());
   };
-  return tcp::run_process(argc, argv, {"octet locks", make, parse, open_port});
+  tcp::Program program{"octet locks", make, parse, open_port};
+  program.replacement = tcp::copy_the_leader;
+  return tcp::run_process(argc, argv, program);
 }
 
 struct WorkerOptions {

@@ -13,5 +13,7 @@ int main(int argc, char** argv) {
     return shards::make_group_server(config_of(nodes), group_id(group));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
-  return tcp::run_process(argc, argv, {"octet shards", make, parse});
+  tcp::Program program{"octet shards", make, parse};
+  program.replacement = tcp::copy_the_leader;
+  return tcp::run_process(argc, argv, program);
 }

@@ -3,6 +3,7 @@
 #include <deque>
 
 #include "messages.h"
+#include "runtime/chunk_backoff.h"
 #include "stage4-raft/api/raft.h"
 
 namespace octet::raft {
@@ -16,6 +17,7 @@ struct Progress {
   bool has_gap = false;        // it refused a request that had overtaken an earlier one
   Round round = {};            // the latest round that it has answered
   std::size_t offset = 0;      // of the next chunk, if it needs the snapshot
+  ChunkBackoff<std::size_t> backoff = {};
 
   // The two kinds of replies, with AppendReply::next. A duplicate changes nothing: if it caused a
   // new request, each duplicate would cause more messages.

@@ -26,7 +26,10 @@ int main(int argc, char** argv) {
                std::visit([&](const auto& event) { return to_string(event, quorum); }, output));
     std::fflush(stdout);
   };
-  return tcp::run_process(
-      argc, argv,
-      {.protocol = "octet bank", .make = make, .parse_input = parse, .on_output = print_output});
+  return tcp::run_process(argc, argv,
+                          {.protocol = "octet bank",
+                           .make = make,
+                           .parse_input = parse,
+                           .on_output = print_output,
+                           .trusts_peers = false});
 }

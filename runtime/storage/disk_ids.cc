@@ -1,0 +1,39 @@
+#include "runtime/storage/disk_ids.h"
+
+#include <fmt/format.h>
+
+#include <random>
+#include <utility>
+
+namespace octet {
+
+DiskIds::DiskIds(NodeId self, std::unique_ptr<Disk> disk) : self_(self), disk_(std::move(disk)) {
+  for (const Bytes& record : disk_->read()) {
+    std::pair<NodeId, std::uint64_t> entry;
+    decode(record, entry);
+    ids_.insert(entry);
+  }
+  if (ids_.contains(self_)) return;
+  std::random_device random;
+  remember(self_, std::uniform_int_distribution<std::uint64_t>(1)(random));
+}
+
+bool DiskIds::admit(NodeId peer, const Pair& pair) {
+  if (pair.sender == 0) return true;  // the peer keeps no ids
+  if (ids_.contains(peer) && pair.sender != id_of(peer)) return false;
+  if (pair.receiver != 0 && pair.receiver != id_of(self_)) {
+    throw LostRecords(fmt::format(
+        "node {} knew it with another disk, so it has lost its records and must not take part",
+        peer.value));
+  }
+  if (!ids_.contains(peer)) remember(peer, pair.sender);
+  return true;
+}
+
+void DiskIds::remember(NodeId node, std::uint64_t id) {
+  const AnyEffect write{.kind = AnyEffect::Kind::persist, .bytes = encode(std::pair(node, id))};
+  disk_->write({&write, 1});
+  ids_[node] = id;
+}
+
+}  // namespace octet

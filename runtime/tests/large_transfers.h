@@ -1,0 +1,54 @@
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "runtime/sim/world.h"
+
+/// For the stages' tests of slots, shards, snapshots and logs that need many chunks.
+namespace octet::large_transfers {
+
+using namespace std::chrono_literals;
+
+constexpr std::size_t value_count = 30;
+constexpr std::size_t value_bytes = 20'000;
+constexpr std::size_t total_bytes = value_count * value_bytes;
+
+inline std::string value(std::size_t number) {
+  return std::string(value_bytes, static_cast<char>('A' + number));
+}
+
+constexpr sim::NetworkOptions lossy_network = {
+    .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .max_delay = 3s};
+
+/// Delays the large messages of a link by seven retry intervals, and counts their bytes.
+class SlowChunks {
+ public:
+  SlowChunks(sim::World& world, const sim::Filter& is_on_link) {
+    const auto is_chunk = [=, sizes = sizes_](const sim::Envelope& message) {
+      if (!is_on_link(message) || message.bytes.size() < value_bytes) return false;
+      sizes->total += message.bytes.size();
+      sizes->largest = std::max(sizes->largest, message.bytes.size());
+      return true;
+    };
+    world.delay(is_chunk, 700ms);
+  }
+
+  /// Without backoff, the link would carry each chunk eight times.
+  void expect_backoff() const {
+    EXPECT_LT(sizes_->largest, 100'000U);
+    EXPECT_GT(sizes_->total, total_bytes);
+    EXPECT_LT(sizes_->total, 5 * total_bytes);
+  }
+
+ private:
+  struct Sizes {
+    std::size_t total = 0;
+    std::size_t largest = 0;
+  };
+
+  std::shared_ptr<Sizes> sizes_ = std::make_shared<Sizes>();
+};
+
+}  // namespace octet::large_transfers

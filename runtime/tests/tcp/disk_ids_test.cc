@@ -1,0 +1,25 @@
+#include "runtime/storage/disk_ids.h"
+
+#include <gtest/gtest.h>
+
+#include "runtime/storage/file_disk.h"
+#include "runtime/temporary_folder.h"
+
+namespace octet {
+namespace {
+
+TEST(DiskIds, BothSidesNoticeALostDiskEvenAfterRestarts) {
+  const TemporaryFolder folder;
+  const auto start = [&](NodeId id, const char* disk) {
+    return DiskIds(id, std::make_unique<FileDisk>(folder.path() / disk, "ids"));
+  };
+  EXPECT_TRUE(start(1, "a").admit(2, start(2, "b").pair_for(1)));
+  EXPECT_TRUE(start(2, "b").admit(1, start(1, "a").pair_for(2)));
+
+  EXPECT_FALSE(start(1, "a").admit(2, start(2, "empty").pair_for(1)));
+  EXPECT_THROW(start(2, "empty").admit(1, start(1, "a").pair_for(2)), LostRecords);
+  EXPECT_TRUE(start(1, "a").admit(2, start(2, "b").pair_for(1))) << "the old disk is back";
+}
+
+}  // namespace
+}  // namespace octet

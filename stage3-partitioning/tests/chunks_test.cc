@@ -1,0 +1,61 @@
+// One message may carry a whole slot, so no graded test sees our chunks.
+#include <gtest/gtest.h>
+
+#include "runtime/sim/random_faults.h"
+#include "runtime/tests/large_transfers.h"
+#include "stage3-partitioning/api/solution.h"
+
+namespace octet::rebalancing {
+namespace {
+
+using namespace large_transfers;
+
+/// Three servers with one large slot, which server 1 owns.
+void add_servers(sim::World& world) {
+  for (const NodeId id : {1, 2, 3}) {
+    world.add(id, [] { return make_shard_server({{Epoch{1}, 1, {1}}}); });
+  }
+  for (std::uint64_t i = 0; i < value_count; ++i) {
+    world.input(1, Input(Request{{1, i}, Put{std::to_string(i), value(i)}}));
+  }
+  world.run_for(1s);
+}
+
+void move_to(sim::World& world, NodeId owner, Epoch epoch) {
+  for (const NodeId id : {1, 2, 3}) world.input(id, Input(NewMap{{epoch, 1, {owner}}}));
+}
+
+void expect_values_at(sim::World& world, NodeId owner) {
+  for (std::uint64_t i = 0; i < value_count; ++i) {
+    world.input(owner, Input(Request{{2, i}, Get{std::to_string(i)}})).run_for(10ms);
+    ASSERT_TRUE(world.outputs<Output>(owner).back() == Output(Done{{2, i}, Found{value(i), 1}}));
+  }
+  EXPECT_EQ(world.failure(), "");
+}
+
+TEST(LargeSlot, MovesInChunksWithBackoff) {
+  sim::World world(1);
+  add_servers(world);
+  const SlowChunks link(world, [](const sim::Envelope& message) { return message.to == 2; });
+  move_to(world, 2, Epoch{2});
+  expect_values_at(world.run_for(20s), 2);
+  link.expect_backoff();
+}
+
+TEST(LargeSlot, SurvivesRandomFaults) {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    SCOPED_TRACE(seed);
+    sim::World world(seed, {.network = lossy_network});
+    add_servers(world);
+    world.apply(sim::draw_plan(
+        seed, {.nodes = {1, 2, 3}, .begin = 1s, .longest = 300ms, .crashes = 15, .cuts = 5}));
+    for (std::uint32_t epoch = 2; epoch <= 13; ++epoch) {
+      move_to(world, 1 + epoch % 3, Epoch{epoch});
+      world.run_for(1s);
+    }
+    expect_values_at(world.run_for(30s), 2);
+  }
+}
+
+}  // namespace
+}  // namespace octet::rebalancing

@@ -1,0 +1,142 @@
+// The shards of the graded tests fit into one chunk, and their snapshots are too small to back off.
+#include <gtest/gtest.h>
+
+#include "runtime/sim/random_faults.h"
+#include "runtime/tests/large_transfers.h"
+#include "stage5-membership/api/solution.h"
+
+namespace octet::shards {
+namespace {
+
+using namespace large_transfers;
+
+/// Two groups and one large shard, which group 10 owns.
+class LargeStore {
+ public:
+  LargeStore(sim::World& world, std::uint64_t snapshot_interval) : world_(world) {
+    const Config config{.controllers = {91},
+                        .groups = {{10, {11, 12, 13}}, {20, {21, 22, 23}}},
+                        .initial_map = {Epoch{1}, 1, {10}},
+                        .raft = {.servers = {}, .reads = raft::Reads::index},
+                        .request_timeout = 1min,
+                        .snapshot_interval = snapshot_interval};
+    world.add(91, [=] { return make_controller(config); });
+    world.add(client, [=] { return make_store_client(config); });
+    for (const NodeId id : {11, 12, 13, 21, 22, 23}) {
+      world.add(id, [=] { return make_group_server(config, id.value / 10 * 10); });
+    }
+    world.listen<ClientOutput>(client, [this](const ClientOutput& output) { output_ = output; });
+  }
+
+  void fill() {
+    for (std::size_t i = 0; i < value_count; ++i) call(kv::Put{std::to_string(i), value(i)});
+  }
+
+  /// Writes until the shard has arrived, and returns the duration of the longest call.
+  Duration move_to(Group group) {
+    call(Move{Shard{0}, group});
+    Duration longest{};
+    for (int i = 0; i < 200 && !serves(group.value + 1); ++i) {
+      const Duration start = world_.run_for(200ms).now();
+      const kv::Append append{"appended", std::to_string(i) + ","};
+      call(i % 2 == 0 ? Operation(append) : Transaction{.steps = {append}});
+      appended_ += append.value;
+      longest = std::max(longest, world_.now() - start);
+    }
+    EXPECT_TRUE(serves(group.value + 1));
+    return longest;
+  }
+
+  bool serves(NodeId id) const {
+    if (!world_.is_up(id)) return false;
+    const View::Held held = world_.view<View>(id).held[Shard{0}];
+    return held.serves && held.keys >= value_count;
+  }
+
+  void expect_values() {
+    EXPECT_EQ(call(kv::Get{"appended"}), Result(kv::Value{appended_}));
+    for (std::size_t i = 0; i < value_count; ++i) {
+      ASSERT_TRUE(call(kv::Get{std::to_string(i)}) == Result(kv::Value{value(i)}));
+    }
+  }
+
+  Result call(const Operation& operation) {
+    output_.reset();
+    world_.input(client, ClientInput(Call{++calls_, operation}));
+    world_.run_until([&] { return output_.has_value(); }, 2min);
+    return std::get<Done>(output_.value()).result;
+  }
+
+ private:
+  static constexpr NodeId client = 200;
+
+  sim::World& world_;
+  std::uint64_t calls_ = 0;
+  std::string appended_;
+  std::optional<ClientOutput> output_;
+};
+
+TEST(LargeShard, MovesInChunksWithBackoffAndIsWrittenOnce) {
+  sim::World world(1);
+  LargeStore store(world, 10'000);
+  store.fill();
+  const SlowChunks link(
+      world, [](const sim::Envelope& message) { return message.from < 20 && message.to == 21; });
+  world.delay([](const sim::Envelope& message) { return message.from < 20 && message.to > 21; },
+              700ms);
+  // A slow client retries, so it gets the new map long before the shard has arrived.
+  world.delay([](const sim::Envelope& message) { return message.to == 200; }, 100ms);
+  EXPECT_LT(store.move_to(20), 2s) << "the whole move takes seven seconds";
+  link.expect_backoff();
+  EXPECT_LT(encode(world.run_for(2s).durable_records(21)).size(), total_bytes * 11 / 10);
+  const std::size_t records = world.durable_records(21).size();
+  store.expect_values();
+  EXPECT_EQ(world.durable_records(21).size(), records) << "reads must write nothing";
+}
+
+TEST(LargeShard, StopsRecordingCallsIfTheNewOwnerIsDown) {
+  sim::World world(1);
+  LargeStore store(world, 10'000);
+  store.fill();
+  world.cut_off({21, 22, 23});
+  store.call(Move{Shard{0}, 20});
+  world.run_for(1s).at(world.now() + 10s, [&] {
+    EXPECT_FALSE(store.serves(11));
+    world.heal();
+  });
+  EXPECT_TRUE(store.serves(11));
+  store.fill();
+  store.expect_values();
+  EXPECT_TRUE(store.serves(21));
+}
+
+TEST(LargeShard, SurvivesRandomFaults) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    SCOPED_TRACE(seed);
+    sim::World world(seed, {.network = lossy_network, .keep_fingerprint = false});
+    LargeStore store(world, 8);
+    store.fill();
+    world.apply(sim::draw_plan(seed, {.nodes = {11, 12, 13, 21, 22, 23},
+                                      .begin = world.now(),
+                                      .end = world.now() + 20s,
+                                      .crashes = 15,
+                                      .handler_crashes = 5,
+                                      .partitions = 3}));
+    for (const Group group : {20, 10, 20}) store.move_to(group);
+    store.expect_values();
+  }
+}
+
+TEST(LargeSnapshot, MovesInChunksWithBackoff) {
+  sim::World world(1);
+  LargeStore store(world, value_count);
+  world.crash(13);
+  store.fill();
+  const SlowChunks link(world, [](const sim::Envelope& message) { return message.to == 13; });
+  world.restart(13);
+  EXPECT_TRUE(world.run_until([&] { return store.serves(13); }, 1min));
+  link.expect_backoff();
+}
+
+}  // namespace
+}  // namespace octet::shards
