@@ -40,7 +40,7 @@ Store::Store(World& world, const Layout& layout)
     world.add(id, [config = config_] { return make_controller(config); });
   }
   for (const auto& [group, servers] : config_.groups) {
-    world.add_group({fmt::format("group {}", group), servers});
+    world.add_group({fmt::format("group {}", group.value), servers});
     for (const NodeId id : servers) {
       world.add(id, [config = config_, group = group] { return make_group_server(config, group); });
     }
