@@ -3,6 +3,7 @@ add_suite(format format LABELS quick)
 add_suite(docs docs LABELS quick)
 add_suite(lint lint PROPERTIES PROCESSORS 2)
 add_suite(view view BUILDS lab view_example PROPERTIES PROCESSORS 2 TIMEOUT 900)
+register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/book/check-links LABELS book)
 if(NOT EXISTS ${CMAKE_SOURCE_DIR}/graders/attacks)
   return()  # a students' tree
 endif()

@@ -68,6 +68,7 @@ class ReleaseFixture {
           "<!-- /staff -->\n<!-- students\nhello\nstudents -->\n");
     write("docs/MUTANTS.md", "");
     write("tools/release/github/grade.yml", "");
+    write("tools/release/github/book.yml", "");
     for (const std::string stage : {"stage1-first", "stage2-second"}) {
       write(stage + "/README.md", "See [mistakes](../docs/MUTANTS.md).\n");
       write(stage + "/CMakeLists.txt", "add_part(1a sums \"Sums\" POINTS 100 HOURS 1)\n");
