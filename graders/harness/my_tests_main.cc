@@ -9,7 +9,7 @@
 namespace octet::grading {
 namespace {
 
-/// Finds a test that would never run. Returns an empty text if there is none.
+/// Finds a test that would never run. Returns an empty text if all tests run.
 std::string find_mistake() {
   const testing::UnitTest& all = *testing::UnitTest::GetInstance();
   for (int i = 0; i < all.total_test_suite_count(); ++i) {

@@ -11,7 +11,7 @@ namespace octet::hosts {
 using PublishedPort = std::shared_ptr<void>;
 
 /// Carries TCP connections from the machine's loopback to the loopback of a namespace. It has a
-/// thread of its own, which stays in the machine's network.
+/// separate thread, which stays in the machine's network.
 class Forwarder {
  public:
   Forwarder();

@@ -10,7 +10,7 @@ namespace octet::hints {
 
 /// The hints for a grade of the stage in this folder: first the rules, then the known mistakes.
 /// They are about `part`, or about the first part that has failed in the latest run if `part` is
-/// empty. There are none if no test of it shows a mistake.
+/// empty. Returns no steps if no test shows a mistake.
 std::vector<std::string> hints_for(const lab::Grade& grade, const std::filesystem::path& stage,
                                    const std::string& part = "");
 

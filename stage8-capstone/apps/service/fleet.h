@@ -56,7 +56,7 @@ class Fleet {
   bool has_network() const { return config_.network != nullptr; }
   bool is_sharded() const { return config_.database == "shards"; }
 
-  /// The name of the server with this address, or the address if there is none.
+  /// The name of the server with this address, or the address if it is unknown.
   std::string name_at(const std::string& address) const;
 
   /// The servers of a tier, and those behind a balancer.
