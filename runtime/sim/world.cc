@@ -125,6 +125,8 @@ std::vector<NodeId> World::ids() const {
 }
 
 const AnyNode& World::node(NodeId id) const {
+  // A test cannot foresee that a failed handler stops its node.
+  if (!failure_.empty() && !is_up(id)) throw std::out_of_range(failure_);
   OCTET_CHECK(is_up(id), "a node that is down has nothing to show");
   return *host(id).node;
 }

@@ -34,13 +34,32 @@ Tests failures_to_explain(const lab::Grade& grade, const std::string& part) {
   return failures;
 }
 
+/// The line that names a handler that threw, crashed or hung. Empty after any other failure.
+std::string failed_handler(const lab::Grade& test) {
+  const std::string message = message_of(test);
+  const std::string line = message.substr(0, message.find('\n'));
+  const auto has = [&](const char* words) { return line.find(words) != std::string::npos; };
+  return has(" threw in ") || has(" does not return from its handler ") ? line : "";
+}
+
+/// The innermost function of the solution in the trace of a crash, or an empty text.
+std::string own_frame(const lab::Grade& test) {
+  for (const std::string& frame : test.value("trace", std::vector<std::string>())) {
+    const auto is_in = [&](const char* folder) { return frame.find(folder) != std::string::npos; };
+    if (!is_in("graders/") && !is_in("runtime/") && !is_in("/api/")) return frame;
+  }
+  return "";
+}
+
 Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
   Evidence evidence;
   for (const lab::Grade& test : failures) {
     const std::string broken = test.value(lab::Grade::json_pointer("/violation/rule"), "");
     FailedTest failed{symptom_of(message_of(test)), cited_rules(message_of(test))};
     if (failed.rules.empty()) failed.rules = cited_rules(broken);
-    if (failed.rules.empty()) failed.rules = cited_rules(test.value("claim", ""));
+    if (failed.rules.empty() && failed_handler(test).empty()) {
+      failed.rules = cited_rules(test.value("claim", ""));
+    }
     evidence.failed[test.value("name", "")] = failed;
   }
   for (const lab::Grade& test : grade.at("tests")) {
@@ -49,11 +68,13 @@ Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
   return evidence;
 }
 
-/// A crash breaks no rule of its own, and few known mistakes crash.
+/// A crash breaks no particular rule, and few known mistakes crash.
 std::string crash_hint(const Tests& failures) {
   for (const lab::Grade& test : failures) {
-    const std::string frame = test.value(lab::Grade::json_pointer("/trace/0"), "");
+    const std::string frame = own_frame(test);
     if (!frame.empty()) return fmt::format("First find out why it stops in {}.\n\n", frame);
+    const std::string handler = failed_handler(test);
+    if (!handler.empty()) return fmt::format("First find out why {}\n\n", handler);
   }
   return "";
 }

@@ -65,7 +65,11 @@ void Watchdog::progress() {
 /// progress, however slow the processor is.
 bool Watchdog::is_busy_without_progress() {
   const auto used = cpu_time_of(server_->pid()) - cpu_;
-  if (!bytes_read_ && used > brief_cpu) bytes_read_ = bytes_read_at(server_->port());
+  if (!bytes_read_ && used > brief_cpu) {
+    bytes_read_ = bytes_read_at(server_->port());
+    cpu_ += used;  // on a busy machine this first look may come late
+    return false;
+  }
   if (used <= max_busy_cpu) return false;
   if (bytes_read_at(server_->port()) == bytes_read_) return true;
   progress();

@@ -134,6 +134,8 @@ std::string project_frame(std::string_view line) {
   if (!path.starts_with(root) || function == "main" || function.ends_with("_Test::TestBody()")) {
     return {};
   }
+  // In a unity build, addr2line may name the wrong file for this function.
+  if (function.starts_with("octet::check_failed(")) return {};
   const std::string_view in_tree = std::string_view(path).substr(root.size());
   return is_harness(in_tree) ? std::string() : fmt::format("{} at {}", function, in_tree);
 }

@@ -3,6 +3,7 @@
 #include <gtest/gtest-spi.h>
 
 #include <cctype>
+#include <stdexcept>
 #include <string>
 #include <utility>
 
@@ -56,6 +57,9 @@ std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) 
     } catch (const Failed& failed) {
       world.fail(without_numbers(std::string(first_lines(failed.what(), 1))),
                  {failed.what(), failed.mentions});
+    } catch (const std::out_of_range&) {
+      // After a failure, a node or an output that the test looks at may be missing.
+      if (world.failure().empty()) throw;
     }
     expectations.report_to(world);
   };

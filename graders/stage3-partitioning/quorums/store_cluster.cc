@@ -24,8 +24,8 @@ trace::Outcome outcome_of(const Output& output) {
 }
 
 [[noreturn]] void fail_with_outcome(const ClientCall& asked, const char* why) {
-  fail(describe("{} at node {} {}, but it ended as {} (3e.1)", to_string(asked.what), asked.node,
-                why, codec::shown(*asked.end).name));
+  fail(describe("{} at node {} {}, but it ended as {} ({})", to_string(asked.what), asked.node, why,
+                codec::shown(*asked.end).name, is_success(*asked.end) ? "3e.1" : "3e.6, 3e.1"));
 }
 
 }  // namespace

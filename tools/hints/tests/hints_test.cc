@@ -107,6 +107,20 @@ TEST(Hints, AreAboutTheFirstPartThatFailsInTheLatestRun) {
   EXPECT_TRUE(is_about(later, "1a", "A.One."));
 }
 
+TEST(Hints, NameTheCodeThatStopsAndNotTheRulesOfItsTest) {
+  const TemporaryFolder root;
+  const fs::path stage = root.path() / "stage1-first";
+  lab::write_with_folders(stage / "1a-sums.md", "- **1a.2 Signs.**\n");
+  lab::Grade test = failed("A.One", "1a", "node 7 (Adder) threw in its handler of Add{}: map::at");
+  const auto says = [&](const char* words) {
+    return hints_for(grade_of({test}), stage).at(0).find(words) != std::string::npos;
+  };
+  EXPECT_TRUE(says("its handler of Add{}"));
+  EXPECT_FALSE(says("Signs"));
+  test["trace"] = Texts{"send() at runtime/node.h:9", "add() at stage1-first/starter/sums.cc:3"};
+  EXPECT_TRUE(says("stops in add()"));
+}
+
 TEST(Hints, NeedAFailureOfWrittenCode) {
   const lab::Grade others = {{"passed", true},
                              {"no_result", true},

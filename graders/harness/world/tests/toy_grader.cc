@@ -69,6 +69,7 @@ GRADED_TEST(Fails, Throws, 5, "a handler throws") {
     play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) {
                 throw std::out_of_range("index 9 of 3");
               }});
+    EXPECT_EQ(world.node(1).class_name(), "Toy");
   });
 }
 
