@@ -15,14 +15,25 @@ namespace {
 
 constexpr int min_port = 1'024;
 constexpr int max_port = 65'000;
+constexpr int min_gateway_id = 200;
 
 void expect(bool holds, const std::string& otherwise) {
   if (!holds) throw std::invalid_argument(otherwise);
 }
 
-void add_node(std::map<int, net::Address>& nodes, const std::vector<std::string>& words) {
+void add_gateway(std::map<int, int>& ids, int node, const std::string& word) {
+  const int id = to_integer<int>(word).value_or(0);
+  expect(id >= min_gateway_id,
+         fmt::format("only a gateway's id, {} or more, may follow the address", min_gateway_id));
+  for (const auto& [other, taken] : ids)
+    expect(id != taken, fmt::format("the gateway of node {} has this id", other));
+  ids[node] = id;
+}
+
+void add_node(ClusterFile& cluster, const std::vector<std::string>& words) {
+  auto& nodes = cluster.addresses;
   const int id = to_integer<int>(words[0]).value_or(0);
-  expect(words.size() == 2 && id >= 1 && id <= max_nodes,
+  expect((words.size() == 2 || words.size() == 3) && id >= 1 && id <= max_nodes,
          fmt::format("write a number from 1 to {} and an address, such as 1 alice.local:7700",
                      max_nodes));
   expect(!nodes.contains(id), fmt::format("node {} is named twice", id));
@@ -38,27 +49,29 @@ void add_node(std::map<int, net::Address>& nodes, const std::vector<std::string>
            "other machines cannot reach a node on the loopback; name the host of each node");
   }
   nodes[id] = address;
+  if (words.size() == 3) add_gateway(cluster.gateway_ids, id, words[2]);
 }
 
 }  // namespace
 
-std::map<int, net::Address> read_cluster_file(const std::filesystem::path& file) {
-  std::map<int, net::Address> nodes;
+ClusterFile read_cluster_file(const std::filesystem::path& file) {
+  ClusterFile cluster;
   std::istringstream lines(read_file(file));
   int number = 1;
   for (std::string line; std::getline(lines, line); ++number) {
     const std::vector<std::string> words = split_at_spaces(line.substr(0, line.find('#')));
     try {
-      if (!words.empty()) add_node(nodes, words);
+      if (!words.empty()) add_node(cluster, words);
     } catch (const std::invalid_argument& error) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, error.what()));
     }
   }
+  const auto& nodes = cluster.addresses;
   if (nodes.size() < 2 || nodes.rbegin()->first != std::ssize(nodes)) {
     throw std::runtime_error(file.string() +
                              ": name at least two nodes, and number them from 1 without a gap");
   }
-  return nodes;
+  return cluster;
 }
 
 }  // namespace octet::cluster

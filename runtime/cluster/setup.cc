@@ -14,7 +14,11 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-constexpr int gateway_ids = 110;  // in a split cluster, the gateway beside node 2 is node 112
+/// In a split cluster, the gateway beside node 2 is usually node 112.
+int gateway_beside(const Setup& setup, int node) {
+  constexpr int base = 110;
+  return setup.gateway_ids.contains(node) ? setup.gateway_ids.at(node) : base + node;
+}
 
 int node_count(const Setup& setup) {
   return setup.nodes + setup.spares;
@@ -40,7 +44,9 @@ bool has_many_gateways(const Setup& setup) {
 /// The node whose host and ports a process shares.
 int node_beside(const Setup& setup, int id) {
   if (id == Gateway::id && has_many_gateways(setup)) return *setup.here.begin();
-  if (id > gateway_ids) return id - gateway_ids;
+  for (int node = 1; node <= node_count(setup); ++node) {
+    if (id == gateway_beside(setup, node)) return node;
+  }
   return is_member(id) ? id : 1;
 }
 
@@ -49,7 +55,8 @@ std::vector<int> clients_of(const Setup& setup, int id) {
   std::vector<int> ids;
   for (int spare = setup.nodes + 1; spare <= node_count(setup); ++spare) ids.push_back(spare);
   if (is_member(id) && has_many_gateways(setup)) {
-    for (int node = 1; node <= node_count(setup); ++node) ids.push_back(gateway_ids + node);
+    for (int node = 1; node <= node_count(setup); ++node)
+      ids.push_back(gateway_beside(setup, node));
   } else if (setup.gateway) {
     ids.push_back(node_id_of(setup, Gateway::id));
   }
@@ -151,13 +158,16 @@ std::vector<int> ids_of(const Setup& setup) {
 }
 
 int node_id_of(const Setup& setup, int id) {
-  return id == Gateway::id && has_many_gateways(setup) ? gateway_ids + node_beside(setup, id) : id;
+  return id == Gateway::id && has_many_gateways(setup)
+             ? gateway_beside(setup, node_beside(setup, id))
+             : id;
 }
 
 std::vector<std::uint32_t> certified_ids(const Setup& setup) {
   std::vector<std::uint32_t> ids = {Gateway::id, Controller::id};
   for (int node = 1; node <= node_count(setup); ++node) {
-    for (const int id : {node, gateway_ids + node}) ids.push_back(static_cast<std::uint32_t>(id));
+    for (const int id : {node, gateway_beside(setup, node)})
+      ids.push_back(static_cast<std::uint32_t>(id));
   }
   return ids;
 }

@@ -59,6 +59,7 @@ struct Setup {
   std::optional<Controller> controller = {};  // not together with a gateway
   /// Of each node, instead of `first_port`. A node takes `ports_per_node` ports from there on.
   std::map<int, net::Address> addresses = {};
+  std::map<int, int> gateway_ids = {};      // by node, instead of the usual ids
   std::set<int> here = {};                  // the nodes of this machine; empty: all
   std::filesystem::path certificates = {};  // the folder for mutual TLS
   std::string serve_host = {};  // where the ports for other programs listen; empty: the loopback

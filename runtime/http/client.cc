@@ -22,9 +22,9 @@ bool is_idempotent(const Request& request) {
 }
 
 /// Only requests that can be repeated use a connection again. So any other one closes its own.
-std::string serialize(const Request& request) {
-  std::string text =
-      fmt::format("{} {} HTTP/1.1\r\nHost: octet\r\n", request.method, request.target);
+std::string serialize(const Request& request, const net::Address& server) {
+  std::string text = fmt::format("{} {} HTTP/1.1\r\nHost: {}\r\n", request.method, request.target,
+                                 to_string(server));
   for (const auto& [name, value] : request.headers) {
     fmt::format_to(std::back_inserter(text), "{}: {}\r\n", name, value);
   }
@@ -40,7 +40,7 @@ std::string serialize(const Request& request) {
 /// The server may have closed an idle connection. A GET then gets a second chance on a new one.
 asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
                                                      Clock::duration timeout) {
-  const std::string text = serialize(request);
+  const std::string text = serialize(request, server_);
   Timer deadline(io_, timeout);
   while (is_idempotent(request) && !idle_.empty()) {
     const Socket socket = std::exchange(idle_.back(), nullptr);

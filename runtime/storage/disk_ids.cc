@@ -7,7 +7,8 @@
 
 namespace octet {
 
-DiskIds::DiskIds(NodeId self, std::unique_ptr<Disk> disk) : self_(self), disk_(std::move(disk)) {
+DiskIds::DiskIds(NodeId self, std::unique_ptr<Disk> disk, bool is_gateway)
+    : self_(self), is_gateway_(is_gateway), disk_(std::move(disk)) {
   for (const Bytes& record : disk_->read()) {
     std::pair<NodeId, std::uint64_t> entry;
     decode(record, entry);
@@ -26,7 +27,7 @@ bool DiskIds::admit(NodeId peer, const Pair& pair) {
         "node {} knew it with another disk, so it has lost its records and must not take part",
         peer.value));
   }
-  if (!ids_.contains(peer)) remember(peer, pair.sender);
+  if (!is_gateway_ && !ids_.contains(peer)) remember(peer, pair.sender);
   return true;
 }
 

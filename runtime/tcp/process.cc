@@ -120,7 +120,7 @@ void run(const Arguments& arguments, const Program& program) {
   auto disk = std::make_unique<FileDisk>(data, program.protocol);
   if (program.trusts_peers) {
     options.disk_ids = std::make_shared<DiskIds>(
-        options.id, std::make_unique<FileDisk>(data / "disk-ids", "disk ids"));
+        options.id, std::make_unique<FileDisk>(data / "disk-ids", "disk ids"), program.is_gateway);
   }
   const std::size_t torn = disk->torn_bytes();
   auto node = program.make(options.id, members(arguments));

@@ -15,10 +15,12 @@ class App;
 namespace octet::tcp {
 
 /// How to replace a server of a replicated log. A leader that commits without the server has all
-/// that the server has ever acknowledged.
+/// that the server has acknowledged. If no other server is in a later term, it has promised no
+/// more.
 constexpr const char* copy_the_leader =
-    "let its group commit a write without it, replace its folder by a copy of the leader's, and "
-    "restart it (see stage4-raft/try-it.md)";
+    "let its group commit a write without it, check that ALL other servers run and show the "
+    "leader's term, replace its folder by a copy of the leader's, and restart it (see "
+    "stage4-raft/try-it.md)";
 
 /// What a protocol needs to run as a program.
 struct Program {
@@ -43,6 +45,9 @@ struct Program {
       "over";
   /// Whether the node stops when one peer says that it has lost its disk. A Byzantine peer may lie.
   bool trusts_peers = true;
+  /// A gateway does not judge the disks of servers, because it may first meet one with a wrong
+  /// disk.
+  bool is_gateway = false;
 };
 
 /// The main() of a node's process:

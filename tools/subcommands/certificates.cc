@@ -20,8 +20,10 @@ int run_certificates(Options options) {
     throw UsageError("name either a cluster file or --ids (./lab certificates --help)");
   }
   if (options.ids.empty()) {
-    const auto nodes = static_cast<int>(cluster::read_cluster_file(options.file).size());
-    options.ids = cluster::certified_ids({.program = {}, .nodes = nodes});
+    const cluster::ClusterFile file = cluster::read_cluster_file(options.file);
+    const auto nodes = static_cast<int>(file.addresses.size());
+    options.ids =
+        cluster::certified_ids({.program = {}, .nodes = nodes, .gateway_ids = file.gateway_ids});
   }
   if (options.out.empty()) options.out = cluster::certificates_beside(options.file);
   tls::make_certificates(options.out, options.ids);

@@ -44,6 +44,7 @@ struct Options {
   bool is_open = false;
   std::string file;
   std::map<int, net::Address> addresses;  // from the file
+  std::map<int, int> gateway_ids;         // from the file
   std::vector<int> here;
   std::string certificates;
   bool netns = false;
@@ -167,7 +168,9 @@ bool has_redis_port(const cluster::Setup& setup) {
 
 /// Fills in the options that follow from the cluster file.
 void read_file_into(Options& options) {
-  options.addresses = cluster::read_cluster_file(options.file);
+  const cluster::ClusterFile file = cluster::read_cluster_file(options.file);
+  options.addresses = file.addresses;
+  options.gateway_ids = file.gateway_ids;
   options.nodes = static_cast<int>(options.addresses.size());
   options.spares = 0;
   for (const int id : options.here) {
@@ -182,6 +185,7 @@ void read_file_into(Options& options) {
 /// Says where the processes run, and who may reach them.
 void place(cluster::Setup& setup, const Options& options) {
   setup.addresses = options.addresses;
+  setup.gateway_ids = options.gateway_ids;
   setup.here = {options.here.begin(), options.here.end()};
   setup.certificates = options.certificates;
   setup.is_open = options.is_open;

@@ -14,7 +14,7 @@ namespace {
 std::map<int, net::Address> nodes_in(const std::string& text) {
   const TemporaryFolder folder;
   std::ofstream(folder.path() / "file") << text;
-  return read_cluster_file(folder.path() / "file");
+  return read_cluster_file(folder.path() / "file").addresses;
 }
 
 std::string mistake_in(const std::string& text) try {
@@ -35,6 +35,8 @@ TEST(ClusterFile, AMistakeIsNamedWithItsLine) {
       {"2 b:65535", "file:2: choose a port"},
       {"2 a:7704", "file:2: the port is too near"},
       {"2 7700", "file:2: other machines cannot"},
+      {"2 b:7700 111", "file:2: only a gateway's id"},
+      {"2 b:7700 200\n3 c:7700 200", "file:3: the gateway of node 2"},
       {"2 a:7705", "none"}};
   for (const auto& [line, mistake] : mistakes) {
     EXPECT_PRED_FORMAT2(testing::IsSubstring, mistake, mistake_in("1 a:7700\n" + line));
@@ -60,6 +62,9 @@ TEST(ClusterFile, EachMachineHasItsOwnGateway) {
             split_at_spaces(
                 "gateway --id 112 --control 8803 --data data/gateway-2 --certificates keys --serve "
                 "7400 --nodes 1=a:7700 2=[fd00::2]:8800 --clients 112=[fd00::2]:8801"));
+  setup.gateway_ids = {{2, 200}};
+  EXPECT_EQ(node_id_of(setup, Gateway::id), 200);
+  EXPECT_EQ(command_of(setup, 1).back(), "200=[fd00::2]:8801");
 }
 
 TEST(ClusterFile, BrokersShareAControllerAndAdvertiseTheirHosts) {

@@ -6,6 +6,19 @@
 #include "stage8-capstone/apps/service/application/fields.h"
 
 namespace octet::service::demo {
+namespace {
+
+/// With DNS rebinding, a foreign page reaches the loopback under its own name. A browser always
+/// sends that name.
+bool names_loopback(const http::Request& request) try {
+  const std::string host = find_header(request.headers, "Host").value_or("localhost");
+  const bool has_port = host.find(':') != std::string::npos && !host.ends_with(']');
+  return is_loopback(net::parse_address(has_port ? host : host + ":80"));
+} catch (const std::invalid_argument&) {
+  return false;
+}
+
+}  // namespace
 
 ControlPort::ControlPort(net::Address address, std::string secret)
     : address_(std::move(address)), secret_(std::move(secret)) {
@@ -20,7 +33,8 @@ std::optional<http::Response> ControlPort::refusal(const http::Request& request)
   if (find_header(request.headers, "Sec-Fetch-Site") == "cross-site") {
     return http::Response{.status = 403, .body = "other sites cannot control the service\n"};
   }
-  if (is_loopback(address_)) return std::nullopt;
+  if (is_loopback(address_) && names_loopback(request)) return std::nullopt;
+  if (secret_.empty()) return http::Response{.status = 403, .body = "call this host localhost\n"};
   const auto [name, expected] = authorization(secret_);
   const std::string given = find_header(request.headers, name).value_or("");
   // The time for comparing the texts themselves would tell how much of a guess is right.

@@ -9,11 +9,11 @@
 
 namespace octet::service::demo {
 
-/// A port at which a POST changes or kills servers. Beyond the loopback, a POST needs the secret of
-/// the service.
+/// A port at which a POST changes or kills servers. A POST needs the secret of the service, unless
+/// both the port and its Host header are on the loopback.
 class ControlPort {
  public:
-  /// Throws std::invalid_argument if the port needs a secret and has none.
+  /// Throws std::invalid_argument if the port lacks a secret that it needs.
   ControlPort(net::Address address, std::string secret);
 
   const net::Address& address() const { return address_; }

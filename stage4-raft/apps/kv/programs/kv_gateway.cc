@@ -46,5 +46,7 @@ int main(int argc, char** argv) {
     resp::print_usage(listen);
     return port;
   };
-  return tcp::run_process(argc, argv, {"octet store on a log", make, parse, serve});
+  tcp::Program program{"octet store on a log", make, parse, serve};
+  program.is_gateway = true;
+  return tcp::run_process(argc, argv, program);
 }

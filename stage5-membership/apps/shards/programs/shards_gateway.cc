@@ -107,5 +107,7 @@ int main(int argc, char** argv) {
     resp::print_usage(listen);
     return port;
   };
-  return tcp::run_process(argc, argv, {"octet shards", make, parse, serve});
+  tcp::Program program{"octet shards", make, parse, serve};
+  program.is_gateway = true;
+  return tcp::run_process(argc, argv, program);
 }

@@ -141,6 +141,7 @@ void run_in_namespaces(asio::io_context& io, Options options) {
 void start_all(asio::io_context& io, Options options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
   check_open_port(options.dashboard, options.is_open);
+  const ControlPort checked(options.dashboard, options.fleet.secret);  // before a random secret
   if (options.has_netns && (options.fleet.database != "store" || !proxy_part.is_written())) {
     throw std::invalid_argument("--netns needs the store of stage 4, and the proxy of part 8d");
   }

@@ -24,7 +24,8 @@ target_compile_definitions(shards_trial PRIVATE
   OCTET_SHARDS_GATEWAY="$<TARGET_FILE:demo_5_shards_gateway_reference>")
 
 find_library(YAML_CPP_LIBRARY yaml-cpp)
-if(YAML_CPP_LIBRARY)
+find_program(CURL_PROGRAM curl)
+if(YAML_CPP_LIBRARY AND CURL_PROGRAM)
   add_unit_tests(service_hosts_test compose.cc hosts_test.cc
     LIBRARIES octet_hosts octet_runtime ${YAML_CPP_LIBRARY} fmt::fmt
     PROGRAMS OCTET_SERVICE=demo_8_service_reference OCTET_CERTIFICATES=octet_certificates
