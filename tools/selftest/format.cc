@@ -54,7 +54,10 @@ bool violates_layering(const std::string& file, const std::string& included) {
   for (const char* top : {"bench/", "tools/"}) {
     if (included.starts_with(top)) return !file.starts_with(top);
   }
-  if (is_demo_or_app(included)) return !is_demo_or_app(file) && !file.starts_with("bench/");
+  if (is_demo_or_app(included)) {
+    const bool is_test_of_stage = file.starts_with("stage") && file.find("/tests/") != file.npos;
+    return !is_demo_or_app(file) && !is_test_of_stage && !file.starts_with("bench/");
+  }
   if (included.starts_with("checker/")) return file.starts_with("runtime/");
   const bool is_below_graders = file.starts_with("runtime/") || file.starts_with("checker/");
   if (included.starts_with("graders/harness/")) return is_below_graders;

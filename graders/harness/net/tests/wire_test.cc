@@ -7,6 +7,7 @@
 
 #include <array>
 #include <asio/steady_timer.hpp>
+#include <ctime>
 
 #include "graders/harness/net/tests/failure.h"
 #include "graders/harness/net/tests/small_servers.h"
@@ -57,6 +58,27 @@ TEST(Wire, SlowServersAreNotIdleOnABusyMachine) {
   expect_conversation(in_threads(echo_after_a_sleep));
   expect_conversation(echoes_after<asio::steady_timer>(std::chrono::milliseconds(400)));
   expect_conversation(spins_and_echoes);
+}
+
+TEST(Wire, ASlowServerThatReadsIsInNoEndlessLoop) {
+  static constexpr std::size_t size = 40'000;  // they take 4 s of CPU time
+  ServerProcess server(with_behaviour([](Socket& socket, const std::string& bytes) {
+    const auto work = static_cast<std::clock_t>(4 * CLOCKS_PER_SEC * bytes.size() / size);
+    for (const std::clock_t start = std::clock(); std::clock() - start < work;) continue;
+    if (bytes.ends_with('!')) echo(socket, "done");
+  }));
+  Wire wire(server);
+  wire.send(std::string(size, 'x') + '!');
+  wire.expect("done");
+}
+
+TEST(Wire, AnEndlessLoopIsNoticed) {
+  ServerProcess server(with_behaviour([](Socket&, const std::string&) {
+    for (;;) getppid();
+  }));
+  Wire wire(server);
+  wire.send("hello");
+  expect_contains(failure_of([&] { wire.expect("hello"); }), "endless loop");
 }
 
 TEST(Wire, MissingAnswerIsNoticed) {
