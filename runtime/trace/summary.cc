@@ -17,6 +17,7 @@ constexpr std::size_t short_run_length = 25;  // a run with at most this many ev
 constexpr std::size_t fault_context = 4;
 constexpr std::size_t tail_length = 12;
 constexpr std::size_t idle_tail_length = 4;
+constexpr std::size_t detailed_length = 4;  // the last events show every change of a state
 constexpr std::size_t max_faults = 6;
 constexpr std::size_t max_folded_contexts = 3;  // folded faults seldom share their context
 constexpr std::size_t max_application_events = 8;
@@ -212,7 +213,9 @@ std::vector<SummaryEvent> summary_events(const Trace& trace, LinkChanges links) 
     const auto clue = found.find(number);
     const bool is_clue = clue != found.end();
     const Event& event = trace.events[number - 1];
-    const bool is_step = is_shortest(trace) && !changes_nothing(event, before[number - 1]);
+    const bool is_near_end = links == LinkChanges::folded && i + detailed_length >= lines.size();
+    const bool is_step =
+        (is_shortest(trace) || is_near_end) && !changes_nothing(event, before[number - 1]);
     summary.push_back({.number = number,
                        .left_out = gap,
                        .is_witness = witnesses.contains(number),

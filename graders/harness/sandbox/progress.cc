@@ -28,7 +28,7 @@ void Progress::show(const RegisteredTest& started) {
 void Progress::finish(const TestResult& result) {
   ++done_;
   if (--remaining_[result.registered.part] > 0 || terminal_) return;
-  fmt::print(stderr, "part {} done, {} of {} tests so far\n", result.registered.part->id, done_,
+  fmt::print(stderr, "graded part {}; {} of {} tests have run\n", result.registered.part->id, done_,
              total_);
 }
 

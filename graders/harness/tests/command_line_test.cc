@@ -21,7 +21,7 @@ TEST(CommandLine, FullMarksOfWhatWasSelectedExitWithZero) {
 TEST(CommandLine, PlainLinesShowProgressWhereThereIsNoTerminal) {
   EvilRun run({"--part", "9a", "--part", "9d"});
   run.wait();
-  EXPECT_NE(run.err().find("part 9a done"), std::string::npos) << run.err();
+  EXPECT_NE(run.err().find("graded part 9a"), std::string::npos) << run.err();
   EXPECT_EQ(run.err().find('\x1b'), std::string::npos) << run.err();
   EXPECT_EQ(run.out().find('\x1b'), std::string::npos) << run.out();
 }

@@ -71,7 +71,7 @@ std::vector<std::string> counterexample_of(const trace::Trace& trace) {
   auto prints = shown_prints(trace, summary);
   const auto has_printed = [](const trace::Event& event) { return !event.printed.empty(); };
   if (std::ranges::count_if(trace.events, has_printed) > std::ssize(prints)) {
-    steps.emplace_back("        (some prints are left out; add --prints to see them)");
+    steps.emplace_back("        (some prints are left out here; --prints lists them separately)");
   }
   for (const trace::SummaryEvent& each : summary) {
     if (each.left_out > 0) {
