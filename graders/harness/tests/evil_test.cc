@@ -173,14 +173,15 @@ TEST(Evil, GradescopeGetsScoresAndNumbers) {
 }
 
 TEST(Evil, SanitizersDecideToo) {
-  EvilRun run({"--part", "9e"});
-  EXPECT_EQ(run.wait(), is_sanitized ? 1 : 0);
-  const std::string out = run.out();
-  EXPECT_EQ(out.find("LeakSanitizer: detected memory leaks") != std::string::npos, is_sanitized)
-      << out;
-  EXPECT_EQ(out.find("AddressSanitizer: heap-use-after-free") != std::string::npos, is_sanitized)
-      << out;
-  EXPECT_NE(out.find(is_sanitized ? "bonus: 0/2" : "bonus: 2/2"), std::string::npos) << out;
+  for (const auto& [test, finding] :
+       {std::pair("Sanitizer.Leaks", "LeakSanitizer: detected memory leaks"),
+        std::pair("Sanitizer.ReadsFreedMemory", "AddressSanitizer: heap-use-after-free")}) {
+    EvilRun run({"--test", test});
+    EXPECT_EQ(run.wait(), is_sanitized ? 1 : 0);
+    const std::string out = run.out();
+    EXPECT_EQ(out.find(finding) != std::string::npos, is_sanitized) << out;
+    EXPECT_NE(out.find(is_sanitized ? "bonus: 0/1" : "bonus: 1/1"), std::string::npos) << out;
+  }
 }
 
 TEST(Evil, WaitingForEverEndsAtTheBackstopAndSaysWhere) {
