@@ -192,12 +192,12 @@ void Replay::crash(const Event& event, const std::vector<AnyEffect>& effects) {
 void Replay::keep(std::unique_ptr<AnyNode> node, Host& host, std::uint64_t handler) {
   try {
     entries_[handler - 1].state = node->view_json();
-  } catch (...) {
+  } catch (...) {  // NOLINT(bugprone-empty-catch): see above
   }
   if (!host.is_up()) return;
   try {
     host.node = catalogue_.nodes.id_of(host.index, std::move(node));
-  } catch (const Violation&) {
+  } catch (const Violation&) {  // NOLINT(bugprone-empty-catch): see above
   }
 }
 
