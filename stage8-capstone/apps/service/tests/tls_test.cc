@@ -111,9 +111,11 @@ TEST(Certificate, IsKeptUntilItExpiresOrIsDamaged) {
   const std::string renewed = on_day(90);
   EXPECT_NE(renewed, first);
   std::ofstream(certificate.key_file()) << "damaged";
-  std::filesystem::permissions(certificate.key_file(), std::filesystem::perms(0644));
+  using enum std::filesystem::perms;
+  std::filesystem::permissions(certificate.key_file(),
+                               owner_read | owner_write | group_read | others_read);
   EXPECT_NE(on_day(91), renewed);
-  EXPECT_EQ(status(certificate.key_file()).permissions(), std::filesystem::perms(0600));
+  EXPECT_EQ(status(certificate.key_file()).permissions(), owner_read | owner_write);
 }
 
 }  // namespace
