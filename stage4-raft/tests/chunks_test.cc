@@ -1,6 +1,7 @@
 // The logs of the graded tests are too short for a state transfer to back off.
 #include <gtest/gtest.h>
 
+#include "runtime/chunk_backoff.h"
 #include "runtime/tests/large_transfers.h"
 #include "stage4-raft/demo/logs.h"
 
@@ -33,12 +34,25 @@ void expect_to_catch_up(sim::World& world) {
   EXPECT_TRUE(log_of(world, 3) == log_of(world, 1));
 }
 
+TEST(ChunkBackoff, PausesGrowOnlyForTheSameLargeChunk) {
+  constexpr std::size_t small = 16 * 1024;
+  ChunkBackoff<int> backoff;
+  std::vector<int> admitted;
+  for (int attempt = 0; attempt <= 24; ++attempt) {
+    if (backoff.admits(1, small + 1)) admitted.push_back(attempt);
+  }
+  EXPECT_EQ(admitted, (std::vector{0, 2, 4, 8, 16, 24}));
+  EXPECT_TRUE(backoff.admits(2, small + 1));
+  EXPECT_TRUE(backoff.admits(2, small));
+}
+
 TEST(LongLog, MovesInChunksWithBackoff) {
   for (const Algorithm algorithm : {Algorithm::vr, Algorithm::zab}) {
     sim::World world(1);
     leave_behind(world, algorithm);
     const SlowChunks link(world, [](const sim::Envelope& message) { return message.to == 3; });
     expect_to_catch_up(world);
+    EXPECT_GE(log_of(world, 3).size(), value_count);
     link.expect_backoff();
   }
 }

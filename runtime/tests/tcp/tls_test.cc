@@ -42,7 +42,7 @@ struct GuardedNode {
             .listen = {},
             .peers = {{2, net::Address()}},
             .transport = transport,
-            .message_types = {"Payload"}};
+            .message_types = make_node(conformance::ScriptedNode())->message_types()};
   }
 
   Link& visit(net::Transport transport, Hello hello = {}, NodeId expected = 1) {
