@@ -1,5 +1,6 @@
 add_library(octet_grading STATIC
   command_line.cc
+  coverage.cc
   grade.cc
   graded_test.cc
   registry.cc
@@ -41,6 +42,7 @@ target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a s
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
+add_subdirectory(nemesis)
 add_subdirectory(net)
 add_subdirectory(processes)
 add_subdirectory(sealed)

@@ -63,6 +63,7 @@ void add_hidden_options(CLI::App& app, GradeOptions& options) {
   app.add_option("--traces", options.traces)->group(hidden);
   app.add_flag("--keep-passing", options.keep_passing)->group(hidden);
   app.add_flag("--verdict-only", options.run_one.verdict_only)->group(hidden);
+  app.add_flag("--coverage", options.run_one.checks_coverage)->group(hidden);
   app.add_flag("--together", options.seeds_in_one_process)->group(hidden);
   app.add_option("--worker", options.run_one.worker)->group(hidden)->allow_extra_args(false);
   app.add_option("--replay", options.run_one.replay)->group(hidden);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/results/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/sandbox/uncaught.h"
@@ -61,6 +62,7 @@ Registration::Registration(GradedTest test) {
 void run_body(void (*body)(), const char* file, int line) {
   try {
     body();
+    check_marks();
   } catch (const Failed& failed) {
     report_violation(failed);
     ADD_FAILURE_AT(file, line) << failed.what();

@@ -164,6 +164,7 @@ class Runner {
                               .keep_passing = options_.keep_passing,
                               .shows_prints = options_.run_one.shows_prints,
                               .verdict_only = options_.run_one.verdict_only,
+                              .checks_coverage = options_.run_one.checks_coverage,
                               .worker = options_.run_one.worker};
     invocation.replay = replay_command(options_.stage, options_.solution, invocation);
     return invocation;

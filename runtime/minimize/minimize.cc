@@ -52,9 +52,10 @@ class Minimizer {
     result.plan = world.faults();
     result.faults_before = result.plan.size();
     options_.network.loss = options_.network.duplication = options_.network.long_delay = 0_percent;
+    options_.injects_only_planned = true;
     result.is_repeatable = fails(result.plan);
     if (result.is_repeatable) {
-      result.plan = simplest(without_kinds(std::move(result.plan)));
+      result.plan = as_injected(simplest(without_kinds(std::move(result.plan))));
       result.is_minimal = runs_ < max_runs_;
     }
     result.failure = failure_;
@@ -72,8 +73,18 @@ class Minimizer {
     world.apply(plan);
     experiment_.play(world);
     const bool same = world.property() == property_ && !world.failure().empty();
-    if (same) failure_ = world.failure();
-    return same;
+    if (!same) return false;
+    failure_ = world.failure();
+    happened_ = world.faults();
+    return true;
+  }
+
+  /// A nemesis reacts to the run, so its faults have other times and targets in the smallest one.
+  Plan as_injected(Plan plan) const {
+    const auto is_injected = [](const Fault& fault) { return fault.number != 0; };
+    std::erase_if(plan, is_injected);
+    std::ranges::copy_if(happened_, std::back_inserter(plan), is_injected);
+    return plan;
   }
 
   Plan without_kinds(Plan plan) {
@@ -106,7 +117,7 @@ class Minimizer {
       plan = std::move(simpler);
       return true;
     };
-    if (plan[i].message() != nullptr) return;
+    if (plan[i].message() != nullptr || plan[i].number != 0) return;
     // Round times first, because a round time is easier to read.
     constexpr std::array<std::int64_t, 4> grains = {1'000'000'000, 100'000'000, 10'000'000,
                                                     1'000'000};
@@ -137,6 +148,7 @@ class Minimizer {
   std::size_t runs_ = 0;
   std::string property_;
   Description failure_;  // of the last run that failed
+  Plan happened_;        // in that run
 };
 
 }  // namespace
@@ -185,7 +197,10 @@ std::string Minimized::report() const {
   text += plan.size() == 1 ? "this one is enough" : "these " + count + " are enough";
   if (plan.size() > 1 && is_minimal) text += ", and all are needed";
   text += ':';
-  for (const Fault& fault : plan) text += "\n  - " + to_string(fault);
+  constexpr std::size_t max_shown = 8;
+  const std::size_t first = plan.size() > max_shown + 1 ? plan.size() - max_shown : 0;
+  if (first > 0) text += "\n  - " + count_of(first, "fault") + " that only the trace lists";
+  for (std::size_t i = first; i < plan.size(); ++i) text += "\n  - " + to_string(plan[i]);
   return text;
 }
 

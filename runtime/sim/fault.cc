@@ -1,6 +1,7 @@
 #include "runtime/sim/fault.h"
 
 #include "runtime/codec/json.h"
+#include "runtime/count_of.h"
 
 namespace octet::sim {
 namespace {
@@ -12,10 +13,15 @@ std::string node_text(NodeId id) {
   return "node " + id_text(id);
 }
 
-std::string list(const std::vector<NodeId>& nodes) {
+std::string nodes_text(const std::vector<NodeId>& nodes) {
   std::string text;
   for (const NodeId node : nodes) text += (text.empty() ? "" : ", ") + id_text(node);
-  return text;
+  return (nodes.size() == 1 ? "node " : "nodes ") + text;
+}
+
+std::string links_text(const std::vector<NodeId>& from, const std::vector<NodeId>& to) {
+  if (from == to) return "the links between " + nodes_text(from);
+  return "the links from " + nodes_text(from) + " to " + nodes_text(to);
 }
 
 std::string after_effects(std::int64_t count) {
@@ -46,7 +52,12 @@ FaultText format_fault(const faults::LinkCut& fault) {
           "restored"};
 }
 FaultText format_fault(const faults::Partition& fault) {
-  return {"nodes " + list(fault.group) + " are partitioned from the others", "reconnected"};
+  const std::string group = nodes_text(fault.group);
+  const std::string others = fault.others ? nodes_text(*fault.others) : "the others";
+  if (fault.is_one_way)
+    return {"the links from " + group + " to " + others + " are cut", "restored"};
+  return {group + (fault.group.size() == 1 ? " is" : " are") + " partitioned from " + others,
+          "reconnected"};
 }
 FaultText format_fault(const faults::ClockDrift& fault) {
   return {node_text(fault.node) + "'s clock runs " + speed_text(fault.parts_per_million),
@@ -59,6 +70,23 @@ FaultText format_fault(const faults::ClockJump& fault) {
 FaultText format_fault(const faults::SlowDisk& fault) {
   return {node_text(fault.node) + "'s disk takes " + duration_text(fault.latency) + " for a write",
           "is quick"};
+}
+FaultText format_fault(const faults::FaultyLinks& fault) {
+  using enum faults::FaultyLinks::Effect;
+  const bool is_all = fault.percent == 100;
+  std::string messages =
+      is_all ? "all messages" : std::to_string(fault.percent) + " % of the messages";
+  if (fault.is_by_type) messages = "some types of messages";
+  const std::string by = (is_all ? "" : "up to ") + duration_text(fault.by);
+  const std::string begin = links_text(fault.from, fault.to) + " begin to ";
+  if (fault.effect == lose) return {begin + "lose " + messages, "stop"};
+  if (fault.effect == delay) return {begin + "delay " + messages + " by " + by, "stop"};
+  return {begin + "repeat " + messages + " after " + by, "stop"};
+}
+FaultText format_fault(const faults::Replay& fault) {
+  return {node_text(fault.node) + " receives " + count_of(fault.messages.size(), "old message") +
+              " again",
+          ""};
 }
 FaultText format_fault(const faults::Loss&) {
   return {"is lost", ""};
@@ -90,6 +118,8 @@ std::string to_string(const Fault& fault) {
   }
   std::string text = words.begins + " at " + duration_text(fault.at);
   if (fault.until > fault.at) text += " and " + words.ends + " at " + duration_text(fault.until);
+  if (fault.until == fault.at && fault.number != 0 && !words.ends.empty())
+    text += " and " + words.ends + " at once";
   return text;
 }
 

@@ -1,13 +1,24 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
+#include "runtime/codec/bytes.h"
 #include "runtime/node.h"
 
 namespace octet::sim {
+
+/// A message that a node has sent earlier in the run.
+struct Sent {
+  NodeId from;
+  std::uint64_t id = 0;
+  Bytes bytes = {};
+  bool operator==(const Sent&) const = default;
+};
+
 namespace faults {
 
 struct Crash {
@@ -29,7 +40,9 @@ struct LinkCut {
   bool operator==(const LinkCut&) const = default;
 };
 struct Partition {
-  std::vector<NodeId> group;  // against all other nodes
+  std::vector<NodeId> group;
+  std::optional<std::vector<NodeId>> others = {};  // by default, all other nodes
+  bool is_one_way = false;                         // the group still receives
   bool operator==(const Partition&) const = default;
 };
 struct ClockDrift {
@@ -46,6 +59,22 @@ struct SlowDisk {
   NodeId node;
   Duration latency{};
   bool operator==(const SlowDisk&) const = default;
+};
+struct FaultyLinks {
+  enum class Effect : std::uint8_t { lose, delay, duplicate };
+
+  std::vector<NodeId> from;
+  std::vector<NodeId> to;
+  Effect effect = Effect::lose;
+  Duration by{};  // the delay of a message or its copy; below 100 percent, the longest one
+  std::uint32_t percent = 100;  // of the messages, or of their types
+  bool is_by_type = false;
+  bool operator==(const FaultyLinks&) const = default;
+};
+struct Replay {
+  NodeId node;
+  std::vector<Sent> messages;  // which the node receives again
+  bool operator==(const Replay&) const = default;
 };
 
 /// The message that one of the next three faults hits.
@@ -70,9 +99,8 @@ struct Delay {
   bool operator==(const Delay&) const = default;
 };
 
-/// Random faults are seeded by their index in this list, so add a new kind at the end.
 using Any = std::variant<Crash, CrashInHandler, Pause, LinkCut, Partition, ClockDrift, ClockJump,
-                         SlowDisk, Loss, Duplication, Delay>;
+                         SlowDisk, FaultyLinks, Replay, Loss, Duplication, Delay>;
 
 }  // namespace faults
 
@@ -81,7 +109,8 @@ using Any = std::variant<Crash, CrashInHandler, Pause, LinkCut, Partition, Clock
 struct Fault {
   faults::Any what;
   Duration at{};
-  Duration until{};  // the fault never ends if this is not after `at`. Unused for messages
+  Duration until{};          // the fault never ends if this is not after `at`. Unused for messages
+  std::uint64_t number = 0;  // identifies a fault of World::inject() in every run; otherwise 0
 
   template <class Kind>
   bool is() const {

@@ -1,9 +1,15 @@
 #include "runtime/sim/network.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace octet::sim {
+
+std::uint64_t Envelope::type() const {
+  return hash_of(bytes.substr(0, 1)) +
+         static_cast<std::uint64_t>(std::bit_width(bytes.size() * bytes.size()));
+}
 
 Network::Network(std::uint64_t seed, const NetworkOptions& options, Namer name)
     : options_(options),
@@ -13,11 +19,12 @@ Network::Network(std::uint64_t seed, const NetworkOptions& options, Namer name)
       duplication_(seed, "duplication"),
       long_delay_(seed, "long delay") {}
 
-Network::Fate Network::decide(const Envelope& message, Duration now) {
+Network::Fate Network::decide(const Envelope& message, Duration now, const Plan& lasting) {
   if (is_cut(message.from, message.to)) return {.lost = "the link is cut"};
   const std::uint64_t key = key_of(message);
   Fate fate{.latency = latency(key)};
   apply_random_faults(message, key, now, fate);
+  for (const Fault& fault : lasting) apply_link_fault(fault, message, key, fate);
   if (!script_.empty()) apply_script(key, fate);
   apply_rules(message, key, fate);
   if (fate.is_duplicated) fate.second_latency += latency(~key);
@@ -40,6 +47,26 @@ void Network::apply_random_faults(const Envelope& message, std::uint64_t key, Du
     const Duration by(static_cast<std::int64_t>(long_delay_.between(0, longest, ~key)));
     fate.latency += by;
     faults_.push_back({faults::Delay{hit(), by}, now});
+  }
+}
+
+void Network::apply_link_fault(const Fault& fault, const Envelope& message, std::uint64_t key,
+                               Fate& fate) const {
+  using Effect = faults::FaultyLinks::Effect;
+  const auto* const links = std::get_if<faults::FaultyLinks>(&fault.what);
+  if (links == nullptr || std::ranges::count(links->from, message.from) == 0 ||
+      std::ranges::count(links->to, message.to) == 0) {
+    return;
+  }
+  const std::uint64_t salt = mix(fault.number);
+  if (loss_.at(salt ^ (links->is_by_type ? message.type() : key)) % 100 >= links->percent) return;
+  const auto hundredths = static_cast<std::int64_t>(long_delay_.between(1, 100, salt ^ key));
+  const Duration by = links->percent == 100 ? links->by : links->by * hundredths / 100;
+  if (links->effect == Effect::lose) fate.lost = "the network lost it";
+  if (links->effect == Effect::delay) fate.latency = std::max(fate.latency, latency(key) + by);
+  if (links->effect == Effect::duplicate) {
+    fate.is_duplicated = true;
+    fate.second_latency = by;
   }
 }
 

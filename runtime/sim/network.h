@@ -30,6 +30,10 @@ struct Envelope {
   NodeId from;
   NodeId to;
   std::string_view bytes;
+
+  /// Tells most types of messages apart, without decoding them: a hash of the first byte and the
+  /// rough size.
+  std::uint64_t type() const;
 };
 using Filter = std::function<bool(const Envelope&)>;
 
@@ -53,7 +57,8 @@ class Network {
   /// `name` describes a message for people.
   Network(std::uint64_t seed, const NetworkOptions& options, Namer name);
 
-  Fate decide(const Envelope& message, Duration now);
+  /// `lasting` are the faults that have begun and not ended.
+  Fate decide(const Envelope& message, Duration now, const Plan& lasting);
 
   /// Applies the fault to the message that it names.
   void script(const Fault& fault) { script_[fault.message()->key].push_back(fault); }
@@ -93,6 +98,8 @@ class Network {
   std::uint64_t key_of(const Envelope& message);
   Duration latency(std::uint64_t key) const;
   void apply_random_faults(const Envelope& message, std::uint64_t key, Duration now, Fate& fate);
+  void apply_link_fault(const Fault& fault, const Envelope& message, std::uint64_t key,
+                        Fate& fate) const;
   void apply_script(std::uint64_t key, Fate& fate);
   void apply_rules(const Envelope& message, std::uint64_t key, Fate& fate) const;
 

@@ -40,6 +40,7 @@ struct WorldOptions {
   Progress* progress = nullptr;   // updated during the run, if not null
   std::uint64_t stop_at = 0;      // number of the event before whose handler stop_here() is called
   std::uint64_t trace_after = 0;  // the trace begins when events() has reached this number
+  bool injects_only_planned = false;  // see inject()
 };
 
 /// Does nothing. A debugger can stop here, just before the handler `class_name`::`function` runs.
@@ -188,8 +189,20 @@ class World {
   /// Makes these faults happen at their times.
   World& apply(const Plan& plan);
 
-  /// All faults so far: those of apply(), and messages that were lost, duplicated or delayed. The
-  /// same seed with this plan gives the same run again.
+  /// Begins a fault now, for a nemesis that reacts to the run. It lasts until revoke() gets its
+  /// number. With WorldOptions::injects_only_planned, nothing happens and the result is false,
+  /// unless apply() got a fault with this number. That is how such a run is shrunk.
+  bool inject(Fault fault);
+  World& revoke(std::uint64_t number);
+
+  /// Calls `watcher` with each message that the network accepts, and with its id. Replaces the
+  /// previous watcher.
+  void watch_messages(std::function<void(const Envelope&, std::uint64_t id)> watcher) {
+    message_watcher_ = std::move(watcher);
+  }
+
+  /// All faults so far: those of apply() and inject(), and messages that were lost, duplicated or
+  /// delayed. The same seed with this plan gives the same run again.
   Plan faults() const;
 
   // The state of the world.
@@ -288,6 +301,7 @@ class World {
 
   void begin(const Fault& fault);
   void end(const Fault& fault);
+  void replay(const faults::Replay& fault);
 
   // Effects.
   void perform(Host& host, AnyEffect effect);
@@ -332,7 +346,10 @@ class World {
   std::vector<Property> properties_;
   std::string property_;
   Description failure_;
-  Plan begun_;                      // the faults of apply() that have begun
+  Plan begun_;                       // the faults that have begun
+  Plan lasting_;                     // those that have not ended
+  std::set<std::uint64_t> planned_;  // the numbers of the faults of apply()
+  std::function<void(const Envelope&, std::uint64_t)> message_watcher_;
   bool violated_ = false;           // a property does not hold; the run is over
   std::vector<AnyEffect> effects_;  // of the handler that runs
   Recorder trace_;

@@ -165,8 +165,9 @@ void World::send_to(NodeId to, const Host& host, Bytes bytes) {
   trace_.send(host, message, id);
   if (!has_host(to)) return trace_.loss(message, id, "no such node");
 
-  const Network::Fate fate = network_.decide(message, now_);
+  const Network::Fate fate = network_.decide(message, now_, lasting_);
   if (fate.lost != nullptr) return trace_.loss(message, id, fate.lost);
+  if (message_watcher_) message_watcher_(message, id);
   Pending arrival{.what = Pending::What::message,
                   .host = &this->host(fate.redirected.value_or(to)),
                   .from = host.address(),

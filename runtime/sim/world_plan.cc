@@ -1,5 +1,8 @@
 // Plans of faults: applies them, and writes down which faults happened.
 
+#include <algorithm>
+
+#include "runtime/check.h"
 #include "runtime/sim/world.h"
 
 namespace octet::sim {
@@ -16,10 +19,34 @@ Overloaded(Cases...) -> Overloaded<Cases...>;
 std::optional<NodeId> target_of(const Fault& fault) {
   const auto target = [](const auto& what) -> std::optional<NodeId> {
     if constexpr (requires { what.node; }) return what.node;
-    if constexpr (requires { what.from; }) return what.from;
+    if constexpr (requires { what.from.value; }) return what.from;
     return std::nullopt;
   };
   return std::visit(target, fault.what);
+}
+
+bool cuts(const Fault& fault, NodeId from, NodeId to) {
+  if (const auto* const link = std::get_if<faults::LinkCut>(&fault.what))
+    return link->from == from && link->to == to;
+  const auto* const partition = std::get_if<faults::Partition>(&fault.what);
+  if (partition == nullptr) return false;
+  const auto is_inside = [&](NodeId id) { return std::ranges::count(partition->group, id) > 0; };
+  const auto is_outside = [&](NodeId id) {
+    return partition->others ? std::ranges::count(*partition->others, id) > 0 : !is_inside(id);
+  };
+  return (is_inside(from) && is_outside(to)) ||
+         (!partition->is_one_way && is_inside(to) && is_outside(from));
+}
+
+std::vector<std::pair<NodeId, NodeId>> links_cut_by(const Fault& fault,
+                                                    const std::vector<NodeId>& nodes) {
+  std::vector<std::pair<NodeId, NodeId>> links;
+  for (const NodeId from : nodes) {
+    for (const NodeId to : nodes) {
+      if (cuts(fault, from, to)) links.emplace_back(from, to);
+    }
+  }
+  return links;
 }
 
 }  // namespace
@@ -28,12 +55,44 @@ World& World::apply(const Plan& plan) {
   for (const Fault& fault : plan) {
     if (fault.message() != nullptr) {
       network_.script(fault);
-      continue;
+    } else if (fault.number != 0) {
+      planned_.insert(fault.number);
+    } else {
+      at(fault.at, [this, fault] { begin(fault); });
+      if (fault.until > fault.at) at(fault.until, [this, fault] { end(fault); });
     }
-    at(fault.at, [this, fault] { begin(fault); });
-    if (fault.until > fault.at) at(fault.until, [this, fault] { end(fault); });
   }
   return *this;
+}
+
+bool World::inject(Fault fault) {
+  OCTET_CHECK(fault.number != 0, "an injected fault has a number");
+  if (options_.injects_only_planned && !planned_.contains(fault.number)) return false;
+  if (!failure_.empty()) return false;
+  fault.at = now_;
+  fault.until = Duration::min();
+  begin(fault);
+  return true;
+}
+
+World& World::revoke(std::uint64_t number) {
+  const auto fault = std::ranges::find(begun_, number, &Fault::number);
+  OCTET_CHECK(fault != begun_.end(), "only an injected fault can be revoked");
+  if (!failure_.empty()) return *this;
+  end(*fault);
+  fault->until = now_;
+  return *this;
+}
+
+void World::replay(const faults::Replay& fault) {
+  for (const Sent& old : fault.messages) {
+    trace_.duplicate({old.from, fault.node, old.bytes}, old.id);
+    queue_.add(now_, {.what = Pending::What::message,
+                      .host = &host(fault.node),
+                      .from = old.from,
+                      .id = old.id,
+                      .bytes = old.bytes});
+  }
 }
 
 Plan World::faults() const {
@@ -46,23 +105,31 @@ Plan World::faults() const {
 void World::begin(const Fault& fault) {
   if (const auto target = target_of(fault); target && !has_host(*target)) return;
   begun_.push_back(fault);
+  lasting_.push_back(fault);
+  for (const auto& [from, to] : links_cut_by(fault, ids())) cut_one_way(from, to);
   const Overloaded cases{
       [&](const faults::Crash& what) { crash(what.node); },
       [&](const faults::CrashInHandler& what) {
         crash_after_effects(what.node, static_cast<std::size_t>(what.effects));
       },
       [&](const faults::Pause& what) { pause(what.node); },
-      [&](const faults::LinkCut& what) { cut_one_way(what.from, what.to); },
-      [&](const faults::Partition& what) { cut_off(what.group); },
+      [&](const faults::Replay& what) { replay(what); },
       [&](const faults::ClockDrift& what) { skew_clock(what.node, what.parts_per_million); },
       [&](const faults::ClockJump& what) { jump_clock(what.node, what.by); },
       [&](const faults::SlowDisk& what) { slow_disk(what.node, what.latency); },
-      [](const auto& /*of_a_message*/) {}};
+      [](const auto& /*of_the_network*/) {}};
   std::visit(cases, fault.what);
 }
 
 void World::end(const Fault& fault) {
   if (const auto target = target_of(fault); target && !has_host(*target)) return;
+  std::erase(lasting_, fault);
+  for (const auto& link : links_cut_by(fault, ids())) {
+    const auto still_cuts = [&](const Fault& other) {
+      return cuts(other, link.first, link.second);
+    };
+    if (std::ranges::none_of(lasting_, still_cuts)) heal_one_way(link.first, link.second);
+  }
   const Overloaded cases{
       [&](const faults::Crash& what) { restart(what.node); },
       [&](const faults::CrashInHandler& what) {
@@ -70,12 +137,10 @@ void World::end(const Fault& fault) {
         restart(what.node);
       },
       [&](const faults::Pause& what) { resume(what.node); },
-      [&](const faults::LinkCut& what) { heal_one_way(what.from, what.to); },
-      [&](const faults::Partition& what) { reconnect(what.group); },
       [&](const faults::ClockDrift& what) { skew_clock(what.node, 0); },
       [&](const faults::ClockJump& what) { jump_clock(what.node, -what.by); },
       [&](const faults::SlowDisk& what) { slow_disk(what.node, options_.disk_latency); },
-      [](const auto& /*of_a_message*/) {}};
+      [](const auto& /*of_the_network*/) {}};
   std::visit(cases, fault.what);
 }
 

@@ -268,6 +268,7 @@ std::uint64_t run_test_process(const TestInvocation& invocation, const Limits& l
   if (invocation.keep_passing) arguments.emplace_back("--keep-passing");
   if (invocation.shows_prints) arguments.emplace_back("--prints");
   if (invocation.verdict_only) arguments.emplace_back("--verdict-only");
+  if (invocation.checks_coverage) arguments.emplace_back("--coverage");
   for (const std::string& word : invocation.worker) arguments.push_back("--worker=" + word);
   const SandboxResult result = run_in_sandbox(arguments, descriptor, *report, limits);
   if (invocation.verdict_only)

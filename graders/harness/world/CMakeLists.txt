@@ -8,5 +8,5 @@ add_library(octet_trials STATIC
   steps.cc
   counterexample.cc)
 target_link_libraries(octet_trials
-  PUBLIC octet_grading octet_worlds
+  PUBLIC octet_grading octet_nemesis octet_worlds
   PRIVATE octet_strict fmt::fmt)

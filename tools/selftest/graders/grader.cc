@@ -83,6 +83,7 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
                           "--json",
                           results};
   if (options.draft) command.push_back("--draft");
+  if (graded.kind == GradedSolution::Kind::reference) command.push_back("--coverage");
   if (options.verdict_only) command.push_back("--verdict-only");
   command.insert(command.end(), options.arguments.begin(), options.arguments.end());
   for (const std::string& test : round.tests) command.insert(command.end(), {"--test", test});

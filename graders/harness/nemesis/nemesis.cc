@@ -1,0 +1,223 @@
+#include "graders/harness/nemesis/nemesis.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "graders/harness/nemesis/observer.h"
+#include "graders/harness/nemesis/swarm.h"
+#include "graders/harness/node_lists.h"
+
+namespace octet::grading {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// One run of the nemesis. A turn waits for a trigger, ends old faults, and injects a new one. Each
+/// turn has its own random numbers, so shrinking can remove a fault and keep the later ones.
+class NemesisRun {
+ public:
+  NemesisRun(sim::World& world, const Nemesis& nemesis) : world_(world), nemesis_(nemesis) {}
+
+  void run() {
+    constexpr int liveness_interval = 20;
+    for (int turn = 1; turn <= nemesis_.turns && world_.failure().empty(); ++turn) {
+      begin_turn(turn);
+      if (turn % liveness_interval == 1) {
+        for (const auto& noise : draw_noise(nemesis_, random_))
+          inject(noise, {}, liveness_interval);
+      }
+      const NodeId target = choose_target(wait_for(one_of(random_, swarm_.triggers)));
+      if (turn % liveness_interval == 0 && nemesis_.is_quorum && nemesis_.expect_progress) {
+        expect_progress_without(draw_minority(nemesis_, target, random_));
+      } else {
+        change_faults(target);
+      }
+    }
+    expect_progress_without({});
+  }
+
+ private:
+  using Nodes = Nemesis::Nodes;
+
+  struct Lasting {
+    sim::Fault fault;
+    std::optional<NodeId> target;  // none for noise
+    std::uint64_t last_turn = 0;
+  };
+
+  void begin_turn(int turn) {
+    turn_ = static_cast<std::uint64_t>(turn);
+    last_number_ = turn_ << 32;
+    random_ = Random(mix(world_.seed()) + turn_, "turn");
+    workload_random_ = Random(mix(world_.seed()) + turn_, "workload");
+  }
+
+  /// Runs the workload until the trigger fires, and a moment longer. Returns its node.
+  std::optional<NodeId> wait_for(Trigger trigger) {
+    const auto take = [&]() -> std::optional<NodeId> {
+      if (trigger == Trigger::phase_change) return observer_.take_phase_change();
+      return trigger == Trigger::rare_message ? observer_.take_rare_message() : std::nullopt;
+    };
+    take();
+    std::optional<NodeId> node;
+    int count = one_of<int>(random_, {1, 1, 2, 3});
+    const auto has_fired = [&] {
+      const std::optional<NodeId> next = take();
+      if (next) node = next;
+      return next && --count == 0;
+    };
+    const int quarters = trigger == Trigger::timeouts ? one_of<int>(random_, {4, 10, 16}) : 8;
+    for (int i = 0; i < quarters && trigger != Trigger::round_trip; ++i) {
+      if (workload_random_.below(4) < swarm_.load)
+        operate(one_of(workload_random_, nemesis_.nodes));
+      if (world_.run_until(has_fired, nemesis_.timeout / 4)) break;
+    }
+    // Before the node's write is durable, before its messages arrive, or before the replies do.
+    world_.run_for(node ? one_of<Duration>(random_, {0ms, 1ms, 1ms, 6ms, 12ms, 25ms})
+                        : one_of<Duration>(random_, {3ms, 6ms, 12ms, 25ms}));
+    return node;
+  }
+
+  NodeId leader_or(NodeId other, Random& random) const {
+    const std::uint64_t draw = random.next();
+    const Nodes leaders = nemesis_.leaders ? nemesis_.leaders() : Nodes();
+    return leaders.empty() ? other : leaders[draw % leaders.size()];
+  }
+
+  NodeId choose_target(std::optional<NodeId> trigger) {
+    const NodeId any = one_of(random_, nemesis_.nodes);
+    const NodeId leader = leader_or(any, random_);
+    return one_of<NodeId>(random_, {trigger.value_or(any), trigger.value_or(leader), leader, any});
+  }
+
+  /// One operation or a burst, at this node or at a leader.
+  void operate(NodeId at) {
+    if (swarm_.workload.empty() || !world_.failure().empty()) return;
+    if (!one_in(workload_random_, 4)) at = leader_or(at, workload_random_);
+    for (int left = one_of<int>(workload_random_, {1, 1, 1, 1, 2, 4}); left > 0; --left) {
+      const Nemesis::Operation operation = one_of(workload_random_, swarm_.workload);
+      if (world_.is_up(at)) operation(at, workload_random_);
+    }
+  }
+
+  void change_faults(NodeId target) {
+    if (swarm_.faults.empty()) return;
+    const FaultKind kind = one_of(random_, swarm_.faults);
+    const bool replaces = kind == FaultKind::partition && !one_in(random_, 4);
+    const std::optional<NodeId> recovered = end_faults([&](const Lasting& each) {
+      return each.last_turn <= turn_ || (replaces && each.fault.is<sim::faults::Partition>());
+    });
+    // A node that has just come back is far behind, or has a state that nobody else has.
+    if (one_in(random_, 2) && kind != FaultKind::partition) target = recovered.value_or(target);
+    const auto is_aimed = [](const Lasting& each) { return each.target.has_value(); };
+    if (std::cmp_less(std::ranges::count_if(lasting_, is_aimed), swarm_.max_faults)) {
+      inject_at(target, kind);
+      // Two nodes time out at the same moment, or the power fails.
+      if (kind <= FaultKind::pause && one_in(random_, 5)) {
+        const Nodes others = without(nemesis_.nodes, {target});
+        for (const NodeId id : others) {
+          if (random_.below(others.size()) < 2) inject_at(id, kind);
+        }
+      }
+    }
+    if (one_in(workload_random_, 2)) operate(target);
+  }
+
+  void inject_at(NodeId target, FaultKind kind) {
+    Random random = random_;  // so the faults of a turn end together
+    const std::uint64_t turns = 1 + mix(world_.seed() ^ mix(turn_)) % swarm_.max_turns;
+    if (kind == FaultKind::duplication && one_in(random, 2)) return replay(target, random);
+    const bool is_crash = kind == FaultKind::crash || kind == FaultKind::crash_in_handler;
+    if ((is_crash || kind == FaultKind::pause) && !world_.is_up(target)) return;
+    if (is_crash && nemesis_.may_crash && !nemesis_.may_crash(target)) return;
+    // After a quick restart, the node receives the replies to its previous incarnation.
+    const bool is_quick = kind == FaultKind::crash && one_in(random, 2);
+    inject(draw_fault(nemesis_, kind, target, random), target, is_quick ? 0 : turns);
+  }
+
+  void replay(NodeId to, Random& random) {
+    if (!nemesis_.clients.empty() && one_in(random, 4)) to = one_of(random, nemesis_.clients);
+    const sim::faults::Replay fault{to, observer_.old_messages(to, random)};
+    if (!fault.messages.empty()) inject(fault, to, 0);
+  }
+
+  /// Returns false if shrinking has removed this fault.
+  bool inject(const sim::faults::Any& what, std::optional<NodeId> target, std::uint64_t turns) {
+    const sim::Fault fault{.what = what, .number = ++last_number_};
+    if (!world_.run_for(0ms).inject(fault)) return false;
+    if (turns == 0) {
+      world_.revoke(fault.number);
+    } else {
+      lasting_.push_back({fault, target, turn_ + turns});
+    }
+    return true;
+  }
+
+  /// Returns the target of one of them.
+  std::optional<NodeId> end_faults(const std::function<bool(const Lasting&)>& is_over) {
+    std::optional<NodeId> target;
+    for (const Lasting& each : lasting_) {
+      if (!is_over(each)) continue;
+      // The test must see the outputs of a node before its next incarnation begins.
+      world_.run_for(0ms).revoke(each.fault.number).run_for(0ms);
+      if (each.target) target = each.target;
+      if (const auto* links = std::get_if<sim::faults::FaultyLinks>(&each.fault.what))
+        calm_at_ = std::max(calm_at_, world_.now() + links->by);
+      if (const auto* disk = std::get_if<sim::faults::SlowDisk>(&each.fault.what))
+        calm_at_ = std::max(calm_at_, world_.now() + disk->latency);
+    }
+    std::erase_if(lasting_, is_over);
+    return target;
+  }
+
+  /// The faults of these nodes stay, as in the liveness mode of TigerBeetle's simulator. If all
+  /// faults ended, a node that is stuck would go unnoticed, or be rescued by another one.
+  void expect_progress_without(const Nodes& minority) {
+    const std::uint64_t last_old = last_number_;
+    Nodes healthy = nemesis_.nodes;
+    for (const NodeId id : minority) {
+      if (disable(id)) std::erase(healthy, id);
+    }
+    end_faults([&](const Lasting& each) { return each.fault.number <= last_old; });
+    world_.run_for(std::max(calm_at_ - world_.now(), Duration()));
+    if (nemesis_.expect_progress && world_.failure().empty()) nemesis_.expect_progress(healthy);
+  }
+
+  bool disable(NodeId id) {
+    const Nodes others = without(joined(nemesis_.nodes, nemesis_.clients), {id});
+    sim::faults::Partition fault{{id}, others, one_in(random_, 2)};
+    if (nemesis_.tolerates_send_only_nodes && one_in(random_, 2)) fault = {others, {{id}}, true};
+    return inject(fault, id, 1);
+  }
+
+  sim::World& world_;
+  const Nemesis& nemesis_;
+  Random random_{world_.seed(), "swarm"};
+  Random workload_random_ = random_;
+  const Swarm swarm_ = draw_swarm(nemesis_, random_);
+  Observer observer_{world_, nemesis_};
+  std::vector<Lasting> lasting_;
+  std::uint64_t turn_ = 0;
+  std::uint64_t last_number_ = 0;  // of a fault
+  Duration calm_at_{};             // when the last late message or slow write is done
+};
+
+}  // namespace
+
+std::set<FaultKind> all_faults_except(const std::set<FaultKind>& these) {
+  using enum FaultKind;
+  std::set<FaultKind> all = {crash, crash_in_handler, pause,       partition,  loss,
+                             delay, duplication,      clock_drift, clock_jump, slow_disk};
+  for (const FaultKind kind : these) all.erase(kind);
+  return all;
+}
+
+std::function<bool(const Nemesis::Nodes&)> at_least(std::size_t count) {
+  return [count](const Nemesis::Nodes& nodes) { return nodes.size() >= count; };
+}
+
+void run_nemesis(sim::World& world, const Nemesis& nemesis) {
+  NemesisRun(world, nemesis).run();
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,59 @@
+#include "graders/harness/nemesis/observer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "graders/harness/node_lists.h"
+
+namespace octet::grading {
+
+Observer::Observer(sim::World& world, const Nemesis& nemesis)
+    : world_(world), nemesis_(nemesis), phases_(nemesis.nodes.size()) {
+  for (const NodeId id : joined(nemesis.nodes, nemesis.clients)) sent_.try_emplace(id);
+  world.watch_messages([this](const sim::Envelope& sent, std::uint64_t id) { on_sent(sent, id); });
+}
+
+std::optional<NodeId> Observer::take_phase_change() {
+  std::optional<NodeId> changed;
+  for (std::size_t i = 0; i < phases_.size(); ++i) {
+    const NodeId id = nemesis_.nodes[i];
+    const std::uint64_t handled = world_.handled(id);
+    if (std::exchange(phases_[i].handled, handled) == handled || !world_.is_up(id)) continue;
+    const std::uint64_t hash = nemesis_.phase(id);
+    if (std::exchange(phases_[i].hash, hash) != hash) changed = id;
+  }
+  return changed;
+}
+
+std::optional<NodeId> Observer::take_rare_message() {
+  return std::exchange(rare_, std::nullopt);
+}
+
+std::vector<sim::Sent> Observer::old_messages(NodeId to, Random& random) const {
+  constexpr std::size_t max_count = 12;
+  std::vector<sim::Sent> some;
+  for (const auto& [type, samples] : sent_.at(to)) some.push_back(one_of(random, samples.kept));
+  shuffle(some, random);
+  some.resize(std::min(some.size(), max_count));
+  return some;
+}
+
+void Observer::on_sent(const sim::Envelope& message, std::uint64_t id) {
+  constexpr std::size_t max_kept = 4;
+  if (!sent_.contains(message.from) || !sent_.contains(message.to)) return;
+  Samples& samples = sent_[message.to][mix(message.from.value) ^ message.type()];
+  const std::uint64_t draw = mix(world_.seed() ^ id);
+  if (++samples.count == 1 || world_.now() - samples.last > 2 * nemesis_.timeout) {
+    const NodeId end = draw % 2 == 0 ? message.from : message.to;
+    if (std::ranges::count(nemesis_.nodes, end) > 0) rare_ = end;
+  }
+  samples.last = world_.now();
+
+  // Reservoir sampling (Vitter 1985).
+  const std::uint64_t place = samples.count <= max_kept ? samples.count - 1 : draw % samples.count;
+  if (place >= max_kept) return;
+  if (place == samples.kept.size()) samples.kept.emplace_back();
+  samples.kept[place] = {message.from, id, Bytes(message.bytes)};
+}
+
+}  // namespace octet::grading

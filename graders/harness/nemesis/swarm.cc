@@ -1,0 +1,151 @@
+#include "graders/harness/nemesis/swarm.h"
+
+#include <algorithm>
+
+#include "graders/harness/node_lists.h"
+
+namespace octet::grading {
+namespace {
+
+namespace faults = sim::faults;
+using Nodes = Nemesis::Nodes;
+using Effect = faults::FaultyLinks::Effect;
+
+/// Leaves out some features, and repeats others. At least one stays.
+template <class Feature>
+std::vector<Feature> weighted(const std::vector<Feature>& all, Random& random) {
+  std::vector<Feature> some;
+  for (const Feature& each : all) {
+    some.insert(some.end(), one_of<std::size_t>(random, {0, 0, 1, 1, 4}), each);
+  }
+  return some.empty() ? all : some;
+}
+
+Nodes about_half_of(Nodes nodes, Random& random) {
+  std::erase_if(nodes, [&](NodeId) { return one_in(random, 2); });
+  return nodes;
+}
+
+Nodes alone_or_with_group(const Nemesis& nemesis, NodeId id, Random& random) {
+  for (const Nodes& group : nemesis.groups) {
+    if (std::ranges::count(group, id) > 0 && !one_in(random, 3)) return group;
+  }
+  return {id};
+}
+
+/// The links from the target or to it: all of them, or only those with one peer.
+std::pair<Nodes, Nodes> draw_links(const Nemesis& nemesis, NodeId target, Random& random) {
+  const Nodes near = alone_or_with_group(nemesis, target, random);
+  Nodes far = without(joined(nemesis.nodes, nemesis.clients), near);
+  if (!far.empty() && one_in(random, 2)) {
+    const NodeId peer = one_of(random, far);
+    far = without(alone_or_with_group(nemesis, peer, random), near);
+  }
+  return one_in(random, 2) ? std::pair(near, far) : std::pair(far, near);
+}
+
+faults::Partition draw_partition(const Nemesis& nemesis, NodeId target, Random& random) {
+  if (one_in(random, 3)) {
+    const auto [from, to] = draw_links(nemesis, target, random);
+    return {from, to, !one_in(random, 3)};
+  }
+  Nodes group = draw_minority(nemesis, target, random);
+  if (group.empty() || one_in(random, 4)) {
+    group = alone_or_with_group(nemesis, target, random);
+    if (one_in(random, 2))
+      group = joined(group, about_half_of(without(nemesis.nodes, group), random));
+  }
+  // Some clients reach both sides.
+  const Nodes clients = about_half_of(nemesis.clients, random);
+  group = joined(group, about_half_of(clients, random));
+  return {group, without(joined(nemesis.nodes, clients), group)};
+}
+
+Duration draw_delay(const Nemesis& nemesis, Random& random) {
+  return nemesis.timeout * one_of<int>(random, {1, 4, 12, 24, 56}) / 8;
+}
+
+Effect effect_of(FaultKind kind) {
+  if (kind == FaultKind::loss) return Effect::lose;
+  return kind == FaultKind::delay ? Effect::delay : Effect::duplicate;
+}
+
+faults::FaultyLinks draw_faulty_links(const Nemesis& nemesis, FaultKind kind, NodeId target,
+                                      Random& random) {
+  const auto [from, to] = draw_links(nemesis, target, random);
+  faults::FaultyLinks fault{from, to, effect_of(kind), draw_delay(nemesis, random)};
+  if (kind != FaultKind::loss && one_in(random, 2)) return fault;
+  fault.percent = 40;
+  fault.is_by_type = one_in(random, 2);
+  if (one_in(random, 4)) fault.from = fault.to = joined(nemesis.nodes, nemesis.clients);
+  return fault;
+}
+
+}  // namespace
+
+Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
+  using enum Trigger;
+  Swarm swarm;
+  std::vector<FaultKind> kinds(nemesis.faults.begin(), nemesis.faults.end());
+  // Most other faults matter only when a partition has let the nodes diverge.
+  if (nemesis.faults.contains(FaultKind::partition))
+    kinds.insert(kinds.end(), 3, FaultKind::partition);
+  swarm.faults = weighted(kinds, random);
+  const Trigger change = nemesis.phase ? phase_change : rare_message;
+  swarm.triggers = weighted<Trigger>({change, change, rare_message, round_trip, timeouts}, random);
+  swarm.triggers.push_back(timeouts);
+  swarm.workload = weighted(nemesis.workload, random);
+  if (!nemesis.workload.empty()) swarm.workload.push_back(nemesis.workload.front());
+  swarm.load = one_of<std::uint64_t>(random, {1, 1, 2, 4});
+  swarm.max_faults = one_of<std::size_t>(random, {1, 2, 3, 5});
+  swarm.max_turns = one_of<std::uint64_t>(random, {2, 5, 10});
+  return swarm;
+}
+
+faults::Any draw_fault(const Nemesis& nemesis, FaultKind kind, NodeId target, Random& random) {
+  const int sign = one_of<int>(random, {-1, 1});
+  switch (kind) {
+    case FaultKind::crash:
+      return faults::Crash{target};
+    case FaultKind::crash_in_handler:
+      return faults::CrashInHandler{target, one_of<int>(random, {0, 1, 1, 2, 2, 3, 4, 5})};
+    case FaultKind::pause:
+      return faults::Pause{target};
+    case FaultKind::partition:
+      return draw_partition(nemesis, target, random);
+    case FaultKind::clock_drift:
+      return faults::ClockDrift{target, sign * nemesis.max_drift_ppm};
+    case FaultKind::clock_jump:
+      return faults::ClockJump{target, sign * std::chrono::hours(1)};
+    case FaultKind::slow_disk:
+      return faults::SlowDisk{target, nemesis.timeout / one_of<int>(random, {1, 4, 16})};
+    default:
+      return draw_faulty_links(nemesis, kind, target, random);
+  }
+}
+
+std::vector<faults::Any> draw_noise(const Nemesis& nemesis, Random& random) {
+  const Nodes all = joined(nemesis.nodes, nemesis.clients);
+  std::vector<faults::Any> noise;
+  for (const FaultKind kind : {FaultKind::loss, FaultKind::delay, FaultKind::duplication}) {
+    if (!nemesis.faults.contains(kind) || one_in(random, 2)) continue;
+    const Duration by = draw_delay(nemesis, random);
+    const auto percent = one_of<std::uint32_t>(random, {2, 5, 20});
+    noise.emplace_back(faults::FaultyLinks{all, all, effect_of(kind), by, percent});
+  }
+  return noise;
+}
+
+Nodes draw_minority(const Nemesis& nemesis, NodeId target, Random& random) {
+  if (!nemesis.is_quorum) return {};
+  Nodes others = without(nemesis.nodes, {target});
+  shuffle(others, random);
+  Nodes minority;
+  for (const NodeId id : joined({target}, others)) {
+    minority.push_back(id);
+    if (!nemesis.is_quorum(without(nemesis.nodes, minority))) minority.pop_back();
+  }
+  return minority;
+}
+
+}  // namespace octet::grading

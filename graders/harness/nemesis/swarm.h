@@ -1,0 +1,34 @@
+#pragma once
+
+#include <vector>
+
+#include "graders/harness/nemesis/nemesis.h"
+
+namespace octet::grading {
+
+/// What a turn of the nemesis waits for.
+enum class Trigger : std::uint8_t { phase_change, rare_message, round_trip, timeouts };
+
+/// The features of one run. With all features at once, some would hide others: a node that crashes
+/// all the time never has a long queue (Groce et al. 2012). The lists repeat frequent elements.
+struct Swarm {
+  std::vector<FaultKind> faults;
+  std::vector<Trigger> triggers;
+  std::vector<Nemesis::Operation> workload;
+  std::uint64_t load = 0;       // operations in a timeout, on average
+  std::size_t max_faults = 0;   // at the same time
+  std::uint64_t max_turns = 0;  // of one fault
+};
+
+Swarm draw_swarm(const Nemesis& nemesis, Random& random);
+
+/// A fault of this kind at the target, or on its links.
+sim::faults::Any draw_fault(const Nemesis& nemesis, FaultKind kind, NodeId target, Random& random);
+
+/// Rare faults of messages on all links. Often there are none.
+std::vector<sim::faults::Any> draw_noise(const Nemesis& nemesis, Random& random);
+
+/// As many nodes as a quorum can do without. The target is one of them, if that is possible.
+Nemesis::Nodes draw_minority(const Nemesis& nemesis, NodeId target, Random& random);
+
+}  // namespace octet::grading
