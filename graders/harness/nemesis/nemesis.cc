@@ -52,6 +52,15 @@ class NemesisRun {
     workload_random_ = Random(mix(world_.seed()) + turn_, "workload");
   }
 
+  /// Returns false if the condition does not hold within this number of timeouts.
+  bool run_workload(const std::function<bool()>& until, int timeouts) {
+    for (int quarter = 0; quarter < 4 * timeouts; ++quarter) {
+      if (world_.run_until(until, nemesis_.timeout / 4)) return true;
+      if (workload_random_.below(4) < swarm_.load) operate_somewhere();
+    }
+    return false;
+  }
+
   /// Runs the workload until the trigger fires, and a moment longer. Returns its node.
   std::optional<NodeId> wait_for(Trigger trigger) {
     const auto take = [&]() -> std::optional<NodeId> {
@@ -66,11 +75,11 @@ class NemesisRun {
       if (next) node = next;
       return next && --count == 0;
     };
-    const int quarters = trigger == Trigger::timeouts ? one_of<int>(random_, {4, 10, 16}) : 8;
-    for (int i = 0; i < quarters && trigger != Trigger::round_trip; ++i) {
-      if (workload_random_.below(4) < swarm_.load)
-        operate(one_of(workload_random_, nemesis_.nodes));
-      if (world_.run_until(has_fired, nemesis_.timeout / 4)) break;
+    if (trigger == Trigger::leader) {
+      if (wait_for_leader_other_than({})) operate_somewhere();
+      world_.run_for(one_of<Duration>(random_, {0ms, 25ms, 50ms}));
+    } else if (trigger != Trigger::round_trip) {
+      run_workload(has_fired, trigger == Trigger::timeouts ? one_of<int>(random_, {1, 2, 4}) : 2);
     }
     // Before the node's write is durable, before its messages arrive, or before the replies do.
     world_.run_for(node ? one_of<Duration>(random_, {0ms, 1ms, 1ms, 6ms, 12ms, 25ms})
@@ -78,53 +87,81 @@ class NemesisRun {
     return node;
   }
 
+  bool is_target(NodeId id) const { return std::ranges::count(lasting_, id, &Lasting::target) > 0; }
+
+  /// Prefers a leader that has no fault, because the others are often deposed.
   NodeId leader_or(NodeId other, Random& random) const {
-    const std::uint64_t draw = random.next();
-    const Nodes leaders = nemesis_.leaders ? nemesis_.leaders() : Nodes();
-    return leaders.empty() ? other : leaders[draw % leaders.size()];
+    Random draws(random.next(), "leader");
+    Nodes leaders = nemesis_.leaders ? nemesis_.leaders() : Nodes();
+    if (!one_in(draws, 6)) std::erase_if(leaders, [this](NodeId id) { return is_target(id); });
+    return leaders.empty() ? other : one_of(draws, leaders);
   }
 
   NodeId choose_target(std::optional<NodeId> trigger) {
     const NodeId any = one_of(random_, nemesis_.nodes);
-    const NodeId leader = leader_or(any, random_);
+    const NodeId leader = leader_or(trigger.value_or(any), random_);
+    if (swarm_.hunts_leaders) return leader;
     return one_of<NodeId>(random_, {trigger.value_or(any), trigger.value_or(leader), leader, any});
   }
 
-  /// One operation or a burst, at this node or at a leader.
+  /// One operation, or a burst.
   void operate(NodeId at) {
     if (swarm_.workload.empty() || !world_.failure().empty()) return;
-    if (!one_in(workload_random_, 4)) at = leader_or(at, workload_random_);
     for (int left = one_of<int>(workload_random_, {1, 1, 1, 1, 2, 4}); left > 0; --left) {
       const Nemesis::Operation operation = one_of(workload_random_, swarm_.workload);
       if (world_.is_up(at)) operation(at, workload_random_);
     }
   }
 
+  void operate_somewhere() {
+    const NodeId any = one_of(workload_random_, nemesis_.nodes);
+    operate(one_in(workload_random_, 4) ? any : leader_or(any, workload_random_));
+  }
+
   void change_faults(NodeId target) {
     if (swarm_.faults.empty()) return;
     const FaultKind kind = one_of(random_, swarm_.faults);
-    const bool replaces = kind == FaultKind::partition && !one_in(random_, 4);
-    const std::optional<NodeId> recovered = end_faults([&](const Lasting& each) {
+    const bool replaces = kind == FaultKind::partition && !swarm_.nests_partitions;
+    const Nodes returned = end_faults([&](const Lasting& each) {
       return each.last_turn <= turn_ || (replaces && each.fault.is<sim::faults::Partition>());
     });
-    // A node that has just come back is far behind, or has a state that nobody else has.
-    if (one_in(random_, 2) && kind != FaultKind::partition) target = recovered.value_or(target);
     const auto is_aimed = [](const Lasting& each) { return each.target.has_value(); };
     if (std::cmp_less(std::ranges::count_if(lasting_, is_aimed), swarm_.max_faults)) {
-      inject_at(target, kind);
-      // Two nodes time out at the same moment, or the power fails.
-      if (kind <= FaultKind::pause && one_in(random_, 5)) {
-        const Nodes others = without(nemesis_.nodes, {target});
-        for (const NodeId id : others) {
-          if (random_.below(others.size()) < 2) inject_at(id, kind);
-        }
-      }
+      for (const NodeId id : with_companions(target, kind)) inject_at(id, kind);
     }
-    if (one_in(workload_random_, 2)) operate(target);
+    if (!one_in(workload_random_, 4)) operate(target);
+    if (!returned.empty() && !swarm_.relapses.empty() && one_in(random_, 2))
+      relapse(returned.back());
+  }
+
+  /// A node that returns is far behind, or has a state that nobody else has. It gets another fault
+  /// just when it begins to catch up.
+  void relapse(NodeId id) {
+    if (is_target(id) || (nemesis_.leaders && !wait_for_leader_other_than(id))) return;
+    const std::uint64_t last_old = last_number_;
+    inject_at(id, one_of(random_, swarm_.relapses));
+    run_workload([] { return false; }, one_of<int>(random_, {2, 4, 6}));
+    end_faults([&](const Lasting& each) { return each.fault.number > last_old; });
+    world_.run_for(25ms);
+  }
+
+  bool wait_for_leader_other_than(std::optional<NodeId> other) {
+    const auto is_new = [&](NodeId id) { return id != other && !is_target(id); };
+    return run_workload([&] { return std::ranges::any_of(nemesis_.leaders(), is_new); }, 4);
+  }
+
+  /// Sometimes several nodes lose power, or time out at the same moment after a pause.
+  Nodes with_companions(NodeId target, FaultKind kind) {
+    if ((kind != FaultKind::crash && kind != FaultKind::pause) || !one_in(random_, 4))
+      return {target};
+    Nodes others = without(nemesis_.nodes, {target});
+    shuffle(others, random_);
+    if (!others.empty() && one_in(random_, 2)) others.resize(1);
+    return joined({target}, others);
   }
 
   void inject_at(NodeId target, FaultKind kind) {
-    Random random = random_;  // so the faults of a turn end together
+    Random random = random_;  // companions get the same fault
     const std::uint64_t turns = 1 + mix(world_.seed() ^ mix(turn_)) % swarm_.max_turns;
     if (kind == FaultKind::duplication && one_in(random, 2)) return replay(target, random);
     const bool is_crash = kind == FaultKind::crash || kind == FaultKind::crash_in_handler;
@@ -153,21 +190,23 @@ class NemesisRun {
     return true;
   }
 
-  /// Returns the target of one of them.
-  std::optional<NodeId> end_faults(const std::function<bool(const Lasting&)>& is_over) {
-    std::optional<NodeId> target;
+  /// Returns the targets of the partitions and crashes among them.
+  Nodes end_faults(const std::function<bool(const Lasting&)>& is_over) {
+    Nodes returned;
     for (const Lasting& each : lasting_) {
       if (!is_over(each)) continue;
       // The test must see the outputs of a node before its next incarnation begins.
       world_.run_for(0ms).revoke(each.fault.number).run_for(0ms);
-      if (each.target) target = each.target;
+      if (each.target &&
+          (each.fault.is<sim::faults::Partition>() || each.fault.is<sim::faults::Crash>()))
+        returned.push_back(*each.target);
       if (const auto* links = std::get_if<sim::faults::FaultyLinks>(&each.fault.what))
         calm_at_ = std::max(calm_at_, world_.now() + links->by);
       if (const auto* disk = std::get_if<sim::faults::SlowDisk>(&each.fault.what))
         calm_at_ = std::max(calm_at_, world_.now() + disk->latency);
     }
     std::erase_if(lasting_, is_over);
-    return target;
+    return returned;
   }
 
   /// The faults of these nodes stay, as in the liveness mode of TigerBeetle's simulator. If all

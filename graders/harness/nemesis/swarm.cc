@@ -87,6 +87,7 @@ Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
   using enum Trigger;
   Swarm swarm;
   std::vector<FaultKind> kinds(nemesis.faults.begin(), nemesis.faults.end());
+  if (kinds.size() > 1) std::erase(kinds, FaultKind::clock_drift);  // it is part of the noise
   // Most other faults matter only when a partition has let the nodes diverge.
   if (nemesis.faults.contains(FaultKind::partition))
     kinds.insert(kinds.end(), 3, FaultKind::partition);
@@ -99,6 +100,17 @@ Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
   swarm.load = one_of<std::uint64_t>(random, {1, 1, 2, 4});
   swarm.max_faults = one_of<std::size_t>(random, {1, 2, 3, 5});
   swarm.max_turns = one_of<std::uint64_t>(random, {2, 5, 10});
+  for (const FaultKind kind : {FaultKind::pause, FaultKind::delay, FaultKind::duplication}) {
+    if (nemesis.faults.contains(kind) && one_in(random, kind == FaultKind::pause ? 2 : 4))
+      swarm.relapses.push_back(kind);
+  }
+  swarm.hunts_leaders = nemesis.leaders && one_in(random, 2);
+  if (swarm.hunts_leaders) {
+    swarm.triggers.insert(swarm.triggers.end(), 2 * swarm.triggers.size(), leader);
+    if (nemesis.faults.contains(FaultKind::partition))
+      swarm.faults.insert(swarm.faults.end(), swarm.faults.size(), FaultKind::partition);
+  }
+  swarm.nests_partitions = one_in(random, 3);
   return swarm;
 }
 
@@ -133,6 +145,9 @@ std::vector<faults::Any> draw_noise(const Nemesis& nemesis, Random& random) {
     const auto percent = one_of<std::uint32_t>(random, {2, 5, 20});
     noise.emplace_back(faults::FaultyLinks{all, all, effect_of(kind), by, percent});
   }
+  if (!nemesis.faults.contains(FaultKind::clock_drift) || one_in(random, 3)) return noise;
+  for (const NodeId id : nemesis.nodes)
+    noise.push_back(draw_fault(nemesis, FaultKind::clock_drift, id, random));
   return noise;
 }
 

@@ -7,7 +7,7 @@
 namespace octet::grading {
 
 /// What a turn of the nemesis waits for.
-enum class Trigger : std::uint8_t { phase_change, rare_message, round_trip, timeouts };
+enum class Trigger : std::uint8_t { leader, phase_change, rare_message, round_trip, timeouts };
 
 /// The features of one run. With all features at once, some would hide others: a node that crashes
 /// all the time never has a long queue (Groce et al. 2012). The lists repeat frequent elements.
@@ -15,9 +15,12 @@ struct Swarm {
   std::vector<FaultKind> faults;
   std::vector<Trigger> triggers;
   std::vector<Nemesis::Operation> workload;
-  std::uint64_t load = 0;       // operations in a timeout, on average
-  std::size_t max_faults = 0;   // at the same time
-  std::uint64_t max_turns = 0;  // of one fault
+  std::vector<FaultKind> relapses;  // one of them hits a node when its partition or crash ends
+  bool hunts_leaders = false;
+  bool nests_partitions = false;  // otherwise a partition ends the previous ones
+  std::uint64_t load = 0;         // operations in a timeout, on average
+  std::size_t max_faults = 0;     // at the same time
+  std::uint64_t max_turns = 0;    // of one fault
 };
 
 Swarm draw_swarm(const Nemesis& nemesis, Random& random);
@@ -25,7 +28,7 @@ Swarm draw_swarm(const Nemesis& nemesis, Random& random);
 /// A fault of this kind at the target, or on its links.
 sim::faults::Any draw_fault(const Nemesis& nemesis, FaultKind kind, NodeId target, Random& random);
 
-/// Rare faults of messages on all links. Often there are none.
+/// Faults in the background: all links disturb a few messages, and all clocks drift.
 std::vector<sim::faults::Any> draw_noise(const Nemesis& nemesis, Random& random);
 
 /// As many nodes as a quorum can do without. The target is one of them, if that is possible.
