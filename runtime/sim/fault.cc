@@ -44,6 +44,9 @@ FaultText format_fault(const faults::CrashInHandler& fault) {
       node_text(fault.node) + " crashes " + after_effects(fault.effects) + " of its next handler",
       "restarts"};
 }
+FaultText format_fault(const faults::CrashBeforeWrite& fault) {
+  return {node_text(fault.node) + " is set to crash just before a write", "runs normally"};
+}
 FaultText format_fault(const faults::Pause& fault) {
   return {node_text(fault.node) + " pauses", "continues"};
 }

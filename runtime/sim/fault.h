@@ -30,6 +30,11 @@ struct CrashInHandler {
   std::int64_t effects = 0;  // of its next handler, which happen before the crash
   bool operator==(const CrashInHandler&) const = default;
 };
+/// In its next handler that writes after a message, an output or another write.
+struct CrashBeforeWrite {
+  NodeId node;
+  bool operator==(const CrashBeforeWrite&) const = default;
+};
 struct Pause {
   NodeId node;
   bool operator==(const Pause&) const = default;
@@ -100,7 +105,7 @@ struct Delay {
 };
 
 using Any = std::variant<Crash, CrashInHandler, Pause, LinkCut, Partition, ClockDrift, ClockJump,
-                         SlowDisk, FaultyLinks, Replay, Loss, Duplication, Delay>;
+                         SlowDisk, CrashBeforeWrite, FaultyLinks, Replay, Loss, Duplication, Delay>;
 
 }  // namespace faults
 

@@ -78,6 +78,7 @@ class Host final : public Environment {
   bool is_paused = false;
   std::vector<Deferred> deferred;
   std::optional<std::size_t> crash_after_effects;            // in the next handler
+  bool crashes_before_write = false;                         // see faults::CrashBeforeWrite
   std::vector<Bytes> outputs;                                // of all incarnations
   std::vector<std::function<void(const Bytes&)>> listeners;  // called with each output
 

@@ -30,6 +30,7 @@ void World::crash_host(Host& host) {
   host.waiting.clear();
   host.is_paused = false;
   host.crash_after_effects.reset();
+  host.crashes_before_write = false;
   std::string text;
   if (in_flight > 0) {
     text = std::to_string(kept) + " of " + std::to_string(in_flight) + " writes in flight survive";

@@ -11,6 +11,22 @@
 #include "runtime/untrusted_text.h"
 
 namespace octet::sim {
+namespace {
+
+/// The position of the last write, if a message, an output or another write comes before it.
+std::optional<std::size_t> late_write(const std::vector<AnyEffect>& effects) {
+  using enum AnyEffect::Kind;
+  std::optional<std::size_t> position;
+  bool has_acted = false;
+  for (std::size_t i = 0; i < effects.size(); ++i) {
+    const AnyEffect::Kind kind = effects[i].kind;
+    if (has_acted && (kind == persist || kind == compact)) position = i;
+    if (kind != set_timer && kind != cancel_timer) has_acted = true;
+  }
+  return position;
+}
+
+}  // namespace
 
 [[gnu::noinline]] void stop_here(const char* class_name, const char* function) {
   // The debugger reads both arguments, so the compiler must keep the call.
@@ -50,7 +66,8 @@ void World::handle(Host& host, const NodeEvent& event) {
   }
 
   // No effect runs another handler at once, so the list does not change in this loop.
-  const auto crash = std::exchange(host.crash_after_effects, std::nullopt);
+  auto crash = std::exchange(host.crash_after_effects, std::nullopt);
+  if (!crash && host.crashes_before_write) crash = late_write(effects_);
   const std::size_t count = std::min(crash.value_or(effects_.size()), effects_.size());
   for (std::size_t i = 0; i < count; ++i) perform(host, std::move(effects_[i]));
   trace_.returned(number, *host.node);

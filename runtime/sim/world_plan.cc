@@ -112,6 +112,7 @@ void World::begin(const Fault& fault) {
       [&](const faults::CrashInHandler& what) {
         crash_after_effects(what.node, static_cast<std::size_t>(what.effects));
       },
+      [&](const faults::CrashBeforeWrite& what) { host(what.node).crashes_before_write = true; },
       [&](const faults::Pause& what) { pause(what.node); },
       [&](const faults::Replay& what) { replay(what); },
       [&](const faults::ClockDrift& what) { skew_clock(what.node, what.parts_per_million); },
@@ -134,6 +135,10 @@ void World::end(const Fault& fault) {
       [&](const faults::Crash& what) { restart(what.node); },
       [&](const faults::CrashInHandler& what) {
         host(what.node).crash_after_effects.reset();  // no handler ran
+        restart(what.node);
+      },
+      [&](const faults::CrashBeforeWrite& what) {
+        host(what.node).crashes_before_write = false;
         restart(what.node);
       },
       [&](const faults::Pause& what) { resume(what.node); },

@@ -81,6 +81,8 @@ class NemesisRun {
     } else if (trigger != Trigger::round_trip) {
       run_workload(has_fired, trigger == Trigger::timeouts ? one_of<int>(random_, {1, 2, 4}) : 2);
     }
+    if (Random random = random_; swarm_.replays)
+      replay(node.value_or(leader_or(nemesis_.nodes.front(), random_)), random);
     // Before the node's write is durable, before its messages arrive, or before the replies do.
     world_.run_for(node ? one_of<Duration>(random_, {0ms, 1ms, 1ms, 6ms, 12ms, 25ms})
                         : one_of<Duration>(random_, {3ms, 6ms, 12ms, 25ms}));
@@ -152,8 +154,10 @@ class NemesisRun {
 
   /// Sometimes several nodes lose power, or time out at the same moment after a pause.
   Nodes with_companions(NodeId target, FaultKind kind) {
-    if ((kind != FaultKind::crash && kind != FaultKind::pause) || !one_in(random_, 4))
-      return {target};
+    // may_crash() cannot know of crashes that are still to come.
+    const bool is_shared = kind == FaultKind::crash || kind == FaultKind::pause ||
+                           (kind == FaultKind::crash_in_handler && !nemesis_.may_crash);
+    if (!is_shared || !one_in(random_, 3)) return {target};
     Nodes others = without(nemesis_.nodes, {target});
     shuffle(others, random_);
     if (!others.empty() && one_in(random_, 2)) others.resize(1);

@@ -110,6 +110,7 @@ Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
     if (nemesis.faults.contains(FaultKind::partition))
       swarm.faults.insert(swarm.faults.end(), swarm.faults.size(), FaultKind::partition);
   }
+  swarm.replays = nemesis.faults.contains(FaultKind::duplication) && one_in(random, 3);
   swarm.nests_partitions = one_in(random, 3);
   return swarm;
 }
@@ -120,6 +121,7 @@ faults::Any draw_fault(const Nemesis& nemesis, FaultKind kind, NodeId target, Ra
     case FaultKind::crash:
       return faults::Crash{target};
     case FaultKind::crash_in_handler:
+      if (!one_in(random, 3)) return faults::CrashBeforeWrite{target};
       return faults::CrashInHandler{target, one_of<int>(random, {0, 1, 1, 2, 2, 3, 4, 5})};
     case FaultKind::pause:
       return faults::Pause{target};

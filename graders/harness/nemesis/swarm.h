@@ -17,6 +17,7 @@ struct Swarm {
   std::vector<Nemesis::Operation> workload;
   std::vector<FaultKind> relapses;  // one of them hits a node when its partition or crash ends
   bool hunts_leaders = false;
+  bool replays = false;           // a node that fires a trigger receives old messages at once
   bool nests_partitions = false;  // otherwise a partition ends the previous ones
   std::uint64_t load = 0;         // operations in a timeout, on average
   std::size_t max_faults = 0;     // at the same time
