@@ -43,7 +43,6 @@ add_library(octet_worlds STATIC
   sim/fault.cc
   sim/network.cc
   sim/recorder.cc
-  sim/random_faults.cc
   sim/world.cc
   sim/world_effects.cc
   sim/world_faults.cc

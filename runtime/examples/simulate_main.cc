@@ -33,7 +33,7 @@ void write_trace(const Arguments& arguments, std::uint64_t seed, const Minimized
 int run(const Arguments& arguments) {
   for (std::uint64_t seed = arguments.seed; seed < arguments.seed + arguments.seeds; ++seed) {
     const Minimized result = minimize(examples::primary_backup_experiment(seed, arguments.is_hasty),
-                                      examples::fault_schedule(seed));
+                                      examples::fault_schedule());
     if (result.property.empty()) continue;
     std::printf("seed %llu, after %zu runs: %s\n", static_cast<unsigned long long>(seed),
                 result.runs, result.report().c_str());

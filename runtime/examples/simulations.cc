@@ -4,7 +4,6 @@
 
 #include "runtime/examples/application.h"
 #include "runtime/examples/primary_backup.h"
-#include "runtime/sim/random_faults.h"
 #include "runtime/type_erasure/erased_node.h"
 
 namespace octet::examples {
@@ -23,12 +22,7 @@ std::string check_backup(const sim::World& world) {
 
 void play(sim::World& world, bool is_hasty) {
   using namespace std::chrono_literals;
-  for (const NodeId id : {1, 2}) {
-    world.add(id, [is_hasty] {
-      return make_node(Replica({.primary = 1, .backup = 2, .is_hasty = is_hasty}));
-    });
-  }
-  world.always("what is counted is stored", [&world] { return check_backup(world); });
+  add_primary_and_backup(world, is_hasty);
   Application application(world, 1, 1);
   for (int i = 0; i < 20; ++i) {
     world.at(i * 500ms, [&application, i] { application.store("entry " + std::to_string(i)); });
@@ -38,6 +32,15 @@ void play(sim::World& world, bool is_hasty) {
 
 }  // namespace
 
+void add_primary_and_backup(sim::World& world, bool is_hasty) {
+  for (const NodeId id : {1, 2}) {
+    world.add(id, [is_hasty] {
+      return make_node(Replica({.primary = 1, .backup = 2, .is_hasty = is_hasty}));
+    });
+  }
+  world.always("what is counted is stored", [&world] { return check_backup(world); });
+}
+
 Experiment primary_backup_experiment(std::uint64_t seed, bool is_hasty) {
   return {.seed = seed,
           .options = {.network = {.loss = 10_percent,
@@ -46,16 +49,19 @@ Experiment primary_backup_experiment(std::uint64_t seed, bool is_hasty) {
           .play = [is_hasty](sim::World& world) { play(world, is_hasty); }};
 }
 
-sim::Plan fault_schedule(std::uint64_t seed) {
-  return sim::draw_plan(seed, {.nodes = {1, 2},
-                               .crashes = 10,
-                               .handler_crashes = 10,
-                               .pauses = 5,
-                               .cuts = 5,
-                               .partitions = 5,
-                               .drifts = 5,
-                               .jumps = 5,
-                               .slow_disks = 5});
+sim::Plan fault_schedule() {
+  using namespace std::chrono_literals;
+  sim::Plan plan;
+  for (int i = 0; i < 10; ++i) {
+    const Duration at = i * 1s;
+    plan.push_back({sim::faults::Crash{1}, at + 100ms, at + 200ms});
+    plan.push_back({sim::faults::Pause{2}, at + 200ms, at + 300ms});
+    plan.push_back({sim::faults::ClockJump{1, 1h}, at + 300ms, at + 400ms});
+    plan.push_back({sim::faults::SlowDisk{2, 20ms}, at + 300ms, at + 400ms});
+    plan.push_back({sim::faults::CrashInHandler{2, i / 2 % 3}, at + 400ms, at + 700ms});
+    plan.push_back({sim::faults::Partition{{1}}, at + 800ms, at + 900ms});
+  }
+  return plan;
 }
 
 }  // namespace octet::examples

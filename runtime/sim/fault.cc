@@ -9,6 +9,10 @@ namespace {
 using codec::duration_text;
 using codec::id_text;
 
+std::string rounded_text(Duration time) {
+  return duration_text(std::chrono::round<std::chrono::milliseconds>(time));
+}
+
 std::string node_text(NodeId id) {
   return "node " + id_text(id);
 }
@@ -119,8 +123,8 @@ std::string to_string(const Fault& fault) {
            id_text(message->from) + " to " + id_text(message->to) + ", sent at " +
            duration_text(fault.at) + ", " + words.begins;
   }
-  std::string text = words.begins + " at " + duration_text(fault.at);
-  if (fault.until > fault.at) text += " and " + words.ends + " at " + duration_text(fault.until);
+  std::string text = words.begins + " at " + rounded_text(fault.at);
+  if (fault.until > fault.at) text += " and " + words.ends + " at " + rounded_text(fault.until);
   if (fault.until == fault.at && fault.number != 0 && !words.ends.empty())
     text += " and " + words.ends + " at once";
   return text;

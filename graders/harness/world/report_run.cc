@@ -145,17 +145,17 @@ std::string describe_divergence(const trace::Trace& trace, trace::Events::const_
 
 }  // namespace
 
-void keep_passing(const Experiment& experiment, const sim::Plan& plan) {
+void keep_passing(const Experiment& experiment) {
   const TestInvocation& invocation = current_invocation();
   if (!invocation.keep_passing && !invocation.shows_prints) return;
-  trace::Trace trace = traced(experiment, plan, max_trace_events, invocation.stop_at);
+  trace::Trace trace = traced(experiment, sim::Plan(), max_trace_events, invocation.stop_at);
   show_prints(trace);
   if (invocation.keep_passing) save_trace(std::move(trace));
 }
 
-void report_failure(const Experiment& experiment, const sim::Plan& plan, const sim::World& failed) {
+void report_failure(const Experiment& experiment, const sim::World& failed) {
   record_before_shrinking(failed);
-  const Minimized smallest = minimize(experiment, plan, max_runs(failed));
+  const Minimized smallest = minimize(experiment, {}, max_runs(failed));
   if (smallest.property.empty())
     fail(note_difference() + "Only one run failed: " + failed.failure());
   const Experiment shrunk{experiment.seed, smallest.options, experiment.play};
@@ -168,15 +168,14 @@ void report_failure(const Experiment& experiment, const sim::Plan& plan, const s
   fail({text, smallest.failure.mentions}, smallest.property);
 }
 
-void report_without_shrinking(const Experiment& experiment, const sim::Plan& plan,
-                              const sim::World& failed, std::uint64_t handlers,
-                              std::uint64_t max_events) {
+void report_without_shrinking(const Experiment& experiment, const sim::World& failed,
+                              std::uint64_t handlers, std::uint64_t max_events) {
   if (report() == nullptr) fail(failed.failure(), failed.property());
   record_before_shrinking(failed);
   sim::Progress& progress = report()->progress;
   const bool is_in_run = progress.fatal > handlers && progress.fatal <= progress.handlers;
   progress.fatal = is_in_run ? progress.fatal + progress.handlers - handlers : 0;
-  const trace::Trace trace = traced_end(experiment, plan, failed.events(), max_events);
+  const trace::Trace trace = traced_end(experiment, {}, failed.events(), max_events);
   save_trace(trace);
   log_counterexample(trace);
   report()->events += failed.events() - std::min(failed.events(), max_events);

@@ -17,13 +17,8 @@ std::uint64_t seed_of(std::uint64_t run) {
   return run == 0 ? first : mix(mix(first) ^ run);
 }
 
-sim::Plan plan_of(const Trial& trial, std::uint64_t seed) {
-  return trial.faults.nodes.empty() ? sim::Plan() : sim::draw_plan(seed, trial.faults);
-}
-
-std::uint64_t fingerprint(const Experiment& experiment, const sim::Plan& plan) {
+std::uint64_t fingerprint(const Experiment& experiment) {
   sim::World world(experiment.seed, experiment.options);
-  world.apply(plan);
   experiment.play(world);
   return world.fingerprint();
 }
@@ -33,31 +28,28 @@ void note_fingerprint(std::uint64_t of_first_run) {
 }
 
 /// Repeats the run and compares. If the runs differ, every verdict would depend on luck.
-void check_determinism(const Experiment& experiment, const sim::Plan& plan,
-                       const sim::World& world) {
+void check_determinism(const Experiment& experiment, const sim::World& world) {
   const std::uint64_t first = world.fingerprint();
   note_fingerprint(first);
-  if (fingerprint(experiment, plan) == first) return;
-  const trace::Trace rerun = traced(experiment, plan);
-  report_difference(rerun, traced(experiment, plan));
+  if (fingerprint(experiment) == first) return;
+  const trace::Trace rerun = traced(experiment, sim::Plan());
+  report_difference(rerun, traced(experiment, sim::Plan()));
 }
 
 std::uint64_t handlers_so_far() {
   return report() != nullptr ? report()->progress.handlers : 0;
 }
 
-void run_once(const Experiment& experiment, const sim::Plan& plan, bool is_first) {
+void run_once(const Experiment& experiment, bool is_first) {
   const std::uint64_t handlers = handlers_so_far();
   sim::World world(experiment.seed, experiment.options);
-  world.apply(plan);
   sim::work_so_far() = {.runs = 1};
   experiment.play(world);
   if (report() != nullptr) report()->work += sim::work_so_far();
   const bool is_crash_replay = current_invocation().fatal_handler != 0 && !world.failure().empty();
-  if (is_crash_replay)
-    report_without_shrinking(experiment, plan, world, handlers, max_trace_events);
-  if (is_first) check_determinism(experiment, plan, world);
-  if (!world.failure().empty()) report_failure(experiment, plan, world);
+  if (is_crash_replay) report_without_shrinking(experiment, world, handlers, max_trace_events);
+  if (is_first) check_determinism(experiment, world);
+  if (!world.failure().empty()) report_failure(experiment, world);
 }
 
 }  // namespace
@@ -69,12 +61,8 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
     experiment.options.keep_fingerprint = run == 0;
     return experiment;
   };
-  for (std::uint64_t run = 0; run < trial.runs; ++run) {
-    const Experiment experiment = experiment_of(run);
-    const sim::Plan plan = plan_of(trial, experiment.seed);
-    run_once(experiment, plan, run == 0);
-  }
-  keep_passing(experiment_of(0), plan_of(trial, seed_of(0)));
+  for (std::uint64_t run = 0; run < trial.runs; ++run) run_once(experiment_of(run), run == 0);
+  keep_passing(experiment_of(0));
 }
 
 void simulate_untraced(const sim::WorldOptions& options,
@@ -86,7 +74,7 @@ void simulate_untraced(const sim::WorldOptions& options,
   sim::World world(experiment.seed, experiment.options);
   experiment.play(world);
   if (world.failure().empty()) return;
-  report_without_shrinking(experiment, {}, world, handlers, traced_events);
+  report_without_shrinking(experiment, world, handlers, traced_events);
 }
 
 }  // namespace octet::grading

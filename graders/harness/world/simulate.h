@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <functional>
 
-#include "runtime/sim/random_faults.h"
 #include "runtime/sim/world.h"
 
 namespace octet::grading {
@@ -11,19 +10,16 @@ namespace octet::grading {
 /// The worlds in which a scenario runs, and the number of runs.
 struct Trial {
   sim::WorldOptions options = {.max_events = 1'000'000};
-  sim::RandomFaults faults = {};  // random faults; none if it names no nodes
-  std::uint64_t runs = 1;         // each run has its own seed and its own faults
+  std::uint64_t runs = 1;  // each run has its own seed
 };
 
 /// Runs a scenario in the simulator, and ends the test if a run fails:
 ///
 ///     GRADED_TEST(Locks, OneInside, 4, "at most one process is inside (X1)") {
-///       simulate({.faults = {.nodes = {1, 2, 3}, .crashes = 2}, .runs = 50}, [](sim::World& world)
-///       {
+///       simulate({.runs = 50}, [](sim::World& world) {
 ///         for (const NodeId id : {1, 2, 3}) world.add(id, [] { return make_lock(...); });
 ///         world.always("at most one is inside", [&] { return ... });
-///         world.run_for(20s);
-///         EXPECT_GT(entered(world), 10) << "the test means nothing when nobody enters";
+///         run_nemesis(world, {...});  // or faults of your own choice
 ///       });
 ///     }
 ///

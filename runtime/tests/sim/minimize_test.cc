@@ -58,7 +58,7 @@ using examples::primary_backup_experiment;
 TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
   std::multiset<std::size_t> sizes;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    const Minimized result = minimize(primary_backup_experiment(seed, true), fault_schedule(seed));
+    const Minimized result = minimize(primary_backup_experiment(seed, true), fault_schedule());
     if (result.property.empty()) continue;
     sizes.insert(result.plan.size());
     EXPECT_TRUE(result.is_minimal);
@@ -88,22 +88,20 @@ constexpr std::uint64_t failing_seed = 24;
 
 TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
   const auto report = [] {
-    return minimize(primary_backup_experiment(failing_seed, true), fault_schedule(failing_seed))
-        .report();
+    return minimize(primary_backup_experiment(failing_seed, true), fault_schedule()).report();
   };
   EXPECT_EQ(report(), report());
   EXPECT_EQ(report(),
-            "the primary counts 11 entries on the backup, which has 10\n"
-            "51 faults happened; this one is enough:\n"
-            "  - node 2 crashes after the 1st effect of its next handler at 5s and restarts at 8s");
+            "the primary counts 5 entries on the backup, which has 4\n"
+            "26 faults happened; this one is enough:\n"
+            "  - node 2 crashes after the 1st effect of its next handler at 2s and restarts at 3s");
 }
 
 TEST(Minimize, TheLimitOfRunsIsKeptAndReported) {
-  const Minimized whole =
-      minimize(primary_backup_experiment(failing_seed, true), fault_schedule(failing_seed));
+  const Minimized whole = minimize(primary_backup_experiment(failing_seed, true), fault_schedule());
   ASSERT_FALSE(whole.property.empty());
   const Minimized result =
-      minimize(primary_backup_experiment(failing_seed, true), fault_schedule(failing_seed), 5);
+      minimize(primary_backup_experiment(failing_seed, true), fault_schedule(), 5);
   EXPECT_EQ(result.runs, 5U);
   EXPECT_FALSE(result.is_minimal);
   EXPECT_GE(result.plan.size(), whole.plan.size());

@@ -13,7 +13,7 @@ namespace {
 /// A run with everything in it.
 Trace faulty_run(std::uint64_t seed) {
   Trace trace =
-      traced(examples::primary_backup_experiment(seed, false), examples::fault_schedule(seed));
+      traced(examples::primary_backup_experiment(seed, false), examples::fault_schedule());
   trace.title = "a \"faulty\"\nrun";
   trace.violation = "none, really";
   trace.witnesses = {3, 5};

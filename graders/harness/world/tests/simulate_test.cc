@@ -116,6 +116,17 @@ TEST(Simulate, APassingTestLeavesItsFirstRun) {
   EXPECT_GT(trace.events.size(), 100U);
 }
 
+TEST(Simulate, OnlyTheSelfTestDemandsCoverageMarks) {
+  const std::string test = "Passes.EveryFaultSchedule";
+  EXPECT_EQ(whole().tests.at(test)["passed"], true);
+  const TemporaryFolder folder;
+  EvilRun({"--test", test, "--coverage", "--json", folder.file("json")}).wait();
+  const auto result = tests_in(folder.file("json")).at(test);
+  EXPECT_EQ(result["passed"], false);
+  EXPECT_TRUE(contains(result["output"], "coverage mark: the backup overtakes the primary"));
+  EXPECT_FALSE(contains(result["output"], "coverage mark: a run ends"));
+}
+
 TEST(Simulate, AHandlerThatHangsIsNamed) {
   const std::string hung_function = "one call of a handler used 2 seconds of CPU time";
   const std::vector<std::pair<std::string, std::string>> cases{

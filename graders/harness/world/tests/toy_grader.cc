@@ -7,11 +7,14 @@
 #include <cstdlib>
 #include <thread>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/stage.h"
 #include "graders/harness/world/model_check.h"
 #include "graders/harness/world/simulate.h"
 #include "runtime/check.h"
+#include "runtime/examples/application.h"
 #include "runtime/examples/simulations.h"
 #include "runtime/tests/toy.h"
 
@@ -29,15 +32,17 @@ void play_toys(sim::World& world, toy::Toy::Script script) {
 }
 
 void play_faults(bool acks_early) {
-  const Experiment experiment = examples::primary_backup_experiment(1, acks_early);
-  Trial trial{.options = experiment.options,
-              .faults = {.nodes = {1, 2}, .crashes = 10, .handler_crashes = 10, .cuts = 5},
-              .runs = 20};
-  trial.options.max_events = 1'000'000;
-  simulate(trial, experiment.play);
+  simulate({.runs = 20}, [=](sim::World& world) {
+    examples::add_primary_and_backup(world, acks_early);
+    examples::Application application(world, 1, 1);
+    const auto store = [&](NodeId, Random&) { application.store("entry"); };
+    run_nemesis(world, {.nodes = {1, 2}, .timeout = 200ms, .workload = {store}});
+    mark("a run ends");
+  });
 }
 
 GRADED_TEST(Passes, EveryFaultSchedule, 10, "a correct pair passes every fault schedule") {
+  expect_marks({"a run ends", "the backup overtakes the primary"});
   play_faults(false);
 }
 
@@ -125,10 +130,9 @@ GRADED_TEST(Fails, ModelCheckNotWritten, 5, "a handler is not there yet") {
 }
 
 GRADED_TEST(Fails, CrashesWhileShrinking, 10, "a fault and a crash") {
-  const Trial trial{.faults = {.nodes = {1}, .pauses = 2}};
-  simulate(trial, [](sim::World& world) {
+  simulate({}, [](sim::World& world) {
     play_toys(world, {});
-    world.run_for(20s);
+    run_nemesis(world, {.nodes = {1}, .timeout = 1s, .faults = {FaultKind::pause}});
     if (world.faults().empty()) std::raise(SIGSEGV);
     world.fail("there are no pauses", "there was a pause");
   });
