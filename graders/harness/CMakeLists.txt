@@ -38,6 +38,8 @@ target_link_libraries(octet_grading
 compile_alone(octet_own_new)
 set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces leave it out by its name
 target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers
+# Every allocation calls into this file, which would take 5 to 9 % of a simulated test.
+set_source_files_properties(sandbox/allocation_watch.cc PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON)
 # Stack traces show paths relative to the tree.
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 12)

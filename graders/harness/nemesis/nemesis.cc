@@ -16,10 +16,12 @@ using namespace std::chrono_literals;
 /// turn has its own random numbers, so shrinking can remove a fault and keep the later ones.
 class NemesisRun {
  public:
-  NemesisRun(sim::World& world, const Nemesis& nemesis) : world_(world), nemesis_(nemesis) {}
+  NemesisRun(sim::World& world, const Nemesis& nemesis, Swarm swarm)
+      : world_(world), nemesis_(nemesis), swarm_(std::move(swarm)) {}
 
   void run() {
-    constexpr int liveness_interval = 20;
+    if (swarm_.echoes) observer_.on_rare_message = [this](const auto& old) { echo(old); };
+    const int liveness_interval = std::min(nemesis_.turns, 20);
     for (int turn = 1; turn <= nemesis_.turns && world_.failure().empty(); ++turn) {
       begin_turn(turn);
       if (turn % liveness_interval == 1) {
@@ -29,6 +31,8 @@ class NemesisRun {
       const NodeId target = choose_target(wait_for(one_of(random_, swarm_.triggers)));
       if (turn % liveness_interval == 0 && nemesis_.is_quorum && nemesis_.expect_progress) {
         expect_progress_without(draw_minority(nemesis_, target, random_));
+      } else if (swarm_.rotates_quorums) {
+        rotate_quorum(target);
       } else {
         change_faults(target);
       }
@@ -48,6 +52,7 @@ class NemesisRun {
   void begin_turn(int turn) {
     turn_ = static_cast<std::uint64_t>(turn);
     last_number_ = turn_ << 32;
+    echoes_left_ = 12;
     random_ = Random(mix(world_.seed()) + turn_, "turn");
     workload_random_ = Random(mix(world_.seed()) + turn_, "workload");
   }
@@ -75,7 +80,9 @@ class NemesisRun {
       if (next) node = next;
       return next && --count == 0;
     };
-    if (trigger == Trigger::leader) {
+    if (trigger == Trigger::election) {
+      node = wait_for_election();
+    } else if (trigger == Trigger::leader) {
       if (wait_for_leader_other_than({})) operate_somewhere();
       world_.run_for(one_of<Duration>(random_, {0ms, 25ms, 50ms}));
     } else if (trigger != Trigger::round_trip) {
@@ -101,6 +108,7 @@ class NemesisRun {
 
   NodeId choose_target(std::optional<NodeId> trigger) {
     const NodeId any = one_of(random_, nemesis_.nodes);
+    if (swarm_.rotates_quorums && trigger) return *trigger;
     const NodeId leader = leader_or(trigger.value_or(any), random_);
     if (swarm_.hunts_leaders) return leader;
     return one_of<NodeId>(random_, {trigger.value_or(any), trigger.value_or(leader), leader, any});
@@ -147,6 +155,32 @@ class NemesisRun {
     world_.run_for(25ms);
   }
 
+  /// Leaves a bare quorum without the target. Sometimes adds another fault.
+  void rotate_quorum(NodeId target) {
+    end_faults([&](const Lasting& each) { return each.last_turn <= turn_; });
+    const NodeId any = one_of(random_, nemesis_.nodes);
+    const Nodes minority = draw_minority(nemesis_, one_in(random_, 5) ? any : target, random_);
+    if (!minority.empty())
+      inject(sim::faults::Partition{minority, without(nemesis_.nodes, minority)}, minority[0], 1);
+    if (one_in(workload_random_, 2)) operate(target);
+    if (!swarm_.faults.empty() && one_in(random_, 3))
+      inject_at(any, one_of(random_, swarm_.faults));
+  }
+
+  /// Returns the node that begins to lead.
+  std::optional<NodeId> wait_for_election() {
+    Nodes known = nemesis_.leaders();
+    Nodes elected;
+    const auto has_ended = [&] {
+      const Nodes before = std::exchange(known, nemesis_.leaders());
+      elected = without(known, before);
+      return !elected.empty();
+    };
+    if (!run_workload(has_ended, 5)) return std::nullopt;
+    if (one_in(workload_random_, 3)) operate(elected.front());
+    return elected.front();
+  }
+
   bool wait_for_leader_other_than(std::optional<NodeId> other) {
     const auto is_new = [&](NodeId id) { return id != other && !is_target(id); };
     return run_workload([&] { return std::ranges::any_of(nemesis_.leaders(), is_new); }, 4);
@@ -180,6 +214,15 @@ class NemesisRun {
     if (!nemesis_.clients.empty() && one_in(random, 4)) to = one_of(random, nemesis_.clients);
     const sim::faults::Replay fault{to, observer_.old_messages(to, random)};
     if (!fault.messages.empty()) inject(fault, to, 0);
+  }
+
+  /// Old messages overtake a new one of their type, so they arrive just when one is expected.
+  void echo(const sim::faults::Replay& old) {
+    if (old.messages.empty() || echoes_left_ == 0) return;
+    const sim::Fault fault{.what = old, .number = ((turn_ + 1) << 32) - echoes_left_--};
+    world_.at(world_.now(), [&world = world_, fault] {
+      if (world.inject(fault)) world.revoke(fault.number);
+    });
   }
 
   /// Returns false if shrinking has removed this fault.
@@ -216,6 +259,7 @@ class NemesisRun {
   /// The faults of these nodes stay, as in the liveness mode of TigerBeetle's simulator. If all
   /// faults ended, a node that is stuck would go unnoticed, or be rescued by another one.
   void expect_progress_without(const Nodes& minority) {
+    echoes_left_ = 0;
     const std::uint64_t last_old = last_number_;
     Nodes healthy = nemesis_.nodes;
     for (const NodeId id : minority) {
@@ -237,10 +281,11 @@ class NemesisRun {
   const Nemesis& nemesis_;
   Random random_{world_.seed(), "swarm"};
   Random workload_random_ = random_;
-  const Swarm swarm_ = draw_swarm(nemesis_, random_);
+  const Swarm swarm_;
   Observer observer_{world_, nemesis_};
   std::vector<Lasting> lasting_;
   std::uint64_t turn_ = 0;
+  std::uint64_t echoes_left_ = 0;  // in this turn
   std::uint64_t last_number_ = 0;  // of a fault
   Duration calm_at_{};             // when the last late message or slow write is done
 };
@@ -260,7 +305,12 @@ std::function<bool(const Nemesis::Nodes&)> at_least(std::size_t count) {
 }
 
 void run_nemesis(sim::World& world, const Nemesis& nemesis) {
-  NemesisRun(world, nemesis).run();
+  Random random(world.seed(), "swarm");
+  run_nemesis(world, nemesis, draw_swarm(nemesis, random));
+}
+
+void run_nemesis(sim::World& world, const Nemesis& nemesis, const Swarm& swarm) {
+  NemesisRun(world, nemesis, swarm).run();
 }
 
 }  // namespace octet::grading

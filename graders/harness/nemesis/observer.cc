@@ -38,6 +38,16 @@ std::vector<sim::Sent> Observer::old_messages(NodeId to, Random& random) const {
   return some;
 }
 
+sim::faults::Replay Observer::predecessors_of(const sim::Envelope& message) const {
+  sim::faults::Replay replay{message.to, {}};
+  for (const auto& [key, samples] : sent_.at(message.to)) {
+    if (samples.kept.empty() || key != (mix(samples.latest.from.value) ^ message.type())) continue;
+    replay.messages.push_back(samples.latest);
+    replay.messages.insert(replay.messages.end(), samples.kept.begin(), samples.kept.end());
+  }
+  return replay;
+}
+
 void Observer::on_sent(const sim::Envelope& message, std::uint64_t id) {
   constexpr std::size_t max_kept = 4;
   if (!sent_.contains(message.from) || !sent_.contains(message.to)) return;
@@ -46,8 +56,10 @@ void Observer::on_sent(const sim::Envelope& message, std::uint64_t id) {
   if (++samples.count == 1 || world_.now() - samples.last > 2 * nemesis_.timeout) {
     const NodeId end = draw % 2 == 0 ? message.from : message.to;
     if (std::ranges::count(nemesis_.nodes, end) > 0) rare_ = end;
+    if (on_rare_message) on_rare_message(predecessors_of(message));
   }
   samples.last = world_.now();
+  if (on_rare_message) samples.latest = {message.from, id, Bytes(message.bytes)};
 
   // Reservoir sampling (Vitter 1985).
   const std::uint64_t place = samples.count <= max_kept ? samples.count - 1 : draw % samples.count;

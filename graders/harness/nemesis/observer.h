@@ -26,6 +26,9 @@ class Observer {
   /// Some messages that were sent to this node. A rare type is as likely as a heartbeat.
   std::vector<sim::Sent> old_messages(NodeId to, Random& random) const;
 
+  /// Called when a rare message is sent, with the old ones of that type to the same receiver.
+  std::function<void(const sim::faults::Replay&)> on_rare_message;
+
  private:
   struct Phase {
     std::uint64_t handled = 0;
@@ -35,9 +38,11 @@ class Observer {
   struct Samples {
     std::uint64_t count = 0;
     Duration last{};
+    sim::Sent latest = {};
     std::vector<sim::Sent> kept;
   };
 
+  sim::faults::Replay predecessors_of(const sim::Envelope& message) const;
   void on_sent(const sim::Envelope& message, std::uint64_t id);
 
   sim::World& world_;

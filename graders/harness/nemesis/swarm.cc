@@ -112,6 +112,30 @@ Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
   }
   swarm.replays = nemesis.faults.contains(FaultKind::duplication) && one_in(random, 3);
   swarm.nests_partitions = one_in(random, 3);
+  swarm.echoes = nemesis.faults.contains(FaultKind::duplication) && one_in(random, 2);
+  return swarm;
+}
+
+Swarm draw_rotating_swarm(const Nemesis& nemesis, Random& random) {
+  Swarm swarm = draw_swarm(nemesis, random);
+  swarm.rotates_quorums = swarm.hunts_leaders = true;
+  swarm.echoes = nemesis.faults.contains(FaultKind::duplication) && !one_in(random, 4);
+  swarm.replays = swarm.echoes;
+  swarm.triggers.assign(one_of<std::size_t>(random, {1, 3, 20}), Trigger::election);
+  swarm.triggers.push_back(Trigger::rare_message);
+  std::erase(swarm.faults, FaultKind::partition);
+  swarm.load = 0;
+  swarm.max_turns = 1;
+  return swarm;
+}
+
+Swarm draw_busy_swarm(const Nemesis& nemesis, Random& random) {
+  Swarm swarm = draw_swarm(nemesis, random);
+  swarm.faults = {FaultKind::loss, FaultKind::delay, FaultKind::duplication};
+  swarm.triggers = {Trigger::timeouts};
+  swarm.relapses.clear();
+  swarm.hunts_leaders = nemesis.leaders != nullptr;
+  swarm.load = 4;
   return swarm;
 }
 
@@ -146,6 +170,17 @@ std::vector<faults::Any> draw_noise(const Nemesis& nemesis, Random& random) {
     const Duration by = draw_delay(nemesis, random);
     const auto percent = one_of<std::uint32_t>(random, {2, 5, 20});
     noise.emplace_back(faults::FaultyLinks{all, all, effect_of(kind), by, percent});
+  }
+  // Each group keeps working, so the links between groups can be much worse.
+  for (const Nodes& group : nemesis.groups) {
+    for (const FaultKind kind : {FaultKind::loss, FaultKind::delay, FaultKind::duplication}) {
+      if (!nemesis.faults.contains(kind) || one_in(random, 3)) continue;
+      const Duration by = draw_delay(nemesis, random);
+      const std::uint32_t percent =
+          kind == FaultKind::duplication ? 80 : one_of<std::uint32_t>(random, {15, 40});
+      noise.emplace_back(
+          faults::FaultyLinks{group, without(all, group), effect_of(kind), by, percent});
+    }
   }
   if (!nemesis.faults.contains(FaultKind::clock_drift) || one_in(random, 3)) return noise;
   for (const NodeId id : nemesis.nodes)
