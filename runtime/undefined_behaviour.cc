@@ -1,5 +1,5 @@
 // The compiler adds a few cheap checks to every solution (tools/cmake/headers.cmake), and a failed
-// check calls one of these functions. They are weak, because a sanitizer has its own.
+// check calls one of these functions. Most are weak, because a sanitizer has its own.
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
@@ -44,5 +44,11 @@ extern "C" {
 }
 }
 // NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
+
+/// See tools/cmake/checked_iterators.cmake.
+extern "C" [[noreturn]] void octet_invalid_iterator() noexcept {
+  std::fputs("undefined behaviour: this iterator is end(), or its element was erased\n", stderr);
+  std::abort();
+}
 
 }  // namespace octet::undefined_behaviour

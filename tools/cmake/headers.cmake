@@ -82,6 +82,8 @@ if(CMAKE_BUILD_TYPE STREQUAL Debug)
     -fsanitize=return,integer-divide-by-zero,float-cast-overflow,shift-exponent
     # GCC would also stop at the harmless copy of an uninitialised bool. And it would drop the pattern before a constructor.
     $<IF:$<CXX_COMPILER_ID:Clang>,-fsanitize=bool,-fno-lifetime-dse>)
+  include(checked_iterators)
+  check_iterators(checked)
   if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 18)
     # The pattern would make the buffer of each idle connection take memory.
     set(untouched_buffers -ftrivial-auto-var-init-max-size=1024)

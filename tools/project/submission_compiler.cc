@@ -90,6 +90,7 @@ std::vector<std::string> given_folders(const Project& project, const StageFolder
       has_references(project, stage) ? SolutionKind::reference : SolutionKind::starter;
   std::vector<std::string> folders = {
       project.root() / "runtime", project.root() / "tools/cmake/headers",
+      build_folder(project, "dev") / "checked",
       build_folder(project, "dev") / "CMakeFiles" / (header_target(stage) + ".dir")};
   for (const StageFolder& other : project.stages()) {
     folders.push_back(other.folder / "api");

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <malloc.h>
 #include <signal.h>
+#include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -13,6 +14,7 @@
 #include <asio/posix/stream_descriptor.hpp>
 #include <asio/read.hpp>
 #include <asio/write.hpp>
+#include <cerrno>
 #include <cstdlib>
 #include <cstring>
 #include <exception>
@@ -168,6 +170,18 @@ void serve(const StartServer& start, HostedState& state, int control) {
 }
 
 }  // namespace
+
+/// Replaces the function of the C library, to do what the system may do but seldom does.
+// NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name)
+extern "C" [[gnu::weak]] int epoll_wait(int epoll, epoll_event* events, int max, int timeout_ms) {
+  const int count = epoll_pwait(epoll, events, max, timeout_ms, nullptr);
+  if (hosted == nullptr || count < 0) return count;
+  for (int i = 0; i < count; ++i) {
+    if (events[i].events == EPOLLOUT && hosted->spurious_wakeups-- > 0) events[i].events |= EPOLLIN;
+  }
+  errno = EAGAIN;  // it means nothing after a call that has succeeded
+  return count;
+}
 
 std::shared_ptr<HostedState> make_hosted_state(Descriptor& memory) {
   memory = make_shared_memory("server", sizeof(HostedState));

@@ -19,6 +19,7 @@ struct HostedState {
   std::atomic<std::uint16_t> port = 0;              // 0 until the server listens
   std::atomic<std::size_t> largest_allocation = 0;  // updated by sync_clock
   std::atomic<std::int64_t> live_allocations = 0;   // updated by sync_clock
+  std::atomic<int> spurious_wakeups = 0;            // that are still to come
   std::atomic<bool> not_written = false;  // `message` names the location of YOUR_CODE_HERE
   std::atomic<bool> exited = false;       // the solution called exit()
   std::atomic<bool> finished = false;     // the process ended as it should

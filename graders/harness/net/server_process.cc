@@ -211,6 +211,11 @@ void ServerProcess::pause() {
   while (std::ranges::any_of(threads_of(pid_), running) && !ended()) continue;
 }
 
+void ServerProcess::cause_spurious_wakeups() {
+  log_step("the system may now tell " + name_ + " that a socket without bytes is readable (1a.6)");
+  state_->spurious_wakeups = 10;
+}
+
 void ServerProcess::resume() {
   kill(pid_, SIGCONT);
   is_paused_ = false;

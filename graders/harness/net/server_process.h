@@ -76,6 +76,9 @@ class ServerProcess {
   void pause();
   void resume();
 
+  /// The next few times that a socket can be written, the server hears that it can be read, too.
+  void cause_spurious_wakeups();
+
   /// Whether a signal has paused the process, although the test has not.
   bool has_paused_itself() const;
 

@@ -44,6 +44,14 @@ TEST(UndefinedBehaviour, ACopyOfAFreedStringStops) {
   EXPECT_DEATH((names.clear(), names[2] = *name), "memory was freed");
 }
 
+TEST(UndefinedBehaviour, AnIteratorWithoutAnElementStops) {
+  std::map<int, int> map;
+  EXPECT_DEATH(opaque((*map.cbegin()).first), "iterator is end");
+  const auto first = map.emplace(1, 1).first;
+  EXPECT_DEATH(opaque(map.find(2)->second), "iterator is end");
+  EXPECT_DEATH((map.clear(), opaque(first->second)), "was erased");
+}
+
 TEST(UndefinedBehaviour, ASecondDeleteStops) {
   const std::unique_ptr<int> number(new int);
   EXPECT_DEATH((delete opaque(number.get()), delete opaque(number.get())), "twice");

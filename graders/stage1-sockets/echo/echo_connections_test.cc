@@ -190,6 +190,11 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   server.advance(almost_a_minute);
   expect_echo(silent, "once more");
   expect_same(non_reader.send_and_receive(frames.substr(sent_again), frames.size()), frames);
+  server.cause_spurious_wakeups();
+  for (Wire* const wire : {&non_reader, &silent, &non_reader}) {
+    expect_echo(*wire, "still there");
+    server.settle();
+  }
   expect_pauses_to_be_allowed(server, frame("in pieces"), frame("in pieces"));
 }
 

@@ -36,6 +36,10 @@ void set_limits(const AttemptLimits& limits) {
   constexpr std::size_t unlimited = std::numeric_limits<std::size_t>::max();
   std::signal(SIGXFSZ, SIG_IGN);  // a write beyond the limit fails, as on a full disk
   if (limits.file_size != unlimited) limit_solution(RLIMIT_FSIZE, limits.file_size);
+  if (limits.addresses != unlimited && !grading::sanitized()) {
+    const std::size_t used = grading::bytes_of(grading::solution_process(), "status", "VmSize");
+    limit_solution(RLIMIT_AS, used + limits.addresses);
+  }
   // Files that are mapped into memory do not count as data.
   if (limits.memory == unlimited || grading::sanitized()) return;
   grading::depend_on(grading::Need::memory_counters);

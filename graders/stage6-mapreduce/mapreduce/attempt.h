@@ -15,6 +15,7 @@ namespace octet::mapreduce::grader {
 struct AttemptLimits {
   std::size_t memory = std::numeric_limits<std::size_t>::max();     // beside what the test has
   std::size_t file_size = std::numeric_limits<std::size_t>::max();  // of one file
+  std::size_t addresses = std::numeric_limits<std::size_t>::max();  // beside those that it has
 };
 
 /// An attempt to execute a task, in a process of its own.

@@ -51,6 +51,14 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
   expect_error("a reduce task without one of its files", missing,
                [&] { run_reduce(run.job, files, output_folder / "output"); });
   expect_empty(output_folder);
+
+  grading::log_step("a map task gets the first line of a file that is too large for mmap()");
+  const Split line{folder.path() / "input", 0, run.input.size()};
+  fs::resize_file(line.file, 250 << 20);  // this takes no space on the disk
+  const Attempt map([&] { run_map(run.job, line, {.folder = output_folder, .max_memory = 1000}); },
+                    {.addresses = 200 << 20});
+  if (!map.error().empty() && map.error().find(folder.path()) == std::string::npos)
+    fail("it must succeed, or throw an exception that names the file (6a.8): " + map.error());
 }
 
 GRADED_TEST(MapReduce, AFullDisk, 1,

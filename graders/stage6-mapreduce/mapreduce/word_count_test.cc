@@ -88,6 +88,7 @@ GRADED_TEST(WordCount, FindsWords, 1,
     const std::string blanks(1 + length % 3, ' ');
     for (const char* const end : {"a", "b", "a", "\xff"}) text += begin + end + blanks;
     counts.insert({{begin + "a", 2}, {begin + "b", 1}, {begin + "\xff", 1}});
+    expect_counts(begin + "a", {{begin + "a", 1}});
   }
   const std::string longest(100'000, 'x');
   counts.insert({{longest, 1}, {"last", 1}});
@@ -137,7 +138,8 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(WordCount, LargeCounts, 1, "a word may occur a trillion times (6a.9)") {
+GRADED_TEST(WordCount, LargeCounts, 1,
+            "a word may occur a trillion times, and a text may have many different words (6a.9)") {
   std::vector<std::string> values = values_of("word", call_map(job, "word\n"));
   std::uint64_t count = 1;
   for (; count < 1'000'000'000'000; count *= 2) {
@@ -146,6 +148,12 @@ GRADED_TEST(WordCount, LargeCounts, 1, "a word may occur a trillion times (6a.9)
     values = values_of("word", call_combine(job, "word", twice));
   }
   expect_count("word", count, values);
+
+  std::string text;
+  for (int i = 0; i < 540'000; ++i) text.append(std::to_string(i % 530'000)).push_back('\n');
+  const Pairs pairs = call_map(job, text);
+  expect_count("7", 2, values_of("7", pairs));
+  expect_count("529999", 1, values_of("529999", pairs));
 }
 
 }  // namespace

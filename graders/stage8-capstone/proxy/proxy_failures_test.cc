@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/stage8-capstone/proxy/proxy_control.h"
 #include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
@@ -256,6 +257,23 @@ void expect_hedged_requests_to_fail() {
   proxy.stop();  // both attempts are in flight
 }
 
+/// The upstreams change, and the response begins, while a hedged request may wait for its delay.
+void expect_a_slow_attempt_to_survive(const Upstreams& later) {
+  ScriptedUpstream left("the left upstream");
+  ScriptedUpstream right("the right upstream");
+  ProxyControl control;
+  const ProxyConfig config{.retries = {.hedge_percentile = 50}, .check_interval = 1h};
+  ProxyProcess proxy(control.start({&left, &right}, later, config), {&left, &right});
+  Wire client = std::move(warm_up_latencies(proxy)[0]);
+  const Request slow = proxy.forward_get(client, "/slow");
+  proxy.advance(100ms);
+  control.change(proxy);
+  slow.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
+  proxy.advance(100ms);
+  slow.send("half");
+  EXPECT_EQ(expect_response(client, 200), "halfhalf") << "requests in progress go on (8d.8)";
+}
+
 GRADED_TEST(Proxy, RetriesAndHedging, 1,
             "when an upstream fails or is slow, the next attempt goes to another one (8d.9)") {
   expect_failover();
@@ -264,6 +282,9 @@ GRADED_TEST(Proxy, RetriesAndHedging, 1,
   expect_one_whole_response();
   expect_hedged_requests_to_fail();
   expect_retries_to_wait();
+  ScriptedUpstream down("an upstream that is down", true);
+  expect_a_slow_attempt_to_survive({&down});
+  expect_a_slow_attempt_to_survive({});
 }
 
 }  // namespace

@@ -1,4 +1,9 @@
+#include <sys/mman.h>
+#include <unistd.h>
+
 #include <future>
+#include <memory>
+#include <new>
 #include <stdexcept>
 
 #include "stage6-mapreduce/api/jobs.h"
@@ -36,11 +41,23 @@ Job overtaken(const std::vector<std::string>& files, const std::string& output) 
   return job;
 }
 
+/// A copy that ends at a guard page, as a mapped file may. To read behind it stops the process.
+std::shared_ptr<const char> guarded_copy(std::string_view text) {
+  const std::size_t page = getpagesize();
+  const std::size_t size = (text.size() / page + 1) * page;
+  void* const memory = mmap(nullptr, size + page, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (memory == MAP_FAILED || mprotect(memory, size, PROT_READ | PROT_WRITE) != 0)
+    throw std::bad_alloc();
+  char* const begin = static_cast<char*>(memory) + size - text.size();
+  text.copy(begin, text.size());
+  return {begin, [=](const char*) { munmap(memory, size + page); }};
+}
+
 }  // namespace
 
 Pairs call_map(const std::string& job, std::string_view lines) {
   Pairs pairs;
-  job_named(job).map(lines, collect(pairs));
+  job_named(job).map({guarded_copy(lines).get(), lines.size()}, collect(pairs));
   return pairs;
 }
 
