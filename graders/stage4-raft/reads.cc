@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/random.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -26,7 +27,9 @@ Reader::Request Reader::read(NodeId at) {
   const Request request{at, incarnation, ++last};
   const auto& committed = cluster_.committed();
   before_[request] = committed.empty() ? Committed{} : committed.back();
+  const std::uint64_t handled = world_.handled(at);  // a paused server gets the read later
   world_.input(at, Input(Read{request.number}));
+  if (world_.handled(at) > handled && !cluster_.leaders({at}).empty()) at_leaders_.insert(request);
   return request;
 }
 
@@ -60,6 +63,22 @@ void Reader::keep_reading(Duration every, Duration until) {
     const NodeId server = cluster_.servers()[turn % cluster_.servers().size()];
     world_.at(at, [this, server] { read(server); });
   }
+}
+
+void Reader::read_at_leader_changes() {
+  world_.always("reads", [this, term = Term(), commands = std::size_t{0}]() mutable {
+    const std::size_t before = std::exchange(commands, cluster_.committed().size());
+    for (const NodeId id : cluster_.servers()) {
+      const Status now = cluster_.status(id);
+      if (now.role != Role::leader || now.term == term || !world_.is_up(id)) continue;
+      if (now.term < term && commands == before) continue;
+      grading::mark(now.term > term ? "a new leader gets a read" : "a stale leader gets a read");
+      world_.at(world_.now(), [this, id] { read(id); });
+      if (now.term > term) world_.at(world_.now(), [this, id] { cluster_.propose(id); });
+      term = std::max(term, now.term);
+    }
+    return Description();
+  });
 }
 
 bool Reader::has_ended(const Request& request) const {
@@ -110,6 +129,7 @@ void Reader::expect_read(const std::vector<NodeId>& among) {
     cluster_.expect_progress(among);
     const Request request = read(cluster_.wait_for_leader(among));
     if (world_.run_until([&] { return is_answered(request); }, cluster_.election_bound() / 4)) {
+      expect_no_read_left(among);
       return expect_no_index_ahead(among);
     }
   }
@@ -132,6 +152,15 @@ void Reader::expect_lease(NodeId leader) {
   }
   EXPECT_GE(answered, 10U) << "too few of 20 reads were answered by " << name(leader)
                            << " without any message, although it had a lease";
+}
+
+void Reader::expect_no_read_left(const std::vector<NodeId>& among) {
+  for (const Request& each : at_leaders_) {
+    if (!contains(among, each.at) || each.incarnation != world_.incarnation(each.at)) continue;
+    if (world_.run_until([&] { return has_ended(each); }, cluster_.election_bound())) continue;
+    grading::fail(describe("{} got read {} as a leader, and neither answers nor refuses it (4e.5)",
+                           name(each.at), each.number));
+  }
 }
 
 /// A server may answer with the index of an uncommitted entry, as long as some entry is committed

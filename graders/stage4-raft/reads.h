@@ -40,6 +40,10 @@ class Reader {
   /// Schedules a read every `every` until `until`, at all servers in turn.
   void keep_reading(Duration every, Duration until);
 
+  /// From now on, reads when a wrong answer is most likely. Each new leader gets a read and a
+  /// command at once. When it commits a command, all servers that still lead get a read.
+  void read_at_leader_changes();
+
   bool is_answered(const Request& request) const { return answers_.contains(request); }
   bool has_ended(const Request& request) const;  // refused or answered
 
@@ -48,7 +52,7 @@ class Reader {
 
   /// Expects that these servers commit a command, and that their leader answers a read. So a
   /// solution that answers nothing passes no test. Also expects that the index of every answer so
-  /// far is committed in the end.
+  /// far is committed in the end, and that they end each read that they got as leaders.
   void expect_read(const std::vector<NodeId>& among);
 
   /// Expects that this leader, which reaches a majority, answers reads without any message.
@@ -58,6 +62,7 @@ class Reader {
   void on_output(NodeId at, const Output& output);
   void check_open(const Request& request);
   void check_index(const Request& request, Index index);
+  void expect_no_read_left(const std::vector<NodeId>& among);
   void expect_no_index_ahead(const std::vector<NodeId>& among);
   bool is_reached(const std::vector<NodeId>& among) const;
 
@@ -66,6 +71,7 @@ class Reader {
   std::map<Request, Committed> before_;  // the last committed command when the read was sent
   std::map<Request, Index> answers_;
   std::set<Request> refused_;
+  std::set<Request> at_leaders_;
   std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> last_;  // incarnation, read number
 };
 

@@ -49,6 +49,8 @@ struct Config {
   Reads reads = Reads::log;
   /// How far a server's clock may run fast or slow, in parts per million. Below 1,000,000.
   std::uint32_t max_drift_ppm = 10'000;
+  /// A server keeps at most this many waiting reads, and refuses the others (4e.6).
+  std::size_t max_waiting_reads = 10'000;
 
   // The challenges. With these defaults they are off.
   /// Before a server starts an election, it asks the others whether they would vote for it. It

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "graders/harness/my_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/simulate.h"
 #include "runtime/describe.h"
 #include "stage4-raft/api/solution.h"
@@ -32,13 +33,13 @@ Description find_second_leader(const sim::World& world) {
 
 MY_TEST(OneLeaderInATerm, "a term never has two leaders, and a server leads after the faults") {
   const std::vector<NodeId> servers = {1, 2, 3, 4, 5};
-  const sim::RandomFaults faults{.nodes = servers, .pauses = 2, .partitions = 4};
-  grading::simulate({.faults = faults, .runs = 20}, [&](sim::World& world) {
+  grading::simulate({.runs = 20}, [&](sim::World& world) {
     for (const NodeId id : servers) {
       world.add(id, [&] { return make_server({.servers = servers}); });
     }
     world.always("a term has one leader", [&] { return find_second_leader(world); });
-    world.run_for(faults.end);
+    using enum grading::FaultKind;
+    grading::run_nemesis(world, {.nodes = servers, .timeout = 300ms, .faults = {pause, partition}});
     EXPECT_TRUE(world.run_until([&] { return has_leader(world); }, 10s)) << "nobody leads";
   });
 }

@@ -1,5 +1,4 @@
-#include <algorithm>
-
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 
 namespace octet::raft::grader {
@@ -15,6 +14,7 @@ void lose_messages(World& world, CheckedLogCluster& cluster, bool only_replies) 
   world.run_for(30ms).heal().run_for(cluster.heartbeats(10));
   const Status now = cluster.status(leader);
   if (now.role != Role::leader || now.term != term) return;
+  grading::mark("the leader stays after lost messages");
   EXPECT_TRUE(cluster.is_committed(last))
       << name(leader) << " still leads, but has not committed " << in_quotes(last)
       << ", whose first messages were lost (L4)";
@@ -38,72 +38,17 @@ void commit_and_isolate(World& world, CheckedLogCluster& cluster, NodeId leader)
   world.isolate(leader);
 }
 
-/// The leader fails, in five servers together with the `second` of the others.
-void replace_the_leader(World& world, CheckedLogCluster& cluster, std::size_t second) {
-  for (int round = 0; round < 3; ++round) {
-    const NodeId leader = cluster.wait_for_committing_leader();
-    std::vector<NodeId> failed = {leader};
-    if (cluster.servers().size() == 5) failed.push_back(cluster.others({leader})[second]);
-    commit_and_isolate(world, cluster, leader);
-    cluster.propose_many(leader, 3);
-    for (const NodeId id : failed) {
-      world.isolate(id);
-      if (round == 1) world.crash(id);
-      if (round == 2) world.pause(id);
-    }
-    cluster.expect_to_catch_up(cluster.others(failed));
-    cluster.expect_progress(cluster.others(failed));
-    cluster.connect_all();
-    for (const NodeId id : failed) world.restart(id);
-    cluster.expect_to_catch_up(cluster.servers());
-  }
-}
-
-/// A server misses many commands. Then it returns, and is the first to miss the leader.
-void leave_a_straggler(World& world, CheckedLogCluster& cluster, std::size_t which,
-                       bool leader_stays) {
-  const NodeId leader = cluster.wait_for_committing_leader();
-  const NodeId straggler = cluster.others({leader})[which];
-  world.isolate(straggler);
-  cluster.propose_many(leader, 30, 40);
-  if (leader_stays) world.pause(straggler);
-  cluster.expect_progress(cluster.others({straggler}));
-  const std::vector<NodeId> rest = leader_stays ? cluster.servers() : cluster.others({leader});
-  cluster.connect({rest});
-  if (!leader_stays) {
-    world.skew_clock(straggler, 1'500'000).run_for(2 * cluster.election_timeout());
-    world.skew_clock(straggler, 0);
-  }
-  cluster.expect_to_catch_up(rest);
-  cluster.expect_progress(rest);
-}
-
-/// A leader's commands reach one follower, and are overwritten. Much later that server leads again,
-/// and reaches one other follower. Then the first follower's replies arrive.
-void repeat_old_replies(World& world, CheckedLogCluster& cluster) {
-  const NodeId leader = cluster.wait_for_committing_leader();
-  const std::vector<NodeId> rest = cluster.others({leader});
-  const Duration late = 6s;
-  const Duration again = world.now() + late;
-  cluster.connect({{leader, rest[0]}});
-  world.duplicate(sent_to(leader), late);
-  cluster.propose_many(leader, 8);
-  world.run_for(60ms).heal();
-  cluster.connect({cluster.others({leader, rest[0]})});
-  cluster.expect_progress(cluster.others({leader, rest[0]}));
-  world.skew_clock(leader, 1'500'000);
-  for (NodeId other = cluster.wait_for_leader(cluster.others({leader, rest[0]}));
-       other != leader;) {
-    if (world.now() > again) return;  // no rule says who leads
-    cluster.connect({cluster.others({other})});
-    other = cluster.wait_for_leader(cluster.others({other}));
-  }
-  world.skew_clock(leader, 0).drop([&](const Envelope& sent) { return sent.from == rest[0]; });
-  cluster.connect({{leader, rest[1]}});
-  cluster.propose_many(leader, 3);
-  world.run_for(15ms).heal_one_way(rest[0], leader);
-  world.run_for(std::max(again - world.now(), Duration()) + 100ms).heal();
-  cluster.expect_agreement();
+/// An isolated leader takes three commands, and its successor commits one. Then the third server
+/// reaches only the old leader, whose log is longer.
+void overrule_a_longer_log(World& world, CheckedLogCluster& cluster) {
+  const NodeId old = cluster.wait_for_stable_leader();
+  world.isolate(old);
+  cluster.propose_many(old, 3);
+  const NodeId next = cluster.wait_for_leader(cluster.others({old}));
+  commit_and_isolate(world, cluster, next);
+  cluster.connect({cluster.others({next})});
+  cluster.expect_to_catch_up(cluster.others({next}));
+  cluster.expect_progress(cluster.others({next}));
 }
 
 enum class Crash : std::uint8_t { before_writes, between_writes, after_all };
@@ -148,6 +93,7 @@ void crash_during_failover(World& world, CheckedLogCluster& cluster, Crash how, 
 }  // namespace
 
 void expect_lost_messages_to_be_repeated(MakeLog make) {
+  grading::expect_marks({"the leader stays after lost messages"});
   for (const bool only_replies : {false, true}) {
     simulate({.options = limited},
              [=](World& world) { lose_messages(world, *make(world, 3, {}), only_replies); });
@@ -159,28 +105,8 @@ void expect_leaders_to_be_replaced(MakeLog make) {
     simulate({.options = limited},
              [=](World& world) { split_into_pairs(world, *make(world, size, {})); });
   }
-  const std::pair<std::size_t, std::size_t> cases[] = {{3, 0}, {4, 0}, {5, 0}, {5, 3}};
-  for (const auto& each : cases) {
-    simulate({.options = limited}, [=](World& world) {
-      replace_the_leader(world, *make(world, each.first, {}), each.second);
-    });
-  }
-}
-
-void expect_stragglers_to_catch_up(MakeLog make) {
-  for (const std::size_t which : {0U, 1U}) {
-    for (const bool leader_stays : {true, false}) {
-      simulate({.options = limited}, [=](World& world) {
-        leave_a_straggler(world, *make(world, 3, {.servers = {}, .max_bytes = 200}), which,
-                          leader_stays);
-      });
-    }
-  }
-}
-
-void expect_old_replies_to_count_for_nothing(MakeLog make) {
-  simulate({.options = limited, .runs = 8},
-           [=](World& world) { repeat_old_replies(world, *make(world, 5, {})); });
+  simulate({.options = limited, .runs = 10},
+           [=](World& world) { overrule_a_longer_log(world, *make(world, 3, {})); });
 }
 
 void expect_to_survive_a_crash_in_each_step(MakeLog make) {

@@ -15,17 +15,15 @@ void expect_commands_to_be_cheap(MakeLog make);
 
 void expect_lost_messages_to_be_repeated(MakeLog make);
 void expect_leaders_to_be_replaced(MakeLog make);
-void expect_stragglers_to_catch_up(MakeLog make);
-void expect_old_replies_to_count_for_nothing(MakeLog make);
 /// Crashes a server in each step of a change of leaders, before, between and after its writes.
 /// Needs disks.
 void expect_to_survive_a_crash_in_each_step(MakeLog make);
 
 // Many faults at once (random_scenarios.cc).
 
-/// One majority after the other gets a short time to elect a leader and commit something.
-void expect_to_survive_rotating_majorities(MakeLog make);
-void expect_to_survive_the_nemesis(MakeLog make);
+/// Leaders follow each other fast, and servers crash in between.
+void expect_to_survive_changing_leaders(MakeLog make);
+void expect_to_survive_all_faults(MakeLog make);
 
 /// Runs the simulated tests of part 4d with the store on this protocol.
 void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm);

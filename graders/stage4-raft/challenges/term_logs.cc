@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/text.h"
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
@@ -45,6 +46,11 @@ std::size_t TermLogChecker::members(Term term) const {
   return terms_.contains(term) ? terms_.at(term).lengths.size() : 0;
 }
 
+std::size_t TermLogChecker::length(NodeId id, Term term) const {
+  const bool has_joined = terms_.contains(term) && terms_.at(term).lengths.contains(id);
+  return has_joined ? terms_.at(term).lengths.at(id) : 0;
+}
+
 bool has(std::span<const Entry> log, const Committed& committed) {
   const std::size_t at = committed.index - Index{1};
   return at < log.size() && log[at].term == committed.term && log[at].command == committed.command;
@@ -52,6 +58,7 @@ bool has(std::span<const Entry> log, const Committed& committed) {
 
 void copy_changes(std::span<const Entry> log, std::vector<Entry>& copy) {
   const auto [fresh, stale] = std::ranges::mismatch(log, copy);
+  if (stale != copy.end()) grading::mark("a server drops the end of its log");
   copy.erase(stale, copy.end());
   copy.insert(copy.end(), fresh, log.end());
 }

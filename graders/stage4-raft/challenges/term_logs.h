@@ -31,6 +31,8 @@ class TermLogChecker {
 
   /// How many servers have ever joined this term.
   std::size_t members(Term term) const;
+  /// The most entries that this server has had in this term.
+  std::size_t length(NodeId id, Term term) const;
   /// The number of entries with which the term began. Requires that it has members.
   std::size_t inherited(Term term) const { return terms_.at(term).inherited; }
 

@@ -1,6 +1,8 @@
 #include "graders/stage4-raft/challenges/watched_log.h"
 
 #include <algorithm>
+
+#include "graders/harness/coverage.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -28,6 +30,8 @@ void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
         describe("the commit index never decreases, but that of {} went from {} to {} (L1)",
                  name(step.id), number(before.commit_index), number(now.commit_index)));
   }
+  if (!is_same_incarnation && before.role == Role::candidate) grading::mark("a candidate restarts");
+  if (now.role == Role::leader && !leaders_.contains(now.term)) mark_new_leader(step.id);
   if (now.role == Role::leader) {
     check_elected(step.id, now.term, "leads in");
     const NodeId first = leaders_.emplace(now.term, step.id).first->second;
@@ -40,13 +44,23 @@ void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
   check_nothing_is_lost(step.id);
 }
 
+void CheckedLogCluster::mark_new_leader(NodeId id) const {
+  if (leaders_.empty()) return;
+  if (leaders().size() > 1) grading::mark("two servers lead at once");
+  if (std::ranges::any_of(leaders_, [=](const auto& each) { return each.second == id; }))
+    grading::mark("a server leads for the second time");
+}
+
 void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
                                       const Status& now) {
   bool refuses = false;
   for (const consensus::Output& output : step.outputs<consensus::Output>()) {
     refuses = refuses || std::holds_alternative<NotLeader>(output);
     const auto* reported = std::get_if<Committed>(&output);
-    if (reported == nullptr || reported->index <= now.commit_index) continue;
+    if (reported == nullptr) continue;
+    if (reported->term < now.term && !is_committed(reported->command))
+      grading::mark("a later leader commits an entry");
+    if (reported->index <= now.commit_index) continue;
     report_violation(describe("{} reports {}, but shows the commit index {} (L1)", name(step.id),
                               entry_at(*reported), number(now.commit_index)));
   }

@@ -56,6 +56,7 @@ class CheckedLogCluster : public LogCluster {
 
  private:
   void check_step(const AnyStep& step, const Status& now);
+  void mark_new_leader(NodeId id) const;
   void check_outputs(const AnyStep& step, const Status& before, const Status& now);
   void check_nothing_is_lost(NodeId id);
 

@@ -1,8 +1,9 @@
-// Part 4j: Paxos in each slot of a log. Most scenarios are those of every log, in any-log/. In all
-// of them, multi_paxos_cluster.h checks each vote.
+// Part 4j: Paxos in each slot of a log. Most scenarios are those of every log, in challenges/. In
+// all of them, multi_paxos_cluster.h checks each vote.
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/multi-paxos/multi_paxos_cluster.h"
 
@@ -75,28 +76,58 @@ void lead_again(World& world) {
   cluster->expect_agreement();
 }
 
+/// A leader's commands reach one follower, and are overwritten. Much later that server leads again,
+/// and reaches one other follower. Then the first follower's replies arrive.
+void repeat_old_replies(World& world) {
+  MultiPaxosCluster cluster(world, {servers_of_size(5)});
+  const NodeId leader = cluster.wait_for_committing_leader();
+  const std::vector<NodeId> rest = cluster.others({leader});
+  const Duration late = 6s;
+  const Duration again = world.now() + late;
+  cluster.connect({{leader, rest[0]}});
+  world.duplicate(sent_to(leader), late);
+  cluster.propose_many(leader, 8);
+  world.run_for(60ms).heal();
+  cluster.connect({cluster.others({leader, rest[0]})});
+  cluster.expect_progress(cluster.others({leader, rest[0]}));
+  world.skew_clock(leader, 1'500'000);
+  for (NodeId other = cluster.wait_for_leader(cluster.others({leader, rest[0]}));
+       other != leader;) {
+    if (world.now() > again) return;  // no rule says who leads
+    cluster.connect({cluster.others({other})});
+    other = cluster.wait_for_leader(cluster.others({other}));
+  }
+  grading::mark("the old leader leads again");
+  world.skew_clock(leader, 0).drop([&](const Envelope& sent) { return sent.from == rest[0]; });
+  cluster.connect({{leader, rest[1]}});
+  cluster.propose_many(leader, 3);
+  world.run_for(15ms).heal_one_way(rest[0], leader);
+  world.run_for(std::max(again - world.now(), Duration()) + 100ms).heal();
+  cluster.expect_agreement();
+}
+
 GRADED_TEST(MultiPaxos, ANewLeader, 1,
             "a new leader finishes the slots of its predecessor and fills the holes between them "
             "(L4, 4j.2, 4j.4)") {
   expect_leaders_to_be_replaced(make_cluster);
+  simulate({.options = limited, .runs = 2}, lead_again);
+  grading::expect_marks({"the old leader leads again"});
+  simulate({.options = limited, .runs = 12}, repeat_old_replies);
   for (const std::size_t missed : {1U, 3U}) {
     simulate({.options = limited, .runs = 3}, leave_a_hole, missed);
   }
-  simulate({.options = limited, .runs = 2}, lead_again);
-  expect_stragglers_to_catch_up(make_cluster);
-  expect_old_replies_to_count_for_nothing(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, InterruptedBallots, 1,
             "a chosen entry stays, wherever leaders are interrupted and acceptors crash (L3, 4j.1 "
             "to 4j.3)") {
   expect_to_survive_a_crash_in_each_step(make_cluster);
-  expect_to_survive_rotating_majorities(make_cluster);
+  expect_to_survive_changing_leaders(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, RandomFaults, 1,
             "all rules hold when faults come at the moments of promises and votes (L1 to L4)") {
-  expect_to_survive_the_nemesis(make_cluster);
+  expect_to_survive_all_faults(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, KeyValueStore, 1,

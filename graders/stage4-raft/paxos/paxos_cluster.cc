@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
@@ -60,6 +61,9 @@ Description PaxosCluster::check_step(const StepOf<View>& step) {
   Description violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
   if (!violation.empty() || !step.view.vote) return violation;
   const auto& [ballot, value] = *step.view.vote;
+  if (starts) grading::mark("an acceptor restarts with a vote");
+  const std::string last = std::exchange(last_values_[step.id], value);
+  if (!last.empty() && last != value) grading::mark("an acceptor votes for another value");
   if (!proposed_.contains(value)) {
     return describe("{} votes for {}, which nobody has proposed (4i.3)", name(step.id),
                     in_quotes(value));
@@ -93,7 +97,7 @@ void PaxosCluster::on_output(NodeId learner, const Chosen& chosen) {
 }
 
 void PaxosCluster::wait_until_learned(Duration within) {
-  const auto has_not = [this](NodeId id) { return learned_in_[id] != world_.incarnation(id); };
+  const auto has_not = [this](NodeId id) { return !has_learned(id); };
   if (world_.run_until([&] { return std::ranges::none_of(config_.learners, has_not); }, within)) {
     return;
   }
@@ -103,10 +107,15 @@ void PaxosCluster::wait_until_learned(Duration within) {
       *std::ranges::find_if(config_.learners, has_not), codec::duration_text(within)));
 }
 
-void PaxosCluster::expect_a_choice() {
-  world_.heal();
-  for (const NodeId id : world_.ids()) world_.resume(id).run_for(0ms).restart(id);
-  propose(config_.proposers[world_.seed() % config_.proposers.size()]);
+void PaxosCluster::expect_a_choice(NodeId proposer) {
+  const NodeId learner = config_.learners.front();
+  world_.run_for(0ms).crash(learner).restart(learner);
+  propose(proposer);
+  // The proposer may only finish a ballot whose first votes the learners have missed.
+  const auto have_all = [&] {
+    return has_learned(learner) && has_learned(config_.learners.back());
+  };
+  if (!world_.run_until(have_all, bound())) propose(proposer);
   wait_until_learned(bound());
 }
 

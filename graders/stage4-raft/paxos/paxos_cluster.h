@@ -32,13 +32,14 @@ class PaxosCluster {
   /// Runs until this incarnation of each learner has reported a value.
   void wait_until_learned(Duration within);
 
-  /// Ends all faults, and expects that a new proposal tells every learner the chosen value.
-  void expect_a_choice();
+  /// Restarts a learner, and expects that this proposer tells all learners the chosen value.
+  void expect_a_choice(NodeId proposer);
 
  private:
   std::unique_ptr<AnyNode> watched(std::unique_ptr<AnyNode> proposer_or_learner);
   std::unique_ptr<AnyNode> watched_acceptor();
   Description check_step(const StepOf<View>& step);
+  bool has_learned(NodeId id) { return learned_in_[id] == world_.incarnation(id); }
   void on_output(NodeId learner, const Chosen& chosen);
 
   World& world_;
@@ -47,6 +48,7 @@ class PaxosCluster {
   CausalityTracker causality_;
   std::set<std::string> proposed_;
   std::map<NodeId, std::uint64_t> learned_in_;  // the last incarnation that has reported
+  std::map<NodeId, std::string> last_values_;   // of the votes of each acceptor
   Description violation_;
 };
 

@@ -6,11 +6,14 @@
 #include <set>
 #include <utility>
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/paxos/paxos_cluster.h"
 
 namespace octet::paxos::grader {
 namespace {
+
+using grading::FaultKind;
 
 /// As many acceptors are down as may be. A learner restarts, and the proposer asks again.
 void choose_with_a_bare_majority(World& world, std::size_t size) {
@@ -72,48 +75,42 @@ GRADED_TEST(Paxos, OneProposer, 1,
   }
 }
 
-/// Lets a crash happen to some node, maybe in the middle of its next handler.
-void crash_a_random_node(World& world, const Config& config, NodeId proposer, Random& random) {
-  const NodeId victim = random.below(3) == 0 ? proposer : one_of(random, config.acceptors);
-  if (random.below(3) == 0) world.crash(victim).restart(victim);
-  if (random.below(2) == 0) return;
-  const std::uint64_t factor = random.below(2);
-  world.run_for(std::chrono::milliseconds(factor * random.below(25)));
-  world.crash_after_effects(victim, random.below(4));
-}
-
-/// One proposer after the other makes an attempt. Each acceptor misses its first message, its
-/// second one, both or neither. So many ballots end with a few votes. Some missing messages arrive
-/// in a later attempt.
-void take_turns(World& world, bool crashes) {
-  Random random(world.seed(), "turns");
-  PaxosCluster cluster(world, one_of<std::size_t>(random, {3, 3, 4, 5}), 5s);
+/// Once a value is chosen, few mistakes can show. So the runs are short, and most proposals reach
+/// only some acceptors in phase 2.
+void compete(World& world, const std::set<FaultKind>& faults, int turns) {
+  Random draws(world.seed(), "configuration");
+  const auto retry_timeout = one_of<Duration>(draws, {130ms, 300ms, 5s, 5s});
+  PaxosCluster cluster(world, one_of<std::size_t>(draws, {3, 3, 3, 4, 5}), retry_timeout);
   const Config& config = cluster.config();
-  constexpr Duration turn = 60ms;
-  for (int attempt = 0; attempt < 10; ++attempt) {
-    std::map<NodeId, std::uint64_t> arrive;  // a bit for each message, the next one last
-    for (const NodeId id : config.acceptors) {
-      arrive[id] = one_of<std::uint64_t>(random, {0b00, 0b01, 0b01, 0b01, 0b10, 0b11});
-    }
-    const auto is_held = [&](const Envelope& sent) {
-      return arrive.contains(sent.to) &&
-             std::exchange(arrive[sent.to], arrive[sent.to] / 2) % 2 == 0;
-    };
-    const auto later = [&] { return static_cast<int>(1 + random.below(4)) * turn; };
-    world.duplicate(
-        [&](const Envelope& sent) { return !arrive.contains(sent.to) && random.below(3) == 0; },
-        later());
-    random.below(2) == 0 ? world.delay(is_held, later()) : world.drop(is_held);
+  std::map<std::pair<NodeId, NodeId>, std::uint64_t> lost;  // a bit for each next message of a link
+  world.drop([&](const Envelope& sent) {
+    std::uint64_t& bits = lost[{sent.from, sent.to}];
+    return std::exchange(bits, bits / 2) % 2 == 1;
+  });
+  const auto propose = [&](NodeId, Random& random) {
     const NodeId proposer = one_of(random, config.proposers);
+    for (const NodeId id : config.acceptors) {
+      lost[{proposer, id}] = one_of<std::uint64_t>(random, {0b11, 0b10, 0b10, 0b10, 0b01, 0b00});
+    }
     cluster.propose(proposer);
-    if (crashes) crash_a_random_node(world, config, proposer, random);
-    world.run_for(turn).heal();
-    for (const NodeId id : world.ids()) world.restart(id);
-  }
-  for (const NodeId id : world.ids()) {
-    if (crashes) world.crash(id);  // so that no crash is left for later
-  }
-  cluster.expect_a_choice();
+    world.run_for(one_of<Duration>(random, {0ms, 8ms, 15ms, 30ms}));
+  };
+  const auto is_quorum = [&](const std::vector<NodeId>& nodes) {
+    return without(config.proposers, nodes) != config.proposers &&
+           2 * without(config.acceptors, nodes).size() < config.acceptors.size();
+  };
+  const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
+    lost.clear();
+    cluster.expect_a_choice(healthy.front());
+  };
+  grading::run_nemesis(world, {.nodes = grading::joined(config.proposers, config.acceptors),
+                               .timeout = 60ms,
+                               .turns = turns,
+                               .faults = faults,
+                               .clients = config.learners,
+                               .workload = {propose},
+                               .is_quorum = is_quorum,
+                               .expect_progress = expect_progress});
 }
 
 /// Lets the first message of this proposer reach every acceptor, and the later ones only `voter`.
@@ -137,11 +134,25 @@ void reorder_votes_to_learners(World& world, std::size_t first, std::size_t seco
   cluster.wait_until_learned(cluster.bound());
 }
 
+/// One value gets a single vote, and then the other acceptors choose another one. A third ballot
+/// hears of both, and of the older vote last.
+void report_two_votes(World& world) {
+  PaxosCluster cluster(world, 3);
+  const Config& config = cluster.config();
+  get_one_vote(world, cluster, config.proposers[2], config.acceptors[0]);
+  world.isolate(config.acceptors[0]);
+  cluster.propose(config.proposers[0]);
+  cluster.wait_until_learned(cluster.bound());
+  world.run_for(20ms).heal().isolate(config.acceptors[2]).delay(sent_by(config.acceptors[0]), 20ms);
+  cluster.propose(config.proposers[0]);
+  world.run_for(1s);
+}
+
 GRADED_TEST(Paxos, AChosenValueIsAdopted, 1,
             "a ballot takes the value that a lower ballot may have chosen (4i.1 to 4i.4)") {
   simulate({.options = limited}, reorder_votes_to_learners, 1, 2);
   simulate({.options = limited}, reorder_votes_to_learners, 2, 1);
-  simulate({.options = limited, .runs = 400}, take_turns, false);
+  simulate({.options = limited}, report_two_votes);
 }
 
 /// A proposer restarts after a single vote, gets another value, and does not reach that voter. The
@@ -159,8 +170,8 @@ void forget_a_ballot(World& world, bool has_tried_before) {
   get_one_vote(world, cluster, proposer, config.acceptors.front());
   world.heal().isolate(config.acceptors.front()).restart(proposer);
   cluster.propose(proposer);
-  world.run_for(1s);
-  cluster.expect_a_choice();
+  world.run_for(1s).heal();
+  cluster.expect_a_choice(proposer);
 }
 
 GRADED_TEST(Paxos, Restarts, 1,
@@ -169,7 +180,10 @@ GRADED_TEST(Paxos, Restarts, 1,
   for (const bool has_tried_before : {false, true}) {
     simulate({.options = limited}, forget_a_ballot, has_tried_before);
   }
-  simulate({.options = limited, .runs = 300}, take_turns, true);
+  using enum FaultKind;
+  grading::expect_marks({"an acceptor restarts with a vote"});
+  simulate({.options = limited, .runs = 150}, compete,
+           std::set{crash, crash_in_handler, duplication}, 8);
 }
 
 /// Each proposer begins while another one is between its two phases.
@@ -193,17 +207,6 @@ void leave_a_high_promise(World& world) {
   cluster.wait_until_learned(cluster.bound());
 }
 
-void choose_under_random_faults(World& world) {
-  PaxosCluster cluster(world, 5);
-  Random random(world.seed(), "proposals");
-  while (world.now() < 3s && world.failure().empty()) {
-    cluster.propose(one_of(random, cluster.config().proposers));
-    world.run_for(std::chrono::milliseconds(random.below(400)));
-  }
-  for (const NodeId id : world.ids()) world.run_for(0ms).crash(id);
-  cluster.expect_a_choice();
-}
-
 GRADED_TEST(Paxos, DuelingProposers, 1,
             "a value is chosen although several proposers compete, whatever has failed before "
             "(4i.1 to 4i.5)") {
@@ -211,16 +214,10 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
                                   .max_events = limited.max_events};
   simulate({.options = slow, .runs = 3}, duel);
   simulate({.options = limited}, leave_a_high_promise);
-  const sim::RandomFaults schedule{.nodes = {70, 64, 88, 21, 4, 9, 37, 2, 51},
-                                   .end = 3s,
-                                   .longest = 1s,
-                                   .crashes = 6,
-                                   .handler_crashes = 6,
-                                   .pauses = 3,
-                                   .cuts = 10,
-                                   .partitions = 4,
-                                   .slow_disks = 2};
-  simulate({.options = limited, .faults = schedule, .runs = 40}, choose_under_random_faults);
+  using enum FaultKind;
+  grading::expect_marks({"an acceptor votes for another value"});
+  simulate({.options = limited, .runs = 300}, compete, std::set{delay, duplication}, 6);
+  simulate({.options = limited, .runs = 40}, compete, grading::all_faults_except(), 20);
 }
 
 }  // namespace

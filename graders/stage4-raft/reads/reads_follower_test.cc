@@ -4,25 +4,6 @@
 namespace octet::raft::grader {
 namespace {
 
-/// Reads at a follower that has just heard its leader, but lacks entries that the others have
-/// committed.
-void lag_behind(World& world, Reads reads) {
-  Cluster cluster(world, 3, with_reads(reads));
-  Reader reader(world, cluster);
-  const NodeId leader = cluster.wait_for_stable_leader();
-  const NodeId follower = cluster.others({leader}).front();
-  reader.expect_read(cluster.servers());
-  for (int i = 0; i < 3; ++i) {
-    world.cut_one_way(leader, follower);
-    const std::string command = cluster.propose(leader);
-    cluster.wait_until_committed(command, {leader}, cluster.heartbeats(20));
-    reader.read_for(follower, 5ms, 100ms);
-    world.heal();
-    reader.read_for(follower, 20ms, 300ms);
-  }
-  reader.expect_read(cluster.servers());
-}
-
 /// A follower crashes while its leader's answer is in flight. Its application counts reads from 1
 /// again, so the number of the old answer fits a new read.
 void reply_to_an_old_incarnation(World& world, Reads reads) {
@@ -47,22 +28,6 @@ void reply_to_an_old_incarnation(World& world, Reads reads) {
   reader.expect_read(cluster.servers());
 }
 
-/// A follower's question arrives when the old leader follows a new one. No message is lost.
-void ask_a_former_leader(World& world, Reads reads) {
-  Cluster cluster(world, 3, with_reads(reads));
-  Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_committing_leader();
-  world.delay(sent_to(old), 20s);
-  const auto request = reader.read(cluster.others({old}).front());
-  world.run_for(20ms).heal().pause(old);
-  const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
-  const Term term = cluster.view(leader).term;
-  world.resume(old).run_for(22s);
-  EXPECT_TRUE(reader.has_ended(request)) << "a read got no answer, although no message was lost";
-  EXPECT_TRUE(cluster.view(leader).role == Role::leader && cluster.view(leader).term == term)
-      << name(leader) << " was deposed, although only old messages have arrived (4a.2, 4a.7)";
-}
-
 /// The leader restarts while it holds reads of its followers. No message is lost.
 void restart_with_waiting_reads(World& world) {
   Cluster cluster(world, 3, with_reads(Reads::index));
@@ -85,21 +50,9 @@ void restart_with_waiting_reads(World& world) {
 GRADED_TEST(Reads, FollowerReads, 1,
             "a follower answers a read only with an index that its leader has confirmed, "
             "and only once (4e.1, 4e.5)") {
-  const sim::WorldOptions twice = {.network = {.max_latency = 30ms, .duplication = 100_percent},
-                                   .max_events = limited.max_events};
   simulate({.options = limited, .runs = 3}, restart_with_waiting_reads);
   for (const Reads reads : read_modes) {
-    simulate({.options = limited}, lag_behind, reads);
     simulate({.options = limited}, reply_to_an_old_incarnation, reads);
-    simulate({.options = limited}, ask_a_former_leader, reads);
-    simulate({.options = twice}, [&](World& world) {
-      Cluster cluster(world, 3, with_reads(reads));
-      Reader reader(world, cluster);
-      cluster.wait_for_stable_leader();
-      reader.keep_reading(10ms, world.now() + 1s);
-      world.run_for(2s);
-      reader.expect_read(cluster.servers());
-    });
   }
 }
 

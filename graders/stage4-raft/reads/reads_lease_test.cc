@@ -41,56 +41,28 @@ GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
   }
 }
 
-/// Several times, isolates a leader at a random moment and keeps reading at it. `prepare` acts on
-/// the leader about a second before `lose` does.
-void lose_leaders(World& world, Cluster& cluster, const std::function<void(NodeId)>& prepare,
-                  const std::function<void(NodeId)>& lose) {
+/// Several times, isolates a leader at a random moment and keeps reading at it. Its clock runs
+/// slow, and all others run fast.
+void lose_slow_leaders(World& world) {
+  constexpr std::int32_t drift = 300'000;
+  Cluster cluster(world, 5, with_reads(Reads::lease, drift));
   Reader reader(world, cluster);
   Random random(world.seed(), "moments");
   for (int i = 0; i < 8; ++i) {
     const NodeId leader = cluster.wait_for_stable_leader();
-    prepare(leader);
-    world.run_for(Duration(std::chrono::milliseconds(1'000 + random.below(100))));
-    if (cluster.view(leader).role == Role::leader) {
-      reader.read_for(leader, 5ms, 20ms);
-      lose(leader);
-      reader.read_during_failover(leader, 4ms, 600ms);
-    }
+    for (const NodeId id : cluster.servers()) world.skew_clock(id, id == leader ? -drift : drift);
+    world.run_for(std::chrono::milliseconds(1'000 + random.below(100)));
+    reader.read_for(leader, 5ms, 20ms);
+    world.isolate(leader).jump_clock(leader, -1h);
+    reader.read_during_failover(leader, 4ms, 600ms);
     world.heal();
-    cluster.connect_all();
     reader.expect_read(cluster.servers());
   }
 }
 
 GRADED_TEST(Reads, ALeaseEndsInTime, 1,
-            "a lease starts when its round is sent, and ends before others may vote, "
-            "despite clock drift (4e.4)") {
-  constexpr std::int32_t drift = 300'000;
-  simulate({.options = fast}, [&](World& world) {
-    Cluster cluster(world, 5, with_reads(Reads::lease, drift));
-    const auto make_slow = [&](NodeId leader) {
-      for (const NodeId id : cluster.servers()) world.skew_clock(id, id == leader ? -drift : drift);
-    };
-    const auto lose = [&](NodeId leader) { world.isolate(leader).jump_clock(leader, -1h); };
-    lose_leaders(world, cluster, make_slow, lose);
-  });
-  simulate({.options = fast}, [](World& world) {
-    Cluster cluster(world, 5, with_reads(Reads::lease));
-    bool is_late = false;
-    NodeId late;
-    const auto delay = [&](NodeId leader) {
-      late = leader;
-      is_late = true;
-      world.delay([&](const Envelope& sent) { return is_late && sent.to == late; }, 180ms);
-    };
-    // Messages in flight still arrive.
-    const auto lose = [&](NodeId leader) {
-      is_late = false;
-      for (const NodeId id : cluster.others({leader})) world.cut_one_way(leader, id);
-      world.drop(sent_to(leader));
-    };
-    lose_leaders(world, cluster, delay, lose);
-  });
+            "a lease ends before others may vote, despite clock drift (4e.4)") {
+  simulate({.options = fast}, lose_slow_leaders);
 }
 
 /// What happens to the one voter that has answered the leader's last round.
@@ -100,8 +72,9 @@ enum class VoterFault { nothing, restarts, wall_clock_jumps, is_asked_late };
 /// an election.
 void ask_a_voter(World& world, Cluster& cluster, Reader& reader, VoterFault what) {
   const NodeId leader = cluster.wait_for_stable_leader();
-  const NodeId voter = cluster.others({leader}).front();
-  const NodeId candidate = cluster.others({leader}).back();
+  NodeId voter = cluster.others({leader}).front();
+  NodeId candidate = cluster.others({leader}).back();
+  if (!cluster.view(candidate).voted_for) std::swap(voter, candidate);  // it promises all the same
   cluster.expect_agreement();
   cluster.connect({{leader, voter}, {voter, candidate}});
   const Term term = cluster.view(candidate).term;
@@ -116,6 +89,7 @@ void ask_a_voter(World& world, Cluster& cluster, Reader& reader, VoterFault what
                 180ms);
   }
   reader.read_during_failover(leader, 4ms, 400ms);
+  cluster.wait_for_leader({voter, candidate});
   cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
@@ -133,25 +107,6 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   world.isolate(leader).crash(voter).restart(voter);
   reader.read_during_failover(leader, 4ms, 400ms);
   world.skew_clock(third, 0);
-  cluster.connect_all();
-  reader.expect_read(cluster.servers());
-}
-
-/// The old leader itself votes for the candidate and steps down, while the third server still
-/// refuses its vote.
-void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
-  const NodeId leader = cluster.wait_for_stable_leader();
-  const NodeId candidate = cluster.others({leader}).back();
-  cluster.expect_agreement();
-  world.cut_one_way(leader, candidate);
-  const auto leads = [&] { return cluster.view(candidate).role == Role::leader; };
-  const auto campaigns = [&] { return cluster.view(candidate).role != Role::follower; };
-  world.run_until(campaigns, 2 * cluster.config().election_timeout);
-  world.heal_one_way(leader, candidate);  // so that the leader's vote arrives
-  if (world.run_until(leads, 50ms)) {
-    world.isolate(leader);
-    reader.read_during_failover(leader, 4ms, 400ms);
-  }
   cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
@@ -199,7 +154,6 @@ GRADED_TEST(Reads, NoVoteDuringALease, 1,
     });
   }
   run_scenario(restart_a_voter);
-  run_scenario(elect_by_the_leader);
   simulate({.options = fast, .runs = 16}, steered(end_with_a_refusal));
   // Votes are owed to the latest leader only.
   simulate({.options = fast}, [](World& world) {

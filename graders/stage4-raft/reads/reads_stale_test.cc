@@ -1,6 +1,6 @@
-#include <algorithm>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/nemesis_runs.h"
 #include "graders/stage4-raft/reads.h"
 
@@ -95,38 +95,6 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   reader.expect_read(cluster.servers());
 }
 
-/// The old leader leads again, in a later term. Duplicates of its old requests arrive, and get new
-/// replies. Then it is isolated once more, and duplicates of old replies arrive.
-void confirm_in_a_later_term(World& world, Reads reads) {
-  Cluster cluster(world, 3, with_reads(reads));
-  Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_stable_leader();
-  reader.expect_read(cluster.servers());
-  constexpr Duration late = 30s;
-  bool is_early = true;
-  world.duplicate([&](const Envelope& sent) { return is_early && sent.to == old; }, late);
-  world.duplicate([&](const Envelope& sent) { return is_early && sent.from == old; }, late / 2);
-  reader.read_for(old, 50ms, 1s);
-  is_early = false;
-  const Duration end = world.now() + late + 3s;
-
-  const auto others = cluster.others({old});
-  cluster.elect(others[0], {others[1]});
-  cluster.connect_all();
-  cluster.expect_agreement();
-  cluster.elect(old, {others[1]});
-  reader.expect_read({old, others[1]});
-  world.run_for(std::max(Duration(), end - late / 2 - world.now()));
-  cluster.connect({others});
-  for (const NodeId id : others) world.heal_one_way(id, old);
-  world.drop(sent_to(old));  // messages in flight still arrive
-  cluster.expect_progress(others);
-  reader.read_for(old, 2s, end - world.now());
-  world.heal();
-  cluster.connect_all();
-  reader.expect_read(cluster.servers());
-}
-
 GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
             "only replies to messages sent after a read confirm that the leader still leads "
             "(4e.1)") {
@@ -134,8 +102,6 @@ GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
     for (const bool duplicates : {true, false}) {
       simulate({.options = limited}, confirm_late, reads, duplicates);
     }
-    simulate({.options = limited},
-             steered([&](World& world) { confirm_in_a_later_term(world, reads); }));
   }
 }
 
@@ -173,8 +139,14 @@ GRADED_TEST(Reads, ANewLeaderWaits, 1,
 GRADED_TEST(Reads, RandomFaults, 1,
             "a read sees everything committed before it, despite crashes, pauses, "
             "partitions and clock drift (4e.1 to 4e.5)") {
-  simulate_with_nemesis({.config = with_reads(Reads::index, 100'000), .runs = 50});
-  simulate_with_nemesis({.config = with_reads(Reads::lease, 100'000), .runs = 100});
+  grading::expect_marks({"a new leader gets a read", "a stale leader gets a read"});
+  simulate_with_nemesis({.config = with_reads(Reads::index, 100'000),
+                         .extra = {ExtraRule::refused_reads},
+                         .runs = 20});
+  simulate_with_nemesis({.config = with_reads(Reads::lease, 100'000),
+                         .extra = {ExtraRule::refused_reads},
+                         .runs = 50,
+                         .rotating_runs = 20});
 }
 
 }  // namespace

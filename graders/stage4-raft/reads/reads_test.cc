@@ -99,5 +99,33 @@ GRADED_TEST(Reads, ALeaderAnswers, 1,
   }
 }
 
+/// A leader reaches only one follower, and at times does not even hear that one.
+void flood_with_reads(World& world, bool hears_the_follower) {
+  Config config = with_reads(Reads::index);
+  config.max_waiting_reads = 5;
+  Cluster cluster(world, 5, config);
+  Reader reader(world, cluster);
+  const NodeId leader = cluster.wait_for_committing_leader();
+  const NodeId follower = cluster.others({leader}).front();
+  cluster.connect({{leader, follower}});
+  if (!hears_the_follower) world.cut_one_way(follower, leader);
+  const std::size_t before = world.node(leader).state().size();
+  for (const NodeId id : {follower, leader}) {
+    std::vector<Reader::Request> waiting = reader.read_many(id, 1'000);
+    world.run_for(50ms);
+    std::erase_if(waiting, [&](const auto& each) { return reader.has_ended(each); });
+    EXPECT_LE(waiting.size(), 5U) << "reads wait at " << name(id) << ", but max_waiting_reads is 5";
+    EXPECT_LE(world.node(leader).state().size(), before + 2'000)
+        << "the bytes of the leader's state grow with the reads at " << name(id);
+  }
+  cluster.connect_all();
+  reader.expect_read(cluster.servers());
+}
+
+GRADED_TEST(Reads, WaitingReadsAreLimited, 1,
+            "a server that cannot answer keeps at most max_waiting_reads reads (4e.6)") {
+  for (const bool hears : {false, true}) simulate({.options = limited}, flood_with_reads, hears);
+}
+
 }  // namespace
 }  // namespace octet::raft::grader

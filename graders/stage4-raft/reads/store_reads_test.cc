@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/store/kv_load.h"
+#include "graders/stage4-raft/store/kv_nemesis.h"
 
 /// The store when a Get does not go through the log.
 namespace octet::kv::grader {
@@ -22,6 +22,7 @@ void only_read_after_a_crash(World& world, Reads reads) {
 GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
             "a Get sees all earlier writes, waits for no later ones, and adds no log entry "
             "(4e.1, 4e.2, 4e.5)") {
+  grading::expect_marks({"the leader stays during twenty reads"});
   for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, only_read_after_a_crash, reads);
     for (const std::size_t size : {1U, 3U}) {
@@ -41,6 +42,7 @@ GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
         for (int i = 0; i < 20; ++i) EXPECT_EQ(cluster.get(client, "x"), written);
         const View after = cluster.view(leader);
         if (after.log.term != term) return;  // a new leader may append an entry
+        grading::mark("the leader stays during twenty reads");
         EXPECT_EQ(entries_at(cluster, leader), before) << "twenty reads added entries to the log";
       });
     }
@@ -79,27 +81,8 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
 GRADED_TEST(StoreReads, RandomFaults, 2,
             "results are linearizable when reads bypass the log, despite faults and clock "
             "drift (4e.1 to 4e.4)") {
-  for (const Reads reads : read_modes) {
-    const sim::RandomFaults schedule{.nodes = servers_of_size(3),
-                                     .end = 10s,
-                                     .longest = 2s,
-                                     .crashes = 3,
-                                     .handler_crashes = 3,
-                                     .pauses = 4,
-                                     .cuts = 4,
-                                     .partitions = 4,
-                                     .drifts = 3,
-                                     .jumps = 2};
-    std::size_t done = 0;
-    simulate({.options = unreliable, .faults = schedule, .runs = 6}, [&](World& world) {
-      KvCluster cluster(world, 3, 4, with_reads(reads, 100'000), 3s);
-      schedule_calls(world, cluster, 50ms, 10s);
-      world.run_for(14s);
-      done += cluster.done_count();
-      cluster.expect_agreement();
-    });
-    EXPECT_GT(done, 6 * 50U) << "too few calls were done for this test to prove much";
-  }
+  grading::expect_marks({"a call is done after a retry"});
+  for (const Reads reads : read_modes) simulate_random_calls({.reads = reads, .runs = 20});
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/text.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
@@ -13,6 +14,7 @@ namespace octet::kv::grader {
 namespace {
 
 using grading::fail;
+using grading::mark;
 
 std::string client_name(NodeId id) {
   return fmt::format("client {}", id.value);
@@ -36,26 +38,28 @@ trace::Outcome outcome_of(const ClientOutput& output) {
 }  // namespace
 
 KvCluster::KvCluster(sim::World& world, std::size_t servers, std::size_t clients, raft::Config raft,
-                     Duration request_timeout, const ClientConfig& client)
+                     Duration request_timeout)
     : world_(world),
       raft_(std::move(raft)),
-      client_{.servers = servers_of_size(servers),
-              .retry_interval = client.retry_interval,
-              .request_timeout = request_timeout,
-              .max_bytes = client.max_bytes},
-      clients_(grading::first_of({70, 63, 88, 51, 95}, clients)),
       calls_(world),
-      replica_checker_(world, client_.servers) {
-  raft_.servers = client_.servers;
+      replica_checker_(world, servers_of_size(servers)) {
+  raft_.servers = servers_of_size(servers);
   for (const NodeId id : raft_.servers) {
     world.add(id,
               [config = raft_] { return make_kv_server(config, ScopedAlgorithm::algorithm()); });
   }
-  for (const NodeId id : clients_) {
-    world.add(id, [config = client_] { return make_kv_client(config); });
-    world.listen<ClientOutput>(id,
-                               [this, id](const ClientOutput& output) { on_output(id, output); });
-  }
+  while (clients_.size() < clients) add_client({.servers = {}, .request_timeout = request_timeout});
+}
+
+NodeId KvCluster::add_client(ClientConfig config) {
+  clients_ = grading::first_of({70, 63, 88, 51, 95}, clients_.size() + 1);
+  const NodeId id = clients_.back();
+  config.servers = servers();
+  configs_[id] = config;
+  world_.add(id, [config] { return make_kv_client(config); });
+  world_.listen<ClientOutput>(id,
+                              [this, id](const ClientOutput& output) { on_output(id, output); });
+  return id;
 }
 
 NodeId KvCluster::wait_for_leader(const std::vector<NodeId>& among) {
@@ -98,18 +102,20 @@ void KvCluster::on_output(NodeId client, const ClientOutput& output) {
 
 void KvCluster::end(std::size_t call, const ClientOutput& how) {
   const CallRecord& record = calls_[call];
+  const ClientConfig& config = client_config(record.node);
   // The output may have waited for the client's disk.
-  if (const Duration took = record.ended_at - record.at; took > client_.request_timeout + 5ms) {
+  if (const Duration took = record.ended_at - record.at; took > config.request_timeout + 5ms) {
     world_.fail(
         "a call ends in time",
         describe("each call ends within request_timeout, which is {}, but {} of {} took {} (4d.5)",
-                 codec::duration_text(client_.request_timeout), to_string(record.what),
+                 codec::duration_text(config.request_timeout), to_string(record.what),
                  client_name(record.node), codec::duration_text(took)));
   }
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
     world_.end(record.operation_id, outcome_of(how));
     if (std::holds_alternative<Failed>(how)) history_.fail(call);
+    if (std::holds_alternative<Unknown>(how)) mark("a call ends as Unknown");
   } else {
     std::visit([&](const auto& got) { world_.end(record.operation_id, trace::Outcome::ok, got); },
                done->result);
@@ -119,7 +125,9 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
                            codec::shown(done->result).name, to_string(record.what)));
       return;
     }
-    ++done_;
+    if (record.ended_at - record.at > config.retry_interval) mark("a call is done after a retry");
+    if (done->result == Result(Swapped{false})) mark("a Cas does not swap");
+    if (record.incarnation > 1) mark("a call of a restarted client is done");
     record_result(history_, call, done->result);
   }
   if (std::string problem = history_.why_not_linearizable(history_.key(call)); !problem.empty()) {
@@ -132,7 +140,7 @@ bool KvCluster::is_done(std::size_t call) const {
 }
 
 const CallRecord& KvCluster::wait_for_end(std::size_t call) {
-  const Duration timeout = std::max(bound(), 2 * client_.request_timeout);
+  const Duration timeout = std::max(bound(), 2 * client_config(record(call).node).request_timeout);
   if (!world_.run_until([&] { return record(call).end.has_value(); }, timeout)) {
     fail(describe("{} of {} has not ended after {} (4d.5)", to_string(record(call).what),
                   client_name(record(call).node), codec::duration_text(timeout)));
@@ -161,11 +169,6 @@ void KvCluster::recover(NodeId server) {
   if (world_.run_until(is_back, bound())) return;
   fail(describe("{} has not recovered within {} (4k.5)", name(server),
                 codec::duration_text(bound())));
-}
-
-bool KvCluster::may_crash(NodeId server) const {
-  return ScopedAlgorithm::has_disks() ||
-         may_lose_state(world_, server, servers(), [this](NodeId id) { return view(id).log; });
 }
 
 void KvCluster::expect_agreement() {

@@ -45,14 +45,19 @@ class ScopedAlgorithm {
 class KvCluster {
  public:
   KvCluster(sim::World& world, std::size_t servers, std::size_t clients, raft::Config raft = {},
-            Duration request_timeout = std::chrono::minutes(1), const ClientConfig& client = {});
+            Duration request_timeout = std::chrono::minutes(1));
   KvCluster(const KvCluster&) = delete;
   KvCluster& operator=(const KvCluster&) = delete;
+
+  /// Adds a client of all servers.
+  NodeId add_client(ClientConfig config);
 
   const std::vector<NodeId>& servers() const { return raft_.servers; }
   const std::vector<NodeId>& clients() const { return clients_; }
   const raft::Config& raft() const { return raft_; }
-  const ClientConfig& client_config() const { return client_; }
+  const ClientConfig& client_config(NodeId client) const { return configs_.at(client); }
+  /// The last durable status of a server.
+  Status status(NodeId server) const { return replica_checker_.status(server); }
   View view(NodeId server) const { return world_.view<View>(server); }
   std::vector<NodeId> others(NodeId than) const { return raft::grader::without(servers(), {than}); }
 
@@ -69,7 +74,7 @@ class KvCluster {
   bool is_done(std::size_t call) const;
   /// The result of a call that is done.
   const Result& result(std::size_t call) const { return std::get<Done>(*record(call).end).result; }
-  std::size_t in_flight() const { return calls_.open().size(); }
+  std::vector<std::size_t> open_calls() const { return calls_.open(); }
 
   /// Runs until the call has ended.
   const CallRecord& wait_for_end(std::size_t call);
@@ -83,21 +88,13 @@ class KvCluster {
   std::string get(NodeId client, const std::string& key);
 
   /// Crashes and restarts the client.
-  void restart(NodeId client) { world_.crash(client).restart(client); }
+  void restart(NodeId client) { world_.run_for(0ms).crash(client).restart(client); }
 
   /// Restarts a server that is down. Without disks, runs until it has recovered.
   void recover(NodeId server);
 
-  /// Whether the store survives a crash of this server now.
-  bool may_crash(NodeId server) const;
-
   /// Makes a last call, and expects that all servers come to hold the same values.
   void expect_agreement();
-
-  /// How many calls are done, and how many times two servers with the same View::applied were
-  /// compared.
-  std::size_t done_count() const { return done_; }
-  std::size_t compared() const { return replica_checker_.compared(); }
 
  private:
   void on_output(NodeId client, const ClientOutput& output);
@@ -106,13 +103,12 @@ class KvCluster {
 
   sim::World& world_;
   raft::Config raft_;
-  ClientConfig client_;
+  std::map<NodeId, ClientConfig> configs_;
   std::vector<NodeId> clients_;
   Calls calls_;
   std::map<std::uint32_t, std::size_t> lanes_;  // the latest call of each lane in the trace
   checker::Recorder history_;                   // counts calls as calls_ does
   ReplicaChecker replica_checker_;
-  std::size_t done_ = 0;
 };
 
 }  // namespace octet::kv::grader

@@ -59,25 +59,6 @@ GRADED_TEST(Once, ALostReply, 1,
 GRADED_TEST(Once, ADelayedDuplicate, 1,
             "a delayed duplicate of a request changes nothing, even after later calls of "
             "that client (4d.2)") {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    KvCluster cluster(world, 3, 2);
-    const NodeId client = cluster.clients().front();
-    cluster.execute(client, Put{"x", ""});
-    world.duplicate(
-        [client](const Envelope& message) {
-          return message.from == client || message.to == client;
-        },
-        1s);
-    cluster.execute(client, Append{"x", "a"});
-    cluster.execute(client, Append{"x", "b"});
-    cluster.execute(client, Put{"y", "1"});
-    world.heal();  // the duplicates are in flight
-    cluster.execute(client, Append{"x", "c"});
-    cluster.execute(client, Put{"y", "2"});
-    world.run_for(3s);
-    EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "abc");
-    EXPECT_EQ(cluster.get(cluster.clients().back(), "y"), "2");
-  });
   // The duplicate arrives after many other calls.
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, 3, 1);
@@ -143,30 +124,6 @@ GRADED_TEST(Once, AllServersRestart, 1,
   });
 }
 
-GRADED_TEST(Once, RetryWhileUncommitted, 1,
-            "a call takes effect once, even if an earlier copy is still uncommitted in some "
-            "logs (4d.2)") {
-  for (const bool is_deposed : {false, true}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {
-      KvCluster cluster(world, 3, 1);
-      const NodeId client = cluster.clients().front();
-      cluster.execute(client, Put{"x", "a"});
-      const NodeId leader = cluster.wait_for_leader();
-      // The leader gets the request twice. The followers get the entries, but their replies never
-      // reach the leader.
-      world.duplicate(sent_by(client), 50ms);
-      for (const NodeId follower : cluster.others(leader)) world.cut_one_way(follower, leader);
-      const std::size_t call = cluster.call(client, Append{"x", "b"});
-      world.run_for(200ms).heal();
-      if (is_deposed) cut(world, {leader}, cluster.others(leader));
-      cluster.wait_until_done(call);
-      world.heal();
-      EXPECT_EQ(cluster.get(client, "x"), "ab");
-      cluster.expect_agreement();
-    });
-  }
-}
-
 GRADED_TEST(Once, AClientRestarts, 1,
             "the calls of a restarted client are new ones, although their numbers start at "
             "1 again (4d.3)") {
@@ -186,7 +143,7 @@ GRADED_TEST(Once, AClientRestarts, 1,
     EXPECT_EQ(cluster.get(client, "x"), "abcd");
   });
   // The client crashes right after its first call, before its disk has written anything.
-  simulate({.options = limited, .runs = 3}, [](World& world) {
+  simulate({.options = limited, .runs = 20}, [](World& world) {
     KvCluster cluster(world, 1, 1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
@@ -198,31 +155,6 @@ GRADED_TEST(Once, AClientRestarts, 1,
     cluster.execute(client, Append{"x", "c"});
     const std::string value = cluster.get(client, "x");
     EXPECT_TRUE(value == "ac" || value == "abc") << "the value is " << value;
-  });
-}
-
-GRADED_TEST(Once, RepliesToAnOldIncarnation, 1,
-            "a restarted client ignores answers to calls of its former incarnation (4d.3, 4d.5)") {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    KvCluster cluster(world, 3, 2);
-    const NodeId client = cluster.clients().front();
-    cluster.execute(client, Put{"x", ""});
-    world.delay(sent_to(client), 1s);
-    cluster.restart(client);
-    for (int i = 0; i < 4; ++i) cluster.call(client, Append{"x", "former "});
-    world.run_for(100ms).heal();
-    cluster.restart(client);
-    for (const NodeId server : cluster.servers()) world.cut_one_way(client, server);
-    std::vector<std::size_t> calls;
-    for (int i = 0; i < 4; ++i) calls.push_back(cluster.call(client, Append{"x", "new "}));
-    world.run_for(2s);
-    for (const std::size_t call : calls) {
-      EXPECT_FALSE(cluster.is_done(call))
-          << "a call is done, although no server has received its request";
-    }
-    world.heal();
-    for (const std::size_t call : calls) cluster.wait_until_done(call);
-    cluster.get(cluster.clients().back(), "x");
   });
 }
 

@@ -2,30 +2,10 @@
 #include <vector>
 
 #include "graders/stage4-raft/store/kv_cluster.h"
-#include "runtime/random.h"
 
 /// Clients report only what they know about the end of a call (4d.5).
 namespace octet::kv::grader {
 namespace {
-
-/// No server answers, and the application goes on calling. New calls must not delay the end of
-/// earlier ones.
-void call_unreachable_servers(World& world) {
-  constexpr Duration request_timeout = 3s;
-  constexpr Duration every = 150ms;
-  constexpr std::size_t at_once = request_timeout / every + 1;
-  KvCluster cluster(world, 3, 1, {}, request_timeout);
-  world.isolate(cluster.clients().front());
-  std::vector<std::size_t> calls;
-  for (std::size_t i = 0; i < 2 * at_once; ++i) {
-    calls.push_back(cluster.call(cluster.clients().front(), Put{std::to_string(i), "a"}));
-    world.run_for(every);
-    if (i < at_once) continue;
-    if (i == at_once) world.jump_clock(cluster.clients().front(), -1h);  // the wall clock only
-    EXPECT_TRUE(cluster.record(calls[i - at_once]).end.has_value())
-        << "a call took longer than request_timeout, while the client got more calls";
-  }
-}
 
 /// No server gets the call. The client gives up neither early nor late.
 void retry_to_the_end(World& world, Duration request_timeout) {
@@ -36,40 +16,12 @@ void retry_to_the_end(World& world, Duration request_timeout) {
   const Duration begin = world.now();
   const CallRecord& record = cluster.wait_for_end(cluster.call(client, Append{"x", "b"}));
   const Duration took = world.now() - begin;
-  const Duration retry_interval = cluster.client_config().retry_interval;
+  const Duration retry_interval = cluster.client_config(client).retry_interval;
   EXPECT_TRUE(std::holds_alternative<Unknown>(*record.end))
       << "a call without an answer must end as Unknown (4d.5)";
   EXPECT_TRUE(request_timeout - retry_interval <= took && took <= request_timeout)
       << "expected a call without an answer to end when request_timeout is over, after "
       << request_timeout / 1ms << " ms; it ended after " << took / 1ms << " ms (4d.5)";
-}
-
-/// Most requests to the leader arrive after their calls have ended, and many answers are lost. So
-/// calls end in all three ways. In the end another client looks at what they have done.
-void delay_and_drop_calls(World& world) {
-  Random random(world.seed(), "answers");
-  const Duration retry_interval = std::chrono::milliseconds(50 + random.below(200));
-  KvCluster cluster(world, 3, 2, {}, 730ms,
-                    {.servers = {}, .retry_interval = retry_interval, .max_bytes = 20});
-  const NodeId client = cluster.clients().front();
-  const NodeId leader = cluster.wait_for_leader();
-  world.drop([&](const Envelope& sent) { return sent.to == client && random.below(3) == 0; });
-  world.delay(
-      [&](const Envelope& sent) {
-        return sent.to == leader && sent.from == client && random.below(5) > 0;
-      },
-      1s);
-  std::vector<std::size_t> calls;
-  for (int i = 0; i < 15; ++i) {
-    calls.push_back(
-        cluster.call(client, Append{std::to_string(i), std::string(i % 5 == 1 ? 20 : 1, 'a')}));
-    world.run_for(std::chrono::milliseconds(random.below(200)));
-  }
-  for (const std::size_t call : calls) cluster.wait_for_end(call);
-  world.run_for(2s);
-  for (int i = 0; i < 15; ++i) {
-    cluster.wait_for_end(cluster.call(cluster.clients().back(), Get{std::to_string(i)}));
-  }
 }
 
 GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
@@ -95,8 +47,6 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
     const std::string value = cluster.get(cluster.clients().back(), "x");
     EXPECT_TRUE(value == "a" || value == "ab") << "the value is " << value;
   });
-  simulate({.options = limited}, call_unreachable_servers);
-  simulate({.options = limited, .runs = 8}, delay_and_drop_calls);
   for (const Duration request_timeout : {3'050ms, 60'050ms}) {
     simulate({.options = limited}, retry_to_the_end, request_timeout);
   }
@@ -130,25 +80,6 @@ GRADED_TEST(Outcomes, ADeposedLeader, 2,
   }
 }
 
-/// A leader is deposed when both followers have its entry, before it knows that they do.
-void depose_before_the_commit(World& world, KvCluster& cluster, NodeId client,
-                              bool reaches_the_old_leader) {
-  const NodeId other = cluster.clients().back();
-  cluster.execute(client, Put{"x", "a"});
-  const NodeId leader = cluster.wait_for_leader();
-  const std::vector<NodeId> followers = cluster.others(leader);
-  for (const NodeId follower : followers) world.cut_one_way(follower, leader);
-  cut(world, {client}, followers);
-  const std::size_t call = cluster.call(client, Append{"x", "b"});
-  world.run_for(200ms);
-  cut(world, {leader}, followers);
-  cluster.wait_for_leader(followers);
-  cluster.execute(other, Put{"y", "."});
-  world.heal();
-  cut(world, {client}, reaches_the_old_leader ? followers : cluster.servers());
-  cluster.wait_for_end(call);
-}
-
 /// All servers have the entry of a call, and then none of them reaches another one. The client
 /// reaches the followers, which may refuse the call until it ends. The next leader commits the
 /// entry.
@@ -173,19 +104,6 @@ GRADED_TEST(Outcomes, CommittedByTheNextLeader, 1,
   // It asks another server last, each time.
   for (const Duration request_timeout : {5'000ms, 5'200ms, 5'400ms}) {
     simulate({.options = limited}, refuse_a_replicated_call, request_timeout);
-  }
-  for (const bool reaches_the_old_leader : {true, false}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {
-      KvCluster cluster(world, 3, 2, {}, 5s);
-      const NodeId client = cluster.clients().front();
-      const NodeId other = cluster.clients().back();
-      depose_before_the_commit(world, cluster, client, reaches_the_old_leader);
-      const std::string value = cluster.get(other, "x");
-      EXPECT_TRUE(value == "a" || value == "ab") << "the value is " << value;
-      world.heal();
-      EXPECT_EQ(cluster.get(client, "x"), value)
-          << "the value changed after another client read it";
-    });
   }
 }
 

@@ -1,6 +1,7 @@
 #include "graders/stage4-raft/store/replica_checker.h"
 
 #include "checker/linearizability/explain/value_text.h"
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/text.h"
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
@@ -29,6 +30,7 @@ std::string key_that_differs(const Values& one, const Values& other) {
 
 ReplicaChecker::ReplicaChecker(sim::World& world, std::vector<NodeId> servers)
     : world_(world), servers_(std::move(servers)) {
+  for (const NodeId id : servers_) known_.try_emplace(id);
   world.always("what servers hold", [this] { return check(); });
 }
 
@@ -46,15 +48,10 @@ Description ReplicaChecker::check_node(NodeId server) {
   Observed& known = known_[server];
   const bool is_same_incarnation = known.incarnation == world_.incarnation(server);
   const Index before = known.applied;
-  known = {world_.handled(server), world_.incarnation(server), now.applied};
+  known = {world_.handled(server), world_.incarnation(server), now.applied, now.log};
   if (is_same_incarnation && now.applied < before) {
     return describe("View::applied of {} went back from {} to {} (4d.4)", name(server),
                     raft::grader::number(before), raft::grader::number(now.applied));
-  }
-  for (const auto& [key, value] : now.values) {
-    if (!value.empty()) continue;
-    return describe("View::values leaves out keys whose value is empty, but {} shows {} (4d.4)",
-                    name(server), quote(printable(key)));
   }
   return compare(server, std::move(now));
 }
@@ -63,7 +60,7 @@ Description ReplicaChecker::compare(NodeId server, View now) {
   const auto [first, is_new] = first_.try_emplace(now.applied, server, std::move(now.values));
   if (is_new) return "";
   const auto& [other, values] = first->second;
-  if (other != server) ++compared_;
+  if (other != server) grading::mark("two servers have applied the same index");
   if (values == now.values) return "";
   const std::string key = key_that_differs(values, now.values);
   const auto [there, here] =

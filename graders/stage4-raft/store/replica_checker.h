@@ -21,8 +21,7 @@ class ReplicaChecker {
   ReplicaChecker(const ReplicaChecker&) = delete;
   ReplicaChecker& operator=(const ReplicaChecker&) = delete;
 
-  /// How many times two servers with the same View::applied were compared.
-  std::size_t compared() const { return compared_; }
+  consensus::Status status(NodeId server) const { return known_.at(server).log; }
 
  private:
   Description check();
@@ -34,6 +33,7 @@ class ReplicaChecker {
     std::uint64_t handled = 0;
     std::uint64_t incarnation = 0;
     Index applied{};
+    consensus::Status log = {};
   };
 
   sim::World& world_;
@@ -41,7 +41,6 @@ class ReplicaChecker {
   std::map<NodeId, Observed> known_;
   /// For each index, the first server that had applied it, and its values then.
   std::map<Index, std::pair<NodeId, std::map<std::string, std::string>>> first_;
-  std::size_t compared_ = 0;
 };
 
 }  // namespace octet::kv::grader

@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/store/kv_cluster.h"
+#include "graders/stage4-raft/store/kv_nemesis.h"
 
 /// Clients get their calls done while a majority of servers is connected (4d.6).
 namespace octet::kv::grader {
@@ -69,26 +69,17 @@ void lose_the_entry_of_a_call(World& world) {
 }
 
 GRADED_TEST(Store, LeaderFailover, 1,
-            "clients get their calls done after the leader was isolated, paused or crashed "
-            "(4d.6)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
-    KvCluster cluster(world, 5, 2);
-    std::string written;
-    for (int round = 0; round < 6; ++round) {
-      const NodeId leader = cluster.wait_for_leader();
-      if (round % 3 == 0) cut(world, {leader}, cluster.others(leader));
-      if (round % 3 == 1) world.crash(leader);
-      if (round % 3 == 2) world.pause(leader);
-      for (const NodeId client : cluster.clients()) cluster.execute(client, Append{"x", "."});
-      written += "..";
-      EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), written);
-      world.heal().resume(leader);
-      cluster.recover(leader);
-    }
-    cluster.expect_agreement();
-  });
+            "clients get their calls done after the leader has lost its majority (4d.6)") {
   simulate({.options = limited, .runs = 2}, leave_a_follower);
   simulate({.options = limited, .runs = 2}, lose_the_entry_of_a_call);
+}
+
+GRADED_TEST(Store, RandomFaults, 3,
+            "results are linearizable despite crashes, partitions and message loss, and any "
+            "majority gets calls done (4d.1 to 4d.6)") {
+  grading::expect_marks({"a call is done after a retry", "a call of a restarted client is done",
+                         "a call ends as Unknown", "a Cas does not swap"});
+  simulate_random_calls({.runs = 80});
 }
 
 }  // namespace

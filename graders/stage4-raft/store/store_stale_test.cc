@@ -47,7 +47,7 @@ GRADED_TEST(Store, NoStaleReads, 1,
   simulate({.options = limited, .runs = 3}, read_at_all, raft::Reads::log);
 }
 
-GRADED_TEST(StoreReads, NoStaleReads, 2,
+GRADED_TEST(StoreReads, NoStaleReads, 1,
             "an isolated server returns no stale value when reads bypass the log (4e.1)") {
   for (const raft::Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, read_at_all, reads);

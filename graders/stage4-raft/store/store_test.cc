@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "graders/stage4-raft/store/kv_load.h"
+#include "graders/stage4-raft/store/kv_nemesis.h"
 
 /// The results of operations, and the values that servers hold.
 namespace octet::kv::grader {
@@ -34,22 +34,49 @@ GRADED_TEST(Store, SequentialCalls, 2,
         EXPECT_EQ(cluster.execute(client, Append{key, "c"}), Result(Stored{}));
         EXPECT_EQ(cluster.get(client, key), "c");
       }
+      cluster.execute(client, Put{"x", ""});
+      cluster.execute(client, Append{"y", ""});
+      cluster.execute(client, Cas{"", "c", ""});
+      cluster.execute(client, Cas{"z", "other", "a"});
+      cluster.get(client, "never written");
       cluster.expect_agreement();
+      for (const auto& [key, value] : cluster.view(cluster.servers().front()).values) {
+        EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty (4d.4)";
+      }
     });
   }
 }
 
+/// Long requests arrive at the same moment.
+void put_many_long_values(World& world) {
+  constexpr std::size_t bytes = 100'000;
+  KvCluster cluster(world, 2, 1);
+  cluster.execute(cluster.clients().front(), Put{"x", "a"});
+  const NodeId leader = cluster.wait_for_leader();
+  const auto traffic = measure(world, cluster.others(leader), leader);
+  for (int i = 0; i < 14; ++i) {
+    cluster.call(cluster.clients().front(), Cas{std::to_string(i), "a", std::string(bytes, 'l')});
+  }
+  for (const std::size_t call : cluster.open_calls()) cluster.wait_until_done(call);
+  EXPECT_LE(traffic->largest, 13 * bytes) << "too many long requests share a command (4d.7)";
+}
+
 GRADED_TEST(Store, LongValues, 1,
-            "an operation of max_bytes is done, and a larger one fails without taking "
-            "effect (4d.5)") {
+            "an operation of max_bytes is done, a larger one fails without taking effect, and "
+            "commands have a limit (4d.5, 4d.7)") {
+  if (ScopedAlgorithm::algorithm() == consensus::Algorithm::raft) {
+    sim::WorldOptions constant_latency = limited;
+    constant_latency.network = {.min_latency = 1ms, .max_latency = 1ms};
+    simulate({.options = constant_latency}, put_many_long_values);
+  }
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 3, 1, with_max_bytes(1'000), 1min,
-                      {.servers = {}, .max_bytes = 70'002});
-    const NodeId client = cluster.clients().front();
+    constexpr std::size_t max_bytes = 70'002;
+    KvCluster cluster(world, 3, 0, with_max_bytes(1'000));
+    const NodeId client =
+        cluster.add_client({.servers = {}, .request_timeout = 1min, .max_bytes = max_bytes});
     const std::string longer(5'000, 'l');
     cluster.execute(client, Put{"x", longer});
     EXPECT_EQ(cluster.get(client, "x"), longer);
-    const std::size_t max_bytes = cluster.client_config().max_bytes;
     cluster.execute(client, Put{"y", std::string(max_bytes - 1, 'm')});
     const std::string half(max_bytes / 2, 'n');
     cluster.execute(client, Cas{"", half, half});
@@ -66,74 +93,18 @@ GRADED_TEST(Store, LongValues, 1,
   });
 }
 
-GRADED_TEST(Store, ConcurrentClients, 1,
+GRADED_TEST(Store, ConcurrentClients, 2,
             "the results of several clients with several calls in flight are linearizable "
             "(4d.1)") {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    KvCluster cluster(world, 3, 5);
-    schedule_calls(world, cluster, 8ms, 3s);
-    world.run_for(4s);
-    cluster.expect_agreement();
-    EXPECT_GT(cluster.done_count(), 50U) << "too few calls were done for this test to prove much";
-  });
-}
-
-GRADED_TEST(Store, ConcurrentCas, 1,
-            "of several concurrent Cas with the same expected value, exactly one swaps "
-            "(4d.1)") {
-  simulate({.options = limited, .runs = 5}, [](World& world) {
-    KvCluster cluster(world, 3, 5);
-    for (int round = 0; round < 5; ++round) {
-      const std::string before = cluster.get(cluster.clients().front(), "lock");
-      std::vector<std::size_t> calls;
-      for (const NodeId client : cluster.clients()) {
-        const std::string mine = std::to_string(round) + " " + std::to_string(client.value);
-        calls.push_back(cluster.call(client, Cas{"lock", before, mine}));
-      }
-      int swapped = 0;
-      for (const std::size_t call : calls) {
-        swapped += std::get<Swapped>(cluster.wait_until_done(call)).swapped ? 1 : 0;
-      }
-      EXPECT_EQ(swapped, 1) << "the number of swaps, of five Cas with the same expected value";
-    }
-  });
-}
-
-/// A leader may count its own copy in memory while its disk is still writing. A crash then undoes
-/// what it has applied and told to nobody, and another command takes that index.
-void crash_with_unsynced_entries(World& world) {
-  KvCluster cluster(world, 3, 1);
-  const NodeId client = cluster.clients().front();
-  const NodeId leader = cluster.wait_for_leader();
-  const NodeId reachable = cluster.others(leader).front();
-  const NodeId other = cluster.others(leader).back();
-  cluster.execute(client, Put{"x", "a"});
-  world.run_for(500ms);
-  cut(world, {other}, {leader, reachable});
-  world.slow_disk(leader, 10s);
-  cluster.call(client, Put{"x", "b"});
-  world.run_for(100ms);
-  world.crash(leader).heal().partition({{leader, other, client}});
-  world.slow_disk(leader, 1ms).restart(leader);
-  cluster.wait_for_leader({leader, other});
-  cluster.execute(client, Put{"y", "c"});
-  world.heal();
-  cluster.expect_agreement();
+  simulate_random_calls({.faults = {}, .runs = 10});
 }
 
 GRADED_TEST(Store, ReplicasAgree, 1,
             "servers that have applied the log up to the same index hold the same values "
             "(4d.4)") {
-  if (ScopedAlgorithm::has_disks())
-    simulate({.options = limited, .runs = 3}, crash_with_unsynced_entries);
-  simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 5, 4);
-    schedule_calls(world, cluster, 25ms, 5s);
-    world.run_for(5s);
-    cluster.expect_agreement();
-    EXPECT_GT(cluster.compared(), 100U)
-        << "too few servers were compared for this test to prove much";
-  });
+  using enum grading::FaultKind;
+  grading::expect_marks({"two servers have applied the same index"});
+  simulate_random_calls({.faults = {clock_jump, clock_drift, slow_disk}, .runs = 5});
 }
 
 }  // namespace

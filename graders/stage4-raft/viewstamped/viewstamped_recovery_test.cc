@@ -27,21 +27,6 @@ void restart_one_after_the_other(World& world) {
   }
 }
 
-/// Only the primary and one backup have a command. Then that backup restarts, and reaches only one
-/// of the two others. It must count neither in a view change nor for a commit.
-void forget_a_command(World& world, std::size_t backup, std::size_t reached) {
-  VrCluster cluster(world, 3);
-  const std::vector<NodeId> replicas = cluster.wait_for_a_view();
-  cluster.connect({{replicas[0], replicas[backup]}});
-  cluster.propose(replicas[0]);
-  world.run_for(50ms);
-  cluster.restart(replicas[backup]);
-  cluster.connect({{replicas[reached], replicas[backup]}});
-  cluster.propose(replicas[0]);
-  world.run_for(10 * cluster.election_timeout()).heal();
-  cluster.expect_agreement();
-}
-
 /// The backups of a new view restart, and reach only each other and the replicas that have missed
 /// it.
 void recover_beside_an_old_primary(World& world, std::size_t size) {
@@ -150,18 +135,13 @@ GRADED_TEST(Viewstamped, Recovery, 1,
             "nobody relies on what a restarted replica has forgotten: a command, or a view change "
             "(L3, 4k.4, 4k.5)") {
   simulate({.options = limited}, restart_one_after_the_other);
-  for (const std::size_t backup : {1U, 2U}) {
-    for (const std::size_t reached : {std::size_t{0}, 3 - backup}) {
-      simulate({.options = limited}, forget_a_command, backup, reached);
-    }
-  }
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 4}, recover_beside_an_old_primary, size);
   }
   simulate({.options = limited, .runs = 3}, recover_without_the_primary);
   simulate({.options = in_order}, repeat_old_responses);
   simulate({.options = in_order}, forget_a_view_change);
-  simulate({.options = in_order, .runs = 3}, forget_a_view_change_unobserved);
+  simulate({.options = in_order, .runs = 8}, forget_a_view_change_unobserved);
 }
 
 }  // namespace

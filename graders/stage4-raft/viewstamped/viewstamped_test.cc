@@ -1,7 +1,8 @@
 // Part 4k: a log without disks. Begin with this file. Its scenarios are those of every log, in
-// any-log/. viewstamped_recovery_test.cc has those that only this protocol needs. In all of them,
-// vr_cluster.h checks each step.
+// challenges/. viewstamped_recovery_test.cc has those that only this protocol needs. In all of
+// them, vr_cluster.h checks each step.
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/viewstamped/vr_cluster.h"
 
@@ -19,18 +20,17 @@ GRADED_TEST(Viewstamped, NormalOperation, 1,
 }
 
 GRADED_TEST(Viewstamped, ViewChanges, 1,
-            "each new view begins with all committed entries, wherever the last one was "
-            "interrupted (L3, L4, 4k.2 to 4k.4)") {
-  expect_stragglers_to_catch_up(make_cluster);
+            "each new view begins with all committed entries (L3, L4, 4k.2 to 4k.4)") {
   expect_leaders_to_be_replaced(make_cluster);
-  expect_old_replies_to_count_for_nothing(make_cluster);
-  expect_to_survive_rotating_majorities(make_cluster);
 }
 
 GRADED_TEST(Viewstamped, RandomFaults, 1,
             "all rules hold when faults come in the middle of view changes and recoveries (L1 to "
             "L4)") {
-  expect_to_survive_the_nemesis(make_cluster);
+  grading::expect_marks(
+      {"a server drops the end of its log", "a replica restarts during its recovery"});
+  expect_to_survive_changing_leaders(make_cluster);
+  expect_to_survive_all_faults(make_cluster);
 }
 
 GRADED_TEST(Viewstamped, KeyValueStore, 1,

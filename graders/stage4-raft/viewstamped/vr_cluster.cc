@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
@@ -36,6 +37,8 @@ bool VrCluster::holds(NodeId id, const Committed& committed) const {
 void VrCluster::observe(const StepOf<View>& step) {
   const Status& now = step.view.status;
   check_disk(step);
+  if (step.cause == AnyStep::Cause::start && status(step.id).is_recovering)
+    grading::mark("a replica restarts during its recovery");
   if (now.is_recovering && now.role != Role::follower) {
     report_violation(describe("{} takes part in a view while it recovers (4k.5)", name(step.id)));
   }
@@ -43,6 +46,11 @@ void VrCluster::observe(const StepOf<View>& step) {
     copy_changes(step.view.log, logs_[step.id]);
     if (now.role != Role::candidate) {
       check_primary(step.id, now);
+      if (const std::size_t had = views_.length(step.id, now.term); step.view.log.size() < had) {
+        report_violation(
+            describe("the log of {} in view {} went from {} entries to {} (4k.3, 4k.5)",
+                     name(step.id), number(now.term), had, step.view.log.size()));
+      }
       report_violation(views_.join(step.id, now.term, step.view.log));
     }
     check_earlier_views(step.id, now);

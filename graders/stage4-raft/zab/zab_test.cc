@@ -1,6 +1,7 @@
-// Part 4l: atomic broadcast with primary order. Its scenarios are those of every log, in any-log/.
-// In all of them, ensemble.h checks each step.
+// Part 4l: atomic broadcast with primary order. Its scenarios are those of every log, in
+// challenges/. In all of them, ensemble.h checks each step.
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/zab/ensemble.h"
 
@@ -21,20 +22,19 @@ GRADED_TEST(Zab, ANewEpoch, 1,
             "a new leader finds the best history, and broadcasts only when a majority has it (L4, "
             "4l.2, 4l.3)") {
   expect_leaders_to_be_replaced(make_cluster);
-  expect_stragglers_to_catch_up(make_cluster);
-  expect_old_replies_to_count_for_nothing(make_cluster);
 }
 
 GRADED_TEST(Zab, InterruptedSynchronisation, 1,
             "a delivered transaction stays, wherever leaders are interrupted and followers crash "
             "(L3, 4l.1 to 4l.4)") {
   expect_to_survive_a_crash_in_each_step(make_cluster);
-  expect_to_survive_rotating_majorities(make_cluster);
+  grading::expect_marks({"a server drops the end of its log"});
+  expect_to_survive_changing_leaders(make_cluster);
 }
 
 GRADED_TEST(Zab, RandomFaults, 1,
             "all rules hold when faults come in the middle of the three phases (L1 to L4)") {
-  expect_to_survive_the_nemesis(make_cluster);
+  expect_to_survive_all_faults(make_cluster);
 }
 
 GRADED_TEST(Zab, KeyValueStore, 1, "your store passes the simulated tests of 4d on this log (L6)") {

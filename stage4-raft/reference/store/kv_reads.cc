@@ -4,17 +4,10 @@
 /// Reads without a log entry (dissertation, §6.4). Raft returns the index that a read must see. The
 /// server answers the read when the store has applied the log up to that index.
 namespace octet::kv {
-namespace {
 
-/// The most reads that wait for Raft, which may never answer. Clients retry the reads that are
-/// dropped.
-constexpr std::size_t max_pending = 10'000;
-
-}  // namespace
-
+/// Raft refuses reads when too many wait, which also limits open_reads_.
 void KvServer::read(const CallId& id, const std::string& key, ServerContext& ctx) {
   open_reads_[++last_read_] = {id, key};
-  if (open_reads_.size() > max_pending) open_reads_.erase(open_reads_.begin());
   handle(octet::inside(log_, ctx, raft::Input(raft::Read{last_read_})), ctx);
 }
 

@@ -14,7 +14,6 @@ namespace octet::vr {
 using namespace consensus;
 
 struct GetState {
-  Term view{};
   Index first{};
 };
 
@@ -34,7 +33,7 @@ struct StateTransfer {
   std::vector<Entry> entries = {};
   ChunkBackoff<Index> backoff = {};
 
-  GetState request() const { return {view, first + entries.size()}; }
+  GetState request() const { return {first + entries.size()}; }
   bool is_complete() const { return first + entries.size() > last; }
 
   /// Asks for the next chunk. Most transfers end with one small chunk, so only later ones back off.

@@ -49,7 +49,7 @@ void Viewstamped::continue_transfer(Context& ctx) {
 }
 
 void Viewstamped::on(const GetState& request, NodeId replica, Context& ctx) {
-  if (request.view != last_normal_view_ || request.first > log_.last_index()) return;
+  if (request.first > log_.last_index()) return;
   ctx.send(replica,
            NewState{last_normal_view_, request.first, log_.read(request.first, config_.max_bytes)});
 }

@@ -29,7 +29,7 @@ void Zab::continue_transfer(Context& ctx) {
 }
 
 void Zab::on(const GetState& request, NodeId server, Context& ctx) {
-  if (request.view != current_epoch_ || request.first > history_.last_index()) return;
+  if (request.first > history_.last_index()) return;
   ctx.send(server, NewState{current_epoch_, request.first,
                             history_.read(request.first, config_.max_bytes)});
 }

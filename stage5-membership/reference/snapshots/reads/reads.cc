@@ -6,16 +6,10 @@
 #include "election/raft.h"
 
 namespace octet::raft {
-namespace {
-
-/// The most reads that wait for an answer. Messages may be lost, so the number needs a limit.
-constexpr std::size_t max_waiting = 10'000;
-
-}  // namespace
 
 void Raft::on(const Read& read, Context& ctx) {
   if (!leader_) return ctx.emit(NoRead{read.number, leader_});
-  if (open_reads_.size() == max_waiting) reject_reads(ctx);  // most of their answers are lost
+  if (open_reads_.size() == config_.max_waiting_reads) reject_reads(ctx);  // answers may be lost
   open_reads_.insert(read.number);
   const ReadIndexRequest request{.number = read.number, .incarnation = started_};
   if (role_ == Role::leader) return on(request, ctx.id(), ctx);
@@ -23,7 +17,7 @@ void Raft::on(const Read& read, Context& ctx) {
 }
 
 void Raft::on(const ReadIndexRequest& request, NodeId requester, Context& ctx) {
-  const bool is_full = reads_.size() == max_waiting;
+  const bool is_full = reads_.size() == config_.max_waiting_reads;
   const WaitingRead read{.requester = requester, .request = request, .round = round_.number + 1};
   if (role_ != Role::leader || is_full) return answer_read(read, std::nullopt, ctx);
   reads_.push_back(read);

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "graders/harness/coverage.h"
+#include "graders/harness/nemesis/nemesis.h"
+#include "graders/stage4-raft/store/kv_cluster.h"
+
+namespace octet::kv::grader {
+
+struct StoreRuns {
+  std::set<grading::FaultKind> faults = grading::all_faults_except();  // crashes hit clients, too
+  raft::Reads reads = raft::Reads::log;
+  std::uint64_t runs = 0;
+};
+
+/// Runs the nemesis on stores of many sizes and configurations, while clients make random calls.
+void simulate_random_calls(const StoreRuns& options);
+
+}  // namespace octet::kv::grader
