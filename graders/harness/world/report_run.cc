@@ -38,9 +38,32 @@ std::string note_difference() {
          "uses a clock, a random number, an address or a global.\n";
 }
 
-std::size_t max_runs(const sim::World& world) {
+std::size_t max_runs(std::uint64_t events) {
   return static_cast<std::size_t>(
-      std::clamp<std::uint64_t>(shrink_event_budget / (world.events() + 1), 10, 2'000));
+      std::clamp<std::uint64_t>(shrink_event_budget / (events + 1), 10, 2'000));
+}
+
+/// Shrinking cannot change what a seed has drawn, such as the number of nodes. So after a long run
+/// of the nemesis, this looks for a seed that fails sooner in the same way. Returns it with its
+/// events.
+std::pair<Experiment, std::uint64_t> shortest_failure(Experiment best, const sim::World& failed) {
+  constexpr std::uint64_t short_run = 300;
+  std::uint64_t events = failed.events();
+  const auto is_injected = [](const sim::Fault& fault) { return fault.number != 0; };
+  if (events > best.options.max_events || std::ranges::none_of(failed.faults(), is_injected))
+    return {best, events};
+  Random seeds(best.seed, "other runs");
+  for (std::uint64_t spent = events; events > short_run && spent < shrink_event_budget / 2;
+       spent += events) {
+    sim::WorldOptions options = best.options;
+    options.max_events = events - 1;
+    sim::World world(seeds.next(), options);
+    best.play(world);
+    if (world.failure().empty() || world.property() != failed.property()) continue;
+    best.seed = world.seed();
+    events = world.events();
+  }
+  return {best, events};
 }
 
 /// The trace of the last `max_events` of a run that has `events`.
@@ -153,9 +176,10 @@ void keep_passing(const Experiment& experiment) {
   if (invocation.keep_passing) save_trace(std::move(trace));
 }
 
-void report_failure(const Experiment& experiment, const sim::World& failed) {
+void report_failure(const Experiment& first, const sim::World& failed) {
   record_before_shrinking(failed);
-  const Minimized smallest = minimize(experiment, {}, max_runs(failed));
+  const auto [experiment, events] = shortest_failure(first, failed);
+  const Minimized smallest = minimize(experiment, {}, max_runs(events));
   if (smallest.property.empty())
     fail(note_difference() + "Only one run failed: " + failed.failure());
   const Experiment shrunk{experiment.seed, smallest.options, experiment.play};

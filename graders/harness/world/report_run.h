@@ -12,7 +12,7 @@ inline constexpr std::uint64_t max_trace_events = 100'000;
 /// Ends the test with an explanation of a failed run. Looks for the smallest run that fails in the
 /// same way, writes its trace, and logs the counterexample. `failed` is the world at the end of the
 /// run.
-[[noreturn]] void report_failure(const Experiment& experiment, const sim::World& failed);
+[[noreturn]] void report_failure(const Experiment& first, const sim::World& failed);
 
 /// Ends the test with the last `max_events` of a failed run that it does not shrink: the run is too
 /// large, or a handler ended an equal process (sim/progress.h). `handlers` is the number of
