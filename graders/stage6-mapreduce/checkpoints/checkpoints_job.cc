@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "runtime/codec/bytes.h"
 
@@ -71,7 +72,7 @@ void Job::finish() {
 }
 
 void Job::crash() {
-  ++crashes_;
+  if (latest_ > 0 && !pending_.empty()) grading::mark("a crash ends a later checkpoint");
   pending_.clear();
   checkpoints_->restarted();
   start();
@@ -141,7 +142,6 @@ void Job::check_latest() {
   }
   latest_ = latest;
   pending_.erase(pending_.begin(), pending_.upper_bound(latest));
-  ++completed_;
   grading::log_step(fmt::format("checkpoint {} is complete", latest));
 }
 

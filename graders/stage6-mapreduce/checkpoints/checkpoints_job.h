@@ -32,9 +32,6 @@ class Job {
   /// Reads the logs to their ends, and expects that each letter is outside once.
   void finish();
 
-  std::size_t crash_count() const { return crashes_; }
-  std::size_t completed_count() const { return completed_; }
-
  private:
   using StreamElement = std::variant<std::string, std::uint64_t>;  // an item or a barrier
   struct Snapshot {
@@ -88,8 +85,6 @@ class Job {
   std::uint64_t last_triggered_ = 0;  // the last checkpoint
   std::uint64_t latest_ = 0;          // the newest complete one
   std::set<std::uint64_t> pending_;   // those since then that can still become complete
-  std::size_t completed_ = 0;
-  std::size_t crashes_ = 0;
 };
 
 }  // namespace octet::streams::grader

@@ -4,14 +4,13 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "runtime/codec/json.h"
 
 namespace octet::lineage::grader {
 namespace {
-
-constexpr NodeId driver = 1;
 
 std::string to_string(const Partition& partition) {
   return fmt::format("partition {} of dataset {}", partition.number, partition.dataset);
@@ -93,7 +92,6 @@ void Executors::expect_all_used() const {
 
 void Executors::lose(ExecutorId id, Duration report_delay) {
   executors_[id].is_up = false;
-  has_lost_executor_ = true;
   for (const DatasetId dataset : requested_) add_dependencies(dataset);
   world_.at(world_.now() + report_delay, [this, id] {
     executors_[id].reported_lost = executors_[id].incarnation;
@@ -147,7 +145,7 @@ std::string Executors::check_compute(const Compute& request) const {
     return fmt::format("the driver computes {} although an input, {}, is not there (6c.2)", what,
                        to_string(input));
   }
-  if (has_nondeterminism_ && has_lost_executor_) return "";  // it may have to compute more (6c.7)
+  if (allows_waste_) return "";
   const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(request.what); };
   if (std::ranges::none_of(requested_, needs_it)) {
     return fmt::format(
@@ -241,6 +239,7 @@ void Executors::finish(std::uint64_t number, const Versions& versions) {
 
 void Executors::report_computed(std::uint64_t number) {
   Attempt& attempt = attempts_.at(number);
+  if (is_loss_reported(attempt)) grading::mark("a result arrives after Lost");
   attempt.is_delivered = true;
   attempt.is_durable = datasets_.at(attempt.what.dataset).is_checkpointed && is_alive(attempt);
   world_.input(driver, Input(Computed{number}));
@@ -253,6 +252,7 @@ void Executors::report_missing(std::uint64_t number, const Partition& input) {
   // said so yet.
   const bool is_older_copy = copy != copies_.end() &&
                              attempts_.at(copy->second.attempt).order < attempts_.at(number).order;
+  if (exists(input)) grading::mark("Missing arrives when the input is back");
   // The driver may ignore an attempt that it has given up.
   const bool must_handle = is_alive(attempts_.at(number)) && !has_nondeterminism_;
   if (must_handle && is_older_copy && !exists(input)) copies_.erase(copy);

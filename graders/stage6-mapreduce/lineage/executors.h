@@ -19,6 +19,8 @@ using sim::World;
 
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
+constexpr NodeId driver = 1;
+
 /// A driver in a world, with the program that uses it and the executors that compute. A usual
 /// partition takes a second.
 ///
@@ -40,10 +42,13 @@ class Executors {
   void expect_collected();
   /// Expects that each partition was read by an attempt at another one, or was collected.
   void expect_all_used() const;
+  /// The driver may compute more than it needs. For tests that are not about 6c.1 and 6c.4.
+  void allow_waste() { allows_waste_ = true; }
 
   // Executors.
 
   const std::vector<ExecutorId>& ids() const { return ids_; }
+  bool is_up(ExecutorId id) const { return executors_.at(id).is_up; }
   /// An executor is gone. The driver learns of it after this time.
   void lose(ExecutorId id, Duration report_delay = std::chrono::milliseconds(500));
   /// An executor is back, without its partitions.
@@ -102,7 +107,7 @@ class Executors {
   sim::World& world_;
   std::map<DatasetId, Declare> datasets_;
   bool has_nondeterminism_ = false;
-  bool has_lost_executor_ = false;
+  bool allows_waste_ = false;
   std::set<DatasetId> requested_;
   std::map<DatasetId, std::set<Partition>> dependencies_;  // at any time since its last Collect
   std::vector<ExecutorId> ids_;

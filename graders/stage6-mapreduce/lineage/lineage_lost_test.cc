@@ -1,10 +1,14 @@
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage6-mapreduce/lineage/executors.h"
 
 /// Executors are lost, with all of their partitions.
 namespace octet::lineage::grader {
 namespace {
+
+using grading::one_in;
+using grading::one_of;
 
 /// file -> words -> (wide) counts -> sorted
 DatasetId declare_word_count(Executors& executors, std::uint32_t partitions, bool checkpoint) {
@@ -60,32 +64,12 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 1,
   });
 }
 
-GRADED_TEST(
-    Lineage, AnExecutorIsLostInTheMiddle, 2,
-    "a dataset is computed although executors are lost in the middle, and the driver learns "
-    "of it late (6c.5)") {
-  for (Duration moment = 500ms; moment < 10s; moment += 1s) {
-    for (const Duration report_delay : {Duration(10ms), Duration(3s)}) {
-      simulate({.options = limited}, [=](World& world) {
-        Executors executors(world, 3);
-        executors.collect(declare_word_count(executors, 6, false));
-        world.run_for(moment);
-        executors.lose(executors.ids()[1], report_delay);
-        executors.expect_collected();
-        executors.expect_all_used();
-      });
-    }
-  }
-}
-
 /// The driver learns of the loss after 1 second, and of all results after 2 seconds.
-GRADED_TEST(
-    Lineage, LateResults, 2,
-    "results of a lost executor do not count, and an old report of a missing input does not "
-    "touch the new copy (6c.6)") {
+GRADED_TEST(Lineage, LateResults, 2, "results of a lost executor do not count (6c.6)") {
   for (Duration moment = 500ms; moment < 15s; moment += 500ms) {
     simulate({.options = limited}, [=](World& world) {
       Executors executors(world, 3);
+      executors.allow_waste();
       executors.delay_results(2s);
       const DatasetId file = executors.declare({.partitions = 12});
       executors.collect(executors.declare({.partitions = 12, .parents = {{file}}}));
@@ -101,39 +85,11 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(Lineage, NondeterministicData, 1,
-            "a collected dataset is never computed from two versions of one partition (6c.7)") {
-  for (const bool checkpoint : {false, true}) {
-    simulate({.options = limited, .runs = 10}, [=](World& world) {
-      Executors executors(world, 4);
-      const DatasetId file = executors.declare({.partitions = 8});
-      const DatasetId sample =
-          executors.declare({.partitions = 8, .parents = {{file}}, .is_nondeterministic = true});
-      const DatasetId groups = executors.declare({.partitions = 8,
-                                                  .parents = {{.parent = sample, .is_wide = true}},
-                                                  .is_checkpointed = checkpoint});
-      const DatasetId result = executors.declare({.partitions = 8, .parents = {{groups}}});
-      const DatasetId other = executors.declare({.partitions = 2, .parents = {{groups}}});
-      for (const Duration moment : {Duration(3s), Duration(60s)}) {
-        for (const ExecutorId id : executors.ids()) {
-          executors.collect(result);
-          executors.collect(other);
-          world.run_for(moment);
-          executors.lose(id);
-          world.run_for(1s);
-          executors.join(id);
-        }
-      }
-      executors.collect(result);
-      executors.expect_collected();
-    });
-  }
-}
-
-/// A dataset with one or two parents among the earlier ones.
+/// A dataset with up to three parents among the earlier ones.
 Declare random_dataset(grading::Random& random, const std::vector<DatasetId>& earlier) {
   Declare dataset{.partitions = static_cast<std::uint32_t>(1 + random.below(6))};
-  for (std::uint64_t parents = earlier.empty() ? 0 : 1 + random.below(2); parents > 0; --parents) {
+  for (int parents = earlier.empty() ? 0 : one_of<int>(random, {0, 1, 1, 1, 2, 2, 3}); parents > 0;
+       --parents) {
     dataset.parents.push_back({.parent = earlier[random.below(earlier.size())],
                                .is_wide = random.below(3) == 0,
                                .first = static_cast<std::uint32_t>(random.below(3))});
@@ -142,58 +98,59 @@ Declare random_dataset(grading::Random& random, const std::vector<DatasetId>& ea
   return dataset;
 }
 
-/// The program collects datasets again and again, and each loss takes only a few partitions.
-void collect_between_losses(World& world, bool nondeterministic) {
-  grading::Random random(world.seed(), "losses");
-  Executors executors(world, 2 + random.below(5));
+enum class Focus : std::uint8_t { results, cost, nondeterminism };
+
+/// Executors are no nodes, so their faults are operations of the workload.
+void run_random_program(World& world, Focus focus) {
+  Random sizes(world.seed(), "program");
+  Executors executors(world, 1 + sizes.below(6));
+  if (focus != Focus::cost) executors.allow_waste();
   std::vector<DatasetId> datasets;
-  while (datasets.size() < 6) {
+  const auto declare = [&](NodeId, Random& random) {
     Declare dataset = random_dataset(random, datasets);
-    dataset.is_nondeterministic = nondeterministic && datasets.size() < 3 && random.below(2) == 0;
-    datasets.push_back(executors.declare(dataset));
-  }
-  for (int i = 0; i < 10; ++i) {
-    const ExecutorId lost = executors.ids()[random.below(executors.ids().size())];
-    const Duration report_delay = 1ms + random.below(3'000) * 1ms;
-    executors.lose(lost, report_delay);
-    world.at(world.now() + report_delay + 1ms, [&executors, lost] { executors.join(lost); });
-    for (int requests = 0; requests < 3; ++requests) {
-      world.run_for(1s + random.below(1'000) * 1ms);
-      executors.collect(datasets[random.below(datasets.size())]);
-      if (random.below(2) == 0) executors.expect_collected();
-    }
-    world.run_for(1s);
-  }
+    dataset.is_nondeterministic =
+        focus == Focus::nondeterminism && one_in(random, 1 + datasets.size());
+    if (datasets.size() < 8) datasets.push_back(executors.declare(dataset));
+  };
+  const auto collect = [&](NodeId, Random& random) { executors.collect(one_of(random, datasets)); };
+  const auto lose = [&](NodeId, Random& random) {
+    const ExecutorId id = one_of(random, executors.ids());
+    if (!executors.is_up(id)) return;
+    const auto delay = one_of<Duration>(random, {1ms, 500ms, 3s});
+    executors.lose(id, delay);
+    if (id != executors.ids().back() && one_in(random, 10)) return;  // it never returns
+    const Duration back = world.now() + delay + one_of<Duration>(random, {1ms, 2s});
+    world.at(back, [&executors, id] { executors.join(id); });
+  };
+  const auto delay_results = [&](NodeId, Random& random) {
+    executors.delay_results(one_of<Duration>(random, {1ms, 1ms, 700ms, 2s, 4s}));
+  };
+  for (int i = 0; i < 4; ++i) declare(driver, sizes);
+  executors.collect(datasets.back());
+  grading::run_nemesis(world, {.nodes = {driver},
+                               .timeout = 3s,
+                               .turns = 15,
+                               .faults = {},
+                               .workload = {collect, collect, declare, lose, lose, delay_results}});
+  world.run_for(1min);  // executors return, and finish attempts that the driver has given up
   executors.expect_collected();
 }
 
-GRADED_TEST(Lineage, RandomGraphs, 1,
-            "datasets of any form are computed while executors come and go (6c.1 to 6c.7)") {
-  // The program goes on declaring, results are late, and two executors are lost at a time.
-  for (const bool nondeterministic : {false, true}) {
-    simulate({.options = limited, .runs = 100}, [=](World& world) {
-      grading::Random random(world.seed(), "growing graph");
-      Executors executors(world, 3);
-      executors.delay_results(1ms + random.below(2'000) * 1ms);
-      std::vector<DatasetId> datasets;
-      for (int i = 0; i < 8; ++i) {
-        Declare dataset = random_dataset(random, datasets);
-        dataset.is_nondeterministic = nondeterministic && random.below(2) == 0;
-        datasets.push_back(executors.declare(dataset));
-        executors.collect(datasets.back());
-        world.run_for(random.below(8'000) * 1ms);
-        std::vector<ExecutorId> lost = executors.ids();
-        grading::shuffle(lost, random);
-        lost.resize(1 + random.below(2));
-        for (const ExecutorId id : lost) executors.lose(id, random.below(2'000) * 1ms);
-        world.run_for(2s);
-        for (const ExecutorId id : lost) executors.join(id);
-      }
-      executors.expect_collected();
-    });
-    simulate({.options = limited, .runs = nondeterministic ? 200U : 60U},
-             [=](World& world) { collect_between_losses(world, nondeterministic); });
-  }
+GRADED_TEST(Lineage, RandomGraphs, 2,
+            "datasets of any form are computed while executors come and go (6c.2, 6c.5, 6c.6)") {
+  grading::expect_marks({"a result arrives after Lost", "Missing arrives when the input is back"});
+  simulate({.options = limited, .runs = 600}, run_random_program, Focus::results);
+}
+
+GRADED_TEST(Lineage, NothingIsWasted, 1,
+            "despite late and stale reports, the driver computes only what is missing and needed "
+            "(6c.1, 6c.4, 6c.6)") {
+  simulate({.options = limited, .runs = 300}, run_random_program, Focus::cost);
+}
+
+GRADED_TEST(Lineage, NondeterministicData, 1,
+            "a collected dataset is never computed from two versions of one partition (6c.7)") {
+  simulate({.options = limited, .runs = 500}, run_random_program, Focus::nondeterminism);
 }
 
 }  // namespace

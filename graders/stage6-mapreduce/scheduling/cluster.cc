@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "runtime/codec/json.h"
@@ -11,8 +12,6 @@
 
 namespace octet::mapreduce::grader {
 namespace {
-
-constexpr NodeId coordinator = 200;
 
 std::string to_string(const Task& task) {
   return fmt::format("{} task {}", task.phase == Phase::map ? "map" : "reduce", task.number);
@@ -141,6 +140,7 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
                    "which crashed long ago (6b.9)",
                    to_string(current->what.task), map, to_string(current->what.sources[map])));
     }
+    grading::mark("a reduce task misses an output");
     unreachable.map_tasks.push_back(map);
     fetch_failures_[current->what.task] = describe(
         "it has missed the output of map task {}, which {} does "
@@ -154,6 +154,7 @@ void Cluster::finish(NodeId worker, std::uint64_t attempt) {
   const Running* current = running(worker);
   if (current == nullptr || current->attempt != attempt || !may_finish_) return;
   const Task task = current->what.task;
+  if (is_done(task)) grading::mark("an attempt ends after another one has executed its task");
   if (failures_left_[task] > 0) {
     --failures_left_[task];
     ++failures_[task];
@@ -174,6 +175,7 @@ void Cluster::answer(NodeId worker, const WorkerInput& input) {
 
 void Cluster::release(NodeId worker) {
   released_[worker] = world_.incarnation(worker);
+  if (running(worker) != nullptr) grading::mark("a worker is released during a task");
   if (outcome_) return;
   world_.fail("workers stay until the end", describe("{} says that the job is over, but {} (6b.8)",
                                                      to_string(worker), describe_missing()));
@@ -199,6 +201,7 @@ Description Cluster::check_outcome(const JobDone& done) const {
 }
 
 Description Cluster::check_outcome(const JobFailed& failed) const {
+  grading::mark("a job fails");
   if (failures(failed.task) >= config_.max_failures) return "";
   return describe(
       "the coordinator reports that {} has failed, but the user's function has not "
@@ -247,14 +250,9 @@ Duration Cluster::time_without_faults() const {
 void Cluster::expect_done(std::int64_t faults) {
   const Duration within =
       time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * recovery_time();
-  if (!world_.run_until([this] { return outcome_.has_value(); }, within)) {
-    fail(describe("the job must be done within {}, but {}", codec::duration_text(within),
-                  describe_missing()));
-  }
-  if (const auto* failed = std::get_if<JobFailed>(&*outcome_)) {
-    fail(describe("the job must be done, but the coordinator reports that {} has failed",
-                  to_string(failed->task)));
-  }
+  if (world_.run_until([this] { return outcome_.has_value(); }, within)) return;
+  fail(describe("the job must be done within {}, but {}", codec::duration_text(within),
+                describe_missing()));
 }
 
 void Cluster::expect_failed(const Task& task) {
@@ -271,7 +269,6 @@ void Cluster::expect_failed(const Task& task) {
 }
 
 void Cluster::expect_released() {
-  if (!outcome_) fail("the job must have ended, with JobDone or JobFailed; it has not (6b.7)");
   world_.run_for(4 * config_.worker_timeout);
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;

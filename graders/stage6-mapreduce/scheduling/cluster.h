@@ -24,6 +24,8 @@ using sim::World;
 /// About ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 300'000};
 
+constexpr NodeId coordinator = 200;
+
 /// A worker that is this many times slower never finishes a task.
 constexpr std::int64_t hang_factor = 1'000'000;
 
@@ -55,6 +57,11 @@ class Cluster {
 
   /// From now on, tasks take this many times longer at this worker. It still gets messages.
   void slow_down(NodeId worker, std::int64_t factor) { slowdown_[worker] = factor; }
+  /// From now on, all workers are fast, but time limits do not count on these.
+  void count_out(const std::vector<NodeId>& workers) {
+    slowdown_.clear();
+    for (const NodeId worker : workers) slow_down(worker, 1);
+  }
   /// The worker that begins this attempt at the task, counted from 1, will be stuck from then on.
   void inject_hang(const Task& task, std::uint32_t attempt) {
     attempts_until_hang_[task] = attempt;
@@ -70,7 +77,7 @@ class Cluster {
   /// Runs until some worker executes this task. Returns that worker.
   NodeId wait_for_attempt(const Task& task);
 
-  /// Expects that the job is done in time. Each fault may delay it, by `recovery_time()` at most.
+  /// Expects that the job ends in time. Each fault may delay it, by `recovery_time()` at most.
   void expect_done(std::int64_t faults = 0);
   /// Expects JobFailed. No attempt ends after the failure that is one too many.
   void expect_failed(const Task& task);

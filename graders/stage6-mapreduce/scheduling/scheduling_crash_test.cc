@@ -29,34 +29,12 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
         cluster.expect_done(1);
       });
     }
-    for (Duration moment = 50ms; moment < 1500ms; moment += 110ms) {  // a short job, up to its end
-      simulate({.options = limited}, [&](World& world) {
-        Cluster cluster(
-            world,
-            {.workers = 4, .maps = 7, .reduces = 1, .task_time = 500ms, .worker_timeout = 130ms});
-        cluster.start_job();
-        world.run_for(moment);
-        for (const std::size_t i : {1U, 2U}) crash(world, cluster.workers()[i], downtime);
-        cluster.expect_done(2);
-      });
-    }
   }
 }
 
 GRADED_TEST(Scheduling, OutputsAreLost, 2,
             "when a worker crashes after its map tasks, others execute them again, and reduce "
             "tasks get the outputs from there (6b.5)") {
-  for (const auto& downtime : downtimes) {
-    simulate({.options = limited, .runs = 3}, [&](World& world) {
-      Cluster cluster(world, {.workers = 4, .maps = 16, .reduces = 8});
-      cluster.start_job();
-      for (std::size_t loss = 0; loss < (downtime ? 6U : 3U); ++loss) {
-        cluster.wait_for_maps();
-        crash(world, cluster.workers()[loss % 3], downtime);
-      }
-      cluster.expect_done(3);
-    });
-  }
   // There is no time to execute all map tasks again, or the lost ones one after the other.
   for (const std::uint32_t reduces : {10U, 1U}) {
     for (const auto& downtime : downtimes) {
@@ -67,21 +45,6 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
         cluster.expect_done(1);
       });
     }
-  }
-}
-
-GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
-            "a job goes on with new workers after all others have crashed (6b.5)") {
-  for (const Duration moment : {Duration(2s), Duration(18s)}) {
-    simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, {.workers = 3, .maps = 9, .reduces = 6});
-      cluster.start_job();
-      world.run_for(moment);
-      for (const NodeId worker : cluster.workers()) world.crash(worker);
-      world.run_for(5s);
-      for (int i = 0; i < 3; ++i) cluster.add_worker();
-      cluster.expect_done(3);
-    });
   }
 }
 

@@ -1,14 +1,21 @@
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
+#include "graders/harness/node_lists.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// Jobs over a bad network.
 namespace octet::mapreduce::grader {
 namespace {
 
+using grading::one_of;
+
 GRADED_TEST(Scheduling, StaleMessages, 1,
             "a message that arrives a second time, even much later, changes nothing (6b.9)") {
+  sim::WorldOptions slow = limited;  // so that duplicates also arrive between two tasks
+  slow.network = {.min_latency = 50ms, .max_latency = 100ms};
   for (const Duration later : {Duration(0ms), Duration(300ms), Duration(6s)}) {
-    simulate({.options = limited, .runs = 2}, [=](World& world) {
+    simulate({.options = slow, .runs = 10}, [=](World& world) {
       world.duplicate([](const sim::Envelope&) { return true; }, later);
       Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
       cluster.start_job();
@@ -17,15 +24,6 @@ GRADED_TEST(Scheduling, StaleMessages, 1,
       cluster.expect_released();
     });
   }
-  simulate({.options = limited}, [](World& world) {  // old orders reach a worker that is released
-    world.duplicate([](const sim::Envelope&) { return true; }, 40s);
-    Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1});
-    cluster.start_job();
-    cluster.expect_done();
-    world.crash(cluster.workers()[0]).restart(cluster.workers()[0]);
-    cluster.expect_released();
-    world.run_for(1min);
-  });
 }
 
 /// The worker has executed its task after 6 seconds. Its messages arrive among the reduce tasks.
@@ -47,50 +45,55 @@ GRADED_TEST(Scheduling, LateReports, 1,
   }
 }
 
-/// First the orders to all workers are lost, and later the results of the last map tasks.
-GRADED_TEST(Scheduling, MessagesAreLost, 1,
-            "a job is done although messages are lost and delayed (6b.9)") {
-  const sim::WorldOptions unreliable{
-      .network = {.loss = 5_percent, .long_delay = 5_percent, .max_delay = 20s},
-      .max_events = 300'000};
-  const auto lose_all = [](World& world) {
-    world.drop([](const sim::Envelope&) { return true; }).run_for(500ms).heal();
-  };
-  simulate({.options = unreliable, .runs = 10}, [&](World& world) {
-    Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
-    world.run_for(5s);
-    cluster.start_job();
-    lose_all(world);
-    cluster.wait_for_maps();
-    lose_all(world);
-    cluster.expect_done(2);
-    world.run_for(10s);  // the message about the end may be lost several times
-    cluster.expect_released();
-  });
+Workload random_workload(Random& random) {
+  const auto timeout = one_of<Duration>(random, {130ms, 1s, 20s});
+  return {.workers = one_of<std::size_t>(random, {1, 2, 3, 5}),
+          .maps = one_of<std::uint32_t>(random, {0, 1, 3, 7, 12}),
+          .reduces = one_of<std::uint32_t>(random, {1, 1, 2, 6}),
+          .task_time = timeout * one_of<int>(random, {1, 2, 6, 10}) / 2,
+          .worker_timeout = timeout,
+          .max_failures = one_of<std::uint32_t>(random, {1, 2, 3})};
 }
 
-GRADED_TEST(Scheduling, RandomFaults, 1,
-            "a job is done after crashes, pauses, partitions and message loss (6b.1 to 6b.9)") {
-  const sim::RandomFaults schedule{.nodes = {3, 40, 77, 13},
-                                   .end = 60s,
-                                   .longest = 10s,
-                                   .crashes = 6,
-                                   .handler_crashes = 3,
-                                   .pauses = 3,
-                                   .cuts = 3,
-                                   .partitions = 2,
-                                   .drifts = 2,
-                                   .jumps = 2};
-  const sim::WorldOptions unreliable{.network = {.loss = 1_percent, .duplication = 5_percent},
-                                     .max_events = 300'000};
-  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
-    Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
-    EXPECT_EQ(cluster.workers(), schedule.nodes) << "the faults must hit workers";
-    cluster.start_job();
-    world.run_for(schedule.end);
-    cluster.expect_done(2);
-    cluster.expect_released();
-  });
+void run_random_job(World& world) {
+  Random random(world.seed(), "job");
+  const Workload load = random_workload(random);
+  Cluster cluster(world, load);
+  const auto failures =
+      one_of<std::uint32_t>(random, {0, 0, load.max_failures - 1, load.max_failures});
+  const auto phase = one_of<Phase>(random, {Phase::map, Phase::reduce});
+  for (const std::uint32_t number : {0U, 1U}) cluster.inject_failures({phase, number}, failures);
+  std::vector<std::set<NodeId>> splits(random.below(3));
+  for (auto& holders : splits) holders = {one_of(random, cluster.workers())};
+  world.at(load.worker_timeout * one_of<int>(random, {0, 3}), [&] { cluster.start_job(splits); });
+
+  const auto change_speed = [&](NodeId at, Random& draws) {
+    cluster.slow_down(at, one_of<int>(draws, {1, 1, 1, 3}));
+  };
+  const auto expect_end = [&](const std::vector<NodeId>& healthy) {
+    cluster.count_out(grading::without(cluster.workers(), healthy));
+    if (healthy == cluster.workers() && healthy.size() > 1 && grading::one_in(random, 4)) {
+      for (const NodeId worker : healthy) world.crash(worker);
+      cluster.add_worker();  // it must take over
+    }
+    cluster.expect_done(std::ssize(world.faults()) + std::ssize(cluster.workers()) + 2L * failures);
+  };
+  grading::run_nemesis(world, {.nodes = cluster.workers(),
+                               .timeout = load.worker_timeout,
+                               .turns = one_of<int>(random, {8, 19, 30}),
+                               .clients = {coordinator},
+                               .workload = {change_speed},
+                               .is_quorum = grading::at_least(1),
+                               .expect_progress = expect_end});
+  cluster.expect_released();
+}
+
+GRADED_TEST(Scheduling, RandomFaults, 3,
+            "a job ends despite crashes, pauses, partitions and message loss (6b.1 to 6b.9)") {
+  grading::expect_marks({"a reduce task misses an output", "a job fails",
+                         "an attempt ends after another one has executed its task",
+                         "a worker is released during a task"});
+  simulate({.options = limited, .runs = 1200}, run_random_job);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <set>
 #include <string>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/topics/group_checker.h"
@@ -138,16 +139,15 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
 GRADED_TEST(Groups, RandomMembers, 1,
             "any log leads to the same events again, and no partition has two owners (6d.10 to "
             "6d.12)") {
-  std::size_t generations = 0;
+  grading::expect_marks({"a group has many generations"});
   for (std::uint64_t run = 0; run < 30; ++run) {
     grading::Random random(grading::seed() + run, "members");
     GroupChecker group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
                        std::array{10'000ms, 6'500ms, 15'000ms}.at(run % 3));
     run_random_members(group, random);
     group.expect_deterministic_replay();
-    generations += group.generation_count();
+    if (group.generation_count() > 6) grading::mark("a group has many generations");
   }
-  EXPECT_GT(generations, 200U) << "too few generations for this test to prove much";
 }
 
 }  // namespace

@@ -33,14 +33,8 @@ Batch sequenced_batch(std::uint64_t producer, std::uint64_t sequence, std::uint3
           .records = fmt::format("sequence {} of producer {}", sequence, producer)};
 }
 
-void drop_large_batches(sim::World& world, NodeId to) {
-  world.drop([to](const sim::Envelope& message) {
-    return message.to == to && message.bytes.size() >= large_batch;
-  });
-}
-
 Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfig& config)
-    : world_(world), config_(config), replicas_{first, second, third} {
+    : world_(world), config_(config), replicas_{first, second, third, 2} {
   replicas_.resize(replicas);
   for (const NodeId id : replicas_) {
     world.add(id, [config] { return make_replica(config); });
@@ -51,9 +45,13 @@ Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfi
 void Partition::elect(NodeId leader, const std::set<NodeId>& in_sync,
                       const std::vector<NodeId>& recipients) {
   leader_and_isr_ = {leader_and_isr_.epoch + 1, leader, all(), in_sync};
-  pending_isr_.reset();
+  requested_sets_ = {in_sync};
   in_sync_sets_.push_back(in_sync);
-  for (const NodeId id : recipients) world_.input(id, Input(leader_and_isr_));
+  for (const NodeId id : recipients) {
+    if (id == leader && known_to(id).leader != id) high_watermarks_[id] = 0;
+    known_to(id) = leader_and_isr_;
+    world_.input(id, Input(leader_and_isr_));
+  }
 }
 
 void Partition::restart(const std::vector<NodeId>& ids) {
@@ -62,7 +60,7 @@ void Partition::restart(const std::vector<NodeId>& ids) {
 }
 
 void Partition::wait_for_alter_isr(NodeId id, bool is_included) {
-  const auto requested_isr = [&] { return pending_isr_.value_or(leader_and_isr_.in_sync); };
+  const auto requested_isr = [&] { return requested_sets_.back(); };
   if (world_.run_until([&] { return requested_isr().contains(id) == is_included; },
                        liveness_timeout())) {
     return;
@@ -92,7 +90,7 @@ void Partition::on_output(NodeId id, const AlterIsr& request) {
                          id, to_string(request.in_sync), leader_and_isr_.leader.value,
                          to_string(leader_and_isr_.replicas)));
   }
-  pending_isr_ = request.in_sync;
+  if (requested_sets_.back() != request.in_sync) requested_sets_.push_back(request.in_sync);
   if (!is_controller_paused_) elect(id, request.in_sync);
 }
 
@@ -104,7 +102,7 @@ Batch Partition::batch(std::uint32_t count, std::size_t bytes) {
 
 std::uint64_t Partition::call(NodeId at, Input what, std::uint64_t number) {
   const std::uint64_t trace_id = world_.call(trace::ClientId(1), at, what);
-  calls_[number] = {at, trace_id, std::move(what), {}};
+  calls_[number] = {at, trace_id, std::move(what), {}, known_to(at)};
   return number;
 }
 
@@ -175,6 +173,7 @@ void Partition::expect_log(Offset start) {
     }
     offset = records.batches.back().offset + records.batches.back().count;
   }
+  if (!log.empty() && log.begin()->first < start) read_now(log.begin()->first);  // a whole batch
   for (const auto& [offset, batch] : committed_.batches()) {
     if (offset < start || log.contains(offset)) continue;
     fail(
@@ -221,6 +220,11 @@ void Partition::on_response(NodeId id, const Answer& answer) {
 
 /// Returns which rule the answer breaks, if any.
 Description Partition::check_response(const Call& call, const Answer& answer) {
+  if (std::holds_alternative<Refused>(answer)) return "";
+  if (call.known.epoch > 0 && call.known.leader != call.at) {
+    return describe("replica {} must refuse {}, because it knew that {} leads; it does not (6d.5)",
+                    call.at, codec::to_json(call.what), call.known.leader);
+  }
   if (const auto* const appended = std::get_if<Appended>(&answer)) {
     const auto& [number, acks, batch] = std::get<Append>(call.what);
     if (acks == Acks::leader) return "";
@@ -228,10 +232,7 @@ Description Partition::check_response(const Call& call, const Answer& answer) {
     stored.offset = appended->offset;
     return committed_.record(call.at, stored);
   }
-  if (const auto* const records = std::get_if<Records>(&answer)) {
-    return check_records(call.at, std::get<Read>(call.what), *records);
-  }
-  return "";
+  return check_records(call.at, std::get<Read>(call.what), std::get<Records>(answer));
 }
 
 Description Partition::check_records(NodeId leader, const Read& read, const Records& records) {

@@ -33,10 +33,6 @@ constexpr NodeId third = 31;
 /// The records of a producer from this sequence on. The same arguments give the same batch.
 Batch sequenced_batch(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count = 1);
 
-/// From now on, this replica gets no message with a batch of `large_batch` bytes.
-constexpr std::size_t large_batch = 2'000;
-void drop_large_batches(sim::World& world, NodeId to);
-
 /// One partition in a world: its replicas, the controller that elects leaders, and clients.
 ///
 /// The world fails when a record that clients rely on changes (CommittedLog), or when an answer
@@ -63,6 +59,10 @@ class Partition {
   /// Restarts these replicas, and elects the same leader again.
   void restart(const std::vector<NodeId>& ids);
   const LeaderAndIsr& leader_and_isr() const { return leader_and_isr_; }
+  /// The latest decision that a replica has got since its restart, or one with epoch 0.
+  LeaderAndIsr& known_to(NodeId id) { return known_[{id, world_.incarnation(id)}]; }
+  /// The present in-sync set, and those that the leader has asked for in this epoch.
+  const std::vector<std::set<NodeId>>& requested_sets() const { return requested_sets_; }
   /// All in-sync sets so far.
   const std::vector<std::set<NodeId>>& in_sync_sets() const { return in_sync_sets_; }
 
@@ -99,6 +99,8 @@ class Partition {
 
   /// Reads the whole log at the leader. Expects that it has all records that clients rely on.
   void expect_log(Offset start = 0);
+  /// The last one that this replica has reported since it became the leader, or 0.
+  Offset high_watermark(NodeId id) { return high_watermarks_[id]; }
   /// Expects that the last HighWatermarkAdvanced of the leader names this high watermark.
   void expect_high_watermark(Offset high_watermark);
 
@@ -108,6 +110,7 @@ class Partition {
     std::uint64_t trace_id = 0;  // in the trace
     Input what;
     std::optional<Answer> answer;
+    LeaderAndIsr known;  // to the replica when it got the call
   };
 
   std::uint64_t call(NodeId at, Input what, std::uint64_t number);
@@ -123,7 +126,8 @@ class Partition {
   std::vector<NodeId> replicas_;
   LeaderAndIsr leader_and_isr_;
   bool is_controller_paused_ = false;
-  std::optional<std::set<NodeId>> pending_isr_;  // for the latest epoch
+  std::vector<std::set<NodeId>> requested_sets_;
+  std::map<std::pair<NodeId, std::uint64_t>, LeaderAndIsr> known_;  // by replica and incarnation
   std::vector<std::set<NodeId>> in_sync_sets_;
   std::map<NodeId, Offset> high_watermarks_;  // the latest one that each replica has reported
   std::map<std::uint64_t, Call> calls_;

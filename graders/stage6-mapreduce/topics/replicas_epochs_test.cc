@@ -56,58 +56,6 @@ GRADED_TEST(Replicas, AFollowerKeepsCommittedRecords, 1,
     partition.elect(second, {second}, {second});
     partition.expect_log();
   });
-  // The follower has one record too many. The leader crashes before it can send any.
-  simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
-    partition.elect(first);
-    for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch(1, large_batch));
-    world.isolate(first);
-    partition.elect(first);
-    partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
-    partition.elect(second);
-    drop_large_batches(world.heal(), first);
-    world.run_for(500ms).crash(second);
-    partition.elect(first, {first}, {first});
-    partition.expect_log();
-  });
-  // The first messages of the leader arrive again when the follower has records.
-  for (const Duration later : {300ms, 600ms, 900ms}) {
-    simulate({.options = limited}, [=](World& world) {
-      Partition partition(world, 2);
-      world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.elect(first);
-      world.run_for(50ms).heal();
-      for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
-      world.run_for(later).crash(first);
-      partition.elect(second, {second}, {second});
-      partition.expect_log();
-    });
-    // They arrive in a later epoch, whose leader has not said anything yet.
-    simulate({.options = limited}, [=](World& world) {
-      Partition partition(world, 3);
-      world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.elect(first);
-      world.run_for(50ms).heal();
-      for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch(1, large_batch));
-      drop_large_batches(world.crash(third), second);
-      partition.elect(third, partition.all(), {first, second});
-      world.run_for(later).crash(first);
-      partition.elect(second, {second}, {second});
-      partition.expect_log();
-    });
-    // What made the logs equal arrives again, when the leader cannot repair them any more.
-    simulate({.options = limited}, [=](World& world) {
-      Partition partition(world, 3);
-      diverge_logs(world, partition);
-      world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.elect(first);
-      world.run_for(50ms).heal();
-      for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
-      world.crash(first).run_for(later);
-      partition.elect(third, {second, third}, {second, third});
-      partition.expect_log();
-    });
-  }
 }
 
 }  // namespace

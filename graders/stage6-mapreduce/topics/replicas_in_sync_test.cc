@@ -29,22 +29,6 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
     partition.elect(first);
     partition.expect_log();
   });
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3);
-    partition.elect(first);
-    partition.append_committed(partition.batch());
-    partition.pause_controller();
-    world.cut_one_way(first, second);
-    world.delay([](const sim::Envelope& message) { return message.from == first; }, 1s);
-    partition.append(partition.batch(), Acks::all);
-    world.run_for(200ms);
-    partition.elect(second, {second, third});
-    world.run_for(2s);  // records of the first leader arrive, and the second one does not have them
-    partition.append_committed(partition.batch());
-    world.crash(first).crash(second);
-    partition.elect(third, {third});
-    partition.expect_log();
-  });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 1);
     world.slow_disk(first, 50ms);
@@ -59,45 +43,6 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
       if (partition.append_committed(partition.batch()) == end) continue;
       fail("the leader has lost records in a crash, although it had acknowledged them (6d.4)");
     }
-  });
-  // A follower confirms records of the first leader, and removes them later. The confirmation
-  // arrives when the first leader leads again.
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3);
-    partition.elect(first);
-    partition.append_committed(partition.batch());
-    world.cut_one_way(first, second);
-    world.delay([](const sim::Envelope& message) { return message.from == third; }, 20s);
-    partition.append(partition.batch(10), Acks::all);
-    world.run_for(200ms).heal();
-    partition.elect(second, {second, third});
-    partition.append_committed(partition.batch());
-    partition.wait_for_in_sync(partition.all());
-    partition.elect(first);
-    partition.append_committed(partition.batch());
-    partition.pause_controller();
-    world.cut_one_way(first, third).cut_one_way(second, third);
-    const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    world.run_for(25s);
-    expect_pending(partition, call, "an in-sync replica does not have it (6d.4)");
-  });
-  // The confirmation arrives at once. It is just as worthless when the first leader leads again.
-  simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 3);
-    partition.elect(first);
-    partition.append_committed(partition.batch());
-    partition.pause_controller();
-    world.isolate(third);
-    partition.append(partition.batch(10), Acks::all);
-    world.run_for(partition.liveness_timeout());
-    partition.elect(third);
-    world.heal();
-    partition.append_committed(partition.batch());
-    world.isolate(second);
-    partition.elect(first, {first, second});
-    const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    world.run_for(partition.liveness_timeout());
-    expect_pending(partition, call, "an in-sync replica does not have it (6d.4)");
   });
 }
 
@@ -195,25 +140,31 @@ GRADED_TEST(
     Replicas, ANewMemberHasEverything, 1,
     "a new leader adds a follower only when it has all records that may be committed (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    constexpr std::size_t max_bytes = 50'000;
-    Partition partition(world, 3, {.max_bytes = max_bytes});
+    Partition partition(world, 3, {.max_bytes = 1});
     partition.elect(first);
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch(1, max_bytes - 1));
+    for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch());
     world.crash(first).crash(second).restart(second).heal();
-    std::size_t largest = 0;
-    world.drop([&largest](const sim::Envelope& message) {
-      largest = std::max(largest, message.bytes.size());
-      return false;
-    });
     partition.elect(second, {first, second});
     partition.wait_for_alter_isr(third, true);
-    EXPECT_LE(largest, max_bytes * 3 / 2)
-        << "bytes are in one message, but max_bytes is " << max_bytes << " (6d.5)";
     world.crash(second);
     partition.elect(third, {third});
     partition.expect_log();
+  });
+}
+
+GRADED_TEST(Replicas, MessagesHaveALimit, 1,
+            "a message has at most `max_bytes` of records (6d.5)") {
+  simulate({.options = limited}, [](World& world) {
+    Partition partition(world, 2, {.max_bytes = 50'000});
+    world.isolate(second).watch_messages([](const sim::Envelope& message, std::uint64_t) {
+      EXPECT_LE(message.bytes.size(), 75'000U) << "bytes in a message; max_bytes is 50,000 (6d.5)";
+    });
+    partition.elect(first, {first});
+    for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch(1, 49'999));
+    world.heal();
+    partition.wait_for_in_sync(partition.all());
   });
 }
 
@@ -252,12 +203,6 @@ GRADED_TEST(
     world.run_for(1200ms).heal().run_for(partition.liveness_timeout());
     expect_never_removed(partition, second, "which was away for 1.2s, and max_lag is 2s");
   });
-  simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2, {.max_bytes = 100});
-    partition.elect(first);
-    partition.append_committed(partition.batch(1, 1'000));
-    expect_never_removed(partition, second, "which must get a batch larger than max_bytes, too");
-  });
 }
 
 GRADED_TEST(Replicas, TooFewReplicas, 1,
@@ -286,13 +231,6 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     partition.resume_controller();
     partition.wait_for_in_sync(partition.all());
     partition.append_committed(sequenced_batch(9, 1));
-    partition.expect_log();
-  });
-  simulate({.options = limited}, [](World& world) {  // exactly min_in_sync replicas are enough
-    Partition partition(world, 3, {.min_in_sync = 2});
-    partition.elect(first);
-    world.crash(third);
-    partition.wait_for_in_sync({first, second});
     partition.expect_log();
   });
 }

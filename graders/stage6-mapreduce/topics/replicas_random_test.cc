@@ -1,288 +1,220 @@
 #include <algorithm>
-#include <deque>
+#include <functional>
 #include <map>
-#include <optional>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "graders/harness/nemesis/nemesis.h"
+#include "graders/harness/node_lists.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 namespace octet::topics::grader {
 namespace {
 
-/// A producer that numbers its records, and repeats each batch until it is acknowledged.
-class Producer {
+using grading::mark;
+using grading::one_in;
+using grading::one_of;
+using Nodes = std::vector<NodeId>;
+
+/// A partition with a random configuration, random clients, and a controller that makes any
+/// decision that the rules allow.
+class Swarm {
  public:
-  Producer(Partition& partition, std::uint64_t id) : partition_(partition), id_(id) {}
+  explicit Swarm(World& world) : world_(world) {}
 
-  void act() {
-    retry();
-    if (pending_.size() == 5) return;
-    const std::uint32_t count = 1 + next_ % 3;
-    pending_.push_back({sequenced_batch(id_, next_, count), {}});
-    next_ += count;
-    send(pending_.back());
+  void run() {
+    partition_.elect(first);
+    grading::Nemesis nemesis{.nodes = partition_.replicas(),
+                             .timeout = config_.max_lag / one_of<int>(random_, {1, 4, 16, 16}),
+                             .turns = one_of<int>(random_, {6, 12, 12, 24}),
+                             .phase = [this](NodeId id) { return partition_.known_to(id).epoch; },
+                             .leaders = [this] { return Nodes{leader()}; },
+                             .tolerates_send_only_nodes = true,
+                             .expect_progress = [this](const Nodes& ids) { expect_progress(ids); }};
+    nemesis.is_quorum = [this](const Nodes& ids) {
+      return ids.size() >= config_.min_in_sync && !in_sync_among(ids).empty();
+    };
+    for (const auto operation :
+         {&Swarm::produce, &Swarm::append, &Swarm::read, &Swarm::trim, &Swarm::fail_over,
+          &Swarm::fail_over, &Swarm::delay_controller, &Swarm::restart})
+      nemesis.workload.emplace_back(std::bind_front(operation, this));
+    grading::run_nemesis(world_, nemesis);
   }
-
-  /// Sends each batch again that has no acknowledgement yet. Returns whether there was one.
-  bool retry() {
-    std::erase_if(pending_, [this](const Sent& sent) {
-      return std::ranges::any_of(
-          sent.calls, [this](std::uint64_t call) { return partition_.is_acknowledged(call); });
-    });
-    for (Sent& sent : pending_) send(sent);
-    return !pending_.empty();
-  }
-
-  std::uint32_t sent() const { return next_; }
 
  private:
+  static constexpr std::size_t window = 5;  // the batches that a leader recognises (6d.8)
+
   struct Sent {
     Batch batch;
-    std::vector<std::uint64_t> calls;
+    std::uint64_t call = 0;  // the latest attempt
+    Offset min_offset = 0;
+  };
+  struct Producer {
+    std::vector<Sent> sent;
+    std::size_t acknowledged = 0;
+    std::uint64_t next_sequence = 0;
   };
 
-  void send(Sent& sent) { sent.calls.push_back(partition_.append(sent.batch, Acks::all)); }
-
-  Partition& partition_;
-  std::uint64_t id_;
-  std::uint32_t next_ = 0;
-  std::deque<Sent> pending_;
-};
-
-/// A consumer that reads the log once, from the beginning.
-class Consumer {
- public:
-  explicit Consumer(Partition& partition) : partition_(partition) {}
-
-  void act() {
-    const auto answer = call_ ? partition_.answer(*call_) : std::nullopt;
-    const auto* const records = answer ? std::get_if<Records>(&*answer) : nullptr;
-    if (records != nullptr && !records->batches.empty()) {
-      position_ = records->batches.back().offset + records->batches.back().count;
-    }
-    call_ = partition_.read(position_);
-  }
-
- private:
-  Partition& partition_;
-  Offset position_ = 0;
-  std::optional<std::uint64_t> call_;
-};
-
-/// What a controller does: when a replica has crashed or restarted, it elects a leader among
-/// those in-sync replicas that are up.
-class Controller {
- public:
-  Controller(World& world, Partition& partition) : world_(world), partition_(partition) {}
-
-  void act() {
-    std::vector<std::uint64_t> incarnations;
-    for (const NodeId id : partition_.replicas()) {
-      incarnations.push_back(2 * world_.incarnation(id) + (world_.is_up(id) ? 1 : 0));
-    }
-    std::set<NodeId> up = partition_.leader_and_isr().in_sync;
-    std::erase_if(up, [this](NodeId id) { return !world_.is_up(id); });
-    if (incarnations == incarnations_ || up.empty()) return;
-    incarnations_ = incarnations;
-    const NodeId leader = partition_.leader_and_isr().leader;
-    partition_.elect(up.contains(leader) ? leader : *up.begin(), up);
-  }
-
- private:
-  World& world_;
-  Partition& partition_;
-  std::vector<std::uint64_t> incarnations_;
-};
-
-/// Drives a partition, one random step after another. After each step, all replicas are up and
-/// in sync, so the test knows what the leader must answer.
-class RandomSteps {
- public:
-  explicit RandomSteps(World& world) : world_(world) { partition_.elect(first); }
-
-  void step() {
-    partition_.expect_log(deleted_);
-    const std::uint64_t what = random_.below(5);
-    if (what == 0) write_at_isolated_leader();
-    if (what == 1) leave_a_follower_behind();
-    if (what == 2) crash_before_writing();
-    if (what >= 3) write();
-    if (what == 4) trim();
-    partition_.wait_for_in_sync(partition_.all());
-    if (random_.below(3) == 0) partition_.restart({random_replica(), random_replica()});
-    check_recent_batches();
-    for (std::uint64_t left = random_.below(3); left > 0; --left) {
-      partition_.elect(random_follower());
-      check_recent_batches();
-    }
-  }
-
- private:
   NodeId leader() const { return partition_.leader_and_isr().leader; }
-  NodeId random_replica() { return partition_.replicas()[random_.below(3)]; }
-  NodeId random_follower() {
-    const NodeId id = random_replica();
-    return id == leader() ? random_follower() : id;
+  std::set<NodeId> in_sync() const { return partition_.leader_and_isr().in_sync; }
+  bool is_informed(NodeId id) {
+    return world_.is_up(id) && partition_.known_to(id) == partition_.leader_and_isr();
   }
-  std::uint64_t random_producer() { return 7 + (random_.below(3) << 32); }
-  std::uint64_t next_sequence(std::uint64_t producer) {
-    const std::vector<Batch>& batches = sent_[producer];
-    return batches.empty() ? 0 : batches.back().sequence + batches.back().count;
+  Nodes in_sync_among(Nodes ids) const {
+    std::erase_if(ids, [this](NodeId id) { return !in_sync().contains(id); });
+    return ids;
   }
 
-  /// A producer sends some batches at once.
-  void write(Acks acks = Acks::all) {
-    const std::uint64_t producer = random_producer();
-    std::vector<Batch>& batches = sent_[producer];
-    std::map<std::size_t, std::uint64_t> calls;
-    for (std::uint64_t left = 1 + random_.below(5); left > 0; --left) {
-      const auto count = static_cast<std::uint32_t>(1 + random_.below(3));
-      batches.push_back(sequenced_batch(producer, next_sequence(producer), count));
-      calls[batches.size() - 1] = partition_.append(batches.back(), acks);
+  /// The controller may have accepted a request, and some replicas miss its decision.
+  void fail_over(NodeId, Random& random) {
+    std::set<NodeId> members = one_of(random, partition_.requested_sets());
+    const NodeId next = one_of(random, Nodes(members.begin(), members.end()));
+    if (!in_sync().contains(next)) {
+      mark("a new member leads before the old leader knows that it was added");
+      partition_.elect(leader(), members, {});
     }
-    partition_.wait_for_acknowledgement(partition_.append(batches.back(), acks));
-    for (const auto& [i, call] : calls) {
-      batches[i].offset = partition_.wait_for_acknowledgement(call);
-    }
+    std::erase_if(members, [&](NodeId id) { return id != next && one_in(random, 10); });
+    Nodes recipients = partition_.replicas();
+    std::erase_if(recipients, [&](NodeId) { return one_in(random, 8); });
+    partition_.elect(next, members, recipients);
   }
 
-  /// Each replica deletes something, up to all committed records. An isolated one may lack these
-  /// records, and may copy them later.
-  void trim(std::optional<NodeId> isolated = {}) {
-    const Offset end = partition_.read_now(deleted_).high_watermark;
-    for (int i = 0; i < 5; ++i) {
-      const NodeId id = random_replica();
-      const std::uint64_t factor = random_.below(3);
-      const Offset offset = end - std::min(end, factor * random_.below(20));
+  /// Often a write is in flight.
+  void restart(NodeId at, Random& random) {
+    if (one_in(random, 2)) append(at, random);
+    const NodeId id = one_in(random, 2) ? at : one_of(random, partition_.replicas());
+    if (!world_.run_for(one_of<Duration>(random, {0ms, 1ms})).is_up(id)) return;
+    world_.crash(id).restart(id).run_for(one_of<Duration>(random, {0ms, 12ms, 12ms}));
+    partition_.elect(leader(), in_sync());
+  }
+
+  void delay_controller(NodeId, Random& random) {
+    one_in(random, 4) ? partition_.resume_controller() : partition_.pause_controller();
+  }
+
+  /// Sends all batches without an acknowledgement again, in order. Returns their number.
+  std::size_t retry(Producer& producer, NodeId at) {
+    auto& [sent, done, next_sequence] = producer;
+    while (done < sent.size() && partition_.is_acknowledged(sent[done].call)) ++done;
+    for (std::size_t i = done; i < sent.size(); ++i) {
+      sent[i].call = partition_.append(sent[i].batch, Acks::all, at);
+    }
+    return sent.size() - done;
+  }
+
+  void produce(NodeId at, Random& random) {
+    const auto has_restarted = [this](NodeId id) { return partition_.known_to(id).epoch == 0; };
+    if (std::ranges::any_of(partition_.replicas(), has_restarted))
+      partition_.elect(leader(), in_sync());
+    const std::uint64_t id = 7 + (random.below(2) << 32);
+    Producer& producer = producers_[id];
+    if (retry(producer, at) == window) return;
+    const Batch batch =
+        sequenced_batch(id, producer.next_sequence, one_of<std::uint32_t>(random, {1, 2, 5}));
+    ++batch_count_;
+    producer.next_sequence += batch.count;
+    producer.sent.push_back(
+        {batch, partition_.append(batch, Acks::all, at), partition_.high_watermark(leader())});
+  }
+
+  void append(NodeId at, Random& random) {
+    if (at != leader() && partition_.known_to(at).leader == at) mark("a deposed leader appends");
+    ++batch_count_;
+    const Batch batch = partition_.batch(one_of<std::uint32_t>(random, {1, 4, 9}));
+    partition_.append(batch, one_of<Acks>(random, {Acks::leader, Acks::all}), at);
+  }
+
+  void read(NodeId at, Random& random) {
+    const Offset end = partition_.high_watermark(at) + 1;
+    const Offset offset = end - std::min(end, random.below(12));
+    partition_.read(offset, one_of<std::size_t>(random, {0, 50, 1'000}), at);
+  }
+
+  /// A replica may forget deleted batches, so those that need a retry stay.
+  void trim(NodeId, Random& random) {
+    Offset end = is_informed(leader()) ? partition_.high_watermark(leader()) : 0;
+    for (const auto& [id, producer] : producers_) {
+      for (const Sent& sent : producer.sent) {
+        if (!partition_.is_acknowledged(sent.call)) end = std::min(end, sent.min_offset);
+      }
+    }
+    for (const NodeId id : partition_.replicas()) {
+      if (!is_informed(id) || one_in(random, 3)) continue;
+      const Offset offset = end - std::min(end, one_of<Offset>(random, {0, 1, 1, 3, 8, 99}));
+      if (in_sync().contains(id)) trimmed_[{id, world_.incarnation(id)}] = offset;
       world_.input(id, Input(Trim{offset}));
-      if (id != isolated) trimmed_[id] = std::max(trimmed_[id], offset);
       deleted_ = std::max(deleted_, offset);
     }
-    world_.run_for(1s);
   }
 
-  /// An isolated leader appends. Its records become committed later, or another replica replaces
-  /// them.
-  void write_at_isolated_leader() {
-    const auto committed = sent_;
-    const NodeId isolated = leader();
-    partition_.pause_controller();
-    world_.isolate(isolated);
-    write(Acks::leader);
-    if (random_.below(3) > 0) {
-      partition_.elect(random_follower());
-      sent_ = committed;
-      write(Acks::leader);
+  /// The healthy replicas get in sync. Then each of them leads, and must have the whole log.
+  void expect_progress(const Nodes& healthy) {
+    const std::set<NodeId> members(healthy.begin(), healthy.end());
+    const Nodes candidates = in_sync_among(healthy);
+    if (candidates.empty()) return;                   // a late request has removed them
+    if (one_in(random_, 2)) trim(leader(), random_);  // some followers still lag
+    const auto is_ready = [this](NodeId id) { return is_informed(id); };
+    if (!members.contains(leader()) || !std::ranges::all_of(healthy, is_ready)) {
+      partition_.elect(one_of(random_, candidates), in_sync());
     }
-    if (random_.below(2) == 0) trim(isolated);
-    world_.run_for(100ms).heal();
     partition_.resume_controller();
-    if (random_.below(2) == 0) partition_.restart({isolated});
-    partition_.append_committed(partition_.batch());
+    if (members != partition_.all()) partition_.append(partition_.batch(), Acks::leader);
+    world_.run_for(partition_.liveness_timeout());  // for a request from the time of the faults
+    // A follower may copy only one batch in each interval.
+    world_.run_until([&] { return in_sync() == members; }, batch_count_ * config_.retry_interval);
+    if (members != partition_.all()) mark("the log grows without some replicas");
+    for (auto& [id, producer] : producers_) {
+      if (retry(producer, leader()) > 0) partition_.append(producer.sent.back().batch, Acks::all);
+    }
+    for (const NodeId next : grading::joined({leader()}, grading::without(healthy, {leader()}))) {
+      partition_.wait_for_in_sync(members);
+      if (next != leader()) partition_.elect(next, members);
+      for (const auto& [id, producer] : producers_) expect_remembered(id, producer);
+      partition_.expect_log(deleted_);
+    }
   }
 
-  void leave_a_follower_behind() {
-    const NodeId isolated = random_follower();
-    world_.isolate(isolated);
-    write();
-    write();
-    trim(isolated);
-    world_.heal();
-  }
-
-  /// The followers may have a batch that the leader loses in its crash.
-  void crash_before_writing() {
-    world_.slow_disk(leader(), 100ms);
-    partition_.append(partition_.batch(2), Acks::all);
-    world_.run_for(50ms).slow_disk(leader(), 1ms);
-    partition_.restart({leader()});
-    write();
-  }
-
-  void check_recent_batches() {
-    for (const auto& [producer, batches] : sent_) {
-      for (std::size_t age = 1; age <= std::min<std::size_t>(batches.size(), 5); ++age) {
-        check_batch(batches[batches.size() - age]);
+  void expect_remembered(std::uint64_t id, const Producer& producer) {
+    const std::vector<Sent>& sent = producer.sent;
+    bool has_records = false;
+    for (std::size_t i = sent.size() - std::min(sent.size(), window); i < sent.size(); ++i) {
+      const auto& [batch, call, min_offset] = sent[i];
+      const Offset offset = partition_.wait_for_acknowledgement(call);
+      if (offset + batch.count <= trimmed_[{leader(), world_.incarnation(leader())}]) {
+        partition_.expect_refusal(partition_.read(offset), Reason::out_of_range,
+                                  "this record is deleted (6d.9)");
       }
-      if (batches.empty() || batches.back().offset < deleted_) continue;
-      partition_.expect_refusal(
-          partition_.append(sequenced_batch(producer, next_sequence(producer) + 1), Acks::all),
-          Reason::out_of_order, "a record of this producer is missing (6d.8)");
+      if (offset + batch.count <= deleted_) continue;
+      has_records = true;
+      partition_.append_committed(batch);
+      partition_.read_now(offset, random_.below(200));
     }
-  }
-
-  void check_batch(const Batch& batch) {
-    const Offset last = batch.offset + batch.count - 1;
-    if (last < trimmed_[leader()]) {
-      partition_.expect_refusal(partition_.read(last), Reason::out_of_range,
-                                "this record is deleted (6d.9)");
-    }
-    if (last < deleted_) return;
-    EXPECT_EQ(
-        partition_.append_committed(sequenced_batch(batch.producer, batch.sequence, batch.count)),
-        batch.offset)
-        << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
-    partition_.read_now(batch.offset, random_.below(200));
+    if (!has_records) return mark("all records of a producer are deleted");
+    partition_.expect_refusal(
+        partition_.append(sequenced_batch(id, producer.next_sequence + 1), Acks::all),
+        Reason::out_of_order, "a record of this producer is missing (6d.8)");
   }
 
   World& world_;
-  grading::Random random_{world_.seed(), "steps"};
-  Partition partition_{world_, 3, {.max_bytes = 40 + random_.below(200)}};
-  std::map<std::uint64_t, std::vector<Batch>> sent_;  // by producer, with their offsets
-  std::map<NodeId, Offset> trimmed_;                  // the highest Trim of each replica
-  Offset deleted_ = 0;                                // the highest of all
+  Random random_{world_.seed(), "partition"};
+  const ReplicaConfig config_{.min_in_sync = one_of<std::size_t>(random_, {1, 1, 2}),
+                              .max_lag = one_of<Duration>(random_, {1s, 2s}),
+                              .max_bytes = one_of<std::size_t>(random_, {1, 100, 10'000})};
+  Partition partition_{world_, one_of<std::size_t>(random_, {2, 3, 3, 4}), config_};
+  std::map<std::uint64_t, Producer> producers_;
+  std::map<std::pair<NodeId, std::uint64_t>, Offset> trimmed_;  // by replica and incarnation
+  int batch_count_ = 0;
+  Offset deleted_ = 0;  // the highest Trim
 };
 
 GRADED_TEST(Replicas, RandomFaults, 1,
             "clients can rely on the log despite crashes, partitions and message loss (6d.2 to "
             "6d.9)") {
-  simulate({.options = limited, .runs = 30}, [](World& world) {
-    RandomSteps steps(world);
-    for (int i = 0; i < 20; ++i) steps.step();
-  });
-  const sim::RandomFaults schedule{.nodes = {first, second, third},
-                                   .end = 15s,
-                                   .crashes = 8,
-                                   .handler_crashes = 8,
-                                   .pauses = 3,
-                                   .cuts = 6,
-                                   .partitions = 3,
-                                   .slow_disks = 3};
-  const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
-                                                 .duplication = 10_percent,
-                                                 .long_delay = 1_percent,
-                                                 .max_delay = 3s},
-                                     .max_events = 500'000};
-  std::uint64_t sent = 0;
-  simulate({.options = unreliable, .faults = schedule, .runs = 5}, [&](World& world) {
-    Partition partition(world, 3);
-    partition.elect(first);
-    Controller controller(world, partition);
-    Producer one(partition, 9);
-    Producer other(partition, 4);
-    Consumer consumer(partition);
-    const auto act = [&] {
-      controller.act();
-      one.act();
-      other.act();
-      consumer.act();
-    };
-    for (Duration at = 100ms; at < 20s; at += 100ms) world.at(at, act);
-    world.run_for(20s);
-    const auto retry = [&] {
-      const bool waits = one.retry();
-      return other.retry() || waits;
-    };
-    for (int tries = 0; retry(); ++tries) {
-      if (tries == 60) fail("all replicas are up, but the leader does not append (6d.7)");
-      world.run_for(100ms);
-    }
-    partition.expect_log();
-    sent += one.sent() + other.sent();
-  });
-  EXPECT_GT(sent, 500U) << "too few records were committed for this test to prove much";
+  grading::expect_marks({"a new member leads before the old leader knows that it was added",
+                         "a deposed leader appends", "the log grows without some replicas",
+                         "all records of a producer are deleted"});
+  simulate({.options = limited, .runs = 600}, [](World& world) { Swarm(world).run(); });
 }
 
 }  // namespace

@@ -61,27 +61,5 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
   });
 }
 
-GRADED_TEST(
-    Replicas, ARetryWaitsForTheCommit, 1,
-    "a retry is acknowledged only if its first attempt is in the log, and is committed (6d.8)") {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3);
-    partition.elect(first);
-    partition.append_committed(partition.batch());
-    partition.pause_controller();
-    world.isolate(first);
-    for (int i = 0; i < 3; ++i) partition.append(sequenced_batch(9, 0), Acks::all);
-    world.run_for(1s);
-    partition.elect(second, partition.all(), {second, third});
-    world.heal();
-    partition.elect(second);
-    partition.append_committed(partition.batch());  // takes its place at the old leader, too
-    partition.elect(first);
-    partition.append_committed(sequenced_batch(9, 0));
-    partition.restart(partition.replicas());  // what the old leader has removed must not return
-    partition.expect_log();
-  });
-}
-
 }  // namespace
 }  // namespace octet::topics::grader

@@ -77,7 +77,8 @@ void trim_ahead_of_a_follower(World& world) {
   Partition partition(world, 2);
   partition.elect(first);
   partition.append_committed(sequenced_batch(7, 0));
-  drop_large_batches(world, second);
+  constexpr std::size_t large_batch = 2'000;
+  world.drop([](const sim::Envelope& message) { return message.bytes.size() >= large_batch; });
   for (int i = 0; i < 4; ++i) {
     partition.append_committed(i == 1 ? sequenced_batch(7, 1) : partition.batch(1, large_batch));
   }

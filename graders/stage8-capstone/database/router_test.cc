@@ -33,7 +33,9 @@ void expect_route(AnyRouter& router, SessionId session, Statement statement,
 /// A session that has written may read from the primary, but no replica must get all its reads.
 void expect_all_replicas_to_work(Statement statement, Position written) {
   const auto router = make_router({.primary = 8, .replicas = {3, 21, 5, 6}});
-  for (const NodeId replica : {3, 21, 5, 6}) router->reported(replica, 10 + replica.value);
+  for (const NodeId replica : {3, 21, 5, 6}) {
+    if (written > 0 || replica.value > 5) router->reported(replica, 10 + replica.value);
+  }
   std::map<std::optional<NodeId>, int> reads;
   for (SessionId session = 0; session < 1'000; ++session) {
     if (written > 0) router->written(session, written);

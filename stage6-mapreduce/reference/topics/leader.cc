@@ -16,6 +16,8 @@ void Replica::become_leader(const std::set<NodeId>& replicas, Context& ctx) {
     followers_[id] = {
         .last_fetch_at = ctx.now(), .leader_end = log_.end(), .caught_up_at = ctx.now() - lag};
   }
+  // Deleted records were committed. Only a leader's log is sure to begin between two batches.
+  high_watermark_ = std::max(high_watermark_, log_.start());
   if (in_sync_.size() < config_.min_in_sync) refuse_pending(Reason::not_enough_replicas, ctx);
   advance_high_watermark(ctx);
   ctx.set_timer(IsrCheckDue{}, config_.max_lag / 4);

@@ -1,6 +1,5 @@
 #include "replica.h"
 
-#include <algorithm>
 #include <limits>
 #include <vector>
 
@@ -15,7 +14,6 @@ void Replica::start(std::span<const Protocol::Record> recovered, Context&) {
       log_.truncate(start, end);
     }
   }
-  high_watermark_ = log_.start();
 }
 
 void Replica::on(const LeaderAndIsr& decision, Context& ctx) {
@@ -33,7 +31,6 @@ void Replica::on(const LeaderAndIsr& decision, Context& ctx) {
 /// Writes the rest of the log again, to free the space of the deleted records.
 void Replica::on(const Trim& trim, Context& ctx) {
   log_.truncate(trim.offset, log_.end());
-  high_watermark_ = std::max(high_watermark_, log_.start());
   std::vector<Protocol::Record> records = {Truncation{log_.start(), log_.start()}};
   constexpr std::size_t all = std::numeric_limits<std::size_t>::max();
   for (Entry& entry : log_.read(log_.start(), log_.end(), all)) {
@@ -46,7 +43,6 @@ void Replica::truncate(Offset start, Offset end, Context& ctx) {
   if (start <= log_.start() && end >= log_.end()) return;
   log_.truncate(start, end);
   ctx.persist(Truncation{start, end});
-  high_watermark_ = std::max(high_watermark_, log_.start());
 }
 
 }  // namespace octet::topics
