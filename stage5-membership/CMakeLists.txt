@@ -1,9 +1,10 @@
 add_part(5a detectors "Failure detectors" POINTS 12 HOURS 4 SUITES Heartbeats Phi)
 add_part(5b swim "SWIM" POINTS 22 HOURS 10 CALLS 5g SUITES Swim)
 add_part(5c snapshots "Snapshots" POINTS 18 HOURS 8 NEEDS 4c HAS_FOLDERS CALLS 5d SUITES Snapshots
-         BORROWS stage4-raft/any-log/agreement stage4-raft/any-log/log_cluster stage4-raft/basic_elections
-                 stage4-raft/basic_replication stage4-raft/cluster stage4-raft/figure3 stage4-raft/servers
-                 stage4-raft/steering stage4-raft/text)
+         BORROWS stage4-raft/any-log/agreement stage4-raft/any-log/log_cluster stage4-raft/any-log/nemesis
+                 stage4-raft/basic_elections stage4-raft/basic_replication stage4-raft/cluster stage4-raft/figure3
+                 stage4-raft/servers stage4-raft/steering stage4-raft/text
+                 stage4-raft/nemesis_runs stage4-raft/invariant_checker stage4-raft/invariants stage4-raft/reads)
 add_part(5d members "Changing the members" POINTS 16 HOURS 7 NEEDS 5c EXTENDS 5c SUITES Members)
 add_part(5e transactions "Transactions" POINTS 14 HOURS 7 SUITES TwoPhase ThreePhase)
 add_part(5f locks "Locks" POINTS 18 HOURS 7 SUITES Locks Lease Fence)

@@ -1,7 +1,7 @@
 // The shards of the graded tests fit into one chunk, and their snapshots are too small to back off.
 #include <gtest/gtest.h>
 
-#include "runtime/sim/random_faults.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "runtime/tests/large_transfers.h"
 #include "stage5-membership/api/solution.h"
 
@@ -38,13 +38,18 @@ class LargeStore {
     Duration longest{};
     for (int i = 0; i < 200 && !serves(group.value + 1); ++i) {
       const Duration start = world_.run_for(200ms).now();
-      const kv::Append append{"appended", std::to_string(i) + ","};
-      call(i % 2 == 0 ? Operation(append) : Transaction{.steps = {append}});
-      appended_ += append.value;
+      call(next_append());
       longest = std::max(longest, world_.now() - start);
     }
     EXPECT_TRUE(serves(group.value + 1));
     return longest;
+  }
+
+  /// Begins a write or a move, unless a call is in flight.
+  void step(Random& random) {
+    if (!output_) return;
+    const Move move{Shard{0}, grading::one_of<Group>(random, {10, 20})};
+    begin(grading::one_in(random, 6) ? Operation(move) : next_append());
   }
 
   bool serves(NodeId id) const {
@@ -61,13 +66,28 @@ class LargeStore {
   }
 
   Result call(const Operation& operation) {
+    if (calls_ > 0) wait();
+    begin(operation);
+    return wait();
+  }
+
+ private:
+  Operation next_append() {
+    const kv::Append append{"appended", std::to_string(calls_) + ","};
+    appended_ += append.value;
+    return calls_ % 2 == 0 ? Operation(append) : Transaction{.steps = {append}};
+  }
+
+  void begin(const Operation& operation) {
     output_.reset();
     world_.input(client, ClientInput(Call{++calls_, operation}));
+  }
+
+  Result wait() {
     world_.run_until([&] { return output_.has_value(); }, 2min);
     return std::get<Done>(output_.value()).result;
   }
 
- private:
   static constexpr NodeId client = 200;
 
   sim::World& world_;
@@ -116,13 +136,11 @@ TEST(LargeShard, SurvivesRandomFaults) {
     sim::World world(seed, {.network = lossy_network, .keep_fingerprint = false});
     LargeStore store(world, 8);
     store.fill();
-    world.apply(sim::draw_plan(seed, {.nodes = {11, 12, 13, 21, 22, 23},
-                                      .begin = world.now(),
-                                      .end = world.now() + 20s,
-                                      .crashes = 15,
-                                      .handler_crashes = 5,
-                                      .partitions = 3}));
-    for (const Group group : {20, 10, 20}) store.move_to(group);
+    grading::run_nemesis(world,
+                         {.nodes = {11, 12, 13, 21, 22, 23},
+                          .timeout = 300ms,
+                          .workload = {[&](NodeId, Random& random) { store.step(random); }}});
+    store.move_to(20);
     store.expect_values();
   }
 }

@@ -1,7 +1,7 @@
 // No graded test combines snapshots and membership changes with the options of stage 4.
 #include <gtest/gtest.h>
 
-#include "runtime/random.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "runtime/sim/world.h"
 #include "stage5-membership/api/solution.h"
 
@@ -44,9 +44,6 @@ struct Application {
     if (changed.erase(id) == 0) changed.insert(id);
     if (random.below(10) == 0) broadcast(ChangeMembers{changed});
     if (random.below(30) == 0) broadcast(Transfer{id});
-    if (random.below(30) == 0) world.heal().isolate(id);
-    if (random.below(50) == 0) world.crash(id).restart(id);
-    world.run_for(std::chrono::milliseconds(random.below(60)));
   }
 };
 
@@ -68,9 +65,12 @@ TEST(Raft, AllFeaturesTogetherSurviveRandomFaults) {
         std::visit([&](const auto& content) { application.on(id, content); }, output);
       });
     }
-    Random random(seed, "steps");
-    for (int i = 0; i < 500; ++i) application.step(random);
-    world.heal().run_for(10s);
+    grading::run_nemesis(world,
+                         {.nodes = servers,
+                          .timeout = config.election_timeout,
+                          .turns = 100,
+                          .workload = {[&](NodeId, Random& random) { application.step(random); }}});
+    world.run_for(10s);
     const Index before = application.committed;
     application.broadcast(Propose{"x"});
     ASSERT_EQ(world.run_for(1s).failure(), "");

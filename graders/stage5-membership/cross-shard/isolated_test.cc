@@ -161,17 +161,19 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
     }
     workload.finish();
   });
-  with_network_faults(40, four_groups, [](Store& store) {
-    log_step("three transactions begin in two groups, and all want the same two keys");
+  simulate({.runs = 100}, [](World& world) {
+    Store store(world, four_groups);
     ListAppend workload(store);
+    log_step("three transactions begin in two groups, and all want the same two keys");
     for (const std::uint32_t own : {0U, 1U, 0U}) {
-      Transaction transaction = {.steps = {kv::Get{store.key(own)}}};
-      for (const std::string& key : {store.key(2), store.key(3)}) {
-        transaction.steps.insert(transaction.steps.end(), {kv::Get{key}, workload.append(key)});
-      }
-      store.call(own == 0 ? alice : bob, transaction);
+      store.call(own == 0 ? alice : bob,
+                 Transaction{.steps = {kv::Get{store.key(own)}, workload.append(store.key(2)),
+                                       workload.append(store.key(3))}});
     }
-    store.world().run_for(network_fault_time);
+    grading::Nemesis nemesis = nemesis_of(store);
+    nemesis.faults = {grading::FaultKind::loss};
+    nemesis.turns = 3;
+    run_nemesis(world, nemesis);
     workload.finish();
   });
 }

@@ -145,22 +145,15 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
 GRADED_TEST(Resilient, RandomFaults, 1,
             "transactions are strictly serializable while shards move, servers crash and messages "
             "are lost (5i.1 to 5i.6)") {
-  const auto run_scenario = [](Store& store, Duration call_interval, Duration time) {
+  with_random_layouts(70, [](Store& store) {
     ListAppend workload(store);
     std::vector<std::string> keys = {store.key(0, 1), store.key(1, 1)};
     for (std::uint32_t shard = 0; shard < store.map().owners.size(); ++shard) {
       keys.push_back(store.key(shard));
     }
-    schedule_calls(store, call_interval, time, [&](grading::Random& random) {
-      return workload.random_operation(keys, random);
-    });
-    schedule_map_changes(store, time / 6, time);
-    store.world().run_for(time);
+    run_nemesis(store, [&](Random& random) { return workload.random_operation(keys, random); });
     workload.finish();
-  };
-  with_network_faults(16, a_spare_group,
-                      [&](Store& store) { run_scenario(store, 200ms, network_fault_time); });
-  with_random_faults(6, [&](Store& store) { run_scenario(store, 70ms, random_fault_time); });
+  });
 }
 
 }  // namespace

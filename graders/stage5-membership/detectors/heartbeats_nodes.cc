@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/node_lists.h"
 #include "runtime/describe.h"
 
 namespace octet::membership::grader {
@@ -62,8 +63,9 @@ void HeartbeatNodes::expect_steady_heartbeats() {
   });
 }
 
-void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Description& because) {
-  for (const NodeId id : world_.ids()) {
+void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Description& because,
+                                      const std::vector<NodeId>& cut_off) {
+  for (const NodeId id : grading::without(world_.ids(), cut_off)) {
     if (!world_.is_up(id)) continue;
     std::set<NodeId> expected = nodes;
     expected.erase(id);

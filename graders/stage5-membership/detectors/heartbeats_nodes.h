@@ -24,8 +24,10 @@ class HeartbeatNodes {
 
   const std::vector<NodeId>& ids() const { return config_.nodes; }
 
-  /// Expects each node that is up to suspect these nodes and no others, except for itself.
-  void expect_suspected(const std::set<NodeId>& nodes, const Description& because);
+  /// Expects each node that is up to suspect these nodes and no others, except for itself. Ignores
+  /// those that are `cut_off`.
+  void expect_suspected(const std::set<NodeId>& nodes, const Description& because,
+                        const std::vector<NodeId>& cut_off = {});
 
   /// Expects each node to send to each other one in every interval. None may restart from now on.
   void expect_steady_heartbeats();

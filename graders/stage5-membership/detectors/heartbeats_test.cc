@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
+#include "graders/harness/node_lists.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage5-membership/detectors/heartbeats_nodes.h"
 #include "runtime/describe.h"
@@ -84,6 +86,23 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
   });
 }
 
+void run_with_random_faults(World& world) {
+  Random random(world.seed(), "setup");
+  const auto timeout = grading::one_of<Duration>(random, {150ms, 500ms, 7s});
+  const Duration interval = timeout / grading::one_of<int>(random, {2, 3, 7});
+  HeartbeatNodes nodes(world, 2 + random.below(4),
+                       {.heartbeat_interval = interval, .timeout = timeout});
+  grading::Nemesis nemesis{.nodes = nodes.ids(), .timeout = timeout};
+  nemesis.is_quorum = grading::at_least(1 + random.below(2));
+  nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
+    const std::vector<NodeId> silent = grading::without(nodes.ids(), healthy);
+    world.run_for(2 * nodes.detection_bound());
+    nodes.expect_suspected({silent.begin(), silent.end()},
+                           "it hears exactly the other nodes (5a.1, 5a.3)", silent);
+  };
+  run_nemesis(world, nemesis);
+}
+
 GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
             "a suspicion ends with the next heartbeat, even if both nodes suspected each other "
             "(5a.3)") {
@@ -103,6 +122,7 @@ GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
     world.restart(one).run_for(300ms);
     nodes.expect_suspected({}, "it has restarted (5a.3)");
   });
+  simulate({.options = few_events, .runs = 30}, run_with_random_faults);
 }
 
 GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,

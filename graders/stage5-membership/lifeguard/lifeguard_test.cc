@@ -78,8 +78,7 @@ GRADED_TEST(Lifeguard, UnconfirmedSuspicionsLastLonger, 1,
   check_suspicion_timeout(2, 200, 600);
   check_suspicion_timeout(3, 102, 600);
   for (const bool duplicates : {false, true}) {
-    simulate({.options = limited, .runs = 4},
-             [=](World& world) { accuse_again(world, duplicates); });
+    simulate({.options = limited, .runs = 4}, accuse_again, duplicates);
   }
 }
 
@@ -118,7 +117,7 @@ GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 1,
     });
   }
   for (const std::size_t size : {3U, 6U}) {
-    simulate({.options = limited}, [=](World& world) { let_the_last_two_accuse(world, size); });
+    simulate({.options = limited}, let_the_last_two_accuse, size);
   }
   simulate({.options = limited}, accuse_late);
   for (const std::size_t survivors : {4U, 6U}) check_suspicion_timeout(survivors, 100, 100);

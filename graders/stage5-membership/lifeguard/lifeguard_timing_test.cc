@@ -95,6 +95,7 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
   simulate({.options = limited}, check_max_ping_timeout);
   simulate({.options = limited}, check_period_backoff);
   simulate({.options = with_latency(400ms)}, answer_slowly);
+  simulate_with_nemesis(40, true);
 }
 
 }  // namespace

@@ -83,6 +83,7 @@ void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>
                   2 * cluster.election_bound());
   world.run_for(1s);
   if (cluster.view(leader).term != term) return;  // it may have stepped down without an answer
+  grading::mark("a leader outlasts two changes");
   for (const std::set<NodeId>& change : changes) {
     EXPECT_TRUE(cluster.is_answered(change))
         << name(leader) << " must commit or refuse each change, but it does neither with that to "
@@ -104,11 +105,12 @@ void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>
 GRADED_TEST(Members, OneChangeAtATime, 2,
             "while a change is not committed, a second one waits or is refused (5d.2)") {
   for (const bool at_once : {false, true}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) { add_two(world, at_once); });
+    simulate({.options = limited, .runs = 3}, add_two, at_once);
     for (const auto& setup : {Setup{.members = 5}, Setup{.members = 3, .spares = 1}}) {
-      simulate({.options = limited}, [&](World& world) { change_to_three(world, setup, at_once); });
+      simulate({.options = limited}, change_to_three, setup, at_once);
     }
   }
+  grading::expect_marks({"a leader outlasts two changes"});
   using Positions = std::vector<std::size_t>;
   for (const Positions& first :
        {Positions{0, 1, 2, 3}, Positions{0, 1}, Positions{0, 3}, Positions{0, 3, 4, 5}}) {

@@ -1,9 +1,8 @@
-#include <memory>
 #include <set>
 #include <vector>
 
+#include "graders/harness/nemesis/swarm.h"
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
-#include "runtime/random.h"
 
 /// Servers that are no longer members.
 namespace octet::raft::grader {
@@ -121,53 +120,68 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
   cluster.expect_progress();
 }
 
-/// Every second, adds or removes a random server. Asks all servers, because only the leader
-/// accepts.
-void schedule_changes(World& world, SnapshotCluster& cluster, Duration until) {
-  const auto random = std::make_shared<Random>(world.seed(), "changes");
-  for (Duration at = 1s; at < until; at += 1s) {
-    world.at(at, [&cluster, random] {
-      std::set<NodeId> members = cluster.members();
-      const NodeId id = cluster.servers()[random->below(cluster.servers().size())];
-      if (members.erase(id) == 0) members.insert(id);
-      if (members.size() < 2) return;
-      for (const NodeId server : cluster.servers()) cluster.request_change(members, server);
-    });
+/// Asks a leader to add or remove one server, and sometimes two.
+void request_a_change(SnapshotCluster& cluster, NodeId at, Random& random) {
+  std::set<NodeId> members = cluster.members();
+  for (int left = one_of<int>(random, {1, 1, 1, 2}); left > 0; --left) {
+    const NodeId id = one_of(random, cluster.servers());
+    if (members.erase(id) == 0) members.insert(id);
   }
+  // A single member may lead before its term is durable, which could look like two leaders.
+  if (members.size() < 2 || members == cluster.members()) return;
+  if (cluster.view(at).role == Role::leader) cluster.request_change(members, at);
+}
+
+/// The members may change meanwhile, so any of these servers may lead.
+void expect_a_commit(World& world, SnapshotCluster& cluster, const std::vector<NodeId>& healthy) {
+  for (int i = 0; i < 80; ++i) {
+    std::vector<std::string> commands;
+    for (const NodeId id : cluster.leaders(healthy)) commands.push_back(cluster.propose(id));
+    world.run_for(2 * cluster.election_timeout());
+    for (const std::string& command : commands) {
+      if (cluster.is_committed(command)) return;
+    }
+  }
+  grading::fail("expected a commit, because " + names({healthy.begin(), healthy.end()}) +
+                " reach each other, and are a majority of the old and of the new members (5d.1)");
+}
+
+void run_with_changes(World& world) {
+  Random random(world.seed(), "setup");
+  Setup setup = random_setup(random);
+  setup.spares = setup.members < 4 ? 1 + random.below(2) : 1;
+  setup.snapshot_interval *= random.below(3);
+  SnapshotCluster cluster(world, setup, randomized(Config(), random));
+  grading::Nemesis nemesis = nemesis_of(world, cluster);
+  nemesis.workload.insert(nemesis.workload.begin(),
+                          [&](NodeId at, Random& draws) { request_a_change(cluster, at, draws); });
+  nemesis.turns = one_of<int>(random, {6, 15, 40});
+  nemesis.leaders = [&] { return cluster.leaders(cluster.servers()); };
+  nemesis.is_quorum = [&](const auto& servers) { return cluster.is_quorum(servers); };
+  nemesis.expect_progress = [&](const auto& healthy) { expect_a_commit(world, cluster, healthy); };
+  const auto draw = grading::one_in(random, 3) ? grading::draw_rotating_swarm : grading::draw_swarm;
+  run_nemesis(world, nemesis, draw(nemesis, random));
+  cluster.expect_progress();
+  const std::size_t before = cluster.changes().size();
+  for (int i = 0; i < 200 && cluster.changes().size() == before; ++i) {
+    request_a_change(cluster, cluster.wait_for_leader(), random);
+    world.run_for(2 * cluster.election_timeout());
+  }
+  EXPECT_GT(cluster.changes().size(), before)
+      << "changes; no fault is left, but no leader commits another one (5d.1)";
 }
 
 GRADED_TEST(Members, RandomFaults, 2,
             "servers agree while members come and go, despite crashes, partitions and message "
             "loss (5d.1 to 5d.6)") {
   for (const std::size_t missed : {1U, 3U}) {
-    simulate({.options = limited}, [=](World& world) { lose_the_leader(world, 3, 3, missed); });
-    for (const std::size_t changed : {0U, 3U}) {
-      simulate({.options = limited},
-               [=](World& world) { lose_the_leader(world, 4, changed, missed); });
-    }
+    simulate({.options = limited}, lose_the_leader, 3U, 3U, missed);
+    for (const std::size_t changed : {0U, 3U})
+      simulate({.options = limited}, lose_the_leader, 4U, changed, missed);
   }
-  const sim::RandomFaults schedule{.nodes = servers_of_size(6),
-                                   .end = 30s,
-                                   .longest = 3s,
-                                   .crashes = 6,
-                                   .handler_crashes = 6,
-                                   .pauses = 2,
-                                   .cuts = 4,
-                                   .partitions = 4};
-  std::size_t committed = 0;
-  std::size_t changes = 0;
-  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
-    SnapshotCluster cluster(
-        world, {.members = 3, .spares = 3, .snapshot_interval = 20, .snapshot_delay = 3});
-    cluster.keep_proposing(40ms, 30s);
-    schedule_changes(world, cluster, 30s);
-    world.run_for(31s);
-    cluster.expect_progress();
-    committed += cluster.committed().size();
-    changes += cluster.changes().size();
-  });
-  EXPECT_GT(committed, 300U) << "too few commands were committed for this test to prove much";
-  EXPECT_GT(changes, 30U) << "too few changes were committed for this test to prove much";
+  grading::expect_marks(
+      {"the members change", "a leader removes itself", "a snapshot arrives in several chunks"});
+  simulate({.options = limited, .runs = 300}, run_with_changes);
 }
 
 }  // namespace

@@ -56,8 +56,7 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
             "progress (5d.1)") {
   simulate({.options = limited, .runs = 2}, send_a_long_snapshot);
   for (const std::size_t initial_members : {3U, 2U}) {
-    simulate({.options = limited},
-             [=](World& world) { abandon_a_new_server(world, initial_members); });
+    simulate({.options = limited}, abandon_a_new_server, initial_members);
   }
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1, .spares = 4, .snapshot_interval = 10});
@@ -128,8 +127,7 @@ void restart_with_five(World& world, bool with_snapshots) {
 GRADED_TEST(Members, ARestartKnowsTheMembers, 1,
             "after a restart, servers know the members from their log or their snapshot (5d.3)") {
   for (const bool with_snapshots : {false, true}) {
-    simulate({.options = limited, .runs = 3},
-             [=](World& world) { restart_with_five(world, with_snapshots); });
+    simulate({.options = limited, .runs = 3}, restart_with_five, with_snapshots);
   }
 }
 
@@ -190,6 +188,7 @@ void install_before_a_change(World& world) {
   cluster.connect({{leader, behind}});
   world.restart(behind).run_until([&] { return cluster.view(behind).first > Index{1}; }, 1s);
   if (cluster.end_of_log(behind) > cluster.end_of_log(other)) return;  // it has the change, too
+  grading::mark("a snapshot ends before a change");
   for (const NodeId voter : {other, leader}) {  // the second time, only `behind` can win
     cluster.connect({{behind, voter}});
     cluster.expect_progress({behind, voter});
@@ -199,11 +198,11 @@ void install_before_a_change(World& world) {
 GRADED_TEST(Members, ATruncatedChangeIsRolledBack, 1,
             "a server that removes a change of the members from its log returns to the members "
             "before it (5d.3)") {
-  simulate({.options = limited, .runs = 2}, install_before_a_change);
+  grading::expect_marks({"a snapshot ends before a change"});
+  simulate({.options = limited, .runs = 6}, install_before_a_change);
   for (const bool with_snapshot : {false, true}) {
     for (const std::size_t initial_members : {3U, 2U}) {
-      simulate({.options = limited, .runs = 3},
-               [=](World& world) { roll_back_a_change(world, initial_members, with_snapshot); });
+      simulate({.options = limited, .runs = 3}, roll_back_a_change, initial_members, with_snapshot);
     }
   }
 }

@@ -12,7 +12,7 @@ Config config_of(const Layout& layout) {
                 .groups = {},
                 .initial_map = {.epoch = Epoch{1}, .owners = layout.owners},
                 .request_timeout = layout.request_timeout,
-                .snapshot_interval = 4};
+                .snapshot_interval = layout.snapshot_interval};
   for (const Group group : layout.owners) config.groups[group] = servers_of(group);
   for (const Group group : layout.others) config.groups[group] = servers_of(group);
   return config;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
 #include "stage5-membership/api/solution.h"
@@ -39,6 +40,7 @@ struct Layout {
   std::vector<Group> owners = {one, three, one, three};  // in the initial map
   std::vector<Group> others = {four};                    // groups that begin without a shard
   Duration request_timeout = 2min;
+  std::uint64_t snapshot_interval = 4;
 };
 
 Config config_of(const Layout& layout);

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/shards/scenarios.h"
 
@@ -28,20 +29,6 @@ void move_back_unconfirmed(World& world) {
   cut_one_way(world.run_for(300ms).heal(), one, servers_of(three));
   store.call(admin, Move{Shard{0}, one});
   world.run_for(700ms);
-  store.finish();
-}
-
-/// The shard reaches a group that must already pass it on, to a group that is down.
-void forward_to_a_crashed_group(World& world) {
-  Store store(world, two_shards);
-  store.execute(alice, kv::Append{store.key(0), "1,"});
-  cut_one_way(world, one, servers_of(three));
-  store.crash(servers_of(four));
-  for (const Group to : {three, four}) {
-    store.call(admin, Move{Shard{0}, to});
-    world.run_for(500ms);
-  }
-  world.heal().run_for(700ms);
   store.finish();
 }
 
@@ -75,7 +62,6 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
     });
   }
   simulate({}, move_back_unconfirmed);
-  simulate({}, forward_to_a_crashed_group);
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     log_step("the old owner's log is slow, so calls enter it while it gives the shard away");
@@ -115,6 +101,9 @@ void move_and_replay(World& world, const std::vector<Group>& route, bool is_back
   for (int put = 0; put < 5; ++put) store.execute(bob, kv::Put{y, "later"});  // up to a snapshot
   store.restart(all_servers(store.config()));
   world.run_for(std::max(Duration(8s) - world.now(), Duration::zero()));
+  world.cut_off(grading::joined({bob}, servers_of(route.back())));
+  store.wait_for(store.call(bob, kv::Get{y}), "it reaches the group that it used before (5h.7)");
+  world.heal();
   store.execute(admin, SetGroups{{route.back()}});
   store.finish();
 }
@@ -125,7 +114,7 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
   for (const std::vector<Group>& route : std::vector<std::vector<Group>>{
            {three}, {three, one}, {three, four}, {three, one, three}, {three, four, one}}) {
     for (const bool is_backwards : {false, true}) {
-      simulate({}, [&](World& world) { move_and_replay(world, route, is_backwards); });
+      simulate({}, move_and_replay, route, is_backwards);
     }
   }
   simulate({}, [](World& world) {
@@ -158,22 +147,18 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
 GRADED_TEST(Moves, RandomFaults, 1,
             "results are linearizable while shards move, servers crash and messages are lost "
             "(5h.1 to 5h.9)") {
-  const auto run_scenario = [](Store& store, Duration change_interval, Duration time) {
-    schedule_calls(store, 70ms, time, [&store, count = 0](grading::Random& random) mutable {
+  with_random_layouts(120, [](Store& store) {
+    run_nemesis(store, [&store, count = 0](Random& random) mutable {
       const std::string key =
           store.key(static_cast<std::uint32_t>(random.below(store.map().owners.size())));
       const std::string value = fmt::format("{},", ++count);
       const std::uint64_t kind = random.below(8);
       if (kind == 0) return Operation(kv::Put{key, value});
+      if (kind == 1) return Operation(kv::Cas{key, "", value});
       return kind < 4 ? Operation(kv::Get{key}) : Operation(kv::Append{key, value});
     });
-    schedule_map_changes(store, change_interval, time);
-    store.world().run_for(time);
     store.finish();
-  };
-  with_network_faults(24, {.owners = {one, three, one}},
-                      [&](Store& store) { run_scenario(store, 450ms, network_fault_time); });
-  with_random_faults(6, [&](Store& store) { run_scenario(store, 900ms, random_fault_time); });
+  });
 }
 
 }  // namespace

@@ -117,6 +117,9 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
         const Group from = before.owners[shard];
         const Group to = store.map().owners[shard];
+        ASSERT_TRUE(to != down || store.ownership().holds(from, Shard{shard})) << fmt::format(
+            "group {} must show shard {} in its view, because its new owner is down (5h.6)",
+            from.value, shard);
         if (from == down || to == down) continue;
         store.wait_for(calls[shard], "the old and the new owner of its shard are up (5h.7)");
         ASSERT_TRUE(world.run_until([&] { return store.ownership().serves(to, Shard{shard}); },

@@ -73,6 +73,7 @@ std::string OwnershipChecker::begin_to_serve(Group group, Shard shard) {
     return fmt::format("groups {} and {} both serve shard {} (5h.4){}", log.groups.back().value,
                        group.value, slots::number(shard), recent_events(shard));
   }
+  if (std::ranges::count(log.groups, group) > 0) grading::mark("a shard returns to a group");
   log.groups.push_back(group);
   return "";
 }
@@ -121,8 +122,9 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
   return "";
 }
 
-Description OwnershipChecker::mismatch_with(const Map& map) const {
+Description OwnershipChecker::mismatch_with(const Map& map, const Nodes& ignored) const {
   for (const Server& server : servers_) {
+    if (std::ranges::count(ignored, server.id) > 0) continue;
     if (server.group == controller_group || !world_.is_up(server.id)) continue;
     const View view = world_.view<View>(server.id);
     for (std::uint32_t number = 0; number < map.owners.size(); ++number) {

@@ -20,6 +20,7 @@ class OwnershipChecker {
   OwnershipChecker& operator=(const OwnershipChecker&) = delete;
 
   bool serves(Group group, Shard shard) const;
+  bool holds(Group group, Shard shard) const { return latest_.at(group).held.contains(shard); }
 
   /// The time at which a group last began to serve the shard.
   Duration served_since(Shard shard) const;
@@ -34,7 +35,7 @@ class OwnershipChecker {
   std::string check_owner_order(const std::vector<Map>& maps) const;
 
   /// Says what a live server holds or lacks, unlike this map, or nothing (5h.6).
-  Description mismatch_with(const Map& map) const;
+  Description mismatch_with(const Map& map, const Nodes& ignored) const;
 
  private:
   struct Server {

@@ -4,29 +4,27 @@
 #include <memory>
 #include <utility>
 
+#include "graders/harness/node_lists.h"
+
 namespace octet::shards::grader {
 namespace {
 
-/// The fate of a message depends on its content and on the groups, not on which server speaks.
-void change_network_faults(World& world) {
-  const std::uint64_t salt = mix(world.seed() + static_cast<std::uint64_t>(world.now().count()));
-  const auto link_of = [salt](const Envelope& message) {
-    return mix(salt + group_of(message.from).value * 100 + group_of(message.to).value);
-  };
-  const auto bucket_of = [link_of](const Envelope& message) {
-    return mix(link_of(message) + hash_of(message.bytes)) % 10;
-  };
-  world.heal();
-  world.duplicate(
-      [=](const Envelope& message) { return crosses_groups(message) && bucket_of(message) < 5; },
-      300ms * (1 + salt % 5));
-  world.delay(
-      [=](const Envelope& message) { return crosses_groups(message) && bucket_of(message) > 7; },
-      250ms);
-  world.drop([=](const Envelope& message) {
-    if (!crosses_groups(message) || message.from == admin || message.to == admin) return false;
-    return link_of(message) % 5 == 0 || bucket_of(message) < 3;
-  });
+using grading::one_in;
+using grading::one_of;
+
+void call_unless_busy(Store& store, const Operation& operation, Random& random) {
+  const auto client = one_of<NodeId>(random, {alice, bob, carol});
+  if (store.calls().open().size() < 10) store.call(client, operation);
+}
+
+Change random_change(const Store& store, Random& random) {
+  std::vector<Group> groups;
+  for (const auto& group : store.config().groups) groups.push_back(group.first);
+  grading::shuffle(groups, random);
+  groups.resize(1 + random.below(groups.size()));
+  const Shard shard{static_cast<std::uint32_t>(random.below(store.map().owners.size()))};
+  return one_in(random, 3) ? Change(Move{shard, groups[0]})
+                           : SetGroups{{groups.begin(), groups.end()}};
 }
 
 }  // namespace
@@ -58,9 +56,7 @@ void schedule_calls(Store& store, Duration interval, Duration time,
   const auto next = std::make_shared<std::function<void()>>(
       [&store, generate = std::move(generate),
        random = grading::Random(world.seed(), "calls")]() mutable {
-        const NodeId client = Nodes{alice, bob, carol}[random.below(3)];
-        const Operation operation = generate(random);
-        if (store.calls().open().size() < 10) store.call(client, operation);
+        call_unless_busy(store, generate(random), random);
       });
   for (Duration after{}; after < time; after += interval) {
     world.at(world.now() + after, [next] { (*next)(); });
@@ -70,52 +66,58 @@ void schedule_calls(Store& store, Duration interval, Duration time,
 void schedule_map_changes(Store& store, Duration interval, Duration time) {
   World& world = store.world();
   grading::Random random(world.seed(), "changes");
-  std::vector<Group> groups;
-  for (const auto& group : store.config().groups) groups.push_back(group.first);
   for (Duration after = interval / 2; after < time; after += interval) {
-    grading::shuffle(groups, random);
-    const auto group_count = static_cast<std::ptrdiff_t>(1 + random.below(groups.size()));
-    const Shard shard{static_cast<std::uint32_t>(random.below(store.map().owners.size()))};
-    const Change change = random.below(3) == 0
-                              ? Change(Move{shard, groups[0]})
-                              : Change(SetGroups{{groups.begin(), groups.begin() + group_count}});
+    const Change change = random_change(store, random);
     world.at(world.now() + after, [&store, change] { store.call(admin, change); });
   }
 }
 
-void with_random_faults(std::uint64_t runs, const std::function<void(Store&)>& run_scenario) {
-  const Layout layout = {.owners = {one, three, one, three, one}};
-  grading::Trial trial = {.faults = {.nodes = all_servers(config_of(layout)),
-                                     .end = random_fault_time,
-                                     .longest = 1500ms,
-                                     .crashes = 10,
-                                     .pauses = 5,
-                                     .cuts = 10,
-                                     .partitions = 2,
-                                     .slow_disks = 3},
-                          .runs = runs / 2};
-  trial.options.network = {
-      .loss = 2_percent, .duplication = 3_percent, .long_delay = 2_percent, .max_delay = 3s};
-  // After a crash inside a handler, the views no longer prove who serves a shard.
-  for (const int handler_crashes : {0, 10}) {
-    trial.faults.handler_crashes = handler_crashes;
-    simulate(trial, [&](World& world) {
-      Store store(world, layout);
-      for (const Duration at : {2500ms, 4500ms}) world.at(at, [&] { store.restart({alice}); });
-      run_scenario(store);
-    });
-  }
-}
-
-void with_network_faults(std::uint64_t runs, const Layout& layout,
-                         const std::function<void(Store&)>& run_scenario) {
+void with_random_layouts(std::uint64_t runs, const std::function<void(Store&)>& run_scenario) {
+  grading::expect_marks({"a shard returns to a group", "a shard arrives during a call"});
   simulate({.runs = runs}, [&](World& world) {
+    Random random(world.seed(), "layout");
+    Layout layout{.owners = {three, one}, .request_timeout = 10min};
+    for (auto left = random.below(4); left > 0; --left)
+      layout.owners.push_back(one_of<Group>(random, {one, three, four}));
+    layout.snapshot_interval = one_of<std::uint64_t>(random, {2, 4, 20, 10'000});
     Store store(world, layout);
-    for (Duration after{}; after < network_fault_time; after += 350ms) {
-      world.at(world.now() + after, [&world] { change_network_faults(world); });
-    }
     run_scenario(store);
   });
+}
+
+grading::Nemesis nemesis_of(Store& store) {
+  grading::Nemesis nemesis{.nodes = all_servers(store.config()),
+                           .timeout = store.config().raft.election_timeout,
+                           .turns = 10,
+                           .clients = {admin, alice, bob, carol},
+                           .groups = {controllers}};
+  for (const auto& [group, servers] : store.config().groups) nemesis.groups.push_back(servers);
+  nemesis.leaders = [&store, groups = nemesis.groups] {
+    Nodes leaders;
+    for (const Nodes& group : groups) leaders.push_back(store.leader_of(group));
+    return leaders;
+  };
+  nemesis.is_quorum = [groups = nemesis.groups](const Nodes& healthy) {
+    return std::ranges::all_of(
+        groups, [&](const Nodes& group) { return grading::without(group, healthy).size() <= 1; });
+  };
+  nemesis.expect_progress = [&](const Nodes& healthy) {
+    for (const std::size_t call : store.calls().open())
+      store.wait_for(call, "most servers of each group reach each other (5h.9)");
+    store.wait_for_moves(grading::without(all_servers(store.config()), healthy));
+  };
+  return nemesis;
+}
+
+void run_nemesis(Store& store, const std::function<Operation(Random&)>& generate) {
+  grading::Nemesis nemesis = nemesis_of(store);
+  int changes = 0;
+  nemesis.workload = {[&](NodeId, Random& random) {
+    if (one_in(random, 40)) store.restart({alice});
+    if (one_in(random, 4) && ++changes <= 10) store.call(admin, random_change(store, random));
+    call_unless_busy(store, generate(random), random);
+  }};
+  grading::run_nemesis(store.world(), nemesis);
 }
 
 }  // namespace octet::shards::grader

@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "graders/harness/random.h"
+#include "graders/harness/nemesis/swarm.h"
 #include "graders/stage5-membership/shards/store.h"
 
 /// What the scenarios of parts 5h and 5i have in common.
@@ -30,15 +30,13 @@ void schedule_calls(Store& store, Duration interval, Duration time,
 /// Changes the map at random, every `interval` for `time`.
 void schedule_map_changes(Store& store, Duration interval, Duration time);
 
-/// Runs a scenario under all kinds of faults, which end after `random_fault_time`.
-constexpr Duration random_fault_time = 7s;
-void with_random_faults(std::uint64_t runs, const std::function<void(Store&)>& run_scenario);
+/// Runs a scenario on stores of two to five shards, with random owners.
+void with_random_layouts(std::uint64_t runs, const std::function<void(Store&)>& run_scenario);
 
-/// Runs a scenario in which no node fails, and Raft is undisturbed. But for `network_fault_time`,
-/// some links between groups are cut, some messages are lost however often they are repeated, and
-/// some arrive late or twice. Which ones changes every few retries.
-constexpr Duration network_fault_time = 4s;
-void with_network_faults(std::uint64_t runs, const Layout& layout,
-                         const std::function<void(Store&)>& run_scenario);
+/// Has no workload. All calls and moves must end while one server of each group is cut off (5h.9).
+grading::Nemesis nemesis_of(Store& store);
+
+/// Makes these calls, changes the map and restarts a client, under random faults.
+void run_nemesis(Store& store, const std::function<Operation(Random&)>& generate);
 
 }  // namespace octet::shards::grader

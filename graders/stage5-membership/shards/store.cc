@@ -130,6 +130,10 @@ void Store::end(std::size_t call, const ClientOutput& output) {
                             codec::duration_text(config_.request_timeout), to_string(record.what),
                             codec::duration_text(took)));
   }
+  for (const std::string& key : keys_of(record.what)) {
+    if (ownership_.served_since(shard_of(map(), key)) > record.at)
+      grading::mark("a shard arrives during a call");
+  }
   if (done != nullptr) check_result(call, done->result);
   if (world_.failure().empty()) listener_(call);
 }
@@ -191,14 +195,14 @@ std::string Store::get(NodeId client, const std::string& key) {
   return std::get<kv::Value>(std::get<kv::Result>(execute(client, kv::Get{key}))).value;
 }
 
-void Store::wait_for_moves() {
-  const auto is_settled = [this] { return ownership_.mismatch_with(map()).empty(); };
+void Store::wait_for_moves(const Nodes& cut_off) {
+  const auto is_settled = [&] { return ownership_.mismatch_with(map(), cut_off).empty(); };
   const bool in_time = grading::run_in_steps(world_, is_settled, liveness_bound, 50ms);
   const std::string violation = ownership_.check_owner_order(maps_);
   if (!violation.empty()) fail(violation + " (5h.4)");
   if (in_time) return;
   fail(describe("{} after the last fault, {} (5h.6, 5h.9)", codec::duration_text(liveness_bound),
-                ownership_.mismatch_with(map())));
+                ownership_.mismatch_with(map(), cut_off)));
 }
 
 void Store::move(std::uint32_t shard, Group to) {

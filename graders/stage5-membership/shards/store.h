@@ -59,8 +59,9 @@ class Store {
   }
   std::string get(NodeId client, const std::string& key);
 
-  /// Runs until all servers hold exactly the shards that their group owns.
-  void wait_for_moves();
+  /// Runs until all servers hold exactly the shards that their group owns, unless they are
+  /// `cut_off`.
+  void wait_for_moves(const Nodes& cut_off = {});
   void move(std::uint32_t shard, Group to);
 
   /// Ends all faults, waits for all calls and moves, and reads each key that a call has named.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/nemesis/swarm.h"
 #include "runtime/codec/shown.h"
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
@@ -21,10 +22,15 @@ Description write_state(NodeId id, std::size_t commands, std::size_t bytes) {
   return state;
 }
 
+Config config_of(const Setup& setup, Config config) {
+  config.max_bytes = setup.max_bytes;
+  return config;
+}
+
 }  // namespace
 
-SnapshotCluster::SnapshotCluster(World& world, const Setup& setup)
-    : Cluster(world, setup.members, with_max_bytes(setup.max_bytes), setup.spares), setup_(setup) {}
+SnapshotCluster::SnapshotCluster(World& world, const Setup& setup, const Config& timeouts)
+    : Cluster(world, setup.members, config_of(setup, timeouts), setup.spares), setup_(setup) {}
 
 SaveSnapshot SnapshotCluster::snapshot_of(NodeId id) const {
   return {.index = applications_.at(id).last_applied,
@@ -62,6 +68,18 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
                names(this->members()), names(members), tries));
 }
 
+bool SnapshotCluster::is_quorum(std::vector<NodeId> servers) const {
+  std::vector<std::set<NodeId>> sets = {members(),
+                                        {config().servers.begin(), config().servers.end()}};
+  if (changes_.size() > 1) sets.back() = std::next(changes_.rbegin())->second;
+  for (const auto& [members, open] : pending_changes_) {
+    if (open > 0) sets.push_back(members);
+  }
+  for (const auto& set : sets) std::erase_if(servers, [&](NodeId id) { return !set.contains(id); });
+  return std::ranges::all_of(sets,
+                             [&](const auto& set) { return 2 * servers.size() > set.size(); });
+}
+
 void SnapshotCluster::send_input(NodeId id, const AnyInput& input) {
   const std::uint64_t before = world_.decode_errors();
   world_.input(id, input);
@@ -95,6 +113,8 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
 void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) {
   const std::size_t executed = agreement_.committed_at(id);
   const std::size_t interval = setup_.snapshot_interval;
+  if (const auto bytes = std::exchange(application.extra_bytes, std::nullopt))
+    save(id, {application.last_applied, write_state(id, executed, *bytes)});
   if (interval > 0 && executed % interval == 0) {
     application.pending = snapshot_of(id);
     application.due = executed + setup_.snapshot_delay;
@@ -103,6 +123,7 @@ void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) 
   const std::uint64_t handled = world_.handled(id);
   const SaveSnapshot snapshot = *std::exchange(application.pending, std::nullopt);
   save(id, snapshot);
+  if (!setup_.expects_short_logs) return;
   if (!world_.is_up(id) || world_.handled(id) == handled) return;  // it is down, or paused
   const Index first = view(id).first;
   const auto kept = std::ranges::count_if(agreement_.committed(), [&](const Committed& command) {
@@ -126,7 +147,6 @@ std::size_t SnapshotCluster::matching_prefix(const Install& install) const {
 }
 
 Description SnapshotCluster::check_output(NodeId id, const Install& install) {
-  ++installed_;
   const Index last_applied = std::exchange(applications_[id].last_applied, install.index);
   if (!saved_.contains({install.index, install.state})) {
     return describe(
@@ -147,6 +167,10 @@ Description SnapshotCluster::check_output(NodeId id, const Install& install) {
         "already executed {} (5c.7)",
         name(id), count_of(executed, "command"), agreement_.committed_at(id));
   }
+  if (last_applied > Index{0} && install.state.size() > setup_.max_bytes)
+    grading::mark("a snapshot arrives in several chunks");
+  if (last_applied > Index{0} && status(id).last_index > install.index)
+    grading::mark("a follower has entries after the snapshot that it installs");
   agreement_.skip(id, executed);
   return "";
 }
@@ -162,6 +186,8 @@ Description SnapshotCluster::check_output(NodeId id, const MembersChanged& chang
                     names(agreed->second), name(id), names(change.members));
   }
   members_.assign(changes_.rbegin()->second.begin(), changes_.rbegin()->second.end());
+  if (is_new)
+    grading::mark(change.members.contains(id) ? "the members change" : "a leader removes itself");
   if (!is_new || --pending_changes_[change.members] >= 0) return "";
   return describe(
       "{} reports a change to {} at index {}, but the application has not asked for it, or the "
@@ -173,6 +199,37 @@ Description SnapshotCluster::check_output(NodeId id, const ChangeRefused& refuse
   if (--pending_changes_[refused.members] >= 0) return "";
   return describe("{} refuses a change to {}, but no such request is open", name(id),
                   names(refused.members));
+}
+
+Setup random_setup(Random& random) {
+  Setup setup{.members = one_of<std::size_t>(random, {2, 3, 3, 3, 3, 3, 3, 4, 5})};
+  setup.snapshot_interval = one_of<std::size_t>(random, {1, 1, 2, 3, 10});
+  setup.snapshot_delay = random.below(setup.snapshot_interval);
+  setup.max_bytes = one_of<std::size_t>(random, {10, 40, 100});
+  setup.state_bytes = setup.max_bytes * random.below(13) / 2;
+  return setup;
+}
+
+void run_with_snapshots(World& world, Focus focus) {
+  Random random(world.seed(), "setup");
+  Setup setup = random_setup(random);
+  setup.expects_short_logs = focus == Focus::short_logs;
+  SnapshotCluster cluster(world, setup, randomized(Config(), random));
+  grading::Nemesis nemesis = nemesis_of(world, cluster);
+  const bool is_busy = focus == Focus::faulty_links;
+  nemesis.turns = is_busy ? 3 : 20;
+  nemesis.workload.emplace_back([&](NodeId at, Random& draws) {
+    cluster.save_soon(at, draws.below(6 * setup.max_bytes));
+    cluster.propose(at);
+  });
+  // A newer snapshot would rescue a transfer that is stuck.
+  nemesis.expect_progress = [&, expect = nemesis.expect_progress](const auto& healthy) {
+    if (!setup.expects_short_logs) cluster.set_snapshot_interval(0);
+    expect(healthy);
+    cluster.set_snapshot_interval(setup.snapshot_interval);
+  };
+  run_nemesis(world, nemesis,
+              is_busy ? draw_busy_swarm(nemesis, random) : draw_swarm(nemesis, random));
 }
 
 void isolate_and_compact(World& world, SnapshotCluster& cluster, NodeId behind) {

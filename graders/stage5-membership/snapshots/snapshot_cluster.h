@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "graders/harness/coverage.h"
+#include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/cluster.h"
 #include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
@@ -23,16 +25,16 @@ struct Setup {
   std::size_t snapshot_delay = 0;
   std::size_t state_bytes = 50;  // the size of a state
   std::size_t max_bytes = Config().max_bytes;
+  bool expects_short_logs = false;  // after each snapshot (5c.1)
 };
 
 /// The cluster of stage 4, whose applications save snapshots and change the members.
 ///
 /// The world also fails when a server installs a state that no application has saved, or no newer
-/// one than its application has, when its log stays long after a snapshot, and when it reports a
-/// change that nobody has asked for.
+/// one than its application has, and when it reports a change that nobody has asked for.
 class SnapshotCluster : public Cluster {
  public:
-  SnapshotCluster(World& world, const Setup& setup);
+  SnapshotCluster(World& world, const Setup& setup, const Config& timeouts = {});
 
   void reconnect_and_expect_progress() {
     connect_all();
@@ -45,9 +47,9 @@ class SnapshotCluster : public Cluster {
   /// command in this incarnation.
   SaveSnapshot snapshot_of(NodeId id) const;
   void save(NodeId id, const SaveSnapshot& snapshot);
-
-  /// How many states all servers have told their applications to install.
-  std::size_t installed() const { return installed_; }
+  /// The application takes one more snapshot, of this size, after its next command.
+  void save_soon(NodeId id, std::size_t bytes) { applications_[id].extra_bytes = bytes; }
+  void set_snapshot_interval(std::size_t commands) { setup_.snapshot_interval = commands; }
 
   // Members.
 
@@ -69,6 +71,10 @@ class SnapshotCluster : public Cluster {
   bool is_answered(const std::set<NodeId>& members) const {
     return pending_changes_.at(members) <= 0;
   }
+  /// Whether these servers are a majority of the members before and after the latest change, and
+  /// after each change that may still be committed. A server that comes or goes does not count,
+  /// because designs differ in when it starts elections.
+  bool is_quorum(std::vector<NodeId> servers) const;
 
  private:
   /// An application at one server, in one incarnation of it.
@@ -77,6 +83,7 @@ class SnapshotCluster : public Cluster {
     Index last_applied{};                      // the log up to here has led to its state
     std::optional<SaveSnapshot> pending = {};  // being written
     std::size_t due = 0;  // the number of executed commands at which that is finished
+    std::optional<std::size_t> extra_bytes = {};  // see save_soon()
   };
 
   void send_input(NodeId id, const AnyInput& input);
@@ -92,10 +99,17 @@ class SnapshotCluster : public Cluster {
   Setup setup_;
   std::map<NodeId, Application> applications_;
   std::set<std::pair<Index, std::string>> saved_;
-  std::size_t installed_ = 0;
   std::map<Index, std::set<NodeId>> changes_;
   std::map<std::set<NodeId>, int> pending_changes_;  // asked for, neither committed nor refused
 };
+
+/// Frequent snapshots of up to six chunks.
+Setup random_setup(Random& random);
+
+enum class Focus : std::uint8_t { short_logs, faulty_links, all_faults };
+
+/// Runs the nemesis on a cluster whose members stay.
+void run_with_snapshots(World& world, Focus focus);
 
 /// States of 40 chunks.
 inline const Setup chunked_setup = {.state_bytes = 4'000, .max_bytes = 100};

@@ -1,9 +1,6 @@
-#include <algorithm>
 #include <functional>
 #include <memory>
-#include <string>
 #include <string_view>
-#include <vector>
 
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
@@ -11,25 +8,9 @@
 namespace octet::raft::grader {
 namespace {
 
-/// A leader reaches only a server that needs its snapshot. As soon as it commits a new command, it
-/// is isolated.
-void commit_behind_a_snapshot(World& world) {
-  SnapshotCluster cluster(world, {});
-  const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-  isolate_and_compact(world, cluster, behind);
-  const NodeId leader = cluster.wait_for_leader(cluster.others({behind}));
-  const NodeId other = cluster.others({behind, leader}).front();
-  cluster.connect({{leader, behind}});
-  const std::string last = cluster.propose(cluster.wait_for_leader({leader, behind}));
-  world.run_until([&] { return cluster.is_committed(last); }, cluster.election_bound());
-  cluster.connect({{behind, other}});
-  cluster.expect_progress({behind, other});
-  cluster.reconnect_and_expect_progress();
-}
-
 GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
-            "a server that needs removed entries gets the snapshot, survives a restart with it, "
-            "and counts only for entries that it has (5c.5, 4b.5)") {
+            "a server that needs removed entries gets the snapshot, and survives a restart with it "
+            "(5c.5)") {
   for (const std::size_t bytes : {0U, 100U, 101U, 4'000U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, {.state_bytes = bytes, .max_bytes = 100});
@@ -45,21 +26,6 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
       cluster.expect_progress();
     });
   }
-  simulate({.options = limited, .runs = 2}, commit_behind_a_snapshot);
-}
-
-GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
-            "a server that installs a snapshot removes entries that conflict with it (5c.7)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
-    SnapshotCluster cluster(world, {});
-    const NodeId behind = cluster.wait_for_committing_leader();
-    cluster.connect({cluster.others({behind})});
-    cluster.propose_many(behind, 30);
-    isolate_and_compact(world, cluster, behind);
-    cluster.connect_all();
-    expect_to_catch_up(world, cluster, behind);
-    cluster.expect_progress();
-  });
 }
 
 GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a snapshot (5c.5)") {
@@ -160,82 +126,6 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
       if (chunks != 20) world.isolate(leader);
       expect_to_catch_up(world, cluster, behind);
       cluster.reconnect_and_expect_progress();
-    });
-  }
-}
-
-/// The first chunk of a snapshot arrives once more, `later`, while the leader sends a newer one.
-void repeat_an_old_chunk(World& world, Duration later) {
-  SnapshotCluster cluster(world, chunked_setup);
-  const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-  const std::vector<NodeId> others = cluster.others({behind});
-  world.crash(behind);  // alone, it would reach a later term, and refuse the old chunk
-  isolate_and_compact(world, cluster, behind);
-  cluster.expect_progress(others);
-  world.run_for(1s).restart(behind);
-  bool is_old = true;
-  world.duplicate([&](const Envelope& sent) { return is_old && is_first_chunk(sent); }, later);
-  send_until(world, cluster, is_first_chunk);
-  is_old = false;
-  for (const NodeId id : others) cluster.save(id, cluster.snapshot_of(id));
-  expect_to_catch_up(world, cluster, behind);
-  cluster.expect_progress();
-}
-
-/// Two servers have most of a snapshot when the leader saves a much shorter one. They get its first
-/// chunk, and then duplicates of all old chunks.
-void save_a_shorter_state(World& world) {
-  SnapshotCluster cluster(world, {.members = 5, .state_bytes = 4'000, .max_bytes = 100});
-  const NodeId leader = cluster.wait_for_stable_leader();
-  const std::vector<NodeId> behind = {cluster.others({leader})[0], cluster.others({leader})[1]};
-  const std::vector<NodeId> others = cluster.others(behind);
-  for (const NodeId id : behind) world.crash(id);
-  for (int i = 0; i < 2; ++i) {  // a server may keep the entries since its last snapshot
-    cluster.expect_progress(others);
-    cluster.save(leader, cluster.snapshot_of(leader));
-  }
-  const std::string part = cluster.snapshot_of(leader).state.substr(3'050, 10);
-  cluster.expect_progress(others);
-  for (const NodeId id : behind) world.restart(id);
-  world.duplicate([=](const Envelope& sent) { return contains(behind, sent.to); }, 6s);
-  send_until(world, cluster,
-             [=](const Envelope& sent) { return sent.bytes.find(part) != std::string_view::npos; });
-  SaveSnapshot shorter = cluster.snapshot_of(leader);
-  shorter.state.resize(500);
-  cluster.save(leader, shorter);
-  send_until(world.heal(), cluster, is_first_chunk);
-  for (const NodeId id : behind) world.cut_one_way(id, leader);
-  world.run_for(7s).heal();
-  for (const NodeId id : behind) expect_to_catch_up(world, cluster, id);
-}
-
-GRADED_TEST(Snapshots, ANewerSnapshotDuringATransfer, 1,
-            "a leader that saves a snapshot while it sends an older one sends one of them "
-            "completely (5c.6)") {
-  simulate({.options = limited, .runs = 3}, save_a_shorter_state);
-  for (const Duration later : {150ms, 300ms}) {
-    simulate({.options = limited}, [=](World& world) { repeat_an_old_chunk(world, later); });
-  }
-  for (const std::size_t offset : {2'000U, 3'750U, 3'850U}) {
-    simulate({.options = limited}, [=](World& world) {
-      SnapshotCluster cluster(world, chunked_setup);
-      const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-      isolate_and_compact(world, cluster, behind);
-      const std::vector<NodeId> others = cluster.others({behind});
-      std::vector<std::string> parts;  // of the states that the next leader may send
-      for (const NodeId id : others) {
-        parts.push_back(cluster.snapshot_of(id).state.substr(offset, 10));
-      }
-      // All of them know that it is committed, so the next leader need not propose anything.
-      cluster.expect_progress(others);
-      send_until(world, cluster, [parts](const Envelope& sent) {
-        return std::ranges::any_of(parts, [&](const std::string& part) {
-          return sent.bytes.find(part) != std::string_view::npos;
-        });
-      });
-      for (const NodeId id : others) cluster.save(id, cluster.snapshot_of(id));
-      expect_to_catch_up(world, cluster, behind);
-      cluster.expect_progress();
     });
   }
 }

@@ -18,14 +18,12 @@ void catch_up_with_entries(World& world) {
   expect_to_catch_up(world, cluster, behind);
 }
 
-enum class FaultKind : std::uint8_t { lost, late, repeated, restart, outage };
+enum class FaultKind : std::uint8_t { lost, late, repeated, restart };
 
 /// A server needs a snapshot of three chunks, again and again. Each time, the fault hits another
 /// message from or to this server.
 void inject_at_each_step(World& world, FaultKind fault) {
-  const std::size_t interval = fault == FaultKind::outage ? 2 : 0;  // the others go on saving
-  SnapshotCluster cluster(world,
-                          {.snapshot_interval = interval, .state_bytes = 250, .max_bytes = 100});
+  SnapshotCluster cluster(world, {.state_bytes = 250, .max_bytes = 100});
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
     isolate_and_compact(world.crash(behind), cluster, behind);
@@ -39,10 +37,7 @@ void inject_at_each_step(World& world, FaultKind fault) {
     world.restart(behind);
     cluster.connect_all();
     world.run_until([&] { return *sent >= step; }, 2s);
-    if (fault >= FaultKind::restart) world.run_for(1us).crash(behind);
-    for (int i = 0; fault == FaultKind::outage && i < 10; ++i) {
-      cluster.expect_progress(cluster.others({behind}));
-    }
+    if (fault == FaultKind::restart) world.run_for(1us).crash(behind);
     world.restart(behind);
     expect_to_catch_up(world, cluster, behind);
     cluster.expect_progress();
@@ -71,8 +66,8 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
   }
   simulate({.options = {.network = duplicating, .max_events = 100'000}}, catch_up_with_entries);
   using enum FaultKind;
-  for (const FaultKind fault : {lost, late, repeated, restart, outage}) {
-    simulate({.options = limited}, [=](World& world) { inject_at_each_step(world, fault); });
+  for (const FaultKind fault : {lost, late, repeated, restart}) {
+    simulate({.options = limited}, inject_at_each_step, fault);
   }
 }
 

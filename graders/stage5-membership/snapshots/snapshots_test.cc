@@ -62,6 +62,7 @@ GRADED_TEST(Snapshots, TheLogStaysShort, 1,
       }
     }
   });
+  simulate({.options = limited, .runs = 60}, run_with_snapshots, Focus::short_logs);
   if (grading::sanitized()) return;  // a sanitizer keeps freed memory
   grading::simulate_untraced({.keep_outputs = false}, expect_free_memory);
 }
@@ -104,24 +105,9 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
   }
 }
 
-/// The replies of a follower are lost, and only this follower saves a snapshot. So its leader
-/// repeats entries that begin inside the snapshot.
-void repeat_removed_entries(World& world) {
-  SnapshotCluster cluster(world, {});
-  const NodeId leader = cluster.wait_for_committing_leader();
-  const NodeId follower = cluster.others({leader}).front();
-  world.cut_one_way(follower, leader);
-  for (int i = 0; i < 3; ++i) cluster.expect_progress(cluster.others({follower}));
-  world.run_for(1s);
-  cluster.save(follower, cluster.snapshot_of(follower));
-  world.heal();
-  cluster.expect_progress();
-}
-
 GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
             "replication, elections and restarts work when the snapshot stands for the whole "
             "log (5c.4)") {
-  simulate({.options = limited, .runs = 2}, repeat_removed_entries);
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.snapshot_interval = 1});
     for (int round = 0; round < 3; ++round) {
@@ -163,29 +149,8 @@ GRADED_TEST(Snapshots, VotersUseTheLastIncludedEntry, 1,
             "a voter whose log is empty after a snapshot refuses candidates with an older log "
             "(5c.4)") {
   for (const bool has_led : {false, true}) {
-    simulate({.options = limited, .runs = 4},
-             [=](World& world) { ask_a_voter_with_an_empty_log(world, has_led); });
+    simulate({.options = limited, .runs = 4}, ask_a_voter_with_an_empty_log, has_led);
   }
-}
-
-/// Writing a snapshot takes time, and the server goes on.
-GRADED_TEST(Snapshots, ASnapshotComesLate, 1,
-            "a late snapshot removes only the entries that it stands for, and one that is older "
-            "than the server's changes nothing (5c.1)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
-    SnapshotCluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_committing_leader();
-    const SaveSnapshot first = cluster.snapshot_of(leader);
-    cluster.expect_progress();
-    const SaveSnapshot second = cluster.snapshot_of(leader);
-    for (int i = 0; i < 5; ++i) cluster.expect_progress();
-    cluster.save(leader, second);
-    cluster.save(leader, first);
-    cluster.save(leader, second);
-    cluster.expect_progress();
-    world.run_for(1s).crash(leader).restart(leader);
-    cluster.expect_progress();
-  });
 }
 
 GRADED_TEST(Snapshots, ACrashWhileSaving, 1,

@@ -82,6 +82,7 @@ void fail_twice(World& world) {
   const auto shown = world.view<SwimView>(seed).members;
   const MemberState alive{Status::alive, group.own_incarnation(victim)};
   if (!shown.contains(victim) || shown.at(victim) != alive) return;  // it may take longer to return
+  grading::mark("a member fails twice");
   world.crash(victim).drop(to_paused);
   group.expect_failed(victim, group.detection_time());
   world.heal().resume(paused).run_for(group.dissemination_time());
@@ -91,12 +92,12 @@ void fail_twice(World& world) {
 GRADED_TEST(
     Swim, OldMessagesChangeNothing, 2,
     "old answers do not count for new probes, and an old update revives nobody (5b.2, 5b.4)") {
+  grading::expect_marks({"a member fails twice"});
   simulate({.options = limited, .runs = 3}, fail_twice);
   for (const std::size_t size : {2U, 5U}) {
     for (const Duration end : {Duration(65s), Duration(20s)}) {
       for (const bool leaves : {false, true}) {
-        simulate({.options = limited},
-                 [=](World& world) { repeat_old_messages(world, size, end, leaves); });
+        simulate({.options = limited}, repeat_old_messages, size, end, leaves);
       }
     }
   }

@@ -6,6 +6,7 @@
 #include <bit>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -85,6 +86,10 @@ void Group::on_output(NodeId by, const Changed& change) {
                 describe("{} must report only changes, but it reports twice in a row that it {} "
                          "(5b.10)",
                          name(by), describe_status(change.status, change.node)));
+  }
+  if (is_present(change.status) && reported.contains(change.node)) {
+    if (reported.at(change.node) == Status::failed) grading::mark("a failed member returns");
+    if (reported.at(change.node) == Status::left) grading::mark("a member that has left returns");
   }
   reported[change.node] = change.status;
   unreported_.erase({by, world_.incarnation(by), change.node});
@@ -260,6 +265,37 @@ Description Group::check_incarnations() {
     }
   }
   return "";
+}
+
+void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
+  using enum grading::FaultKind;
+  grading::expect_marks({"a failed member returns", "a member that has left returns"});
+  simulate({.options = limited, .runs = runs}, [=](World& world) {
+    Random random(world.seed(), "setup");
+    SwimConfig config{.relays = random.below(4), .lifeguard = lifeguard};
+    config.protocol_period = grading::one_of<Duration>(random, {400ms, 1s, 11s});
+    config.ping_timeout = config.protocol_period / 5;
+    config.suspicion_periods = grading::one_of<std::uint32_t>(random, {3, 5, 8});
+    Group group(world, 2 + random.below(5), config);
+    const auto leave_and_return = [&](NodeId at, Random& draws) {
+      if (!grading::one_in(draws, 50)) return;
+      world.input(at, SwimInput(Leave{}))
+          .run_for(group.periods(draws.below(4)))
+          .crash(at)
+          .restart(at);
+    };
+    grading::run_nemesis(world,
+                         {.nodes = group.ids(),
+                          .timeout = group.periods(2),
+                          .turns = 25,
+                          .faults = grading::all_faults_except({crash_in_handler, slow_disk}),
+                          .workload = {leave_and_return}});
+    const Duration limit = (lifeguard ? 9 : 3) * group.rejoin_time();
+    group.expect_convergence(limit);
+    const NodeId victim = grading::one_of(random, group.ids());
+    world.crash(victim);
+    group.expect_failed(victim, limit);
+  });
 }
 
 }  // namespace octet::membership::grader

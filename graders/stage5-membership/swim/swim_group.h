@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
 #include "runtime/description.h"
@@ -120,6 +121,9 @@ struct ConvergedGroup : Group {
     expect_convergence(dissemination_time());
   }
 };
+
+/// Runs the nemesis on groups whose members also leave and return. Then all must find each other.
+void simulate_with_nemesis(std::uint64_t runs, bool lifeguard);
 
 Description name(NodeId id);
 

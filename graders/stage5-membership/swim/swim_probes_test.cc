@@ -121,7 +121,7 @@ GRADED_TEST(Swim, IndirectProbes, 2,
   simulate({.options = with_latency(23ms)}, ask_a_busy_relay);
   simulate({.options = limited, .runs = 3}, share_two_relays);
   for (const std::size_t relays : {1U, 3U}) {
-    simulate({.options = limited}, [=](World& world) { count_relays(world, relays); });
+    simulate({.options = limited}, count_relays, relays);
   }
 }
 
@@ -212,7 +212,8 @@ void probe_the_last_one(World& world, bool have_left) {
                [&] { world.run_for(group.periods(40)); });
 }
 
-/// Most members leave at once. The rounds that have begun spend no periods on them.
+/// Most members leave at once. The rounds that have begun spend no periods on them, and neither
+/// does a new member.
 void probe_after_many_have_left(World& world, std::size_t wait) {
   ConvergedGroup group(world, 18, long_suspicions);
   const NodeId prober = group.ids()[0];
@@ -224,19 +225,26 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
   const auto knows_all = [&] { return std::ranges::all_of(leavers, is_known); };
   if (!world.run_until(knows_all, group.dissemination_time())) return;  // it may show none of them
   watch_probes(world, group, 3, {prober}, victims, [&] { world.run_for(group.periods(15)); });
+  for (const NodeId id : leavers) world.crash(id);
+  const NodeId joiner = group.add();
+  const auto has_joined = [&] { return group.status(joiner, victims[0]).has_value(); };
+  if (!world.run_until(has_joined, group.dissemination_time())) return;
+  grading::mark("a member joins after many have left");
+  watch_probes(world, group, 4, {joiner}, {victims[0]}, [&] { world.run_for(group.periods(20)); });
 }
 
 GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
+  grading::expect_marks({"a member joins after many have left"});
   simulate({.options = limited}, probe_a_suspect);
   simulate({.options = limited, .runs = 4}, probe_during_updates);
   simulate({.options = limited, .runs = 5}, probe_while_one_leaves);
   for (const std::size_t wait : {0U, 3U, 6U, 9U, 12U, 15U}) {
-    simulate({.options = limited}, [=](World& world) { probe_after_many_have_left(world, wait); });
+    simulate({.options = limited}, probe_after_many_have_left, wait);
   }
   for (const bool have_left : {false, true}) {
-    simulate({.options = limited}, [=](World& world) { probe_the_last_one(world, have_left); });
+    simulate({.options = limited}, probe_the_last_one, have_left);
   }
 }
 

@@ -87,31 +87,10 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,
   });
 }
 
-/// All faults end after a minute. Then the members must find each other, over a network that still
-/// loses messages.
 GRADED_TEST(Swim, RandomFaults, 1,
             "after crashes, pauses, partitions and lost messages, all members find each other "
             "(5b.8)") {
-  const sim::WorldOptions unreliable = {.network = {.loss = 1_percent,
-                                                    .duplication = 5_percent,
-                                                    .long_delay = 0.5_percent,
-                                                    .max_delay = 20s},
-                                        .max_events = 300'000};
-  const sim::RandomFaults schedule = {.nodes = {3, 40, 77, 13, 50},
-                                      .end = 60s,
-                                      .longest = 20s,
-                                      .crashes = 3,
-                                      .pauses = 2,
-                                      .cuts = 3,
-                                      .partitions = 2,
-                                      .drifts = 2,
-                                      .jumps = 2};
-  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
-    Group group(world, schedule.nodes.size());
-    EXPECT_EQ(group.ids(), schedule.nodes) << "the faults must hit members";
-    world.run_for(schedule.end);
-    group.expect_convergence(3 * group.rejoin_time());
-  });
+  simulate_with_nemesis(60, false);
 }
 
 }  // namespace

@@ -72,7 +72,7 @@ GRADED_TEST(Swim, CrashesAreDetected, 2,
       .protocol_period = 400ms, .ping_timeout = 80ms, .suspicion_periods = 15};
   for (const SwimConfig& config : {SwimConfig(), short_periods}) {
     for (const std::size_t size : {2U, 3U, 5U, 10U}) {
-      simulate({.options = limited}, [&](World& world) { crash_one(world, size, config); });
+      simulate({.options = limited}, crash_one, size, config);
     }
   }
   simulate({.options = limited, .runs = 2}, crash_the_accuser);

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <charconv>
+#include <tuple>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/node_lists.h"
 #include "graders/harness/text.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -63,9 +65,7 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
 }
 
 std::vector<NodeId> Transactions::others(NodeId except) const {
-  std::vector<NodeId> others = participants_;
-  std::erase(others, except);
-  return others;
+  return grading::without(participants_, {except});
 }
 
 std::string Transactions::value_of(std::uint64_t transaction) {
@@ -92,7 +92,8 @@ std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> wri
   TransactionInfo& info = transactions_[number] = {key, {}, world_.incarnation(coordinator)};
   for (Write& write : writes) {
     write.value = value_of(number);
-    info.participants.push_back(write.participant);
+    info.writes.push_back(write);
+    info.values_before[write.participant] = value_history_[write.participant][key].size();
   }
   world_.input(coordinator, Input(Begin{number, std::move(writes)}));
   return number;
@@ -111,7 +112,11 @@ Description Transactions::record_decision(NodeId by, const Decided& decided) {
                     committed ? "commits" : "aborts", number, name(decision.by.front()),
                     committed ? "aborted" : "committed");
   }
-  if (std::ranges::count(decision.by, by) == 0) decision.by.push_back(by);
+  if (std::ranges::count(decision.by, by) != 0) return "";
+  if (by != coordinator && transactions_.at(number).incarnation != world_.incarnation(coordinator))
+    grading::mark(committed ? "a commit outlives its coordinator"
+                            : "an abort outlives its coordinator");
+  decision.by.push_back(by);
   return "";
 }
 
@@ -166,8 +171,8 @@ void Transactions::wait_until_locked(const std::string& key, const std::vector<N
   }
 }
 
-Description Transactions::unfinished() const {
-  for (const NodeId id : participants_) {
+Description Transactions::unfinished(const std::vector<NodeId>& cut_off) const {
+  for (const NodeId id : grading::without(participants_, cut_off)) {
     if (!world_.is_up(id)) continue;
     const auto locked = world_.view<ParticipantView>(id).locked;
     if (!locked.empty()) return describe("{} still locks {}", name(id), in_quotes(*locked.begin()));
@@ -181,14 +186,14 @@ Description Transactions::unfinished() const {
   return "";
 }
 
-void Transactions::wait_until_decided() {
+void Transactions::wait_until_decided(const std::vector<NodeId>& cut_off) {
   world_.run_for(config_.timeout);  // messages that are still in flight may lock a key
-  if (world_.run_until([this] { return unfinished().empty(); }, liveness_bound())) {
+  if (world_.run_until([&] { return unfinished(cut_off).empty(); }, liveness_bound())) {
     world_.run_for(config_.timeout);  // outputs wait for the disk
     return;
   }
   fail(describe("expected every transaction to end within {}; {} (5e.6)",
-                codec::duration_text(liveness_bound()), unfinished()));
+                codec::duration_text(liveness_bound()), unfinished(cut_off)));
 }
 
 bool Transactions::is_committed(std::uint64_t transaction) const {
@@ -201,32 +206,24 @@ bool Transactions::has_decided(NodeId node, std::uint64_t transaction) const {
   return decision != decisions_.end() && std::ranges::count(decision->second.by, node) != 0;
 }
 
-std::size_t Transactions::count_committed() const {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      decisions_, [](const auto& decision) { return decision.second.committed; }));
-}
-
 void Transactions::expect_committed(std::uint64_t transaction, const Description& why) const {
   if (!is_committed(transaction)) {
     fail(describe("expected transaction {} to commit, because {}; it has aborted (5e.1)",
                   transaction, why));
   }
-  const auto& [key, participants, incarnation] = transactions_.at(transaction);
-  for (const NodeId id : participants) {
+  for (const auto& [id, key, written, expected] : transactions_.at(transaction).writes) {
     // A crash may come between a participant's record and its output.
-    const bool may_be_silent =
-        world_.incarnation(id) > 1 || value(id, key) != value_of(transaction);
+    const bool may_be_silent = world_.incarnation(id) > 1 || value(id, key) != written;
     if (!may_be_silent && !reported_.contains({id, transaction})) {
       fail(
           describe("{} must tell its application that transaction {} has committed; it only "
                    "shows the value (5e.1)",
                    name(id), transaction));
     }
-    if (value(id, key) == value_of(transaction)) continue;
+    if (value(id, key) == written) continue;
     fail(describe(
         "transaction {} has committed, so {} must show {} as the value of {}; it shows {} (5e.1)",
-        transaction, name(id), in_quotes(value_of(transaction)), in_quotes(key),
-        in_quotes(value(id, key))));
+        transaction, name(id), in_quotes(written), in_quotes(key), in_quotes(value(id, key))));
   }
 }
 
@@ -238,11 +235,19 @@ void Transactions::expect_aborted(std::uint64_t transaction, const Description& 
 
 void Transactions::expect_atomic_outcomes() {
   wait_until_decided();
-  std::map<std::string, std::vector<std::uint64_t>> writers;
-  for (const auto& [number, info] : transactions_) writers[info.key].push_back(number);
-  for (const auto& [key, transactions] : writers) {
-    const std::uint64_t only = transactions.front();
-    if (transactions.size() == 1 && is_committed(only)) expect_committed(only, "");
+  std::set<std::tuple<NodeId, std::string, std::string>> replaced;
+  for (const auto& [number, info] : transactions_) {
+    if (!is_committed(number)) continue;
+    for (const auto& [id, key, written, expected] : info.writes) {
+      if (expected && !replaced.emplace(id, key, *expected).second)
+        expect_aborted(number, "another one has replaced the same expected value at " + name(id));
+      // A later value may hide this one, and a crash may lose the output.
+      const bool has_changed =
+          !value(id, key).empty() && value_history_[id][key].size() > info.values_before.at(id);
+      if (has_changed && (world_.incarnation(id) > 1 || reported_.contains({id, number}))) continue;
+      fail(describe("transaction {} has committed, but {} has not {} (5e.1)", number, name(id),
+                    has_changed ? "told its application" : "kept its value"));
+    }
   }
 }
 
@@ -253,10 +258,28 @@ std::uint64_t Transactions::expect_progress(const std::string& key) {
   return transaction;
 }
 
-void Transactions::expect_quiescence() {
-  const std::uint64_t messages = world_.run_for(liveness_bound()).delivered();
-  EXPECT_EQ(world_.run_for(liveness_bound()).delivered(), messages)
-      << "messages; no node may send more, long after all transactions have ended (5e.6)";
+grading::Nemesis Transactions::nemesis() {
+  const auto write_at_some = [this](NodeId, Random& random) {
+    std::vector<NodeId> some = participants_;
+    std::erase_if(some,
+                  [&](NodeId id) { return id != participants_[0] && grading::one_in(random, 3); });
+    write(std::string(random.below(4), 'a'), some);
+  };
+  grading::Nemesis nemesis{.nodes = world_.ids(), .timeout = config_.timeout};
+  nemesis.workload = {write_at_some, write_at_some, [this](NodeId at, Random&) {
+                        write_if("a", at, at == coordinator ? "" : value(at, "a"));
+                      }};
+  nemesis.phase = [this](NodeId id) -> std::uint64_t {
+    return id == coordinator ? decisions_.size() : world_.view<ParticipantView>(id).locked.size();
+  };
+  nemesis.expect_progress = [this](const std::vector<NodeId>& healthy) {
+    const std::vector<NodeId> cut_off = grading::without(participants_, healthy);
+    cut_off.empty() ? expect_atomic_outcomes() : wait_until_decided(cut_off);
+    const std::uint64_t transaction = write("a", grading::without(participants_, cut_off));
+    wait_until_decided(cut_off);
+    expect_committed(transaction, "its nodes have no fault, and no other transaction is open");
+  };
+  return nemesis;
 }
 
 }  // namespace octet::transactions::grader

@@ -6,7 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/simulate.h"
 #include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
@@ -67,12 +69,12 @@ class Transactions {
   void wait_until_locked(const std::string& key, const std::vector<NodeId>& at);
 
   /// Runs until every transaction has ended, and no participant that is up has a locked key.
-  void wait_until_decided();
+  /// Ignores those that are `cut_off`.
+  void wait_until_decided(const std::vector<NodeId>& cut_off = {});
 
   /// Whether some node has decided to commit the transaction. A value that a participant shows
   /// counts, too.
   bool is_committed(std::uint64_t transaction) const;
-  std::size_t count_committed() const;
 
   /// Whether the node has told its application the outcome, or shows the value.
   bool has_decided(NodeId node, std::uint64_t transaction) const;
@@ -81,21 +83,23 @@ class Transactions {
   void expect_committed(std::uint64_t transaction, const Description& why) const;
   void expect_aborted(std::uint64_t transaction, const Description& why) const;
 
-  /// Waits until all are decided. Expects that each committed transaction shows its value at all of
-  /// its participants. Looks only at keys that no other transaction writes.
+  /// Waits until all are decided. Expects that each committed transaction has taken effect at all
+  /// of its participants, and that no two of them have replaced the same expected value.
   void expect_atomic_outcomes();
 
   /// Expects that a new transaction, which writes this key at all participants, commits. Returns
   /// its number.
   std::uint64_t expect_progress(const std::string& key);
-  /// Expects that the nodes stop sending. Requires that all of them know all decisions.
-  void expect_quiescence();
+
+  /// Its transactions conflict often. The first participant takes part in all of them.
+  grading::Nemesis nemesis();
 
  private:
   struct TransactionInfo {
     std::string key;
-    std::vector<NodeId> participants;
-    std::uint64_t incarnation = 0;  // of the coordinator
+    std::vector<Write> writes;
+    std::uint64_t incarnation = 0;                     // of the coordinator
+    std::map<NodeId, std::size_t> values_before = {};  // how many each participant had shown
   };
   struct Decision {
     bool committed = false;
@@ -106,7 +110,7 @@ class Transactions {
   Description record_decision(NodeId by, const Decided& decided);
   Description check_values();
   Description check_value(NodeId participant, const std::string& key, const std::string& value);
-  Description unfinished() const;
+  Description unfinished(const std::vector<NodeId>& cut_off) const;
 
   sim::World& world_;
   Config config_;

@@ -1,6 +1,5 @@
 #include <functional>
 
-#include "graders/harness/random.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Three-phase commit. Messages arrive in time, and nodes only crash.
@@ -38,26 +37,23 @@ void after_every_crash(
   }
 }
 
-/// The coordinator crashes while several transactions are in different states. One of them gets a
-/// no vote. A participant may crash later, while the others decide.
-void crash_among_many(World& world) {
-  Transactions transactions(world, 3, true);
+/// Nodes crash and restart, except for the first participant.
+void crash_at_random(World& world, bool coordinator_restarts) {
+  using enum grading::FaultKind;
+  Random random(world.seed(), "setup");
+  Transactions transactions(world, 2 + random.below(3), true);
   const std::vector<NodeId>& all = transactions.participants();
-  grading::Random random(world.seed(), "many");
-  transactions.expect_progress("a");
-  const std::uint64_t refused = transactions.write_if("a", all[random.below(3)], "another value");
-  for (const char* const key : {"b", "c", "d", "e"}) {
-    transactions.write(key);
-    world.run_for(random.below(150) * 1ms);
-  }
-  crash_while_sending(world, coordinator, {all[random.below(3)]});
-  world.run_for(random.below(1'200) * 1ms);
-  if (random.below(2) == 0) world.crash(all[random.below(3)]);
-  transactions.wait_until_decided();
-  world.heal();
-  for (const NodeId id : world.ids()) world.restart(id);
+  grading::Nemesis nemesis = transactions.nemesis();
+  nemesis.faults = {crash, crash_in_handler, clock_jump};
+  nemesis.may_crash = [&](NodeId id) { return id != all.front(); };
+  if (coordinator_restarts) return run_nemesis(world, nemesis);
+  world.at(random.below(1'000) * 1ms, [&] { crash_while_sending(world, coordinator, {all[1]}); });
+  nemesis.nodes = all;
+  nemesis.turns = 10;
+  nemesis.expect_progress = {};
+  run_nemesis(world, nemesis);
+  world.run_for(1s);
   transactions.expect_atomic_outcomes();
-  transactions.expect_aborted(refused, "a participant has voted no");
 }
 
 /// Only one of five participants stays up when all have voted.
@@ -78,12 +74,11 @@ GRADED_TEST(ThreePhase, TerminationWithoutTheCoordinator, 1,
   after_every_crash([](World&, Transactions& transactions, std::uint64_t) {
     transactions.expect_atomic_outcomes();
   });
-  simulate({.options = slow_network(1ms), .runs = 80}, crash_among_many);
-  simulate({.options = slow_network(90ms), .runs = 10}, crash_among_many);
+  simulate({.options = slow_network(1ms), .runs = 200}, crash_at_random, false);
+  simulate({.options = slow_network(90ms), .runs = 30}, crash_at_random, false);
   for (const Duration timeout : {20ms, 7'000ms}) {
     for (const std::size_t survivor : {0U, 1U}) {
-      simulate({.options = slowest_network(timeout)},
-               [=](World& world) { leave_one_participant(world, timeout, survivor); });
+      simulate({.options = slowest_network(timeout)}, leave_one_participant, timeout, survivor);
     }
   }
 }
@@ -105,24 +100,6 @@ GRADED_TEST(ThreePhase, TheFirstToDecideCrashes, 1,
     transactions.expect_atomic_outcomes();
     transactions.expect_progress("a");
   });
-}
-
-/// Crashes some nodes, at least one participant excepted, and restarts them.
-void crash_at_random(World& world) {
-  Transactions transactions(world, 4, true);
-  grading::Random random(world.seed(), "crashes");
-  transactions.expect_progress("a");
-  transactions.write("b");
-  const NodeId survivor = transactions.participants()[random.below(4)];
-  for (const NodeId id : world.ids()) {
-    if (id == survivor || random.below(2) == 0) continue;
-    const Duration crash = world.now() + random.below(50) * 1ms;
-    world.at(crash, [&world, id] { world.crash(id); });
-    world.at(crash + random.below(4'000) * 1ms, [&world, id] { world.restart(id); });
-  }
-  world.run_for(5s);
-  transactions.expect_atomic_outcomes();
-  transactions.expect_progress("a");
 }
 
 /// After the votes, the coordinator reaches only one participant, and both crash. The others decide
@@ -190,18 +167,18 @@ GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
   }
   for (const std::size_t which : {0U, 1U, 2U}) {
     for (const std::size_t down : {0U, 1U}) {
-      simulate({.options = limited},
-               [=](World& world) { restart_the_only_one_ahead(world, which, down); });
+      simulate({.options = limited}, restart_the_only_one_ahead, which, down);
     }
-    simulate({.options = limited}, [=](World& world) { restart_after_the_commit(world, which); });
+    simulate({.options = limited}, restart_after_the_commit, which);
   }
   for (Duration earlier{}; earlier < 280ms; earlier += 35ms) {
     for (const Duration down : {50ms, 5'000ms}) {
-      simulate({.options = slowest_network(90ms)},
-               [=](World& world) { restart_with_two(world, earlier, down); });
+      simulate({.options = slowest_network(90ms)}, restart_with_two, earlier, down);
     }
   }
-  simulate({.options = limited, .runs = 50}, crash_at_random);
+  grading::expect_marks({"a commit outlives its coordinator", "an abort outlives its coordinator"});
+  for (const sim::WorldOptions& options : {limited, slow_network(1ms)})
+    simulate({.options = options, .runs = 50}, crash_at_random, true);
 }
 
 }  // namespace
