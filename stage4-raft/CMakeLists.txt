@@ -14,6 +14,7 @@ add_part(4l zab "ZAB" POINTS 5 HOURS 8 CHALLENGE NEEDS 4d CALLS 4d SUITES Zab)
 add_stage(NUMBER 4 NAME raft NODES GRADED_WITH octet_history octet_hosted_nodes)
 
 add_app(kv USES 4d)
+add_subdirectory(program)
 
 # Tests of the reference, which released trees do not contain.
 if(TARGET stage4_reference AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/tests)

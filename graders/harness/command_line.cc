@@ -90,6 +90,12 @@ void scale_for_sealing(Limits& limits) {
   limits.wall *= 4;
 }
 
+/// A slow language must not cost points. The adapter of a program has its own limits.
+void lift_for_program(Limits& limits) {
+  limits.wall = limits.cpu = limits.handler = limits.sleep = std::chrono::hours(24);
+  limits.memory = SIZE_MAX;
+}
+
 void scale_for_seeds(Limits& limits, std::uint64_t seeds) {
   const auto times = static_cast<int>(seeds);
   limits.cpu *= times;
@@ -123,6 +129,7 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   options.run_one.keep_passing = options.keep_passing;
   options.stage = stage.number;
   if (!options.run_one.worker.empty()) scale_for_sealing(options.limits);
+  if (options.solution.starts_with("program ")) lift_for_program(options.limits);
   if (options.seeds_in_one_process) scale_for_seeds(options.limits, options.seeds);
   return {std::move(options), 0};
 }

@@ -1,3 +1,13 @@
 add_unit_tests(stage4_reference_test batch_test.cc chunks_test.cc
   LIBRARIES stage4_reference
   LABELS reference)
+
+find_program(PYTHON python3)
+set(skip)
+if(NOT PYTHON)
+  set(skip SKIP "Python is missing: ./lab test program installs it")
+endif()
+foreach(cases Mistakes Commands Python Etcd)
+  add_lab_test(program.${cases} ${skip} LABELS program stage4 BUILDS lab grade_4_program probe_4_program
+               COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/program/program_test.py ${CMAKE_BINARY_DIR} ${cases})
+endforeach()

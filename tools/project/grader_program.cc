@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
+
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
+#include "tools/project/last_line.h"
 #include "tools/project/link.h"
 #include "tools/project/sealed.h"
 
@@ -18,6 +21,26 @@ LinkCommand judge_link(const Project& project, const StageFolder& stage,
                        const std::vector<Part>& parts) {
   return LinkCommand(project, stage, fmt::format("grade_{}_judge", stage.number))
       .with_grader(grader_folders(stage, parts));
+}
+
+/// Builds the grader for a solution in any language, and checks that the solution responds.
+void build_for_program(const Project& project, const StageFolder& stage,
+                       const std::vector<Part>& parts, const std::filesystem::path& grader) {
+  const LinkCommand command = LinkCommand(project, stage, "program/grade_4_program")
+                                  .with_grader(grader_folders(stage, parts));
+  const BuildRequest request{.target = "probe_4_program",
+                             .files = command.inputs(),
+                             .owner = "the grader",
+                             .title = "the grader for programs"};
+  build(project, request);
+  run_linker(project, request, command.text(grader));
+  const Captured probe = capture(
+      {build_folder(project, "dev") / stage.folder.filename() / "program" / request.target});
+  if (probe.status == 0) return;
+  const std::string problem = last_line(probe.output);
+  if (probe.status != 1) throw NoResult("this machine cannot start the program: " + problem);
+  fmt::print(stderr, "{}", probe.output.substr(0, probe.output.rfind(problem)));
+  throw Failure(problem);
 }
 
 /// Builds the program that contains the solution: the grader, or the worker of sealed grading.
@@ -78,10 +101,15 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
     : folder_(build_folder(project, "dev")) {
   const std::vector<Part> parts = requested_parts(stage, request);
   const std::filesystem::path program = folder_.path() / grader_target(stage, request.kind);
+  command_ = {program};
+  if (!request.program.empty()) {
+    setenv("OCTET_PROGRAM", request.program.c_str(), 1);
+    build_for_program(project, stage, parts, program);
+    return;
+  }
   PartsBuilder builder(project, stage, request);
   const BrokenParts broken =
       build_working_parts(parts, [&](const auto& some) { builder.make(some, program); });
-  command_ = {program};
   if (request.sealed) {
     build_judge(project, stage, parts, folder_.path() / "judge");
     command_ = sealed_grader(stage, folder_.path() / "judge", program);

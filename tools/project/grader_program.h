@@ -15,6 +15,7 @@ struct GraderRequest {
   std::string sanitizer = {};           // "address", "thread" or empty
   bool on_reference = false;            // the starter uses our solutions of earlier stages
   bool sealed = false;
+  std::string program = {};  // a shell command that replaces the solution (any_language.h)
 };
 
 /// A grader for some parts of a stage. Its program exists as long as this object.

@@ -201,6 +201,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   std::ranges::sort(submission.taken, {}, &Submission::File::to);
   std::ranges::copy_if(known, std::back_inserter(submission.missing), [&](const fs::path& file) {
     const std::string part = *file.begin();
+    if (part == "python") return false;  // only --program grades it
     return !taken.contains(file) && std::ranges::count(stage.left_out, part, &Part::folder) == 0;
   });
   std::ranges::sort(submission.missing);

@@ -72,6 +72,7 @@ std::span<const Suite> suites() {
        .run = check_view},
       {.name = "service",
        .summary = "the dashboard and the sharded store of stage 8 work; needs chromium"},
+      {.name = "program", .summary = "--program grades a Raft in Python, and that of etcd"},
       {.name = "book", .summary = "the book has no dead link; needs mkdocs"},
       {.name = "editor",
        .summary = "three pages of the editor of stage 7 agree in a browser; needs chromium"},

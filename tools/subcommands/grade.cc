@@ -9,6 +9,7 @@
 #include "runtime/temporary_folder.h"
 #include "runtime/version.h"
 #include "tools/hints/offer.h"
+#include "tools/project/any_language.h"
 #include "tools/project/files.h"
 #include "tools/project/grader_program.h"
 #include "tools/project/grades.h"
@@ -31,6 +32,7 @@ struct Options {
   bool on_reference = false;
   bool sealed = false;
   std::string submission;
+  std::string program;
   bool list = false;
   std::string sanitizer;
   std::string json;
@@ -41,6 +43,7 @@ struct Options {
   std::string gradescope;
 
   bool is_partial() const { return !part.empty() || !test.empty(); }
+  bool is_in_tree() const { return submission.empty() && program.empty(); }
   SolutionKind kind() const { return reference ? SolutionKind::reference : SolutionKind::starter; }
 };
 
@@ -96,7 +99,8 @@ Command grading_command(Command command, const Options& options, const fs::path&
     if (!value.empty()) command.insert(command.end(), {option, value});
   };
   add_selection(command, options);
-  pass("--solution", options.submission.empty() ? name_of(options.kind()) : "submission");
+  pass("--solution",
+       options.submission.empty() ? solution_name(options.kind(), options.program) : "submission");
   command.insert(command.end(), options.forwarded.begin(), options.forwarded.end());
   pass("--junit", options.junit);
   pass("--gradescope", options.gradescope);
@@ -149,9 +153,10 @@ void repeat_with_sanitizer(const Project& project, const StageFolder& stage, con
   }
 }
 
-void offer_hint(const StageFolder& stage, const Grade& grade) {
+void offer_hint(const StageFolder& stage, const Grade& grade, const std::string& arguments = "") {
   const bool has_mistake = std::ranges::any_of(grade.at("tests"), hints::shows_mistake);
-  if (has_mistake && hints::has_hints(stage.folder)) fmt::print("If you are stuck: ./lab hint\n");
+  if (has_mistake && hints::has_hints(stage.folder))
+    fmt::print("If you are stuck: ./lab hint{}\n", arguments);
 }
 
 int run_grader(const Project& project, const StageFolder& stage, const Options& options,
@@ -167,13 +172,18 @@ int run_grader(const Project& project, const StageFolder& stage, const Options& 
   // The results files then have the score of only some tests.
   if (status == 2 && grade) throw NoResult("the grader could not write its results");
   const bool is_own =
-      !options.reference && options.submission.empty() && !selects_my_tests(stage, options);
+      !options.reference && options.is_in_tree() && !selects_my_tests(stage, options);
   const bool is_complete = grade && grade->value("complete", false);
   if (status == 0 && !is_complete) throw NoResult("the grader ended without a scorecard");
   if (is_complete && is_own) save_grade(project, stage.number, options, *grade);
-  const bool has_sanitizer = options.submission.empty() && !options.sealed && !options.on_reference;
+  const bool has_sanitizer = options.is_in_tree() && !options.sealed && !options.on_reference;
   if (is_complete && has_sanitizer) repeat_with_sanitizer(project, stage, options, *grade);
   if (is_complete && is_own) offer_hint(stage, *grade);
+  if (is_complete && !options.program.empty()) {  // it must not replace the grade of the starter
+    const fs::path file = fs::proximate(project.state() / "program.json");
+    write_file(file, grade->dump());
+    offer_hint(stage, *grade, " --results " + shell_quote(file));
+  }
   return status;
 }
 
@@ -197,6 +207,12 @@ int grade_starter_or_reference(const Project& project, const StageFolder& stage,
     if (std::ranges::count(request.parts, part.id) == 0) grader.push_back("--not-begun=" + part.id);
   }
   return run_grader(project, stage, options, grader);
+}
+
+int grade_program(const Project& project, const StageFolder& stage, Options options) {
+  options.part = program_parts(stage, options.part, options.test);
+  const GraderProgram grader(project, stage, {.parts = options.part, .program = options.program});
+  return run_grader(project, stage, options, grader.command());
 }
 
 int compile_and_grade(const Project& project, const StageFolder& stage, const Options& options,
@@ -261,6 +277,7 @@ int grade(const Project& project, const Options& options) {
   for (const auto* file : {&options.json, &options.junit, &options.gradescope}) {
     check_writable(*file);
   }
+  if (!options.program.empty()) return grade_program(project, stage, options);
   if (options.on_reference) check_earlier_references(project, stage);
   if (options.reference && !options.submission.empty()) {
     throw UsageError("grade either the reference or a submission");
@@ -303,6 +320,10 @@ Action grade_subcommand(CLI::App& app, const Project& project) {
   app.add_option("--junit", options->junit);
   app.add_option("--gradescope", options->gradescope);
   app.add_option("--sanitizer", options->sanitizer)->check(CLI::IsMember({"address", "thread"}));
+  app.add_option("--program", options->program)
+      ->check(check_program)
+      ->excludes("--reference", "--submission", "--on-reference", "--sealed", "--sanitizer",
+                 "--gradescope");
   return [options, project] { return grade(project, *options); };
 }
 

@@ -3,6 +3,7 @@
 #include <iostream>
 #include <optional>
 
+#include "tools/project/any_language.h"
 #include "tools/project/grader_program.h"
 #include "tools/project/parts.h"
 #include "tools/replay/record.h"
@@ -21,6 +22,7 @@ struct Options {
   bool reference = false;
   bool gdb = false;
   std::string sanitizer;
+  std::string program;
   replay::Selection selection;
 };
 
@@ -52,10 +54,12 @@ int replay_test(const Project& project, const Options& options) {
   const GraderProgram grader(
       project, stage,
       {.kind = kind,
-       .parts = ids_of(select_parts(stage, {}, {options.test})),
-       .sanitizer = options.gdb && options.sanitizer.empty() ? "debug" : options.sanitizer});
+       .parts = options.program.empty() ? ids_of(select_parts(stage, {}, {options.test}))
+                                        : program_parts(stage, {}, {options.test}),
+       .sanitizer = options.gdb && options.sanitizer.empty() ? "debug" : options.sanitizer,
+       .program = options.program});
   const replay::Job job{.program = grader.command().front(),
-                        .solution = name_of(kind),
+                        .solution = solution_name(kind, options.program),
                         .test = options.test,
                         .seed = options.seed,
                         .folder = project.state() / "replay"};
@@ -80,6 +84,9 @@ Action replay_subcommand(CLI::App& app, const Project& project) {
   app.add_option("--node", options->selection.node);
   app.add_flag("--gdb", options->gdb);
   app.add_option("--sanitizer", options->sanitizer)->check(CLI::IsMember({"address", "thread"}));
+  app.add_option("--program", options->program)
+      ->check(check_program)
+      ->excludes("--reference", "--gdb", "--sanitizer");
   return [options, project] { return replay_test(project, *options); };
 }
 

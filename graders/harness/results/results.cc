@@ -8,8 +8,9 @@ namespace {
 
 constexpr std::string_view not_written = "not written yet: ";
 
-std::string_view flag_of(std::string_view solution) {
-  return solution == "reference" ? " --reference" : "";
+std::string flag_of(std::string_view solution) {
+  const bool is_option = solution == "reference" || solution.starts_with("program ");
+  return is_option ? fmt::format(" --{}", solution) : "";
 }
 
 template <class Chosen>

@@ -310,7 +310,8 @@ std::string unfinished_tests(const Results& results) {
 std::string more_seeds(const Results& results) {
   const bool had_one_seed = std::ranges::all_of(
       results.tests, [](const TestResult& result) { return result.seeds_run <= 1; });
-  const bool is_of_student = results.solution == "starter";
+  const bool is_of_student =
+      results.solution == "starter" || results.solution.starts_with("program ");
   if (!is_of_student || !results.has_full_marks() || !had_one_seed) return {};
   return "\nEach test had one seed. Others may still find mistakes: add --seeds 20\n";
 }

@@ -27,7 +27,9 @@ namespace fs = std::filesystem;
 std::string adapted(std::string command) {
   static const std::pair<std::regex, const char*> rules[] = {
       {std::regex(R"(\./lab grade 1(?= --(reference|gradescope|seeds)|$))"), "$& --part 1e"},
-      {std::regex(R"(\./lab (grade|run|cluster|up|replay) )"), "./lab $1 --reference "},
+      {std::regex(R"(\./lab (grade|run|cluster|up|replay) (?!.*--program))"),
+       "./lab $1 --reference "},
+      {std::regex("starter/python"), "reference/python"},
       {std::regex(R"(\./lab cluster (?!.*--data))"), "./lab cluster --data $$(mktemp -d -p ..) "},
       {std::regex(R"(\./lab bench )"), "./lab bench --quick "},
       // The three laptops share this machine's loopback.

@@ -1,0 +1,113 @@
+"""Connects a Python class to the grader. ../any-language.md describes the protocol."""
+
+import json
+import os
+import sys
+import traceback
+from collections import deque
+from enum import Enum
+from types import SimpleNamespace
+
+encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+
+
+class Context:
+    """Collects the effects of one handler. The world performs them afterwards, in this order."""
+
+    def __init__(self, now_ns):
+        self.now_ns = now_ns
+        self.effects = []
+
+    def send(self, to, kind, /, **fields):
+        """Server `to` gets the call on_KIND(ctx, sender, **fields), unless the message is lost."""
+        self.add("send", to=to, message={"type": kind, **fields})
+
+    def set_timer(self, timer, min_ns, max_ns=None):
+        """This server gets the call on_TIMER(ctx) once. Replaces a timer of the same name."""
+        self.add("set_timer", timer=timer, min_ns=int(min_ns), max_ns=int(max_ns or min_ns))
+
+    def cancel_timer(self, timer):
+        self.add("cancel_timer", timer=timer)
+
+    def persist(self, kind, /, **fields):
+        """After a crash, start() gets the record {"type": kind, **fields}."""
+        self.add("persist", record={"type": kind, **fields})
+
+    def committed(self, index, term, command):
+        self.add("committed", index=index, term=term, command=command)
+
+    def not_leader(self, command, leader=None):
+        self.add("not_leader", command=command, leader=leader)
+
+    def add(self, effect, **fields):
+        # Encodes at once, because the handler may still change a list that it has passed.
+        self.effects.append(encode({"effect": effect, **fields}))
+
+
+class Slot:
+    """A server, and what the grader knows of its view."""
+
+    def __init__(self, server):
+        self.server = server
+        self.shown = {"log": []}
+
+    def respond(self, request):
+        if request["request"] == "state":
+            return encode({"state": as_text(self.server)})
+        ctx = Context(request["now_ns"])
+        if request["request"] == "message":
+            fields = request["message"]
+            getattr(self.server, "on_" + fields.pop("type"))(ctx, request["from"], **fields)
+        elif request["request"] == "timer":
+            getattr(self.server, "on_" + request["timer"])(ctx)
+        elif request["request"] == "propose":
+            self.server.propose(ctx, request["command"])
+        else:
+            self.server.start(ctx, request["records"])
+        return f'{{"effects":[{",".join(ctx.effects)}],"view":{self.changed_view()}}}'
+
+    def changed_view(self):
+        view, log = self.server.view(), self.shown["log"]
+        if view == self.shown:
+            return "null"
+        kept = len(log) if view["log"][: len(log)] == log else 0
+        log[kept:] = map(dict, view["log"][kept:])
+        self.shown = {**view, "log": log}
+        return encode({**view, "kept": kept, "log": log[kept:]})
+
+
+def as_text(value):
+    """Equal values get equal texts, whatever their addresses and the order of their keys."""
+    if isinstance(value, dict):
+        return "{" + ",".join(sorted(map(as_text, value.items()))) + "}"
+    if isinstance(value, (set, frozenset)):
+        return "{" + ",".join(sorted(map(as_text, value))) + "}"
+    if isinstance(value, (list, tuple, deque)):
+        return "[" + ",".join(map(as_text, value)) + "]"
+    if hasattr(value, "__dict__") and not isinstance(value, Enum):
+        return type(value).__name__ + as_text(vars(value))
+    return repr(value)
+
+
+def describe(error):
+    frame = traceback.extract_tb(error.__traceback__)[-1]
+    place = f"{os.path.relpath(frame.filename)}:{frame.lineno} ({frame.name})"
+    if isinstance(error, NotImplementedError):
+        return f"not written yet: {place}"
+    return f"{type(error).__name__}: {error}, at {place}"
+
+
+def serve(make_server):
+    """Responds to the grader's requests. What a handler prints appears in the replay."""
+    responses, sys.stdout = sys.stdout, sys.stderr
+    slots = {}
+    for line in sys.stdin:
+        request = json.loads(line)
+        try:
+            if request["request"] == "start":
+                slots[request["slot"]] = Slot(make_server(SimpleNamespace(**request["config"])))
+            response = slots[request["slot"]].respond(request)
+        except Exception as error:
+            response = encode({"error": describe(error)})
+        responses.write(response + "\n")
+        responses.flush()

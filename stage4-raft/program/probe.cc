@@ -1,0 +1,16 @@
+// Starts one server before any test runs. So a program that cannot respond fails once, and not in
+// each test.
+#include "runtime/check.h"
+#include "runtime/sim/world.h"
+#include "stage4-raft/api/solution.h"
+#include "stage4-raft/program/program.h"
+
+int main() {
+  try {
+    octet::sim::World world(1);
+    world.add(1, [] { return octet::raft::make_server({.servers = {1, 2, 3}}); });
+    world.run_for({});
+  } catch (const octet::NotWritten&) {  // NOLINT(bugprone-empty-catch): the scorecard reports it
+  }
+  octet::raft::program::Program::current().stop();
+}

@@ -1,0 +1,142 @@
+#include "stage4-raft/program/program.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+#include <poll.h>
+#include <sys/resource.h>
+
+#include <array>
+#include <cstdlib>
+#include <system_error>
+
+#include "graders/harness/results/report.h"
+#include "graders/harness/sandbox/crash_trace.h"
+#include "graders/harness/sandbox/sandbox.h"
+#include "runtime/check.h"
+#include "runtime/untrusted_text.h"
+#include "stage4-raft/program/hang_watch.h"
+
+namespace octet::raft::program {
+namespace {
+
+constexpr std::size_t max_response_bytes = 64 << 20;
+constexpr std::size_t max_printed_bytes = 64 << 10;
+constexpr std::chrono::seconds max_request_cpu{5};
+constexpr std::chrono::seconds max_startup_cpu{60};
+
+/// A test process runs no destructors at its end.
+class StopAfterTests : public testing::EmptyTestEventListener {
+  void OnTestProgramEnd(const testing::UnitTest&) override { Program::current().stop(); }
+};
+
+Launch launch_with(std::array<int, 3> standard_streams) {
+  const char* const command = std::getenv("OCTET_PROGRAM");
+  OCTET_CHECK(command != nullptr, "./lab names the program");
+  // Go and Java reserve far more addresses than they use, so only writable memory has a limit.
+  const rlimit memory{grading::Limits().memory, grading::Limits().memory};
+  setrlimit(RLIMIT_DATA, &memory);
+  // Python would order its sets differently in each process, and leave caches in starter/.
+  return {
+      .command = {"env", "PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1", "bash", "-c", command},
+      .own_group = true,
+      .prepare = [standard_streams] {
+        int number = 0;
+        for (const int stream : standard_streams) dup2(stream, number++);
+      }};
+}
+
+void read_some(const Descriptor& from, std::string& into) {
+  std::array<char, 64 << 10> buffer;
+  const ssize_t count = read(from.number(), buffer.data(), buffer.size());
+  if (count > 0) into.append(buffer.data(), static_cast<std::size_t>(count));
+}
+
+std::string describe_end(ExitStatus status) {
+  if (status.signal != 0) return "was killed by " + grading::signal_name(status.signal);
+  if (status.exit_code == 126 || status.exit_code == 127) {
+    return "is missing or not executable: check the command after --program";
+  }
+  return fmt::format("ended with status {} before it responded", status.exit_code);
+}
+
+}  // namespace
+
+Program& Program::current() {
+  static Program program;
+  return program;
+}
+
+std::string Program::ask(std::string_view request, std::string& printed) {
+  HangWatch watch(child_.pid(), has_responded_ ? max_request_cpu : max_startup_cpu);
+  std::size_t end = received_.find('\n');
+  while (end == std::string::npos) {
+    const std::size_t searched = received_.size();
+    if (searched > max_response_bytes) reject("printed a line of more than 64 MiB");
+    if (const auto hang = watch.problem(); !hang.empty()) reject_in_handler(hang, printed);
+    // It may print and end right after the first transfer.
+    if (!transfer(request, printed) && !child_.is_running() && !transfer(request, printed)) {
+      reject_in_handler(describe_end(stop()), printed);
+    }
+    end = received_.find('\n', searched);
+  }
+  has_responded_ = true;
+  std::string response = received_.substr(0, end);
+  received_.erase(0, end + 1);
+  return response;
+}
+
+void Program::reject(const std::string& problem) {
+  if (grading::report() != nullptr) grading::report()->progress.in_handler = false;
+  reject_in_handler(problem, "");
+}
+
+ExitStatus Program::stop() {
+  kill(-child_.pid(), SIGKILL);
+  return child_.kill();
+}
+
+Program::Pipe::Pipe() {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) {
+    throw std::system_error(errno, std::generic_category(), "make a pipe");
+  }
+  read = Descriptor(ends[0]);
+  write = Descriptor(ends[1]);
+}
+
+Program::Program()
+    : child_(launch_with({input_.read.number(), output_.write.number(), errors_.write.number()})) {
+  fcntl(input_.write.number(), F_SETFL, O_NONBLOCK);
+  testing::UnitTest::GetInstance()->listeners().Append(new StopAfterTests);
+}
+
+/// Writes and reads what the pipes allow. Returns false if none of them was ready for an interval.
+bool Program::transfer(std::string_view& unsent, std::string& printed) {
+  const ssize_t written = write(input_.write.number(), unsent.data(), unsent.size());
+  if (written > 0) unsent.remove_prefix(static_cast<std::size_t>(written));
+  std::array<pollfd, 3> pipes{{{output_.read.number(), POLLIN, 0},
+                               {errors_.read.number(), POLLIN, 0},
+                               {unsent.empty() ? -1 : input_.write.number(), POLLOUT, 0}}};
+  if (poll(pipes.data(), pipes.size(), HangWatch::interval.count()) == 0) return false;
+  if (pipes[0].revents != 0) read_some(output_.read, received_);
+  if (pipes[1].revents != 0) read_some(errors_.read, printed);
+  if (printed.size() > max_printed_bytes) printed.erase(0, printed.size() - max_printed_bytes);
+  return true;
+}
+
+/// All servers are lost with the program, so the test ends as if a handler in C++ had crashed.
+void Program::reject_in_handler(const std::string& problem, const std::string& printed) {
+  stop();
+  const std::string sentence = "the program " + printable_line(problem);
+  if (!printed.empty()) fmt::print(stderr, "{}\n", printable(grading::last_lines(printed, 30)));
+  if (grading::report() == nullptr) {  // in the probe
+    fmt::print(stderr, "{}\n", sentence);
+    std::_Exit(1);
+  }
+  grading::report()->uncaught.set(sentence);
+  std::signal(SIGABRT, SIG_DFL);  // our own stack trace would explain nothing
+  std::abort();
+}
+
+}  // namespace octet::raft::program

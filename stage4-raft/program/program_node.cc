@@ -1,0 +1,156 @@
+// The adapter for a solution that is a program: make_server() returns a node that lives there.
+#include <fmt/format.h>
+
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "graders/harness/text.h"
+#include "runtime/check.h"
+#include "runtime/random.h"
+#include "runtime/type_erasure/erased_node.h"
+#include "stage4-raft/api/solution.h"
+#include "stage4-raft/program/program.h"
+#include "stage4-raft/program/protocol.h"
+
+namespace octet::raft::program {
+namespace {
+
+/// The number of a server in the program. Numbers are used again, which frees the old server.
+class Slot {
+ public:
+  Slot() : number_(unused.empty() ? count++ : unused.back()) {
+    if (!unused.empty()) unused.pop_back();
+  }
+  ~Slot() { unused.push_back(number_); }
+  Slot(const Slot&) = delete;
+  Slot& operator=(const Slot&) = delete;
+
+  std::string ask(std::string_view fields, std::string& printed) const {
+    return Program::current().ask(fmt::format("{{\"slot\":{},{}}}\n", number_, fields), printed);
+  }
+
+ private:
+  static inline std::size_t count = 0;
+  static inline std::vector<std::size_t> unused;
+  std::size_t number_;
+};
+
+/// Rejects the program if the same requests had another response before. `history` is the hash of a
+/// server's earlier requests. Returns the hash with this request.
+std::uint64_t check_determinism(std::uint64_t history, std::string_view request,
+                                std::string_view response) {
+  static std::array<std::pair<std::uint64_t, std::uint64_t>, 1 << 16> recent;
+  const std::pair now(mix(history ^ hash_of(request)), hash_of(response));
+  const auto before = std::exchange(recent[now.first % recent.size()], now);
+  if (before.first != now.first || before == now) return now.first;
+  Program::current().reject(
+      "is not deterministic (look for a clock, a random number, an address, a global or the order "
+      "of a hash map): after the same events, it gave two different responses to {" +
+      grading::shortened(request, 300) + "}");
+}
+
+class ProgramNode final : public AnyNode {
+ public:
+  using Effects = std::vector<AnyEffect>;
+
+  explicit ProgramNode(Config config) : config_(std::move(config)) {}
+
+  /// A program need not copy servers: a copy gets the same events when it is first used.
+  std::unique_ptr<AnyNode> clone() const override {
+    auto copy = std::make_unique<ProgramNode>(config_);
+    copy->events_ = events_;
+    copy->view_ = view_;
+    copy->state_ = state_;
+    return copy;
+  }
+
+  bool start(std::span<const Bytes> records, Environment& at, Effects& effects) override {
+    return handle(start_fields(at.id(), config_, records), at, effects);
+  }
+  bool deliver(std::string_view message, NodeId from, Environment& at, Effects& effects) override {
+    return handle(message_fields(message, from), at, effects);
+  }
+  bool fire(std::string_view timer, Environment& at, Effects& effects) override {
+    return handle(timer_fields(timer), at, effects);
+  }
+  bool input(std::string_view bytes, Environment& at, Effects& effects) override {
+    Input input;
+    decode(bytes, input);
+    OCTET_CHECK(std::holds_alternative<Propose>(input), "4a to 4c have no other input");
+    return handle(propose_fields(std::get<Propose>(input)), at, effects);
+  }
+
+  Bytes state() const override {
+    if (state_.empty()) {
+      ask(R"("request":"state")",
+          [&](std::string_view line) { state_ = view_json() + read_state_response(line); });
+    }
+    return state_;
+  }
+  bool equals(const AnyNode& other) const override { return state() == other.state(); }
+  std::any view() const override { return whole_view(); }
+  std::string view_json() const override { return codec::to_json(whole_view()); }
+  std::string_view class_name() const override { return "program"; }
+
+  Shown show(List list, std::string_view bytes) const override {
+    if (list == List::input) return type_erasure::show<Input>(bytes);
+    if (list == List::output) return type_erasure::show<Output>(bytes);
+    return list == List::timer ? Shown{std::string(bytes), "{}"} : show_typed(bytes);
+  }
+
+ private:
+  bool handle(std::string event, const Environment& at, Effects& effects) {
+    event += fmt::format(R"(,"now_ns":{})", at.now().time_since_epoch().count());
+    history_ =
+        ask(event, [&](std::string_view line) { read_event_response(line, effects, view_); });
+    events_.push_back(std::move(event));
+    state_.clear();
+    return true;
+  }
+
+  /// Gives the response to `read`, and returns the hash of the events and this request.
+  template <class Reader>
+  std::uint64_t ask(std::string_view request, const Reader& read) const {
+    std::string printed;
+    const std::string response = slot().ask(request, printed);
+    if (!printed.empty()) fmt::print(stderr, "{}", printed);
+    try {
+      read(response);
+    } catch (const InvalidResponse& problem) {
+      Program::current().reject(fmt::format("printed a line that {}: {}", problem.what(),
+                                            grading::shortened(response, 300)));
+    }
+    return check_determinism(history_, request, response);
+  }
+
+  const Slot& slot() const {
+    if (slot_) return *slot_;
+    const Slot& fresh = slot_.emplace();
+    std::string printed_again;
+    for (const std::string& event : events_) {
+      history_ = check_determinism(history_, event, fresh.ask(event, printed_again));
+    }
+    return fresh;
+  }
+
+  View whole_view() const {
+    View view = view_.without_log;
+    view.log = view_.log;
+    return view;
+  }
+
+  Config config_;
+  std::vector<std::string> events_;
+  OwnedView view_;
+  mutable Bytes state_;  // empty until the model checker asks
+  mutable std::optional<Slot> slot_;
+  mutable std::uint64_t history_ = 0;  // the hash of the events that the slot has got
+};
+
+}  // namespace
+}  // namespace octet::raft::program
+
+std::unique_ptr<octet::AnyNode> octet::raft::make_server(const Config& config) {
+  return std::make_unique<program::ProgramNode>(config);
+}
