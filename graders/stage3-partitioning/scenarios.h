@@ -7,9 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/node_lists.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/cut.h"
 #include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
@@ -22,7 +23,12 @@ using namespace std::chrono_literals;
 using grading::cut;
 using grading::every_message;
 using grading::fail;
+using grading::FaultKind;
 using grading::first_of;
+using grading::mark;
+using grading::Nemesis;
+using grading::one_in;
+using grading::one_of;
 using grading::sent_by;
 using grading::sent_from_to;
 using grading::sent_to;
@@ -35,13 +41,6 @@ using sim::World;
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 inline const grading::Trial once = {.options = limited};
 inline const grading::Trial twice = {.options = limited, .runs = 2};
-
-/// Messages are lost, duplicated, and delayed by seconds.
-inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
-                                                         .duplication = 10_percent,
-                                                         .long_delay = 2_percent,
-                                                         .max_delay = 3s},
-                                             .max_events = 500'000};
 
 /// The ids of `size` nodes. They are neither contiguous nor in order.
 std::vector<NodeId> ids_of_size(std::size_t size);

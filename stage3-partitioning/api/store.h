@@ -42,6 +42,9 @@ struct Config {
   /// Each node compares its copies and offers its hints this often (§4.6, §4.7). It does not repeat
   /// these messages earlier, because a copy may be away for days.
   Duration repair_interval = std::chrono::seconds(1);
+  /// A message with hints or repaired copies takes no further key once it has this many bytes
+  /// (3f.5). At least 1.
+  std::size_t max_batch_bytes = 1024 * 1024;
   bool operator==(const Config&) const = default;
 };
 

@@ -1,3 +1,3 @@
 add_unit_tests(stage3_chunks_test chunks_test.cc
-  LIBRARIES stage3_reference
+  LIBRARIES stage3_reference octet_nemesis
   LABELS reference)

@@ -1,7 +1,7 @@
 // One message may carry a whole slot, so no graded test sees our chunks.
 #include <gtest/gtest.h>
 
-#include "runtime/sim/random_faults.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "runtime/tests/large_transfers.h"
 #include "stage3-partitioning/api/solution.h"
 
@@ -47,12 +47,11 @@ TEST(LargeSlot, SurvivesRandomFaults) {
     SCOPED_TRACE(seed);
     sim::World world(seed, {.network = lossy_network});
     add_servers(world);
-    world.apply(sim::draw_plan(
-        seed, {.nodes = {1, 2, 3}, .begin = 1s, .longest = 300ms, .crashes = 15, .cuts = 5}));
-    for (std::uint32_t epoch = 2; epoch <= 13; ++epoch) {
-      move_to(world, 1 + epoch % 3, Epoch{epoch});
-      world.run_for(1s);
-    }
+    std::uint64_t epoch = 1;
+    const auto move = [&](NodeId to, Random&) { move_to(world, to, Epoch{++epoch}); };
+    grading::run_nemesis(world,
+                         {.nodes = {1, 2, 3}, .timeout = 500ms, .turns = 12, .workload = {move}});
+    move_to(world, 2, Epoch{++epoch});
     expect_values_at(world.run_for(30s), 2);
   }
 }

@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
@@ -244,52 +243,10 @@ GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
   });
 }
 
-/// Random members send texts, and some of these are answered at once.
-void run_conversation(World& world, std::size_t size, Duration deadline) {
-  BroadcastGroup group(world, members_of_size(size), kind);
-  Random random(world.seed(), "conversation");
-  const auto broadcast = [&](NodeId who, const std::string& text) {
-    group.broadcast(who, text);
-    world.at(world.now() + deadline, [&group, text] {
-      for (const NodeId id : group.members()) {
-        EXPECT_TRUE(group.has_delivered(id, text))
-            << "process " << mention(id) << " must have delivered " << quote(text)
-            << " by now, since it and all earlier texts have arrived";
-      }
-    });
-  };
-  group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
-    if (at == delivery.from || delivery.text.size() > 30 || random.below(2 * size) > 0) return;
-    broadcast(at, fmt::format("{} re: {}", at.value, delivery.text));
-  });
-  for (int i = 1; i <= 25; ++i) {
-    const NodeId who = group.members()[random.below(size)];
-    world.at(std::chrono::milliseconds(random.below(1'500)),
-             [&broadcast, who, i] { broadcast(who, fmt::format("text {}", i)); });
-  }
-  world.run_for(60s);
-  EXPECT_EQ(group.missing(), "");
-  EXPECT_GE(group.longest_chain(), 5)
-      << "texts in the longest chain of answers: too few for a meaningful test";
-}
-
 GRADED_TEST(Causal, RandomFaults, 2,
             "each broadcast is delivered once and in causal order, despite duplicates, delays and "
             "pauses (2e.1 to 2e.3)") {
-  for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::NetworkOptions network = {.max_latency = 300ms, .duplication = 20_percent};
-    simulate({.options = {.network = network, .max_events = 100'000}, .runs = 8},
-             [&](World& world) { run_conversation(world, size, 650ms); });
-  }
-  for (const std::size_t size : {3U, 7U}) {
-    const sim::NetworkOptions network = {
-        .max_latency = 100ms, .duplication = 20_percent, .long_delay = 5_percent, .max_delay = 2s};
-    const sim::RandomFaults schedule{
-        .nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
-    simulate(
-        {.options = {.network = network, .max_events = 100'000}, .faults = schedule, .runs = 8},
-        [&](World& world) { run_conversation(world, size, 30s); });
-  }
+  simulate({.runs = 120}, grading::converse_with_faults, kind, settle_time);
   for (const std::size_t size : {3U, 4U, 9U})
     simulate({.runs = 12}, [&](World& world) { broadcast_at_random(world, size, 40, kind); });
 }

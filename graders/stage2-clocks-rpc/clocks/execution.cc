@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 
@@ -109,21 +110,18 @@ void expect_sound_in_random_executions(const Checker& checker) {
   constexpr std::size_t max_events = 42;
   constexpr int executions_per_size = 4;
   Random random(grading::seed(), "executions");
-  std::size_t concurrent_pairs = 0;
-  std::size_t largest_past = 0;
+  grading::expect_marks({"concurrent events", "a long causal past"});
   for (std::size_t events = 2; events <= max_events; ++events) {
     for (int i = 0; i < executions_per_size; ++i) {
       const Execution execution = random_execution(random, events);
       if (!checker(execution).violation.empty()) shrink_and_report(execution, checker);
       std::size_t earlier = 0;
       for (const auto& past : causal_pasts(execution)) {
-        concurrent_pairs += earlier++ - past.size();
-        largest_past = std::max(largest_past, past.size());
+        if (earlier++ > past.size()) grading::mark("concurrent events");
+        if (past.size() > 15) grading::mark("a long causal past");
       }
     }
   }
-  EXPECT_GT(concurrent_pairs, 1000U) << "concurrent pairs: too few for a meaningful test";
-  EXPECT_GT(largest_past, 15U) << "events before one event: too few for a meaningful test";
 }
 
 }  // namespace octet::clocks::grader

@@ -6,7 +6,9 @@
 #include <set>
 #include <utility>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
@@ -46,11 +48,10 @@ ElectionCluster::ElectionCluster(sim::World& world, NodeFactory make, std::size_
   }
   run_for_an_election();
   expect_agreement("all processes have started");
-  expect_silence();
 }
 
 void ElectionCluster::on_output(NodeId id, const Elected& elected) {
-  leaders_[id] = elected.leader;
+  leaders_[{id, world_.incarnation(id)}] = elected.leader;
   if (elected.leader < id) {
     world_.fail("no process reports a lower leader",
                 describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
@@ -102,13 +103,8 @@ void ElectionCluster::elect(NodeId id) {
   world_.input(id, Input(Elect{}));
 }
 
-void ElectionCluster::restart(NodeId id) {
-  leaders_.erase(id);
-  world_.restart(id);
-}
-
 std::optional<NodeId> ElectionCluster::leader(NodeId id) const {
-  const auto known = leaders_.find(id);
+  const auto known = leaders_.find({id, world_.incarnation(id)});
   return known == leaders_.end() ? std::nullopt : std::optional(known->second);
 }
 
@@ -150,6 +146,40 @@ void ElectionCluster::expect_silence() {
       "messages stop",
       fmt::format("there must be no messages after an election, but there are {} in {} (2f.6)",
                   messages() - before, codec::duration_text(election_timeout())));
+}
+
+void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence) {
+  using grading::one_of;
+  grading::expect_marks({"an Elect while the leader is down"});
+  Random draws(world.seed(), "configuration");
+  ElectionCluster cluster(world, make, one_of<std::size_t>(draws, {2, 3, 4, 5, 8}));
+  const auto elect = [&](NodeId at, Random&) {
+    if (!world.is_up(cluster.leader(at).value_or(at)))
+      grading::mark("an Elect while the leader is down");
+    cluster.elect(at);
+  };
+  grading::run_nemesis(
+      world, {.nodes = world.ids(),
+              .timeout = one_of<int>(draws, {3, 12}) * cluster.max_delay(),
+              .turns = one_of<int>(draws, {3, 12}),
+              .faults = {grading::FaultKind::crash, grading::FaultKind::crash_in_handler},
+              .workload = {elect},
+              .phase = [&](NodeId id) { return cluster.leader(id).value_or(0).value; },
+              .leaders =
+                  [&] {
+                    return cluster.up().empty() ? cluster.up() : std::vector{cluster.highest_up()};
+                  }});
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the last restart or Elect");
+  if (!expects_silence) return;
+  cluster.expect_silence();
+  cluster.elect(cluster.id(0));
+  while (cluster.up().size() > 1 && !grading::one_in(draws, 3)) {
+    world.run_for(1ms * draws.below(10 * cluster.size()));
+    world.crash(one_of(draws, cluster.up()));
+  }
+  cluster.run_for_an_election();
+  cluster.expect_silence();
 }
 
 std::vector<sim::NetworkOptions> latencies() {

@@ -29,7 +29,6 @@ class ElectionCluster {
   std::size_t size() const { return ranks_.size(); }
 
   void elect(NodeId id);
-  void restart(NodeId id);
 
   /// The leader that this process has reported since its last restart.
   std::optional<NodeId> leader(NodeId id) const;
@@ -68,10 +67,15 @@ class ElectionCluster {
   sim::World& world_;
   Config config_;
   std::vector<NodeId> ranks_;
-  std::map<NodeId, NodeId> leaders_;
+  std::map<std::pair<NodeId, std::uint64_t>, NodeId> leaders_;  // by process and incarnation
   std::optional<NodeId> required_leader_;
   std::shared_ptr<std::uint64_t> messages_ = std::make_shared<std::uint64_t>(0);
 };
+
+/// Processes get an Elect at random, while the nemesis crashes and restarts them. In the end all
+/// must follow the highest one. If `expects_silence`, messages must then stop, and also after an
+/// election in which processes crash for good.
+void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence);
 
 /// Latencies below the usual delay: mixed, all short, all long.
 std::vector<sim::NetworkOptions> latencies();

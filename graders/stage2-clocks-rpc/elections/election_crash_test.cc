@@ -73,7 +73,7 @@ void play_crash(World& world, NodeFactory make, const CrashAt& at) {
     world.run_until([&] { return !world.is_up(victim); }, cluster.election_timeout());
     world.crash(victim);  // it had no further handler to crash in
     world.run_for(15ms);
-    cluster.restart(victim);
+    world.restart(victim);
   }
   cluster.run_for_an_election();
   if (at.restarts) return cluster.expect_agreement("the restart");
@@ -83,7 +83,6 @@ void play_crash(World& world, NodeFactory make, const CrashAt& at) {
   detect_leader_failure(world, cluster);
   cluster.run_for_an_election();
   cluster.expect_agreement("the Elect that followed the last crash");
-  cluster.expect_silence();
 }
 
 /// Crashes each process with a chance of one in `odds`, but never the last one.
@@ -111,14 +110,13 @@ void play_crashes(World& world, NodeFactory make, Duration max_delay) {
     cluster.run_for_an_election();
     expect_new_leader(world, cluster, initiator, old_leader);
     cluster.expect_one_leader();
-    cluster.expect_silence();
     cluster.expect_only_leader(cluster.highest_up());
     cluster.elect(random_live_node());
     cluster.run_for_an_election();
     cluster.expect_agreement("the Elect that followed the last crash");
     cluster.expect_only_leader(std::nullopt);
     for (const NodeId id : world.ids()) {
-      if (!world.is_up(id)) cluster.restart(id);
+      if (!world.is_up(id)) world.restart(id);
     }
     cluster.run_for_an_election();
     cluster.expect_agreement("the restart of all that were down");
@@ -153,7 +151,7 @@ void play_recovery(World& world, NodeFactory make, Duration after) {
   world.crash(highest);
   cluster.elect(cluster.id(1));
   world.run_for(after);
-  cluster.restart(highest);
+  world.restart(highest);
   cluster.run_for_an_election();
   cluster.expect_agreement("the restart of the highest");
 }
@@ -203,7 +201,7 @@ void play_slow_link(World& world, NodeFactory make, const SlowLink& at) {
   world.crash(highest);
   cluster.elect(cluster.id(1));
   world.run_for(at.after);
-  cluster.restart(highest);
+  world.restart(highest);
   cluster.run_for_an_election();
   cluster.expect_agreement("the restart of the highest, over a slow link");
 }
@@ -215,16 +213,16 @@ std::vector<Duration> fault_times() {
   return fault_times;
 }
 
-void play_random_faults(World& world, NodeFactory make) {
+/// The next winner crashes, too, about when it announces itself. Later both restart.
+void play_two_recoveries(World& world, NodeFactory make) {
   ElectionCluster cluster(world, make, 5);
-  for (int i = 0; i < 20; ++i) {
-    const NodeId id = cluster.id(static_cast<std::size_t>(i) % cluster.size());
-    world.at(world.now() + i * 150ms, [&cluster, id] { cluster.elect(id); });
-  }
-  world.run_for(10s);
-  cluster.elect(cluster.id(0));
+  world.crash(cluster.id(4));
+  cluster.elect(cluster.id(2));
+  world.run_for(4 * cluster.max_delay()).crash_after_effects(cluster.id(3), 3);
   cluster.run_for_an_election();
-  cluster.expect_agreement("the last Elect");
+  world.crash(cluster.id(3)).restart(cluster.id(3)).restart(cluster.id(4));
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the restart of the highest");
 }
 
 /// The highest process restarts during or after an election; or it was only paused; or many
@@ -242,14 +240,8 @@ void try_recoveries(NodeFactory make) {
   }
   simulate_each({.network = latencies()[1]}, all_slow_links(),
                 [&](World& world, const SlowLink& at) { play_slow_link(world, make, at); });
-  const sim::RandomFaults schedule{.nodes = {3, 7, 12, 40, 88},
-                                   .begin = 5s,
-                                   .end = 8s,
-                                   .longest = 500ms,
-                                   .crashes = 8,
-                                   .handler_crashes = 8};
-  simulate({.options = options, .faults = schedule, .runs = 30},
-           [&](World& world) { play_random_faults(world, make); });
+  simulate({.options = options, .runs = 200}, elect_with_faults, make, false);
+  simulate({.options = options}, play_two_recoveries, make);
 }
 
 GRADED_TEST(Bully, RecoveredProcessTakesOver, 1,

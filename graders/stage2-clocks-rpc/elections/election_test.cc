@@ -104,6 +104,8 @@ void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint
     cluster.expect_silence();
   };
   simulate_each({.network = latencies()[0]}, all_initiators(), play);
+  grading::simulate({.options = {.network = latencies()[0], .max_events = 100'000}, .runs = 200},
+                    elect_with_faults, make, true);
 }
 
 /// Each process sends to the next one on the ring that is up.

@@ -4,10 +4,12 @@
 #include <set>
 #include <string>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/gossip/replicas.h"
+#include "runtime/describe.h"
 
 /// Anti-entropy (Demers et al. 1987).
 namespace octet::gossip::anti_entropy::grader {
@@ -99,36 +101,50 @@ GRADED_TEST(
                              play_random_puts);
 }
 
-/// One process puts new values, and a duplicate of every message arrives much later.
-void play_late_duplicates(World& world, std::size_t size) {
-  world.duplicate([](const sim::Envelope&) { return true; }, 7 * Replicas::interval);
-  Replicas replicas(world, size);
-  std::map<std::string, int> rounds;  // in which each value was put
-  std::map<NodeId, std::string> shown;
-  world.always("a process never shows an older value again (2g.4)", [&] {
-    for (std::size_t i = 0; i < size; ++i) {
-      const auto values = replicas.values(replicas.id(i));
-      if (!values.contains("key")) continue;
-      std::string& before = shown.try_emplace(replicas.id(i), values.at("key")).first->second;
-      if (rounds[values.at("key")] < rounds[before])
-        return "a process must not go back from " + quote(before) + " to the older value " +
-               quote(values.at("key"));
-      before = values.at("key");
+/// Processes put different values under one key. Each value replaces those that its process has
+/// seen.
+void put_with_faults(World& world) {
+  using enum grading::FaultKind;
+  using Values = std::set<std::string>;
+  Random draws(world.seed(), "configuration");
+  const auto interval = grading::one_of<Duration>(draws, {40ms, 1s});
+  Replicas replicas(world, 2 + draws.below(4), interval);
+  std::map<std::string, Values> replaces;
+  std::map<NodeId, std::vector<std::string>> shown;
+  const auto check = [&]() -> Description {
+    for (const NodeId id : world.ids()) {
+      const auto values = replicas.values(id);
+      const auto now = values.find("key");
+      if (now == values.end() || (!shown[id].empty() && shown[id].back() == now->second)) continue;
+      for (const std::string& before : shown[id]) {
+        if (!replaces[before].contains(now->second)) continue;
+        return describe("process {} must not go back from {} to the older value {} (2g.4)", id,
+                        quote(before), quote(now->second));
+      }
+      if (!shown[id].empty() && !replaces[now->second].contains(shown[id].back()))
+        grading::mark("a concurrent value wins");
+      shown[id].push_back(now->second);
     }
-    return Description();
-  });
-  for (int i = 1; i <= 30; ++i) {
-    const std::string value = i == 15 ? "" : std::to_string(i);
-    rounds[value] = i;
-    replicas.put(replicas.id(0), "key", value);
-    world.run_for((value.empty() ? 10 : 2) * Replicas::interval);
-  }
-  replicas.expect_convergence("the last Put");
-  replicas.expect_value("key", "30");
+    return "";
+  };
+  world.always("a process never shows an older value again (2g.4)", check);
+  const auto put = [&](NodeId at, Random&) {
+    const std::string value = replaces.size() == 5 ? "" : std::to_string(replaces.size());
+    replaces[value] = Values(shown[at].begin(), shown[at].end());
+    replicas.put(at, "key", value);
+    check();
+  };
+  grading::run_nemesis(world, {.nodes = world.ids(),
+                               .timeout = 2 * interval,
+                               .turns = 10,
+                               .faults = grading::all_faults_except({crash, crash_in_handler}),
+                               .workload = {put}});
+  replicas.expect_convergence("the last fault");
 }
 
 GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
             "one of the concurrent values wins everywhere, and no old value returns (2g.4)") {
+  grading::expect_marks({"a concurrent value wins"});
   simulate({.options = unreliable, .runs = 10}, [](World& world) {
     Replicas replicas(world, 5);
     for (int round = 0; round < 4; ++round) {
@@ -144,7 +160,7 @@ GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
       EXPECT_TRUE(values.contains(winner)) << quote(winner) << " is not among the latest values";
     }
   });
-  simulate_each<std::size_t>({}, {2, 3, 5}, play_late_duplicates);
+  simulate({.runs = 200}, put_with_faults);
 }
 
 GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
@@ -163,21 +179,6 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
     replicas.expect_value("old", "yes");
     replicas.expect_value("mine", "yes");
     replicas.expect_value("key", "value 4");
-  });
-  simulate_each<std::size_t>(unreliable, {4, 7}, [](World& world, std::size_t size) {
-    Replicas replicas(world, size);
-    log_step("a partition into two halves, and a Put in each");
-    world.partition({{replicas.id(0), replicas.id(1)}, {replicas.id(2), replicas.id(3)}});
-    replicas.put(replicas.id(0), "left", "yes");
-    replicas.put(replicas.id(2), "right", "yes");
-    world.run_for(10s);
-    world.heal();
-    world.pause(replicas.id(1));
-    world.run_for(10s);
-    world.resume(replicas.id(1));
-    replicas.expect_convergence("the network has healed");
-    replicas.expect_value("left", "yes");
-    replicas.expect_value("right", "yes");
   });
   simulate({}, [](World& world) {
     Replicas replicas(world, 2);

@@ -34,7 +34,9 @@ std::map<std::string, std::string> Replicas::values(NodeId id) const {
 }
 
 void Replicas::put(NodeId id, const std::string& key, const std::string& value) {
+  const std::uint64_t handled = world_.handled(id);
   world_.input(id, Input(Put{key, value}));
+  if (world_.handled(id) == handled) return;  // it is paused
   const auto now = values(id);
   if (now.contains(key) && now.at(key) == value) return;
   world_.fail("a process shows a new value at once",

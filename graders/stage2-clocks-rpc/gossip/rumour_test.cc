@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/gossip/rumour_cluster.h"
 
@@ -26,7 +26,6 @@ using Options = RumourCluster::Options;
 void expect_rules_hold(World& world, RumourCluster& cluster) {
   world.run_for(RumourCluster::rounds_to_silence * RumourCluster::round);
   cluster.expect_delivered_once();
-  cluster.expect_silence();
 }
 
 void play_one_rumour(World& world, const Options& options) {
@@ -114,6 +113,31 @@ void play_late_duplicates(World& world, const Options& options) {
   cluster.broadcast(cluster.id(0), "tea at four");
   cluster.expect_delivered_by_all("tea at four");
   expect_rules_hold(world, cluster);
+  cluster.expect_silence();
+}
+
+/// Random processes tell new and old rumours. No message is lost, because a long partition may end
+/// a rumour.
+void spread_with_faults(World& world, bool expects_silence) {
+  using enum grading::FaultKind;
+  Random draws(world.seed(), "configuration");
+  const Options options{.size = 2 + draws.below(5),
+                        .fanout = 1 + draws.below(4),
+                        .round_interval = grading::one_of<Duration>(draws, {37ms, 7s})};
+  RumourCluster cluster(world, options);
+  std::vector<std::string> told;
+  const auto tell = [&](NodeId at, Random& random) {
+    cluster.broadcast(at, told.emplace_back(random.below(20), '\0'));
+  };
+  grading::run_nemesis(world, {.nodes = world.ids(),
+                               .timeout = 5 * options.round_interval,
+                               .turns = 8,
+                               .faults = {pause, delay, duplication},
+                               .workload = {tell}});
+  for (const std::string& rumour : told) cluster.expect_delivered_by_all(rumour);
+  world.run_for(RumourCluster::rounds_to_silence * options.round_interval);
+  cluster.expect_delivered_once();
+  if (expects_silence && !told.empty()) cluster.expect_silence();
 }
 
 GRADED_TEST(Rumour, TrafficStops, 1,
@@ -122,8 +146,9 @@ GRADED_TEST(Rumour, TrafficStops, 1,
                          play_late_duplicates);
   // With this fanout, the formula for the number of rounds gives less than one.
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
-    play_one_rumour(world, {.size = 33, .fanout = 32});
+    play_late_duplicates(world, {.size = 33, .fanout = 32});
   });
+  simulate({.runs = 15}, spread_with_faults, true);
 }
 
 /// A rumour begins while its process still passes on another, and its first two messages are lost.
@@ -201,6 +226,7 @@ GRADED_TEST(
   std::iota(later.begin(), later.end(), 1);
   simulate_each({}, later, play_second_rumour);
   simulate({}, play_300_rumours);
+  simulate({.runs = 30}, spread_with_faults, false);
   simulate_each<Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
                          {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumours);
   simulate({.options = options}, [](World& world) {

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/harness/random.h"
+#include "graders/harness/coverage.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/filters.h"
 #include "runtime/describe.h"
 
@@ -144,6 +145,29 @@ void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
   }
   world.heal().run_for(1min);  // the delays may have left a long backlog
   if (!group.missing().empty()) world.fail("every text is delivered", group.missing());
+}
+
+void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, Duration within) {
+  using namespace std::chrono_literals;
+  expect_marks({"a chain of five answers"});
+  Random draws(world.seed(), "conversation");
+  const auto members = members_of_size(one_of<std::size_t>(draws, {2, 3, 3, 4, 5, 7}));
+  BroadcastGroup group(world, members, kind);
+  const auto say = [&](NodeId at, Random& random) {
+    group.broadcast(at, one_in(random, 4) ? "" : fmt::format("text {}", group.broadcast_count()));
+  };
+  group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
+    if (at != delivery.from && one_in(draws, 2 * members.size())) say(at, draws);
+  });
+  run_nemesis(world, {.nodes = members,
+                      .timeout = one_of<Duration>(draws, {20ms, 300ms}),
+                      .turns = one_of<int>(draws, {3, 12}),
+                      .faults = {FaultKind::pause, FaultKind::delay, FaultKind::duplication},
+                      .workload = {say}});
+  group.on_delivery({});
+  world.run_for(within);
+  if (!group.missing().empty()) world.fail("every text is delivered", group.missing());
+  if (group.longest_chain() >= 5) mark("a chain of five answers");
 }
 
 void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {

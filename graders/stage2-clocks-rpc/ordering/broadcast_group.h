@@ -105,6 +105,10 @@ class BroadcastGroup {
 void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
                          const BroadcastGroup::Kind& kind);
 
+/// Members send texts and answer some at once, while the nemesis delays and duplicates messages and
+/// pauses members. After the faults, all texts must be delivered `within` this time.
+void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, Duration within);
+
 /// More than a thousand texts of one member overtake its first one. All must be delivered.
 void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind);
 

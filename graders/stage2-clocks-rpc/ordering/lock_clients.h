@@ -31,6 +31,7 @@ class LockClients {
 
   const std::vector<NodeId>& members() const { return members_; }
   std::optional<NodeId> inside() const { return inside_; }
+  const std::set<NodeId>& waiting() const { return waiting_; }
   const std::vector<NodeId>& entries() const { return entries_; }  // who entered, in order
 
  private:

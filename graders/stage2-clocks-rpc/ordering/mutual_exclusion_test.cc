@@ -6,8 +6,9 @@
 #include <functional>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
@@ -153,43 +154,6 @@ GRADED_TEST(MutualExclusion, AReleaseComesLate, 1,
   in_every_order(release_late);
 }
 
-void expect_a_hand_over(World& world, LockClients& clients, NodeId inside, NodeId waiter) {
-  EXPECT_EQ(clients.inside(), inside);
-  clients.release(inside);
-  world.run_for(settle_time);
-  EXPECT_EQ(clients.inside(), waiter)
-      << "process " << mention(waiter) << " must enter, since no process is inside";
-}
-
-/// Process `waiter` waits for process `inside`. Meanwhile duplicates arrive from process
-/// `previous`, which entered and left earlier and sends nothing new.
-void duplicates_while_waiting(World& world, NodeId previous, NodeId inside, NodeId waiter) {
-  LockClients clients(world, members_of_size(3));
-  bool is_duplicated = true;
-  world.duplicate([&](const Envelope& m) { return is_duplicated && m.from == previous; }, 5s);
-  clients.enter(previous);
-  clients.release(previous);
-  is_duplicated = false;
-  world.run_for(500ms);
-  clients.enter(inside);
-  clients.request(waiter);
-  world.run_for(10s);
-  expect_a_hand_over(world, clients, inside, waiter);
-}
-
-/// A process is inside for the second time when duplicates from its first entry arrive.
-void duplicates_while_inside(World& world, NodeId inside, NodeId waiter, NodeId) {
-  LockClients clients(world, members_of_size(3));
-  world.duplicate([&](const Envelope& m) { return m.from == inside; }, 300ms);
-  clients.enter(inside);
-  clients.release(inside);
-  world.run_for(50ms);
-  clients.enter(inside);
-  clients.request(waiter);
-  world.run_for(settle_time);
-  expect_a_hand_over(world, clients, inside, waiter);
-}
-
 GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
             "duplicates of old messages let no process in and keep none out (2d.5, 2d.7)") {
   for (const Duration later : {Duration(0ms), Duration(60ms), Duration(400ms), Duration(3s)}) {
@@ -202,8 +166,6 @@ GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
       EXPECT_EQ(clients.entries().size(), 30) << "entries; each process must enter ten times";
     });
   }
-  in_every_order(duplicates_while_waiting);
-  in_every_order(duplicates_while_inside);
 }
 
 GRADED_TEST(MutualExclusion, MessageComplexity, 1,
@@ -232,43 +194,37 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
   });
 }
 
-/// Applications enter and leave, with random pauses.
-void run_workload(World& world, std::size_t size, std::size_t times) {
-  LockClients clients(world, members_of_size(size));
-  Random random(world.seed(), "lock users");
-  const std::chrono::milliseconds pause(random.below(1'000));
-  clients.run_workload(std::chrono::milliseconds(random.below(100)), times, pause);
-  for (const NodeId id : clients.members()) {
-    world.at(std::chrono::milliseconds(random.below(1'000)),
-             [&clients, id] { clients.request(id); });
-  }
-  world.run_for(600s);
-  EXPECT_EQ(clients.entries().size(), times * size)
-      << "entries; each process must enter " << times << " times";
+/// Applications request and release at random. After the faults, all requests must be granted.
+void lock_with_faults(World& world, std::size_t max_size, int turns) {
+  using enum grading::FaultKind;
+  LockClients clients(world, members_of_size(2 + world.seed() % (max_size - 1)));
+  const auto step = [&](NodeId at, Random&) {
+    if (clients.inside() != at && !clients.waiting().contains(at)) return clients.request(at);
+    if (clients.inside()) clients.release(*clients.inside());
+  };
+  grading::run_nemesis(world, {.nodes = clients.members(),
+                               .timeout = turns < 10 ? 2s : 100ms,
+                               .turns = turns,
+                               .faults = {pause, delay, duplication},
+                               .workload = {step}});
+  if (clients.waiting().size() > 1) grading::mark("several processes wait when the faults end");
+  clients.run_workload(50ms);
+  if (clients.inside()) clients.release(*clients.inside());
+  world.run_for(10min);
+  if (clients.waiting().empty()) return;
+  grading::fail(describe("process {} must enter, since no process is inside (2d.7)",
+                         *clients.waiting().begin()));
 }
 
 GRADED_TEST(MutualExclusion, RandomFaults, 1,
             "one process at a time is inside and all requests are granted, despite duplicates, "
             "delays and pauses (2d.5, 2d.7)") {
-  const sim::WorldOptions options = {.network = {.max_latency = 300ms,
-                                                 .duplication = 20_percent,
-                                                 .long_delay = 5_percent,
-                                                 .max_delay = 5s},
-                                     .max_events = 100'000};
-  for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::RandomFaults schedule{.nodes = members_of_size(size), .pauses = 3};
-    simulate({.options = options, .faults = schedule, .runs = 15},
-             [&](World& world) { run_workload(world, size, 6); });
-  }
+  grading::expect_marks({"several processes wait when the faults end"});
+  simulate({.runs = 200}, lock_with_faults, 5U, 30);
   // In a short run, no later message repairs a mistake.
   const sim::NetworkOptions heavy_delays = {.long_delay = 60_percent, .max_delay = 5s};
   simulate({.options = {.network = heavy_delays, .max_events = 100'000}, .runs = 2'000},
-           [](World& world) {
-             const bool is_duplicated = world.seed() % 8 == 0;
-             world.duplicate([=](const Envelope&) { return is_duplicated; },
-                             1ms * (world.seed() % 9'001));
-             run_workload(world, world.seed() % 7 == 0 ? 3 : 2, 2);
-           });
+           lock_with_faults, 3U, 4);
 }
 
 }  // namespace

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
@@ -150,37 +149,11 @@ GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
   simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
-/// For ten seconds, random members send texts, and some of these are answered.
-void run_conversation(World& world, std::size_t size) {
-  BroadcastGroup group(world, members_of_size(size), kind);
-  Random random(world.seed(), "conversation");
-  group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
-    if (at == delivery.from || delivery.text.size() > 20 || random.below(2 * size) > 0) return;
-    group.broadcast(at, fmt::format("{} re: {}", at.value, delivery.text));
-  });
-  for (int i = 1; i <= 20; ++i) {
-    const NodeId who = group.members()[random.below(size)];
-    world.at(std::chrono::milliseconds(random.below(10'000)),
-             [&group, who, i] { group.broadcast(who, fmt::format("text {}", i)); });
-  }
-  world.run_for(60s);
-  EXPECT_EQ(group.missing(), "");
-  EXPECT_GE(group.longest_chain(), 5)
-      << "texts in the longest chain of answers: too few for a meaningful test";
-}
-
 GRADED_TEST(TotalOrder, RandomFaults, 1,
             "all members deliver everything in one order, despite duplicates, delays and pauses "
             "(2d.1 to 2d.4)") {
-  const sim::WorldOptions options = {.network = {.max_latency = 300ms,
-                                                 .duplication = 20_percent,
-                                                 .long_delay = 5_percent,
-                                                 .max_delay = 5s},
-                                     .max_events = 300'000};
+  simulate({.runs = 80}, grading::converse_with_faults, kind, 1min);
   for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::RandomFaults schedule{.nodes = members_of_size(size), .pauses = 3};
-    simulate({.options = options, .faults = schedule, .runs = 7},
-             [&](World& world) { run_conversation(world, size); });
     simulate({.runs = 25}, [&](World& world) { broadcast_at_random(world, size, 6, kind); });
   }
   simulate({}, [](World& world) { broadcast_at_random(world, 2, 600, kind); });

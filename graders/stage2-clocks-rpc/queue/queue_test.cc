@@ -6,7 +6,9 @@
 
 #include <algorithm>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 #include "runtime/describe.h"
 
@@ -83,6 +85,33 @@ void play_workload(World& world, const CrashAt& at) {
   drain_queue(world, workload);
 }
 
+/// Random inputs, with many crashes and jumps of the wall clock.
+void consume_with_faults(World& world) {
+  using enum grading::FaultKind;
+  const bool is_endless = world.seed() % 2 == 0;  // so no message is ever dead
+  const auto max_deliveries = static_cast<std::uint32_t>(is_endless ? 900 : 1 + world.seed() % 3);
+  Workload workload{Consumers(world, max_deliveries)};
+  std::map<std::string, std::vector<Duration>> deliveries;
+  int count = 0;
+  const auto step = [&](NodeId, Random& random) {
+    if (grading::one_in(random, 3)) return workload.enqueue(std::to_string(++count));
+    workload.receive();
+    if (!workload.current_delivery) return;
+    std::vector<Duration>& times = deliveries[workload.current_delivery->body];
+    EXPECT_LT(times.size(), max_deliveries) << "earlier deliveries of this message (2h.5)";
+    if (!times.empty() && world.now() - times.back() < visibility_timeout)
+      grading::fail("a message must be hidden for visibility_timeout, but comes earlier (2h.2)");
+    if (!times.empty()) grading::mark("a message is delivered again");
+    times.push_back(world.now());
+  };
+  grading::run_nemesis(world,
+                       {.nodes = {Consumers::id},
+                        .timeout = visibility_timeout / 3,
+                        .faults = {crash, crash_in_handler, clock_jump},
+                        .workload = {step, [&](NodeId, Random&) { workload.acknowledge(); }}});
+  if (is_endless) drain_queue(world, workload);  // a crash may lose a DeadLetter (2h.5)
+}
+
 std::vector<CrashAt> all_crashes() {
   std::vector<CrashAt> all = {{0, 99, 0, false}};  // none
   for (std::size_t step = 0; step < workload_steps().size(); ++step) {
@@ -99,6 +128,7 @@ std::vector<CrashAt> all_crashes() {
 GRADED_TEST(Queue, AcceptedIsNotLost, 1,
             "an accepted message is delivered until it is acknowledged, even after a crash at any "
             "step (2h.1)") {
+  grading::expect_marks({"a message is delivered again"});
   simulate_each({}, all_crashes(), play_workload);
   simulate({}, [](World& world) {
     Consumers queue(world, 3);
@@ -115,6 +145,7 @@ GRADED_TEST(Queue, AcceptedIsNotLost, 1,
     queue.expect_nothing("all messages were acknowledged before the crash");
     queue.expect_dead({}, "all messages were acknowledged");
   });
+  simulate({.runs = 150}, consume_with_faults);
 }
 
 GRADED_TEST(Queue, RedeliveryAfterTimeout, 1,

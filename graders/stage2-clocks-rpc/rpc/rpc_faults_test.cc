@@ -6,7 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
+#include "graders/harness/node_lists.h"
 #include "graders/harness/world/model_check.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
@@ -18,39 +21,65 @@
 namespace octet::rpc::grader {
 namespace {
 
+using grading::one_in;
+using grading::one_of;
 using grading::simulate;
 using namespace std::chrono_literals;
+
+void call_with_faults(sim::World& world) {
+  using enum grading::FaultKind;
+  Random draws(world.seed(), "configuration");
+  const auto retry = one_of<Duration>(draws, {30ms, 100ms, 730ms});
+  const bool is_patient = one_in(draws, 2);  // calls outlast all faults
+  const RpcOptions options{
+      .clients = grading::first_of({caller, 8, 4'000'000'007}, 1 + draws.below(3)),
+      .retry_interval = retry,
+      .call_timeout = retry * (is_patient ? 5'000 : one_of<int>(draws, {1, 3, 12})),
+      .service_time = [&](auto, auto) { return retry * one_of<int>(draws, {0, 0, 0, 1, 8}) / 2; },
+      .checks_deadline = one_in(draws, 2)};
+  RpcRun run(world, options);
+  const auto call = [&](NodeId at, Random&) {
+    if (at != server)
+      run.call(at, fmt::format("call {}", run.calls().size()), run.calls().next_number(at));
+  };
+  const auto call_the_same = [&](NodeId at, Random&) {
+    if (at != server) run.call(at, "", run.calls().next_number(at));
+  };
+  const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
+    if (!is_patient) return;
+    call(healthy.back(), draws);
+    const CallRecord& last = run.calls().all().back();
+    world.run_until([&] { return last.end.has_value(); }, options.call_timeout);
+    if (!last.end || !std::holds_alternative<Returned>(*last.end))
+      grading::fail(
+          describe("client {} reaches the server, so its call must return (2c.1)", last.node));
+  };
+  grading::run_nemesis(
+      world,
+      {.nodes = grading::joined({server}, options.clients),
+       .timeout = retry,
+       .turns = 30,
+       .faults = options.checks_deadline
+                     ? grading::all_faults_except({clock_drift, pause, slow_disk})
+                     : grading::all_faults_except({clock_drift}),
+       .may_crash = [](NodeId id) { return id != server; },
+       .workload = {call, call_the_same},
+       .is_quorum = [](const auto& nodes) { return nodes.size() > 1 && nodes.front() == server; },
+       .expect_progress = expect_progress});
+  run.await_calls(options.call_timeout + 5 * retry);
+  for (const CallRecord& each : run.calls().all()) {
+    if (!each.end) grading::mark("a client crashes during a call");
+    if (!each.end || !std::holds_alternative<Unknown>(*each.end)) continue;
+    grading::mark("a call times out");
+    if (is_patient) grading::fail("the faults ended long ago, but a call ends as Unknown (2c.1)");
+  }
+}
 
 GRADED_TEST(Rpc, RandomFaults, 1,
             "all rules hold while messages are lost, links fail, and clients pause, crash and have "
             "wrong clocks (2c.1 to 2c.8)") {
-  const grading::Trial trial{.options = {.network = {.loss = 10_percent,
-                                                     .duplication = 20_percent,
-                                                     .long_delay = 5_percent},
-                                         .max_events = 1'000'000},
-                             .faults = {.nodes = {caller, 8},
-                                        .crashes = 3,
-                                        .handler_crashes = 3,
-                                        .pauses = 2,
-                                        .partitions = 2,
-                                        .jumps = 2,
-                                        .slow_disks = 2},
-                             .runs = 40};
-  simulate(trial, [](sim::World& world) {
-    const auto service_time = [](std::uint64_t execution, std::string_view) {
-      return 17ms * static_cast<int>(execution % 11);
-    };
-    RpcRun run(world,
-               {.clients = {caller, 8}, .service_time = service_time, .checks_deadline = false});
-    for (int i = 0; i < 60; ++i) {
-      run.call(caller, fmt::format("{} of 7", i));
-      run.call(8, fmt::format("{} of 8", i));
-      world.run_for(170ms);
-    }
-    run.await_calls(25s);
-    world.run_for(20s);
-    EXPECT_GT(run.returned(), 20U) << "calls returned: too few for a meaningful test";
-  });
+  grading::expect_marks({"a client crashes during a call", "a call times out"});
+  simulate({.runs = 200}, call_with_faults);
 }
 
 constexpr std::uint64_t max_enumerated_options = 1000;

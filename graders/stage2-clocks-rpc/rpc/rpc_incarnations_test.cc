@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/harness/world/simulate.h"
@@ -103,33 +104,13 @@ GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
             "a restarted client gets no replies to earlier calls, which are executed at most once "
             "(2c.2, 2c.7)") {
   simulate({.runs = 3}, answers_come_late);
-  simulate({.runs = 10}, [](sim::World& world) {
-    const auto slow = [](std::uint64_t execution, std::string_view) {
-      return 20ms * static_cast<int>(execution % 7);
-    };
-    RpcRun run(world, {.service_time = slow});
-    std::uint64_t requests = 0;
-    world.delay(
-        [&](const sim::Envelope& message) { return message.to == server && ++requests % 3 == 1; },
-        700ms);
-    for (int incarnation = 1; incarnation <= 8; ++incarnation) {
-      for (std::uint64_t tag = 1; tag <= 4; ++tag) {
-        run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
-        world.run_for(5ms * incarnation);
-      }
-      if (incarnation < 8) restart_client(run, world, incarnation);
-    }
-    run.await_calls(10s);
-    world.run_for(20s);
-    EXPECT_GE(run.returned(), 4U) << "returned calls; those of the last incarnation must return";
-    EXPECT_GT(run.executions(), 4U) << "executions: too few for a meaningful test";
-  });
 }
 
 /// The client crashes before its disk has written anything.
 GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
             "a client that crashes before its first record is durable is still a new client "
             "afterwards (2c.7)") {
+  grading::expect_marks({"a call of an earlier incarnation is executed"});
   simulate({.runs = 10}, [](sim::World& world) {
     RpcRun run(world, {});
     duplicate_everything(world);
@@ -144,7 +125,7 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
     world.run_for(70s);
     EXPECT_EQ(run.executions_of("the last call"), 1U)
         << "executions of the last call, after which the client does not crash";
-    EXPECT_GT(run.executions(), 1U) << "executions: too few for a meaningful test";
+    if (run.executions() > 1) grading::mark("a call of an earlier incarnation is executed");
   });
 }
 

@@ -88,7 +88,7 @@ GRADED_TEST(Rpc, MemoryIsBounded, 1,
         << "bytes of server state after 1560 calls (2c.5); after 120 calls it had " << server_bytes;
     EXPECT_LT(state_bytes(7), client_bytes + 400)
         << "bytes of client state after 520 calls (2c.5); after 40 calls it had " << client_bytes;
-    EXPECT_GT(run.returned(), 1500U) << "calls returned: too few for a meaningful test";
+    EXPECT_GT(run.returned(), 1500U) << "of 1560 calls have returned (2c.1)";
   });
   simulate({}, expect_bounded_log);
   simulate({}, time_out_often);

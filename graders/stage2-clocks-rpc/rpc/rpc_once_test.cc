@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
@@ -20,6 +21,7 @@ using namespace std::chrono_literals;
 
 GRADED_TEST(Rpc, DuplicateDuringExecution, 1,
             "duplicates that arrive during the execution do not start another one (2c.4)") {
+  grading::expect_marks({"a request arrives again"});
   simulate({.runs = 5}, [](sim::World& world) {
     const auto slow = [](std::uint64_t execution, std::string_view) {
       return 5s + 100ms * static_cast<int>(execution);
@@ -31,8 +33,7 @@ GRADED_TEST(Rpc, DuplicateDuringExecution, 1,
       run.call(8, fmt::format("{} of 8", i));
     }
     world.run_for(4s);
-    EXPECT_GT(world.delivered(), 8U)
-        << "messages: no request was sent again, so the test means nothing";
+    if (world.delivered() > 8) grading::mark("a request arrives again");
     run.await_calls(70s);
     run.expect_all_returned();
   });
@@ -46,9 +47,7 @@ void lose_replies(sim::World& world, RpcOptions options, Duration lost) {
   world.drop(sent_by(server));
   for (int i = 0; i < 3; ++i) run.call(7, fmt::format("call {}", i));
   world.run_for(lost);
-  EXPECT_GT(run.executions(), 1U) << "executions: no request arrived, so the test means nothing";
-  EXPECT_GT(world.delivered(), delivered + 3)
-      << "messages: no request was sent again, so the test means nothing";
+  if (world.delivered() > delivered + 3) grading::mark("a request arrives again");
   world.heal();
   run.await_calls(8s);
   run.expect_all_returned();
@@ -70,6 +69,7 @@ void lose_the_reply_of_a_slow_call(sim::World& world) {
 GRADED_TEST(
     Rpc, ALostReplyIsResent, 1,
     "when a reply is lost, the retry gets the same reply without another execution (2c.3)") {
+  grading::expect_marks({"a request arrives again"});
   simulate({.runs = 5}, [](sim::World& world) { lose_replies(world, {}, 2s); });
   simulate({}, [](sim::World& world) { lose_replies(world, {.call_timeout = 100s}, 80s); });
   simulate({}, [](sim::World& world) {
@@ -142,10 +142,9 @@ RpcOptions two_clients(Duration handler_time) {
   return {.clients = {7, 8}, .call_timeout = 2s, .service_time = service_time};
 }
 
-/// Each client makes three calls while requests or replies cannot arrive in time. At least
-/// `executions` of these calls are executed.
+/// Each client makes three calls while requests or replies cannot arrive in time.
 void call_until_timeout(const std::function<void(sim::World&)>& break_network,
-                        Duration handler_time, std::size_t executions) {
+                        Duration handler_time) {
   simulate({.runs = 5}, [=](sim::World& world) {
     RpcRun run(world, two_clients(handler_time));
     run.call(7, "the first");
@@ -160,8 +159,7 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
     run.await_calls(3s);
     EXPECT_EQ(run.returned(), 2U) << "returned calls; no reply could arrive for the others";
     world.heal().run_for(60s);
-    EXPECT_GE(run.executions(), 2 + executions)
-        << "executions: no request arrived, so the test means nothing";
+    if (run.executions() > 2) grading::mark("an executed call times out");
     run.call(7, "after the faults");
     run.await_calls(3s);
     EXPECT_EQ(run.returned(), handler_time > 2s ? 2U : 3U)
@@ -171,9 +169,10 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
 
 GRADED_TEST(Rpc, AnExecutedCallIsUnknown, 1,
             "a client never reports NotExecuted for a call that was executed (2c.6)") {
-  call_until_timeout([](sim::World& world) { world.drop(sent_by(server)); }, 0s, 2);
-  call_until_timeout([](sim::World& world) { world.delay(sent_by(server), 5s); }, 0s, 2);
-  call_until_timeout([](sim::World&) {}, 5s, 2);
+  grading::expect_marks({"an executed call times out"});
+  call_until_timeout([](sim::World& world) { world.drop(sent_by(server)); }, 0s);
+  call_until_timeout([](sim::World& world) { world.delay(sent_by(server), 5s); }, 0s);
+  call_until_timeout([](sim::World&) {}, 5s);
 }
 
 /// Each call times out on its own, even if newer calls keep coming.
@@ -191,8 +190,8 @@ void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration ti
 
 GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
             "a client reports NotExecuted only if the call can never be executed later (2c.6)") {
-  call_until_timeout([](sim::World& world) { world.delay(sent_to(server), 5s); }, 0s, 0);
-  call_until_timeout([](sim::World& world) { world.drop(sent_to(server)); }, 0s, 0);
+  call_until_timeout([](sim::World& world) { world.delay(sent_to(server), 5s); }, 0s);
+  call_until_timeout([](sim::World& world) { world.drop(sent_to(server)); }, 0s);
   for (const Duration retry : {100ms, 730ms, 3s + 1ms}) {
     for (const Duration timeout : {55'555us, 2'000'500us})
       simulate({}, [&](sim::World& world) { time_out_repeatedly(world, retry, timeout); });

@@ -116,7 +116,7 @@ void a_majority_is_enough(World& world) {
 /// Each request reaches a bare majority of the owners, or one too few. Some are cut short: all
 /// owners but one get only their first message.
 void ask_any_majority(World& world) {
-  PartitionedStore store(world, random_setup(world, world.seed() % 2 == 0));
+  RandomStore store(world, random_setup(world, world.seed() % 2 == 0));
   const StrongHistory history(store);
   const std::size_t too_few = store.map().copies / 2;
   for (int round = 0; round < 40; ++round) {

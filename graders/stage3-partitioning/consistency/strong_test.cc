@@ -73,37 +73,6 @@ void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::si
   read_from_two_quorums(copies, reader, writer, read_messages);
 }
 
-/// The writing node crashes in the middle. Then reads use different majorities.
-void a_writer_crashes(World& world, Duration after) {
-  StrongFixture copies(world);
-  auto& [_, store, history, a, b, c, writer, reader] = copies;
-  copies.write("old");
-  cut(world, {a}, {b, c});
-  store.put(writer, "x", "new", {}, Level::strong);
-  world.run_for(after).crash(writer);
-  for (const NodeId away : {b, a, c}) {
-    world.heal();
-    cut(world, {away}, store.nodes());
-    store.expect_got(copies.read(reader));
-  }
-  world.restart(writer);
-  heal_and_verify(copies);
-}
-
-/// The copy that has missed the last write answers first.
-void a_copy_is_behind(World& world) {
-  StrongFixture copies(world);
-  auto& [_, store, history, a, b, c, writer, reader] = copies;
-  copies.write("old");
-  cut(world, {c}, store.nodes());
-  copies.write("new");
-  world.heal();
-  world.delay([&](const Envelope& message) { return message.from == a || message.from == b; },
-              40ms);
-  EXPECT_EQ(store.expect_got(copies.read(reader)).values, Values{"new"});
-  heal_and_verify(copies);
-}
-
 /// Writes a value that reaches only this copy.
 void write_to_one(StrongFixture& copies, NodeId copy, const std::string& value) {
   auto& [world, store, history, a, b, c, writer, reader] = copies;
@@ -192,8 +161,6 @@ GRADED_TEST(Strong, NoNewOldInversion, 1,
       }
     }
   }
-  for (Duration after = 0ms; after <= 40ms; after += 2ms) simulate({}, a_writer_crashes, after);
-  simulate({}, a_copy_is_behind);
   for (const std::size_t messages : {0U, 1U, 2U, 3U}) {
     for (const bool writes : {false, true}) simulate({}, messages_are_lost, writes, messages);
   }

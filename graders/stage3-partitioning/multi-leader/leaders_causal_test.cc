@@ -49,44 +49,6 @@ void write_causal_chain(World& world, Group& group, int round, bool crash, Durat
   group.expect_agreement();
 }
 
-/// The writer has seen two independent causes. The last leader has only the second one when the
-/// effect arrives.
-void have_two_causes(World& world, Group& group, int round) {
-  const NodeId one = group[0];
-  const NodeId other = group[1];
-  const NodeId writer = group[2];
-  const NodeId last = group[3];
-  world.partition({{one, writer}, {other, last}});
-  write(group, one, "one cause of " + std::to_string(round), round % 2 == 0);
-  write(group, other, "other cause of " + std::to_string(round), round % 3 == 0);
-  group.wait_until_converged(one, writer);
-  group.wait_until_converged(other, last);
-  group.heal();
-  world.partition({{one, other, writer}});
-  group.wait_until_converged(writer, one);
-  group.wait_until_converged(writer, other);
-  world.run_for(20ms);
-  receive_only(world, group, last, {writer});
-  write(group, writer, "effect of " + std::to_string(round), round % 2 == 0);
-  world.run_for(15ms);
-  group.heal();
-  group.expect_agreement();
-}
-
-/// The writer writes the effect right after the cause has arrived, and crashes. It may have lost
-/// both, or the effect, but never only the cause.
-void crash_with_both(World& world, Group& group, int round) {
-  const NodeId writer = group[1];
-  group.set(group[0], "early cause of " + std::to_string(round));
-  group.wait_until_converged(group[0], writer);
-  group.add(writer, "early effect of " + std::to_string(round));
-  world.run_for(std::chrono::microseconds(100 * round));
-  world.isolate(writer).crash(writer).restart(writer);
-  world.run_for(20ms);
-  group.heal();
-  group.expect_agreement();
-}
-
 GRADED_TEST(
     MultiLeader, NoEffectWithoutItsCause, 1,
     "with Config::causal, no leader shows a write before the writes that caused it (3d.4)") {
@@ -101,14 +63,6 @@ GRADED_TEST(
   simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true, .sync_interval = 1min});
     for (int round = 0; round < 4; ++round) write_causal_chain(world, group, round, false, 2h);
-  });
-  simulate(once, [](World& world) {
-    Group group(world, mesh(4), {.causal = true});
-    for (int round = 0; round < 6; ++round) have_two_causes(world, group, round);
-  });
-  simulate(once, [](World& world) {
-    Group group(world, mesh(3), {.causal = true});
-    for (int round = 0; round < 20; ++round) crash_with_both(world, group, round);
   });
 }
 

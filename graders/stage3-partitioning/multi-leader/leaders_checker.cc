@@ -1,5 +1,6 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_checker.h"
 
+#include "graders/harness/coverage.h"
 #include "runtime/describe.h"
 
 namespace octet::multi_leader::grader {
@@ -46,6 +47,7 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
     if (Description early = check_causality(id, shown); !early.empty()) return early;
   }
   if (has_restarted) {
+    if (view != leader.view) grading::mark("a crash undoes a write");
     leader.incarnation = world_.incarnation(id);
     leader.shown.reset();
     leader.arrived.clear();

@@ -84,20 +84,6 @@ void crash_while_writing(World& world, Group& group, NodeId id, std::size_t effe
   group.set(id, "x");
 }
 
-/// The leader crashes when an update of another leader arrives, or soon after.
-void crash_while_receiving(World& world, Group& group, NodeId id, std::size_t effects) {
-  const NodeId writer = id == group[0] ? group[1] : group[0];
-  group.add(writer, "hits");
-  world.run_until([&] { return group.view(id) == group.view(writer); }, 20ms);
-  world.crash(id).restart(id);
-  world.run_for(100ms);
-  group.add(writer, "hits");
-  world.crash_after_effects(id, effects);
-  world.run_for(150ms);
-  world.crash(id).restart(id);
-  group.add(id, "hits");
-}
-
 /// All leaders restart, cannot reach each other, and write. These writes must count as new.
 void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   constexpr int rounds = 4;
@@ -177,19 +163,12 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
   }
   for (const bool causal : {false, true}) simulate(once, write_the_same_again, causal);
   grading::simulate_untraced({}, restart_after_compaction);
-  for (const auto crash : {crash_while_writing, crash_while_receiving}) {
-    for (const Topology& topology : {line(2), line(3), ring(4)}) {
-      for (std::size_t effects = 0; effects < 6; ++effects) {
-        simulate(once, [&](World& world) {
-          Group group(world, topology, {.causal = topology.leaders.size() == 3});
-          for (const std::size_t place : {0U, 1U, 0U}) {
-            crash(world, group, group[place], effects);
-            world.run_for(200ms);
-          }
-          group.expect_agreement();
-        });
-      }
-    }
+  for (std::size_t effects = 0; effects < 6; ++effects) {
+    simulate(once, [&](World& world) {
+      Group group(world, ring(4));
+      for (const NodeId id : group.leaders()) crash_while_writing(world, group, id, effects);
+      group.expect_agreement();
+    });
   }
 }
 

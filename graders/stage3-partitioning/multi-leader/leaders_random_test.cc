@@ -6,50 +6,42 @@
 namespace octet::multi_leader::grader {
 namespace {
 
-/// As `unreliable`, with more messages lost.
-const sim::WorldOptions faulty_world = {.network = {.loss = 5_percent,
-                                                    .duplication = 10_percent,
-                                                    .long_delay = 2_percent,
-                                                    .max_delay = 3s},
-                                        .max_events = 500'000};
-
-/// Some leader writes once per `every`.
-void keep_writing(World& world, Group& group, Duration every, Duration until) {
-  auto random = std::make_shared<grading::Random>(world.seed(), "writes");
-  for (Duration at = every; at < until; at += every) {
-    world.at(at, [&group, random] {
-      const NodeId id = group[random->below(group.size())];
-      const std::string name = "k" + std::to_string(random->below(4));
-      if (random->below(3) == 0) return group.add(id, name);
-      group.set(id, name);
-    });
-  }
+void write_with_faults(World& world) {
+  Random draws(world.seed(), "configuration");
+  const auto size = one_of<std::size_t>(draws, {2, 3, 3, 4, 4, 7});
+  const Topology topology =
+      size < 7 && one_in(draws, 2) ? mesh(size) : random_graph(size, world.seed());
+  Group group(
+      world, topology,
+      {.causal = one_in(draws, 2), .sync_interval = one_of<Duration>(draws, {30ms, 100ms})});
+  const std::vector<std::string> keys = {"", "x", std::string("\0\xff", 2)};
+  int adds = 0;
+  const auto set = [&](NodeId at, Random& random) { group.set(at, one_of(random, keys)); };
+  const auto add = [&](NodeId at, Random&) { group.add(at, std::to_string(++adds / 50)); };
+  const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
+    for (const auto& [one, other] : topology.links) {
+      if (!without({one, other}, healthy).empty() || group.view(one) == group.view(other)) continue;
+      if (healthy.size() < size) mark("neighbours must converge without another leader");
+      group.wait_until_converged(one, other);
+    }
+  };
+  // A leader that pauses cannot show a write at once.
+  grading::run_nemesis(world, {.nodes = group.leaders(),
+                               .timeout = group.config().sync_interval,
+                               .turns = one_of<int>(draws, {5, 25}),
+                               .faults = grading::all_faults_except({FaultKind::pause}),
+                               .workload = {set, add},
+                               .is_quorum = grading::at_least(size / 2 + 1),
+                               .expect_progress = expect_progress});
+  group.expect_agreement();
 }
 
 GRADED_TEST(MultiLeader, RandomFaults, 1,
             "after crashes, partitions and message loss, all leaders converge, and each write has "
             "taken effect once (3d.1 to 3d.5)") {
-  for (const std::size_t size : {4U, 7U}) {
-    for (const bool causal : {false, true}) {
-      const sim::RandomFaults schedule{.nodes = mesh(size).leaders,
-                                       .end = 8s,
-                                       .longest = 2s,
-                                       .crashes = 4,
-                                       .handler_crashes = 4,
-                                       .cuts = 4,
-                                       .partitions = 2,
-                                       .drifts = 2,
-                                       .jumps = 2,
-                                       .slow_disks = 2};
-      simulate({.options = faulty_world, .faults = schedule, .runs = 2}, [&](World& world) {
-        Group group(world, random_graph(size, world.seed()), {.causal = causal});
-        keep_writing(world, group, 60ms, 7s);
-        world.run_for(8s);
-        group.set(group[0], "last");
-        EXPECT_TRUE(group.expect_agreement(20s).values.contains("last"));
-      });
-    }
-  }
+  grading::expect_marks(
+      {"neighbours must converge without another leader", "a crash undoes a write"});
+  simulate({.options = limited, .runs = 150}, write_with_faults);
 }
 
 }  // namespace

@@ -77,30 +77,6 @@ void diverge_and_reconnect(World& world, Group& group) {
   group.wait_until_converged(group[1], last);
 }
 
-/// Random messages are lost all the time.
-void write_with_losses(World& world) {
-  Group group(world, world.seed() % 2 == 0 ? ring(5) : line(4));
-  write_everywhere(world, group);
-  // A link loses each exchange of an interval in half of all cases, all of 60 in 10^-18.
-  const auto leaders = static_cast<std::int64_t>(group.size());
-  group.expect_agreement(leaders * 60 * group.config().sync_interval);
-}
-
-/// The message with the first of two writes is lost, and the second one arrives.
-void lose_the_first(World& world) {
-  Group group(world, line(2));
-  for (int i = 0; i < 6; ++i) {
-    world.run_for(500ms + i * 13ms);
-    world.drop(every_message);
-    group.add(group[0], "hits");
-    world.run_for(1ms);  // it was sent, and is lost
-    group.heal();
-    group.add(group[0], "hits");
-    world.run_for(1ms);
-  }
-  group.expect_agreement();
-}
-
 /// One message is lost, while both leaders have new writes all the time.
 void lose_one_among_many(World& world) {
   Group group(world, line(2));
@@ -167,10 +143,6 @@ GRADED_TEST(
       });
     }
   }
-  sim::WorldOptions lossy = limited;
-  lossy.network.loss = 30_percent;
-  simulate({.options = lossy, .runs = 4}, write_with_losses);
-  simulate(once, lose_the_first);
   simulate(once, lose_one_among_many);
   simulate(once, miss_a_causal_chain);
   for (const bool is_silent : {false, true}) {

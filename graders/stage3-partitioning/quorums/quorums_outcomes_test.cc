@@ -124,8 +124,7 @@ void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<b
   std::vector<std::size_t> requests;
   for (const bool writes : next) requests.push_back(ask(writes));
   for (const std::size_t request : requests) {
-    store.wait(request);
-    if (store.success_count() > 0)
+    if (is_success(store.wait(request)))
       fail(
           "a request succeeded that no copy has heard of, after a crash and a jump of the wall "
           "clock (3e.1)");
@@ -169,23 +168,6 @@ GRADED_TEST(Quorums, TakesEffectOnce, 1,
     world.run_for(350ms).heal();
     store.expect_stored(put);
     EXPECT_EQ(store.read(node, "k").values, Values{"a"});
-  });
-  simulate({}, [](World& world) {  // the last owner gets the first write after the second
-    StoreCluster store(world, {.nodes = 5, .members = 3, .reads = 1, .writes = 3});
-    const NodeId late = store.owners("k").back();
-    const NodeId node = store.others("k").front();
-    world.delay(sent_to(late), 2500ms);
-    store.expect_failure(store.put(node, "k", "a"));
-    world.heal();
-    cut(world, {node}, {late});
-    const std::string context = store.read(node, "k").context;
-    world.heal();
-    store.write(store.others("k").back(), "k", "b", context);
-    for (const Duration at : {1200ms, 2520ms, 5000ms}) {
-      world.run_for(at - world.now()).partition({{late}});
-      EXPECT_EQ(store.read(late, "k").values, Values{"b"});
-      world.heal();
-    }
   });
 }
 

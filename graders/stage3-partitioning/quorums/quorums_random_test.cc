@@ -4,38 +4,9 @@
 namespace octet::store::grader {
 namespace {
 
-const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
-                                                 .duplication = 3_percent,
-                                                 .long_delay = 0.5_percent,
-                                                 .max_delay = 3s},
-                                     .max_events = 1'000'000};
-
-void run_under_random_faults(const Setup& setup, std::uint64_t runs) {
-  const sim::RandomFaults schedule{.nodes = nodes_of_size(5),
-                                   .begin = 500ms,
-                                   .end = 6s,
-                                   .longest = 1500ms,
-                                   .crashes = 4,
-                                   .handler_crashes = 4,
-                                   .cuts = 4,
-                                   .partitions = 3,
-                                   .slow_disks = 2};
-  std::size_t done = 0;
-  simulate({.options = faulty_world, .faults = schedule, .runs = runs}, [&](World& world) {
-    StoreCluster store(world, setup);
-    schedule_requests(store, 30ms, 6s);
-    world.run_for(7s);
-    store.wait_for_all();
-    done += store.success_count();
-    if (!setup.sloppy) expect_no_lost_writes(store);
-  });
-  EXPECT_GT(done, runs * 40U) << "too few requests succeeded under these random faults for the "
-                                 "test to mean anything (3e.6)";
-}
-
 /// Each request reaches as many nodes as it needs, or one too few.
 void run_under_partitions(World& world, bool sloppy) {
-  PartitionedStore store(world, random_setup(world, sloppy));
+  RandomStore store(world, random_setup(world, sloppy));
   for (int round = 0; round < 30; ++round) {
     const std::string& key = workload_keys[store.below(2)];
     const bool reads = store.below(2) == 0;
@@ -54,16 +25,19 @@ void run_under_partitions(World& world, bool sloppy) {
 GRADED_TEST(Quorums, StrictRandomFaults, 1,
             "with strict quorums reads show what was Stored and not replaced, despite crashes and "
             "message loss (3e.1 to 3e.4)") {
+  grading::expect_marks(
+      {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
   simulate({.runs = 30}, run_under_partitions, false);
-  run_under_random_faults({.nodes = 5, .partitions = 3, .copies = 3}, 4);
-  run_under_random_faults({.nodes = 5, .copies = 5, .reads = 3, .writes = 3}, 2);
+  simulate({.runs = 80}, request_with_faults, false, false);
 }
 
 GRADED_TEST(Quorums, SloppyRandomFaults, 1,
             "with sloppy quorums reads show only written values, and no value beside one that "
             "replaced it (3e.2, 3e.4)") {
+  grading::expect_marks(
+      {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
   simulate({.runs = 30}, run_under_partitions, true);
-  run_under_random_faults({.nodes = 5, .partitions = 3, .copies = 3, .sloppy = true}, 4);
+  simulate({.runs = 80}, request_with_faults, true, false);
 }
 
 }  // namespace

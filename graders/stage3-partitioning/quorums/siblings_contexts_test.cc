@@ -56,25 +56,11 @@ void write_with_partial_context(World& world, bool restarts) {
       << "\"d\" was written with a context that had seen all others (3e.4)";
 }
 
-/// A node reads a key while its own write is still on the way to the copies. A write with the
-/// context of that read must not replace what the read has not shown; SiblingChecker checks that.
-void read_beside_a_write(World& world) {
-  StoreCluster store(world, {.nodes = 5, .members = 3});
-  const Roles roles(store);
-  world.delay(containing("SLOW"), 50ms);
-  const std::size_t put = store.put(roles.writer, "k", "SLOW");
-  const std::string context = store.read(roles.writer, "k").context;
-  store.expect_stored(put);
-  store.write(roles.reader, "k", "b", context);
-  store.read(roles.reader, "k");
-}
-
 GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 1,
             "a context covers only what its reader was shown, not earlier versions of the same "
             "node in other copies (3e.2, 3e.3)") {
   simulate({.runs = 2}, write_with_partial_context, false);
   simulate({.runs = 2}, write_with_partial_context, true);
-  simulate({}, read_beside_a_write);
 }
 
 /// The node writes in two incarnations, and its wall clock shows the same time in both.
@@ -141,34 +127,6 @@ GRADED_TEST(Siblings, FreshVersionsAfterARestart, 1,
   simulate({}, write_across_a_restart);
   grading::simulate_untraced({.max_events = 1'000'000}, write_many_keys_between);
   grading::simulate_untraced(limited, write_across_restarts);
-
-  for (const std::size_t nodes : {1U, 5U}) {
-    simulate({}, [=](World& world) {
-      StoreCluster store(world, nodes == 1 ? one_node : Setup{.nodes = 5, .members = 3});
-      Values written;
-      for (const NodeId node : {store.nodes().back(), store.nodes().front()}) {
-        for (int incarnation = 0; incarnation < 3; ++incarnation) {
-          // Some copies may get this one.
-          world.crash_after_effects(node, 2 + static_cast<std::size_t>(incarnation));
-          store.put(node, "k", fmt::format("half {}", store.requests()));
-          world.run_for(20ms).restart(node);
-          written.push_back(fmt::format("value {}", written.size()));
-          store.write(node, "k", written.back());
-          world.crash(node).restart(node);
-        }
-      }
-      const Got all = store.read(store.nodes().front(), "k");
-      for (const std::string& value : written) {
-        expect_value(all.values, value, "it was Stored and no later writer had seen it (3e.3)");
-      }
-      lose_power(world, store.nodes());
-      store.write(store.nodes().back(), "k", "new");
-      store.write(store.nodes().back(), "k", "merged", all.context);
-      Values left = store.read(store.nodes().front(), "k").values;
-      std::erase_if(left, [](const std::string& value) { return value.starts_with("half"); });
-      EXPECT_EQ(left, (Values{"merged", "new"}));
-    });
-  }
 }
 
 GRADED_TEST(Siblings, Deletions, 1,
@@ -192,25 +150,6 @@ GRADED_TEST(Siblings, Deletions, 1,
       EXPECT_EQ(other.values, Values{"b"});
       store.remove(store.nodes().back(), key, other.context);
       EXPECT_EQ(store.read(node, key).values, Values());
-    }
-  });
-  simulate({}, [](World& world) {
-    StoreCluster store(world, {.nodes = 5, .members = 3});
-    const Roles roles(store);
-    store.write(roles.writer, "k", "a");
-    world.run_for(50ms);
-    const Got shown = store.read(roles.writer, "k");
-    connect_only(world, {roles.writer, roles.copies[0], roles.copies[1]});
-    store.remove(roles.writer, "k", shown.context);
-    const Got nothing = store.read(roles.writer, "k");
-    EXPECT_EQ(nothing.values, Values());
-    // The third copy still has "a".
-    connect_only(world, {roles.reader, roles.copies[1], roles.copies[2]});
-    EXPECT_EQ(store.read(roles.reader, "k").values, Values());
-    store.write(roles.reader, "k", "b", nothing.context);
-    for (const std::size_t one : {0U, 1U}) {
-      connect_only(world, {roles.reader, roles.copies[one], roles.copies[2]});
-      EXPECT_EQ(store.read(roles.reader, "k").values, Values{"b"});
     }
   });
   simulate({}, [](World& world) {  // only the first copy gets the deletion

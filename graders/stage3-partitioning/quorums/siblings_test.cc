@@ -59,29 +59,6 @@ GRADED_TEST(Siblings, ConcurrentWritesAreKept, 1,
   }
 }
 
-/// One client that uses another node each time, while many messages are lost.
-void write_one_after_the_other(World& world) {
-  StoreCluster store(world, {.nodes = 5, .members = 3});
-  std::size_t unknown = 0;
-  for (std::size_t step = 0; step < 20; ++step) {
-    const Output& read = store.wait(store.get(store.nodes()[step % 5], "k"));
-    if (!std::holds_alternative<Got>(read)) continue;
-    const Got got = std::get<Got>(read);
-    if (got.values.size() > 1 + unknown) {
-      fail(fmt::format(
-          "one client after the other leaves one value, and each Unknown write at most one more; "
-          "a read shows {} values after {} Unknown writes (3e.5)",
-          got.values.size(), unknown));
-    }
-    const NodeId writes = store.nodes()[(step + 1) % 5];
-    const std::string value = fmt::format("value {}", step);
-    const Output& put = store.wait(store.put(writes, "k", value, got.context));
-    if (!std::holds_alternative<Stored>(put)) ++unknown;
-  }
-  EXPECT_GT(store.success_count(), 20U)
-      << "too few requests succeeded for the test to mean anything (3e.6)";
-}
-
 GRADED_TEST(Siblings, AWriteResolvesSiblings, 1,
             "a write with a read's context replaces all values of that read, so a lone client "
             "never leaves siblings (3e.4, 3e.5)") {
@@ -102,9 +79,6 @@ GRADED_TEST(Siblings, AWriteResolvesSiblings, 1,
       }
     }
   });
-  // Each write leaves at most one value, and the next read shows it.
-  simulate({.options = {.network = {.loss = 30_percent, .duplication = 10_percent}}, .runs = 2},
-           write_one_after_the_other);
 }
 
 GRADED_TEST(Siblings, InvalidContextsFail, 1,

@@ -22,25 +22,6 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
                left, codec::duration_text(bound)));
 }
 
-/// The new owners do not have the slots yet, and the old owners are down.
-void ask_empty_owner(World& world) {
-  StoreCluster store(world, {.nodes = 7, .members = 3, .reads = 1, .writes = 1});
-  const std::vector<NodeId> others = store.others("k");
-  store.write(others.back(), "k", "a");
-  for (const NodeId owner : store.owners("k")) world.crash(owner);
-  const SlotMap map = next_map(store.map(), {others[0], others[1], others[2]});
-  store.announce(map, others);
-  world.run_for(50ms);
-  const std::size_t put = store.put(others.back(), "k", "b");
-  const std::size_t get = store.get(others.back(), "k");
-  store.expect_failure(put);
-  store.expect_failure(get);
-  for (const NodeId owner : store.owners("k")) world.restart(owner);
-  store.announce(map, store.owners("k"));
-  wait_until_empty(store, store.owners("k"));
-  store.read(others.back(), "k");
-}
-
 /// "old" is in all copies, and one slot has moved. Its old owner has not heard that the content has
 /// arrived.
 struct UnconfirmedMove {
@@ -155,7 +136,6 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 1,
       }
     }
   });
-  simulate({}, ask_empty_owner);
   simulate({}, ask_old_owner);
   simulate({}, ask_both_owners);
   simulate({}, write_to_old_owner);
@@ -166,29 +146,8 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 1,
 GRADED_TEST(SlotsMove, RandomFaults, 1,
             "reads show what was Stored and not replaced while nodes join, leave and crash; nodes "
             "that left hold nothing (3e.3, 3e.8)") {
-  const sim::RandomFaults schedule{.nodes = {21, 4, 37, 9, 2, 58},
-                                   .begin = 500ms,
-                                   .end = 8s,
-                                   .longest = 1s,
-                                   .crashes = 4,
-                                   .handler_crashes = 3,
-                                   .cuts = 3,
-                                   .partitions = 2};
-  std::size_t done = 0;
-  const sim::WorldOptions lossy{.network = {.loss = 2_percent, .duplication = 2_percent},
-                                .max_events = 1'000'000};
-  simulate({.options = lossy, .faults = schedule, .runs = 3}, [&](World& world) {
-    StoreCluster store(world, {.nodes = 6, .members = 3, .partitions = 3});
-    const SlotMap last = schedule_map_changes(store, 2s, 8s);
-    schedule_requests(store, 25ms, 8s);
-    world.run_for(9s);
-    store.wait_for_all();
-    store.announce(last, store.nodes());
-    wait_until_empty(store, without(store.nodes(), last.owners));
-    expect_no_lost_writes(store);
-    done += store.success_count();
-  });
-  EXPECT_GT(done, 150U) << "too few requests succeeded for the test to mean anything (3e.6)";
+  grading::expect_marks({"the faults end during a move", "a read shows siblings"});
+  simulate({.runs = 60}, request_with_faults, false, true);
 }
 
 }  // namespace

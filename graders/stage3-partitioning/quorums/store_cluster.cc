@@ -57,7 +57,8 @@ Config config_of(const Setup& setup) {
           setup.sloppy,
           setup.request_timeout,
           setup.retry_interval,
-          setup.repair_interval};
+          setup.repair_interval,
+          setup.max_batch_bytes};
 }
 
 std::vector<Slot> slots_of(const SlotMap& map, const std::string& key) {
@@ -138,7 +139,7 @@ void StoreCluster::on_output(NodeId node, const Output& output) {
         describe("node {} answers {}, but has no such request in flight", node, to_string(output)));
     return;
   }
-  if (is_success(output)) ++success_count_;
+  if (std::holds_alternative<Unknown>(output)) mark("a write ends as Unknown");
   std::visit(
       [&](const auto& end) { world_.end(calls_[*request].operation_id, outcome_of(output), end); },
       output);

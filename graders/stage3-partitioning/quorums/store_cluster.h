@@ -33,6 +33,7 @@ struct Setup {
   Duration request_timeout = 1s;
   Duration retry_interval = 100ms;
   Duration repair_interval = 1s;
+  std::size_t max_batch_bytes = Config().max_batch_bytes;
 };
 
 /// One node, which has the only copy.
@@ -125,8 +126,6 @@ class StoreCluster {
   /// Calls `check` with each request that ends. It returns what is wrong, or "".
   void check_on_completion(std::string property, std::function<Description(std::size_t)> check);
 
-  /// How many requests have succeeded.
-  std::size_t success_count() const { return success_count_; }
   const SiblingChecker& checker() const { return checker_; }
 
  private:
@@ -139,7 +138,6 @@ class StoreCluster {
   Calls calls_;
   SiblingChecker checker_;
   std::vector<std::pair<std::string, std::function<Description(std::size_t)>>> checks_;
-  std::size_t success_count_ = 0;
 };
 
 }  // namespace octet::store::grader

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 
+#include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
@@ -14,63 +15,7 @@ namespace {
 /// How many of the latest reads of a key a write may take its context from.
 constexpr std::size_t max_contexts = 4;
 
-class RandomWorkload {
- public:
-  RandomWorkload(StoreCluster& store, std::uint64_t seed)
-      : store_(store), random_(seed, "requests") {}
-
-  void issue_request() {
-    const NodeId node = store_.nodes()[random_.below(store_.nodes().size())];
-    const std::string key = workload_keys[random_.below(workload_keys.size())];
-    const std::string context = some_context(key);
-    const std::uint64_t kind = random_.below(10);
-    if (kind < 5) {
-      reads_[key].push_back(store_.get(node, key));
-    } else if (kind < 9) {
-      store_.put(node, key, fmt::format("value {}", ++written_), kind < 8 ? context : "");
-    } else {
-      store_.del(node, key, context);
-    }
-  }
-
- private:
-  std::string some_context(const std::string& key) {
-    std::vector<std::string> late;
-    const std::vector<std::size_t>& reads = reads_[key];
-    for (auto read = reads.rbegin(); read != reads.rend() && late.size() < max_contexts; ++read) {
-      const auto& end = store_.call_record(*read).end;
-      if (!end) continue;
-      if (const auto* got = std::get_if<Got>(&*end)) late.push_back(got->context);
-    }
-    return late.empty() ? "" : late[random_.below(late.size())];
-  }
-
-  StoreCluster& store_;
-  grading::Random random_;
-  std::uint64_t written_ = 0;
-  std::map<std::string, std::vector<std::size_t>> reads_;
-};
-
 }  // namespace
-
-void schedule_requests(StoreCluster& store, Duration every, Duration until) {
-  World& world = store.world();
-  const auto load = std::make_shared<RandomWorkload>(store, world.seed());
-  for (Duration at = world.now(); at < until; at += every) {
-    world.at(at, [load] { load->issue_request(); });
-  }
-}
-
-void expect_no_lost_writes(StoreCluster& store) {
-  for (const std::string& key : workload_keys) {
-    for (const NodeId node : store.nodes()) {
-      const Got got = store.read(node, key);
-      const Description violation = store.checker().check_final_values(key, got.values);
-      if (violation.empty()) continue;
-      fail(describe("after all faults node {} reads key {}: {}", node, quote(key), violation));
-    }
-  }
-}
 
 SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& members) {
   SlotMap next = changed(map, {});
@@ -78,24 +23,6 @@ SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& members) {
     next.owners[slot] = members[(slot / map.copies + slot) % members.size()];
   }
   return next;
-}
-
-SlotMap schedule_map_changes(StoreCluster& store, Duration every, Duration until) {
-  World& world = store.world();
-  grading::Random random(world.seed(), "maps");
-  SlotMap map = store.map();
-  for (Duration at = world.now() + every / 2; at < until; at += every) {
-    std::vector<NodeId> members = store.nodes();
-    while (members.size() > map.copies && random.below(3) > 0) {
-      members.erase(members.begin() + static_cast<std::ptrdiff_t>(random.below(members.size())));
-    }
-    map = next_map(map, members);
-    for (const NodeId node : store.nodes()) {
-      const Duration late = every * static_cast<std::int64_t>(random.below(100)) / 100;
-      world.at(at + late, [&store, map, node] { store.announce(map, {node}); });
-    }
-  }
-  return map;
 }
 
 void answer_late(World& world, Level level, bool moved) {
@@ -121,7 +48,7 @@ void answer_late(World& world, Level level, bool moved) {
   }
 }
 
-Setup random_setup(const World& world, bool sloppy) {
+Setup random_setup(const World& world, bool sloppy, Duration repair_interval) {
   grading::Random random(world.seed(), "setup");
   const auto copies = static_cast<std::uint32_t>(random.below(3) == 0 ? 3 : 1 + random.below(5));
   return {.nodes = copies + 2U,
@@ -133,20 +60,68 @@ Setup random_setup(const World& world, bool sloppy) {
           .sloppy = sloppy,
           .request_timeout = 1430ms,
           .retry_interval = 70ms,
-          .repair_interval = 1h};
+          .repair_interval = repair_interval,
+          .max_batch_bytes = one_of<std::size_t>(random, {1, 1'000'000})};
 }
 
-PartitionedStore::PartitionedStore(World& world, const Setup& setup)
+RandomStore::RandomStore(World& world, const Setup& setup)
     : StoreCluster(world, setup), random_(world.seed(), "islands"), latest_(map()) {
   check_on_completion("", [this](std::size_t request) {
     if (const auto* got = std::get_if<Got>(&*call_record(request).end)) {
       contexts_[std::get<Get>(call_record(request).what).key].push_back(got->context);
+      if (got->values.size() > 1) mark("a read shows siblings");
     }
     return std::string();
   });
 }
 
-NodeId PartitionedStore::next_component(const std::string& key, std::size_t copies, bool sloppy) {
+Nemesis RandomStore::nemesis(bool moves) {
+  const auto request = [=, this](NodeId at, Random& random) {
+    if (moves && one_in(random, 12)) return move_slots(random);
+    const std::string key = one_of(random, workload_keys);
+    one_in(random, 2) ? get(at, key) : random_write(at, key);
+  };
+  const auto is_quorum = [=, this](const std::vector<NodeId>& healthy) {
+    const std::size_t copies = map().copies - without(owners("x"), healthy).size();
+    return moves ? healthy == nodes() : copies >= std::max(config().reads, config().writes);
+  };
+  const auto expect_progress = [this](const std::vector<NodeId>& healthy) {
+    if (healthy == nodes()) settle();
+    if (!without(owners("x"), healthy).empty()) mark("a bare quorum must serve requests");
+    replace(healthy.back(), "x", fmt::format("value {}", requests()));
+  };
+  return {.nodes = nodes(),
+          .timeout = config().request_timeout / 6,
+          .turns = one_of<int>(random_, {10, 28}),
+          .workload = {request},
+          .is_quorum = is_quorum,
+          .expect_progress = expect_progress};
+}
+
+void RandomStore::move_slots(Random& random) {
+  std::vector<NodeId> members = nodes();
+  grading::shuffle(members, random);
+  latest_ = next_map(latest_, first_of(members, latest_.copies + random.below(3)));
+  for (const NodeId node : nodes()) {
+    if (!one_in(random, 4)) announce(latest_, {node});
+  }
+}
+
+void RandomStore::settle() {
+  announce(latest_, nodes());
+  const auto has_its_slots = [&](NodeId node) {
+    const View now = view(node);
+    const auto owns = [&](const auto& slot) { return owner_of(latest_, slot.first) == node; };
+    return std::ranges::count_if(now.slots, owns) == std::ranges::count(latest_.owners, node);
+  };
+  const auto have_moved = [&] { return std::ranges::all_of(nodes(), has_its_slots); };
+  if (!have_moved()) mark("the faults end during a move");
+  if (!grading::run_in_steps(world(), have_moved, 100 * config().retry_interval, 100ms))
+    fail("each node must serve its slots 100 retry intervals after the last map (3e.8)");
+  wait_for_all();
+}
+
+NodeId RandomStore::next_component(const std::string& key, std::size_t copies, bool sloppy) {
   world().run_for(50ms).heal();
   std::vector<NodeId> shuffled = nodes();
   grading::shuffle(shuffled, random_);
@@ -165,11 +140,11 @@ NodeId PartitionedStore::next_component(const std::string& key, std::size_t copi
   return component_[below(component_.size())];
 }
 
-std::vector<NodeId> PartitionedStore::reachable_owners(const std::string& key) const {
+std::vector<NodeId> RandomStore::reachable_owners(const std::string& key) const {
   return without(owners_of(latest_, key), without(nodes(), component_));
 }
 
-std::size_t PartitionedStore::random_write(NodeId node, const std::string& key, Level level) {
+std::size_t RandomStore::random_write(NodeId node, const std::string& key, Level level) {
   const Values& known = contexts_[key];
   const std::size_t age = below(max_contexts + 1);
   const std::string context =
@@ -178,9 +153,22 @@ std::size_t PartitionedStore::random_write(NodeId node, const std::string& key, 
   return put(node, key, fmt::format("value {}", requests()), context, level);
 }
 
-void PartitionedStore::expect_success(std::size_t request) {
+void RandomStore::expect_success(std::size_t request) {
   if (std::holds_alternative<Get>(call_record(request).what)) return (void)expect_got(request);
   expect_stored(request);
+}
+
+void request_with_faults(World& world, bool sloppy, bool moves) {
+  Setup setup = random_setup(world, sloppy, world.seed() % 4 == 0 ? 1s : 1h);
+  if (!sloppy) setup.reads = setup.copies + 1 - setup.writes;
+  RandomStore store(world, setup);
+  run_nemesis(world, store.nemesis(moves));
+  for (const NodeId node : store.nodes()) {
+    for (const std::string& key : workload_keys) store.read(node, key);
+    const bool has_left = std::ranges::count(store.latest_map().owners, node) == 0;
+    if (has_left && !store.view(node).slots.empty())
+      fail(describe("node {} has left the map, but it still serves a slot (3e.8)", node));
+  }
 }
 
 }  // namespace octet::store::grader

@@ -7,42 +7,37 @@
 /// Random requests and random maps for a store.
 namespace octet::store::grader {
 
-/// All keys that schedule_requests() uses. They are few, so that requests meet.
+/// All keys of random requests. They are few, so that requests meet.
 inline const Values workload_keys = {"", "x", std::string("\0y", 2)};
-
-/// Sends a request to a random node at each interval `every`, until `until`: reads, deletions, and
-/// writes of values that are all different. A write has the context of one of the latest reads, or
-/// none.
-void schedule_requests(StoreCluster& store, Duration every, Duration until);
-
-/// Reads every key of the load at every node, when no fault is left. What was Stored and not
-/// replaced must be there.
-void expect_no_lost_writes(StoreCluster& store);
 
 /// The next map. These nodes own the slots, in turn.
 SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& members);
-
-/// Makes a new map at each interval `every`, until `until`. Its members are random nodes, at least
-/// as many as there are copies. Each node gets the map at a time of its own. Returns the last map.
-SlotMap schedule_map_changes(StoreCluster& store, Duration every, Duration until);
 
 /// A node gets late answers and a new map while its requests wait, and then nothing more. The
 /// requests must end in time. If `moved`, the answers are refusals.
 void answer_late(World& world, Level level, bool moved);
 
-/// Random numbers of nodes and copies, and random R and W. Copies are compared once an hour.
-Setup random_setup(const World& world, bool sloppy);
+/// Random numbers of nodes and copies, and random R and W.
+Setup random_setup(const World& world, bool sloppy, Duration repair_interval = 1h);
 
-/// A store with one request at a time. Each runs on one *component* of a partitioned network:
-/// random nodes that reach only each other. Between requests, nodes restart and slots move.
-class PartitionedStore : public StoreCluster {
+/// A store with random requests. The nemesis makes many at a time. Or a test runs each on one
+/// *component* of a partitioned network: random nodes that reach only each other.
+class RandomStore : public StoreCluster {
  public:
-  PartitionedStore(World& world, const Setup& setup);
+  RandomStore(World& world, const Setup& setup);
 
   std::uint64_t below(std::uint64_t limit) { return random_.below(limit); }
 
-  /// Makes the next component, and returns one of its nodes. It has `copies` owners of the key, and
-  /// all nodes without a copy. If `sloppy`, it has only `copies` nodes of the map, at least one.
+  /// Random eventual requests, and new maps if `moves`. Without moves, a bare quorum of the owners
+  /// of key "x" must read and write it.
+  Nemesis nemesis(bool moves);
+  /// Gives all nodes the latest map, and runs until all moves and requests have ended.
+  void settle();
+  const SlotMap& latest_map() const { return latest_; }
+
+  /// Makes the next component, and returns one of its nodes. Before that, a node may restart and
+  /// slots may move. It has `copies` owners of the key, and all nodes without a copy. If `sloppy`,
+  /// it has only `copies` nodes of the map, at least one.
   NodeId next_component(const std::string& key, std::size_t copies, bool sloppy = false);
 
   /// The owners of the key that are in the component.
@@ -55,10 +50,15 @@ class PartitionedStore : public StoreCluster {
   void expect_success(std::size_t request);
 
  private:
+  void move_slots(Random& random);
+
   grading::Random random_;
   SlotMap latest_;
   std::vector<NodeId> component_;
   std::map<std::string, Values> contexts_;  // by key
 };
+
+/// One run of the nemesis, and then reads of all keys. Strict quorums overlap.
+void request_with_faults(World& world, bool sloppy, bool moves);
 
 }  // namespace octet::store::grader

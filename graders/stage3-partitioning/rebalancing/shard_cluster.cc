@@ -40,9 +40,14 @@ ShardCluster::Observed& ShardCluster::observe(NodeId server) {
   Observed& known = known_[server];
   if (known.handled == world_.handled(server)) return known;
   const View now = view(server);
-  known = {.handled = world_.handled(server), .epoch = now.epoch, .durable = known.durable};
+  const bool has_restarted = known.incarnation != world_.incarnation(server);
+  known = {.handled = world_.handled(server),
+           .incarnation = world_.incarnation(server),
+           .epoch = now.epoch,
+           .durable = known.durable};
   for (const auto& [slot, held] : now.held) {
     if (held.serves) known.serves.insert(slot);
+    if (!held.serves && has_restarted) mark("a server restarts while it gives a slot away");
   }
   return known;
 }
@@ -206,7 +211,6 @@ void ShardCluster::end(std::size_t call, const Result& result) {
                             to_string(called.operation)));
     return;
   }
-  ++done_;
   history_.done(call, result);
   if (Description problem = history_.problem(call); !problem.empty()) {
     world_.fail("nothing is lost or done twice (3b.1, 3b.3)", std::move(problem));

@@ -61,6 +61,10 @@ class ShardCluster {
   /// The result of a call that is done.
   const Result& result(std::size_t call) const { return *calls_.at(call).result; }
   bool is_idle(std::uint64_t client) const;
+  /// A retry of this call reaches the server, perhaps long after the call was done.
+  void resend(std::size_t call, NodeId server) {
+    send_request(server, {calls_.at(call).id, calls_.at(call).operation});
+  }
 
   /// Runs until the call is done.
   Result wait_until_done(std::size_t call);
@@ -84,9 +88,6 @@ class ShardCluster {
   /// 100 kB. Returns what the key has then. Clients must not use it afterwards.
   Found force_compaction(NodeId server, const std::string& key, int large_values = 15);
 
-  /// How many requests of clients are done.
-  std::size_t done_count() const { return done_; }
-
  private:
   struct CallRecord {
     std::uint64_t client = 0;
@@ -104,6 +105,7 @@ class ShardCluster {
   /// What a server has shown after this number of handlers.
   struct Observed {
     std::uint64_t handled = 0;
+    std::uint64_t incarnation = 0;
     std::set<Slot> serves = {};
     Epoch epoch{};
     Epoch durable{};  // the latest epoch that it showed while no record was in flight
@@ -131,7 +133,6 @@ class ShardCluster {
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> direct_replies_;  // by ask()
   std::map<NodeId, Observed> known_;
   std::uint64_t filler_writes_ = 0;
-  std::size_t done_ = 0;
 };
 
 }  // namespace octet::rebalancing::grader

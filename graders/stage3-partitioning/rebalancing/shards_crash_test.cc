@@ -19,7 +19,6 @@ class SlotMover {
         cluster_(world, {21, 4}, assigned_to({21}, 2)),
         map_(cluster_.initial_map()) {}
 
-  ShardCluster& cluster() { return cluster_; }
   NodeId from() const { return owner_of(map_, Slot{0}); }
   NodeId to() const { return from() == NodeId(21) ? 4 : 21; }
 
@@ -56,16 +55,6 @@ class SlotMover {
   int moves_ = 0;
 };
 
-/// While nothing moves, a write must be on disk before the answer Done.
-void expect_done_is_durable(World& world, ShardCluster& cluster) {
-  for (int i = 0; i < 30; ++i) {
-    const std::string key = key_in(cluster.initial_map(), Slot{1}, i);
-    EXPECT_EQ(cluster.written(1, Put{key, "a"}), 1U);
-    world.crash(21).restart(21);
-    EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
-  }
-}
-
 /// Server 21 does not learn that the slot has arrived at server 4. The slot moves on to these
 /// servers, and each server that has given it away is stopped forever.
 void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
@@ -81,6 +70,7 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
     cluster.announce(map = reassigned(map, {next}));
     // A solution may keep the slot until server 21 has heard of its arrival.
     if (!world.run_until([&] { return !cluster.holds(owner, Slot{0}); }, cluster.bound())) break;
+    mark("a server passes a slot on and stops");
     world.crash(owner);
   }
   world.heal();
@@ -92,10 +82,10 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
 GRADED_TEST(Shards, CrashesAtEveryStep, 1,
             "if either server crashes at any step of a move, no acknowledged write is lost, and "
             "the move ends (3b.1, 3b.4)") {
+  grading::expect_marks({"a server passes a slot on and stops"});
   const sim::WorldOptions options{.disk_latency = 5ms, .max_events = 100'000};
   simulate({.options = options}, [](World& world) {
     SlotMover slot(world);
-    expect_done_is_durable(world, slot.cluster());
     for (std::uint64_t handler = 0; handler < 6; ++handler) {
       for (std::size_t effects = 0; effects < 4; ++effects) {
         slot.move(slot.from(), {handler, effects}, 50ms);

@@ -153,42 +153,6 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
   }
 }
 
-/// The slot has arrived at server 4, and server 21 does not know that when the next map comes. Then
-/// the two reach each other at once, or only later.
-void move_on(World& world, NodeId next, bool heals_at_once) {
-  ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
-  SlotMap map = cluster.initial_map();
-  const std::string key = key_in(map, Slot{0});
-  cluster.written(1, Append{key, "a"});
-  cluster.announce(map = reassigned(map, {4}));
-  cluster.wait_until_serving(4);
-  world.isolate(4);
-  const std::size_t call = cluster.call(1, Append{key, "b"});
-  world.run_for(400ms);
-  if (heals_at_once) world.heal();
-  cluster.announce(map = reassigned(map, {next}));
-  world.run_for(heals_at_once ? 100ms : 3s).heal();
-  cluster.wait_until_done(call);
-  cluster.wait_until_settled(map);
-  EXPECT_EQ(cluster.found(2, key), (Found{"ab", 2}));
-}
-
-/// The slot goes to server 4 for the second time, but nothing arrives there. Then a duplicate tells
-/// server 21 that the slot has arrived: it is from the first time.
-void replay_an_old_ack(World& world) {
-  ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
-  SlotMap map = cluster.initial_map();
-  const std::string key = key_in(map, Slot{0});
-  cluster.written(1, Append{key, "a"});
-  world.duplicate(sent_by(4), 800ms);
-  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = reassigned(map, {to}));
-  cluster.announce(map = reassigned(map, {4}));
-  cluster.wait_until_serving(21, false);
-  world.cut_one_way(21, 4).run_for(2s).heal();
-  cluster.wait_until_settled(map);
-  EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
-}
-
 /// An answer of server 9 arrives two moves later, when the slot is to go to server 9 again.
 void hear_an_old_answer(World& world) {
   ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
@@ -259,12 +223,6 @@ GRADED_TEST(
       EXPECT_EQ(cluster.found(2, key_in(map, Slot{0})), (Found{value, value.size()}));
     });
   }
-  // The slot goes to server 4, and 21 does not learn that it has arrived. Then it comes back, or
-  // goes on to server 9.
-  for (const NodeId next : {21, 9}) {
-    for (const bool heals_at_once : {true, false}) simulate(once, move_on, next, heals_at_once);
-  }
-  simulate(twice, replay_an_old_ack);
   simulate(once, hear_an_old_answer);
   simulate(once, compact_before_a_late_copy);
   for (const bool arrives : {true, false}) simulate(once, move_without_an_answer, arrives);

@@ -8,82 +8,68 @@
 namespace octet::rebalancing::grader {
 namespace {
 
-using grading::Random;
+Operation random_operation(const std::string& key, Random& random) {
+  const std::string value = one_in(random, 8) ? "" : fmt::format("{},", random.below(1'000));
+  return one_of<Operation>(random, {Append{key, value}, Append{key, value}, Put{key, value},
+                                    Delete{key}, Get{key}, Get{key}});
+}
 
-/// An operator that makes random maps, and clients with random requests.
-class RandomWorkload {
- public:
-  RandomWorkload(World& world, ShardCluster& cluster)
-      : cluster_(cluster), map_(cluster.initial_map()), random_(world.seed(), "unrest") {}
+/// Slots move to and fro. Each server gets some of the maps, in any order.
+void move_with_faults(World& world) {
+  Random draws(world.seed(), "configuration");
+  const auto servers = ids_of_size(one_of<std::size_t>(draws, {2, 2, 3, 3, 4, 7}));
+  const auto retry = one_of<Duration>(draws, {50ms, 130ms});
+  const std::vector<std::string> keys = {"", "x", "y", std::string("\0k", 2)};
+  std::vector<SlotMap> maps = {assigned_to(servers, one_of<std::uint32_t>(draws, {1, 2, 5}))};
+  ShardCluster cluster(world, servers, maps.front(), retry);
+  std::vector<std::size_t> calls;
 
-  const SlotMap& map() const { return map_; }
-
-  /// Makes the next map. Some servers get it, and some get the one before.
-  void make_map() {
-    const SlotMap before = map_;
-    map_.epoch = Epoch{number(map_.epoch) + 1};
-    for (NodeId& owner : map_.owners) {
-      if (random_.below(2) == 0) owner = any_server();
+  const auto call = [&](NodeId, Random& random) {
+    const std::uint64_t client = 1 + random.below(4);
+    const std::string key = one_of(random, keys);
+    if (cluster.is_idle(client))
+      calls.push_back(cluster.call(client, random_operation(key, random)));
+  };
+  const auto call_or_move = [&](NodeId at, Random& random) {
+    if (one_in(random, 2)) return call(at, random);
+    SlotMap& map = maps.emplace_back(changed(maps.back(), {}));
+    for (NodeId& owner : map.owners) {
+      if (one_in(random, 2)) owner = one_of(random, servers);
     }
-    for (const NodeId id : cluster_.servers()) {
-      const std::uint64_t hears = random_.below(4);
-      if (hears < 2) cluster_.announce(map_, {id});
-      if (hears == 2) cluster_.announce(before, {id});
+    for (const NodeId id : servers) {
+      if (!one_in(random, 3)) cluster.announce(map, {id});
     }
-  }
+  };
+  const auto repeat_a_map = [&](NodeId at, Random& random) {
+    cluster.announce(one_of(random, maps), {at});
+  };
+  const auto repeat_a_call = [&](NodeId at, Random& random) {
+    if (!calls.empty()) cluster.resend(one_of(random, calls), at);
+  };
+  const auto phase = [&](NodeId id) {
+    std::uint64_t hash = 0;
+    for (const auto& [slot, held] : cluster.view(id).held)
+      hash = mix(hash + slots::number(slot)) + (held.serves ? 1 : 0);
+    return hash;
+  };
+  grading::run_nemesis(world, {.nodes = servers,
+                               .timeout = retry,
+                               .turns = one_of<int>(draws, {10, 40}),
+                               .workload = {call_or_move, call, repeat_a_map, repeat_a_call},
+                               .phase = phase});
 
-  void call(std::uint64_t client) {
-    const std::string key = fmt::format("key {}", random_.below(6));
-    const std::string value = fmt::format("{},", ++values_);
-    const std::uint64_t kind = random_.below(8);
-    if (!cluster_.is_idle(client)) return;
-    if (kind < 3) cluster_.call(client, Append{key, value});
-    if (kind == 3) cluster_.call(client, Put{key, value});
-    if (kind == 4) cluster_.call(client, Delete{key});
-    if (kind > 4) cluster_.call(client, Get{key});
-  }
-
- private:
-  NodeId any_server() { return cluster_.servers()[random_.below(cluster_.servers().size())]; }
-
-  ShardCluster& cluster_;
-  SlotMap map_;
-  Random random_;
-  std::uint64_t values_ = 0;
-};
+  if (!cluster.pending_move(maps.back()).empty()) mark("the faults end during a move");
+  cluster.announce_and_settle(maps.back());
+  for (const std::size_t each : calls) cluster.wait_until_done(each);
+  for (const std::string& key : keys) cluster.found(9, key);
+}
 
 GRADED_TEST(Shards, RandomFaults, 1,
             "while slots move, messages are lost and servers crash, clients get linearizable "
             "results (3b.1 to 3b.7)") {
-  for (const std::size_t size : {2U, 4U, 7U}) {
-    const sim::RandomFaults schedule{.nodes = ids_of_size(size),
-                                     .end = 8s,
-                                     .longest = 1500ms,
-                                     .crashes = 4,
-                                     .handler_crashes = 6,
-                                     .pauses = 2,
-                                     .cuts = 3,
-                                     .partitions = 2,
-                                     .slow_disks = 2};
-    std::size_t done = 0;
-    simulate({.options = unreliable, .faults = schedule, .runs = 4}, [&](World& world) {
-      ShardCluster cluster(world, ids_of_size(size), assigned_to({21}, 5));
-      const auto workload = std::make_shared<RandomWorkload>(world, cluster);
-      for (Duration at = 300ms; at < 8s; at += 300ms) {
-        world.at(at, [workload] { workload->make_map(); });
-      }
-      for (Duration at = 10ms; at < 8s; at += 50ms) {
-        world.at(at, [workload, client = 1 + at / 50ms % 4] {
-          workload->call(static_cast<std::uint64_t>(client));
-        });
-      }
-      world.run_for(12s);
-      done += cluster.done_count();
-      cluster.announce_and_settle(workload->map());
-      for (int i = 0; i < 6; ++i) cluster.execute(9, Append{fmt::format("key {}", i), "."});
-    });
-    EXPECT_GT(done, 4 * 20U) << "too few requests are done for this test to mean anything";
-  }
+  grading::expect_marks(
+      {"a server restarts while it gives a slot away", "the faults end during a move"});
+  simulate({.options = limited, .runs = 400}, move_with_faults);
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 
-#include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// Copies are compared wherever they are.
@@ -27,29 +26,6 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
   wait_until_equal(store);
 }
 
-/// One copy moves to a node that has none, while it is behind.
-void move_a_copy(World& world) {
-  StoreCluster store(world, {.nodes = 4, .reads = 1, .writes = 1});
-  const auto owners = store.owners("x");
-  const NodeId new_owner = store.others("x").front();
-  store.write(owners[0], "deleted", "1");
-  wait_until_equal(store);
-  world.isolate(owners[2]);
-  store.write(owners[0], "x", "1");
-  store.write(owners[2], "y", "1");
-  store.replace(owners[0], "deleted", std::nullopt);
-  const SlotMap map = changed(store.map(), {{slots_of(store.map(), "x").back(), new_owner}});
-  world.heal();
-  store.announce(map, store.nodes());
-  world.run_for(store.repair_bound());
-  wait_until_equal(store);
-  for (const auto& [key, values] :
-       std::map<std::string, Values>{{"x", {"1"}}, {"y", {"1"}}, {"deleted", {}}}) {
-    wait_until_held(store, new_owner, key, values,
-                    "it now owns a slot of the partition, and the other copies have that (3f.4)");
-  }
-}
-
 /// A copy moves away, changes there, and moves back. The other copy has missed the change.
 void move_a_copy_there_and_back(World& world) {
   StoreCluster store(world, {.nodes = 3, .members = 2, .copies = 2, .reads = 1, .writes = 1});
@@ -71,27 +47,6 @@ void move_a_copy_there_and_back(World& world) {
   world.heal();
   wait_until_equal(store);
   wait_until_held(store, owners[1], "x", {"2"}, "the other copy has that value (3f.4)");
-}
-
-/// All copies have moved to other nodes, and two of them have a value of their own. The old owners
-/// get the messages of their last comparisons a second time.
-void move_all_copies(World& world) {
-  StoreCluster store(world, {.nodes = 6, .members = 3, .reads = 1, .writes = 1});
-  const std::vector<NodeId> new_owners = store.others("x");
-  const std::vector<NodeId> owners = store.owners("x");
-  world.isolate(owners.back());
-  store.write(owners.front(), "early", "1");
-  world.run_for(store.request_bound()).heal().duplicate(every_message, store.repair_bound());
-  wait_until_equal(store);
-  world.heal();
-  const SlotMap map = next_map(store.map(), new_owners);
-  store.announce(map, store.nodes());
-  world.run_for(store.repair_bound());  // they have moved
-  world.isolate(new_owners.back());
-  store.write(new_owners.front(), "x", "1");
-  store.write(new_owners.back(), "y", "1");
-  world.run_for(store.request_bound()).heal();
-  wait_until_equal(store);
 }
 
 /// Fewer nodes than copies, or partitions that share nodes. One node has missed some keys.
@@ -126,9 +81,7 @@ GRADED_TEST(AntiEntropy, AnyTwoCopiesConverge, 1,
       simulate({}, leave_two, one, other, 20U);
     }
   }
-  simulate({}, move_a_copy);
   simulate({}, move_a_copy_there_and_back);
-  simulate({}, move_all_copies);
   simulate({}, share_nodes, 2, 3, 2);
   simulate({}, share_nodes, 1, 3, 1);
   simulate({}, share_nodes, 3, 1, 2);

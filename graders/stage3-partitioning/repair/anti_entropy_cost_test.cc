@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/repair/repairs.h"
+#include "runtime/describe.h"
 
 /// What it costs to compare copies.
 namespace octet::store::grader {
@@ -76,10 +77,52 @@ void compare_many_keys(World& world) {
                  "after one copy has moved and another node has restarted, with equal copies");
 }
 
+/// A node misses 80 values, each of which fills a batch. They are new, or replace older ones. With
+/// one copy it gets them as hints, while another owner stays away.
+void repair_in_batches(World& world, std::uint32_t copies, bool replaces) {
+  const std::string value(10'000, 'v');
+  StoreCluster store(world, {.partitions = 3,
+                             .copies = copies,
+                             .reads = 1,
+                             .writes = 1,
+                             .sloppy = copies == 1,
+                             .repair_interval = 5s,
+                             .max_batch_bytes = value.size()});
+  const NodeId writer = store.nodes().front();
+  const NodeId away = store.nodes().back();
+  Values keys;
+  for (std::size_t i = 0, missed = 0; missed < 80; ++i) {
+    const bool is_missed = store.owners(key_of(i)).front() == away;
+    if (is_missed) ++missed;
+    if (is_missed || (copies == 1 && i < 20)) keys.push_back(key_of(i));
+  }
+  for (const std::string& key : replaces ? keys : Values()) store.write(writer, key, "old");
+  wait_until_equal(store);
+  world.crash(store.nodes()[1]).isolate(away);
+  for (const std::string& key : keys) store.replace(writer, key, value);
+  world.run_for(store.request_bound()).heal().duplicate(sent_to(writer), store.repair_bound());
+  const auto traffic = measure(world);
+  world.run_for(store.repair_bound());
+  for (const std::string& key : keys) {
+    if (store.owners(key).front() != away || local_values(store, away, key) == Values{value})
+      continue;
+    fail(describe("{} must get 80 batches in the time of 3f.4, but lacks the value of {} (3f.5)",
+                  name(away), in_quotes(key)));
+  }
+  EXPECT_LE(traffic->largest, 20 * value.size())
+      << "bytes in one message, although max_batch_bytes is " << value.size() << " (3f.5)";
+
+  // The duplicates ask the writer for keys that it no longer has.
+  world.crash(writer).restart_with_empty_disk(writer).drop(every_message).run_for(10s);
+}
+
 GRADED_TEST(AntiEntropy, CostFollowsTheDifference, 1,
             "comparing costs little when copies are equal, and otherwise in proportion to what "
             "differs (3f.5)") {
   grading::simulate_untraced({.max_events = 1'000'000}, compare_many_keys);
+  grading::simulate_untraced(limited, [](World& world) { repair_in_batches(world, 2, false); });
+  grading::simulate_untraced(limited, [](World& world) { repair_in_batches(world, 2, true); });
+  grading::simulate_untraced(limited, [](World& world) { repair_in_batches(world, 1, false); });
 }
 
 }  // namespace

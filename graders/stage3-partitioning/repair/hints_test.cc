@@ -239,6 +239,7 @@ void crash_the_owner(World& world) {
   const auto has_it = [&] { return local_values(store, store.away, "") == Values{"hinted"}; };
   if (!world.run_until(has_it, store.repair_bound())) fail("no hint reaches the owner (3f.2)");
   if (world.is_durable(store.away)) return;  // this solution shows only what is on disk
+  mark("an owner crashes before a hint is on its disk");
   const std::size_t on_disk = world.durable_records(store.away).size();
   world.run_for(50ms).crash(store.away);  // an answer would have arrived by now
   // A crash may keep some writes that were in flight to the disk. This one does not.
@@ -286,6 +287,7 @@ void confirm_one_of_two(World& world, bool same_write) {
 GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 1,
             "a fallback keeps a hint until the owner confirms that exactly this copy is on its "
             "disk (3f.2)") {
+  grading::expect_marks({"an owner crashes before a hint is on its disk"});
   for (const Duration interval : {Duration(1s), Duration(1h)}) simulate({}, lose_answers, interval);
   simulate({}, crash_the_owner);
   for (const char* second : {"second", "first"}) simulate({}, hint_more, second);

@@ -76,7 +76,7 @@ void repair_what_looks_equal(World& world, bool deletes) {
 
 /// Random writes reach few copies or fallbacks. A read reaches exactly R, so all of them answer it.
 void read_under_partitions(World& world, bool sloppy) {
-  PartitionedStore store(world, random_setup(world, sloppy));
+  RandomStore store(world, random_setup(world, sloppy));
   for (int round = 0; round < 12; ++round) {
     for (int i = 0; i < 2; ++i) {
       store.wait(store.random_write(store.next_component("x", store.config().writes, sloppy), "x"));

@@ -1,4 +1,5 @@
 
+#include <set>
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 #include "runtime/describe.h"
@@ -7,48 +8,58 @@
 namespace octet::store::grader {
 namespace {
 
-const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
-                                                 .duplication = 5_percent,
-                                                 .long_delay = 2_percent,
-                                                 .max_delay = 5s},
-                                     .max_events = 1'000'000};
+/// What the copies of one node have held in its current incarnation.
+struct CopyHistory {
+  std::uint64_t incarnation = 0;
+  std::uint64_t handled = 0;
+  std::map<Slot, std::set<std::string>> last = {};
+  std::map<Slot, std::set<std::string>> ever = {};
+};
 
-const sim::RandomFaults schedule{.nodes = nodes_of_size(5),
-                                 .begin = 500ms,
-                                 .end = 6s,
-                                 .longest = 3s,
-                                 .crashes = 5,
-                                 .handler_crashes = 5,
-                                 .cuts = 4,
-                                 .partitions = 3,
-                                 .slow_disks = 2};
+/// No two writes have the same value, so a value that has left a copy must never return.
+Description check_copies(const StoreCluster& store, NodeId node, CopyHistory& history) {
+  const World& world = store.world();
+  if (!world.is_up(node) || history.handled == world.handled(node)) return "";
+  if (history.incarnation != world.incarnation(node)) history = {world.incarnation(node)};
+  history.handled = world.handled(node);
+  if (world.is_durable(node)) return "";  // views are slow, and each change is written to disk
+  for (const auto& [slot, keys] : store.view(node).slots) {
+    std::set<std::string> now;
+    for (const auto& [key, values] : keys) now.insert(values.begin(), values.end());
+    for (const std::string& value : now) {
+      if (history.ever[slot].insert(value).second || history.last[slot].contains(value)) continue;
+      return describe("{} must not bring a replaced value back, but has {} again (3f.1)",
+                      name(node), in_quotes(value));
+    }
+    history.last[slot] = std::move(now);
+  }
+  return "";
+}
 
-/// Checks one copy of each key, since all copies are equal.
-void expect_nothing_lost(const StoreCluster& store) {
+void repair_after_faults(World& world) {
+  RandomStore store(world, random_setup(world, world.seed() % 3 > 0, 700ms));
+  for (const NodeId node : store.nodes()) {
+    world.always("a repair undoes nothing (3f.1)",
+                 [&store, node, history = CopyHistory()]() mutable {
+                   return check_copies(store, node, history);
+                 });
+  }
+  Nemesis nemesis = store.nemesis(world.seed() % 2 == 0);
+  nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
+    if (healthy == store.nodes()) return store.settle();
+    mark("copies must become equal while nodes are away");
+    wait_until_equal(store, without(store.nodes(), healthy));
+  };
+  run_nemesis(world, nemesis);
+  store.write(store.nodes().front(), "x", "the last");
+  wait_for_handoff(store);
+  wait_until_equal(store);
   for (const std::string& key : workload_keys) {
-    const Values values = local_values(store, store.owners(key).front(), key);
+    const Values values = local_values(store, owners_of(store.latest_map(), key).front(), key);
     const Description violation = store.checker().check_final_values(key, values);
     if (!violation.empty())
       fail(describe("after all repairs a copy is wrong: {} (3f.4)", violation));
   }
-}
-
-void repair_after_random_faults(const Setup& setup) {
-  constexpr std::uint64_t runs = 4;
-  std::size_t done = 0;
-  simulate({.options = faulty_world, .faults = schedule, .runs = runs}, [&](World& world) {
-    StoreCluster store(world, setup);
-    schedule_requests(store, 40ms, 6s);
-    world.run_for(7s);
-    store.wait_for_all();
-    done += store.success_count();
-    wait_for_handoff(store);
-    wait_until_equal(store);
-    world.run_for(5s);  // messages from the time of faults that are still delayed
-    wait_until_equal(store);
-    expect_nothing_lost(store);
-  });
-  EXPECT_GT(done, runs * 30U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
 /// One of four nodes stays down. Each of the others misses a third of the writes, and keeps hints
@@ -95,9 +106,9 @@ GRADED_TEST(
     AntiEntropy, RandomFaults, 1,
     "after random faults, copies become equal and hold all that was Stored and not replaced "
     "(3f.1 to 3f.4)") {
-  for (const bool sloppy : {false, true}) {
-    repair_after_random_faults({.nodes = 5, .partitions = 5, .copies = 3, .sloppy = sloppy});
-  }
+  grading::expect_marks(
+      {"copies must become equal while nodes are away", "the faults end during a move"});
+  simulate({.runs = 100}, repair_after_faults);
   simulate({}, repair_without_one, 1U, 100U);
   simulate({}, repair_without_one, 3U, 8U);
 }

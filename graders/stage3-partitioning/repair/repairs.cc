@@ -40,6 +40,21 @@ Description difference(const Copy& one, const Copy& other) {
   return one.keys.size() == other.keys.size() ? "" : difference(other, one);
 }
 
+/// How two copies of a partition differ. Nodes that are down do not count.
+Description difference(const StoreCluster& store, const std::vector<NodeId>& except) {
+  std::map<slots::Partition, Copy> first;
+  for (const NodeId node : without(store.nodes(), except)) {
+    if (!store.world().is_up(node)) continue;
+    for (const auto& [slot, keys] : store.view(node).slots) {
+      const Copy copy{node, live_keys(keys)};
+      const auto [place, is_first] = first.try_emplace(partition_of(store.map(), slot), copy);
+      if (is_first) continue;
+      if (Description found = difference(place->second, copy); !found.empty()) return found;
+    }
+  }
+  return "";
+}
+
 Description hints_left(const StoreCluster& store) {
   for (const NodeId node : store.nodes()) {
     if (!store.world().is_up(node)) continue;
@@ -75,20 +90,6 @@ Values local_values(const StoreCluster& store, NodeId node, const std::string& k
   return {};
 }
 
-Description difference(const StoreCluster& store) {
-  std::map<slots::Partition, Copy> first;
-  for (const NodeId node : store.nodes()) {
-    if (!store.world().is_up(node)) continue;
-    for (const auto& [slot, keys] : store.view(node).slots) {
-      const Copy copy{node, live_keys(keys)};
-      const auto [place, is_first] = first.try_emplace(partition_of(store.map(), slot), copy);
-      if (is_first) continue;
-      if (Description found = difference(place->second, copy); !found.empty()) return found;
-    }
-  }
-  return "";
-}
-
 std::vector<NodeId> hint_holders(const StoreCluster& store, Slot slot, const std::string& key) {
   std::vector<NodeId> nodes;
   for (const NodeId node : store.nodes()) {
@@ -100,9 +101,9 @@ std::vector<NodeId> hint_holders(const StoreCluster& store, Slot slot, const std
   return nodes;
 }
 
-void wait_until_equal(const StoreCluster& store) {
+void wait_until_equal(const StoreCluster& store, const std::vector<NodeId>& except) {
   const Description found =
-      wait(store.world(), store.repair_bound(), [&] { return difference(store); });
+      wait(store.world(), store.repair_bound(), [&] { return difference(store, except); });
   if (found.empty()) return;
   fail(describe("all copies must be equal after {} without faults and requests, but {} (3f.4)",
                 codec::duration_text(store.repair_bound()), found));

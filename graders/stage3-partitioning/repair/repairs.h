@@ -14,15 +14,11 @@ namespace octet::store::grader {
 /// The values of the key in the first copy that this node serves.
 Values local_values(const StoreCluster& store, NodeId node, const std::string& key);
 
-/// How two copies of a partition differ, as a sentence; empty if none do. Nodes that are down do
-/// not count.
-Description difference(const StoreCluster& store);
-
 /// The nodes that hold a hint of the key for this slot.
 std::vector<NodeId> hint_holders(const StoreCluster& store, Slot slot, const std::string& key);
 
 /// These run until the condition holds. The world fails when that takes too long.
-void wait_until_equal(const StoreCluster& store);
+void wait_until_equal(const StoreCluster& store, const std::vector<NodeId>& except = {});
 void wait_for_handoff(const StoreCluster& store);
 /// By default within the time of a repair (3f.4).
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,

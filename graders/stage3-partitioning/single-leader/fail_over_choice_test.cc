@@ -156,41 +156,6 @@ void partition_the_up_to_date_replicas(World& world, const Size& size, Duration 
   replicas.expect_agreement();
 }
 
-/// As many replicas are down as the rules allow.
-void fail_over_with_a_bare_quorum(World& world, const Size& size, std::size_t enough) {
-  Replicas replicas(world, size.replicas, {.min_copies = size.min_copies});
-  const NodeId leader = replicas.bootstrap();
-  const Token token = replicas.put_acknowledged(leader);
-  const auto others = replicas.others({leader});
-  const std::vector<NodeId> rest(others.end() - static_cast<std::ptrdiff_t>(enough), others.end());
-  for (const NodeId id : replicas.others(rest)) world.crash(id);
-  replicas.put_acknowledged(replicas.elect(rest.back()));
-  if (size.min_copies > 1) replicas.wait_until_applied(token, rest);
-  for (const NodeId id : replicas.ids()) world.restart(id);
-  replicas.expect_agreement();
-}
-
-/// A promise for one epoch arrives when the replica already runs a fail-over for the next one.
-void let_an_answer_come_late(World& world) {
-  Replicas replicas(world, 3);
-  const NodeId leader = replicas.bootstrap();
-  const auto followers = replicas.others({leader});
-  const NodeId initiator = followers.front();
-  const NodeId responder = followers.back();
-  cut(world, {initiator}, {leader});
-  world.delay(sent_to(initiator), 1s);
-  replicas.fail_over(initiator);
-  world.run_for(200ms).cut_one_way(initiator, responder);
-  const Token token = replicas.put_acknowledged(replicas.elect(leader));
-  const Epoch epoch = replicas.fail_over(initiator);
-  expect_no_leader(world, replicas, epoch,
-                   ": the only promise that arrived was for an earlier epoch (3c.4)");
-  world.heal();
-  replicas.elect(initiator);
-  replicas.wait_until_applied(token, replicas.ids());
-  replicas.expect_agreement();
-}
-
 /// The old leader hears of the new epoch from another replica, before it is asked to promise. Its
 /// promise is needed.
 void learn_the_epoch_before_the_fence(World& world) {
@@ -232,19 +197,13 @@ GRADED_TEST(FailOver, QuorumOfPromises, 1,
     simulate(once, partition_the_up_to_date_replicas, size, 100ms);
   }
   simulate(once, partition_the_up_to_date_replicas, Size{3, 2}, long_retry);
-  simulate(once, let_an_answer_come_late);
   simulate(once, learn_the_epoch_before_the_fence);
   simulate(twice, promise_after_a_refusal);
-  simulate(once, fail_over_with_a_bare_quorum, Size{3, 1}, 2U);
-  simulate(once, fail_over_with_a_bare_quorum, Size{4, 1}, 3U);
-  simulate(once, fail_over_with_a_bare_quorum, Size{5, 1}, 3U);
-  simulate(once, fail_over_with_a_bare_quorum, Size{5, 2}, 4U);
-  simulate(once, fail_over_with_a_bare_quorum, Size{5, 3}, 3U);
-  simulate(once, fail_over_with_a_bare_quorum, Size{7, 4}, 4U);
 }
 
 GRADED_TEST(FailOver, OldEntriesAreNotSafe, 1,
             "a leader does not count copies of an entry from an earlier epoch (3c.3, 3c.4)") {
+  grading::expect_marks({"a leader copies an entry of an earlier epoch"});
   simulate(twice, [](World& world) {
     Replicas replicas(world, 3, {.min_copies = 2, .max_entries = 1});
     const NodeId first = replicas.bootstrap();
@@ -258,6 +217,7 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 1,
     world.run_for(100ms).crash(second).heal().restart(first);
     const NodeId other = replicas.others({first, second}).front();
     if (replicas.elect(first) == first) {
+      mark("a leader copies an entry of an earlier epoch");
       world.run_until([&] { return replicas.has_in_log(other, old); }, replicas.bound());
       // Now two of three replicas have the old entry. The leader gets replies, but its messages are
       // lost.

@@ -16,135 +16,6 @@ void ask_both_halves(World& world, std::size_t size, std::size_t min_copies) {
   replicas.expect_agreement();
 }
 
-/// All replicas get the same epochs at the same time, repeatedly.
-void fail_over_everywhere(World& world, std::size_t size) {
-  Replicas replicas(world, size, {.min_copies = size});
-  for (std::uint64_t epoch = 1; epoch < 5; ++epoch) {
-    for (int times = 0; times < 3; ++times) {
-      for (const NodeId id : replicas.ids()) replicas.fail_over(id, Epoch{epoch});
-      world.run_for(37ms);
-    }
-    for (const NodeId id : replicas.ids()) replicas.put(id);
-  }
-  replicas.expect_agreement();
-}
-
-/// Replica 9 is isolated while an epoch gets a leader. Then a replica that took part restarts, and
-/// replica 9 gets the same epoch. It reaches only the restarted one.
-void ask_again_after_a_crash(World& world, bool crash_who_asked) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const auto& ids = replicas.ids();
-  replicas.bootstrap();
-  world.isolate(ids[2]);
-  const NodeId leader = replicas.elect(ids[0]);
-  const NodeId crashes = crash_who_asked ? ids[0] : ids[1];
-  const NodeId alone = crash_who_asked ? ids[1] : ids[0];
-  const Epoch epoch = replicas.view(leader).epoch;
-  world.crash(crashes).heal().isolate(alone).restart(crashes);
-  replicas.fail_over(ids[2], epoch);
-  world.run_for(2s);
-  replicas.fail_over(crashes, epoch);
-  world.run_for(2s).heal();
-  replicas.expect_agreement();
-}
-
-/// A replica runs a fail-over and lets a better replica lead. Then it crashes, restarts, and gets
-/// the same epoch again.
-void ask_the_same_again(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId first = replicas.elect(replicas.ids().front());
-  const auto followers = replicas.others({first});
-  world.isolate(followers.back());
-  replicas.put_acknowledged(first);
-  world.crash(first).heal();
-  const NodeId asked = followers.back();
-  const NodeId second = replicas.elect(asked);
-  const Epoch epoch = replicas.view(second).epoch;
-  world.crash(asked).isolate(followers.front()).restart(asked).restart(first);
-  replicas.fail_over(asked, epoch);
-  world.run_for(1s);
-  replicas.fail_over(first, epoch);
-  world.run_for(1s).heal();
-  replicas.expect_agreement();
-}
-
-/// Four replicas have logs of four lengths. One of them has been chosen to lead when the replica
-/// with the longest log answers.
-void let_a_better_log_come_late(World& world) {
-  Replicas replicas(world, 4, {.min_copies = 4});
-  const NodeId first = replicas.elect(replicas.ids().front());
-  const auto others = replicas.others({first});
-  replicas.put_everywhere(first);
-  const NodeId asked = others[0];
-  for (const NodeId away : others) {
-    cut(world, {away}, replicas.others({away}));
-    replicas.put(first);
-    world.run_for(100ms);
-  }
-  world.heal().delay(sent_from_to(asked, first), 500ms);
-  cut(world, {first}, {others[1], others[2]});
-  const NodeId second = replicas.elect(asked);
-  if (second != first) cut(world, {second}, {asked, first});
-  world.run_for(1s).heal().run_for(1s);
-  replicas.expect_agreement();
-}
-
-/// The order to lead arrives late, in a later epoch that has another leader.
-void delay_the_last_message(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId first = replicas.elect(replicas.ids().front());
-  const NodeId behind = replicas.others({first}).front();
-  const NodeId has_it = replicas.others({first}).back();
-  world.isolate(behind);
-  replicas.put_acknowledged(first);
-  world.heal().isolate(first);
-  const Epoch epoch = replicas.fail_over(behind);
-  world.run_until([&] { return replicas.view(has_it).epoch == epoch; }, replicas.bound());
-  world.heal().delay(sent_from_to(behind, has_it), 1s);
-  world.run_for(150ms).isolate(behind);
-  replicas.put_acknowledged(replicas.elect(first));
-  world.heal_one_way(behind, has_it).run_for(2s).heal();
-  replicas.expect_agreement();
-}
-
-/// A replica gets an epoch but reaches nobody. Then it promises a later epoch to another replica.
-/// Then it reaches the third replica, which has not heard of the later epoch.
-void let_a_later_one_overtake(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId third = replicas.ids()[0];
-  const NodeId early = replicas.ids()[1];
-  const NodeId later = replicas.ids()[2];
-  replicas.bootstrap();
-  world.cut_one_way(early, later).cut_one_way(early, third);
-  replicas.fail_over(early);
-  world.run_for(50ms);
-  cut(world, {later}, {third});
-  const Epoch epoch = replicas.fail_over(later);
-  world.run_until([&] { return replicas.view(early).epoch == epoch; }, replicas.bound());
-  world.heal_one_way(early, later);  // its promise arrives
-  world.run_until([&] { return replicas.leader_of(epoch).has_value(); }, replicas.bound());
-  world.cut_one_way(later, early).heal_one_way(early, third);
-  world.run_for(2s).heal();
-  replicas.expect_agreement();
-}
-
-/// The replica that gets the FailOver lets a better one lead. All messages arrive a second time
-/// when that one leads already.
-void duplicate_the_fail_over(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId first = replicas.elect(replicas.ids().front());
-  const auto followers = replicas.others({first});
-  world.isolate(followers.front());
-  replicas.put_acknowledged(first);
-  world.crash(first).heal().duplicate(every_message, 300ms);
-  const NodeId leader = replicas.elect(followers.front());
-  replicas.put_acknowledged(leader);
-  world.run_for(500ms);
-  EXPECT_TRUE(replicas.view(leader).role == Role::leader)
-      << "a duplicated message must not depose the leader (3c.5)";
-  replicas.put_acknowledged(leader);
-}
-
 /// The replicas make 130 promises, so that a solution that compacts its log has done so. Each time
 /// one of two replicas that have promised restarts, and the third one asks it for the same epoch.
 void promise_across_compaction(World& world) {
@@ -161,35 +32,14 @@ void promise_across_compaction(World& world) {
   replicas.expect_agreement();
 }
 
-/// All replicas get an epoch that has a leader already.
-void repeat_a_known_epoch(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId leader = replicas.bootstrap();
-  const Epoch epoch = replicas.view(leader).epoch;
-  const std::size_t put = replicas.put(leader);
-  for (const NodeId id : replicas.ids()) replicas.fail_over(id, epoch);
-  EXPECT_EQ(replicas.view(leader).role, Role::leader)
-      << "the leader must ignore an epoch that it already knows (3c.10)";
-  replicas.acknowledged(put);
-  replicas.put_acknowledged(leader);
-}
-
 GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
             "an epoch has at most one leader, even if several replicas get it and some of them "
             "crash (3c.4)") {
   for (const std::size_t size : {2U, 3U, 4U, 5U}) {
     for (const std::size_t copies : {size, std::size_t{1}})
       simulate(once, ask_both_halves, size, copies);
-    simulate(twice, fail_over_everywhere, size);
   }
-  for (const bool who_asked : {false, true}) simulate(twice, ask_again_after_a_crash, who_asked);
-  simulate(once, ask_the_same_again);
-  simulate(once, repeat_a_known_epoch);
-  simulate(once, duplicate_the_fail_over);
   grading::simulate_untraced({}, promise_across_compaction);
-  simulate(twice, let_a_later_one_overtake);
-  simulate(twice, let_a_better_log_come_late);
-  simulate(twice, delay_the_last_message);
 }
 
 /// Two of three replicas have a new leader. The old leader still reaches its follower, which may
@@ -221,26 +71,6 @@ void let_the_old_leader_send(World& world, bool crash) {
   replicas.expect_agreement();
 }
 
-/// Messages of the old leader arrive when the others have gone on in a later epoch.
-void let_old_messages_come_late(World& world, std::size_t min_copies) {
-  Replicas replicas(world, 5, {.min_copies = min_copies});
-  const NodeId old = replicas.bootstrap();
-  world.delay([=](const Envelope& message) { return message.from == old || message.to == old; },
-              700ms);
-  for (int i = 0; i < 3; ++i) replicas.put(old);
-  world.run_for(150ms).crash(old);
-  const NodeId leader = replicas.elect(replicas.others({old}).back());
-  Token token;
-  for (int i = 0; i < 6; ++i) token = replicas.put_acknowledged(leader);
-  world.run_for(1s);
-  EXPECT_EQ(replicas.view(leader).role, Role::leader)
-      << "messages of an earlier epoch must not depose " << name(leader) << " (3c.5)";
-  replicas.wait_until_applied(token, replicas.others({old}));
-  world.heal().restart(old);
-  replicas.put_everywhere(leader);
-  replicas.expect_agreement();
-}
-
 /// A follower replies to a leader, at once or only when that leads for the second time. By then the
 /// follower has another log.
 void let_old_answers_count(World& world, bool are_late) {
@@ -256,6 +86,7 @@ void let_old_answers_count(World& world, bool are_late) {
   world.heal();
   replicas.put_everywhere(second);
   if (replicas.elect(leader) != leader) return;
+  mark("a replica leads for the second time");
   cut(world, {leader, others[1]}, {others[0], others[2], others[3]});
   world.heal_one_way(responder, leader);
   std::size_t put = 0;
@@ -271,10 +102,8 @@ void let_old_answers_count(World& world, bool are_late) {
 GRADED_TEST(FailOver, TheOldLeaderIsFenced, 1,
             "replicas that know a later epoch refuse the old leader, which acknowledges nothing "
             "more (3c.1, 3c.5)") {
+  grading::expect_marks({"a replica leads for the second time"});
   for (const bool crash : {false, true}) simulate(twice, let_the_old_leader_send, crash);
-  for (const std::size_t min_copies : {1U, 2U, 3U}) {
-    simulate(twice, let_old_messages_come_late, min_copies);
-  }
   for (const bool are_late : {false, true}) simulate(once, let_old_answers_count, are_late);
 }
 

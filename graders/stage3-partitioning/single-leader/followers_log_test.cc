@@ -132,6 +132,10 @@ void name_the_leader_while_behind(World& world) {
         << name(behind) << " must name the leader, from which it has received messages (3c.11)";
     world.run_for(4ms);
   }
+  world.isolate(leader);
+  replicas.fail_over(leader);
+  EXPECT_NE(replicas.expect<NotLeader>(replicas.put(leader)).leader, leader)
+      << "a replica that answers NotLeader must not name itself (3c.11)";
 }
 
 GRADED_TEST(Followers, ReplicasConverge, 1,
@@ -146,40 +150,19 @@ GRADED_TEST(Followers, ReplicasConverge, 1,
   simulate(once, name_the_leader_while_behind);
 }
 
-/// Some messages are delayed, others are duplicated.
-void delay_and_duplicate(World& world) {
-  auto random = std::make_shared<grading::Random>(world.seed(), "late messages");
-  world.delay([random](const Envelope&) { return random->below(3) == 0; }, 150ms);
-  world.duplicate([random](const Envelope&) { return random->below(3) == 0; }, 400ms);
-}
-
 GRADED_TEST(Followers, InOrderAndOnce, 1,
             "followers apply each entry once, in the leader's order, though messages are lost, "
             "duplicated and reordered (3c.2, 3c.3)") {
-  for (const std::size_t size : {2U, 3U, 5U}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {
-      Replicas replicas(world, size, {.max_entries = 3});
-      const NodeId leader = replicas.elect(replicas.ids().front());
-      const NodeId last = replicas.others({leader}).back();
-      delay_and_duplicate(world);
-      for (int round = 0; round < 4; ++round) {
-        for (int i = 0; i < 5; ++i) {
-          replicas.add(leader);
-          world.run_for(15ms);
-        }
-        // The follower hears the leader, but the leader does not hear the follower.
-        world.cut_one_way(last, leader).run_for(300ms).heal_one_way(last, leader);
-        world.crash(last).run_for(50ms).restart(last).run_for(100ms);
-      }
-      world.heal();
-      replicas.wait_until_applied(replicas.acknowledged(replicas.add(leader)), replicas.ids());
-      const auto adds = static_cast<std::int64_t>(4 * 5 + 1);
-      for (const NodeId id : replicas.ids()) {
-        EXPECT_EQ(replicas.view(id).values.at("counter"), std::to_string(adds * (adds + 1) / 2))
-            << name(id) << " must show the sum of 1 to " << adds << ": each Add counts once (3c.3)";
-      }
-    });
-  }
+  simulate({.options = limited, .runs = 40}, [](World& world) {
+    Replicas replicas(world, 2 + world.seed() % 4, {.max_entries = 3});
+    const NodeId leader = replicas.elect(replicas.ids().front());
+    grading::run_nemesis(world, {.nodes = replicas.ids(),
+                                 .timeout = replicas.config().retry_interval,
+                                 .turns = 12,
+                                 .may_crash = [&](NodeId id) { return id != leader; },
+                                 .workload = {[&](NodeId, Random&) { replicas.add(leader); }}});
+    replicas.put_everywhere(leader);
+  });
 }
 
 /// Fails the world if a message has more than `max_entries` values that contain `mark`.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "graders/harness/coverage.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
 
@@ -175,6 +176,7 @@ Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, c
         name(id), to_string(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
   }
   if (known.is_new || common_prefix == known.log.size()) return "";
+  grading::mark("a replica removes entries");
   const Description entry = to_string(known.log[common_prefix], Index{common_prefix + 1});
   if (common_prefix < number(known.applied) && config_.min_copies > 1) {
     return describe(

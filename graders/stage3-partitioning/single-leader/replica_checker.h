@@ -30,6 +30,7 @@ class ReplicaChecker {
 
   /// The leaders so far, by epoch.
   const std::map<Epoch, NodeId>& leaders() const { return leaders_; }
+  bool leads(NodeId id) const { return known_.at(id).role == Role::leader; }
 
   /// The log that this replica showed last, possibly before it crashed.
   const std::vector<Entry>& log_of(NodeId id) const { return known_.at(id).log; }

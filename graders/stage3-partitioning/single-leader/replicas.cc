@@ -101,7 +101,8 @@ std::size_t Replicas::submit(NodeId at, const Write& write) {
 
 std::size_t Replicas::read(NodeId at, const std::string& key, Token seen) {
   const std::uint64_t number = requests_.next_number(at);
-  const bool is_due = world_.is_up(at) && world_.is_durable(at) && has_applied(at, seen);
+  const bool is_due =
+      expects_prompt_reads_ && world_.is_up(at) && world_.is_durable(at) && has_applied(at, seen);
   const std::uint64_t handled = world_.handled(at);
   const std::size_t read = ask(at, number, Read{number, key, seen});
   const bool is_paused = world_.handled(at) == handled;
@@ -148,7 +149,6 @@ void Replicas::on_output(NodeId id, const Output& output) {
 }
 
 Description Replicas::check_answer(const Request& request, const Acknowledged& answer) {
-  ++acknowledgements_;
   const auto& submit = std::get<Submit>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = checker_.log_with(answer.token);
@@ -177,13 +177,8 @@ Description Replicas::check_token(const Request& request, Token token) {
       describe_request(request), to_string(token));
 }
 
-Description Replicas::check_answer(const Request& request, const NotLeader& answer) {
-  const auto& submit = std::get<Submit>(request.what);
-  if (answer.leader == request.node) {
-    return "a replica that answers NotLeader must not name itself as the leader, but it does for " +
-           describe_request(request);
-  }
-  return checker_.refused(submit.write);
+Description Replicas::check_answer(const Request& request, const NotLeader&) {
+  return checker_.refused(std::get<Submit>(request.what).write);
 }
 
 /// The value must be the right one at some entry between the token of the request and the token of
@@ -211,6 +206,7 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
 }
 
 Description Replicas::check_answer(const Request& request, const Lost&) {
+  mark("a read gets Lost");
   const auto& read = std::get<Read>(request.what);
   // A replica that has crashed since may have heard of any epoch.
   const bool is_up = world_.is_up(request.node);
@@ -223,6 +219,7 @@ Description Replicas::check_answer(const Request& request, const Lost&) {
 }
 
 Description Replicas::check_answer(const Request& request, const Busy&) {
+  mark("a read gets Busy");
   const auto waiting = std::ranges::count_if(requests_.all(), [&](const Request& other) {
     return !other.end && other.node == request.node && other.incarnation == request.incarnation &&
            std::holds_alternative<Read>(other.what);

@@ -98,7 +98,8 @@ class Replicas {
   /// acknowledged, all replicas must reach the same log and values, and no read may go on waiting.
   void expect_agreement();
 
-  std::size_t acknowledgements() const { return acknowledgements_; }
+  /// From now on, a replica that has applied the token of a read must answer at once (3c.7).
+  void expect_prompt_reads() { expects_prompt_reads_ = true; }
 
  private:
   std::size_t ask(NodeId at, std::uint64_t number, const Input& input);
@@ -121,7 +122,7 @@ class Replicas {
   std::uint64_t number_of_last_epoch_ = 0;
   std::uint64_t last_value_ = 0;
   Requests requests_;
-  std::size_t acknowledgements_ = 0;
+  bool expects_prompt_reads_ = false;
 };
 
 }  // namespace octet::single_leader::grader

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "graders/stage3-partitioning/single-leader/replicas.h"
+#include "graders/stage3-partitioning/single-leader/replica_nemesis.h"
 
 /// What reads return at each replica (3c.7).
 namespace octet::single_leader::grader {
@@ -20,6 +20,7 @@ std::size_t read_without_answer(World& world, Replicas& replicas, NodeId at, Tok
 /// not.
 void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   Replicas replicas(world, size, {.min_copies = (size + 1) / 2, .retry_interval = retry});
+  replicas.expect_prompt_reads();
   const NodeId leader = replicas.bootstrap();
   const NodeId behind = replicas.others({leader}).back();
   world.isolate(behind);
@@ -36,35 +37,12 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   }
 }
 
-/// A client reads at one replica after the other, while links break and leaders change.
-void read_at_random_replicas(World& world, std::size_t size) {
-  Replicas replicas(world, size, {.min_copies = size / 2 + 1});
-  grading::Random random(world.seed(), "where to read");
-  NodeId leader = replicas.elect(replicas.ids().front());
-  Token seen;
-  for (int round = 0; round < 40; ++round) {
-    const NodeId at = replicas.ids()[random.below(size)];
-    if (round % 4 == 0) cut(world, {leader}, {replicas.others({leader})[random.below(size / 2)]});
-    if (round % 4 == 2) world.heal();
-    if (round % 13 == 12) {
-      world.heal();
-      leader = replicas.elect(at);
-    }
-    replicas.put(leader);
-    if (round % 3 == 0) seen = replicas.put_acknowledged(leader);
-    const std::size_t read = replicas.read(at, "x", seen);
-    const auto is_answered = [&] { return replicas.request(read).end.has_value(); };
-    if (!world.run_until(is_answered, 300ms)) world.heal();
-    seen = replicas.value(read).token;
-  }
-}
-
 GRADED_TEST(Sessions, MonotonicReadsAndOwnWrites, 1,
             "at every replica, a client reads its own writes and nothing older than it has read "
             "before (3c.7)") {
   for (const std::size_t size : {2U, 3U, 5U}) simulate(once, read_where_it_lags, size, 100ms);
   simulate(once, read_where_it_lags, 3, long_retry);
-  for (const std::size_t size : {3U, 5U}) simulate(twice, read_at_random_replicas, size);
+  simulate({.options = limited, .runs = 60}, replicate_with_faults, true);
 }
 
 /// In asynchronous mode an isolated leader acknowledges writes, and the others go on without it.
@@ -128,20 +106,6 @@ void wait_for_different_entries(World& world) {
   for (const std::size_t read : {first, second}) replicas.value(read);
 }
 
-/// An isolated old leader has another entry at the index that the client has seen.
-void lag_with_another_log(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.bootstrap();
-  world.isolate(old);
-  for (int i = 0; i < 6; ++i) replicas.put(old);
-  const NodeId leader = replicas.elect(replicas.others({old}).front());
-  replicas.put_acknowledged(leader);
-  const Token token = replicas.put_acknowledged(leader);
-  const std::size_t read = read_without_answer(world, replicas, old, token);
-  world.heal();
-  replicas.value(read);
-}
-
 /// A leader lacks an entry, but reaches nobody. The next leader has the entry, and a client sees it
 /// at a follower that has nothing after it. Then the client reads at the isolated leader.
 void lag_in_a_later_epoch(World& world) {
@@ -196,7 +160,6 @@ GRADED_TEST(Sessions, LaggingOrLostTokens, 1,
             "a read waits while its replica lags, and gets Lost if a fail-over has removed what "
             "its token has seen (3c.7)") {
   for (const int newer : {0, 3}) simulate(once, lose_what_was_seen, newer);
-  simulate(once, lag_with_another_log);
   simulate(once, lag_in_a_later_epoch);
   simulate(once, lose_it_to_an_older_entry);
   simulate(once, wait_for_different_entries);

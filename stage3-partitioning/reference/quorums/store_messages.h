@@ -55,9 +55,6 @@ struct NotServed {
   SlotMap map;
 };
 
-/// A message stops taking copies when it has this many bytes.
-constexpr std::size_t max_bytes = 1024 * 1024;
-
 /// A fallback offers these copies to the owner of the slot.
 struct HandOff {
   Slot slot{};

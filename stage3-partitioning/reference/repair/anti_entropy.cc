@@ -11,8 +11,9 @@
 namespace octet::store {
 namespace {
 
-/// The limit for one message. Further parts follow when these are equal.
+/// The limits for one message. Further parts follow when these are equal.
 constexpr std::size_t max_subtrees = 4096;
+constexpr std::size_t max_bytes = 1024 * 1024;  // of keys and their digests
 
 using Digests = std::map<std::string, Digest>;
 
@@ -111,15 +112,15 @@ StoreNode::Keys StoreNode::batch_of_copies(Slot slot, const std::vector<std::str
   for (const std::string& key : keys) {
     const auto position = contents.find(key);
     if (position == contents.end()) continue;
-    if (bytes >= max_bytes) break;
+    if (bytes >= config_.max_batch_bytes) break;
     bytes += key.size() + position->second.size();
     copies[key] = copy_of(slot, key);
   }
   return copies;
 }
 
-/// The node that gets the last message of a comparison starts the next one at once if it has learnt
-/// something: there may be more than fitted. This ends when there is nothing new.
+/// A node that has learnt something starts the next comparison at once: there may be more than
+/// fitted. This ends when there is nothing new.
 void StoreNode::on(const Exchange& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
   if (!slots_.serves(slot)) return;
@@ -128,9 +129,8 @@ void StoreNode::on(const Exchange& theirs, NodeId node, Context& ctx) {
   const SlotPair slots = back(theirs.slots);
   if (!theirs.wanted.empty()) {
     send(node, Exchange{slots, batch_of_copies(slot, theirs.wanted), {}}, ctx);
-  } else if (trees_.at(slot).differs(before)) {
-    compare(slots, node, ctx);
   }
+  if (trees_.at(slot).differs(before)) compare(slots, node, ctx);
 }
 
 }  // namespace octet::store

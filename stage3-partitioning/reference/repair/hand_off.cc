@@ -17,7 +17,7 @@ void StoreNode::offer_hints(Slot slot, Context& ctx) {
   HandOff offer{slot, {}};
   std::size_t bytes = 0;
   for (const auto& [key, copy] : hinted->second) {
-    if (bytes >= max_bytes) break;  // the others follow when the owner has these
+    if (bytes >= config_.max_batch_bytes) break;  // the others follow when the owner has these
     bytes += key.size() + encode(copy).size();
     offer.copies.emplace(key, copy);
   }

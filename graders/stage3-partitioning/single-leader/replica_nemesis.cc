@@ -1,0 +1,116 @@
+#include "graders/stage3-partitioning/single-leader/replica_nemesis.h"
+
+#include <algorithm>
+
+namespace octet::single_leader::grader {
+namespace {
+
+Config random_config(std::size_t size, Random& random) {
+  return {.min_copies = one_in(random, 2) ? size / 2 + 1 : 1 + random.below(size),
+          .retry_interval = one_of<Duration>(random, {100ms, 170ms}),
+          .max_entries = one_of<std::size_t>(random, {1, 2, 3, 100}),
+          .max_waiting_reads = one_of<std::size_t>(random, {0, 1, 3, 100})};
+}
+
+/// Enough replicas for a fail-over (3c.10) and for a write (3c.1).
+std::size_t enough_replicas(std::size_t size, std::size_t min_copies) {
+  return std::max({size / 2 + 1, min_copies, min_copies > 1 ? size - min_copies + 1 : 1});
+}
+
+/// The operator and the clients.
+struct Users {
+  World& world;
+  Replicas& replicas;
+  Epoch epoch;                           // the latest one
+  std::optional<NodeId> initiator = {};  // if no other replica has got that epoch
+  std::uint64_t starts_before = 0;       // of all replicas, when it got it
+  std::vector<std::size_t> requests = {};
+
+  std::uint64_t starts() const {
+    std::uint64_t sum = 0;
+    for (const NodeId id : replicas.ids()) sum += world.incarnation(id);
+    return sum;
+  }
+
+  void begin_epoch(NodeId at) {
+    epoch = replicas.fail_over(at, Epoch{number(epoch) + 1});
+    initiator = at;
+    starts_before = starts();
+  }
+
+  void repeat_epoch(NodeId at) {
+    replicas.fail_over(at, epoch);
+    initiator.reset();
+  }
+
+  /// Logs stay so short that a follower can catch up entry by entry in the time of 3c.12.
+  void write(NodeId at) {
+    if (replicas.view(at).log.size() < 60) requests.push_back(replicas.add(at));
+  }
+
+  /// Reads with the token of a recent answer.
+  void read(NodeId at, Random& random) {
+    Token seen;
+    for (const std::size_t request : requests) {
+      if (one_in(random, 2)) continue;
+      if (const auto* value = replicas.answer<Value>(request)) seen = value->token;
+      if (const auto* done = replicas.answer<Acknowledged>(request)) seen = done->token;
+    }
+    requests.push_back(replicas.read(at, "counter", seen));
+  }
+
+  /// The operator helps only if it must, because a new epoch would rescue a replica that is stuck.
+  void expect_progress(const std::vector<NodeId>& healthy) {
+    std::optional<NodeId> leader = replicas.leader_of(epoch);
+    if (!leader && healthy == replicas.ids() && initiator && starts() == starts_before) {
+      mark("a fail-over outlasts the faults");
+      leader = replicas.wait_for_leader(epoch, *initiator);
+    } else if (std::ranges::count(healthy, leader) == 0) {
+      if (healthy != replicas.ids()) mark("a bare quorum needs a new leader");
+      begin_epoch(healthy.back());
+      leader = replicas.wait_for_leader(epoch, healthy.back());
+    }
+    replicas.wait_until_applied(replicas.put_acknowledged(*leader), healthy);
+  }
+};
+
+}  // namespace
+
+void replicate_with_faults(World& world, bool expects_prompt_reads) {
+  Random draws(world.seed(), "configuration");
+  const auto size = one_of<std::size_t>(draws, {1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 7});
+  Replicas replicas(world, size, random_config(size, draws));
+  if (expects_prompt_reads) replicas.expect_prompt_reads();
+  Users users{world, replicas, Epoch{one_of<std::uint64_t>(draws, {0, UINT32_MAX - 3})}};
+  const auto any = [&](Random& random) { return one_of(random, replicas.ids()); };
+  const auto odds = one_of<std::uint64_t>(draws, {2, 4, 12});
+  const auto write_or_fail_over = [&](NodeId at, Random& random) {
+    if (!one_in(random, odds)) return users.write(at);
+    users.begin_epoch(any(random));
+  };
+  const auto phase = [&](NodeId id) {
+    const View view = replicas.view(id);
+    return 2 * number(view.epoch) + (view.role == Role::leader ? 1 : 0);
+  };
+  const auto leaders = [&] {
+    std::vector<NodeId> ids = replicas.ids();
+    std::erase_if(ids,
+                  [&](NodeId id) { return !world.is_up(id) || !replicas.checker().leads(id); });
+    return ids;
+  };
+  users.begin_epoch(any(draws));
+  grading::run_nemesis(
+      world, {.nodes = replicas.ids(),
+              .timeout = replicas.config().retry_interval,
+              .turns = one_of<int>(draws, {12, 35}),
+              .workload = {write_or_fail_over,
+                           [&](NodeId, Random& random) { users.repeat_epoch(any(random)); },
+                           [&](NodeId, Random& random) { users.read(any(random), random); }},
+              .phase = phase,
+              .leaders = leaders,
+              .is_quorum = grading::at_least(enough_replicas(size, replicas.config().min_copies)),
+              .expect_progress = [&](const auto& healthy) { users.expect_progress(healthy); }});
+  replicas.expect_agreement();
+}
+
+}  // namespace octet::single_leader::grader
