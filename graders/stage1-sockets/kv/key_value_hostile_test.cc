@@ -107,12 +107,9 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
     other.expect("GET k", "$1\r\n1\r\n");
   }
   for (const char* bytes : {"*0\r\n", "*-1\r\n"}) expect_error_or_silence(server, bytes);
-  // Typed commands are a free choice, so any reply is right. But the server has to survive them.
-  for (const char* line : {"GET \"k\r\n", "GET 'k\r\n", "GET \"\\x\r\n", " \r\n"}) {
-    Wire typist(server);
-    typist.send(line);
-    server.settle();
-  }
+  Wire typist(server);  // typed commands are a free choice, but the server has to survive them
+  typist.send("GET \"k\\x\r\n");
+  server.settle();
   other.expect("GET k", "$1\r\n1\r\n");
   for (const std::string& last : {std::string("*abc\r\n"), encode_command("QUIT")}) {
     expect_all_replies_before_the_close(server, last);

@@ -283,8 +283,7 @@ GRADED_TEST(Proxy, RetriesAndHedging, 1,
   expect_hedged_requests_to_fail();
   expect_retries_to_wait();
   ScriptedUpstream down("an upstream that is down", true);
-  expect_a_slow_attempt_to_survive({&down});
-  expect_a_slow_attempt_to_survive({});
+  for (const auto& later : {Upstreams{&down}, Upstreams{}}) expect_a_slow_attempt_to_survive(later);
 }
 
 }  // namespace
