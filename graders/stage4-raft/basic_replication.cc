@@ -27,8 +27,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   const Duration acknowledged = world.now() + replies_late_by + 1s;
   const auto has_it = [&] { return cluster.end_of_log(two) >= before + 10; };
   const bool has_arrived = world.run_until(has_it, cluster.heartbeats(10));
-  if (!has_arrived && replies_late_by > 0s) return;  // a leader may wait for the first reply
-  EXPECT_TRUE(has_arrived);
+  EXPECT_TRUE(has_arrived || replies_late_by > 0s);  // a leader may wait for the first reply
   world.run_for(50ms);
   is_late = false;
 
@@ -66,48 +65,6 @@ std::uint64_t largest_message(World& world, std::size_t max_bytes, std::size_t s
   cluster.expect_agreement();
   EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count));
   return traffic->largest;
-}
-
-/// The leader is isolated, and no majority is left. Servers reach later terms, in which nobody
-/// leads.
-void propose_in_a_term_without_a_leader(World& world) {
-  Cluster cluster(world, 5);
-  const NodeId old = cluster.wait_for_stable_leader();
-  const Term term = cluster.view(old).term;
-  const std::vector<NodeId> others = cluster.others({old});
-  cluster.connect({{others[0], others[1]}});
-  world.skew_clock(others[0], -500'000);  // so that it is a voter first
-  for (int i = 0; i < 20; ++i) {
-    world.run_for(100ms);
-    for (const NodeId id : others) {
-      if (cluster.view(id).term > term) cluster.propose(id);
-    }
-  }
-  for (const NodeId id : others) {
-    for (const NotLeader& refusal : refusals(world, id)) {
-      ASSERT_FALSE(refusal.leader.has_value())
-          << name(id) << " must name no leader, because nobody leads in its term; it names "
-          << name(*refusal.leader) << " (4b.8)";
-    }
-  }
-}
-
-/// A follower lacks entries, and its refusals do not reach the new leader. So it gets only requests
-/// that do not fit its log.
-void refuse_every_request(World& world) {
-  Cluster cluster(world, 3);
-  const NodeId old = cluster.wait_for_committing_leader();
-  const NodeId next = cluster.others({old}).front();
-  const NodeId behind = cluster.others({old}).back();
-  cluster.connect({{old, next}});
-  world.pause(behind);
-  cluster.expect_progress({old, next});
-  cluster.elect(next, {old});
-  const NodeId leader = cluster.wait_for_stable_leader({old, next});
-  world.heal_one_way(leader, behind).resume(behind).run_for(3s);
-  EXPECT_LE(number(cluster.view(behind).term), number(cluster.view(leader).term))
-      << name(behind) << " starts elections, although it hears from its leader; a request that it "
-      << "refuses is a heartbeat, too (4a.6)";
 }
 
 }  // namespace
@@ -159,19 +116,9 @@ void expect_followers_to_refuse_proposals() {
       EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
           << "the number of times that the proposal at server " << mention(id)
           << " was refused or committed";
-      for (const NotLeader& refusal : refused) {
-        EXPECT_EQ(refusal.command, command) << "a refusal names the command that was proposed";
-        EXPECT_EQ(refusal.leader.value_or(leader), leader)
-            << name(id) << " names a server that does not lead";
-      }
     }
     cluster.expect_agreement();
   });
-  simulate({.options = limited, .runs = 4}, propose_in_a_term_without_a_leader);
-}
-
-void expect_refused_requests_to_be_heartbeats() {
-  simulate({.options = limited, .runs = 3}, steered(refuse_every_request));
 }
 
 std::vector<NotLeader> refusals(const World& world, NodeId id) {

@@ -11,9 +11,6 @@ namespace octet::raft::grader {
 // Elections (basic_elections.cc).
 
 void expect_one_vote_of_each_server();
-void expect_old_votes_not_to_count();
-void expect_candidates_to_follow();
-void expect_candidates_to_adopt_terms();
 void expect_the_configured_times();
 
 // Replication (basic_replication.cc).
@@ -22,7 +19,6 @@ void expect_old_replies_not_to_count();
 void expect_duplicates_to_cause_nothing();
 void expect_messages_of_max_bytes();
 void expect_followers_to_refuse_proposals();
-void expect_refused_requests_to_be_heartbeats();
 
 /// All proposals that this server has refused.
 std::vector<NotLeader> refusals(const World& world, NodeId id);

@@ -39,8 +39,8 @@ class Cluster : public LogCluster {
   /// `chosen` only, and all other servers are paused until connect() names them. Requires that the
   /// log of `chosen` is as up to date as those of the voters.
   ///
-  /// Throws NotSteered if another one of them wins. No rule says which of several servers wins, and
-  /// a server that asks before it starts an election may get no answer from an old leader.
+  /// No rule says which server wins. If others win again and again, the nemesis tests the cluster
+  /// from there on, and then this function throws UnexpectedWinner.
   void elect(NodeId chosen, const std::vector<NodeId>& voters);
 
  private:
@@ -54,7 +54,7 @@ class Cluster : public LogCluster {
 
 struct UnexpectedWinner {};
 
-/// Makes a scenario end, without a failure, where Cluster::elect() throws NotSteered.
+/// Lets a scenario end where Cluster::elect() throws. Its real end is a coverage mark.
 std::function<void(World&)> steered(std::function<void(World&)> scenario);
 
 /// Makes a leader that can send but not receive, so that it never hears of a later term. Expects

@@ -3,15 +3,17 @@
 #include <algorithm>
 #include <memory>
 
+#include "graders/harness/coverage.h"
+
 namespace octet::raft::grader {
 namespace {
 
-Cluster::ServerFactory with_invariant_checker(World& world) {
+Cluster::ServerFactory with_invariant_checker(World& world, const ExtraRules& extra) {
   const auto checker = std::make_shared<std::optional<InvariantChecker>>();
   world.always("each step follows the rules",
                [checker] { return (*checker)->check_after_event(); });
-  return [&world, checker](const Config& config) {
-    if (!*checker) checker->emplace(world, config);
+  return [&world, checker, extra](const Config& config) {
+    if (!*checker) checker->emplace(world, config, extra);
     return std::make_unique<WatchedNode<View>>(
         make_server(config), [checker](const Step& step) { (*checker)->observe(step); });
   };
@@ -19,11 +21,13 @@ Cluster::ServerFactory with_invariant_checker(World& world) {
 
 }  // namespace
 
-CheckedCluster::CheckedCluster(World& world, std::size_t size, const Config& config)
-    : Cluster(world, size, config, 0, with_invariant_checker(world)) {}
+CheckedCluster::CheckedCluster(World& world, std::size_t size, const Config& config,
+                               const ExtraRules& extra)
+    : Cluster(world, size, config, 0, with_invariant_checker(world, extra)) {}
 
 void InvariantChecker::observe(const Step& seen) {
   const Change step = change_of(seen);
+  mark_coverage(step);
   if (step.cause == Step::Cause::start) check_restart(step);
   if (step.cause == Step::Cause::input) check_input(step);
   if (step.message) {
@@ -34,7 +38,9 @@ void InvariantChecker::observe(const Step& seen) {
   check_election(step);
   check_log(step);
   for (const Output& output : step.outputs<Output>()) check_output(step, output);
+  const HardState exposed = step.server.exposed;
   note_hard_state(step);
+  if (extra_.contains(ExtraRule::crash_points)) check_crash_points(step, exposed);
   const State& before = step.server.state;
   RoleState& role_state = step.server.role_state;
   if (step.after.term != before.term) {
@@ -87,6 +93,31 @@ InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
                view.voted_for == step.from &&
                (before.vote != step.from || before.term != view.term);
   return step;
+}
+
+void InvariantChecker::mark_coverage(const Change& step) const {
+  using grading::mark;
+  const State& before = step.server.state;
+  const bool truncates = step.kept < step.server.log.size();
+  if (step.cause == Step::Cause::start) {
+    if (truncates) mark("a crash loses entries");
+    if (before.vote != step.after.vote) mark("a crash loses a vote");
+  }
+  if (!step.message) return;
+  const State& sender = step.message->sender;
+  if (truncates) mark("a follower truncates its log");
+  if (step.campaigns && step.is_from_leader()) mark("a target starts an election");
+  if (before.role == Role::candidate) {
+    if (step.message->grants && sender.term < before.term) mark("a candidate gets an old vote");
+    if (step.is_from_leader() && sender.term == before.term) mark("a candidate hears the winner");
+  }
+  if (before.role == Role::leader && step.is_reply_to_leader()) {
+    if (sender.term < before.term) mark("a leader gets a reply from its earlier term");
+    if (sender.term > before.term) mark("a leader gets a reply of a later term");
+  }
+  if (step.message->is_pre_vote && sender.term < before.term && sender.end > before.end) {
+    mark("a pre-candidate has a newer log in an earlier term");
+  }
 }
 
 void InvariantChecker::note_message(const Change& step) {
@@ -149,6 +180,7 @@ void InvariantChecker::note_sends(const Change& step) {
     const bool is_to_sender = step.message && effect.to == step.from;
     message.is_request |= leads && !is_to_sender && effect.to != step.id;
     message.is_reply |= is_to_sender && step.sends == 1 && !step.campaigns;
+    if (is_to_sender) message.request = step.message;
     message.is_vote_request |= step.campaigns && !step.is_from_leader();  // a target may also reply
     message.is_pre_vote |= is_broadcast;
     if (is_to_sender && step.sends == 1 && (step.votes || must_grant(step))) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <utility>
 
@@ -12,10 +13,27 @@ namespace octet::raft::grader {
 
 using Step = StepOf<View>;
 
+/// Rules that only one test checks. A safe and live Raft can break most of them, and that must cost
+/// no other points.
+enum class ExtraRule : std::uint8_t {
+  terms_of_replies,   // 4a.2
+  every_vote_counts,  // 4a.4
+  election_timer,     // 4a.6
+  heartbeats,         // 4a.6, 4a.7
+  commits_own_term,   // 4b.5, even if all servers have the entry
+  refused_proposals,  // 4b.8
+  crash_points,       // 4c.1, even where no crash happens; this takes time
+  refused_reads,      // 4e.5
+  pre_vote,           // 4f.2, 4f.3
+  transfer,           // 4g.1, 4g.2
+};
+using ExtraRules = std::set<ExtraRule>;
+
 /// A cluster in which an InvariantChecker checks each step of each server.
 class CheckedCluster : public Cluster {
  public:
-  CheckedCluster(World& world, std::size_t size, const Config& config = {});
+  CheckedCluster(World& world, std::size_t size, const Config& config = {},
+                 const ExtraRules& extra = {});
 };
 
 /// Checks the rules that a single step can break, long before two servers disagree. It reads no
@@ -23,7 +41,8 @@ class CheckedCluster : public Cluster {
 /// invariant_checker.cc keeps these facts, and invariants.cc checks the invariants.
 class InvariantChecker {
  public:
-  InvariantChecker(World& world, Config config) : world_(world), config_(std::move(config)) {}
+  InvariantChecker(World& world, Config config, ExtraRules extra)
+      : world_(world), config_(std::move(config)), extra_(std::move(extra)) {}
 
   void observe(const Step& step);
 
@@ -49,14 +68,15 @@ class InvariantChecker {
   struct Message {
     State sender;  // when it sent the first one
     NodeId to;
-    Timestamp sent = {};              // the last one
-    Timestamp answers = {};           // the latest message that the sender had from the receiver
-    bool is_request = false;          // of a leader
-    bool is_reply = false;            // the only message of a step, to the server that caused it
-    bool is_vote_request = false;     // sent at the start of an election
-    bool is_pre_vote = false;         // sent to all by a follower, on a timer
-    bool may_be_granted = false;      // the receiver got it when 4f.2 let it agree
-    const Message* grants = nullptr;  // this vote or pre-vote
+    Timestamp sent = {};               // the last one
+    Timestamp answers = {};            // the latest message that the sender had from the receiver
+    bool is_request = false;           // of a leader
+    bool is_reply = false;             // the only message of a step, to the server that caused it
+    bool is_vote_request = false;      // sent at the start of an election
+    bool is_pre_vote = false;          // sent to all by a follower, on a timer
+    bool may_be_granted = false;       // the receiver got it when 4f.2 let it agree
+    const Message* request = nullptr;  // that the last one answers
+    const Message* grants = nullptr;   // this vote or pre-vote
   };
 
   /// What a server has told others, and must know after a crash.
@@ -97,6 +117,7 @@ class InvariantChecker {
     Term lease_term{};
     HardState exposed = {};
     HardState durable = {};
+    sim::Disk disk = {};  // for check_crash_points()
     RoleState role_state = {};
     std::map<Bytes, Timer> timers = {};
     std::map<NodeId, Timestamp> received = {};
@@ -114,6 +135,7 @@ class InvariantChecker {
     std::size_t receivers = 0;
     bool campaigns = false;  // it starts an election
     bool votes = false;      // for the sender of the message
+    bool is_reply_to_leader() const { return message->request && message->request->is_request; }
     bool is_from_leader() const { return message && message->sender.role == Role::leader; }
   };
 
@@ -122,8 +144,11 @@ class InvariantChecker {
   void note_sends(const Change& step);
   void note_hard_state(const Change& step);
   void note_state(const Change& step);
+  void mark_coverage(const Change& step) const;
 
   void check_restart(const Change& step);
+  void check_crash_points(const Change& step, HardState before);
+  void check_recovery(const Change& step, const HardState& promised);
   void check_terms(const Change& step);
   void check_votes(const Change& step);
   void check_election(const Change& step);
@@ -133,6 +158,8 @@ class InvariantChecker {
   void check_timers(const Change& step);
 
   void expect(bool holds, const Step& step, std::string_view rule, std::string_view instead);
+  void expect(ExtraRule extra, bool holds, const Step& step, std::string_view rule,
+              std::string_view instead);
   bool is_majority(std::size_t others) const { return 2 * (others + 1) > config_.servers.size(); }
   bool is_pre_vote_without_leader(const Change& step) const;
   bool must_grant(const Change& step) const;
@@ -146,6 +173,7 @@ class InvariantChecker {
 
   World& world_;
   Config config_;
+  ExtraRules extra_;
   Description violation_;
   std::uint64_t steps_ = 0;
   std::map<NodeId, Server> servers_;

@@ -15,6 +15,11 @@ void InvariantChecker::expect(bool holds, const Step& step, std::string_view rul
                         number(step.view.term), codec::duration_text(world_.now()), why);
 }
 
+void InvariantChecker::expect(ExtraRule extra, bool holds, const Step& step, std::string_view rule,
+                              std::string_view instead) {
+  expect(holds || !extra_.contains(extra), step, rule, instead);
+}
+
 void InvariantChecker::check_restart(const Change& step) {
   Server& server = step.server;
   const HardState promised = server.durable;
@@ -27,14 +32,49 @@ void InvariantChecker::check_restart(const Change& step) {
          "has lost an entry that it had acknowledged or counted");
   expect(!now.vote || voters_[{now.term, *now.vote}].contains(step.id), step,
          "a server restarts with the vote of its term (4c.3)", "shows a vote that it never gave");
+  const bool may_have_followed = !leaders_.empty() && now.term >= leaders_.begin()->first;
   server = {.state = {.term = now.term},
             .log = std::move(server.log),
             .committed = step.committed,
             .leader_seen_at = step.now,
             .quiet_since = step.now,
-            .lease_until = now.term > Term{} ? step.now + min_timeout() : Time(),
+            .lease_until = may_have_followed ? step.now + min_timeout() : Time(),
             .exposed = promised,
             .durable = promised};
+}
+
+/// Few real crashes fall between two records, or just after a new promise. So this function tries
+/// all such points, while the server's first incarnation has few records.
+void InvariantChecker::check_crash_points(const Change& step, HardState before) {
+  Server& server = step.server;
+  if (world_.incarnation(step.id) > 1 || server.disk.issued() > 100) return;
+  before.entries = std::min(before.entries, step.kept);
+  bool has_written = false;
+  for (const AnyEffect& effect : step.effects) {
+    if (!is_write(effect)) continue;
+    if (std::exchange(has_written, true)) check_recovery(step, before);
+    server.disk.issue(effect);
+    server.disk.complete_write();
+  }
+  const HardState& after = server.exposed;
+  if (after.term != before.term || after.vote != before.vote) check_recovery(step, after);
+}
+
+/// Starts a second server from the records, outside the world.
+void InvariantChecker::check_recovery(const Change& step, const HardState& promised) {
+  const Duration now = world_.now();
+  sim::Host host(step.id, step.id, {}, world_.seed(), now);
+  host.node = make_server(config_);
+  std::vector<AnyEffect> effects;
+  host.node->start(step.server.disk.records(), host, effects);
+  const auto view = std::any_cast<View>(host.node->view());
+  const auto rule =
+      "a server keeps its promises even if it crashes in or after this handler (4c.1)";
+  expect(view.term >= promised.term, step, rule, "would restart in an earlier term");
+  expect(view.term != promised.term || !promised.vote || view.voted_for == promised.vote, step,
+         rule, "would restart without its vote");
+  expect(view.log.size() >= promised.entries, step, rule,
+         "would restart without an entry that it had acknowledged or counted");
 }
 
 void InvariantChecker::check_terms(const Change& step) {
@@ -49,12 +89,21 @@ void InvariantChecker::check_terms(const Change& step) {
   expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
          "a server without a leader adopts the later term of a candidate (4a.2)", "stays behind");
   if (!only_replicates_) return;
-  // A server that asks first may get a yes from a server that is already in the next term.
-  const bool is_later =
-      message.is_reply && sender.term > before.term + (before.role == Role::leader ? 0 : 1);
-  if (!is_later && !(message.is_request && sender.term >= before.term)) return;
-  expect(step.after.term >= sender.term, step,
-         "a server adopts the later term of a request or a reply (4a.2)", "stays behind");
+  if (before.role == Role::leader && step.is_reply_to_leader() &&
+      message.request->sender.term == before.term) {
+    expect(ExtraRule::terms_of_replies, step.after.term >= sender.term, step,
+           "a leader adopts the later term of a reply to its request (4a.2)", "stays behind");
+  }
+  const RoleState& role_state = step.server.role_state;
+  if (role_state.requested_at && role_state.vote_requests.contains(message.request) &&
+      message.request->is_pre_vote) {
+    // It may get a yes from a server that is already in the next term.
+    expect(ExtraRule::pre_vote, step.after.term + 1 >= sender.term, step,
+           "a pre-candidate learns the current term from the answers (4f.3)", "stays behind");
+  }
+  if (!message.is_request || sender.term < before.term) return;
+  expect(step.after.term >= sender.term, step, "a server adopts the later term of a leader (4a.2)",
+         "stays behind");
   expect(step.after.role == Role::follower, step,
          "a server follows when it sees a later term, or the leader of its term (4a.2)",
          "is no follower");
@@ -64,11 +113,13 @@ void InvariantChecker::check_votes(const Change& step) {
   Server& server = step.server;
   const State& sender = step.message->sender;
   const bool is_ahead = is_pre_vote_without_leader(step) && server.state.term > sender.term + 1;
-  expect(step.sends > 0 || !(is_ahead || must_grant(step)), step,
+  expect(ExtraRule::pre_vote, step.sends > 0 || !(is_ahead || must_grant(step)), step,
          "a server without a leader tells a pre-candidate that it agrees, or its later term (4f.2, "
          "4f.3)",
          "does not answer");
   if (!step.votes) return;
+  expect(sender.term >= step.after.term, step,
+         "a server refuses a candidate of an earlier term (4a.2)", "votes for it");
   expect(step.after.end <= sender.end, step,
          "a server votes only for a log that is at least as up to date as its own (4a.5)",
          "votes for an older log");
@@ -105,23 +156,26 @@ void InvariantChecker::check_election(const Change& step) {
       role_state.vote_requests, [&](const Message* each) { return each->to == step.id; });
   const bool has_enough =
       2 * (static_cast<std::size_t>(yes) + (asks_itself ? 0 : 1)) > config_.servers.size();
-  expect(!is_campaigning || !has_enough || leads || step.after.term > before.term, step,
+  expect(config_.pre_vote ? ExtraRule::pre_vote : ExtraRule::every_vote_counts,
+         !is_campaigning || !has_enough || leads || step.after.term > before.term, step,
          "a majority elects a candidate (4a.4), or lets a pre-candidate start an election (4f.2)",
          "goes no further after the answers of a majority that had to say yes");
   if (!step.campaigns) return;
   if (transfers_.contains(before.term)) {
-    return expect(!step.is_from_leader() || step.after.end >= step.message->sender.end, step,
+    return expect(ExtraRule::transfer,
+                  !step.is_from_leader() || step.after.end >= step.message->sender.end, step,
                   "a leader brings its target up to date first (4g.1)",
                   "is told to start an election while it lacks entries");
   }
-  expect(!role_state.leader_contact || step.now >= *role_state.leader_contact + min_timeout(), step,
+  expect(ExtraRule::heartbeats,
+         !role_state.leader_contact || step.now >= *role_state.leader_contact + min_timeout(), step,
          "a follower waits for election_timeout after each request of its leader (4a.6)",
          "starts an election earlier");
   std::set<NodeId> granted;
   for (const Message* request : role_state.vote_requests) {
     if (request->may_be_granted && request->to != step.id) granted.insert(request->to);
   }
-  expect(!config_.pre_vote || is_majority(granted.size()), step,
+  expect(ExtraRule::pre_vote, !config_.pre_vote || is_majority(granted.size()), step,
          "an election needs a majority that agrees to the latest question, and no leader or later "
          "term since then (4f.2, 4f.3)",
          "starts one without that");
@@ -139,9 +193,13 @@ void InvariantChecker::check_log(const Change& step) {
   }
   if (step.after.role != Role::leader || step.committed <= committed_) return;
   const Term term = step.view.log[step.committed - 1].term;
-  if (term == Term{} || config_.servers.size() == 1) return;
+  // A log may begin with entries that no leader has appended.
+  if (!leaders_.contains(term) || config_.servers.size() == 1) return;
   const auto rule = "a leader commits an entry of its own term when a majority has it (4b.5)";
-  expect(term == step.after.term, step, rule, "commits up to an entry of an earlier term");
+  const bool is_safe =
+      copies(step) + 1 == config_.servers.size() && !extra_.contains(ExtraRule::commits_own_term);
+  expect(term == step.after.term || is_safe, step, rule,
+         "commits up to an entry of an earlier term");
   expect(is_majority(copies(step)), step, rule, "commits an entry that fewer servers have");
 }
 
@@ -152,7 +210,8 @@ void InvariantChecker::check_input(const Change& step) {
   Input input;
   decode(step.bytes, input);
   if (std::holds_alternative<Propose>(input)) {
-    return expect(step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
+    return expect(ExtraRule::transfer,
+                  step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
                   "a leader refuses proposals during a transfer (4g.1)", "appends one");
   }
   only_replicates_ = false;
@@ -162,7 +221,7 @@ void InvariantChecker::check_input(const Change& step) {
   }
   const NodeId to = std::get<Transfer>(input).to;
   if (!leads || to == step.id || !contains(config_.servers, to)) {
-    return expect(step.sends == 0 && step.after == server.state, step,
+    return expect(ExtraRule::transfer, step.sends == 0 && step.after == server.state, step,
                   "only a leader takes a Transfer, and only to another member (4g.2)",
                   "acts upon another one");
   }
@@ -176,12 +235,14 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
   const Term term = step.after.term;
   if (const auto* refused = std::get_if<NotLeader>(&output)) {
     const auto& since = server.role_state.transferred;
-    expect(step.cause != Step::Cause::input || step.after.role != Role::leader ||
+    expect(transfers_.empty() ? ExtraRule::refused_proposals : ExtraRule::transfer,
+           step.cause != Step::Cause::input || step.after.role != Role::leader ||
                (since && server.active_time <= *since + 5 * config_.election_timeout),
            step, "a leader refuses proposals only during a transfer of its term (4g.1, 4g.2)",
            "refuses one at another time");
     if (!refused->leader || !transfers_.empty()) return;  // it may name a target
-    expect(leaders_.contains(term) && leaders_[term].first == refused->leader, step,
+    expect(ExtraRule::refused_proposals,
+           leaders_.contains(term) && leaders_[term].first == refused->leader, step,
            "NotLeader names no other server than the leader of the current term (4b.8)",
            "names " + name(*refused->leader));
   }
@@ -207,19 +268,22 @@ void InvariantChecker::check_timers(const Change& step) {
   if (step.after.role != Role::leader) {
     const bool has_time =
         server.active_time <= server.active_time_as_leader + config_.election_timeout + slack();
-    expect(server.reads.empty() || has_time, step,
+    expect(ExtraRule::refused_reads, server.reads.empty() || has_time, step,
            "a leader that steps down refuses all waiting reads within election_timeout (4e.5)",
            "keeps one");
+    expect(!server.timers.empty(), step, "a server without a leader starts an election (4a.6)",
+           "has no timer");
     const auto is_in_time = [&](const auto& timer) {
       return timer.second.longest <= 2 * config_.election_timeout + slack();
     };
-    return expect(std::ranges::any_of(server.timers, is_in_time), step,
+    return expect(ExtraRule::election_timer, std::ranges::any_of(server.timers, is_in_time), step,
                   "a server starts an election within twice election_timeout (4a.6)",
                   "has no timer that is sure to fire by then");
   }
   for (const NodeId id : config_.servers) {
     const Duration sent = server.role_state.sent.try_emplace(id, server.active_time).first->second;
-    expect(id == step.id || server.active_time <= sent + 3 * config_.heartbeat_interval, step,
+    expect(ExtraRule::heartbeats,
+           id == step.id || server.active_time <= sent + 3 * config_.heartbeat_interval, step,
            "a leader sends to each server in every heartbeat_interval (4a.7, 4b.7)",
            "has left one out for three intervals");
   }

@@ -1,36 +1,80 @@
 #include "graders/stage4-raft/nemesis_runs.h"
 
+#include "graders/harness/nemesis/swarm.h"
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/reads.h"
 
 namespace octet::raft::grader {
 namespace {
 
-/// Returns the number of leaders.
-std::size_t run_once(World& world, const NemesisRuns& nemesis) {
+/// If each duplicated reply causes a request, messages multiply until the follower has caught up.
+/// That is safe, and a real link drops the excess, too.
+void limit_the_links(World& world, Duration interval) {
+  constexpr int max_messages = 300;
+  std::map<std::pair<NodeId, NodeId>, int> counts;
+  world.drop([&world, interval, counts, until = Duration()](const Envelope& sent) mutable {
+    if (world.now() >= until) {
+      counts.clear();
+      until = world.now() + interval;
+    }
+    return ++counts[{sent.from, sent.to}] > max_messages;
+  });
+}
+
+/// With a tiny max_bytes, a slow but correct leader needs a heartbeat or two for each entry.
+void wait_for_the_backlog(World& world, Cluster& cluster, const std::vector<NodeId>& healthy) {
+  const NodeId leader = cluster.wait_for_leader(healthy);
+  const std::string command = cluster.propose(leader);
+  const auto has_it = [&](NodeId id) { return cluster.has_executed(id, command); };
+  world.run_until(
+      [&] { return std::ranges::all_of(healthy, has_it); },
+      cluster.heartbeats(2 * static_cast<int>(number(cluster.status(leader).last_index))));
+}
+
+void run_once(World& world, const NemesisRuns& options, bool rotates_leaders) {
+  using enum grading::FaultKind;
   Random random(world.seed(), "nemesis");
-  const Config config = randomized(nemesis.config, random);
-  CheckedCluster cluster(world, one_of(random, cluster_sizes), config);
+  const Config config = randomized(options.config, random);
+  CheckedCluster cluster(world, one_of(random, cluster_sizes), config, options.extra);
+  limit_the_links(world, config.heartbeat_interval);
   Reader reader(world, cluster);
-  const auto extra_input = [&](NodeId at) {
-    if (config.reads != Reads::log) reader.read(at);
-    if (!nemesis.transfers || random.below(5) > 0) return;
-    world.input(at, Input(Transfer{one_of(random, cluster.servers())}));
+  grading::Nemesis nemesis = nemesis_of(world, cluster);
+  nemesis.max_drift_ppm = config.max_drift_ppm;
+  nemesis.tolerates_send_only_nodes = config.pre_vote;
+  if (!options.crashes) nemesis.faults = grading::all_faults_except({crash, crash_in_handler});
+  nemesis.expect_progress = [&, commit = nemesis.expect_progress](const auto& healthy) {
+    wait_for_the_backlog(world, cluster, healthy);
+    commit(healthy);
   };
-  run_nemesis(world, cluster, random,
-              {nemesis.crashes, config.max_drift_ppm, extra_input, nemesis.proposals});
-  if (config.reads != Reads::log) reader.expect_read(cluster.servers());
-  return cluster.figure3().leaders().size();
+  if (!options.proposals) {
+    nemesis.workload.clear();
+    nemesis.expect_progress = [&](const auto& healthy) { cluster.wait_for_stable_leader(healthy); };
+  }
+  if (config.reads != Reads::log) {
+    nemesis.workload.insert(nemesis.workload.begin(), [&](NodeId at, Random&) { reader.read(at); });
+    if (!grading::one_in(random, 3)) reader.read_at_leader_changes();
+    nemesis.expect_progress = [&, commit = nemesis.expect_progress](const auto& healthy) {
+      commit(healthy);
+      reader.expect_read(healthy);
+    };
+  }
+  if (options.transfers) {
+    nemesis.workload.emplace_back([&](NodeId at, Random& draws) {
+      const NodeId stranger = 1000;
+      world.input(at,
+                  Input(Transfer{one_of(draws, grading::joined(cluster.servers(), {stranger}))}));
+    });
+  }
+  if (!rotates_leaders) return run_nemesis(world, nemesis);
+  nemesis.turns = 20;
+  run_nemesis(world, nemesis, draw_rotating_swarm(nemesis, random));
 }
 
 }  // namespace
 
 void simulate_with_nemesis(const NemesisRuns& nemesis) {
-  std::size_t leaders = 0;
-  simulate({.options = limited, .runs = nemesis.runs},
-           [&](World& world) { leaders += run_once(world, nemesis); });
-  EXPECT_GT(leaders, 2 * nemesis.runs)
-      << "too few leaders were elected for this test to prove much";
+  simulate({.runs = nemesis.runs}, run_once, nemesis, false);
+  if (nemesis.rotating_runs > 0) simulate({.runs = nemesis.rotating_runs}, run_once, nemesis, true);
 }
 
 }  // namespace octet::raft::grader

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "graders/harness/coverage.h"
 #include "graders/stage4-raft/invariant_checker.h"
 
 namespace octet::raft::grader {
@@ -10,7 +11,9 @@ struct NemesisRuns {
   bool crashes = true;
   bool proposals = true;
   bool transfers = false;
+  ExtraRules extra = {};
   std::uint64_t runs = 0;
+  std::uint64_t rotating_runs = 0;  // more, in which each new leader is soon isolated
 };
 
 /// Runs the nemesis on watched clusters of two to seven Raft servers (any-log/nemesis.h).

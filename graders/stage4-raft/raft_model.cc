@@ -48,10 +48,28 @@ Description check_state_machine_safety(const Snapshot& at) {
 
 bool is_in(const Snapshot& at, NodeId id, std::uint64_t term, Role role) {
   const View* const view = at.view<View>(id);
-  return view != nullptr && view->role == role && number(view->term) == term;
+  return view != nullptr && view->role == role && view->term == nth_term(term);
+}
+
+Term initial_term() {
+  const Config config{.servers = servers_of_size(3)};
+  model_checker::Model model{.nodes = config.servers,
+                             .make = [&](NodeId) { return make_server(config); }};
+  Term term{};
+  model.goal("the servers have started", [&](const Snapshot& at) {
+    term = at.view<View>(config.servers.front())->term;
+    return true;
+  });
+  grading::model_check(model, {.max_choices = max_choices, .until_goals = true});
+  return term;
 }
 
 }  // namespace
+
+Term nth_term(std::uint64_t count) {
+  static const Term initial = initial_term();
+  return initial + count;
+}
 
 model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Config config) {
   config.servers = servers_of_size(size);
@@ -64,13 +82,25 @@ model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Confi
                              .max_copies = 1};
   model.invariant("one leader in a term", check_election_safety);
   model.invariant("one command at an index", check_state_machine_safety);
-  model.prune("a later term", [last_term](const Snapshot& at) {
+  model.prune("a later term", [last = nth_term(last_term)](const Snapshot& at) {
     return std::ranges::any_of(at.nodes(), [&](NodeId id) {
       const View* const view = at.view<View>(id);
-      return view != nullptr && number(view->term) > last_term;
+      return view != nullptr && view->term > last;
     });
   });
   return model;
+}
+
+Predicate leads_in(NodeId id, std::uint64_t term) {
+  return [=](const Snapshot& at) { return is_leader_in(at, id, term); };
+}
+
+Predicate campaigns_in(NodeId id, std::uint64_t term) {
+  return [=](const Snapshot& at) { return is_candidate_in(at, id, term); };
+}
+
+bool is_follower_in(const Snapshot& at, NodeId id, std::uint64_t term) {
+  return is_in(at, id, term, Role::follower);
 }
 
 bool is_leader_in(const Snapshot& at, NodeId id, std::uint64_t term) {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "runtime/model_checker/explore.h"
@@ -13,10 +14,18 @@ namespace octet::raft::grader {
 /// mean nothing here: timers fire in any order. All values together would be far too many states.
 inline constexpr std::size_t max_choices = 1;
 
+/// Models count terms from that of a new server. So "term 1" is the term of the first election.
+Term nth_term(std::uint64_t count);
+
 /// A cluster of `size` servers as a model that stops before any term after last_term. The model
 /// checker fails if two servers lead in one term, or apply different commands at one index.
 model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Config config = {});
 
+using Predicate = std::function<bool(const model_checker::Snapshot&)>;
+
+Predicate leads_in(NodeId id, std::uint64_t term);
+Predicate campaigns_in(NodeId id, std::uint64_t term);
+bool is_follower_in(const model_checker::Snapshot& at, NodeId id, std::uint64_t term);
 bool is_leader_in(const model_checker::Snapshot& at, NodeId id, std::uint64_t term);
 bool is_candidate_in(const model_checker::Snapshot& at, NodeId id, std::uint64_t term);
 

@@ -44,12 +44,6 @@ Script& Script::lose_all_but(NodeId from, NodeId to) {
   return lose([=](const Event& event) { return event.from != from || event.node != to; });
 }
 
-Script& Script::lose_between(NodeId one, NodeId other) {
-  return lose([=](const Event& event) {
-    return (event.from == one && event.node == other) || (event.from == other && event.node == one);
-  });
-}
-
 Script& Script::crash(NodeId id) {
   prefix_.push_back({.kind = Event::Kind::crash, .node = id});
   ++crashes_;
@@ -65,9 +59,7 @@ Script& Script::let_restart(NodeId id) {
 Script& Script::crash_with(NodeId leader, const std::string& command, std::uint64_t term) {
   ++crashes_;
   until(name(leader) + " restarts with the proposal in its log", term, [&](const Snapshot& at) {
-    const View* const view = at.view<View>(leader);
-    return view != nullptr && number(view->term) == term && view->role == Role::follower &&
-           has_in_log(at, leader, command);
+    return is_follower_in(at, leader, term) && has_in_log(at, leader, command);
   });
   return crash(leader);
 }

@@ -16,8 +16,6 @@ namespace octet::raft::grader {
 /// messages stay lost, so the state space after the script is small.
 class Script {
  public:
-  using Predicate = std::function<bool(const model_checker::Snapshot&)>;
-
   Script(std::size_t size, std::vector<model_checker::GivenInput> inputs, Config config = {});
 
   const std::vector<NodeId>& servers() const { return servers_; }
@@ -29,7 +27,6 @@ class Script {
   /// Loses the messages in flight.
   Script& lose_all();
   Script& lose_all_but(NodeId from, NodeId to);
-  Script& lose_between(NodeId one, NodeId other);
 
   /// Crashes a server, which stays down until let_restart().
   Script& crash(NodeId id);

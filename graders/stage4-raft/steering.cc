@@ -1,6 +1,9 @@
 #include <algorithm>
+#include <string>
 #include <utility>
 
+#include "graders/harness/coverage.h"
+#include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/cluster.h"
 
 /// How tests choose which server leads.
@@ -33,15 +36,26 @@ void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
     connect({all});
     wait_for_leader(all);
   }
+  world_.note("the scenario needs another winner, so random faults follow").heal();
+  connect_all();
+  using enum grading::FaultKind;
+  grading::Nemesis nemesis = nemesis_of(world_, *this);
+  nemesis.faults = {partition, loss, delay, duplication};
+  nemesis.expect_progress = {};  // servers may be down, or no members
+  run_nemesis(world_, nemesis);
   throw UnexpectedWinner();
 }
 
 std::function<void(World&)> steered(std::function<void(World&)> scenario) {
-  return [scenario = std::move(scenario)](World& world) {
+  static int count = 0;
+  const std::string end = "steered scenario " + std::to_string(++count) + " reaches its end";
+  grading::expect_marks({end});
+  return [end, scenario = std::move(scenario)](World& world) {
     try {
       scenario(world);
+      grading::mark(end);
     } catch (const UnexpectedWinner&) {
-      world.note("the scenario ends here, because it needs another server to win the election");
+      world.note("the scenario ends early");
     }
   };
 }

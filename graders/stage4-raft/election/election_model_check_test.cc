@@ -17,15 +17,14 @@ GRADED_TEST(Election, ModelCheck, 2,
   Script script(3, {});
   const NodeId first = script.servers()[0];
   const NodeId second = script.servers()[1];
-  const auto is_first = [=](const Snapshot& at) { return is_leader_in(at, first, 1); };
+  const auto is_first = leads_in(first, 1);
   model_checker::Model model = script.from_here(2);
   model.max_duplicates = 1;
   model.goal("one leads", is_first);
   check_model(model, 40'000);
   model_checker::Model next = script.until("one leads", 1, is_first).from_here(2);
   next.max_duplicates = 1;
-  next.goal("another leads after it",
-            [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
+  next.goal("another leads after it", leads_in(second, 2));
   check_model(next, 40'000);
 }
 
@@ -51,14 +50,10 @@ Script campaign_again(bool vote_is_late) {
   const NodeId one = servers[0];
   const NodeId two = servers[1];
   Script script(4, {});
-  script
-      .until("one is a candidate", 1,
-             [=](const Snapshot& at) { return is_candidate_in(at, one, 1); })
+  script.until("one is a candidate", 1, campaigns_in(one, 1))
       .until("two has voted", 1,
              [=](const Snapshot& at) {
-               const View* const view = at.view<View>(two);
-               return view->term == Term{1} && view->role == Role::follower &&
-                      is_in_flight_from(at, two);
+               return is_follower_in(at, two, 1) && is_in_flight_from(at, two);
              })
       .lose_all_but(two, one);
   if (!vote_is_late) {
@@ -71,7 +66,7 @@ Script campaign_again(bool vote_is_late) {
   return script;
 }
 
-GRADED_TEST(Election, ModelCheckDelayedVotes, 1,
+GRADED_TEST(Election, ModelCheckDelayedVotes, 2,
             "no order of messages lets an old vote count, or two of four servers elect a "
             "leader (4a.4)") {
   for (const bool vote_is_late : {false, true}) {
@@ -80,7 +75,7 @@ GRADED_TEST(Election, ModelCheckDelayedVotes, 1,
     model_checker::Model model = script.from_here(2);
     model.max_duplicates = 1;
     model.invariant("a majority elects", leader_without_quorum);
-    model.goal("one leads", [=](const Snapshot& at) { return is_leader_in(at, one, 2); });
+    model.goal("one leads", leads_in(one, 2));
     check_model(model, 200'000);
   }
 }

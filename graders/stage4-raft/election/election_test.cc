@@ -1,6 +1,6 @@
 // Part 4a: servers elect a leader. Begin with this file. Then read election_votes_test.cc and
-// election_terms_test.cc: which votes count, and how terms spread. The last two files try random
-// faults and every order of events. No test proposes a command. Cluster (../cluster.h) checks the
+// election_terms_test.cc: which votes count, and how terms spread under random faults. The last
+// file tries every order of events. No test proposes a command. Cluster (../cluster.h) checks the
 // rules of the paper's Figure 3 after every event.
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 #include <map>
 
 #include "graders/stage4-raft/basic_rules.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 
 /// Which votes count (§5.2).
 namespace octet::raft::grader {
@@ -10,15 +11,18 @@ GRADED_TEST(Election, DuplicateVotesCountOnce, 1, "a duplicated vote counts once
   expect_one_vote_of_each_server();
 }
 
-GRADED_TEST(Election, OldVotesDoNotCount, 1,
-            "a vote counts only in the election for which it was given (4a.4)") {
-  expect_old_votes_not_to_count();
+GRADED_TEST(Election, EveryVoteCounts, 1,
+            "a candidate with the votes of a majority wins, even if other servers refuse (4a.4)") {
+  simulate_with_nemesis(
+      {.crashes = false, .proposals = false, .extra = {ExtraRule::every_vote_counts}, .runs = 30});
 }
 
 GRADED_TEST(Election, RandomizedTimeouts, 1,
             "heartbeats and elections keep the configured times, and each timeout is a new random "
             "one (4a.6, 4a.7)") {
   expect_the_configured_times();
+  simulate_with_nemesis(
+      {.crashes = false, .proposals = false, .extra = {ExtraRule::election_timer}, .runs = 5});
 }
 
 GRADED_TEST(Election, SplitVotesEnd, 1,

@@ -22,16 +22,16 @@ Script set_up_figure_8() {
   const NodeId three = servers[2];
   Script script(3, {proposal(one, old_entry), proposal(one, "e"), proposal(three, "b")},
                 with_max_bytes(10));
-  script.until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, one, 1); })
+  script.until("one leads", 1, leads_in(one, 1))
       .lose_all()
       .crash_with(one, old_entry, 1)
       .lose_all()
-      .until("three leads", 2, [=](const Snapshot& at) { return is_leader_in(at, three, 2); })
+      .until("three leads", 2, leads_in(three, 2))
       .lose_all()
       .crash_with(three, "b", 2)
       .lose_all()
       .let_restart(one)
-      .until("one leads again", 3, [=](const Snapshot& at) { return is_leader_in(at, one, 3); })
+      .until("one leads again", 3, leads_in(one, 3))
       .until("two has its old entry, no newer one, and replies", 3,
              [=](const Snapshot& at) {
                return has_in_log(at, two, old_entry) && is_in_flight_from(at, two) &&
@@ -58,9 +58,7 @@ void advance_to_d(Script& script) {
   const NodeId one = script.servers()[0];
   const NodeId two = script.servers()[1];
   const NodeId three = script.servers()[2];
-  script
-      .until("three is a candidate", 4,
-             [=](const Snapshot& at) { return is_candidate_in(at, three, 4); })
+  script.until("three is a candidate", 4, campaigns_in(three, 4))
       .until("three leads again", 4,
              [=](const Snapshot& at) {
                return is_leader_in(at, three, 4) && is_leader_in(at, one, 3);

@@ -1,6 +1,6 @@
 // Part 4c: servers crash and restart with their disks. Begin with this file, then read about votes
-// (persistence_vote_test.cc) and about entries of deposed leaders (persistence_deposed_test.cc).
-// The other files crash servers at any moment, at random and in every order.
+// (persistence_vote_test.cc). The other files crash servers at any moment, at random and in every
+// order.
 
 #include "graders/stage4-raft/cluster.h"
 

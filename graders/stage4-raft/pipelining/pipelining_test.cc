@@ -245,8 +245,9 @@ GRADED_TEST(Pipelining, LossAndReordering, 1,
 
 GRADED_TEST(Pipelining, RandomFaults, 1,
             "with many requests in flight, all rules for logs hold despite faults (4h.3)") {
-  simulate_with_nemesis({.config = pipelined(2), .runs = 20});
-  simulate_with_nemesis({.config = pipelined(8), .runs = 30});
+  grading::expect_marks({"a follower truncates its log"});
+  simulate_with_nemesis({.config = pipelined(2), .runs = 15});
+  simulate_with_nemesis({.config = pipelined(8), .runs = 15});
 }
 
 }  // namespace

@@ -1,28 +1,19 @@
-#include <vector>
-
 #include "graders/stage4-raft/pre-vote/leadership.h"
 
 /// Which answers to a pre-vote question count (dissertation, §9.6).
 namespace octet::raft::grader {
 namespace {
 
-void expect_term_0(const Cluster& cluster, const std::vector<NodeId>& servers,
-                   const std::string& why) {
-  for (const NodeId id : servers) {
-    EXPECT_EQ(number(cluster.view(id).term), 0U)
-        << name(id) << " started an election, although " << why << " (4f.3)";
-  }
-}
-
 /// Connects only `together` servers, fewer than a majority, and duplicates all their messages.
 void duplicate_all_messages(std::size_t size, std::size_t together) {
   simulate({.options = limited, .runs = 5}, [&](World& world) {
     Cluster cluster(world, size, with_pre_vote());
+    const Leadership before = leadership(cluster);
     const auto& all = cluster.servers();
     world.partition({grading::first_of(all, together)});
     world.duplicate(every_message, 0ms);
     world.run_for(20s);
-    expect_term_0(cluster, all, "no server reached a majority");
+    expect_unchanged(cluster, before, "duplicated answers of a minority");
     world.heal();
     cluster.wait_for_stable_leader();
   });
@@ -31,8 +22,9 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
 /// All servers agree, but each answer arrives long after the pre-candidate has asked again.
 void answer_all_late(World& world) {
   Cluster cluster(world, 3, with_pre_vote());
+  const Leadership before = leadership(cluster);
   world.delay(every_message, 2s).run_for(10s);
-  expect_term_0(cluster, cluster.servers(), "it got answers to earlier questions only");
+  expect_unchanged(cluster, before, "answers to earlier questions");
   world.heal();
   cluster.wait_for_stable_leader();
 }

@@ -1,10 +1,7 @@
-#include <algorithm>
-#include <string>
 #include <vector>
 
 #include "graders/stage4-raft/nemesis_runs.h"
 #include "graders/stage4-raft/pre-vote/leadership.h"
-#include "runtime/random.h"
 
 /// With pre-vote, elections still succeed in time (4a.6).
 namespace octet::raft::grader {
@@ -43,18 +40,6 @@ void ask_at_the_same_time(std::size_t size) {
   });
 }
 
-/// Most messages are lost, so that elections fail and servers end in different terms.
-void begin_in_different_terms(std::size_t size) {
-  simulate({.options = {.max_events = 500'000}, .runs = 5}, [&](World& world) {
-    Cluster cluster(world, size, with_pre_vote());
-    Random random(world.seed(), "losses");
-    world.drop([&](const Envelope&) { return random.below(100) < 60; });
-    world.run_for(20s).heal();
-    cluster.wait_for_stable_leader();
-    cluster.expect_progress();
-  });
-}
-
 /// The old leader reaches only one other server. All servers but the old leader are connected, and
 /// are exactly a majority.
 void reach_one_only(World& world, std::size_t size) {
@@ -73,28 +58,6 @@ void reach_one_only(World& world, std::size_t size) {
     if (!world.is_up(id)) world.restart(id);
   }
   expect_pre_vote(world, cluster);
-}
-
-/// Three of five servers are left, so each of them is needed. Only one of them has the newest log,
-/// and it is in an earlier term than another one, which has started an election in vain.
-void ask_in_an_earlier_term(World& world) {
-  Cluster cluster(world, 5, with_pre_vote());
-  const NodeId old = cluster.wait_for_committing_leader();
-  const std::vector<NodeId> others = cluster.others({old});
-  const NodeId ahead = others.front();
-  const std::vector<NodeId> behind(others.begin() + 1, others.end());
-  world.partition({{old, ahead}, behind});
-  const std::string command = cluster.propose(old);
-  world.run_until([&] { return cluster.has_in_log(ahead, command); }, cluster.heartbeats(2));
-  world.crash(old);
-  const Term term = cluster.view(ahead).term;
-  const auto campaigns = [&](NodeId id) { return cluster.view(id).term > term; };
-  world.run_until([&] { return std::ranges::any_of(behind, campaigns); }, cluster.election_bound());
-  world.partition({}).crash(campaigns(behind.back()) ? behind.front() : behind.back());
-  world.run_for(50ms).heal();
-  cluster.wait_for_leader();
-  world.restart(old).restart(behind.front()).restart(behind.back());
-  cluster.expect_progress();
 }
 
 /// The old leader can send but not receive, and its clock is fast. So it asks often and gets no
@@ -119,8 +82,6 @@ GRADED_TEST(PreVote, ElectionLiveness, 1,
             "with pre-vote, a connected majority still elects a leader in time (4f.3, 4f.4)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) replace_leaders(size);
   for (const std::size_t size : {2U, 4U, 5U, 7U}) ask_at_the_same_time(size);
-  for (const std::size_t size : {2U, 3U, 5U}) begin_in_different_terms(size);
-  simulate({.options = limited, .runs = 3}, ask_in_an_earlier_term);
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 3}, pre_vote_from_a_send_only_server, size);
   }
@@ -129,32 +90,16 @@ GRADED_TEST(PreVote, ElectionLiveness, 1,
   }
 }
 
-/// An isolated leader accepts commands until it steps down in its own term. Its log is the longer
-/// one, so it is elected again, and commits them. They must be on its disk then (4c.2).
-void step_down_with_new_entries(World& world) {
-  Cluster cluster(world, 2, with_pre_vote());
-  const NodeId old = cluster.wait_for_committing_leader();
-  world.isolate(old);
-  const Duration pause = cluster.config().heartbeat_interval / 4;
-  for (Duration time{}; time < 3 * cluster.config().election_timeout; time += pause) {
-    if (cluster.view(old).role == Role::leader) cluster.propose(old);
-    world.run_for(pause);
-  }
-  world.heal();
-  cluster.expect_progress();
-  world.crash(old).restart(old);
-  cluster.expect_progress();
-}
-
 GRADED_TEST(PreVote, RandomFaults, 1,
             "with pre-vote, each step follows the rules despite faults, and elections succeed "
             "afterwards (4f.1 to 4f.4)") {
+  grading::expect_marks({"a pre-candidate has a newer log in an earlier term"});
   for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {
     Config config = with_pre_vote();
     config.reads = reads;
-    simulate_with_nemesis({.config = config, .runs = reads == Reads::log ? 100U : 25U});
+    simulate_with_nemesis(
+        {.config = config, .extra = {ExtraRule::pre_vote}, .runs = reads == Reads::log ? 80U : 8U});
   }
-  simulate({.options = limited, .runs = 2}, step_down_with_new_entries);
 }
 
 }  // namespace

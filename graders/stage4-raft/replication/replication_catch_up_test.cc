@@ -1,7 +1,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/basic_rules.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Logs that differ become equal again (§5.3).
 namespace octet::raft::grader {
@@ -10,7 +10,6 @@ namespace {
 GRADED_TEST(Replication, AnIsolatedFollowerCatchesUp, 1,
             "a follower that was isolated follows the leader and gets all committed entries when "
             "it is back (4a.6, 4b.6)") {
-  expect_refused_requests_to_be_heartbeats();
   for (const bool from_the_start : {true, false}) {
     for (const int commands : {1, 40}) {
       simulate({.options = limited, .runs = 2}, [&](World& world) {
@@ -48,7 +47,9 @@ void fill_logs(Cluster& cluster, const std::vector<NodeId>& pair, int terms,
 
 /// Two servers have many entries that conflict with those of the other three. The leader is new and
 /// does not know where the logs differ.
-void repair_logs(Cluster& cluster, int terms, std::size_t entries_each, int max_heartbeats) {
+void repair_logs(World& world, int terms, std::size_t entries_each, int max_heartbeats) {
+  Cluster cluster(world, 5);
+  cluster.expect_progress();
   const auto others = cluster.others({cluster.wait_for_stable_leader()});
   const std::vector<NodeId> pair = {others[0], others[2]};
   fill_logs(cluster, pair, terms, entries_each);
@@ -61,30 +62,17 @@ void repair_logs(Cluster& cluster, int terms, std::size_t entries_each, int max_
   const std::string last = cluster.propose(rest[1]);
   cluster.connect_all();
   cluster.wait_until_committed(last, cluster.servers(), cluster.heartbeats(max_heartbeats));
+  cluster.expect_agreement();
 }
 
 GRADED_TEST(Replication, EntriesOfManyTermsAreReplaced, 1,
-            "within 100 heartbeats, a leader replaces hundreds of conflicting entries of "
-            "several terms (4b.6)") {
-  simulate({.options = limited, .runs = 2}, steered([](World& world) {
-             Cluster cluster(world, 5);
-             cluster.expect_progress();
-             repair_logs(cluster, 6, 40, 100);
-             cluster.expect_agreement();
-           }));
-}
-
-/// Does not use simulate(), because the trace of such long logs would fill the memory.
-GRADED_TEST(Replication, ThousandsOfEntriesAreReplaced, 1,
-            "within 750 heartbeats, a leader replaces two thousand conflicting entries "
+            "a leader replaces 240 conflicting entries within 100 heartbeats, and 2,000 within 750 "
             "(4b.6)") {
-  const auto scenario = [](World& world) {
-    Cluster cluster(world, 5);
-    cluster.expect_progress();
-    repair_logs(cluster, 4, 500, 750);
-    cluster.expect_agreement();
-  };
-  grading::simulate_untraced({.max_events = 1'000'000}, steered(scenario));
+  simulate({.options = limited, .runs = 2},
+           steered([](World& world) { repair_logs(world, 6, 40, 100); }));
+  // The trace of such long logs would fill the memory.
+  grading::simulate_untraced({.max_events = 1'000'000},
+                             steered([](World& world) { repair_logs(world, 4, 500, 750); }));
 }
 
 }  // namespace

@@ -1,60 +1,16 @@
-#include <array>
-
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 
-/// The logs of Figures 7 and 8 (§5.3, §5.4.2).
+/// Conflicting entries, as in Figures 7 and 8 (§5.3, §5.4.2).
 namespace octet::raft::grader {
 namespace {
-
-/// Proposes `count` commands to the leader, which reaches only the servers `at`. The leader is one
-/// of them.
-void add_entries(Cluster& cluster, NodeId leader, const std::vector<NodeId>& at,
-                 std::size_t count) {
-  cluster.connect({at});
-  cluster.propose_many(leader, count - 1);
-  const std::string last = cluster.propose(leader);
-  for (const NodeId id : at) cluster.wait_until_in_log(last, id, cluster.heartbeats(20));
-  cluster.connect({});
-}
 
 std::vector<NodeId> leader_first(const Cluster& cluster, NodeId leader) {
   std::vector<NodeId> servers = {leader};
   for (const NodeId id : cluster.others({leader})) servers.push_back(id);
   return servers;
-}
-
-void set_up_figure_7(World& world) {
-  Cluster cluster(world, 7);
-  cluster.expect_progress();
-  const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
-  const auto [a, b, c, d, e, f, top] = std::array{s[0], s[1], s[2], s[3], s[4], s[5], s[6]};
-  cluster.elect(f, {top, a, b, c, d});
-  add_entries(cluster, f, {f}, 8);
-  cluster.elect(e, {top, a, b, c, d});
-  add_entries(cluster, e, {top, a, b, c, d, e}, 1);
-  add_entries(cluster, e, {top, a, c, d, e}, 1);
-  add_entries(cluster, e, {e}, 2);
-  cluster.elect(a, {top, c, d});
-  add_entries(cluster, a, {top, a, c, d}, 2);
-  cluster.elect(c, {top, a, d});
-  add_entries(cluster, c, {top, a, c, d}, 2);
-  add_entries(cluster, c, {top, c, d}, 1);
-  add_entries(cluster, c, {c}, 1);
-  cluster.elect(d, {top, a, b});
-  add_entries(cluster, d, {d}, 2);
-  cluster.elect(top, {a, b, e, f});
-  cluster.connect_all();
-  cluster.expect_agreement();
-  EXPECT_GE(cluster.figure3().leaders().size(), 7U);
-}
-
-GRADED_TEST(Replication, LogsOfFigure7, 1,
-            "all logs of Figure 7, with missing and extra entries, become equal to the "
-            "leader's (4b.2, 4b.6)") {
-  simulate({.options = limited, .runs = 2}, steered(set_up_figure_7));
 }
 
 /// A leader accepts proposals while it is isolated. The others elect a leader of their own, which
@@ -95,9 +51,9 @@ GRADED_TEST(Replication, AnOldLeaderReturns, 1,
 }
 
 /// Leads to (c) of Figure 8: the first leader leads again, and an entry of its first term is now on
-/// a majority, but no entry of its second term is. Returns the old entry. The other servers are not
+/// a majority, but no entry of its second term is. The other servers are not
 /// connected with each other.
-std::string set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
+void set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
   cluster.expect_progress();
   // Longer than max_bytes, so that no other entry travels with it.
   const std::string old_entry = "an entry of the first term";
@@ -110,7 +66,6 @@ std::string set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
   cluster.elect(s[0], {s[1], s[2], s[3]});
   cluster.connect({{s[0], s[1]}, {s[0], s[2]}});
   cluster.wait_until_in_log(old_entry, s[2], cluster.heartbeats(20));
-  return old_entry;
 }
 
 GRADED_TEST(Replication, Figure8, 1,
@@ -129,26 +84,7 @@ GRADED_TEST(Replication, Figure8, 1,
              cluster.connect_all();
              cluster.expect_agreement();
            }));
-}
-
-GRADED_TEST(Replication, EarlierEntriesCommitWithALaterOne, 1,
-            "when an entry of the leader's own term is committed, so are all entries before "
-            "it (4b.5)") {
-  simulate({.options = limited, .runs = 3}, steered([](World& world) {
-             Cluster cluster(world, 5, with_max_bytes(10));
-             const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
-             const std::string old_entry = set_up_figure_8(cluster, s);
-             const std::vector<NodeId> majority = {s[0], s[1], s[2]};
-             cluster.connect({majority});
-             const std::string own = cluster.propose(s[0]);
-             cluster.wait_until_committed(own, majority, cluster.heartbeats(20));
-             EXPECT_TRUE(cluster.is_committed(old_entry))
-                 << quote(old_entry) << " comes before a committed entry, so it is committed, too";
-             cluster.connect({{s[1], s[3], s[4]}});
-             cluster.expect_progress({s[1], s[3], s[4]});
-             cluster.connect_all();
-             cluster.expect_agreement();
-           }));
+  simulate_with_nemesis({.crashes = false, .extra = {ExtraRule::commits_own_term}, .runs = 15});
 }
 
 }  // namespace

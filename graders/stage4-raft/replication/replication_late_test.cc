@@ -46,10 +46,18 @@ GRADED_TEST(Replication, DuplicatedMessages, 1,
   expect_duplicates_to_cause_nothing();
 }
 
-GRADED_TEST(Replication, RandomFaults, 1,
-            "each step follows the rules despite message loss, partitions and pauses, and all logs "
-            "become equal afterwards (4a.1 to 4b.8)") {
-  simulate_with_nemesis({.crashes = false, .runs = 120});
+GRADED_TEST(Replication, EveryRequestIsAHeartbeat, 1,
+            "a busy leader leaves out no follower, and each of its requests restarts the election "
+            "timer (4a.6, 4a.7)") {
+  simulate_with_nemesis({.crashes = false, .extra = {ExtraRule::heartbeats}, .runs = 15});
+}
+
+GRADED_TEST(Replication, RandomFaults, 4,
+            "despite message loss, partitions and pauses, all servers keep one log, and every "
+            "majority commits (4a.1 to 4b.6)") {
+  grading::expect_marks(
+      {"a follower truncates its log", "a leader gets a reply from its earlier term"});
+  simulate_with_nemesis({.crashes = false, .runs = 150, .rotating_runs = 30});
 }
 
 }  // namespace

@@ -3,30 +3,11 @@
 #include <vector>
 
 #include "graders/stage4-raft/basic_rules.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 
 /// Which entries are committed, and how servers answer proposals (§5.3, §8).
 namespace octet::raft::grader {
 namespace {
-
-/// A new leader reaches only a deposed one, which has many entries of its own. They first find
-/// entries that both have. The new leader must not count the ones that follow.
-void meet_a_long_log(World& world) {
-  Cluster cluster(world, 3, with_max_bytes(50));
-  const NodeId old = cluster.wait_for_stable_leader();
-  const std::vector<NodeId> others = cluster.others({old});
-  cluster.propose_many(old, 20);
-  cluster.expect_agreement();
-  cluster.connect({others});
-  cluster.propose_many(old, 60);
-  cluster.propose_many(cluster.wait_for_stable_leader(others), 20);
-  cluster.expect_progress(others);
-  cluster.elect(others[0], {others[1]});
-  cluster.connect({{old, others[0]}});
-  cluster.propose_many(others[0], 5);
-  world.run_for(cluster.heartbeats(20));
-  cluster.connect_all();
-  cluster.expect_agreement();
-}
 
 GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
             "a leader commits only entries that are in the logs of a majority (4b.5)") {
@@ -52,7 +33,6 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
   for (const Config& config : {Config(), with_long_timeouts()}) {
     for (const std::size_t size : {2U, 3U, 4U, 5U}) lose_the_majority(size, config);
   }
-  simulate({.options = limited, .runs = 2}, steered(meet_a_long_log));
 }
 
 GRADED_TEST(Replication, OnlyRepliesCount, 1,
@@ -101,42 +81,7 @@ GRADED_TEST(Replication, OnlyTheLeaderAcceptsProposals, 1,
             "(4b.8)") {
   simulate({.options = limited}, propose_before_the_first_election);
   expect_followers_to_refuse_proposals();
-}
-
-/// The old leader can send but not receive. So its entry gets into the log of the next leader, and
-/// the old leader does not know.
-GRADED_TEST(Replication, ARefusedProposalIsInNoLog, 1,
-            "a refused proposal is in no log, and a deposed leader refuses none that it "
-            "accepted (4b.8)") {
-  simulate({.options = limited, .runs = 10}, steered([](World& world) {
-             Cluster cluster(world, 3);
-             const NodeId old = cluster.wait_for_stable_leader();
-             const NodeId next = cluster.others({old}).front();
-             cluster.connect({});
-             world.heal_one_way(old, next);
-             const std::string taken = cluster.propose(old);
-             const bool has_arrived = world.run_until(
-                 [&] { return cluster.has_in_log(next, taken); }, cluster.heartbeats(10));
-             const NodeId voter = cluster.others({old, next}).front();
-             cluster.elect(next, {voter});
-             // It may learn about the later term from a reply, before it knows the new leader.
-             cluster.connect({{old, voter}, {next, voter}});
-             const auto is_deposed = [&] { return cluster.view(old).role != Role::leader; };
-             world.run_until(is_deposed, cluster.heartbeats(3));
-             if (is_deposed()) cluster.propose_many(old, 3);
-             cluster.connect_all();
-             EXPECT_TRUE(world.run_until(is_deposed, cluster.election_bound()))
-                 << name(old) << " still leads, although a leader of a later term reaches it";
-             cluster.propose_many(old, 3);
-             cluster.expect_agreement();
-             EXPECT_TRUE(cluster.is_committed(taken) || !has_arrived)
-                 << quote(taken) << " is not committed, although it was in the next leader's log";
-             for (const NotLeader& refusal : refusals(world, old)) {
-               EXPECT_FALSE(refusal.leader == old)
-                   << name(old) << " refuses " << quote(refusal.command)
-                   << ", but names itself as the leader";
-             }
-           }));
+  simulate_with_nemesis({.crashes = false, .extra = {ExtraRule::refused_proposals}, .runs = 6});
 }
 
 }  // namespace

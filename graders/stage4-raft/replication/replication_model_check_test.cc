@@ -15,10 +15,10 @@ void check_two_leaders() {
   const NodeId first = servers_of_size(3)[0];
   const NodeId second = servers_of_size(3)[1];
   Script script(3, {proposal(first, "x"), proposal(second, "y")});
-  script.until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, first, 1); })
+  script.until("one leads", 1, leads_in(first, 1))
       .until("it commits a command", 1,
              [=](const Snapshot& at) { return count_committed(at, first) == 1; })
-      .until("another leads", 2, [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
+      .until("another leads", 2, leads_in(second, 2));
   model_checker::Model model = script.from_here(2);
   model.max_duplicates = 1;
   model.goal("both commands are committed",
@@ -29,16 +29,12 @@ void check_two_leaders() {
 /// Whether the third and the fourth server follow in this term, in which only `candidate`
 /// campaigns. This goal is halfway to its election. Some designs have too many states for the whole
 /// way.
-Script::Predicate has_two_followers(NodeId candidate, std::uint64_t term) {
+Predicate has_two_followers(NodeId candidate, std::uint64_t term) {
   return [=, servers = servers_of_size(5)](const Snapshot& at) {
-    const auto is_in_term = [&](NodeId id) {
-      const View* const view = at.view<View>(id);
-      return view != nullptr && number(view->term) == term;
-    };
     const auto is_rival = [&](NodeId id) {
       return id != candidate && is_candidate_in(at, id, term);
     };
-    return is_in_term(servers[2]) && is_in_term(servers[3]) &&
+    return is_follower_in(at, servers[2], term) && is_follower_in(at, servers[3], term) &&
            std::ranges::none_of(servers, is_rival);
   };
 }
@@ -53,10 +49,8 @@ Script lead_twice() {
   const NodeId five = servers[4];
   Script script(5, {proposal(one, "a"), proposal(one, "b"), proposal(one, "c"), proposal(five, "d"),
                     proposal(one, "e")});
-  script
-      .until("one is a candidate", 1,
-             [=](const Snapshot& at) { return is_candidate_in(at, one, 1); })
-      .until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, one, 1); })
+  script.until("one is a candidate", 1, campaigns_in(one, 1))
+      .until("one leads", 1, leads_in(one, 1))
       .lose_all()
       .until("it accepts commands", 1, [=](const Snapshot& at) { return has_in_log(at, one, "c"); })
       .lose_all()
@@ -68,19 +62,17 @@ Script lead_twice() {
              })
       .lose_all_but(two, one)
       .crash(two)
-      .until("five is a candidate", 2,
-             [=](const Snapshot& at) { return is_candidate_in(at, five, 2); })
+      .until("five is a candidate", 2, campaigns_in(five, 2))
       .until("two servers have its request", 2, has_two_followers(five, 2))
-      .until("five leads", 2, [=](const Snapshot& at) { return is_leader_in(at, five, 2); })
+      .until("five leads", 2, leads_in(five, 2))
       .lose_all_but(two, one)
       .until("one has the entry of five", 2,
              [=](const Snapshot& at) { return has_in_log(at, one, "d"); })
       .lose_all_but(two, one)
       .crash(five)
-      .until("one is a candidate again", 3,
-             [=](const Snapshot& at) { return is_candidate_in(at, one, 3); })
+      .until("one is a candidate again", 3, campaigns_in(one, 3))
       .until("two servers have its new request", 3, has_two_followers(one, 3))
-      .until("one leads again", 3, [=](const Snapshot& at) { return is_leader_in(at, one, 3); })
+      .until("one leads again", 3, leads_in(one, 3))
       .lose_all_but(two, one)
       .until("it accepts a command", 3, [=](const Snapshot& at) {
         return has_in_log(at, one, "e") && is_in_flight_from(at, two);

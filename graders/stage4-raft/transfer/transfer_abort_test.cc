@@ -2,7 +2,6 @@
 #include <string>
 
 #include "graders/stage4-raft/invariant_checker.h"
-#include "graders/stage4-raft/pre-vote/leadership.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 
 /// Leadership transfers in which the target does not take over (dissertation, §3.10).
@@ -50,24 +49,10 @@ void abort_a_transfer(std::size_t size, const Fault& lose) {
   }
 }
 
-/// Sends a Transfer that the server `at` must ignore.
-void send_an_invalid_transfer(World& world, Cluster& cluster, NodeId at, NodeId to) {
-  const Leadership before = leadership(cluster);
-  const NodeId leader = before.leaders.front();
-  transfer(world, at, to);
-  const std::string command = cluster.propose(leader);
-  cluster.wait_until_committed(command, {leader}, cluster.config().election_timeout);
-  world.run_for(2s);
-  expect_unchanged(cluster, before,
-                   name(at) + " was asked to make " + name(to) +
-                       (at == leader ? " the leader, which is no other server of the cluster"
-                                     : " the leader, and does not lead itself"));
-}
-
 /// The target answers all the time, but needs hundreds of round trips to catch up. The invariant
 /// checker knows when the leader must refuse proposals, and when it must accept them again.
 void choose_a_slow_target(World& world) {
-  CheckedCluster cluster(world, 3, with_max_bytes(1));
+  CheckedCluster cluster(world, 3, with_max_bytes(1), {ExtraRule::transfer});
   const NodeId leader = cluster.wait_for_committing_leader();
   cluster.propose_many(leader, 250);
   transfer(world, leader, cluster.others({leader}).front());
@@ -87,19 +72,6 @@ GRADED_TEST(Transfer, AFailedTransferIsAborted, 1,
     abort_a_transfer(size, [](World& world, auto&, NodeId target) { world.isolate(target); });
     abort_a_transfer(size, [](World& world, const Cluster& cluster, NodeId target) {
       for (const NodeId id : cluster.others({target})) world.cut_one_way(target, id);
-    });
-  }
-  for (const std::size_t size : {1U, 3U, 4U}) {
-    simulate({.options = limited}, [&](World& world) {
-      Cluster cluster(world, size);
-      const NodeId leader = cluster.wait_for_committing_leader();
-      send_an_invalid_transfer(world, cluster, leader, leader);
-      send_an_invalid_transfer(world, cluster, leader, 1000);
-      for (const NodeId id : cluster.others({leader})) {
-        send_an_invalid_transfer(world, cluster, id, id);
-        send_an_invalid_transfer(world, cluster, id, cluster.others({id}).front());
-      }
-      if (size > 1) expect_some_transfer(world, cluster);
     });
   }
 }

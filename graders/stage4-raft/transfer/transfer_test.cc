@@ -3,7 +3,6 @@
 // transfer.
 
 #include "graders/stage4-raft/nemesis_runs.h"
-#include "graders/stage4-raft/pre-vote/leadership.h"
 #include "graders/stage4-raft/reads.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 
@@ -49,53 +48,13 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
   proposals.expect_ended();
 }
 
-/// Duplicates all messages of the old leader, so that they arrive again when other servers lead.
-void replay_old_messages(World& world, const Config& config) {
-  Cluster cluster(world, 5, config);
-  const NodeId first = cluster.wait_for_committing_leader();
-  const NodeId second = cluster.others({first}).front();
-  const NodeId third = cluster.others({first}).back();
-  const Duration begin = world.now();
-  world.duplicate(
-      [&, begin](const Envelope& sent) {
-        return sent.from == first && world.now() < begin + cluster.config().election_timeout;
-      },
-      3s);
-  expect_transfer(world, cluster, first, second);
-  world.run_for(1s);
-  expect_transfer(world, cluster, second, third);
-  world.run_for(1s);
-  const Leadership before = leadership(cluster);
-  world.run_for(3s);
-  expect_unchanged(cluster, before, "duplicates of an old leader's messages arrived");
-  cluster.expect_progress();
-}
-
-/// Leadership returns to the first leader at once. Its old transfer is over.
-void transfer_back(World& world, const Config& config) {
-  Cluster cluster(world, 3, config);
-  const NodeId first = cluster.wait_for_committing_leader();
-  const NodeId second = cluster.others({first}).front();
-  expect_transfer(world, cluster, first, second);
-  cluster.wait_until_committed(cluster.propose(second), {second}, cluster.election_bound());
-  expect_transfer(world, cluster, second, first);
-  const Term term = cluster.view(first).term;
-  const std::string command = cluster.propose(first);
-  world.run_for(2s);
-  EXPECT_TRUE(cluster.is_committed(command) && cluster.view(first).term == term)
-      << name(first) << " leads again, so it must commit proposals and keep its term; its transfer "
-      << "to " << name(second) << " belongs to an earlier term (4a.7, 4g.1)";
-}
-
 GRADED_TEST(Transfer, TheTargetLeads, 1,
             "the target leads in the next term within an election timeout, and no proposal "
-            "is lost (4g.1, 4g.3)") {
+            "is lost (4g.1)") {
   for (const Config& config : all_configs()) {
     for (const std::size_t size : {2U, 3U, 5U}) {
       simulate({.options = limited}, transfer_in_turn, size, config);
     }
-    simulate({.options = limited}, replay_old_messages, config);
-    simulate({.options = limited}, transfer_back, config);
   }
 }
 
@@ -145,9 +104,12 @@ GRADED_TEST(Transfer, TheTargetCatchesUpFirst, 1,
 
 GRADED_TEST(Transfer, RandomFaults, 1,
             "with frequent transfers, each step follows the rules despite faults (4g.1 to 4g.4)") {
+  grading::expect_marks({"a target starts an election"});
   for (const Config& config : all_configs()) {
-    simulate_with_nemesis(
-        {.config = config, .transfers = true, .runs = config.reads == Reads::lease ? 45U : 10U});
+    simulate_with_nemesis({.config = config,
+                           .transfers = true,
+                           .extra = {ExtraRule::transfer},
+                           .runs = config.reads == Reads::lease ? 25U : 5U});
   }
 }
 
