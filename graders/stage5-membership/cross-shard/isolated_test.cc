@@ -166,9 +166,11 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
     ListAppend workload(store);
     log_step("three transactions begin in two groups, and all want the same two keys");
     for (const std::uint32_t own : {0U, 1U, 0U}) {
-      store.call(own == 0 ? alice : bob,
-                 Transaction{.steps = {kv::Get{store.key(own)}, workload.append(store.key(2)),
-                                       workload.append(store.key(3))}});
+      Transaction transaction = {.steps = {kv::Get{store.key(own)}}};
+      for (const std::string& key : {store.key(2), store.key(3)}) {
+        transaction.steps.insert(transaction.steps.end(), {kv::Get{key}, workload.append(key)});
+      }
+      store.call(own == 0 ? alice : bob, transaction);
     }
     grading::Nemesis nemesis = nemesis_of(store);
     nemesis.faults = {grading::FaultKind::loss};

@@ -100,8 +100,11 @@ void move_and_replay(World& world, const std::vector<Group>& route, bool is_back
   world.heal();
   for (int put = 0; put < 5; ++put) store.execute(bob, kv::Put{y, "later"});  // up to a snapshot
   store.restart(all_servers(store.config()));
+  drop_replies_to(world, bob);  // so that it gets only the old ones
   world.run_for(std::max(Duration(8s) - world.now(), Duration::zero()));
-  world.cut_off(grading::joined({bob}, servers_of(route.back())));
+  world.heal();
+  // At the first owner the client has needed no map, so even an old one is new to it.
+  if (route.back() != one) world.cut_off(grading::joined({bob}, servers_of(route.back())));
   store.wait_for(store.call(bob, kv::Get{y}), "it reaches the group that it used before (5h.7)");
   world.heal();
   store.execute(admin, SetGroups{{route.back()}});
