@@ -235,6 +235,8 @@ void Transactions::expect_aborted(std::uint64_t transaction, const Description& 
 
 void Transactions::expect_atomic_outcomes() {
   wait_until_decided();
+  // A participant may have restarted since the last event.
+  if (const Description problem = check_values(); !problem.empty()) fail(problem);
   std::set<std::tuple<NodeId, std::string, std::string>> replaced;
   for (const auto& [number, info] : transactions_) {
     if (!is_committed(number)) continue;
