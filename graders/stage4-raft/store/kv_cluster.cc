@@ -172,14 +172,17 @@ void KvCluster::recover(NodeId server) {
 }
 
 void KvCluster::expect_agreement() {
-  execute(clients_.front(), Append{"the last key", "."});
   const auto agree = [&] {
     return std::ranges::all_of(servers(), [&](NodeId id) {
       return world_.is_up(id) && view(id).values == view(servers().front()).values &&
              view(id).values.contains("the last key");
     });
   };
-  if (world_.run_until(agree, bound())) return;
+  constexpr int tries = 3;  // a new leader may commit old entries only together with a new one
+  for (int i = 0; i < tries; ++i) {
+    execute(clients_.front(), Append{"the last key", "."});
+    if (world_.run_until(agree, bound())) return;
+  }
   fail(
       fmt::format("expected equal values at all servers, because they are connected; after {} some "
                   "servers differ or lack the last write (4d.4)",

@@ -78,7 +78,8 @@ GRADED_TEST(Store, RandomFaults, 3,
             "results are linearizable despite crashes, partitions and message loss, and any "
             "majority gets calls done (4d.1 to 4d.6)") {
   grading::expect_marks({"a call is done after a retry", "a call of a restarted client is done",
-                         "a call ends as Unknown", "a Cas does not swap"});
+                         "a call ends as Unknown", "a Cas does not swap",
+                         "two servers have applied the same index"});
   simulate_random_calls({.runs = 80});
 }
 
