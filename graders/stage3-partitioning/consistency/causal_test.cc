@@ -55,6 +55,20 @@ void many_other_keys(TwoSides& sides) {
   sides.try_to_read(reader, sides.far_node, "x");
 }
 
+void a_chain(TwoSides& sides) {
+  write_x(sides);
+  const Id second = sides.sessions.open();
+  sides.read(second, sides.near_node, "x");
+  sides.write(second, sides.near_node, "y", "y, after x");
+  const Id third = sides.sessions.open();
+  sides.read(third, sides.near_node, "y");
+  sides.write(third, sides.far_node, "z", "z, after y");
+  const Id fourth = sides.sessions.open();
+  sides.read(fourth, sides.far_node, "z");
+  sides.try_to_read(sides.sessions.copy_of(fourth), sides.far_node, "y");
+  sides.try_to_read(fourth, sides.far_node, "x");
+}
+
 void a_deletion(TwoSides& sides) {
   const Id watcher = sides.sessions.open();
   sides.read(watcher, sides.far_node, "x");
@@ -175,7 +189,7 @@ GRADED_TEST(Causal, SessionGuarantees, 1,
             "a causal read never shows less than its session has seen or depends on, at any node "
             "and for any key (3g.2)") {
   for (const auto scenario :
-       {depends_on_its_own_key, many_other_keys, a_deletion, a_deletion_that_depends,
+       {depends_on_its_own_key, many_other_keys, a_chain, a_deletion, a_deletion_that_depends,
         copies_that_are_repaired, copies_that_reads_repair}) {
     simulate({}, [=](World& world) {
       TwoSides sides(world);

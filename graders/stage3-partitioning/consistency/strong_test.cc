@@ -166,7 +166,7 @@ GRADED_TEST(Strong, NoNewOldInversion, 1,
   }
   simulate({}, values_are_equal);
   simulate({}, write_across_a_restart);
-  for (Duration by = 0ms; by <= 40ms; by += 2ms) simulate({}, an_answer_is_late, by);
+  for (Duration by = 0ms; by <= 40ms; by += 2ms) simulate({.runs = 8}, an_answer_is_late, by);
 }
 
 }  // namespace

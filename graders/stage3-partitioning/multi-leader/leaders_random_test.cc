@@ -1,6 +1,7 @@
 #include <memory>
 
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
+#include "runtime/describe.h"
 
 /// Several leaders during random faults.
 namespace octet::multi_leader::grader {
@@ -19,10 +20,15 @@ void write_with_faults(World& world) {
   const auto set = [&](NodeId at, Random& random) { group.set(at, one_of(random, keys)); };
   const auto add = [&](NodeId at, Random&) { group.add(at, std::to_string(++adds / 50)); };
   const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
-    for (const auto& [one, other] : topology.links) {
-      if (!without({one, other}, healthy).empty() || group.view(one) == group.view(other)) continue;
-      if (healthy.size() < size) mark("neighbours must converge without another leader");
-      group.wait_until_converged(one, other);
+    if (healthy.size() == size) return;  // a new write could mend what the faults have left
+    const std::string key = fmt::format("at {}", world.now().count());
+    group.set(healthy.front(), key);
+    for (const NodeId id : topology.neighbours(healthy.front())) {
+      if (std::ranges::count(healthy, id) == 0) continue;
+      mark("a write must spread while a leader is away");
+      if (world.run_until([&] { return group.view(id).values.contains(key); }, group.bound()))
+        continue;
+      fail(describe("leader {} must get the last write of its neighbour, but lacks it (3d.1)", id));
     }
   };
   // A leader that pauses cannot show a write at once.
@@ -39,8 +45,7 @@ void write_with_faults(World& world) {
 GRADED_TEST(MultiLeader, RandomFaults, 1,
             "after crashes, partitions and message loss, all leaders converge, and each write has "
             "taken effect once (3d.1 to 3d.5)") {
-  grading::expect_marks(
-      {"neighbours must converge without another leader", "a crash undoes a write"});
+  grading::expect_marks({"a write must spread while a leader is away", "a crash undoes a write"});
   simulate({.options = limited, .runs = 150}, write_with_faults);
 }
 

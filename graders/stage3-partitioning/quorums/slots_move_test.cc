@@ -146,7 +146,7 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 1,
 GRADED_TEST(SlotsMove, RandomFaults, 1,
             "reads show what was Stored and not replaced while nodes join, leave and crash; nodes "
             "that left hold nothing (3e.3, 3e.8)") {
-  grading::expect_marks({"the faults end during a move", "a read shows siblings"});
+  grading::expect_marks({"a node is down when slots move", "a read shows siblings"});
   simulate({.runs = 60}, request_with_faults, false, true);
 }
 

@@ -103,6 +103,7 @@ void RandomStore::move_slots(Random& random) {
   grading::shuffle(members, random);
   latest_ = next_map(latest_, first_of(members, latest_.copies + random.below(3)));
   for (const NodeId node : nodes()) {
+    if (!world().is_up(node)) mark("a node is down when slots move");
     if (!one_in(random, 4)) announce(latest_, {node});
   }
 }
@@ -115,7 +116,6 @@ void RandomStore::settle() {
     return std::ranges::count_if(now.slots, owns) == std::ranges::count(latest_.owners, node);
   };
   const auto have_moved = [&] { return std::ranges::all_of(nodes(), has_its_slots); };
-  if (!have_moved()) mark("the faults end during a move");
   if (!grading::run_in_steps(world(), have_moved, 100 * config().retry_interval, 100ms))
     fail("each node must serve its slots 100 retry intervals after the last map (3e.8)");
   wait_for_all();

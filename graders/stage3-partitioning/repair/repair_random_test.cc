@@ -107,7 +107,7 @@ GRADED_TEST(
     "after random faults, copies become equal and hold all that was Stored and not replaced "
     "(3f.1 to 3f.4)") {
   grading::expect_marks(
-      {"copies must become equal while nodes are away", "the faults end during a move"});
+      {"copies must become equal while nodes are away", "a node is down when slots move"});
   simulate({.runs = 100}, repair_after_faults);
   simulate({}, repair_without_one, 1U, 100U);
   simulate({}, repair_without_one, 3U, 8U);

@@ -62,8 +62,8 @@ struct Users {
   /// The operator helps only if it must, because a new epoch would rescue a replica that is stuck.
   void expect_progress(const std::vector<NodeId>& healthy) {
     std::optional<NodeId> leader = replicas.leader_of(epoch);
-    if (!leader && healthy == replicas.ids() && initiator && starts() == starts_before) {
-      mark("a fail-over outlasts the faults");
+    if (healthy == replicas.ids() && initiator && starts() == starts_before) {
+      mark("a fail-over must end without a new epoch");
       leader = replicas.wait_for_leader(epoch, *initiator);
     } else if (std::ranges::count(healthy, leader) == 0) {
       if (healthy != replicas.ids()) mark("a bare quorum needs a new leader");
