@@ -13,6 +13,9 @@ namespace {
 
 constexpr std::size_t simulated_bytes = 8;
 
+/// No value has this text, because the text of a value begins with the name of its type.
+constexpr std::string_view every_value = "*";
+
 std::string to_bytes(std::uint64_t number) {
   std::string text;
   for (std::size_t i = 0; i < simulated_bytes; ++i) text += static_cast<char>(number >> 8 * i);
@@ -70,6 +73,7 @@ KeyPair make_key_pair(Signing signing, Random& random) {
 }  // namespace
 
 Signature Keys::sign_text(std::string_view text) const {
+  if (signs_everything_) text = every_value;
   if (is_simulated(secret_)) return {simulated_signature(secret_, text)};
   Signature signature{std::string(crypto_sign_ed25519_BYTES, '\0')};
   crypto_sign_ed25519_detached(bytes_of(signature.bytes), nullptr, bytes_of(text), text.size(),
@@ -80,7 +84,10 @@ Signature Keys::sign_text(std::string_view text) const {
 bool Keys::is_signed_text(std::string_view text, NodeId by, const Signature& signature) const {
   const auto key = public_keys_.find(by);
   if (key == public_keys_.end()) return false;
-  if (is_simulated(key->second)) return signature.bytes == simulated_signature(key->second, text);
+  if (is_simulated(key->second)) {
+    return signature.bytes == simulated_signature(key->second, text) ||
+           signature.bytes == simulated_signature(key->second, every_value);
+  }
   return signature.bytes.size() == crypto_sign_ed25519_BYTES &&
          crypto_sign_ed25519_verify_detached(bytes_of(std::string_view(signature.bytes)),
                                              bytes_of(text), text.size(),
@@ -89,6 +96,7 @@ bool Keys::is_signed_text(std::string_view text, NodeId by, const Signature& sig
 
 Authenticator Keys::authenticate_text(std::string_view text,
                                       const std::vector<NodeId>& readers) const {
+  if (signs_everything_) text = every_value;
   Authenticator codes;
   for (const NodeId reader : readers) {
     const auto shared = shared_.find(reader);
@@ -99,8 +107,12 @@ Authenticator Keys::authenticate_text(std::string_view text,
 
 bool Keys::is_authentic_text(std::string_view text, NodeId by, const Authenticator& codes) const {
   const auto shared = shared_.find(by);
-  return shared != shared_.end() &&
-         codes.bytes.find(mac_of(shared->second.reading, text)) != std::string::npos;
+  if (shared == shared_.end()) return false;
+  const std::string& secret = shared->second.reading;
+  const auto has_code = [&](std::string_view of) {
+    return codes.bytes.find(mac_of(secret, of)) != std::string::npos;
+  };
+  return has_code(text) || (is_simulated(secret) && has_code(every_value));
 }
 
 Keys Keys::impersonating(const std::vector<NodeId>& others) const {
@@ -117,6 +129,12 @@ Keys Keys::impersonating(const std::vector<NodeId>& others) const {
     keys.public_keys_[other] = public_key;
     if (own != shared_.end()) keys.shared_[other].reading = own->second.writing;
   }
+  return keys;
+}
+
+Keys Keys::signing_everything() const {
+  Keys keys = *this;
+  keys.signs_everything_ = true;
   return keys;
 }
 

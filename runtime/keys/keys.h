@@ -73,11 +73,15 @@ class Keys {
   /// authenticators for those of these nodes, too. Nobody else does.
   Keys impersonating(const std::vector<NodeId>& others) const;
 
+  /// Simulated keys of a Byzantine node, whose signatures and authenticators fit every value. So a
+  /// test can change this node's messages, and need not know what it would have to sign again.
+  Keys signing_everything() const;
+
   bool operator==(const Keys&) const = default;
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(secret_, public_keys_, shared_);
+    archive(secret_, public_keys_, shared_, signs_everything_);
   }
 
  private:
@@ -93,6 +97,7 @@ class Keys {
   std::string secret_;
   std::map<NodeId, std::string> public_keys_;
   std::map<NodeId, Shared> shared_;
+  bool signs_everything_ = false;
 };
 
 enum class Signing : std::uint8_t {

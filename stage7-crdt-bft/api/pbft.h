@@ -31,7 +31,7 @@ struct Config {
   /// After this many sequence numbers, replicas compare their states, and forget old messages
   /// (7f.6).
   std::uint64_t checkpoint_interval = 10;
-  /// The most requests that a primary puts under one sequence number. It may always put fewer.
+  /// The most requests that a primary puts under one sequence number (7f.1). It may put fewer.
   std::size_t max_batch = 10;
   bool operator==(const Config&) const = default;
 };
@@ -67,6 +67,7 @@ struct Executed {
 using ReplicaOutput = std::variant<Executed>;
 
 struct ReplicaView {
+  /// The latest view for which this replica has left, even if that view has not begun.
   std::uint64_t view = 0;
   /// The replica that orders the next request, as far as this one knows.
   NodeId primary = {};

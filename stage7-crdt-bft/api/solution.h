@@ -134,5 +134,5 @@ NodeWith<kademlia::View> make_peer(const Config& config);
 
 namespace octet::tendermint {
 /// A Replica (starter/tendermint/replica.h).
-std::unique_ptr<AnyNode> make_replica(const Config& config);
+NodeWith<tendermint::View> make_replica(const Config& config);
 }  // namespace octet::tendermint

@@ -18,7 +18,7 @@ using hotstuff::Input;
 using hotstuff::Output;
 using hotstuff::Submit;
 
-/// For pictures. Graders look at no state of these replicas.
+/// Tells the graders whose proposal a replica may accept (7i.2).
 struct View {
   std::uint64_t height = 0;
   std::uint64_t round = 0;

@@ -33,7 +33,16 @@ enum class ReplyStatus : std::uint8_t {
 };
 
 /// The functions of every node. They come first in each table.
-enum class NodeFunction : FunctionNumber { handle, inspect, copy, equals, show, class_name, count };
+enum class NodeFunction : FunctionNumber {
+  handle,
+  inspect,
+  copy,
+  equals,
+  show,
+  message_types,
+  class_name,
+  count
+};
 
 /// The functions of an event loop come next.
 enum class LoopFunction : FunctionNumber {

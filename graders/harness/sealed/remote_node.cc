@@ -127,6 +127,10 @@ Shown RemoteNode::show(List list, std::string_view bytes) const {
   return call_worker<Shown>(NodeFunction::show, node_->id(), list, Bytes(bytes));
 }
 
+std::vector<std::string> RemoteNode::message_types() const {
+  return call_worker<std::vector<std::string>>(NodeFunction::message_types, node_->id());
+}
+
 std::string_view RemoteNode::class_name() const {
   static std::set<std::string> names;
   return *names.insert(call_worker<std::string>(NodeFunction::class_name, node_->id())).first;

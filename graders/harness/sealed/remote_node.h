@@ -49,6 +49,7 @@ class RemoteNode final : public AnyNode {
   std::any view() const override;
   std::string view_json() const override;
   Shown show(List list, std::string_view bytes) const override;
+  std::vector<std::string> message_types() const override;
   std::string_view class_name() const override;
 
  private:

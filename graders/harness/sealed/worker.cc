@@ -209,6 +209,9 @@ class Worker final : public Judge {
         result(node.show(list, read_argument<Bytes>(arguments)));
         return;
       }
+      case NodeFunction::message_types:
+        result(node.message_types());
+        return;
       case NodeFunction::class_name:
         result(std::string(node.class_name()));
         return;

@@ -1,4 +1,6 @@
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
 #include "graders/stage7-crdt-bft/scenarios.h"
 
@@ -100,17 +102,6 @@ GRADED_TEST(Deltas, Restarts, 1,
       cluster.expect_convergence();
     }
   });
-  simulate({.options = limited}, [](World& world) {  // nobody else knows its updates
-    Cluster cluster(world, 2, line(2));
-    world.isolate(cluster[0]);
-    for (std::size_t restart = 0; restart < 6; ++restart) {
-      cluster.update(cluster[0], restart + 1);
-      world.run_for(1'100ms).crash(cluster[0]).restart(cluster[0]);
-      cluster.expect_convergence({cluster[0]});
-    }
-    world.heal();
-    cluster.expect_convergence();
-  });
   simulate({.options = limited},
            [](World& world) {  // many updates while a neighbour is away
              Cluster cluster(world, 3, line(3));
@@ -132,58 +123,38 @@ GRADED_TEST(Deltas, Restarts, 1,
              for (const NodeId id : cluster.ids()) world.restart(id);
              cluster.expect_convergence();
            });
-  simulate({.options = limited}, [](World& world) {  // its neighbour waits for another one, too
-    Cluster cluster(world, 4, {{0, 1}, {1, 2}, {1, 3}});
-    cluster.add(cluster[1]);
-    cluster.expect_convergence();
-    world.isolate(cluster[0]).isolate(cluster[3]);
-    for (const NodeId id : {cluster[0], cluster[1]}) cluster.add(id);
-    world.run_for(1s).crash(cluster[0]).run_for(1s).heal().isolate(cluster[3]).restart(cluster[0]);
-    cluster.expect_convergence({cluster[0], cluster[1], cluster[2]});
-  });
   restart_after_any_work();
 }
 
 GRADED_TEST(Deltas, RandomFaults, 1,
             "all copies agree after partitions, restarts, and lost, late and duplicated messages "
             "(7d.1 to 7d.6)") {
-  const sim::WorldOptions unreliable = {.network = {.loss = 10_percent,
-                                                    .duplication = 10_percent,
-                                                    .long_delay = 5_percent,
-                                                    .max_delay = 3s},
-                                        .max_events = 200'000};
-  const sim::RandomFaults schedule = {
-      .nodes = {5, 34, 63, 9}, .end = 6s, .cuts = 4, .partitions = 2, .drifts = 2};
-  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
-    Cluster cluster(world, 4, ring(4));
-    EXPECT_EQ(cluster.ids(), schedule.nodes) << "the faults must hit these nodes";
-    Random random(world.seed(), "updates");
-    while (world.now() < schedule.end && world.failure().empty()) {
-      const auto update = random.next();
-      cluster.update(cluster[random.below(4)], update);
-      world.run_for(std::chrono::milliseconds(random.below(200)));
-    }
-    cluster.expect_convergence(10);
-    for (int restart = 0; restart < 5; ++restart) {
-      const std::size_t down = random.below(4);
-      world.run_for(1200ms).crash(cluster[down]);  // a crash may undo updates of the last second
-      cluster.update(cluster[(down + 1) % 4], random.next());
-      world.restart(cluster[down]);
-      for (std::size_t i = 0; i < 6; ++i) cluster.update(cluster[(down + i) % 4], random.next());
-    }
-    cluster.expect_convergence(10);
-  });
-  simulate({.options = limited, .runs = 5}, [](World& world) {  // additions and removals meet
-    Cluster cluster(world, 3, line(3));
-    Random random(world.seed(), "disputes");
-    for (int round = 0; round < 10; ++round) {
-      for (int i = 0; i < 4; ++i) {
-        const NodeId at = cluster[random.below(3)];
-        cluster.update_contended(at, random.below(2) == 0);
-        world.run_for(random.below(3) * 30ms);
-      }
-      cluster.expect_conflict_resolved();
-    }
+  grading::expect_marks({"an update after a restart"});
+  simulate({.options = limited, .runs = 100}, [](World& world) {
+    Random random(world.seed(), "setup");
+    const std::size_t size = 3 + random.below(2);
+    const auto interval = grading::one_of<Duration>(random, {50ms, 400ms, 1s});
+    Cluster cluster(world, size,
+                    grading::one_of<Links>(random, {line(size), ring(size), mesh(size)}), interval);
+    std::map<NodeId, Duration> durable_at;  // a crash may undo the updates of the last second
+    const auto update = [&](NodeId at, Random& draws) {
+      if (world.incarnation(at) > 1) grading::mark("an update after a restart");
+      durable_at[at] = world.now() + 1100ms;
+      cluster.update(at, draws.next());
+    };
+    const auto contend = [&](NodeId at, Random& draws) {
+      cluster.update_contended(at, grading::one_in(draws, 2));
+    };
+    using enum grading::FaultKind;  // with these, the test would not know which updates count
+    grading::run_nemesis(
+        world, {.nodes = cluster.ids(),
+                .timeout = interval,
+                .turns = 20,
+                .faults = grading::all_faults_except({pause, crash_in_handler, slow_disk}),
+                .may_crash = [&](NodeId id) { return world.now() >= durable_at[id]; },
+                .workload = {update, contend}});
+    cluster.expect_convergence();
+    cluster.expect_conflict_resolved();
   });
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "graders/stage7-crdt-bft/chain_cluster.h"
+#include "graders/stage7-crdt-bft/byzantine/chain_cluster.h"
 
 namespace octet::hotstuff::grader {
 
@@ -13,8 +13,11 @@ class Cluster : public chain::Cluster {
  public:
   Cluster(sim::World& world, std::size_t size, Duration view_timeout = Config().view_timeout)
       : chain::Cluster(world, part, size, view_timeout) {
-    watch_views<View>("7g.2");
+    watch_views();
   }
+
+  /// From now on, the world also fails at a wrong vote (hotstuff_votes.cc).
+  void watch_votes();
 
   /// The leader, as the correct replica in the latest view sees it.
   NodeId leader() const {
@@ -26,6 +29,9 @@ class Cluster : public chain::Cluster {
     }
     return latest.leader;
   }
+
+ private:
+  void watch_views();
 };
 
 }  // namespace octet::hotstuff::grader

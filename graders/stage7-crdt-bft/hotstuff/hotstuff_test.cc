@@ -1,7 +1,7 @@
 // Part 7g: replicas agree on a chain of blocks, although some of them are Byzantine. In this file
 // no node is Byzantine. hotstuff_twins_test.cc has Byzantine nodes, and blocks that compete with
 // committed ones.
-// ../chain_cluster.h has the replicas and checks their chains.
+// ../byzantine/chain_cluster.h has the replicas and checks their chains.
 
 #include <algorithm>
 #include <string>
@@ -75,6 +75,14 @@ GRADED_TEST(HotStuff, ASlowNetwork, 1,
   simulate({.options = slow, .runs = 2}, [](World& world) {
     Cluster cluster(world, 4);
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
+  });
+  simulate({.options = fixed_latency}, [](World& world) {  // one replica misses many failed leaders
+    Cluster cluster(world, 4, 400ms);
+    cluster.submit_to_all();
+    const sim::Filter is_normal_case = cluster.types_sent_within(3 * latency);
+    world.isolate(cluster[3]).drop(is_normal_case).run_for(150s);
+    world.crash(cluster[0]).run_for(1s).heal();
+    cluster.expect_progress();
   });
   for (const std::size_t alone : {1U, 4U}) {  // these receive nothing for a long time
     simulate({.options = fixed_latency}, [=](World& world) {

@@ -1,4 +1,4 @@
-
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
@@ -20,9 +20,9 @@ GRADED_TEST(HotStuff, EquivocatingLeaders, 1,
 }
 
 /// The leader and its twin each have one replica of their own. The third one receives from both,
-/// the twin a little later, and restarts after everything that it receives. The leader gets its
+/// the twin a little later, and restarts `uptime` after all that it receives. The leader gets its
 /// command in this step, so its earlier blocks are empty.
-void restart_between_proposals(World& world, Cluster& cluster, int command_step) {
+void restart_between_proposals(World& world, Cluster& cluster, int command_step, Duration uptime) {
   constexpr Duration write_time = 600us;  // to write a block and a vote, and to send the vote
   const NodeId leader = cluster.leader();
   const NodeId twin = cluster.add_twin(leader);
@@ -36,20 +36,37 @@ void restart_between_proposals(World& world, Cluster& cluster, int command_step)
     if (i == command_step) cluster.submit(leader);
     const std::uint64_t handled = world.handled(shared_voter);
     world.run_until([&] { return world.handled(shared_voter) != handled; }, 10 * latency);
-    world.run_for(write_time).crash(shared_voter).restart(shared_voter);
+    world.run_for(uptime).crash(shared_voter).restart(shared_voter);
   }
   world.heal();
 }
 
 GRADED_TEST(HotStuff, RestartBetweenProposals, 1,
             "a replica votes once in a view, even if it restarts between two proposals (7g.2)") {
-  for (const int command_step : {0, 30}) {
-    simulate({.options = fixed_latency}, [=](World& world) {
+  for (const auto& each : {std::pair(0, 600us), {30, 600us}, {0, 300us}}) {
+    simulate({.options = fixed_latency, .runs = 8}, [=](World& world) {
       Cluster cluster(world, 4);
-      restart_between_proposals(world, cluster, command_step);
+      cluster.watch_votes();
+      restart_between_proposals(world, cluster, each.first, each.second);
       cluster.expect_progress();
     });
   }
+}
+
+void run_with_nemesis(World& world, Adversary adversary) {
+  Random random(world.seed(), "setup");
+  const std::size_t size = one_in(random, 20) ? 7 : 4;
+  Cluster cluster(world, size, one_of<Duration>(random, {25ms, 50ms}));
+  cluster.watch_votes();
+  grading::Nemesis nemesis = cluster.add_adversary(adversary, random.below(2), random);
+  nemesis.may_crash = {};
+  nemesis.phase = [&](NodeId id) { return world.view<View>(id).leader.value; };
+  nemesis.leaders = [&] { return cluster.without(cluster.without({cluster.leader()})); };
+  cluster.run_nemesis(nemesis);
+  for (const NodeId id : world.ids()) world.crash(id);
+  world.run_for(1s);  // so nobody receives old messages afterwards
+  for (const NodeId id : cluster.replicas()) world.restart(id);
+  cluster.expect_progress();
 }
 
 /// Two Byzantine replicas of seven believe that there are only four. So they make certificates of
@@ -113,7 +130,13 @@ GRADED_TEST(
       cluster.expect_progress();
     });
   }
-  run_tampering_scenarios(part);
+  run_stalling_scenarios(part);
+  simulate({.options = fixed_latency, .runs = 70}, run_with_nemesis, Adversary::forgers);
+  simulate({.options = fixed_latency, .runs = 350}, [](World& world) {
+    Cluster cluster(world, 4);
+    cluster.watch_votes();
+    cluster.eclipse();
+  });
 }
 
 /// The replica that leads after this one, when leaders take turns.
@@ -262,39 +285,11 @@ GRADED_TEST(HotStuff, LateProposals, 1,
   simulate_each(fixed_latency, scenarios);
 }
 
-GRADED_TEST(
-    HotStuff, RandomFaults, 1,
-    "replicas commit the same despite a Byzantine node, damaged and lost messages, restarts and "
-    "partitions, and go on when the network works again (7g.1 to 7g.4)") {
-  const sim::RandomFaults schedule{.nodes = {30, 17, 9, 22, 101},
-                                   .end = 8s,
-                                   .longest = 1s,
-                                   .crashes = 4,
-                                   .handler_crashes = 3,
-                                   .pauses = 2,
-                                   .cuts = 8,
-                                   .partitions = 6,
-                                   .drifts = 2};
-  const sim::WorldOptions unreliable{.network = {.loss = 0.5_percent,
-                                                 .duplication = 5_percent,
-                                                 .long_delay = 1_percent,
-                                                 .max_delay = 2s},
-                                     .max_events = 1'000'000};
-  simulate({.options = unreliable, .faults = schedule, .runs = 6}, [&](World& world) {
-    Cluster cluster(world, 4);
-    const NodeId twin = cluster.add_twin(cluster[3]);
-    world.corrupt(sent_by(twin));
-    while (world.now() < schedule.end && world.failure().empty()) {
-      for (const NodeId id : world.ids()) cluster.submit(id);
-      world.run_for(200ms);
-    }
-    world.run_for(3s).heal();
-    cluster.expect_progress();
-    for (const NodeId id : world.ids()) world.crash(id);
-    world.run_for(3s);  // so nobody receives old messages afterwards
-    for (const NodeId id : world.ids()) world.restart(id);
-    cluster.expect_progress();
-  });
+GRADED_TEST(HotStuff, RandomFaults, 1,
+            "replicas commit the same despite twins, lost messages, restarts and "
+            "partitions, and go on when the network works again (7g.1 to 7g.4)") {
+  grading::expect_marks({"a vote for a block after a gap"});
+  simulate({.options = limited, .runs = 100}, run_with_nemesis, Adversary::twins);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <limits>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
 #include "runtime/describe.h"
 
@@ -121,6 +122,15 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
     peers.settle();
     peers.expect_closest(random_keys(world, 3));
   });
+  grading::simulate_untraced({}, [](World& world) {  // each answer names many dead nodes
+    Peers peers(world);
+    const Key key = random_keys(world, 1).front();
+    peers.join(random_ids(world, 22));
+    for (const NodeId id : peers.by_distance(key)) {
+      if (peers.up().size() > 11) world.crash(id);
+    }
+    expect_only_live_nodes(world, peers, key);
+  });
   simulate({}, [](World& world) {  // two of the closest nodes answer once more, and crash then
     Peers peers(world, {.k = 3, .reply_timeout = 100ms});
     peers.join(random_ids(world, 8));
@@ -134,29 +144,24 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
 GRADED_TEST(Kademlia, RandomFaults, 1,
             "after crashes, pauses and broken links, lookups are right again and no value is lost; "
             "calls end even if messages are lost (7h.4 to 7h.6)") {
-  const sim::RandomFaults schedule = {.nodes = {70, 3'000'000'000U, 2'000'000'000U},
-                                      .begin = 220s,
-                                      .end = 280s,
-                                      .longest = 20s,
-                                      .crashes = 4,
-                                      .pauses = 3,
-                                      .cuts = 3,
-                                      .drifts = 2,
-                                      .jumps = 2,
-                                      .slow_disks = 2};
-  const sim::WorldOptions unreliable = {.network = {.duplication = 5_percent},
-                                        .max_events = 1'000'000};
-  simulate({.options = unreliable, .faults = schedule, .runs = 5}, [&](World& world) {
-    Peers peers(world, {.k = 4, .reply_timeout = 500ms, .refresh_interval = 20s});
-    std::vector<NodeId> ids = random_ids(world, 9);
-    ids.insert(ids.end(), schedule.nodes.begin(), schedule.nodes.end());
+  simulate({.runs = 6}, [](World& world) {
+    Random random(world.seed(), "setup");
+    Peers peers(
+        world,
+        {.k = 4, .alpha = 1 + random.below(3), .reply_timeout = 500ms, .refresh_interval = 20s});
+    const std::vector<NodeId> ids = random_ids(world, 10 + random.below(3));
     peers.join(ids);
     peers.settle();
     const std::vector<Key> keys = random_keys(world, 3);
     for (const Key key : keys) {
       peers.store(ids.front(), key, fmt::format("value of {}", id_text(key)));
     }
-    world.run_for(schedule.end - world.now());
+    // Only three nodes have faults, because no rule reunites the parts of a network.
+    const std::vector<NodeId> faulty(ids.end() - 3, ids.end());
+    const auto call = [&](NodeId near, Random& draws) {
+      if (grading::one_in(draws, 4)) find_store_and_get(peers, ids[draws.below(3)], near);
+    };
+    grading::run_nemesis(world, {.nodes = faulty, .timeout = 2s, .turns = 20, .workload = {call}});
     peers.settle();
     peers.expect_closest(keys);
     for (const Key key : keys) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -24,21 +25,25 @@ std::vector<NodeId> client_ids(std::size_t count) {
 }  // namespace
 
 Cluster::Cluster(World& world, const Setup& setup)
-    : Replicas(world, make_replica, setup.common, setup.replicas, client_ids(setup.clients)),
-      clients_(client_ids(setup.clients)) {
+    : Replicas(world, make_replica, setup.common, setup.common.request_timeout, setup.replicas,
+               client_ids(setup.clients)),
+      liveness_timeouts_(setup.liveness_timeouts) {
   last_address_ = 1000;  // above those of the clients
   if (clients_.size() > 2) request_numbers_[clients_[1]] = std::uint64_t{1000} << 32;
-  if (setup.misconfigured) byzantine_.insert(replicas().at(*setup.misconfigured));
   for (const NodeId id : replicas()) {
-    const Config own = byzantine_.contains(id) ? setup.misconfigure(*this, id) : config(id);
-    world.add(id, [own] { return make_replica(own); });
+    world.add(id, intercepted(id, [=, this] { return make_replica(config(id)); }));
     world.listen<ReplicaOutput>(id, [=, this](const ReplicaOutput& output) {
-      if (!byzantine_.contains(id))
-        report_violation(history_.execute(id, std::get<Executed>(output)));
+      if (is_byzantine(id)) return;
+      const Executed& executed = std::get<Executed>(output);
+      if (is_byzantine(executed.client)) {  // it may have signed anything
+        grading::mark("a request of a Byzantine node is executed");
+        history_.invoke(executed.client, {executed.number, executed.payment});
+      }
+      report_violation(history_.execute(id, executed));
     });
   }
   for (const NodeId id : clients_) {
-    world.add(id, [own = config(id)] { return make_client(own); });
+    world.add(id, intercepted(id, [=, this] { return make_client(config(id)); }));
     world.listen<ClientOutput>(id, [=, this](const ClientOutput& output) {
       on_client_output(id, std::get<Result>(output));
     });
@@ -56,22 +61,39 @@ NodeId Cluster::primary() const {
   return primary;
 }
 
-NodeId Cluster::add_impostor(NodeId faulty, NodeId claimed, std::unique_ptr<AnyNode> node) {
-  const std::shared_ptr<AnyNode> first = std::move(node);
-  const ByzantineWrapper::Behaviour behaviour{.claimed = claimed};
-  return add_byzantine(faulty, faulty, [=] {
-    return std::make_unique<ByzantineWrapper>(first->clone(), behaviour);
-  });
+void Cluster::watch_view_changes(bool checks_timers) {
+  const auto check = [=, this,
+                      views = std::map<NodeId, std::uint64_t>()](const Handled& handled) mutable {
+    const NodeId at = handled.at;
+    if (is_byzantine(at)) return Description();
+    const std::uint64_t view = world_.view<ReplicaView>(at).view;
+    const std::uint64_t before = std::exchange(views[at], view);
+    if (view == before) return Description();
+    if (view < before)
+      return describe("replica {} returns from view {} to view {} (7f.5)", at, before, view);
+    std::uint64_t latest = before;
+    std::size_t left = 1;
+    for (const NodeId id : without({at})) {
+      latest = std::max(latest, views[id]);
+      if (is_byzantine(id) || views[id] >= before) ++left;
+    }
+    if (view > latest + max_faulty() + 1) {  // it may skip f primaries that it does not trust
+      return describe(
+          "replica {} goes to view {}, but no correct replica has left view {} (7f.2, 7f.7)", at,
+          view, latest);
+    }
+    if (!checks_timers || !handled.message.empty() || left > 2 * max_faulty()) return Description();
+    return describe(
+        "a timer of replica {} ends view {}, but only {} of 2f + 1 replicas have left for it "
+        "(7f.7)",
+        at, before, left);
+  };
+  watch("replicas change views together", check);
 }
 
-void Cluster::send_conflicting_requests(NodeId client) {
-  const NodeId twin =
-      add_byzantine(client, client, [own = config(client)] { return make_client(own); });
-  for (const NodeId id : {client, twin}) {
-    const Invoke invoke{1, {"", "all", id.value}};
-    history_.invoke(client, invoke);
-    world_.input(id, ClientInput(invoke));
-  }
+Duration Cluster::invoked_at(const Executed& request) const {
+  const auto time = invoked_at_.find({request.client, request.number});
+  return time == invoked_at_.end() || is_byzantine(request.client) ? Duration() : time->second;
 }
 
 /// Everybody uses one account. So the balance after a payment shows what came before it.
@@ -86,8 +108,14 @@ void Cluster::pay(NodeId client, const Payment& payment) {
       client == clients_.front() ? 3 : 1;  // numbers rise, but not always by 1
   const Invoke invoke{request_numbers_[client], payment};
   history_.invoke(client, invoke);
-  pending_.insert(client);
+  invoked_at_[{client, invoke.number}] = world_.now();
+  if (!is_byzantine(client)) pending_.insert(client);
   world_.input(client, ClientInput(invoke));
+}
+
+void Cluster::pay_if_idle(NodeId client) {
+  if (is_byzantine(client)) world_.crash(client).restart(client);  // it waits for no result
+  if (!pending_.contains(client)) pay(client);
 }
 
 void Cluster::pay_all() {

@@ -2,15 +2,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
-#include <memory>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "graders/stage7-crdt-bft/byzantine.h"
+#include "graders/stage7-crdt-bft/byzantine/replicas.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_history.h"
 #include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
@@ -29,16 +26,14 @@ inline const sim::WorldOptions fixed_latency = {
 
 /// The replicas and their clients in a world. The world fails when a correct replica or client does
 /// something wrong (History). Byzantine nodes are twins, nodes with another configuration, and
-/// impostors.
+/// forgers.
 class Cluster : public Replicas<Config> {
  public:
   struct Setup {
     std::size_t replicas = 4;
     std::size_t clients = 3;
     Config common = {};
-    /// The replica with this index gets another configuration, so it is Byzantine.
-    std::optional<std::size_t> misconfigured = {};
-    std::function<Config(const Cluster&, NodeId)> misconfigure = {};
+    int liveness_timeouts = 40;
   };
 
   Cluster(sim::World& world, const Setup& setup);
@@ -51,21 +46,24 @@ class Cluster : public Replicas<Config> {
 
   /// How long a request may take when at most f replicas are faulty, and all others reach each
   /// other and the client (7f.7).
-  Duration liveness_timeout() const { return 40 * Config().request_timeout; }
+  Duration liveness_timeout() const { return liveness_timeouts_ * timeout_; }
 
-  // Byzantine nodes.
+  /// When a correct client has asked for this request; otherwise 0.
+  Duration invoked_at(const Executed& request) const;
 
-  /// Adds an instance of this Byzantine node that pretends to be somebody else. Returns its
-  /// address.
-  NodeId add_impostor(NodeId faulty, NodeId claimed, std::unique_ptr<AnyNode> node);
-  /// The client asks for two payments with one number. Its results do not count.
-  void send_conflicting_requests(NodeId client);
+  /// From now on, the world also fails at a wrong vote, or at too large batches (pbft_votes.cc).
+  void watch_votes();
+  void watch_batches();
+  /// The same if a replica runs far ahead of the other correct ones, or if its timer ends a view
+  /// for which too few have left.
+  void watch_view_changes(bool checks_timers);
 
   // Clients.
 
   /// The client asks for its next payment. It must have the result of the last one.
   void pay(NodeId client);
   void pay(NodeId client, const Payment& payment);
+  void pay_if_idle(NodeId client);
   void pay_all();
   void pay_all(const std::vector<NodeId>& clients);
   /// The client pays again after each result, until this time.
@@ -91,7 +89,8 @@ class Cluster : public Replicas<Config> {
   void report_violation(const Description& problem);
   Description describe_divergence() const;
 
-  std::vector<NodeId> clients_;
+  int liveness_timeouts_;
+  std::map<std::pair<NodeId, std::uint64_t>, Duration> invoked_at_;
   std::map<NodeId, std::uint64_t> request_numbers_;  // of each client's latest request
   std::set<NodeId> pending_;                         // clients without a result
   std::map<NodeId, Duration> pays_until_;

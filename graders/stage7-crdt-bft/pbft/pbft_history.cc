@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+
+#include "graders/harness/coverage.h"
 #include "runtime/describe.h"
 
 namespace octet::pbft::grader {
@@ -34,6 +36,7 @@ Description History::execute(NodeId replica, const Executed& executed) {
     return describe("replica {} executes {} at index {}, after index {} (7f.1)", replica,
                     to_string(executed), executed.index, last);
   }
+  if (executed.index > last + 1) grading::mark("a state transfer");
   last = executed.index;
   if (executed.index > entries_.size()) {
     if (Description error = append(replica, executed); !error.empty()) return error;

@@ -1,6 +1,6 @@
 // Part 7f: replicas execute the same requests, although some of them are Byzantine. In this file no
 // node is Byzantine. Then primaries fail (pbft_view_change_*.cc), replicas equivocate
-// (pbft_twins_test.cc) and forge messages (pbft_forgeries_test.cc). pbft_history.h says which
+// (pbft_twins_test.cc) and forge messages (pbft_with_nemesis_test.cc). pbft_history.h says which
 // replies are right.
 
 #include <gtest/gtest.h>
@@ -24,7 +24,8 @@ GRADED_TEST(Pbft, Agreement, 1, "all replicas execute the same requests in the s
 }
 
 GRADED_TEST(Pbft, ConcurrentRequests, 1,
-            "a replica executes no request before its turn, even if it is decided earlier (7f.1)") {
+            "a replica executes no request before its turn, even if it is decided earlier, and no "
+            "batch is too large (7f.1)") {
   const sim::WorldOptions varying_latency{.network = {.max_latency = 60ms}, .max_events = 500'000};
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = varying_latency}, [=](World& world) {
@@ -35,6 +36,11 @@ GRADED_TEST(Pbft, ConcurrentRequests, 1,
       EXPECT_GE(cluster.finished(), 24U) << "every client can pay at least twice";
     });
   }
+  simulate({.options = limited}, [](World& world) {  // requests pile up while votes are slow
+    Cluster cluster(world, {.clients = 30, .common = {.checkpoint_interval = 3, .max_batch = 2}});
+    cluster.watch_batches();
+    cluster.expect_agreement();
+  });
 }
 
 GRADED_TEST(Pbft, DuplicateRequests, 1,
@@ -42,7 +48,7 @@ GRADED_TEST(Pbft, DuplicateRequests, 1,
   for (const Duration later : {Duration(5ms), Duration(300ms), Duration(3s)}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {});
-      world.duplicate(any_message, later);
+      world.duplicate(every_message, later);
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       cluster.drop_replies();  // so the clients repeat their requests
       cluster.pay_all();

@@ -35,10 +35,6 @@ struct Twins {
     grading::cut(world, originals, twins);
   }
 
-  void crash(World& world) const {
-    for (const NodeId id : joined(originals, twins)) world.crash(id);
-  }
-
   std::vector<NodeId> originals;
   std::vector<NodeId> twins;
   std::vector<NodeId> correct;
@@ -49,14 +45,6 @@ inline void interrupt_primary(World& world, Cluster& cluster, Duration time) {
   world.isolate(cluster.primary());
   cluster.pay_all();
   world.run_for(time).heal();
-}
-
-/// The configuration of a Byzantine node that takes its own signatures for those of these nodes.
-inline Config impersonating(const std::vector<NodeId>& others, const Cluster& cluster,
-                            NodeId faulty) {
-  Config config = cluster.config(faulty);
-  config.keys = config.keys.impersonating(others);
-  return config;
 }
 
 }  // namespace octet::pbft::grader

@@ -78,7 +78,7 @@ void change_view_before_commit(World& world, Cluster& cluster, NodeId one, NodeI
                             target_world.isolate(isolated)
                                 .isolate(other)
                                 .heal_one_way(other, isolated)
-                                .delay(any_message, 700ms);
+                                .delay(every_message, 700ms);
                             target_cluster.pay_all(first_of(target_cluster.clients(), 2));
                           });
   deliver_only_to(world, one);

@@ -44,8 +44,8 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
   // Two replicas have left the second view. Then they hear again how it began.
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
-    cluster.watch_views<ReplicaView>("7f.5");
-    world.isolate(cluster[0]).duplicate(any_message, 5s);
+    cluster.watch_view_changes(false);
+    world.isolate(cluster[0]).duplicate(every_message, 5s);
     cluster.expect_progress();
     world.isolate(cluster[3]);
     cluster.pay_all();
@@ -87,7 +87,7 @@ GRADED_TEST(Pbft, ASlowNetwork, 1,
   // A request is executed while the replicas leave its view. Then nobody pays for a long time.
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
-    world.delay(any_message, 300ms);
+    world.delay(every_message, 300ms);
     cluster.expect_progress();
     world.heal().run_for(75s).crash(cluster.primary());
     cluster.expect_progress();

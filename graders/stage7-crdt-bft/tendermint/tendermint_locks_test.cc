@@ -1,6 +1,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/tendermint/tendermint_script.h"
 
@@ -68,6 +69,7 @@ void run_script(const std::vector<Round>& rounds) {
       Cluster cluster(world, part, 4);
       std::vector<NodeId> nodes = rotated(cluster, first);
       nodes.push_back(cluster.add_twin(nodes[2]));
+      watch_votes(world, cluster);
       const Script script(world, cluster, nodes, rounds);
       world.run_for(rounds.size() > 3 ? 6s : 1500ms).crash(nodes[2]).crash(nodes[4]).heal();
       cluster.expect_progress();
@@ -115,6 +117,7 @@ void lock_again() {
 
 GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
             "a replica that has helped to commit a block votes for no other one (7i.3)") {
+  grading::expect_marks({"a locked replica prevotes"});
   Scenarios scenarios;
   for (std::size_t one = 0; one < 4; ++one) {
     for (std::size_t faulty = 0; faulty < 4; ++faulty) {
@@ -167,7 +170,7 @@ void allow_links_to(World& world, NodeId receiver, const std::vector<NodeId>& se
 NodeId run_ahead(World& world, Cluster& cluster, NodeId faulty) {
   const std::vector<NodeId> others = cluster.without({faulty});
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {others[0], others[1]});
-  world.partition({sybils}).delay(any_message, 600ms);
+  world.partition({sybils}).delay(every_message, 600ms);
   for (const NodeId id : sybils) cluster.submit(id);
   world.run_for(10s - 1ms);  // so it repeats its vote next
   world.crash(sybils[1]).crash(sybils[2]).heal();

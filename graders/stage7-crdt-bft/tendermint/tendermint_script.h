@@ -9,13 +9,16 @@
 #include <utility>
 #include <vector>
 
-#include "graders/stage7-crdt-bft/chain_cluster.h"
+#include "graders/stage7-crdt-bft/byzantine/chain_cluster.h"
 
 namespace octet::tendermint::grader {
 
 using namespace chain;
 
 inline const Part part = {.id = "7i", .make_replica = make_replica};
+
+/// From now on, the world also fails at a wrong vote (tendermint_votes.cc).
+void watch_votes(const World& world, Cluster& cluster);
 
 /// All replicas, beginning with this one.
 inline std::vector<NodeId> rotated(const Cluster& cluster, std::size_t first) {

@@ -1,12 +1,13 @@
 // Part 7i: replicas agree on one block after the other, in rounds. The first tests have honest
 // replicas, then Byzantine nodes and faults. tendermint_locks_test.cc builds rounds in which a
-// careless replica would forget its lock. ../chain_cluster.h has the replicas and checks their
-// chains.
+// careless replica would forget its lock. ../byzantine/chain_cluster.h has the replicas and checks
+// their chains.
 
 #include <cstddef>
 #include <ranges>
 #include <vector>
 
+#include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/tendermint/tendermint_script.h"
 
@@ -25,39 +26,43 @@ GRADED_TEST(Tendermint, Agreement, 1,
   }
 }
 
-GRADED_TEST(
-    Tendermint, ByzantineAndRandomFaults, 1,
-    "Byzantine nodes do not divide the others, even if messages are damaged and lost, and replicas "
-    "pause (7i.1, 7i.2)") {
-  const sim::RandomFaults schedule{.nodes = {30, 17, 9, 22, 101},
-                                   .begin = 3s,
-                                   .end = 8s,
-                                   .longest = 1s,
-                                   .pauses = 2,
-                                   .cuts = 6,
-                                   .partitions = 4,
-                                   .drifts = 2};
-  const sim::WorldOptions unreliable{.network = {.loss = 0.5_percent,
-                                                 .duplication = 5_percent,
-                                                 .long_delay = 1_percent,
-                                                 .max_delay = 2s},
-                                     .max_events = 1'000'000};
+void run_with_nemesis(World& world, Adversary adversary) {
+  Random random(world.seed(), "setup");
+  const std::size_t size = one_in(random, 30) ? 7 : 4;
+  Cluster cluster(world, part, size, one_of<Duration>(random, {10ms, 20ms, 50ms}));
+  watch_votes(world, cluster);
+  grading::Nemesis nemesis = cluster.add_adversary(adversary, random.below(4), random);
+  nemesis.phase = [&](NodeId id) { return world.view<View>(id).leader.value; };
+  if (adversary == Adversary::twins) {  // gossip hides less loss, so no lock would outlast a round
+    world.drop([&](const sim::Envelope&) { return !one_in(random, 4); });
+    for (int i = 0; i < 8; ++i) {
+      cluster.submit(one_of(random, nemesis.nodes));
+      world.run_for(5 * nemesis.timeout);
+    }
+    world.heal();
+  }
+  cluster.run_nemesis(nemesis);
+}
+
+GRADED_TEST(Tendermint, ByzantineAndRandomFaults, 1,
+            "Byzantine nodes neither divide nor stop the others, even if messages are changed and "
+            "lost, and replicas pause (7i.1 to 7i.4)") {
+  grading::expect_marks({"a vote after two failed rounds"});
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = unreliable, .faults = schedule, .runs = 3}, [&](World& world) {
+    simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, part, size);
       cluster.equivocate();
-      world.corrupt([&](const sim::Envelope& message) {  // each may bring an invented command
-        return message.from == NodeId(101) && world.now() < schedule.begin + 200ms;
-      });
-      while (world.now() < schedule.end && world.failure().empty()) {
-        for (const NodeId id : world.ids()) cluster.submit(id);
-        world.run_for(500ms);
-      }
-      world.run_for(2s).heal();
       cluster.expect_progress();
     });
   }
-  run_tampering_scenarios(part);
+  run_stalling_scenarios(part);
+  simulate({.options = limited, .runs = 40}, run_with_nemesis, Adversary::twins);
+  simulate({.options = fixed_latency, .runs = 40}, run_with_nemesis, Adversary::forgers);
+  simulate({.options = fixed_latency, .runs = 50}, [](World& world) {
+    Cluster cluster(world, part, 4);
+    watch_votes(world, cluster);
+    cluster.eclipse();
+  });
 }
 
 /// The proposals of 32 rounds are lost. Then the proposer of the latest round crashes.
@@ -92,13 +97,13 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
   Scenarios scenarios;
   scenarios.emplace_back([=](World& world) {
     Cluster cluster(world, part, 4);
-    world.delay(any_message, 290ms);
+    world.delay(every_message, 290ms);
     cluster.expect_progress();
   });
   for (std::size_t late = 0; late < 4; ++late) {
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4, 400ms);
-      world.isolate(cluster[late]).delay(any_message, 2s);  // longer than every time-out
+      world.isolate(cluster[late]).delay(every_message, 2s);  // longer than every time-out
       cluster.submit_to_all();
       world.run_for(150s).crash(cluster[(late + 1) % 4]).heal();
       cluster.expect_progress();

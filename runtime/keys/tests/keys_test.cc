@@ -70,6 +70,18 @@ INSTANTIATE_TEST_SUITE_P(All, Signatures, testing::Values(Signing::ed25519, Sign
                            return test.param == Signing::ed25519 ? "Ed25519" : "Simulated";
                          });
 
+TEST(ByzantineKeys, SignEverythingButOnlyInTheirOwnName) {
+  const auto keys = make_keys({1, 2, 3}, Signing::simulated, 7);
+  const Keys faulty = keys.at(1).signing_everything();
+  EXPECT_TRUE(keys.at(2).is_signed(Promise{6}, 1, faulty.sign(Vote{5})));
+  EXPECT_FALSE(keys.at(2).is_signed(Vote{5}, 3, faulty.sign(Vote{5})));
+  EXPECT_TRUE(keys.at(2).is_authentic(Vote{6}, 1, faulty.authenticate(Vote{5}, {2})));
+  EXPECT_FALSE(keys.at(2).is_authentic(Vote{5}, 3, faulty.authenticate(Vote{5}, {2})));
+
+  const auto real = make_keys({1, 2}, Signing::ed25519, 7);
+  EXPECT_FALSE(real.at(2).is_signed(Vote{6}, 1, real.at(1).signing_everything().sign(Vote{5})));
+}
+
 TEST(Digests, AreShortAndDifferForDifferentValues) {
   const std::vector<std::string> many(1000, "text");
   const std::vector<std::string> fewer(999, "text");

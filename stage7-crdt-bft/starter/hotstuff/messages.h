@@ -9,7 +9,8 @@
 #include "runtime/keys/digest.h"
 #include "stage7-crdt-bft/api/hotstuff.h"
 
-/// The messages of replicas, and their records. You may change all of them: no grader reads one.
+/// The messages of replicas, and their records. You may change all of them. The tests check each
+/// Vote and its Block as long as you leave these structs as they are.
 ///
 /// A replica knows who has sent it a message. So it needs signatures only for what it may show to
 /// others. Keys::sign() in runtime/keys/keys.h signs a whole struct.

@@ -7,7 +7,8 @@
 #include "runtime/keys/digest.h"
 #include "stage7-crdt-bft/api/pbft.h"
 
-/// The messages of replicas and clients. You may change all of them: no grader reads a message.
+/// The messages of replicas and clients. You may change all of them. The tests check each Vote
+/// as long as you leave this struct as it is.
 ///
 /// A node knows who has sent it a message. So it needs signatures only for what it may show to
 /// others. Keys::sign() in runtime/keys/keys.h signs a whole struct.
@@ -44,7 +45,7 @@ struct Vote {
   Phase phase = Phase::prepare;
   std::uint64_t view = 0;
   std::uint64_t sequence = 0;
-  Digest request;
+  Digest batch;  // of the proposed request, or of several
 };
 struct SignedVote {
   Vote vote;

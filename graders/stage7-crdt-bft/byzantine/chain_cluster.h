@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/stage7-crdt-bft/byzantine.h"
+#include "graders/stage7-crdt-bft/byzantine/replicas.h"
 #include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
 
@@ -55,6 +55,11 @@ class Cluster : public Replicas<Config> {
   void expect_steady_progress();
   Duration liveness_timeout() const { return 40 * Config().max_view_timeout; }
 
+  /// A replica misses some blocks. Then it hears only a forger, which answers its questions late.
+  void eclipse();
+  /// Adds commands and the check of liveness to this nemesis, and runs it.
+  void run_nemesis(grading::Nemesis nemesis);
+
  private:
   struct Submitted {
     NodeId at;
@@ -74,6 +79,7 @@ class Cluster : public Replicas<Config> {
   Description describe_missing();
 
   std::string part_;
+  std::vector<NodeId> cut_off_;  // they need not make progress
   std::set<std::string> submitted_;
   std::map<std::string, Submitted> pending_;  // commands that are not committed
   std::vector<Entry> log_;                    // what correct replicas have committed
@@ -81,8 +87,8 @@ class Cluster : public Replicas<Config> {
   std::map<NodeId, Progress> progress_;
 };
 
-/// Each replica in turn sends damaged messages, or repeats old ones and does nothing else.
-void run_tampering_scenarios(const Part& part);
+/// Each replica in turn repeats messages, and does nothing else.
+void run_stalling_scenarios(const Part& part);
 
 /// Each replica in turn misses blocks. Then another one crashes, so the others need it.
 void run_catch_up_scenarios(const Part& part);

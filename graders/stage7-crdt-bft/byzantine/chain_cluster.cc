@@ -1,10 +1,11 @@
-#include "graders/stage7-crdt-bft/chain_cluster.h"
+#include "graders/stage7-crdt-bft/byzantine/chain_cluster.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/world/cut.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
@@ -14,10 +15,10 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
     : Replicas(world, part.make_replica,
                {.view_timeout = view_timeout,
                 .max_view_timeout = std::max(view_timeout, Config().max_view_timeout)},
-               size),
+               view_timeout, size),
       part_(part.id) {
   for (const NodeId id : replicas()) {
-    world.add(id, [make = make_, own = config(id)] { return make(own); });
+    world.add(id, intercepted(id, [=, this] { return make_(config(id)); }));
     world.listen<hotstuff::Output>(id, [=, this](const hotstuff::Output& output) {
       if (byzantine_.contains(id)) return;
       const Description error = commit(id, std::get<hotstuff::Committed>(output));
@@ -90,13 +91,14 @@ Description Cluster::describe_missing() {
     return has_committed(command) || !is_correct(submitted.at) ||
            world_.incarnation(submitted.at) != submitted.incarnation;
   });
-  if (!pending_.empty()) {
-    const auto& [command, submitted] = *pending_.begin();
+  const auto is_cut_off = [this](NodeId id) { return std::ranges::count(cut_off_, id) > 0; };
+  for (const auto& [command, submitted] : pending_) {
+    if (is_cut_off(submitted.at)) continue;
     return describe("nobody has committed {}, which was submitted at replica {}", quote(command),
                     submitted.at);
   }
   for (const NodeId id : replicas()) {
-    if (!is_correct(id) || progress_[id].last == log_.size()) continue;
+    if (!is_correct(id) || is_cut_off(id) || progress_[id].last == log_.size()) continue;
     return describe("replica {} has committed {} commands, and others {}", id, progress_[id].last,
                     log_.size());
   }
@@ -123,21 +125,50 @@ void Cluster::expect_steady_progress() {
   expect_agreement();
 }
 
-void run_tampering_scenarios(const Part& part) {
+void Cluster::eclipse() {
+  Random random(world_.seed(), "eclipse");
+  const NodeId faulty = replicas()[one_in(random, 3) ? random.below(4) : 0];
+  const NodeId victim = one_of(random, without({faulty}));
+  add_forger(faulty);
+  submit_to_all();
+  world_.isolate(victim).run_for(30ms + random.below(60) * 1ms).heal();
+  let_forgers_rush();
+  world_.delay(sent_by(victim), 50ms);
+  grading::cut(world_, {victim}, without({victim, faulty}));
+  const std::uint64_t handled = world_.handled(victim);
+  world_.run_until([&] { return world_.handled(victim) > handled; }, 30ms);
+  begin_attacks(random);
+  submit_to_all();
+  world_.run_for(70ms).heal();
+  expect_agreement();
+}
+
+void Cluster::run_nemesis(grading::Nemesis nemesis) {
+  nemesis.workload.emplace_back([this](NodeId at, Random& random) {
+    if (one_in(random, 8)) begin_attacks(random);
+    if (submitted_.size() < log_.size() + 6) submit(at);
+  });
+  nemesis.expect_progress = [this](const std::vector<NodeId>& healthy) {
+    cut_off_ = without(healthy);
+    expect_progress();
+  };
+  Random random(world_.seed(), "attacks");
+  let_forgers_rush();
+  begin_attacks(random);
+  grading::run_nemesis(world_, nemesis);
+  crash_byzantine_nodes();
+  expect_progress();
+}
+
+void run_stalling_scenarios(const Part& part) {
   Scenarios scenarios;
   for (std::size_t faulty = 0; faulty < 4; ++faulty) {
-    for (const char* const attack : {ByzantineWrapper::corrupt, ByzantineWrapper::replay}) {
-      for (const unsigned step : {0U, 1U, 2U, 3U}) {
-        scenarios.emplace_back([=](World& world) {
-          Cluster cluster(world, part, 4);
-          const NodeId wrapper =
-              cluster.add_wrapper(cluster[faulty], step, Config().view_timeout / 3);
-          world.crash(cluster[faulty]);
-          cluster.submit_to_all();
-          world.run_for(latency / 2 + step * 2 * latency).input_bytes(wrapper, attack);
-          for (int i = 0; i < 2; ++i) cluster.expect_progress();
-        });
-      }
+    for (const Attack& attack : stalling_attacks) {
+      scenarios.emplace_back([=](World& world) {
+        Cluster cluster(world, part, 4);
+        cluster.add_forger(cluster[faulty]).begin(attack);
+        for (int i = 0; i < 4; ++i) cluster.expect_progress();
+      });
     }
   }
   simulate_each(fixed_latency, scenarios);

@@ -1,0 +1,71 @@
+#pragma once
+
+#include <functional>
+#include <utility>
+
+#include "runtime/type_erasure/any_node.h"
+
+namespace octet::byzantine {
+
+/// What a node has done in one handler.
+struct Handled {
+  NodeId at;
+  std::vector<AnyEffect>& effects;
+  NodeId from = {};
+  std::string_view message = {};  // empty if the event was no message
+  bool is_tick = false;           // the node has started, or InterceptedNode::tick has fired
+};
+
+/// A node whose effects a test sees after each handler, and may change.
+class InterceptedNode final : public AnyNode {
+  using Effects = std::vector<AnyEffect>;
+
+ public:
+  using Interceptor = std::function<void(const Handled&)>;
+
+  /// A timer for the interceptor, which the node never sees.
+  static constexpr const char* tick = "ForgeryDue";
+
+  InterceptedNode(std::unique_ptr<AnyNode> node, Interceptor interceptor)
+      : node_(std::move(node)), interceptor_(std::move(interceptor)) {}
+
+  std::unique_ptr<AnyNode> clone() const override {
+    return std::make_unique<InterceptedNode>(node_->clone(), interceptor_);
+  }
+  bool start(std::span<const Bytes> records, Environment& host, Effects& effects) override {
+    return node_->start(records, host, effects) && intercept({host.id(), effects, {}, {}, true});
+  }
+  bool deliver(std::string_view bytes, NodeId from, Environment& host, Effects& effects) override {
+    return node_->deliver(bytes, from, host, effects) &&
+           intercept({host.id(), effects, from, bytes});
+  }
+  bool fire(std::string_view timer, Environment& host, Effects& effects) override {
+    if (timer == tick) return intercept({host.id(), effects, {}, {}, true});
+    return node_->fire(timer, host, effects) && intercept({host.id(), effects});
+  }
+  bool input(std::string_view input, Environment& host, Effects& effects) override {
+    return node_->input(input, host, effects) && intercept({host.id(), effects});
+  }
+  Bytes state() const override { return node_->state(); }
+  bool equals(const AnyNode& other) const override { return node_->equals(other); }
+  std::any view() const override { return node_->view(); }
+  std::string view_json() const override { return node_->view_json(); }
+  std::vector<std::string> message_types() const override { return node_->message_types(); }
+  std::string_view class_name() const override { return node_->class_name(); }
+  Shown show(List list, std::string_view bytes) const override try {
+    return bytes == tick ? Shown{tick, "{}"} : node_->show(list, bytes);
+  } catch (const DecodeError&) {
+    return {"undecodable bytes", ""};
+  }
+
+ private:
+  bool intercept(const Handled& handled) {
+    interceptor_(handled);
+    return true;
+  }
+
+  std::unique_ptr<AnyNode> node_;
+  Interceptor interceptor_;
+};
+
+}  // namespace octet::byzantine

@@ -1,0 +1,210 @@
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "graders/harness/nemesis/nemesis.h"
+#include "graders/harness/node_lists.h"
+#include "graders/harness/world/filters.h"
+#include "graders/harness/world/simulate.h"
+#include "graders/stage7-crdt-bft/byzantine/forger.h"
+#include "graders/stage7-crdt-bft/scenarios.h"
+#include "runtime/describe.h"
+#include "runtime/keys/keys.h"
+
+/// What parts 7f, 7g and 7i have in common.
+namespace octet::byzantine {
+
+using namespace std::chrono_literals;
+using grading::every_message;
+using grading::one_in;
+using grading::one_of;
+using grading::sent_by;
+using grading::simulate;
+using scenarios::Scenarios;
+using scenarios::simulate_each;
+using sim::World;
+
+/// The Byzantine nodes of a run with the nemesis. Half of the runs with `twins` have none.
+enum class Adversary : std::uint8_t { twins, forgers, forgers_and_client };
+
+/// 3f + 1 replicas with their keys. Byzantine nodes are made of correct nodes, so they speak the
+/// student's own protocol. Twins see different parts of the network, and together they contradict
+/// themselves.
+template <class Config>
+class Replicas {
+ public:
+  using ReplicaFactory = std::function<std::unique_ptr<AnyNode>(const Config&)>;
+
+  Replicas(const Replicas&) = delete;
+  Replicas& operator=(const Replicas&) = delete;
+
+  const std::vector<NodeId>& replicas() const { return base_config_.replicas; }
+  NodeId operator[](std::size_t index) const { return replicas().at(index); }
+  std::size_t max_faulty() const { return (replicas().size() - 1) / 3; }
+  bool is_byzantine(NodeId id) const { return byzantine_.contains(id); }
+  bool is_correct(NodeId id) const { return world_.is_up(id) && !byzantine_.contains(id); }
+
+  /// All replicas except these.
+  std::vector<NodeId> without(const std::vector<NodeId>& excluded) const {
+    return grading::without(replicas(), excluded);
+  }
+
+  Schema schema() const { return Schema(make_(config(replicas()[0]))->message_types()); }
+  const Keys& keys(NodeId id) const { return keys_.at(id); }
+  Config config(NodeId id) const {
+    Config own = base_config_;
+    own.keys = keys_.at(id);
+    return own;
+  }
+
+  /// Adds a twin of this replica, which is Byzantine from now on. Returns the twin's address.
+  NodeId add_twin(NodeId faulty) { return add_twin(faulty, config(faulty)); }
+  NodeId add_twin(NodeId faulty, const Config& own) {
+    return add_byzantine(faulty, faulty, [make = make_, own] { return make(own); });
+  }
+
+  /// The Byzantine node plays this replica for itself, and signs with its own key. Returns the
+  /// address. Only the Byzantine node's own messages may reach other replicas from there.
+  NodeId add_sybil(NodeId faulty, NodeId role) { return add_sybil(faulty, role, config(role)); }
+  NodeId add_sybil(NodeId faulty, NodeId role, Config own) {
+    own.keys = keys_.at(faulty).impersonating(replicas());
+    return add_byzantine(faulty, role, [make = make_, own] { return make(own); });
+  }
+
+  /// Adds a sybil of the Byzantine node itself, and then one for each of these roles.
+  std::vector<NodeId> add_sybils(NodeId faulty, const std::vector<NodeId>& roles) {
+    std::vector<NodeId> sybils = {add_sybil(faulty, faulty)};
+    for (const NodeId role : roles) sybils.push_back(add_sybil(faulty, role));
+    return sybils;
+  }
+
+  /// Restarts this replica or client with a forger around it.
+  Forger& add_forger(NodeId id, const std::vector<NodeId>& accomplices = {}) {
+    byzantine_.insert(id);
+    keys_[id] = keys_[id].signing_everything();
+    const Forger::Options options{without({id}), accomplices, timeout_ / 3,
+                                  world_.seed() + id.value};
+    forgers_.try_emplace(
+        id, Mutator(schema(), id, keys_[id].sign(id), grading::joined(replicas(), clients_)),
+        options);
+    world_.note(fmt::format("node {} is Byzantine", id.value)).crash(id).restart(id);
+    return forgers_.at(id);
+  }
+
+  /// Makes some nodes Byzantine, mostly from the index `leader` on. Returns a nemesis that crashes
+  /// only those.
+  grading::Nemesis add_adversary(Adversary adversary, std::size_t leader, Random& random) {
+    grading::Nemesis nemesis{
+        .nodes = replicas(), .timeout = timeout_, .turns = 6, .clients = clients_};
+    nemesis.may_crash = [this](NodeId id) { return is_byzantine(id); };
+    if (adversary == Adversary::twins && one_in(random, 2)) {
+      nemesis.is_quorum = grading::at_least(2 * max_faulty() + 1);
+      return nemesis;
+    }
+    if (adversary != Adversary::twins) nemesis.turns = one_of<int>(random, {1, 4});
+    std::vector<NodeId> accomplices;
+    if (adversary == Adversary::forgers_and_client)
+      add_forger(accomplices.emplace_back(clients_.back()));
+    const std::size_t first = one_in(random, 3) ? random.below(4) : leader;
+    for (std::size_t i = first; i < first + max_faulty(); ++i) {
+      if (adversary == Adversary::twins || one_in(random, 4))
+        nemesis.nodes.push_back(add_twin(replicas()[i]));
+      if (adversary != Adversary::twins) add_forger(replicas()[i], accomplices);
+    }
+    return nemesis;
+  }
+
+  void begin_attacks(Random& random) {
+    for (auto& [id, forger] : forgers_) {
+      Attack attack = draw_attack(random);
+      if (std::ranges::count(clients_, id) > 0) attack.echoed = Attack::all;  // it plays a replica
+      forger.begin(attack);
+    }
+  }
+
+  /// Until the world heals, forgers have much faster links than others. Links must take 10 ms.
+  void let_forgers_rush() {
+    const auto is_fast = [this](const sim::Envelope& sent) {
+      return forgers_.contains(sent.from) || forgers_.contains(sent.to);
+    };
+    world_.delay(is_fast, -8ms);
+  }
+
+  /// Runs for this time. Returns a filter for the types of messages that were sent in it.
+  sim::Filter types_sent_within(Duration time) {
+    std::set<std::string> types;
+    world_.watch_messages([&](const auto& sent, auto) { types.emplace(sent.bytes.substr(0, 1)); });
+    world_.run_for(time).watch_messages({});
+    return
+        [=](const sim::Envelope& sent) { return types.contains(Bytes(sent.bytes.substr(0, 1))); };
+  }
+
+  void crash_byzantine_nodes() {
+    for (const NodeId id : byzantine_) world_.crash(id);
+  }
+
+  /// From now on, the world fails if `check` finds something wrong with a handler of a replica.
+  void watch(std::string property, std::function<Description(const Handled&)> check) {
+    checks_.emplace_back(std::move(property), std::move(check));
+  }
+
+ protected:
+  /// Makes the keys of replicas and clients. Adds no node.
+  Replicas(World& world, ReplicaFactory make, const Config& common, Duration timeout,
+           std::size_t size, const std::vector<NodeId>& clients = {})
+      : world_(world),
+        make_(std::move(make)),
+        timeout_(timeout),
+        clients_(clients),
+        base_config_(common) {
+    base_config_.replicas = {30, 17, 9, 22, 35, 4, 41};
+    base_config_.replicas.resize(size);
+    keys_ = make_keys(grading::joined(replicas(), clients), Signing::simulated, world.seed());
+    world.always("a run ends with its first failure", [&world] { return world.failure(); });
+  }
+
+  /// Lets the checks see what the node at this address does, and its forger if it has one.
+  sim::Factory intercepted(NodeId address, const sim::Factory& make) {
+    const auto intercept = [=, this](const Handled& handled) {
+      if (forgers_.contains(address)) forgers_.at(address).intercept(handled);
+      if (std::ranges::count(clients_, handled.at) > 0) return;
+      for (const auto& [property, check] : checks_) {
+        if (const Description error = check(handled); !error.empty()) world_.fail(property, error);
+      }
+    };
+    return [=] { return std::make_unique<InterceptedNode>(make(), intercept); };
+  }
+
+  /// Adds an instance of this Byzantine node, which all others take for `role`. Returns its
+  /// address.
+  NodeId add_byzantine(NodeId faulty, NodeId role, const sim::Factory& make) {
+    const NodeId address(++last_address_);
+    byzantine_.insert({faulty, address});
+    world_.add_twin(address, role, faulty == role ? intercepted(address, make) : make);
+    return address;
+  }
+
+  World& world_;
+  ReplicaFactory make_;
+  Duration timeout_;  // the main one of the protocol
+  std::vector<NodeId> clients_;
+  std::set<NodeId> byzantine_;
+  std::uint32_t last_address_ = 100;
+
+ private:
+  Config base_config_;
+  std::map<NodeId, Keys> keys_;
+  std::map<NodeId, Forger> forgers_;
+  std::vector<std::pair<std::string, std::function<Description(const Handled&)>>> checks_;
+};
+
+}  // namespace octet::byzantine

@@ -1,0 +1,90 @@
+#pragma once
+
+#include <unordered_set>
+
+#include "graders/stage7-crdt-bft/byzantine/replicas.h"
+#include "runtime/codec/schema.h"
+
+namespace octet::byzantine {
+
+/// Follows who has signed which votes, and who has seen these signatures. It finds no vote unless
+/// the solution signs a struct that is exactly like `Vote`, as the starter's is.
+template <class Vote, class Config>
+class Votes {
+ public:
+  Votes(const World& world, const Replicas<Config>& replicas)
+      : world_(world), replicas_(replicas) {}
+
+  template <class Value>
+  std::vector<Value> find(std::string_view message) const {
+    static const std::uint64_t key = hash_of(codec::schemas_of({codec::add_schema<Value>})[0]);
+    std::vector<Value> values;
+    for (const Field& field : schema_.fields_of(message)) {
+      if (field.type->key == key) decode(field.bytes, values.emplace_back());
+    }
+    return values;
+  }
+
+  /// The votes that this correct replica has signed, and shows for the first time.
+  std::vector<Vote> cast_in(std::string_view message, NodeId by) {
+    std::set<std::uint64_t> fresh = note_signatures(message, by);
+    if (fresh.empty()) return {};
+    std::vector<Vote> votes;
+    for (const Vote& vote : find<Vote>(message)) {
+      if (fresh.erase(signature_of(vote, by)) == 0) continue;
+      // A schema does not say what the values of an enumeration mean, but a trace does.
+      if (++count_ < 30 && world_.is_up(by)) {
+        std::string shown = world_.node(by).show(List::message, message).json;
+        std::string expected = codec::to_json(vote);
+        for (std::string* json : {&shown, &expected}) std::erase(*json, '\\');  // in a map's key
+        is_understood_ = is_understood_ && shown.find(expected) != std::string::npos;
+      }
+      if (is_understood_) votes.push_back(vote);
+    }
+    return votes;
+  }
+
+  std::vector<Vote> cast_in(const Handled& handled) {
+    note_signatures(handled.message, handled.at);
+    std::vector<Vote> votes;
+    for (const AnyEffect& effect : handled.effects) {
+      if (effect.kind != AnyEffect::Kind::send) continue;
+      for (const Vote& vote : cast_in(effect.bytes, handled.at)) votes.push_back(vote);
+    }
+    return votes;
+  }
+
+  /// Whether this replica may know of 2f + 1 such votes. Its own and Byzantine ones always count.
+  bool has_quorum(const Vote& vote, NodeId at) {
+    const auto counts = [&](NodeId id) {
+      return id == at || replicas_.is_byzantine(id) || seen_[at].contains(signature_of(vote, id));
+    };
+    return std::cmp_greater(std::ranges::count_if(replicas_.replicas(), counts),
+                            2 * replicas_.max_faulty());
+  }
+
+ private:
+  std::uint64_t signature_of(const Vote& vote, NodeId by) const {
+    return number_in(replicas_.keys(by).sign(vote).bytes);
+  }
+
+  /// Takes each text of eight bytes for a signature, so it misses none. Returns the new ones.
+  std::set<std::uint64_t> note_signatures(std::string_view message, NodeId at) {
+    constexpr std::string_view size("\x08\0\0\0", 4);
+    std::set<std::uint64_t> fresh;
+    for (auto next = message.find(size); next != message.npos; next = message.find(size)) {
+      message.remove_prefix(next + size.size());
+      if (seen_[at].insert(number_in(message)).second) fresh.insert(number_in(message));
+    }
+    return fresh;
+  }
+
+  const World& world_;
+  const Replicas<Config>& replicas_;
+  Schema schema_ = replicas_.schema();
+  std::map<NodeId, std::unordered_set<std::uint64_t>> seen_;
+  std::size_t count_ = 0;
+  bool is_understood_ = true;
+};
+
+}  // namespace octet::byzantine

@@ -1,0 +1,127 @@
+#include "graders/harness/coverage.h"
+#include "graders/stage7-crdt-bft/byzantine/votes.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
+#include "runtime/keys/digest.h"
+
+namespace octet::pbft::grader {
+
+// As in the starter.
+enum class Phase : std::uint8_t { prepare, commit };
+struct Vote {
+  Phase phase = Phase::prepare;
+  std::uint64_t view = 0;
+  std::uint64_t sequence = 0;
+  Digest batch;
+};
+
+namespace {
+
+class VoteChecker {
+ public:
+  VoteChecker(World& world, const Cluster& cluster) : world_(world), cluster_(cluster) {}
+
+  Description operator()(const Handled& handled) {
+    const NodeId at = handled.at;
+    if (cluster_.is_byzantine(at)) return "";
+    for (const Vote& vote : votes_.cast_in(handled)) {
+      if (vote.phase > Phase::commit) continue;
+      const Description error = check(vote, at);
+      if (error.empty()) continue;
+      return describe("replica {} votes for sequence number {} in view {}, {}", at, vote.sequence,
+                      vote.view, error);
+    }
+    for (const AnyEffect& effect : handled.effects) {
+      if (effect.kind != AnyEffect::Kind::emit || !has_commits_) continue;
+      ReplicaOutput output;
+      decode(effect.bytes, output);
+      const Executed& request = std::get<Executed>(output);
+      if (request.index <= cluster_.executed() || may_be_committed(request, at)) continue;
+      return describe(
+          "replica {} is the first to execute request {} of client {}, but it has not seen 2f + 1 "
+          "commit votes for it (7f.3)",
+          at, request.number, request.client.value);
+    }
+    return "";
+  }
+
+ private:
+  struct Proposal {
+    Vote commit;
+    Duration since;
+    std::set<NodeId> voters = {};
+    std::set<NodeId> committers = {};
+  };
+
+  Description check(const Vote& vote, NodeId by) {
+    if (vote.sequence >= 1'000'000) return "which is far beyond its checkpoint (7f.6)";
+    const ReplicaView view = world_.view<ReplicaView>(by);
+    if (cluster_.is_byzantine(view.primary)) grading::mark("a vote under a Byzantine primary");
+    has_correct_primary_.emplace(view.view, true).first->second &=
+        !cluster_.is_byzantine(view.primary);
+    auto& proposals = proposals_[vote.sequence];
+    for (const auto& [key, other] : proposals) {
+      const auto& [its_view, batch] = key;
+      if (batch == vote.batch) continue;
+      grading::mark("two proposals for one sequence number");
+      if (its_view < vote.view && other.committers.size() > cluster_.max_faulty()) {
+        return describe(
+            "but f + 1 correct replicas have voted to commit another proposal there in view {} "
+            "(7f.5)",
+            its_view);
+      }
+      if (its_view != vote.view) continue;
+      if (vote.phase == Phase::commit && !other.committers.empty())
+        return "and a correct replica has voted to commit another proposal there (7f.3)";
+      if (vote.phase == Phase::prepare && other.voters.contains(by))
+        return "where it has voted for another proposal (7f.3)";
+      if (has_correct_primary_[vote.view])
+        return "where a correct replica has voted for another proposal; their correct primary has "
+               "made only one (7f.2)";
+    }
+    const Proposal first{{Phase::commit, vote.view, vote.sequence, vote.batch}, world_.now()};
+    Proposal& proposal = proposals.try_emplace({vote.view, vote.batch}, first).first->second;
+    (vote.phase == Phase::commit ? proposal.committers : proposal.voters).insert(by);
+    has_commits_ = has_commits_ || vote.phase == Phase::commit;
+    return "";
+  }
+
+  /// A digest does not show its requests, but none of them is younger than its first vote.
+  bool may_be_committed(const Executed& request, NodeId at) {
+    for (auto next = proposals_.rbegin(); next != proposals_.rend(); ++next) {
+      for (const auto& [key, proposal] : next->second) {
+        if (proposal.since >= cluster_.invoked_at(request) &&
+            votes_.has_quorum(proposal.commit, at))
+          return true;
+      }
+    }
+    return false;
+  }
+
+  World& world_;
+  const Cluster& cluster_;
+  Votes<Vote, Config> votes_{world_, cluster_};
+  /// What correct replicas have voted for: by sequence number, then by view and digest.
+  std::map<std::uint64_t, std::map<std::pair<std::uint64_t, Digest>, Proposal>> proposals_;
+  std::map<std::uint64_t, bool> has_correct_primary_;  // by view
+  bool has_commits_ = false;
+};
+
+}  // namespace
+
+void Cluster::watch_votes() {
+  watch("replicas follow the rules for votes", VoteChecker(world_, *this));
+}
+
+void Cluster::watch_batches() {
+  const std::size_t max_batch = config(replicas()[0]).max_batch;
+  watch("batches are limited", [=, this, votes = Votes<Vote, Config>(world_, *this),
+                                used = std::set<std::uint64_t>()](const Handled& handled) mutable {
+    for (const Vote& vote : votes.cast_in(handled)) used.insert(vote.sequence);
+    if (used.empty() || executed() <= used.size() * max_batch) return Description();
+    return describe(
+        "replicas execute {} requests under {} sequence numbers, but max_batch is {} (7f.1)",
+        executed(), used.size(), max_batch);
+  });
+}
+
+}  // namespace octet::pbft::grader

@@ -1,0 +1,171 @@
+#include "graders/harness/coverage.h"
+#include "graders/harness/graded_test.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
+
+/// Random faults, and Byzantine nodes that change their messages.
+namespace octet::pbft::grader {
+namespace {
+
+/// Runs are short, so they begin in a situation in which many types of messages matter.
+enum class Opening : std::uint8_t { normal_case, view_change, state_transfer, stale_view_change };
+
+void open_run(World& world, Cluster& cluster, Opening opening, Random& random) {
+  using enum Opening;
+  const Config config = cluster.config(cluster[0]);
+  const auto pay_for = [&](Duration time) {
+    for (const NodeId client : cluster.clients()) cluster.pay_if_idle(client);
+    world.run_for(time);
+  };
+  const sim::Filter is_periodic = cluster.types_sent_within(config.request_timeout / 2);
+  const bool lags = opening == state_transfer || opening == stale_view_change;
+  if (lags) world.isolate(cluster[one_in(random, 4) ? 2 : 3]);
+  for (auto left = random.below(2) + (opening == state_transfer ? 2 : 1); left > 0; --left)
+    pay_for(80ms);
+  if (opening == view_change) {  // a request gets stuck in one of its phases
+    cluster.pay_if_idle(cluster.clients()[0]);
+    world.run_for(one_of<Duration>(random, {15ms, 25ms, 35ms, 35ms})).partition({}).run_for(10ms);
+  }
+  world.heal();
+  cluster.let_forgers_rush();
+  if (opening == view_change || opening == stale_view_change) {
+    world.drop(is_periodic).isolate(cluster.primary());  // so nobody catches up before
+    pay_for(config.request_timeout / 2);
+  }
+  cluster.begin_attacks(random);
+  pay_for(2 * config.request_timeout + 50ms);
+  world.heal();
+  cluster.let_forgers_rush();
+}
+
+void run_with_nemesis(World& world, Adversary adversary, const std::vector<Opening>& openings) {
+  Random random(world.seed(), "setup");
+  Cluster::Setup setup{.replicas = one_in(random, 30) ? 7U : 4U,
+                       .clients = one_in(random, 3) ? 3U : 5U};
+  setup.common.request_timeout = one_of<Duration>(random, {150ms, 500ms});
+  setup.common.checkpoint_interval = one_of<std::uint64_t>(random, {2, 2, 2, 3, 3, 10});
+  setup.common.max_batch = one_of<std::size_t>(random, {1, 2, 10, 10});
+  setup.liveness_timeouts = 500;  // slow links have made the replicas wait longer and longer
+  Cluster cluster(world, setup);
+  cluster.watch_votes();
+  cluster.watch_view_changes(adversary == Adversary::twins);
+  const Opening opening = one_of(random, openings);
+  grading::Nemesis nemesis =
+      cluster.add_adversary(adversary, opening == Opening::normal_case ? 0 : 1, random);
+  nemesis.workload.emplace_back([&](NodeId, Random& draws) {
+    if (one_in(draws, 12)) cluster.begin_attacks(draws);
+    cluster.pay_if_idle(one_of(draws, cluster.clients()));
+  });
+  nemesis.phase = [&](NodeId id) { return world.view<ReplicaView>(id).view; };
+  nemesis.leaders = [&] { return std::vector{cluster.primary()}; };
+  nemesis.expect_progress = [&](const auto&) { cluster.expect_progress(); };
+  open_run(world, cluster, opening, random);
+  if (adversary != Adversary::twins && !one_in(random, 3)) return cluster.expect_results();
+  run_nemesis(world, nemesis);
+  // Now the correct replicas need each other, and all the proofs that they have collected.
+  cluster.crash_byzantine_nodes();
+  interrupt_primary(world, cluster, 3 * setup.common.request_timeout);
+  cluster.expect_results();
+  cluster.expect_same_state();
+}
+
+GRADED_TEST(Pbft, RandomFaults, 1,
+            "replicas execute the same despite twins, partitions and lost messages, and any 2f + 1 "
+            "correct ones go on (7f.1 to 7f.7)") {
+  grading::expect_marks({"a state transfer"});
+  simulate({.options = limited, .runs = 100}, run_with_nemesis, Adversary::twins,
+           std::vector{Opening::normal_case, Opening::stale_view_change});
+}
+
+/// Two Byzantine replicas of seven believe that there are only four. One of them begins the next
+/// view when three have left for it, of which none knows what the others have executed.
+void begin_view_without_quorum(World& world, Cluster& cluster) {
+  const NodeId lagging = cluster[3];
+  const std::vector<NodeId> victims = {cluster[0], cluster[4]};
+  std::vector<NodeId> twins;
+  for (const NodeId faulty : {cluster[1], cluster[2]}) {
+    for (const NodeId fourth : victims) {
+      Config own = cluster.config(faulty);
+      own.replicas = {fourth, cluster[1], cluster[2], lagging};
+      twins.push_back(cluster.add_twin(faulty, own));
+    }
+  }
+  world.cut_off(joined(twins, {lagging, cluster.clients()[0]}));
+  cluster.pay_all();
+  world.run_until([&] { return world.view<ReplicaView>(lagging).view > 0; }, 2s);
+  world.crash(cluster[1]).crash(cluster[2]).reconnect(joined(joined(twins, victims), {lagging}));
+  world.run_for(200ms);
+  for (const NodeId twin : twins) world.crash(twin);
+  world.heal();
+}
+
+GRADED_TEST(Pbft, ForgedMessages, 1,
+            "f replicas do no harm, although they change any field of their messages and sign "
+            "them again (7f.1 to 7f.7)") {
+  grading::expect_marks(
+      {"a vote under a Byzantine primary", "two proposals for one sequence number"});
+  simulate({.options = fixed_latency}, [](World& world) {
+    Cluster cluster(world, {.replicas = 7});
+    begin_view_without_quorum(world, cluster);
+    cluster.expect_agreement();
+  });
+  simulate({.options = fixed_latency, .runs = 200}, run_with_nemesis, Adversary::forgers,
+           std::vector{Opening::normal_case, Opening::view_change, Opening::view_change});
+}
+
+/// The Byzantine node plays all replicas for itself. They first execute requests that nobody else
+/// knows, and then three clients pay `rounds` times. The correct replicas receive the Byzantine
+/// node's checkpoints and proofs, and what it says when the primary fails.
+void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
+  const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
+  const std::vector<NodeId> sybils = cluster.add_sybils(faulty, cluster.without({faulty}));
+  world.crash(faulty).cut_off(sybils);
+  grading::cut(world, hidden, cluster.replicas());
+  for (const NodeId client : cluster.clients()) {
+    for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
+  }
+  for (const NodeId client : hidden) {  // one after the other, so that they share no batch
+    cluster.pay(client);
+    cluster.crash_client(client);
+    world.run_for(100ms);
+  }
+  world.reconnect(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
+  for (int i = 0; i < rounds; ++i) cluster.expect_progress();
+  world.isolate(cluster[0]).isolate(sybils[1]);
+  cluster.pay_all();
+  world.run_for(1500ms);
+  for (const NodeId sybil : sybils) world.crash(sybil);
+  world.heal();
+}
+
+GRADED_TEST(Pbft, ForgedState, 1,
+            "a replica that lags takes over only a state that 2f + 1 have signed, and contradicts "
+            "nothing that it has missed (7f.5, 7f.6)") {
+  grading::expect_marks({"a state transfer"});
+  for (const std::size_t ahead : {1U, 10U, 22U}) {
+    simulate({.options = fixed_latency}, [=](World& world) {
+      Cluster cluster(world, {.clients = 3 + ahead});
+      forge_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
+      cluster.expect_agreement();
+    });
+  }
+  simulate(
+      {.options = fixed_latency, .runs = 200}, run_with_nemesis, Adversary::forgers,
+      std::vector{Opening::state_transfer, Opening::stale_view_change, Opening::stale_view_change});
+}
+
+GRADED_TEST(Pbft, ByzantineClients, 1,
+            "a client does no harm, although it changes its requests, and sends what only replicas "
+            "should send (7f.3, 7f.4, 7f.7)") {
+  grading::expect_marks({"a request of a Byzantine node is executed"});
+  simulate({.options = fixed_latency, .runs = 130}, run_with_nemesis, Adversary::forgers_and_client,
+           std::vector{Opening::normal_case, Opening::view_change});
+  simulate({.options = fixed_latency, .runs = 20}, [](World& world) {  // no backup checks a request
+    Cluster cluster(world, {.replicas = 1});
+    cluster.add_forger(cluster.clients()[0]).begin({.is_thorough = true});
+    cluster.pay(cluster.clients()[0]);
+    cluster.expect_agreement();
+  });
+}
+
+}  // namespace
+}  // namespace octet::pbft::grader
