@@ -28,13 +28,6 @@ using sim::World;
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
-/// A network that loses, duplicates and delays messages, by up to three seconds.
-inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
-                                                         .duplication = 10_percent,
-                                                         .long_delay = 2_percent,
-                                                         .max_delay = std::chrono::seconds(3)},
-                                             .max_events = 500'000};
-
 /// A fast network, so that much happens during a lease.
 inline const sim::WorldOptions fast = {.network = {.min_latency = 500us, .max_latency = 2ms},
                                        .max_events = 500'000};

@@ -54,10 +54,6 @@ FaultText format_fault(const faults::CrashBeforeWrite& fault) {
 FaultText format_fault(const faults::Pause& fault) {
   return {node_text(fault.node) + " pauses", "continues"};
 }
-FaultText format_fault(const faults::LinkCut& fault) {
-  return {"the link from " + id_text(fault.from) + " to " + id_text(fault.to) + " is cut",
-          "restored"};
-}
 FaultText format_fault(const faults::Partition& fault) {
   const std::string group = nodes_text(fault.group);
   const std::string others = fault.others ? nodes_text(*fault.others) : "the others";

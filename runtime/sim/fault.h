@@ -39,11 +39,6 @@ struct Pause {
   NodeId node;
   bool operator==(const Pause&) const = default;
 };
-struct LinkCut {
-  NodeId from;
-  NodeId to;
-  bool operator==(const LinkCut&) const = default;
-};
 struct Partition {
   std::vector<NodeId> group;
   std::optional<std::vector<NodeId>> others = {};  // by default, all other nodes
@@ -104,8 +99,8 @@ struct Delay {
   bool operator==(const Delay&) const = default;
 };
 
-using Any = std::variant<Crash, CrashInHandler, Pause, LinkCut, Partition, ClockDrift, ClockJump,
-                         SlowDisk, CrashBeforeWrite, FaultyLinks, Replay, Loss, Duplication, Delay>;
+using Any = std::variant<Crash, CrashInHandler, Pause, Partition, ClockDrift, ClockJump, SlowDisk,
+                         CrashBeforeWrite, FaultyLinks, Replay, Loss, Duplication, Delay>;
 
 }  // namespace faults
 

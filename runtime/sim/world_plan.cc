@@ -19,15 +19,12 @@ Overloaded(Cases...) -> Overloaded<Cases...>;
 std::optional<NodeId> target_of(const Fault& fault) {
   const auto target = [](const auto& what) -> std::optional<NodeId> {
     if constexpr (requires { what.node; }) return what.node;
-    if constexpr (requires { what.from.value; }) return what.from;
     return std::nullopt;
   };
   return std::visit(target, fault.what);
 }
 
 bool cuts(const Fault& fault, NodeId from, NodeId to) {
-  if (const auto* const link = std::get_if<faults::LinkCut>(&fault.what))
-    return link->from == from && link->to == to;
   const auto* const partition = std::get_if<faults::Partition>(&fault.what);
   if (partition == nullptr) return false;
   const auto is_inside = [&](NodeId id) { return std::ranges::count(partition->group, id) > 0; };

@@ -17,8 +17,9 @@ function(check_iterators options)
   endif()
   set(version ${CMAKE_MATCH_1})
   # Without the tag, the linker could choose a grader's copy of the operator, which has no check.
+  # With an inlined operator, Clang would merge the checks of a function, and the report could name no line.
   string(REGEX REPLACE "(operator[*>-]+\\(\\) const _GLIBCXX_NOEXCEPT[\n\t ]*{)( return [^\n]*\\(_M_node\\)->_M_valptr)"
-    [[__attribute__((__abi_tag__("checked"))) \1 OCTET_EXPECT_ELEMENT(_M_node);\2]] tree "${tree}")
+    [[__attribute__((__noinline__, __abi_tag__("checked"))) \1 OCTET_EXPECT_ELEMENT(_M_node);\2]] tree "${tree}")
   configure_file(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/headers/stl_tree.h.in checked/bits/stl_tree.h @ONLY)
   set(${options} ${${options}} -isystem${CMAKE_CURRENT_BINARY_DIR}/checked PARENT_SCOPE)
 endfunction()

@@ -132,7 +132,7 @@ void put_with_faults(World& world) {
     const std::string value = replaces.size() == 5 ? "" : std::to_string(replaces.size());
     replaces[value] = Values(shown[at].begin(), shown[at].end());
     replicas.put(at, "key", value);
-    check();
+    if (const Description wrong = check(); !wrong.empty()) grading::fail(wrong);
   };
   grading::run_nemesis(world, {.nodes = world.ids(),
                                .timeout = 2 * interval,

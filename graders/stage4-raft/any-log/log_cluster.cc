@@ -7,7 +7,6 @@
 
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/random.h"
 
 namespace octet::raft::grader {
 
@@ -121,14 +120,6 @@ void LogCluster::propose(NodeId at, const std::string& command) {
 
 void LogCluster::propose_many(NodeId at, std::size_t count, std::size_t bytes) {
   for (std::size_t i = 0; i < count; ++i) propose(at, bytes);
-}
-
-void LogCluster::keep_proposing(Duration every, Duration until) {
-  Random random(world_.seed(), "proposals");
-  for (Duration at = world_.now(); at < until; at += every) {
-    const NodeId server = servers()[random.below(servers().size())];
-    world_.at(at, [this, server] { propose(server); });
-  }
 }
 
 bool LogCluster::has_executed(NodeId id, const std::string& command) const {

@@ -73,10 +73,6 @@ class LogCluster {
   void propose(NodeId at, const std::string& command);
   void propose_many(NodeId at, std::size_t count, std::size_t bytes = 0);
 
-  /// Proposes a new command at a random server, every `every` until `until`. Most of these servers
-  /// do not lead.
-  void keep_proposing(Duration every, Duration until);
-
   /// All committed commands, in log order, and how many of them this incarnation of a server has
   /// reported.
   const std::vector<Committed>& committed() const { return agreement_.committed(); }

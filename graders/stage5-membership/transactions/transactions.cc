@@ -179,7 +179,11 @@ Description Transactions::unfinished(const std::vector<NodeId>& cut_off) const {
   }
   for (const auto& [number, info] : transactions_) {
     if (!world_.is_up(coordinator) || info.incarnation != world_.incarnation(coordinator)) continue;
-    if (!has_decided(coordinator, number)) {
+    // A coordinator may report its decision only when all participants have acknowledged it.
+    const auto is_cut_off = [&](const Write& write) {
+      return std::ranges::count(cut_off, write.participant) > 0;
+    };
+    if (!has_decided(coordinator, number) && std::ranges::none_of(info.writes, is_cut_off)) {
       return fmt::format("the coordinator has not decided transaction {}", number);
     }
   }

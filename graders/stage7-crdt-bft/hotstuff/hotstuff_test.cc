@@ -108,7 +108,7 @@ bool leads(const World& world, const Cluster& cluster, NodeId one) {
 /// No other leader is heard, until this replica leads.
 void wait_until_it_leads(World& world, Cluster& cluster, NodeId one) {
   const Duration end = world.now() + 20 * long_timeout;
-  while (world.now() < end && !leads(world, cluster, one)) {
+  while (world.now() < end && world.failure().empty() && !leads(world, cluster, one)) {
     const NodeId leader = cluster.leader();
     world.heal();
     for (const NodeId id : cluster.without({leader})) {

@@ -144,7 +144,9 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
 GRADED_TEST(Kademlia, RandomFaults, 1,
             "after crashes, pauses and broken links, lookups are right again and no value is lost; "
             "calls end even if messages are lost (7h.4 to 7h.6)") {
-  simulate({.runs = 6}, [](World& world) {
+  const sim::WorldOptions options = {.network = {.duplication = 5_percent},
+                                     .max_events = 1'000'000};
+  simulate({.options = options, .runs = 6}, [](World& world) {
     Random random(world.seed(), "setup");
     Peers peers(
         world,
