@@ -108,6 +108,8 @@ void scale_for_seeds(Limits& limits, std::uint64_t seeds) {
 CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   GradeOptions options;
   options.jobs = std::max(1u, std::thread::hardware_concurrency());
+  // A test with the nemesis takes up to 3 s, and must pass on a much slower machine.
+  if (stage.has_nodes) options.limits.cpu *= 4;
   CLI::App app(fmt::format("Grades stage {}: {}.", stage.number, stage.name),
                fmt::format("lab grade {}", stage.number));
   app.footer(fmt::format("Example: ./lab grade {} --part {} --seeds 20 --json results.json",

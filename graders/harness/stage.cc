@@ -7,6 +7,7 @@ namespace octet::grading {
 Stage parse_stage(const std::string& text) {
   const auto json = nlohmann::json::parse(text);
   Stage stage{.number = json.at("number"), .name = json.at("name"), .parts = {}};
+  stage.has_nodes = json.at("nodes");
   for (const auto& declared : json.at("parts")) {
     const std::string id = declared.at("id");
     const int hidden_points = declared.at("hidden_points");

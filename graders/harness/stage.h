@@ -22,6 +22,7 @@ struct Stage {
   std::vector<Part> parts;
   int left_out = 0;       // core points of further parts, which the course skips
   bool is_graded = true;  // false for a student's own tests (my_test.h), which are only counted
+  bool has_nodes = false;
 };
 
 /// Reads a stage as tools/cmake/describe.cmake writes it. Throws if the text is something else.

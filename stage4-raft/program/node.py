@@ -76,16 +76,22 @@ class Slot:
         return encode({**view, "kept": kept, "log": log[kept:]})
 
 
-def as_text(value):
+def as_text(value, owners=()):
     """Equal values get equal texts, whatever their addresses and the order of their keys."""
-    if isinstance(value, dict):
-        return "{" + ",".join(sorted(map(as_text, value.items()))) + "}"
-    if isinstance(value, (set, frozenset)):
-        return "{" + ",".join(sorted(map(as_text, value))) + "}"
+    if value is None or isinstance(value, (int, str, Enum)):
+        return repr(value)
+    if id(value) in owners:  # a helper points back to its server
+        return "^"
+    owners = (*owners, id(value))
+    if isinstance(value, (dict, set, frozenset)):
+        items = value.items() if isinstance(value, dict) else value
+        return "{" + ",".join(sorted(as_text(item, owners) for item in items)) + "}"
     if isinstance(value, (list, tuple, deque)):
-        return "[" + ",".join(map(as_text, value)) + "]"
-    if hasattr(value, "__dict__") and not isinstance(value, Enum):
-        return type(value).__name__ + as_text(vars(value))
+        return "[" + ",".join(as_text(item, owners) for item in value) + "]"
+    if hasattr(value, "__dict__"):
+        return type(value).__name__ + as_text(vars(value), owners)
+    if hasattr(value, "__slots__"):
+        return type(value).__name__ + as_text([getattr(value, name, None) for name in value.__slots__], owners)
     return repr(value)
 
 
