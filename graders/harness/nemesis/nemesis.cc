@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "graders/harness/nemesis/active_faults.h"
 #include "graders/harness/nemesis/observer.h"
 #include "graders/harness/nemesis/swarm.h"
 #include "graders/harness/node_lists.h"
@@ -20,14 +21,11 @@ class NemesisRun {
       : world_(world), nemesis_(nemesis), swarm_(std::move(swarm)) {}
 
   void run() {
-    if (swarm_.echoes) observer_.on_rare_message = [this](const auto& old) { echo(old); };
+    if (swarm_.echoes) observer_.on_rare_message = [this](const auto& old) { faults_.echo(old); };
     const int liveness_interval = std::min(nemesis_.turns, 20);
     for (int turn = 1; turn <= nemesis_.turns && world_.failure().empty(); ++turn) {
       begin_turn(turn);
-      if (turn % liveness_interval == 1) {
-        for (const auto& noise : draw_noise(nemesis_, random_))
-          inject(noise, {}, liveness_interval);
-      }
+      if (turn % liveness_interval == 1) replace_noise(liveness_interval);
       const NodeId target = choose_target(wait_for(one_of(random_, swarm_.triggers)));
       if (turn % liveness_interval == 0 && nemesis_.is_quorum && nemesis_.expect_progress) {
         expect_progress_without(draw_minority(nemesis_, target, random_));
@@ -42,19 +40,22 @@ class NemesisRun {
 
  private:
   using Nodes = Nemesis::Nodes;
-
-  struct Lasting {
-    sim::Fault fault;
-    std::optional<NodeId> target;  // none for noise
-    std::uint64_t last_turn = 0;
-  };
+  using Entry = ActiveFaults::Entry;
 
   void begin_turn(int turn) {
     turn_ = static_cast<std::uint64_t>(turn);
-    last_number_ = turn_ << 32;
-    echoes_left_ = 12;
-    random_ = Random(mix(world_.seed()) + turn_, "turn");
-    workload_random_ = Random(mix(world_.seed()) + turn_, "workload");
+    faults_.begin_turn(turn_);
+    random_ = numbers_of_turn("turn");
+    workload_random_ = numbers_of_turn("workload");
+  }
+
+  Random numbers_of_turn(std::string_view purpose) const {
+    return {mix(world_.seed()) + turn_, purpose};
+  }
+
+  void replace_noise(int turns) {
+    faults_.end_if([](const Entry& each) { return !each.target; });
+    for (const auto& noise : draw_noise(nemesis_, random_)) faults_.inject(noise, {}, turns);
   }
 
   /// Returns false if the condition does not hold within this number of timeouts.
@@ -88,21 +89,20 @@ class NemesisRun {
     } else if (trigger != Trigger::round_trip) {
       run_workload(has_fired, trigger == Trigger::timeouts ? one_of<int>(random_, {1, 2, 4}) : 2);
     }
-    if (Random random = random_; swarm_.replays)
-      replay(node.value_or(leader_or(nemesis_.nodes.front(), random_)), random);
+    if (swarm_.replays)
+      replay(node.value_or(leader_or(nemesis_.nodes.front(), random_)), numbers_of_turn("replay"));
     // Before the node's write is durable, before its messages arrive, or before the replies do.
     world_.run_for(node ? one_of<Duration>(random_, {0ms, 1ms, 1ms, 6ms, 12ms, 25ms})
                         : one_of<Duration>(random_, {3ms, 6ms, 12ms, 25ms}));
     return node;
   }
 
-  bool is_target(NodeId id) const { return std::ranges::count(lasting_, id, &Lasting::target) > 0; }
-
   /// Prefers a leader that has no fault, because the others are often deposed.
   NodeId leader_or(NodeId other, Random& random) const {
     Random draws(random.next(), "leader");
     Nodes leaders = nemesis_.leaders ? nemesis_.leaders() : Nodes();
-    if (!one_in(draws, 6)) std::erase_if(leaders, [this](NodeId id) { return is_target(id); });
+    if (!one_in(draws, 6))
+      std::erase_if(leaders, [this](NodeId id) { return faults_.is_target(id); });
     return leaders.empty() ? other : one_of(draws, leaders);
   }
 
@@ -132,11 +132,10 @@ class NemesisRun {
     if (swarm_.faults.empty()) return;
     const FaultKind kind = one_of(random_, swarm_.faults);
     const bool replaces = kind == FaultKind::partition && !swarm_.nests_partitions;
-    const Nodes returned = end_faults([&](const Lasting& each) {
+    const Nodes returned = faults_.end_if([&](const Entry& each) {
       return each.last_turn <= turn_ || (replaces && each.fault.is<sim::faults::Partition>());
     });
-    const auto is_aimed = [](const Lasting& each) { return each.target.has_value(); };
-    if (std::cmp_less(std::ranges::count_if(lasting_, is_aimed), swarm_.max_faults)) {
+    if (faults_.count_without_noise() < swarm_.max_faults) {
       for (const NodeId id : with_companions(target, kind)) inject_at(id, kind);
     }
     if (!one_in(workload_random_, 4)) operate(target);
@@ -147,21 +146,22 @@ class NemesisRun {
   /// A node that returns is far behind, or has a state that nobody else has. It gets another fault
   /// just when it begins to catch up.
   void relapse(NodeId id) {
-    if (is_target(id) || (nemesis_.leaders && !wait_for_leader_other_than(id))) return;
-    const std::uint64_t last_old = last_number_;
+    if (faults_.is_target(id) || (nemesis_.leaders && !wait_for_leader_other_than(id))) return;
+    const std::uint64_t last_old = faults_.last_number();
     inject_at(id, one_of(random_, swarm_.relapses));
     run_workload([] { return false; }, one_of<int>(random_, {2, 4, 6}));
-    end_faults([&](const Lasting& each) { return each.fault.number > last_old; });
+    faults_.end_if([&](const Entry& each) { return each.fault.number > last_old; });
     world_.run_for(25ms);
   }
 
   /// Leaves a bare quorum without the target. Sometimes adds another fault.
   void rotate_quorum(NodeId target) {
-    end_faults([&](const Lasting& each) { return each.last_turn <= turn_; });
+    faults_.end_if([&](const Entry& each) { return each.last_turn <= turn_; });
     const NodeId any = one_of(random_, nemesis_.nodes);
     const Nodes minority = draw_minority(nemesis_, one_in(random_, 5) ? any : target, random_);
     if (!minority.empty())
-      inject(sim::faults::Partition{minority, without(nemesis_.nodes, minority)}, minority[0], 1);
+      faults_.inject(sim::faults::Partition{minority, without(nemesis_.nodes, minority)},
+                     minority[0], 1);
     if (one_in(workload_random_, 2)) operate(target);
     if (!swarm_.faults.empty() && one_in(random_, 3))
       inject_at(any, one_of(random_, swarm_.faults));
@@ -182,7 +182,7 @@ class NemesisRun {
   }
 
   bool wait_for_leader_other_than(std::optional<NodeId> other) {
-    const auto is_new = [&](NodeId id) { return id != other && !is_target(id); };
+    const auto is_new = [&](NodeId id) { return id != other && !faults_.is_target(id); };
     return run_workload([&] { return std::ranges::any_of(nemesis_.leaders(), is_new); }, 4);
   }
 
@@ -199,74 +199,34 @@ class NemesisRun {
   }
 
   void inject_at(NodeId target, FaultKind kind) {
-    Random random = random_;  // companions get the same fault
-    const std::uint64_t turns = 1 + mix(world_.seed() ^ mix(turn_)) % swarm_.max_turns;
+    Random random = numbers_of_turn("fault");  // companions get the same fault
+    const std::uint64_t turns = 1 + random.below(swarm_.max_turns);
     if (kind == FaultKind::duplication && one_in(random, 2)) return replay(target, random);
     const bool is_crash = kind == FaultKind::crash || kind == FaultKind::crash_in_handler;
     if ((is_crash || kind == FaultKind::pause) && !world_.is_up(target)) return;
     if (is_crash && nemesis_.may_crash && !nemesis_.may_crash(target)) return;
     // After a quick restart, the node receives the replies to its previous incarnation.
     const bool is_quick = kind == FaultKind::crash && one_in(random, 2);
-    inject(draw_fault(nemesis_, kind, target, random), target, is_quick ? 0 : turns);
+    faults_.inject(draw_fault(nemesis_, kind, target, random), target, is_quick ? 0 : turns);
   }
 
-  void replay(NodeId to, Random& random) {
+  void replay(NodeId to, Random random) {
     if (!nemesis_.clients.empty() && one_in(random, 4)) to = one_of(random, nemesis_.clients);
     const sim::faults::Replay fault{to, observer_.old_messages(to, random)};
-    if (!fault.messages.empty()) inject(fault, to, 0);
-  }
-
-  /// Old messages overtake a new one of their type, so they arrive just when one is expected.
-  void echo(const sim::faults::Replay& old) {
-    if (old.messages.empty() || echoes_left_ == 0) return;
-    const sim::Fault fault{.what = old, .number = ((turn_ + 1) << 32) - echoes_left_--};
-    world_.at(world_.now(), [&world = world_, fault] {
-      if (world.inject(fault)) world.revoke(fault.number);
-    });
-  }
-
-  /// Returns false if shrinking has removed this fault.
-  bool inject(const sim::faults::Any& what, std::optional<NodeId> target, std::uint64_t turns) {
-    const sim::Fault fault{.what = what, .number = ++last_number_};
-    if (!world_.run_for(0ms).inject(fault)) return false;
-    if (turns == 0) {
-      world_.revoke(fault.number);
-    } else {
-      lasting_.push_back({fault, target, turn_ + turns});
-    }
-    return true;
-  }
-
-  /// Returns the targets of the partitions and crashes among them.
-  Nodes end_faults(const std::function<bool(const Lasting&)>& is_over) {
-    Nodes returned;
-    for (const Lasting& each : lasting_) {
-      if (!is_over(each)) continue;
-      // The test must see the outputs of a node before its next incarnation begins.
-      world_.run_for(0ms).revoke(each.fault.number).run_for(0ms);
-      if (each.target &&
-          (each.fault.is<sim::faults::Partition>() || each.fault.is<sim::faults::Crash>()))
-        returned.push_back(*each.target);
-      if (const auto* links = std::get_if<sim::faults::FaultyLinks>(&each.fault.what))
-        calm_at_ = std::max(calm_at_, world_.now() + links->by);
-      if (const auto* disk = std::get_if<sim::faults::SlowDisk>(&each.fault.what))
-        calm_at_ = std::max(calm_at_, world_.now() + disk->latency);
-    }
-    std::erase_if(lasting_, is_over);
-    return returned;
+    if (!fault.messages.empty()) faults_.inject(fault, to, 0);
   }
 
   /// The faults of these nodes stay, as in the liveness mode of TigerBeetle's simulator. If all
   /// faults ended, a node that is stuck would go unnoticed, or be rescued by another one.
   void expect_progress_without(const Nodes& minority) {
-    echoes_left_ = 0;
-    const std::uint64_t last_old = last_number_;
+    faults_.stop_echoes();
+    const std::uint64_t last_old = faults_.last_number();
     Nodes healthy = nemesis_.nodes;
     for (const NodeId id : minority) {
       if (disable(id)) std::erase(healthy, id);
     }
-    end_faults([&](const Lasting& each) { return each.fault.number <= last_old; });
-    world_.run_for(std::max(calm_at_ - world_.now(), Duration()));
+    faults_.end_if([&](const Entry& each) { return each.fault.number <= last_old; });
+    world_.run_for(std::max(faults_.calm_at() - world_.now(), Duration()));
     if (nemesis_.expect_progress && world_.failure().empty()) nemesis_.expect_progress(healthy);
   }
 
@@ -274,7 +234,7 @@ class NemesisRun {
     const Nodes others = without(joined(nemesis_.nodes, nemesis_.clients), {id});
     sim::faults::Partition fault{{id}, others, one_in(random_, 2)};
     if (nemesis_.tolerates_send_only_nodes && one_in(random_, 2)) fault = {others, {{id}}, true};
-    return inject(fault, id, 1);
+    return faults_.inject(fault, id, 1);
   }
 
   sim::World& world_;
@@ -283,11 +243,8 @@ class NemesisRun {
   Random workload_random_ = random_;
   const Swarm swarm_;
   Observer observer_{world_, nemesis_};
-  std::vector<Lasting> lasting_;
+  ActiveFaults faults_{world_};
   std::uint64_t turn_ = 0;
-  std::uint64_t echoes_left_ = 0;  // in this turn
-  std::uint64_t last_number_ = 0;  // of a fault
-  Duration calm_at_{};             // when the last late message or slow write is done
 };
 
 }  // namespace

@@ -60,13 +60,13 @@ NodeId finish_a_learned_slot(LogCluster& cluster) {
   return next;
 }
 
-/// An isolated leader takes more commands than it may have open slots. Later it leads again,
-/// without a restart.
-void lead_again(World& world) {
+/// An isolated leader takes commands, perhaps more than it may have open slots. Later it leads
+/// again, without a restart.
+void lead_again(World& world, std::size_t commands) {
   const auto cluster = make_cluster(world, 3, {});
   const NodeId first = cluster->wait_for_committing_leader();
   cluster->connect({cluster->others({first})});
-  cluster->propose_many(first, 300);
+  cluster->propose_many(first, commands);
   cluster->expect_progress(cluster->others({first}));
   cluster->connect_all();
   cluster->expect_agreement();
@@ -110,7 +110,9 @@ GRADED_TEST(MultiPaxos, ANewLeader, 1,
             "a new leader finishes the slots of its predecessor and fills the holes between them "
             "(L4, 4j.2, 4j.4)") {
   expect_leaders_to_be_replaced(make_cluster);
-  simulate({.options = limited, .runs = 2}, lead_again);
+  for (const std::size_t commands : {1U, 300U}) {
+    simulate({.options = limited, .runs = 2}, lead_again, commands);
+  }
   grading::expect_marks({"the old leader leads again"});
   simulate({.options = limited, .runs = 12}, repeat_old_replies);
   for (const std::size_t missed : {1U, 3U}) {

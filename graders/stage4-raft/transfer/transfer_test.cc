@@ -48,6 +48,22 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
   proposals.expect_ended();
 }
 
+/// Leadership returns to the first leader at once. Its old transfer is over.
+void transfer_back(World& world, const Config& config) {
+  Cluster cluster(world, 3, config);
+  const NodeId first = cluster.wait_for_committing_leader();
+  const NodeId second = cluster.others({first}).front();
+  expect_transfer(world, cluster, first, second);
+  cluster.wait_until_committed(cluster.propose(second), {second}, cluster.election_bound());
+  expect_transfer(world, cluster, second, first);
+  const Term term = cluster.view(first).term;
+  const std::string command = cluster.propose(first);
+  world.run_for(2s);
+  EXPECT_TRUE(cluster.is_committed(command) && cluster.view(first).term == term)
+      << name(first) << " leads again, so it must commit proposals and keep its term; its transfer "
+      << "to " << name(second) << " belongs to an earlier term (4a.7, 4g.1)";
+}
+
 GRADED_TEST(Transfer, TheTargetLeads, 1,
             "the target leads in the next term within an election timeout, and no proposal "
             "is lost (4g.1)") {
@@ -55,6 +71,7 @@ GRADED_TEST(Transfer, TheTargetLeads, 1,
     for (const std::size_t size : {2U, 3U, 5U}) {
       simulate({.options = limited}, transfer_in_turn, size, config);
     }
+    simulate({.options = limited}, transfer_back, config);
   }
 }
 

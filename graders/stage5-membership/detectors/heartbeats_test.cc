@@ -86,23 +86,6 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
   });
 }
 
-void run_with_random_faults(World& world) {
-  Random random(world.seed(), "setup");
-  const auto timeout = grading::one_of<Duration>(random, {150ms, 500ms, 7s});
-  const Duration interval = timeout / grading::one_of<int>(random, {2, 3, 7});
-  HeartbeatNodes nodes(world, 2 + random.below(4),
-                       {.heartbeat_interval = interval, .timeout = timeout});
-  grading::Nemesis nemesis{.nodes = nodes.ids(), .timeout = timeout};
-  nemesis.is_quorum = grading::at_least(1 + random.below(2));
-  nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
-    const std::vector<NodeId> silent = grading::without(nodes.ids(), healthy);
-    world.run_for(2 * nodes.detection_bound());
-    nodes.expect_suspected({silent.begin(), silent.end()},
-                           "it hears exactly the other nodes (5a.1, 5a.3)", silent);
-  };
-  run_nemesis(world, nemesis);
-}
-
 GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
             "a suspicion ends with the next heartbeat, even if both nodes suspected each other "
             "(5a.3)") {
@@ -122,11 +105,28 @@ GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
     world.restart(one).run_for(300ms);
     nodes.expect_suspected({}, "it has restarted (5a.3)");
   });
-  simulate({.options = few_events, .runs = 30}, run_with_random_faults);
+}
+
+void run_with_random_faults(World& world) {
+  Random random(world.seed(), "setup");
+  const auto timeout = grading::one_of<Duration>(random, {150ms, 500ms, 7s});
+  const Duration interval = timeout / grading::one_of<int>(random, {2, 3, 7});
+  HeartbeatNodes nodes(world, 2 + random.below(4),
+                       {.heartbeat_interval = interval, .timeout = timeout});
+  grading::Nemesis nemesis{.nodes = nodes.ids(), .timeout = timeout};
+  nemesis.is_quorum = grading::at_least(1 + random.below(2));
+  nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
+    const std::vector<NodeId> silent = grading::without(nodes.ids(), healthy);
+    world.run_for(2 * nodes.detection_bound());
+    nodes.expect_suspected({silent.begin(), silent.end()},
+                           "it hears exactly the other nodes (5a.1, 5a.3)", silent);
+  };
+  run_nemesis(world, nemesis);
 }
 
 GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,
-            "a crashed node is suspected again after its last heartbeat arrives late (5a.1)") {
+            "after late heartbeats and other faults, a node suspects exactly the silent nodes "
+            "(5a.1, 5a.3)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {.timeout = 599'900us};  // no multiple of the interval
     HeartbeatNodes nodes(world, 2, config);
@@ -146,6 +146,7 @@ GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({crashed}, "its last heartbeat came late, and nothing since (5a.1)");
   });
+  simulate({.options = few_events, .runs = 30}, run_with_random_faults);
 }
 
 GRADED_TEST(Heartbeats, WallClockJumps, 1,
