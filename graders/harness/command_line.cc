@@ -84,6 +84,12 @@ void add_hidden_options(CLI::App& app, GradeOptions& options) {
       ->group(hidden);
 }
 
+/// A test with the nemesis takes up to 3 s, and must pass on a much slower machine.
+void scale_for_nodes(Limits& limits) {
+  limits.cpu *= 4;
+  limits.wall *= 2;
+}
+
 /// A sealed run changes between two processes at each event. On a busy machine, that takes longer.
 void scale_for_sealing(Limits& limits) {
   limits.is_sealed = true;
@@ -108,8 +114,7 @@ void scale_for_seeds(Limits& limits, std::uint64_t seeds) {
 CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   GradeOptions options;
   options.jobs = std::max(1u, std::thread::hardware_concurrency());
-  // A test with the nemesis takes up to 3 s, and must pass on a much slower machine.
-  if (stage.has_nodes) options.limits.cpu *= 4;
+  if (stage.has_nodes) scale_for_nodes(options.limits);
   CLI::App app(fmt::format("Grades stage {}: {}.", stage.number, stage.name),
                fmt::format("lab grade {}", stage.number));
   app.footer(fmt::format("Example: ./lab grade {} --part {} --seeds 20 --json results.json",

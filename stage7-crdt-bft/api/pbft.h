@@ -67,7 +67,7 @@ struct Executed {
 using ReplicaOutput = std::variant<Executed>;
 
 struct ReplicaView {
-  /// The latest view for which this replica has left, even if that view has not begun.
+  /// The current view. During a view change, the view that this replica wants to enter.
   std::uint64_t view = 0;
   /// The replica that orders the next request, as far as this one knows.
   NodeId primary = {};

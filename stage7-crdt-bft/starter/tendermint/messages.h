@@ -9,7 +9,8 @@
 
 #include "stage7-crdt-bft/api/tendermint.h"
 
-/// The messages of replicas. You may change all of them: no grader reads one.
+/// The messages of replicas. You may change all of them. The tests check each Vote as long as you
+/// leave that struct as it is.
 namespace octet::tendermint {
 
 /// Commands that are committed together. An empty block stands for none (nil in the paper).
