@@ -105,7 +105,8 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
       Cluster cluster(world, part, 4, 400ms);
       world.isolate(cluster[late]).delay(every_message, 2s);  // longer than every time-out
       cluster.submit_to_all();
-      world.run_for(150s).crash(cluster[(late + 1) % 4]).heal();
+      world.run_for(150s + late * 2s);  // each scenario ends in another step of a round
+      world.crash(cluster[(late + 1) % 4]).heal();
       cluster.expect_progress();
     });
   }
