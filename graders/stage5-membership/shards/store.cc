@@ -175,9 +175,9 @@ void Store::check_changes() {
 Result Store::wait_for(std::size_t call, std::string_view why) {
   world_.run_until([&] { return has_ended(call); }, liveness_bound);
   if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
-  fail(fmt::format("{} of client {} is not done within {}, although {}{}",
-                   to_string(calls_[call].what), calls_[call].node.value,
-                   codec::duration_text(liveness_bound), why, recent_events(calls_[call].what)));
+  fail(describe("{} of client {} is not done within {}, although {}{}",
+                to_string(calls_[call].what), calls_[call].node,
+                codec::duration_text(liveness_bound), why, recent_events(calls_[call].what)));
 }
 
 std::string Store::recent_events(const Operation& operation) const {

@@ -166,10 +166,10 @@ void Cluster::report_violation(const Description& problem) {
 void Cluster::expect_result(NodeId client) {
   if (world_.run_until([=, this] { return !pending_.contains(client); }, liveness_timeout()))
     return;
-  fail(fmt::format(
-      "expected a result within {}, because at most f replicas are faulty; client {} "
-      "has no result of its request {} (7f.7)",
-      codec::duration_text(liveness_timeout()), client.value, request_numbers_.at(client)));
+  fail(
+      describe("expected a result within {}, because at most f replicas are faulty; client {} "
+               "has no result of its request {} (7f.7)",
+               codec::duration_text(liveness_timeout()), client, request_numbers_.at(client)));
 }
 
 void Cluster::expect_results() {
