@@ -259,18 +259,26 @@ std::vector<Source> sources_in_list(const fs::path& list, const plan::Assignment
   return sources;
 }
 
-/// Gives each member the attempts of all, if any has handed in.
-void share_attempts(const plan::Team& team, std::map<std::string, Student>& students) {
-  std::vector<Attempt> all;
-  for (const auto& [name, student] : students) {
-    if (team.contains(name))
-      all.insert(all.end(), student.attempts.begin(), student.attempts.end());
+/// Gives each member of a team the attempts of all, if any has handed in. Names the members who
+/// have no submission of their own, because a misspelled partner would be one of them.
+void share_attempts(const std::vector<plan::Team>& teams,
+                    std::map<std::string, Student>& students) {
+  std::vector<std::string> added;
+  for (const plan::Team& team : teams) {
+    std::vector<Attempt> all;
+    for (const auto& [name, student] : students) {
+      if (team.contains(name)) std::ranges::copy(student.attempts, std::back_inserter(all));
+    }
+    if (all.empty()) continue;
+    for (const std::string& name : team) {
+      if (!students.contains(name)) added.push_back(name);
+      students[name].attempts = all;
+      students[name].team.insert(team.begin(), team.end());
+    }
   }
-  if (all.empty()) return;
-  for (const std::string& name : team) {
-    students[name].attempts = all;
-    students[name].team.insert(team.begin(), team.end());
-  }
+  if (added.empty()) return;
+  fmt::print(stderr, "only the course file knows these partners, so check their names: {}\n",
+             fmt::join(added, ", "));
 }
 
 /// Sorts by name, and refuses names that two students share.
@@ -340,7 +348,7 @@ std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector
       std::ranges::move(attempts[i], std::back_inserter(student.attempts));
     }
   }
-  for (const plan::Team& team : assignment.teams) share_attempts(team, students);
+  share_attempts(assignment.teams, students);
   std::vector<Student> all;
   for (auto& [name, student] : students) {
     student.name = name;

@@ -21,6 +21,7 @@ constexpr std::size_t max_rules = 2;
 constexpr std::size_t max_mistakes = 3;
 constexpr double min_close_fit = 0.8;  // docs/MUTANTS.md says how often such hints are right
 constexpr double min_loose_fit = 0.45;
+constexpr std::size_t max_telling_failures = 10;  // with more, all grave mistakes look alike
 
 Tests failures_to_explain(const lab::Grade& grade, const std::string& part) {
   const auto is_earlier = [](const lab::Grade& test) { return test.value("earlier", false); };
@@ -85,9 +86,14 @@ std::string crash_hint(const Tests& failures) {
   return "";
 }
 
-std::string rules_hint(const Evidence& evidence, const fs::path& root) {
+/// `first` is the test whose failure the scorecard shows. Its rule is always among those quoted.
+std::string rules_hint(const Evidence& evidence, const std::string& first, const fs::path& root) {
+  std::vector<std::string> numbers = likely_rules(evidence, max_rules);
+  const std::vector<std::string>& shown = evidence.failed.at(first).rules;
+  if (!shown.empty() && std::ranges::count(numbers, shown.front()) == 0)
+    numbers.back() = shown.front();
   std::map<fs::path, std::string> pages;
-  for (const std::string& number : likely_rules(evidence, max_rules)) {
+  for (const std::string& number : numbers) {
     const Rule rule = find_rule(root, number);
     if (!rule.text.empty()) pages[rule.page] += rule.text;
   }
@@ -109,19 +115,20 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
     std::erase_if(fitting, [&](const Mistake& each) { return fit(evidence, each) < min_fit; });
     return fmt::to_string(fmt::join(likely_mistakes(evidence, fitting, max_mistakes), "\n- "));
   };
-  if (const std::string close = best(min_close_fit); !close.empty()) {
+  const std::string close = best(min_close_fit);
+  if (!close.empty() && evidence.failed.size() <= max_telling_failures) {
     return fmt::format(
         "These known mistakes fail almost exactly like your solution:\n\n- {}\n\n"
         "Your mistake is probably one of them, or another one in the same mechanism.\n",
         close);
   }
   const std::string loose = best(min_loose_fit);
-  const std::string guesses =
-      loose.empty() ? ""
-                    : fmt::format(
-                          " These fail only partly like your solution, so they are guesses:"
-                          "\n\n- {}",
-                          loose);
+  const std::string guesses = loose.empty()
+                                  ? ""
+                                  : fmt::format(
+                                        " These fail in a similar way, but they are only guesses:"
+                                        "\n\n- {}",
+                                        loose);
   return fmt::format(
       "No known mistake fits well.{}\n\n"
       "A whole mechanism may be missing. For each rule of the part, find the code that keeps it.\n",
@@ -148,13 +155,14 @@ std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stag
   const Tests failures = failures_to_explain(grade, part);
   if (failures.empty()) return {};
   const Evidence evidence = evidence_of(grade, failures);
-  std::string subject = failures.front().value("name", "");
+  const std::string first = failures.front().value("name", "");
+  std::string subject = first;
   if (failures.size() > 1) subject += fmt::format(" and {} more", failures.size() - 1);
   const auto heading = [&](int number) {
     return fmt::format("Hint {} of 2 for part {}: your solution has failed {}.\n\n", number,
                        failures.front().value("part", ""), subject);
   };
-  return {heading(1) + crash_hint(failures) + rules_hint(evidence, stage.parent_path()),
+  return {heading(1) + crash_hint(failures) + rules_hint(evidence, first, stage.parent_path()),
           heading(2) + mistakes_hint(evidence, stage)};
 }
 

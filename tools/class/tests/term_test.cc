@@ -180,6 +180,15 @@ TEST(Term, ACorrectionAlwaysReachesItsStudent) {
                       term.read("gradebook.csv"));
 }
 
+TEST(Term, AMisspelledPartnerIsNamed) {
+  const Term term;
+  begin_echo(term, "teams: [[ann, cen], [dan, eva]]");
+  testing::internal::CaptureStderr();
+  term.grade("echo");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "check their names: cen\n",
+                      testing::internal::GetCapturedStderr());
+}
+
 TEST(Term, TheCodeThatCountsIsExamined) {
   const Term term;
   begin_echo(term, "teams: []");

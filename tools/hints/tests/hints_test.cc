@@ -99,6 +99,17 @@ TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
   EXPECT_NE(hints[1].find(":\n\n- Drops the carry.\n\n"), std::string::npos) << hints[1];
 }
 
+TEST(Hints, QuoteTheRuleOfTheFirstFailure) {
+  const TemporaryFolder root;
+  const fs::path stage = root.path() / "stage1-first";
+  lab::write_with_folders(stage / "1a-sums.md", "- **1a.1 A.**\n- **1a.2 B.**\n- **1a.3 C.**\n");
+  fs::create_directory(stage / "mutants");
+  const lab::Grade grade =
+      grade_of({failed("A.One", "1a", "(1a.3)"), failed("A.Two", "1a", "(1a.1)"),
+                failed("A.Three", "1a", "(1a.1)"), failed("A.Four", "1a", "(1a.2)")});
+  EXPECT_TRUE(hints_for(grade, stage).at(0).ends_with("- 1a.1 A.\n- 1a.3 C.\n"));
+}
+
 TEST(Hints, SayHowWellTheKnownMistakesFit) {
   const TemporaryFolder root;
   const fs::path stage = root.path() / "stage1-first";
@@ -113,11 +124,27 @@ TEST(Hints, SayHowWellTheKnownMistakesFit) {
   EXPECT_TRUE(has(hint({failed("A.One", "1a", no_leader), passed}),
                   "almost exactly like your solution:\n\n- Waits.\n\n"));
   EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), passed}),
-                  "so they are guesses:\n\n- Waits.\n\n"));
+                  "they are only guesses:\n\n- Waits.\n\n"));
   EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), failed("A.Two", "1a", two_leaders)}),
                   "No known mistake fits well. These"));
   EXPECT_TRUE(
       has(hint({failed("A.Three", "1a", two_leaders), passed}), "No known mistake fits well.\n\n"));
+}
+
+TEST(Hints, OnlyGuessIfManyTestsFail) {
+  const TemporaryFolder root;
+  const fs::path stage = root.path() / "stage1-first";
+  fs::create_directory(stage);
+  Mistake mistake{"Waits.", {}};
+  std::vector<lab::Grade> tests;
+  for (const char letter : std::string("ABCDEFGHIJK")) {
+    const std::string name = std::string("A.") + letter;
+    mistake.must_fail.insert(name);
+    mistake.symptoms[name] = symptom_of(no_leader);
+    tests.push_back(failed(name.c_str(), "1a", no_leader));
+  }
+  release_mistakes({mistake}, mistake.must_fail, stage);
+  EXPECT_TRUE(has(hints_for(grade_of(tests), stage).at(1), "only guesses:\n\n- Waits."));
 }
 
 TEST(Hints, FollowTheLatestGradeEvenOfAProgram) {

@@ -11,6 +11,7 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/project/parallel.h"
 #include "tools/project/subprocess.h"
 #include "tools/selftest/suite.h"
@@ -192,6 +193,19 @@ Checks run_page(const fs::path& root, const fs::path& tree, const Page& page, bo
   return checks;
 }
 
+/// `tree` is a release with our solution in its starter.
+Check check_classroom50(const fs::path& root, const fs::path& tree) {
+  lab::write_file(tree / "deadlines.txt", "2027-02-14 23:59 +0100  echo: 1a\n");
+  const lab::Captured ran =
+      lab::capture({"env", "-C", tree, "ASSIGNMENT=echo", "CLASSROOM=class", "SUBMISSION_TAG=tag",
+                    "COMMIT_URL=commit", "RELEASE_URL=release", "python3",
+                    root / "tools/release/classroom50/autograder.py"});
+  const std::string result = try_read_file(tree / "result.json").value_or(ran.output);
+  const bool has_all = result.find("\"score\": 25,\n  \"max-score\": 25,") != std::string::npos;
+  return {"the autograder for Classroom 50 gives our solution every point",
+          has_all ? "" : tail_of(result)};
+}
+
 }  // namespace
 
 /// A student and an instructor read at the same time, because a command seldom uses both cores.
@@ -233,6 +247,7 @@ Checks check_students(const Request& request) {
   for (const Page& page : pages_of(request, tree)) {
     std::ranges::move(run_page(root, tree, page, /*is_changed=*/false), std::back_inserter(checks));
   }
+  checks.push_back(check_classroom50(root, tree));
   return checks;
 }
 
