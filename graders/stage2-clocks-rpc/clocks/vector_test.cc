@@ -24,6 +24,7 @@ using Entries = std::map<NodeId, std::uint64_t>;
 constexpr std::uint64_t max_count = UINT64_MAX;
 
 std::string text(const VectorStamp& stamp) {
+  if (stamp.entries.size() > 20) return fmt::format("a stamp of {} entries", stamp.entries.size());
   std::string entries;
   for (const auto& [process, events] : stamp.entries) {
     entries += fmt::format("{}{}:{}", entries.empty() ? "" : ", ", process.value, events);
@@ -205,6 +206,10 @@ GRADED_TEST(
   expect_order(after_other, last, Order::before);
   log_step("--- a message from a process with more than 2^32 events");
   b.receive({{{7, (std::uint64_t{1} << 40) + 5}}});
+  log_step("--- a message that knows of 1,100 processes; its receivers must keep every entry");
+  VectorStamp crowd;
+  for (std::uint32_t process = 100; process < 1'200; ++process) crowd.entries[process] = 1;
+  a.receive(b.receive(crowd));
 }
 
 CheckResult check_vector(const Execution& execution) {

@@ -30,6 +30,8 @@ std::string text(const Field& field) {
   static constexpr std::array names = {"number", "bytes", "numbers", "blocks"};
   std::string shown =
       fmt::format("tag {} {}", field.tag, names[static_cast<std::size_t>(field.kind)]);
+  const std::size_t count = field.numbers.size() + field.blocks.size();
+  if (count > 20) return fmt::format("{} ({} of them)", shown, count);
   for (const std::uint64_t number : field.numbers) shown += fmt::format(" {}", number);
   for (const std::string& block : field.blocks) shown += fmt::format(" \"{}\"", hex(block));
   return shown;

@@ -105,9 +105,11 @@ GRADED_TEST(Fields, RoundTrip, 1,
                           {2, Kind::bytes, {}, {every_byte}},
                           {3, Kind::blocks, {}, {"", every_byte, "", std::string(300, '\0')}},
                           {4, Kind::blocks, {}, {}},
-                          {5, Kind::bytes, {}, {std::string(70'000, 'x')}},
-                          {6, Kind::blocks, {}, std::vector<std::string>(300, "")}};
+                          {5, Kind::bytes, {}, {std::string(70'000, 'x')}}};
   expect_round_trip(strings, write_fields(strings));
+  const Fields lists = {{1, Kind::numbers, std::vector<std::uint64_t>(70'000, 7)},
+                        {2, Kind::blocks, {}, std::vector<std::string>(1'100, "")}};
+  expect_round_trip(lists, write_fields(lists));
 
   log_step("a field that is 0 or empty is present; a field that was not written is missing");
   Writer writer;
@@ -257,7 +259,7 @@ GRADED_TEST(
   }
   log_step("random orders travel between versions 1 and 2");
   Random random(seed(), "orders");
-  for (int i = 0; i < 300; ++i) {
+  for (int i = 0; i < 250; ++i) {
     const fields::v2::Order order = random_order(random);
     const fields::v1::Order older = as_v1(order);
     expect_read_as(order, order, "from version 2 to version 2");

@@ -114,7 +114,7 @@ void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::s
 }
 
 void Consumers::restart() {
-  world_.run_for(settle_time);
+  world_.run_for(max_write_delay + settle_time);
   world_.crash(id).restart(id);
 }
 

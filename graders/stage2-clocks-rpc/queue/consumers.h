@@ -22,6 +22,8 @@ using sim::World;
 inline constexpr Duration visibility_timeout = std::chrono::seconds(10);
 /// After this time a message must be visible again.
 inline constexpr Duration max_redelivery_delay = 2 * visibility_timeout + std::chrono::seconds(1);
+/// After this time an acknowledgement must be written (2h.1).
+inline constexpr Duration max_write_delay = std::chrono::milliseconds(100);
 
 /// The applications of one queue, and the answers that they got. Every call waits for the answer.
 class Consumers {
@@ -41,7 +43,7 @@ class Consumers {
   void expect_nothing(const std::string& why);
   void expect_dead(const std::vector<std::string>& bodies, const std::string& why);
 
-  /// Waits for the disk, then crashes and restarts the queue.
+  /// Waits until all acknowledgements are durable, then crashes and restarts the queue.
   void restart();
 
   const std::vector<std::string>& dead() const { return dead_; }

@@ -90,10 +90,10 @@ void make_dead_letters(World& world) {
 /// The queue is long at first, and then gets no new messages. Each message has had one delivery.
 void drain_backlog(World& world) {
   Consumers queue(world, 2);
-  for (int i = 0; i <= 330; ++i) queue.enqueue("old");
-  for (int i = 0; i <= 330; ++i) queue.expect_delivery("old", "it is visible");
+  for (int i = 0; i <= 1'100; ++i) queue.enqueue("old");
+  for (int i = 0; i <= 1'100; ++i) queue.expect_delivery("old", "1,101 were accepted");
   world.run_for(max_redelivery_delay);
-  for (int i = 0; i < 330; ++i)
+  for (int i = 0; i < 1'100; ++i)
     queue.acknowledge(queue.expect_delivery("old", "it is visible again").receipt);
   expect_bounded_state(world);
   queue.restart();
@@ -141,7 +141,9 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
     } else if (action < 6 && oldest == model.end()) {
       queue.expect_nothing("no message is visible (2h.1, 2h.2)");
     } else if (action < 6 && (oldest->receipts.empty() || !has_restarted)) {
-      const char* why = "it is the oldest visible one (2h.1 to 2h.4)";
+      const char* why =
+          "it is the oldest visible one, and no crash may undo an acknowledgement after 100 ms "
+          "(2h.1 to 2h.4)";
       oldest->receipts.push_back(queue.expect_delivery(oldest->body, why).receipt);
       oldest->is_hidden = true;
     } else if (action < 7) {
@@ -149,6 +151,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
     } else if (any != model.end() && !any->receipts.empty() && (any->is_hidden || !has_restarted)) {
       const std::uint64_t receipt = any->receipts[random.below(any->receipts.size())];
       queue.acknowledge(receipt);
+      world.run_for(max_write_delay);  // an earlier crash may undo it
       if (any->is_hidden && receipt == any->receipts.back()) model.erase(any);
     }
   };

@@ -143,7 +143,7 @@ GRADED_TEST(Queue, AcceptedIsNotLost, 1,
     }
     queue.restart();
     world.run_for(max_redelivery_delay);
-    queue.expect_nothing("all messages were acknowledged before the crash");
+    queue.expect_nothing("all messages were acknowledged 100 ms before the crash (2h.1)");
     queue.expect_dead({}, "all messages were acknowledged");
   });
   simulate({.runs = 150}, consume_with_faults);

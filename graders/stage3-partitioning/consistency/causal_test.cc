@@ -41,18 +41,21 @@ void depends_on_its_own_key(TwoSides& sides) {
   for (int time = 0; time < 2; ++time) sides.try_to_read(reader, sides.far_node, "x");
 }
 
+/// A session sees three keys and then 300 others. Of all these, "x" and "zz" are the first and the
+/// last by their bytes.
 void many_other_keys(TwoSides& sides) {
   sides.write(write_x(sides), sides.near_node, "y", "y, after x");
   const Id reader = sides.sessions.open();
   sides.read(reader, sides.near_node, "y");
+  sides.write(reader, sides.near_node, "zz", "own zz");
   const Id other = sides.sessions.open();
-  for (int i = 0; i < 20; ++i) {
-    sides.write(other, sides.far_node, fmt::format("{}", i), "some value");
-    sides.read(reader, sides.far_node, fmt::format("{}", i));
-    sides.write(reader, sides.far_node, fmt::format("own {}", i), "some value");
+  for (int i = 0; i < 150; ++i) {
+    sides.write(other, sides.far_node, fmt::format("z {}", i), "some value");
+    sides.read(reader, sides.far_node, fmt::format("z {}", i));
+    sides.write(reader, sides.far_node, fmt::format("z own {}", i), "some value");
   }
-  sides.try_to_read(sides.sessions.copy_of(reader), sides.far_node, "y");
-  sides.try_to_read(reader, sides.far_node, "x");
+  grading::log_step(fmt::format("session {} has seen 300 other keys since x, y and zz", reader));
+  for (const char* key : {"x", "y", "zz"}) sides.try_to_read(reader, sides.far_node, key);
 }
 
 void a_chain(TwoSides& sides) {
@@ -186,22 +189,25 @@ void heal_and_verify(TwoSides& sides) {
   }
 }
 
+void play_on_two_sides(World& world, void (*scenario)(TwoSides&)) {
+  TwoSides sides(world);
+  write_old(sides);
+  sides.partition();
+  scenario(sides);
+  heal_and_verify(sides);
+}
+
 GRADED_TEST(Causal, SessionGuarantees, 1,
             "a causal read never shows less than its session has seen or depends on, at any node "
             "and for any key (3g.2)") {
-  for (const auto scenario :
-       {depends_on_its_own_key, many_other_keys, a_chain, a_deletion, a_deletion_that_depends,
-        copies_that_are_repaired, copies_that_reads_repair}) {
-    simulate({}, [=](World& world) {
-      TwoSides sides(world);
-      write_old(sides);
-      sides.partition();
-      scenario(sides);
-      heal_and_verify(sides);
-    });
+  for (const auto scenario : {depends_on_its_own_key, a_chain, a_deletion, a_deletion_that_depends,
+                              copies_that_are_repaired, copies_that_reads_repair}) {
+    simulate({}, play_on_two_sides, scenario);
   }
   simulate({}, fallbacks);
   simulate({.runs = 30}, roam_across_partitions);
+  grading::simulate_untraced({.max_events = 1'000'000},
+                             [](World& world) { play_on_two_sides(world, many_other_keys); });
 }
 
 }  // namespace

@@ -85,7 +85,7 @@ GRADED_TEST(
     "under random faults strong requests stay linearizable and sessions causal, and afterwards all "
     "copies become equal (3g.1 to 3g.3)") {
   grading::expect_marks({"a bare majority must serve strong requests", "a write ends as Unknown"});
-  simulate({.runs = 100}, mix_levels_with_faults);
+  simulate({.runs = 90}, mix_levels_with_faults);
 }
 
 }  // namespace

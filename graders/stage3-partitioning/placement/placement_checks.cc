@@ -45,15 +45,18 @@ void expect_members(const AnyPlacement& placement, const std::vector<NodeId>& me
 
 /// `all` is the list with all members.
 void expect_list(const AnyPlacement& placement, const std::string& key, std::size_t nodes,
-                 std::size_t members, const std::vector<NodeId>& all) {
+                 const std::vector<Member>& members, const std::vector<NodeId>& all) {
   const std::vector<NodeId> list = placement.preference_list(key, nodes);
   const std::string got = fmt::format("of {} members the list of {} nodes for the key {} is {}",
-                                      members, nodes, quote_key(key), to_text(list));
+                                      members.size(), nodes, quote_key(key), to_text(list));
   if (std::set(list.begin(), list.end()).size() != list.size()) {
     fail("a list must not have a node twice, but " + got + " (3a.5)");
   }
-  const std::size_t expected = std::min(nodes, members);
-  if (list.size() != expected) fail(fmt::format("{}, but it must have {} (3a.5)", got, expected));
+  const std::size_t expected = std::min(nodes, members.size());
+  if (list.size() != expected) {
+    fail(fmt::format("{}, but it must have {}; the greatest weight is {} (3a.5)", got, expected,
+                     std::ranges::max(members, {}, &Member::weight).weight));
+  }
   const bool is_prefix =
       list.size() <= all.size() && std::equal(list.begin(), list.end(), all.begin());
   if (is_prefix) return;
@@ -126,12 +129,13 @@ void expect_lists_of_different_nodes(const Kind& kind) {
     for (const std::size_t size : {4, 1, 2, 3, 5, 7, 70}) {
       if (size == 70 && hash != HashKind::usual) continue;
       std::vector<Member> members = random_members(random, size);
-      if (size == 2 && hash == HashKind::usual) members[0].weight = 1'000;
+      if (size == 2 && hash == HashKind::usual)
+        members = {{members[0].id, 1'000}, {members[1].id, 1}};
       const auto placement = make_placement(kind, hash, members);
       for (const auto& [key, all] : lists_of(*placement, keys)) {
         for (const std::size_t nodes : {size, size - 1, std::size_t{0}, std::size_t{1},
                                         std::size_t{2}, size + 1, 10 * size, SIZE_MAX}) {
-          expect_list(*placement, key, nodes, size, all);
+          expect_list(*placement, key, nodes, members, all);
         }
         for (const Member& member : members) {
           if (contains(all, member.id)) continue;

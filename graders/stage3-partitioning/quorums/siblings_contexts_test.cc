@@ -109,13 +109,13 @@ void write_many_keys_between(World& world) {
       << "a read must show both concurrent values (3e.2, 3e.3)";
 }
 
-/// Nodes write 70 siblings in as many incarnations. A large value replaces them all, and nodes
-/// restart.
+/// Nodes write 70 siblings in as many incarnations, and one node adds 230. A large value replaces
+/// them all, and nodes restart.
 void write_across_restarts(World& world) {
   StoreCluster store(world, {.nodes = 4});
-  for (std::size_t incarnation = 0; incarnation < 70; ++incarnation) {
-    store.write(store.nodes()[incarnation % 4], "k", fmt::format("value {}", incarnation));
-    lose_power(world, {store.nodes()[incarnation % 4]});
+  for (std::size_t i = 0; i < 300; ++i) {
+    store.write(store.nodes()[i < 70 ? i % 4 : 0], "k", fmt::format("sibling {} of 300", i + 1));
+    if (i < 70) lose_power(world, {store.nodes()[i % 4]});
   }
   store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));
   lose_power(world, store.nodes());

@@ -2,6 +2,7 @@
 
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 #include "runtime/codec/json.h"
+#include "runtime/describe.h"
 
 /// When a leader may acknowledge a write (3c.1, 3c.8).
 namespace octet::single_leader::grader {
@@ -11,12 +12,19 @@ struct Setup {
   std::size_t replicas;
   std::size_t min_copies;
   Duration retry_interval = 100ms;
+  int backlog = 0;  // further writes that wait
 };
 
 /// For 50 retry intervals nobody may acknowledge or apply the write.
 void expect_that_it_waits(World& world, const Replicas& replicas, std::size_t put) {
   const Write& write = std::get<Submit>(replicas.request(put).what).write;
   world.run_for(50 * replicas.config().retry_interval);
+  if (replicas.answer<NotLeader>(put) != nullptr) {
+    fail(
+        describe("[{}] must wait for more copies, however many writes wait, but the leader refuses "
+                 "it (3c.8)",
+                 to_string(write)));
+  }
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
       << "[" << to_string(write)
       << "] must wait for more copies, but the leader acknowledges it (3c.1, 3c.8)";
@@ -40,14 +48,16 @@ void reach_one_too_few(World& world, const Setup& size) {
   for (std::size_t i = reached; i < followers.size(); ++i) {
     world.isolate(followers[i]);  // even from other followers, which may pass entries on
   }
-  world.duplicate(every_message, 50ms);
+  // The many round trips for a backlog could multiply duplicates.
+  if (size.backlog == 0) world.duplicate(every_message, 50ms);
+  for (int i = 0; i < size.backlog; ++i) replicas.add(leader);
   const std::size_t put = replicas.put(leader);
   if (size.min_copies > 1) {
     expect_that_it_waits(world, replicas, put);
     const NodeId next = followers[size.min_copies - 2];
     world.heal_one_way(leader, next).heal_one_way(next, leader);
   }
-  replicas.acknowledged(put);
+  for (std::size_t write = 0; write <= put; ++write) replicas.acknowledged(write);
   world.heal();
   replicas.expect_agreement();
 }
@@ -55,11 +65,13 @@ void reach_one_too_few(World& world, const Setup& size) {
 GRADED_TEST(Followers, WritesWaitForMinCopies, 1,
             "a leader acknowledges a write once at least min_copies replicas have it on disk, not "
             "earlier (3c.1, 3c.8)") {
-  for (const Setup& size :
-       {Setup{1, 1}, Setup{2, 2}, Setup{3, 1}, Setup{3, 2}, Setup{3, 3}, Setup{4, 3}, Setup{5, 2},
-        Setup{5, 3}, Setup{7, 4}, Setup{3, 2, long_retry}}) {
+  for (const Setup& size : {Setup{1, 1}, Setup{2, 2}, Setup{3, 1}, Setup{3, 2}, Setup{3, 3},
+                            Setup{4, 3}, Setup{5, 2}, Setup{5, 3}, Setup{7, 4}}) {
     simulate(once, reach_one_too_few, size);
   }
+  grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
+    reach_one_too_few(world, {2, 2, long_retry, 1'100});
+  });
 }
 
 /// The leader and one follower reach only each other. Both crash as soon as the write is

@@ -1,25 +1,30 @@
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 #include <vector>
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/checkpoints/external_system.h"
+#include "runtime/count_of.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::streams::grader {
 namespace {
 
 /// Expects these lines outside, in any order.
-void expect_lines(const ExternalSystem& external, const std::vector<std::string>& expected,
+void expect_lines(const ExternalSystem& external, std::vector<std::string> expected,
                   const std::string& when) {
   std::vector<std::string> lines = external.lines();
   std::ranges::sort(lines);
-  if (lines == expected) return;
-  grading::fail(fmt::format("{}, the outside must have the lines [{}], but it has [{}] (6f.6)",
-                            when, fmt::join(expected, ", "), fmt::join(lines, ", ")));
+  std::ranges::sort(expected);
+  std::vector<std::string> wrong;
+  std::ranges::set_symmetric_difference(lines, expected, std::back_inserter(wrong));
+  if (wrong.empty()) return;
+  grading::fail(fmt::format("{}, the outside must have {} with the text \"{}\", but has {} (6f.6)",
+                            when, count_of(std::ranges::count(expected, wrong[0]), "line"),
+                            wrong[0], std::ranges::count(lines, wrong[0])));
 }
 
 GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
@@ -50,10 +55,10 @@ GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
                "when checkpoint 5 is complete, which has equal lines and an empty one");
   sink->write("e");
   constexpr std::uint64_t large_id = 5'000'000'000;
-  for (std::uint64_t i = 0; i < 100; ++i) sink->barrier(large_id + 10 * i);
-  external.write(sink->completed(large_id + 990));
+  for (std::uint64_t i = 0; i < 1'100; ++i) sink->barrier(large_id + 10 * i);
+  external.write(sink->completed(large_id + 10'990));
   expect_lines(external, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4", "e"},
-               "when only the last of 100 more checkpoints is complete, which has no new line");
+               "when only the last of 1,100 more checkpoints is complete, which has no new line");
 }
 
 enum class CrashPoint { before_completion, before_writing, after_writing };
@@ -66,8 +71,8 @@ void crash_each_time(CrashPoint point, const std::string& when) {
   std::vector<std::string> lines;
   for (std::uint64_t checkpoint = 10; checkpoint < 100; checkpoint += 10) {
     for (const std::uint64_t number : {checkpoint, checkpoint + 1}) {
-      lines.push_back("line " + std::to_string(number));
-      sink->write(lines.back());
+      for (int i = 0; i < (number == 91 ? 1'100 : 1); ++i)
+        sink->write(lines.emplace_back(fmt::format("line {}.{}", number, i)));
       sink->barrier(number);
     }
     const std::string state = sink->save();

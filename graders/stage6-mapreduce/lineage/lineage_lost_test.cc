@@ -137,6 +137,11 @@ void run_random_program(World& world, Focus focus) {
                                .workload = {collect, collect, declare, lose, lose, delay_results}});
   world.run_for(1min);  // executors return, and finish attempts that the driver has given up
   executors.expect_collected();
+  if (focus != Focus::cost || !one_in(sizes, 4)) return;
+  world.run_for(1000h);  // neither a silence nor a slow attempt is a reason to repeat work
+  executors.delay_results(50h);
+  collect(driver, sizes);
+  executors.expect_collected();
 }
 
 GRADED_TEST(Lineage, RandomGraphs, 2,

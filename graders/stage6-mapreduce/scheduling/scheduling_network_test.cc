@@ -46,7 +46,7 @@ GRADED_TEST(Scheduling, LateReports, 1,
 }
 
 Workload random_workload(Random& random) {
-  const auto timeout = one_of<Duration>(random, {130ms, 1s, 20s});
+  const auto timeout = one_of<Duration>(random, {130ms, 130ms, 1s, 1s, 20s, 20s, 10h});
   return {.workers = one_of<std::size_t>(random, {1, 2, 3, 5}),
           .maps = one_of<std::uint32_t>(random, {0, 1, 3, 7, 12}),
           .reduces = one_of<std::uint32_t>(random, {1, 1, 2, 6}),

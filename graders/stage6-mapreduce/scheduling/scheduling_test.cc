@@ -37,7 +37,9 @@ GRADED_TEST(Scheduling, AllWorkersWork, 2,
       {.workers = 70, .maps = 2, .reduces = 1'100, .task_time = 1s},
   };
   for (const Workload& load : loads) {
-    simulate({.options = limited}, [&](World& world) {
+    // The coordinator may talk to every worker whenever a task ends.
+    const std::uint64_t more = 20 * load.workers * (load.maps + load.reduces);
+    simulate({.options = {.max_events = limited.max_events + more}}, [&](World& world) {
       Cluster cluster(world, load);
       world.run_for(5s);
       cluster.start_job();

@@ -17,7 +17,7 @@ using grading::fail;
 
 GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
             "the members of a group share all partitions evenly, whoever joins or leaves (6d.10)") {
-  for (const std::uint32_t partitions : {1U, 5U, 12U}) {
+  for (const std::uint32_t partitions : {1U, 5U, 12U, 1'100U}) {
     GroupChecker group(partitions);
     std::set<std::string> members;
     for (const char* const name : {"ann", "bob", "cem", "dora", "eli", "fay"}) {
@@ -124,8 +124,9 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
     if (what < 3) group.run(Leave{name});
     if (what < 6) alive.erase(name);
     if (what > 12) alive.insert(name);
-    group.advance(random.below(1'500) * 1ms);
-    group.keep_alive(alive, 1);
+    const bool is_silent = i >= 60 && i < 63;  // after two silences, no member is left
+    group.advance(is_silent ? Duration(1000h) : Duration(random.below(1'500) * 1ms));
+    group.keep_alive(is_silent ? std::set<std::string>() : alive, 1);
     const auto partition = static_cast<std::uint32_t>(random.below(5));
     const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
     if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});

@@ -76,11 +76,12 @@ void Partition::wait_for_alter_isr(NodeId id, bool is_included) {
                codec::duration_text(liveness_timeout()), to_string(requested_isr())));
 }
 
-void Partition::wait_for_in_sync(const std::set<NodeId>& ids) {
+void Partition::wait_for_in_sync(const std::set<NodeId>& ids, const std::string& note) {
   if (world_.run_until([&] { return leader_and_isr_.in_sync == ids; }, liveness_timeout())) return;
-  fail(describe("expected leader {} to ask for the in-sync set {} within {}; the set is {} (6d.6)",
-                leader_and_isr_.leader, to_string(ids), codec::duration_text(liveness_timeout()),
-                to_string(leader_and_isr_.in_sync)));
+  fail(
+      describe("expected leader {} to ask for the in-sync set {} within {}; the set is {}{} (6d.6)",
+               leader_and_isr_.leader, to_string(ids), codec::duration_text(liveness_timeout()),
+               to_string(leader_and_isr_.in_sync), note));
 }
 
 void Partition::on_output(NodeId id, const AlterIsr& request) {

@@ -73,8 +73,8 @@ class Partition {
   void resume_controller() { is_controller_paused_ = false; }
   /// Waits until the leader has asked for an in-sync set with this replica, or for one without it.
   void wait_for_alter_isr(NodeId id, bool is_included);
-  /// Waits until these are in sync.
-  void wait_for_in_sync(const std::set<NodeId>& ids);
+  /// Waits until these are in sync. A failure ends with `note`.
+  void wait_for_in_sync(const std::set<NodeId>& ids, const std::string& note = "");
 
   // Clients.
 

@@ -186,12 +186,13 @@ GRADED_TEST(
     for (Duration at{}; at < end; at += 1ms) {
       world.at(at, [&] { partition.append(partition.batch(), Acks::leader); });
     }
+    const std::string load = ". Followers must keep up with 1,000 new batches a second";
     world.isolate(third);
-    partition.wait_for_in_sync({first, second});
+    partition.wait_for_in_sync({first, second}, load);
     world.heal();
-    partition.wait_for_in_sync(partition.all());
+    partition.wait_for_in_sync(partition.all(), load);
     world.run_for(end - world.now());
-    expect_never_removed(partition, second, "which is always milliseconds behind");
+    expect_never_removed(partition, second, "which is healthy" + load);
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {

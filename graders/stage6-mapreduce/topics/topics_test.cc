@@ -171,7 +171,8 @@ GRADED_TEST(
     with_gap.expect_position(first + 3);
   }
 
-  ConsumerFixture("--").expect_started({10}, "the empty key is a key like any other");
+  ConsumerFixture(std::string(1'100, '-') + "a")
+      .expect_started({10, 1'110}, "1,100 records have the empty key, and the next one has key a");
 }
 
 }  // namespace

@@ -20,14 +20,16 @@ using std::chrono::milliseconds;
 /// A stream that draws the windows of an event first, and then a time that lies in them.
 ///
 /// Window n ends at n * slide + size, and this holds for sessions, too. A window is complete before
-/// `first_open_`, and over `lateness_` windows before that.
+/// `first_open_`, and over `lateness_` windows before that. In a wide stream, each event counts in
+/// more than a thousand windows, which one watermark completes.
 class RandomStream {
  public:
-  explicit RandomStream(std::uint64_t run) : random_(grading::seed() + run, "stream") {}
+  RandomStream(std::uint64_t run, bool is_wide)
+      : random_(grading::seed() + run, "stream"), ahead_(is_wide ? 1'100 : 0) {}
 
   void send_event() {
     const std::string key = std::array{"", "a", "b"}.at(random_.below(3));
-    const int newest = first_open_ + 2 - below(lateness_ + overlap_ + 4);
+    const int newest = first_open_ + ahead_ + 2 - below(lateness_ + overlap_ - ahead_ + 4);
     if (has_sessions_) return extend_session(newest, key);
     // The first moments of a window lie in one more than the others.
     const bool is_first = remainder_ > 0ms && below(2) == 0;
@@ -37,7 +39,7 @@ class RandomStream {
   }
 
   void complete_windows() {
-    const int before = std::exchange(first_open_, first_open_ + 1 + below(3));
+    const int before = std::exchange(first_open_, first_open_ + ahead_ + 1 + below(3));
     std::vector<Output> expected;
     for (const auto& [name, window] : windows_) {
       if (before <= name.first && name.first < first_open_) expected.emplace_back(window);
@@ -106,15 +108,18 @@ class RandomStream {
   }
 
   grading::Random random_;
-  bool has_sessions_ = below(2) == 0;
-  bool has_long_windows_ = below(5) == 0;
-  milliseconds slide_ = 1ms + random_duration(has_long_windows_ ? 1000h : 20ms);
+  int ahead_;  // events are about this many windows ahead of the watermark
+  bool has_sessions_ = ahead_ == 0 && below(2) == 0;
+  bool has_long_windows_ = ahead_ == 0 && below(5) == 0;
+  // An operator may cut time into slices of gcd(size, slide), so a slide has only a few of them.
+  milliseconds slice_ = 1ms + random_duration(has_long_windows_ ? 50h : 1ms);
+  milliseconds slide_ = (1 + below(20)) * slice_;
   milliseconds gap_ = 1ms + random_duration(slide_);
-  milliseconds remainder_ = has_sessions_ ? 0ms : random_duration(slide_);
-  int overlap_ = has_sessions_ ? 1 : 1 + below(6);
+  milliseconds remainder_ = has_sessions_ ? 0ms : random_duration(slide_) / slice_ * slice_;
+  int overlap_ = has_sessions_ ? 1 : ahead_ + 1 + below(6);
   milliseconds size_ = overlap_ * slide_ + remainder_;
   int lateness_ = below(4);
-  std::size_t inputs_ = below(20) == 0 ? 70 : 1 + random_.below(3);
+  std::size_t inputs_ = ahead_ == 0 && below(20) == 0 ? 70 : 1 + random_.below(3);
   WindowsStream stream_{{.windows = has_sessions_ ? decltype(WindowConfig::windows)(Sessions{gap_})
                                                   : Sliding{size_, slide_},
                          .allowed_lateness = lateness_ * slide_,
@@ -128,11 +133,12 @@ class RandomStream {
 GRADED_TEST(Windows, RandomStreams, 1,
             "in any order of events and restarts, each result is that of a batch computation (6e.1 "
             "to 6e.8)") {
-  for (std::size_t run = 0; run < 100; ++run) {
-    RandomStream stream(run);
-    for (int round = 0; round < 30; ++round) {
+  for (std::size_t run = 0; run < 90; ++run) {
+    const bool is_wide = run == 89;
+    RandomStream stream(run, is_wide);
+    for (int round = 0; round < (is_wide ? 2 : 30); ++round) {
       stream.complete_windows();
-      for (int i = 0; i < 10; ++i) stream.send_event();
+      for (int i = 0; i < (is_wide ? 1 : 10); ++i) stream.send_event();
     }
   }
 }

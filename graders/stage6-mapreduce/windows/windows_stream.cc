@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 #include <set>
 
 #include "graders/harness/graded_test.h"
@@ -56,7 +57,9 @@ void WindowsStream::receive(std::size_t input, const Item& item,
       complete_until_ = std::max(complete_until_, result->end);
   }
   std::vector<Output> outputs = windows_->receive(input, item);
-  for (const Output& output : outputs) grading::log_step("it says that " + output_text(output));
+  for (const Output& output : outputs | std::views::take(20))
+    grading::log_step("it says that " + output_text(output));
+  if (outputs.size() > 20) grading::log_step(fmt::format("and {} more", outputs.size() - 20));
   std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) {
