@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <regex>
 #include <sstream>
 
 #include "runtime/trace/changes.h"
@@ -95,12 +96,20 @@ std::string answer(const Step& step, const trace::Trace& run) {
                                      : "shows a new state. " + xml_escaped(shortened(changes)));
 }
 
+/// Rules and claims have the code type and the lists of Markdown.
+std::string from_markdown(const std::string& text) {
+  static const std::regex code("`([^`]*)`");
+  static const std::regex item("&#10; +- ");
+  return regex_replace(regex_replace(xml_escaped(text), code, "<code>$1</code>"), item, "<br>– ");
+}
+
 std::string rules_of(const std::string& claim, const std::filesystem::path& root) {
   std::string html =
-      fmt::format("<p>The run is from the test of this claim: {}.</p>", xml_escaped(claim));
+      fmt::format("<p>The run is from the test of this claim: {}.</p>", from_markdown(claim));
   for (const std::string& number : hints::cited_rules(claim)) {
     const std::string rule = hints::find_rule(root, number).text;
-    if (!rule.empty()) html += fmt::format("<p><small>{}</small></p>", xml_escaped(rule.substr(2)));
+    if (!rule.empty())
+      html += fmt::format("<p><small>{}</small></p>", from_markdown(rule.substr(2)));
   }
   return html;
 }
