@@ -75,11 +75,29 @@ void run_once(World& world, const NemesisRuns& options, bool rotates_leaders) {
   run_nemesis(world, nemesis, draw_rotating_swarm(nemesis, random));
 }
 
+/// One server starts more than a thousand elections while the other one is paused.
+void run_long(World& world, const NemesisRuns& options) {
+  CheckedCluster cluster(world, 2, options.config);
+  const NodeId paused = cluster.servers().front();
+  world.partition({}).pause(paused).run_for(1'700 * cluster.election_timeout());
+  world.heal().resume(paused);
+  const NodeId leader = cluster.wait_for_stable_leader();
+  if (!options.proposals) return;
+  cluster.propose_many(leader, 1'100);
+  wait_for_the_backlog(world, cluster, cluster.servers());
+  if (!options.crashes) return;
+  for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
+  cluster.expect_progress();
+}
+
 }  // namespace
 
 void simulate_with_nemesis(const NemesisRuns& nemesis) {
   simulate({.runs = nemesis.runs}, run_once, nemesis, false);
   if (nemesis.rotating_runs > 0) simulate({.runs = nemesis.rotating_runs}, run_once, nemesis, true);
+  if (!nemesis.has_long_run) return;
+  grading::simulate_untraced(grading::Trial().options,
+                             [&](World& world) { run_long(world, nemesis); });
 }
 
 }  // namespace octet::raft::grader

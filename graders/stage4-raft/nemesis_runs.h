@@ -14,6 +14,7 @@ struct NemesisRuns {
   ExtraRules extra = {};
   std::uint64_t runs = 0;
   std::uint64_t rotating_runs = 0;  // more, in which each new leader is soon isolated
+  bool has_long_run = false;        // one more, with over a thousand terms and entries
 };
 
 /// Runs the nemesis on watched clusters of two to seven Raft servers (any-log/nemesis.h).

@@ -28,6 +28,10 @@ using sim::World;
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
+/// The same, and no message is reordered.
+inline const sim::WorldOptions in_order = {.network = {.min_latency = 5ms, .max_latency = 5ms},
+                                           .max_events = limited.max_events};
+
 /// A fast network, so that much happens during a lease.
 inline const sim::WorldOptions fast = {.network = {.min_latency = 500us, .max_latency = 2ms},
                                        .max_events = 500'000};

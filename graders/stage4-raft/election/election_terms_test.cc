@@ -23,7 +23,7 @@ GRADED_TEST(Election, RandomFaults, 4,
             "despite partitions, pauses and late messages, a term has at most one leader, and "
             "every majority elects one (4a.1 to 4a.6)") {
   grading::expect_marks({"a candidate gets an old vote", "a candidate hears the winner"});
-  simulate_with_nemesis({.crashes = false, .proposals = false, .runs = 70});
+  simulate_with_nemesis({.crashes = false, .proposals = false, .runs = 69, .has_long_run = true});
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ void choose_with_a_bare_majority(World& world, std::size_t size) {
 
 /// The proposer reaches one acceptor too few, in phase 1 or only in phase 2. All replies are
 /// duplicated.
-void wait_for_a_majority(World& world, std::size_t size, int messages) {
+void wait_for_a_majority(World& world, std::size_t size, int messages, Duration time) {
   PaxosCluster cluster(world, size, 130ms);
   const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
@@ -41,7 +41,7 @@ void wait_for_a_majority(World& world, std::size_t size, int messages) {
     return each.from == proposer && contains(unreachable, each.to) && ++sent[each.to] > messages;
   });
   cluster.propose(proposer);
-  world.run_for(2s).heal();
+  world.run_for(time).heal();
   cluster.wait_until_learned(cluster.bound());
 }
 
@@ -69,10 +69,10 @@ GRADED_TEST(Paxos, OneProposer, 1,
   simulate({.options = limited, .runs = 10}, scatter_the_votes);
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = limited}, choose_with_a_bare_majority, size);
-    for (const int messages : {0, 1}) {
-      simulate({.options = limited}, wait_for_a_majority, size, messages);
-    }
+    for (const int messages : {0, 1})
+      simulate({.options = limited}, wait_for_a_majority, size, messages, 2s);
   }
+  simulate({}, wait_for_a_majority, 2U, 0, 4min);  // time for more than a thousand ballots
 }
 
 /// Once a value is chosen, few mistakes can show. So the runs are short, and most proposals reach

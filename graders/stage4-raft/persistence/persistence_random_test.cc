@@ -23,7 +23,8 @@ GRADED_TEST(Persistence, RandomCrashes, 4,
             "(4c.1 to 4c.3)") {
   grading::expect_marks(
       {"a crash loses entries", "a crash loses a vote", "a follower truncates its log"});
-  simulate_with_nemesis({.extra = {ExtraRule::crash_points}, .runs = 70, .rotating_runs = 20});
+  simulate_with_nemesis(
+      {.extra = {ExtraRule::crash_points}, .runs = 69, .rotating_runs = 20, .has_long_run = true});
 }
 
 }  // namespace

@@ -65,7 +65,7 @@ void run_without_clients(World& world, const KvCluster& cluster, Duration time) 
 /// A duplicate arrives after the calls of more than a thousand other clients.
 void duplicate_among_many_clients(World& world) {
   KvCluster cluster(world, 1, 1, with_long_timeouts());
-  cluster.wait_for_leader();
+  const NodeId server = cluster.wait_for_leader();
   world.duplicate(sent_by(cluster.clients().front()), 20h);
   cluster.execute(cluster.clients().front(), Append{"x", "a"});
   world.heal();
@@ -75,7 +75,8 @@ void duplicate_among_many_clients(World& world) {
     cluster.execute(client, Put{std::to_string(i), ""});
     world.crash(client);
   }
-  run_without_clients(world, cluster, 20h);
+  run_without_clients(world.pause(server), cluster, 20h);  // it may keep sending to all of them
+  world.resume(server);
   cluster.expect_value(cluster.clients().back(), "x", "a");
 }
 
@@ -209,7 +210,8 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
   }
 }
 
-/// The client retries many calls that have all taken effect.
+/// The client retries many calls that have all taken effect. Messages must keep their order here,
+/// because a client may repeat all earlier calls whenever a later one is done.
 void lose_many_answers(World& world, int count) {
   KvCluster cluster(world, 1, 1, {}, 1h);
   const NodeId client = cluster.clients().front();
@@ -226,7 +228,7 @@ GRADED_TEST(Once, ReorderedCalls, 1,
             "all calls that a client has in flight take effect, in whatever order they "
             "arrive (4d.2)") {
   const int count = ScopedAlgorithm::algorithm() == consensus::Algorithm::raft ? 1'100 : 140;
-  grading::simulate_untraced(limited, [=](World& world) { lose_many_answers(world, count); });
+  grading::simulate_untraced(in_order, [=](World& world) { lose_many_answers(world, count); });
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();

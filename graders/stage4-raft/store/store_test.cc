@@ -65,9 +65,7 @@ GRADED_TEST(Store, LongValues, 1,
             "an operation of max_bytes is done, a larger one fails without taking effect, and "
             "commands have a limit (4d.5, 4d.7)") {
   if (ScopedAlgorithm::algorithm() == consensus::Algorithm::raft) {
-    sim::WorldOptions constant_latency = limited;
-    constant_latency.network = {.min_latency = 1ms, .max_latency = 1ms};
-    simulate({.options = constant_latency}, put_many_long_values);
+    simulate({.options = in_order}, put_many_long_values);
   }
   simulate({.options = limited}, [](World& world) {
     constexpr std::size_t max_bytes = 70'002;

@@ -7,10 +7,6 @@ namespace {
 
 using grading::cut;
 
-/// Messages keep their order, even when a scenario delays them.
-const sim::WorldOptions in_order = {.network = {.min_latency = 5ms, .max_latency = 5ms},
-                                    .max_events = limited.max_events};
-
 /// In the end no replica is left that saw the first commands in its first incarnation.
 void restart_one_after_the_other(World& world) {
   VrCluster cluster(world, {.servers = servers_of_size(3), .max_bytes = 30});

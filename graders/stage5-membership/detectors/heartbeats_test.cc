@@ -63,8 +63,8 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
         << "`timeout` ago (5a.1)";
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({absent}, why);
-    world.isolate(restarted).run_for(nodes.detection_bound()).heal().run_for(300ms);
-    nodes.expect_suspected({absent}, why);
+    world.isolate(restarted).run_for(1'100 * config.heartbeat_interval).heal().run_for(300ms);
+    nodes.expect_suspected({absent}, "a long partition between the others has ended (5a.2, 5a.3)");
   });
 }
 

@@ -23,9 +23,10 @@ class RandomWorkload {
     for (std::uint64_t i = 0; i < long_lived; ++i) open_session();
   }
 
-  /// Lets all sessions expire at the same moment.
-  void expire_all() {
-    renew_all();
+  /// Lets all sessions expire at the same moment, and this number of new ones.
+  void expire_all(int new_sessions) {
+    for (int i = 0; i < new_sessions; ++i) open_session();
+    new_sessions == 0 ? renew_all() : service_.elect(Time(200h));
     service_.advance_clock(10s);
     std::vector<Event> expected;
     for (const SessionId session : open_) expected.emplace_back(Expired{session});
@@ -127,11 +128,11 @@ class RandomWorkload {
 
 GRADED_TEST(Locks, RandomCommands, 2,
             "all replicas answer any log in the same way, and correctly (5f.1 to 5f.7)") {
-  for (std::size_t run = 0; run < 100; ++run) {
+  for (std::size_t run = 0; run < 90; ++run) {
     LockService service;
     RandomWorkload workload(service, run);
     for (int i = 0; i < 200; ++i) workload.step();
-    workload.expire_all();
+    workload.expire_all(run == 1 ? 1'100 : 0);
     service.expect_equal_replica();
   }
 }

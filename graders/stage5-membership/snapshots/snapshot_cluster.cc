@@ -244,7 +244,8 @@ void isolate_and_compact(World& world, SnapshotCluster& cluster, NodeId behind) 
 
 void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
   const auto has_all = [&] { return cluster.committed_at(id) == cluster.committed().size(); };
-  EXPECT_TRUE(world.run_until(has_all, cluster.election_bound() + cluster.heartbeats(3 * 40)))
+  const int chunks = std::max(40, static_cast<int>(cluster.chunk_count()));
+  EXPECT_TRUE(world.run_until(has_all, cluster.election_bound() + cluster.heartbeats(3 * chunks)))
       << name(id)
       << " is connected, but its application has not caught up; it needs entries that its "
       << "leader has removed from its log (5c.5)";

@@ -43,6 +43,7 @@ class SnapshotCluster : public Cluster {
 
   // Snapshots.
 
+  std::size_t chunk_count() const { return setup_.state_bytes / setup_.max_bytes; }
   /// The present state of the application at this server. Requires that the server has reported a
   /// command in this incarnation.
   SaveSnapshot snapshot_of(NodeId id) const;

@@ -8,24 +8,33 @@
 namespace octet::raft::grader {
 namespace {
 
+void catch_up_and_restart(World& world, const Setup& setup) {
+  SnapshotCluster cluster(world, setup);
+  const NodeId leader = cluster.wait_for_stable_leader();
+  const NodeId behind = cluster.others({leader}).front();
+  isolate_and_compact(world, cluster, behind);
+  cluster.connect_all();
+  expect_to_catch_up(world, cluster, behind);
+  cluster.expect_progress();
+  world.run_for(1s).crash(behind).restart(behind).crash(leader);
+  cluster.expect_progress(cluster.others({leader}));
+  world.restart(leader);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
             "a server that needs removed entries gets the snapshot, and survives a restart with it "
             "(5c.5)") {
   for (const std::size_t bytes : {0U, 100U, 101U, 4'000U}) {
-    simulate({.options = limited}, [=](World& world) {
-      SnapshotCluster cluster(world, {.state_bytes = bytes, .max_bytes = 100});
-      const NodeId leader = cluster.wait_for_stable_leader();
-      const NodeId behind = cluster.others({leader}).front();
-      isolate_and_compact(world, cluster, behind);
-      cluster.connect_all();
-      expect_to_catch_up(world, cluster, behind);
-      cluster.expect_progress();
-      world.run_for(1s).crash(behind).restart(behind).crash(leader);
-      cluster.expect_progress(cluster.others({leader}));
-      world.restart(leader);
-      cluster.expect_progress();
-    });
+    simulate({.options = limited}, catch_up_and_restart,
+             Setup{.state_bytes = bytes, .max_bytes = 100});
   }
+  // More than a thousand chunks, which may take minutes.
+  const sim::WorldOptions slow = {.network = {.min_latency = 40ms, .max_latency = 40ms},
+                                  .max_events = 500'000};
+  grading::simulate_untraced(slow, [](World& world) {
+    catch_up_and_restart(world, {.state_bytes = 11'000, .max_bytes = 10});
+  });
 }
 
 GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a snapshot (5c.5)") {

@@ -37,7 +37,7 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 2,
 
 /// The group splits, and both sides take each other for failed.
 void split(World& world, Group& group, const std::vector<NodeId>& one,
-           const std::vector<NodeId>& other) {
+           const std::vector<NodeId>& other, std::size_t periods) {
   world.partition({one, other});
   for (const NodeId id : other) {
     const auto violation = [&] {
@@ -48,7 +48,17 @@ void split(World& world, Group& group, const std::vector<NodeId>& one,
     group.wait_until(violation, 2 * group.detection_time(),
                      name(id) + " must fail for the other side (5b.3, 5b.5)");
   }
-  world.run_for(group.periods(60)).heal();
+  world.run_for(group.periods(periods)).heal();
+}
+
+void split_without_the_seed(World& world, std::size_t size, std::size_t periods) {
+  ConvergedGroup group(world, size);
+  const NodeId seed = group.ids().front();
+  const auto middle = group.ids().begin() + 1 + static_cast<std::ptrdiff_t>(size / 2);
+  world.crash(seed);
+  split(world, group, {group.ids().begin() + 1, middle}, {middle, group.ids().end()}, periods);
+  group.restart(seed);
+  group.expect_convergence(group.rejoin_time(), "5b.8");
 }
 
 GRADED_TEST(Swim, APartitionHeals, 1,
@@ -57,20 +67,13 @@ GRADED_TEST(Swim, APartitionHeals, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, 6);
     const auto& ids = group.ids();
-    split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]});
+    split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]}, 60);
     group.expect_convergence(group.rejoin_time(), "5b.8");
   });
   for (const std::size_t size : {3U, 7U}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {
-      ConvergedGroup group(world, size);
-      const NodeId seed = group.ids().front();
-      const auto middle = group.ids().begin() + 1 + static_cast<std::ptrdiff_t>(size / 2);
-      world.crash(seed);
-      split(world, group, {group.ids().begin() + 1, middle}, {middle, group.ids().end()});
-      group.restart(seed);
-      group.expect_convergence(group.rejoin_time(), "5b.8");
-    });
+    simulate({.options = limited, .runs = 3}, split_without_the_seed, size, 60U);
   }
+  simulate({.options = limited}, split_without_the_seed, 3U, 1'100U);
 }
 
 GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,

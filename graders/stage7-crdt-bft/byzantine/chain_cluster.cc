@@ -16,7 +16,7 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
                {.view_timeout = view_timeout,
                 .max_view_timeout = std::max(view_timeout, Config().max_view_timeout)},
                view_timeout, size),
-      part_(part.id) {
+      part_(part) {
   watch("replicas send messages", [this](const Handled& handled) {
     const auto is_sent = [](const AnyEffect& each) { return each.kind == AnyEffect::Kind::send; };
     if (std::ranges::any_of(handled.effects, is_sent)) last_sent_[handled.at] = world_.now();
@@ -28,7 +28,8 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
       if (byzantine_.contains(id)) return;
       const auto& committed = std::get<hotstuff::Committed>(output);
       const Description error = commit(id, committed);
-      if (!error.empty()) world_.fail("all replicas commit the same", error + " (" + part_ + ".1)");
+      if (!error.empty())
+        world_.fail("all replicas commit the same", error + " (" + part_.id + ".1)");
       const Description silent = check_quorum(id, committed.command);
       if (!silent.empty()) world_.fail("a commit needs a quorum", silent);
     });
@@ -38,6 +39,7 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
 /// Returns what is wrong with this report of a correct replica, or an empty string.
 Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed) {
   const auto& [height, command] = committed;
+  ++commits_;
   Progress& progress = progress_[replica];
   const bool has_restarted = progress.incarnation != world_.incarnation(replica);
   const std::uint64_t first = has_restarted ? 1 : progress.last + 1;
@@ -78,7 +80,7 @@ Description Cluster::check_quorum(NodeId replica, const std::string& command) co
   return describe(
       "replica {} commits {}, which needs the votes of {} replicas, but at most {} can have voted: "
       "the others have sent nothing since it was submitted ({}.2)",
-      replica, quote(command), 2 * max_faulty() + 1, voters, part_);
+      replica, quote(command), 2 * max_faulty() + 1, voters, part_.id);
 }
 
 void Cluster::equivocate() {
@@ -131,8 +133,13 @@ Description Cluster::describe_missing() {
 }
 
 void Cluster::expect_agreement(Duration within, std::string_view rule) {
-  if (world_.run_until([this] { return describe_missing().empty(); }, within)) return;
-  if (!world_.failure().empty()) return;
+  const auto agree = [this] { return describe_missing().empty(); };
+  for (Duration left = within; left > 0s; left -= 3s) {
+    const auto is_stuck = [this, before = commits_](auto&&...) { return commits_ == before; };
+    if (world_.run_until(agree, std::min<Duration>(left, 3s)) || !world_.failure().empty()) return;
+    // A stuck replica may walk the whole chain for each new block, so let there be fewer of them.
+    if (part_.slows_down && is_stuck()) world_.delay(is_stuck, 80ms);
+  }
   grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
                          codec::duration_text(within), describe_missing(), rule));
 }
@@ -152,7 +159,7 @@ void Cluster::expect_no_commit_without_quorum() {
   if (log_.size() > committed) {
     grading::fail(describe("replica {} commits {}, although no {} replicas are connected ({}.2)",
                            log_[committed].by, quote(log_[committed].command), most.size() + 1,
-                           part_));
+                           part_.id));
   }
 }
 

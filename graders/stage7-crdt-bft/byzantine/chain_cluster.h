@@ -28,6 +28,7 @@ inline const sim::WorldOptions fixed_latency = {
 struct Part {
   std::string id;
   Replicas<Config>::ReplicaFactory make_replica;
+  bool slows_down = false;  // while a test waits in vain for a commit; overrides drop()
 };
 
 /// Replicas in a world, which fails when a correct one commits something wrong.
@@ -47,7 +48,7 @@ class Cluster : public Replicas<Config> {
 
   /// Runs until all correct replicas have committed the same, with the commands that were submitted
   /// at correct replicas.
-  void expect_agreement() { expect_agreement(liveness_timeout(), part_ + ".4"); }
+  void expect_agreement() { expect_agreement(liveness_timeout(), part_.id + ".4"); }
   void expect_agreement(Duration within, std::string_view rule);
   /// Expects that new commands are committed.
   void expect_progress();
@@ -81,7 +82,8 @@ class Cluster : public Replicas<Config> {
   Description check_quorum(NodeId replica, const std::string& command) const;
   Description describe_missing();
 
-  std::string part_;
+  Part part_;
+  std::uint64_t commits_ = 0;                  // of all correct replicas
   std::vector<NodeId> cut_off_;                // they need not make progress
   std::map<std::string, Duration> submitted_;  // with the time
   std::map<NodeId, Duration> last_sent_;

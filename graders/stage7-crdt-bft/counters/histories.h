@@ -14,7 +14,7 @@ namespace octet::crdt::model {
 /// One of the first `count` words. Some begin like others.
 inline std::string random_word(grading::Random& random, std::uint64_t count) {
   using namespace std::string_literals;
-  const std::array words = {""s, "a"s, "a\0"s, "b"s, "ab"s, "A"s, " "s, "\xff"s};
+  const std::array words = {""s, "a"s, "a\0"s, "b"s, "ab"s, "A"s, " "s, std::string(9, '\xff')};
   return words.at(random.below(count));
 }
 

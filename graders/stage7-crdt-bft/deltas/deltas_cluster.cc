@@ -201,11 +201,7 @@ Description Cluster::difference(NodeId id) const {
 void Cluster::expect_convergence(const std::vector<NodeId>& nodes, int factor) {
   Description error;
   const auto agree = [&] {
-    error.clear();
-    for (const NodeId id : nodes) {
-      if (error.empty()) error = difference(id);
-    }
-    return error.empty();
+    return std::ranges::all_of(nodes, [&](NodeId id) { return (error = difference(id)).empty(); });
   };
   const Duration limit = factor * convergence_time();
   if (agree() || world_.run_until(agree, limit) || !world_.failure().empty()) return;

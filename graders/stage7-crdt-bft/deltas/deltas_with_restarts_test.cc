@@ -102,27 +102,26 @@ GRADED_TEST(Deltas, Restarts, 1,
       cluster.expect_convergence();
     }
   });
-  simulate({.options = limited},
-           [](World& world) {  // many updates while a neighbour is away
-             Cluster cluster(world, 3, line(3));
-             const std::string old = cluster.add(cluster[0]);
-             cluster.expect_convergence();
-             world.isolate(cluster[2]);
-             cluster.remove(cluster[1], old);
-             for (int i = 0; i < 1'500; ++i) cluster.update(cluster[1], i % 2 == 0 ? 1 : 0);
-             cluster.expect_convergence({cluster[0], cluster[1]});
-             world.run_for(1s).crash(cluster[1]).run_for(1s).heal().restart(cluster[1]);
-             cluster.expect_convergence();
-             cluster.add(cluster[0]);
-             cluster.expect_convergence();
-             cluster.add(cluster[1]);
-             cluster.expect_convergence();
-             world.run_for(1s);
-             for (const NodeId id : cluster.ids()) world.crash(id);
-             world.run_for(1s);
-             for (const NodeId id : cluster.ids()) world.restart(id);
-             cluster.expect_convergence();
-           });
+  simulate({.options = limited}, [](World& world) {  // many updates while a neighbour is away
+    Cluster cluster(world, 3, line(3));
+    const std::string old = cluster.add(cluster[0]);
+    cluster.expect_convergence();
+    world.isolate(cluster[2]);
+    cluster.remove(cluster[1], old);
+    for (int i = 0; i < 1'500; ++i) cluster.update(cluster[1], i % 2 == 0 ? 1 : 0);
+    cluster.expect_convergence({cluster[0], cluster[1]});
+    world.run_for(1s).crash(cluster[1]).run_for(1s).heal().restart(cluster[1]);
+    cluster.expect_convergence();
+    cluster.add(cluster[0]);
+    cluster.expect_convergence();
+    cluster.add(cluster[1]);
+    cluster.expect_convergence();
+    world.run_for(1s);
+    for (const NodeId id : cluster.ids()) world.crash(id);
+    world.run_for(1s);
+    for (const NodeId id : cluster.ids()) world.restart(id);
+    cluster.expect_convergence();
+  });
   restart_after_any_work();
 }
 
@@ -146,9 +145,10 @@ GRADED_TEST(Deltas, RandomFaults, 1,
     const auto contend = [&](NodeId at, Random& draws) {
       cluster.update_contended(at, grading::one_in(draws, 2));
     };
-    // A node cannot write during a silence, which lasts minutes. So that time does not count.
+    // A node cannot write during a silence, which lasts minutes. So it gets its second again.
     const auto may_crash = [&](NodeId id) {
-      return durable_at[id] <= world.now() && world.now() < durable_at[id] + 1min;
+      if (world.now() >= durable_at[id] + 1min) durable_at[id] = world.now() + 1100ms;
+      return durable_at[id] <= world.now();
     };
     using enum grading::FaultKind;  // with these, the test would not know which updates count
     grading::run_nemesis(

@@ -7,7 +7,7 @@ namespace octet::hotstuff::grader {
 
 using namespace chain;
 
-inline const Part part = {.id = "7g", .make_replica = grading::audited<make_replica, View>};
+inline const Part part = {"7g", grading::audited<make_replica, View>, /*slows_down=*/true};
 
 /// Replicas whose views say who leads.
 class Cluster : public chain::Cluster {

@@ -67,6 +67,18 @@ GRADED_TEST(HotStuff, SilentLeaders, 1,
   }
   simulate_each(limited, scenarios);
   run_catch_up_scenarios(part);
+  // A replica misses thousands of blocks. Its links are so fast that it may fetch them one by one.
+  grading::simulate_untraced({.network = {.max_latency = 1ms}}, [](World& world) {
+    Cluster cluster(world, 4);
+    const NodeId late = cluster[3];
+    world.crash(late);
+    for (int i = 0; i < 500 && world.view<View>(cluster[0]).view < 3'000; ++i)
+      cluster.expect_progress();
+    world.delay([=](const auto& sent) { return sent.from != late && sent.to != late; }, 30ms);
+    cluster.submit(cluster[0]);
+    world.restart(late).run_for(10s);
+    cluster.expect_progress();
+  });
 }
 
 GRADED_TEST(HotStuff, ASlowNetwork, 1,

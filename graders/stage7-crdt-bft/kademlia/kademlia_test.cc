@@ -2,8 +2,6 @@
 // lookups find the closest nodes, even after crashes. Then read kademlia_buckets_test.cc (routing
 // tables) and kademlia_values_test.cc (who keeps a value).
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <limits>
 
@@ -157,9 +155,7 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
     peers.join(ids);
     peers.settle();
     const std::vector<Key> keys = random_keys(world, 3);
-    for (const Key key : keys) {
-      peers.store(ids.front(), key, fmt::format("value of {}", id_text(key)));
-    }
+    for (const Key key : keys) peers.store(ids.front(), key, "value of " + format_ids({key}));
     // Only three nodes have faults, because no rule reunites the parts of a network.
     const std::vector<NodeId> faulty(ids.end() - 3, ids.end());
     const auto call = [&](NodeId near, Random& draws) {
@@ -169,7 +165,7 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
     peers.settle();
     peers.expect_closest(keys);
     for (const Key key : keys) {
-      peers.expect_value(key, fmt::format("value of {}", id_text(key)),
+      peers.expect_value(key, "value of " + format_ids({key}),
                          "at most 3 of the 4 nodes that had it have crashed (7h.6)");
     }
   });

@@ -126,6 +126,16 @@ GRADED_TEST(Kademlia, Republishing, 1,
     peers.join({far});
     expect_no_reply_from_an_earlier_incarnation(world, peers, far, key);
   });
+  grading::simulate_untraced({}, [](World& world) {  // a closer node takes over very many values
+    Peers peers(world, {.k = 1, .refresh_interval = 10min});
+    peers.join({~0U});
+    for (std::uint32_t key = 0; key < 1'100; ++key) peers.store(~0U, key, "a value");
+    peers.join({1});
+    world.run_for(21min).crash(~0U).restart(~0U);
+    peers.settle();
+    for (std::uint32_t key = 0; key < 1'100; ++key)
+      peers.expect_value(key, "a value", "node 1 had time to take over 1,100 values (7h.7)");
+  });
 }
 
 /// Runs until the network has settled. The clocks of this node are five hours ahead then.

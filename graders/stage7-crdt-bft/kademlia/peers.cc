@@ -75,10 +75,6 @@ void Peers::join(const std::vector<NodeId>& ids) {
   }
 }
 
-void Peers::settle() {
-  world_.run_for(10 * config_.refresh_interval);
-}
-
 std::vector<NodeId> Peers::up() const {
   std::vector<NodeId> up = ids_;
   std::erase_if(up, [this](NodeId id) { return !world_.is_up(id); });
@@ -125,10 +121,6 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
     results.push_back(*calls_[call].end);
   }
   return results;
-}
-
-void Peers::store(NodeId at, Key key, const std::string& value) {
-  run({{at, Store{0, key, value}}});
 }
 
 void Peers::expect_closest(const std::vector<Key>& keys) {

@@ -34,7 +34,7 @@ class Peers {
   void join(const std::vector<NodeId>& ids);
 
   /// Runs for ten refresh intervals. After that, all lookups must be right (7h.4).
-  void settle();
+  void settle() { world_.run_for(10 * config_.refresh_interval); }
 
   /// The nodes that are up, in the order in which they joined.
   std::vector<NodeId> up() const;
@@ -49,7 +49,7 @@ class Peers {
   /// them does not end in time (7h.5).
   std::vector<Output> run(const std::vector<Call>& calls);
 
-  void store(NodeId at, Key key, const std::string& value);
+  void store(NodeId at, Key key, const std::string& value) { run({{at, Store{0, key, value}}}); }
 
   /// Expects each node to find the k closest others of each key (7h.4).
   void expect_closest(const std::vector<Key>& keys);

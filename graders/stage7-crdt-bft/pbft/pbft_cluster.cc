@@ -32,9 +32,7 @@ Cluster::Cluster(World& world, const Setup& setup)
   last_address_ = 1000;  // above those of the clients
   if (clients_.size() > 2) request_numbers_[clients_[1]] = std::uint64_t{1000} << 32;
   for (const NodeId id : replicas()) {
-    world.add(id, intercepted(id, [=, this] {
-                return grading::audited<make_replica, ReplicaView>(config(id));
-              }));
+    world.add(id, intercepted(id, [=, this] { return make_(config(id)); }));
     world.listen<ReplicaOutput>(id, [=, this](const ReplicaOutput& output) {
       if (is_byzantine(id)) return;
       const Executed& executed = std::get<Executed>(output);

@@ -59,8 +59,7 @@ Description History::append(NodeId replica, const Executed& executed) {
   const RequestId request(executed.client, executed.number);
   if (executed.index != entries_.size() + 1) {
     return describe(
-        "replica {} executes {} at index {}, but nobody has executed a request at "
-        "index {} (7f.1)",
+        "replica {} executes {} at index {}, but nobody has executed a request at index {} (7f.1)",
         replica, to_string(executed), executed.index, entries_.size() + 1);
   }
   const auto [first, end] = invoked_.equal_range(request);
@@ -73,8 +72,7 @@ Description History::append(NodeId replica, const Executed& executed) {
   const auto [index, is_first_time] = indexes_.emplace(request, executed.index);
   if (!is_first_time) {
     return describe(
-        "replica {} executes {} at index {}, and has executed it at index {} before "
-        "(7f.4)",
+        "replica {} executes {} at index {}, and has executed it at index {} before (7f.4)",
         replica, to_string(executed), executed.index, index->second);
   }
   Bank bank = banks_.back();

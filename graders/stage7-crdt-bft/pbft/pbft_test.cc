@@ -66,6 +66,15 @@ GRADED_TEST(Pbft, DuplicateRequests, 1,
     world.run_for(2s).heal();
     cluster.expect_agreement();
   });
+  grading::simulate_untraced(limited, [](World& world) {  // hundreds of others pay in between
+    Cluster cluster(world, {.clients = 300});
+    world.duplicate(every_message, 20s);
+    for (const NodeId client : cluster.clients()) {
+      cluster.pay(client);
+      cluster.expect_result(client);
+    }
+    world.run_for(21s);
+  });
 }
 
 GRADED_TEST(

@@ -49,8 +49,9 @@ struct MapType {
     return {map};
   }
   static Operation random(grading::Random& random) {
-    const std::string key = random.below(2) == 0 ? "k" : random_word(random, 3);
-    const std::string value = random_word(random, 3);
+    const std::uint64_t words = grading::one_in(random, 4) ? 8 : 3;  // few, so that updates collide
+    const std::string key = random.below(2) == 0 ? "k" : random_word(random, words);
+    const std::string value = random_word(random, words);
     const std::uint64_t what = random.below(10);
     if (what < 5) return AddValue{key, value};
     if (what < 7) return RemoveValue{key, value};

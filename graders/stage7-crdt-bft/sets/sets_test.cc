@@ -35,7 +35,7 @@ struct SetType {
     return {elements};
   }
   static Operation random(grading::Random& random) {
-    const std::string element = random_word(random, 4);
+    const std::string element = random_word(random, grading::one_in(random, 4) ? 8 : 4);
     return random.below(2) == 0 ? Operation(Add{element}) : Operation(Remove{element});
   }
   static constexpr bool commutes = false;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <string>
 
 #include "graders/harness/graded_test.h"
@@ -212,9 +213,12 @@ GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
 }
 
 void expect_text(const AnyText& replica, const std::string& expected, const char* which) {
-  if (replica.text() == expected) return;
-  grading::fail(fmt::format("{} must show \"{}\", but shows \"{}\"", which, printable(expected),
-                            printable(replica.text())));
+  const std::string shown = replica.text();
+  if (shown == expected) return;
+  const auto [wrong, right] = std::ranges::mismatch(shown, expected);
+  grading::fail(fmt::format(R"({} must show "{:.40}" at index {}, but shows "{:.40}" there)", which,
+                            printable_line({right, expected.end()}), right - expected.begin(),
+                            printable_line({wrong, shown.end()})));
 }
 
 /// Here characters repeat, so TextEditors cannot follow them.
@@ -227,24 +231,24 @@ GRADED_TEST(Text, ALongLine, 1,
   author->insert(0, "()");
   std::string line = "()";
   std::vector<Bytes> changes = {author->take_changes()};
-  for (std::size_t i = 0; i < 300; ++i) {
-    const std::string typed(i == 299 ? 300 : 1, keys[i % keys.size()]);
+  for (std::size_t i = 0; i < 1'100; ++i) {
+    const std::string typed(i == 1'099 ? 300 : 1, keys[i % keys.size()]);
     author->insert(i + 1, typed);
     line.insert(i + 1, typed);
     changes.push_back(author->take_changes());
   }
-  expect_text(*author, line, "after 300 insertions (7c.1), the author");
+  expect_text(*author, line, "after 1,100 insertions (7c.1), the author");
   auto reader = make_text(2);
   for (std::size_t i = changes.size(); i-- > 0;) {
     if (i == 100 || i == 10) reader = restore_text(1'000 + i, reader->save());
-    reader->receive(changes[i]);
+    reader->receive(changes[i > 300 ? 1'401 - i : i]);  // all in reverse order could take n³ steps
   }
-  expect_text(*reader, line, "after all changes in reverse order (7c.6, 7c.7), a replica");
+  expect_text(*reader, line, "after 1,100 changes that came too early (7c.6, 7c.7), a replica");
   reader = restore_text(3, reader->save());
   expect_text(*reader, line, "after a restore (7c.7), a replica");
-  reader->erase(2, 590);
+  reader->erase(2, 1'390);
   author->receive(reader->take_changes());
-  expect_text(*author, line.erase(2, 590), "after a long erasure of another (7c.5), the author");
+  expect_text(*author, line.erase(2, 1'390), "after a long erasure of another (7c.5), the author");
 }
 
 }  // namespace
