@@ -70,10 +70,10 @@ GRADED_TEST(Swim, APartitionHeals, 1,
     split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]}, 60);
     group.expect_convergence(group.rejoin_time(), "5b.8");
   });
+  simulate({.options = limited}, split_without_the_seed, 3U, 1'100U);
   for (const std::size_t size : {3U, 7U}) {
     simulate({.options = limited, .runs = 3}, split_without_the_seed, size, 60U);
   }
-  simulate({.options = limited}, split_without_the_seed, 3U, 1'100U);
 }
 
 GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,
