@@ -10,7 +10,6 @@
 
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/solution_memory.h"
-#include "graders/harness/world/audit.h"
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Snapshots in the place of the log's beginning (§7).
@@ -24,11 +23,12 @@ std::size_t bytes_on_disk(const World& world, NodeId id) {
 }
 
 /// A view may hide what a server keeps, so this measures the process. The server is alone, and its
-/// application saves a snapshot after each command.
+/// application saves a snapshot after each command. It is not audited, because the record of its
+/// events would count as its memory.
 void expect_free_memory(World& world) {
   constexpr NodeId id = 21;
   const Config config{.servers = {id}};
-  world.add(id, [config] { return grading::audited<make_server, View>(config); });
+  world.add(id, [config] { return make_server(config); });
   world.listen<AnyOutput>(id, [&](const AnyOutput& output) {
     const auto* const committed = std::get_if<Committed>(&output);
     if (committed != nullptr) world.input(id, AnyInput(SaveSnapshot{committed->index, "a state"}));
