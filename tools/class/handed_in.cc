@@ -197,7 +197,7 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
   std::vector<Source> sources;
   std::map<std::string, Uploads> uploads;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
-    const fs::path path = entry.path();
+    const fs::path& path = entry.path();
     const std::string name = path.filename();
     if (lab::is_tool_artifact(name) || name == "submission_metadata.yml") continue;
     if (has_results(path)) {
