@@ -19,17 +19,17 @@ constexpr std::int64_t two_to_the_32 = std::int64_t{1} << 32;
 void expect_limit(std::int64_t max_ahead_us) {
   log_step(fmt::format("--- the limit is {} us", max_ahead_us));
   HybridProcess process({.max_ahead_us = max_ahead_us});
-  process.receive({noon_us() + max_ahead_us, 0}, noon_us());
-  process.expect_refused({noon_us() + max_ahead_us + 1, 0}, noon_us());
-  process.expect_refused({noon_us() + max_ahead_us + hour_us, 7}, noon_us());
-  process.expect_refused({noon_us() + two_to_the_32 + 1, 0}, noon_us());
-  process.tick(noon_us());
+  process.receive({base_time_us() + max_ahead_us, 0}, base_time_us());
+  process.expect_refused({base_time_us() + max_ahead_us + 1, 0}, base_time_us());
+  process.expect_refused({base_time_us() + max_ahead_us + hour_us, 7}, base_time_us());
+  process.expect_refused({base_time_us() + two_to_the_32 + 1, 0}, base_time_us());
+  process.tick(base_time_us());
   log_step("the physical clock steps back: the limit follows it, not the last timestamp");
-  process.expect_refused({noon_us() + max_ahead_us, 0}, noon_us() - 1);
-  process.receive({noon_us() - 1, 0}, noon_us() - 1);
+  process.expect_refused({base_time_us() + max_ahead_us, 0}, base_time_us() - 1);
+  process.receive({base_time_us() - 1, 0}, base_time_us() - 1);
   log_step("the first event is a receive");
   HybridProcess fresh({.max_ahead_us = max_ahead_us});
-  fresh.receive({noon_us(), 0}, noon_us());
+  fresh.receive({base_time_us(), 0}, base_time_us());
 }
 
 /// Two processes do the same, but one of them also gets messages that it must refuse.
@@ -39,16 +39,16 @@ void expect_no_trace_of_refused(Random& random) {
   HybridProcess one({.max_ahead_us = limit});
   HybridProcess same({.max_ahead_us = limit});
   same.set_logging(HybridProcess::LogLevel::failures);
-  const auto about_noon = [&] {
-    return noon_us() + static_cast<std::int64_t>(random.below(limit));
+  const auto near_base_time = [&] {
+    return base_time_us() + static_cast<std::int64_t>(random.below(limit));
   };
   const std::vector<std::uint16_t> counters = {0, 1, 2, 3, UINT16_MAX - 1, UINT16_MAX};
   const auto counter = [&] { return counters[random.below(counters.size())]; };
   for (int i = 0; i < 6; ++i) {
-    const std::int64_t then = about_noon();
+    const std::int64_t then = near_base_time();
     one.expect_refused({then + limit + 1, counter()}, then);
-    const std::int64_t now = about_noon();
-    const HybridTimestamp message{about_noon(), counter()};
+    const std::int64_t now = near_base_time();
+    const HybridTimestamp message{near_base_time(), counter()};
     const bool receives = random.below(2) == 0;
     const HybridTimestamp with = receives ? one.receive(message, now) : one.tick(now);
     const HybridTimestamp without = receives ? same.receive(message, now) : same.tick(now);
@@ -67,12 +67,13 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
   }
   log_step("--- without a limit");
   HybridProcess open({.max_ahead_us = INT64_MAX});
-  open.receive({noon_us() + 1000 * hour_us, 0}, noon_us());
+  open.receive({base_time_us() + 1000 * hour_us, 0}, base_time_us());
   log_step("--- messages of any age");
   HybridProcess process;
-  process.tick(noon_us());
-  for (const std::int64_t age : {std::int64_t{1}, second_us, hour_us, 24 * hour_us, noon_us()}) {
-    process.receive({noon_us() - age, 0}, noon_us());
+  process.tick(base_time_us());
+  for (const std::int64_t age :
+       {std::int64_t{1}, second_us, hour_us, 24 * hour_us, base_time_us()}) {
+    process.receive({base_time_us() - age, 0}, base_time_us());
   }
 }
 

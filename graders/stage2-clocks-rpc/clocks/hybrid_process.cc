@@ -17,18 +17,18 @@ using grading::log_step;
 constexpr std::int64_t min_counter_limit = 1000;
 
 std::string time_text(std::int64_t time_us) {
-  const std::int64_t after_noon = time_us - noon_us();
-  if (after_noon == 0) return "noon";
-  if (std::abs(after_noon) > 1000 * hour_us) return fmt::format("{} us", time_us);
-  const char* sign = after_noon < 0 ? "-" : "+";
-  const std::int64_t distance = std::abs(after_noon);
-  if (distance % hour_us == 0) return fmt::format("noon {} {} h", sign, distance / hour_us);
-  return fmt::format("noon {} {} us", sign, distance);
+  const std::int64_t offset = time_us - base_time_us();
+  if (offset == 0) return "base";
+  if (std::abs(offset) > 1000 * hour_us) return fmt::format("{} us", time_us);
+  const char* sign = offset < 0 ? "-" : "+";
+  const std::int64_t distance = std::abs(offset);
+  if (distance % hour_us == 0) return fmt::format("base {} {} h", sign, distance / hour_us);
+  return fmt::format("base {} {} us", sign, distance);
 }
 
 }  // namespace
 
-std::int64_t noon_us() {
+std::int64_t base_time_us() {
   return (1'700'000'000 + static_cast<std::int64_t>((grading::seed() - 1) % 100'000)) * second_us;
 }
 

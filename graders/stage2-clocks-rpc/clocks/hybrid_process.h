@@ -12,9 +12,9 @@ inline constexpr std::int64_t second_us = 1'000'000;
 inline constexpr std::int64_t hour_us = 3600 * second_us;
 
 /// The physical time at which tests begin: in November 2023, at a second that the seed decides.
-std::int64_t noon_us();
+std::int64_t base_time_us();
 
-/// "noon + 3 us, counter 7"
+/// "base + 3 us, counter 7"
 std::string text(const HybridTimestamp& timestamp);
 
 /// A process with its hybrid clock. It notes each event in the counterexample, and fails the test

@@ -27,18 +27,20 @@ void expect_physical(const HybridTimestamp& timestamp, std::int64_t now_us) {
 GRADED_TEST(Hybrid, TimestampsFollowThePhysicalClock, 1,
             "when the physical time is ahead, the timestamp is that time with counter 0 (2a.7)") {
   HybridProcess process;
-  expect_physical(process.tick(noon_us()), noon_us());
+  expect_physical(process.tick(base_time_us()), base_time_us());
   log_step("--- the physical clock stands still, then continues");
-  for (int i = 0; i < 3; ++i) process.tick(noon_us());
-  expect_physical(process.tick(noon_us() + 1), noon_us() + 1);
+  for (int i = 0; i < 3; ++i) process.tick(base_time_us());
+  expect_physical(process.tick(base_time_us() + 1), base_time_us() + 1);
   log_step(
       "--- an old message, and one newer than the last timestamp but older than the physical time");
-  expect_physical(process.receive({noon_us() - 5, 3}, noon_us() + 10), noon_us() + 10);
-  expect_physical(process.receive({noon_us() + 12, 3}, noon_us() + 20), noon_us() + 20);
+  expect_physical(process.receive({base_time_us() - 5, 3}, base_time_us() + 10),
+                  base_time_us() + 10);
+  expect_physical(process.receive({base_time_us() + 12, 3}, base_time_us() + 20),
+                  base_time_us() + 20);
   log_step("--- a message from ahead, and then the physical time catches up");
-  process.receive({noon_us() + 40, 8}, noon_us() + 30);
-  process.tick(noon_us() + 40);
-  expect_physical(process.tick(noon_us() + 41), noon_us() + 41);
+  process.receive({base_time_us() + 40, 8}, base_time_us() + 30);
+  process.tick(base_time_us() + 40);
+  expect_physical(process.tick(base_time_us() + 41), base_time_us() + 41);
 }
 
 /// A process after 1 + `more_events` events at this time.
@@ -51,13 +53,13 @@ HybridProcess process_at(std::int64_t time_us, int more_events,
 }
 
 struct ReceiveCase {
-  int own_counter;  // of a process at noon
+  int own_counter;  // of a process at the base time
   HybridTimestamp message;
   std::int64_t now_us;
 };
 
 void receive_then_tick(const ReceiveCase& at, LogLevel log_level) {
-  HybridProcess process = process_at(noon_us(), at.own_counter, log_level);
+  HybridProcess process = process_at(base_time_us(), at.own_counter, log_level);
   process.receive(at.message, at.now_us);
   process.tick(at.now_us);
 }
@@ -80,7 +82,8 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
     for (const std::int64_t message_at : {-1000, -1, 0, 1, 1000}) {
       for (const std::uint16_t counter : counters) {
         for (const std::int64_t now : {-2000, -1000, -1, 0, 1, 999, 1000, 1001, 5000}) {
-          expect_sound_receive({own_counter, {noon_us() + message_at, counter}, noon_us() + now});
+          expect_sound_receive(
+              {own_counter, {base_time_us() + message_at, counter}, base_time_us() + now});
         }
       }
     }
@@ -92,12 +95,13 @@ GRADED_TEST(Hybrid, TheCounterResets, 1,
   HybridProcess process;
   process.set_logging(LogLevel::failures);
   log_step("one event in each microsecond; every third one receives an older message");
-  for (std::int64_t now = noon_us(); now < noon_us() + 70'000; ++now) {
+  for (std::int64_t now = base_time_us(); now < base_time_us() + 70'000; ++now) {
     const bool receives = now % 3 == 0;
     expect_physical(receives ? process.receive({now - 7, 9}, now) : process.tick(now), now);
   }
   log_step("three events in each microsecond");
-  for (std::int64_t now = noon_us() + second_us; now < noon_us() + second_us + 30'000; ++now) {
+  for (std::int64_t now = base_time_us() + second_us; now < base_time_us() + second_us + 30'000;
+       ++now) {
     expect_physical(process.tick(now), now);
     process.receive({now, 0}, now);
     process.tick(now);
@@ -111,8 +115,8 @@ GRADED_TEST(
   log_step("the physical clock shows the same time for 100,000 events");
   HybridProcess process;
   process.set_logging(LogLevel::failures);
-  for (int i = 0; i < 100'000; ++i) process.tick(noon_us());
-  expect_physical(process.tick(noon_us() + max_drift_us), noon_us() + max_drift_us);
+  for (int i = 0; i < 100'000; ++i) process.tick(base_time_us());
+  expect_physical(process.tick(base_time_us() + max_drift_us), base_time_us() + max_drift_us);
   log_step(
       "two processes pass a message back and forth 100,000 times, while their physical clocks "
       "stand still");
@@ -120,11 +124,11 @@ GRADED_TEST(
   HybridProcess right;
   left.set_logging(LogLevel::failures);
   right.set_logging(LogLevel::failures);
-  HybridTimestamp message = left.tick(noon_us());
+  HybridTimestamp message = left.tick(base_time_us());
   for (int i = 0; i < 50'000; ++i) {
-    message = left.receive(right.receive(message, noon_us()), noon_us());
+    message = left.receive(right.receive(message, base_time_us()), base_time_us());
   }
-  EXPECT_LE(message.time_us, noon_us() + max_drift_us)
+  EXPECT_LE(message.time_us, base_time_us() + max_drift_us)
       << "a timestamp must stay close to the physical time, however many messages are exchanged "
          "(2a.6)";
 }
@@ -136,23 +140,23 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
     for (const std::int64_t now : {-5, 0}) {
       log_step("--- the message has the largest counter, or almost");
       HybridProcess process;
-      process.receive({noon_us(), counter}, noon_us() + now);
-      for (int i = 0; i < 3; ++i) process.tick(noon_us() + now);
+      process.receive({base_time_us(), counter}, base_time_us() + now);
+      for (int i = 0; i < 3; ++i) process.tick(base_time_us() + now);
       log_step("--- the process has it");
       HybridProcess other;
-      other.receive({noon_us(), counter}, noon_us() + now);
-      for (int i = 0; i < 3; ++i) other.receive({noon_us() - 100, 7}, noon_us() + now);
+      other.receive({base_time_us(), counter}, base_time_us() + now);
+      for (int i = 0; i < 3; ++i) other.receive({base_time_us() - 100, 7}, base_time_us() + now);
       log_step("--- both have it");
       HybridProcess both;
-      both.receive({noon_us(), counter}, noon_us() + now);
-      both.receive({noon_us(), counter}, noon_us() + now);
-      both.receive({noon_us(), max_counter}, noon_us() + now);
+      both.receive({base_time_us(), counter}, base_time_us() + now);
+      both.receive({base_time_us(), counter}, base_time_us() + now);
+      both.receive({base_time_us(), max_counter}, base_time_us() + now);
     }
   }
   log_step("--- 140,000 events while the physical time stands still");
   HybridProcess busy;
   busy.set_logging(LogLevel::failures);
-  for (int i = 0; i < 140'000; ++i) busy.tick(noon_us());
+  for (int i = 0; i < 140'000; ++i) busy.tick(base_time_us());
 }
 
 GRADED_TEST(
@@ -161,27 +165,28 @@ GRADED_TEST(
     "later (2a.6, 2a.8)") {
   log_step("--- an hour back");
   HybridProcess process;
-  process.tick(noon_us());
-  for (int i = 0; i < 5; ++i) process.tick(noon_us() - hour_us + i);
-  process.receive({noon_us() - hour_us + 7, 3}, noon_us() - hour_us + 7);
-  process.receive({noon_us() - hour_us + 9, 3}, noon_us() - hour_us + 8);
-  process.tick(noon_us() - 1);
-  expect_physical(process.tick(noon_us() + 1), noon_us() + 1);
+  process.tick(base_time_us());
+  for (int i = 0; i < 5; ++i) process.tick(base_time_us() - hour_us + i);
+  process.receive({base_time_us() - hour_us + 7, 3}, base_time_us() - hour_us + 7);
+  process.receive({base_time_us() - hour_us + 9, 3}, base_time_us() - hour_us + 8);
+  process.tick(base_time_us() - 1);
+  expect_physical(process.tick(base_time_us() + 1), base_time_us() + 1);
   log_step("--- an hour ahead, and back again");
-  expect_physical(process.tick(noon_us() + hour_us), noon_us() + hour_us);
-  process.tick(noon_us() + 2);
-  process.receive({noon_us() + 2, 0}, noon_us() + 3);
-  process.receive({noon_us() - hour_us, 0}, noon_us() + 4);
-  process.tick(noon_us() + hour_us);
-  expect_physical(process.tick(noon_us() + hour_us + 1), noon_us() + hour_us + 1);
+  expect_physical(process.tick(base_time_us() + hour_us), base_time_us() + hour_us);
+  process.tick(base_time_us() + 2);
+  process.receive({base_time_us() + 2, 0}, base_time_us() + 3);
+  process.receive({base_time_us() - hour_us, 0}, base_time_us() + 4);
+  process.tick(base_time_us() + hour_us);
+  expect_physical(process.tick(base_time_us() + hour_us + 1), base_time_us() + hour_us + 1);
 }
 
 GRADED_TEST(
     Hybrid, TimestampsSurviveARestart, 1,
     "after a restart, timestamps keep increasing, regardless of the physical clock (2a.8)") {
-  for (const std::int64_t now : {noon_us() - hour_us, noon_us() - 1, noon_us(), noon_us() + 1}) {
+  for (const std::int64_t now :
+       {base_time_us() - hour_us, base_time_us() - 1, base_time_us(), base_time_us() + 1}) {
     log_step("--- a step after the restart");
-    HybridProcess process = process_at(noon_us(), 3);
+    HybridProcess process = process_at(base_time_us(), 3);
     process.restart();
     process.tick(now);
     log_step("--- another restart, then a message arrives");
@@ -190,12 +195,12 @@ GRADED_TEST(
     process.tick(now);
   }
   log_step("--- the counter was full");
-  HybridProcess process({}, {noon_us(), max_counter});
-  process.tick(noon_us() - 1);
+  HybridProcess process({}, {base_time_us(), max_counter});
+  process.tick(base_time_us() - 1);
   log_step("--- the last timestamp is a day ahead, further than any message is allowed to be");
-  HybridProcess late({}, {noon_us() + 24 * hour_us, 0});
-  late.tick(noon_us());
-  late.receive({noon_us(), 9}, noon_us());
+  HybridProcess late({}, {base_time_us() + 24 * hour_us, 0});
+  late.tick(base_time_us());
+  late.receive({base_time_us(), 9}, base_time_us());
 }
 
 }  // namespace
