@@ -123,6 +123,17 @@ TEST(Subcommands, SayInALineWhatCannotBeDone) {
   for (const auto& [words, answer] : cases) EXPECT_TRUE(has(terminal.lab(words), answer));
 }
 
+TEST(GradeSubcommand, ARejectedSubmissionLabelsABonus) {
+  const TemporaryFolder submission;
+  std::filesystem::path file = submission.path();
+  for (int depth = 0; depth < 60; ++depth) file /= "a";  // too deep, so nothing is compiled
+  write_with_folders(file, "");
+  Command words = {"grade", "4", "--submission", submission.path(), "--part", "4i"};
+  EXPECT_TRUE(has(Terminal().lab(words), "score: 0/5 bonus\n"));
+  words.insert(words.end(), {"--part", "4d"});
+  EXPECT_TRUE(has(Terminal().lab(words), "score: 0/25\n"));
+}
+
 TEST(GradeClassSubcommand, ASecondFormatIsNotTakenForAFolder) {
   EXPECT_EQ(Terminal().lab({"grade-class", "2", ".", "--out", "x", "--format", "canvas", "moodle"}),
             "2 lab: there is no folder moodle; for a table write --format moodle\n");
