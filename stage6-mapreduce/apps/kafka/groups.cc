@@ -101,7 +101,8 @@ void Groups::track(const std::string& group, const std::string& topic, const top
   const auto* const assigned = std::get_if<topics::Assigned>(&event);
   if (assigned == nullptr) return;
   for (const auto& [partition, position] : assigned->partitions) {
-    positions_[{group, topic, partition}] = position;
+    const auto committed = positions_.find({group, topic, partition});
+    if (committed != positions_.end()) committed->second = position;
   }
   const auto found = members_.find({group, assigned->member});
   if (found == members_.end()) return;

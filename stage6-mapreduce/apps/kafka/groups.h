@@ -45,7 +45,8 @@ class Groups {
   /// Null if there is no such member.
   const Member* find(const std::string& group, const std::string& member) const;
 
-  /// Where a new owner of the partition begins. -1 if nobody has owned it.
+  /// Where a new owner of the partition begins. -1 until the first commit, which makes the client
+  /// apply its `auto.offset.reset`.
   std::int64_t position(const std::string& group, const std::string& topic,
                         std::uint32_t partition) const;
 

@@ -63,6 +63,15 @@ TEST(KafkaGroups, AMemberCanWaitForATopic) {
   EXPECT_TRUE(ann->assigned.empty());
 }
 
+TEST(KafkaGroups, APartitionHasNoPositionUntilACommit) {
+  Log log;
+  log.run(orders, topics::Join{"ann"});
+  log.run(orders, topics::Commit{"ann", 0, 1, 0});
+  log.run(orders, topics::Join{"ann"});
+  EXPECT_EQ(log.groups.position("readers", "orders", 0), -1);
+  EXPECT_EQ(log.groups.position("readers", "orders", 1), 0);
+}
+
 TEST(KafkaGroups, AnEmptyGroupTakesPositionsOfOthers) {
   Log log;
   log.run(orders, topics::Commit{"", 0, 3, 17});

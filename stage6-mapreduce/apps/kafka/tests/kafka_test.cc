@@ -44,7 +44,9 @@ TEST(Kafka, AGroupOutlivesItsCoordinator) {
   Brokers brokers;
   brokers.run("seq 1 1000 | kcat -P -b $B -t numbers");
   // With -E, kcat goes on when the first broker that it asks is down.
-  const std::string consume = "timeout 60 kcat -E -G readers numbers -b $B -q -c 1000 | sort -n";
+  const std::string consume =
+      "timeout 60 kcat -E -G readers numbers -b $B -X auto.offset.reset=earliest -q -c 1000"
+      " | sort -n";
   EXPECT_EQ(brokers.run(consume), numbers(1'000));
   for (int broker = 1; broker <= 3; ++broker) {
     brokers.type(fmt::format("kill {}", broker));
@@ -57,7 +59,8 @@ TEST(Kafka, AGroupOutlivesItsCoordinator) {
 TEST(Kafka, AMemberReadsSeveralTopics) {
   Brokers brokers;
   brokers.run("for topic in sun moon; do echo $topic | kcat -P -b $B -t $topic; done");
-  const std::string consume = "timeout 60 kcat -E -G sky sun moon -b $B -q -c 2 | sort";
+  const std::string consume =
+      "timeout 60 kcat -E -G sky sun moon -b $B -X auto.offset.reset=earliest -q -c 2 | sort";
   EXPECT_EQ(brokers.run(consume), "moon\nsun\n");
 }
 
