@@ -68,6 +68,9 @@ using SteadyClock = std::chrono::steady_clock;
 
 constexpr std::chrono::duration<int, std::milli> poll_interval{100};
 
+// The listener serializes all results, which takes longer than most tests do.
+constexpr std::chrono::seconds listener_interval{2};
+
 SteadyClock::duration time_limit(const GradeOptions& options) {
   constexpr double default_for_each_seed = 60;
   const double minutes = options.time_limit > 0
@@ -100,13 +103,15 @@ class Runner {
       result.outcome.messages = {"the grader was stopped before this test had finished"};
     }
     remove_traces(options.traces, tests);
-    listener_(results_);
+    notify_listener();
   }
 
   std::optional<std::vector<TestResult>> run() {
     while (start_more() || !running_.empty()) {
+      if (SteadyClock::now() >= listener_due_) notify_listener();
       if (!wait()) {
         stop();
+        notify_listener();
         return std::nullopt;
       }
       if (is_time_over()) {
@@ -232,7 +237,12 @@ class Runner {
     if (result.seeds_left > 0) return;
     progress_.finish(result);
     withdraw_points_after_audits(results_);
+    listener_due_ = std::min(listener_due_, SteadyClock::now() + listener_interval);
+  }
+
+  void notify_listener() {
     listener_(results_);
+    listener_due_ = SteadyClock::time_point::max();
   }
 
   void stop() {
@@ -246,6 +256,7 @@ class Runner {
   const std::uint64_t seeds_per_process_ = options_.seeds_in_one_process ? options_.seeds : 1;
   SteadyClock::duration time_left_ = time_limit(options_);
   SteadyClock::time_point last_look_ = SteadyClock::now();
+  SteadyClock::time_point listener_due_;
   StopSignals signals_;
   Progress progress_;
   std::vector<TestResult> results_;

@@ -82,6 +82,7 @@ std::string Results::machine_fault() const {
 }
 
 void withdraw_points_after_audits(std::vector<TestResult>& tests) {
+  if (std::ranges::none_of(tests, &TestResult::has_finding)) return;  // the rest is quadratic
   for (TestResult& result : tests) {
     if (!result.passed() || result.seeds_left > 0) continue;
     const auto has_finding = [&](const TestResult& other) {

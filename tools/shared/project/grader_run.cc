@@ -11,7 +11,7 @@ namespace octet::lab {
 namespace {
 
 /// Why the run says nothing about the solution, or an empty string. A grader rewrites its results
-/// after every test, so the results of one that did not end normally are only partial.
+/// as it goes, so the results of one that did not end normally are only partial.
 std::string machine_fault_of(const GraderRun& ran, const std::optional<Grade>& results) {
   const auto json = nlohmann::json::parse(ran.json, nullptr, /*allow_exceptions=*/false);
   if (json.contains("machine_fault")) return json["machine_fault"];
