@@ -136,6 +136,9 @@ const AnyNode& World::node(NodeId id) const {
 }
 
 Host& World::host(NodeId address) const {
+  // Most worlds add their servers as 1, 2, 3 and so on, and oracles look them up at every event.
+  const std::size_t index = address.value - 1;
+  if (index < hosts_.size() && hosts_[index]->address() == address) return *hosts_[index];
   const auto found = by_address_.find(address.value);
   OCTET_CHECK(found != by_address_.end(), "no node has this id");
   return *found->second;

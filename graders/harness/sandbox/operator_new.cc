@@ -1,6 +1,7 @@
 // The program's operator new and operator delete. They tell the AllocationWatch, and they poison
 // memory. So a solution reads the same bytes from uninitialised or freed memory in every process.
 #include <malloc.h>
+#include <ext/atomicity.h>
 
 #include <algorithm>
 #include <array>
@@ -35,6 +36,15 @@ bool is_in_quarantine(void* memory) {
          std::count(quarantine.begin(), quarantine.end(), memory) > 0;
 }
 
+/// Puts a block into the quarantine, and returns the one that leaves it.
+void* swap_with_oldest(void* memory) {
+  std::atomic<void*>& slot = quarantine[quarantined_count++ % quarantine.size()];
+  if (!__gnu_cxx::__is_single_threaded()) return slot.exchange(memory);  // 4 % of a simulated test
+  void* const oldest = slot.load(std::memory_order_relaxed);
+  slot.store(memory, std::memory_order_relaxed);
+  return oldest;
+}
+
 }  // namespace
 
 // The library defines the other forms of new and delete in terms of these.
@@ -52,10 +62,7 @@ void operator delete(void* memory) noexcept {
   const bool is_watched = octet::grading::note_deallocation();
   const std::size_t size = malloc_usable_size(memory);
   std::memset(memory, poison::freed & 0xff, is_watched ? size : std::min(size, max_freed_poison));
-  if (size <= small_block) {
-    memory = quarantine[quarantined_count++ % quarantine.size()].exchange(memory);
-  }
-  std::free(memory);
+  std::free(size <= small_block ? swap_with_oldest(memory) : memory);
 }
 
 void operator delete(void* memory, std::size_t) noexcept {

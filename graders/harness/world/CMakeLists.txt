@@ -1,15 +1,14 @@
 # For graders of nodes. Stage 1 has no nodes, so it does not link the worlds.
+add_library(octet_audit STATIC audit.cc auditor.cc incarnation.cc)
+target_link_libraries(octet_audit PUBLIC octet_worlds octet_grading PRIVATE octet_strict fmt::fmt Sodium::Sodium)
+optimise(octet_audit)  # it records and repeats thousands of events in each test
+
 add_library(octet_trials STATIC
-  audit.cc
-  auditor.cc
   guard.cc
-  incarnation.cc
   links.cc
   report_run.cc
   model_check.cc
   simulate.cc
   steps.cc
   counterexample.cc)
-target_link_libraries(octet_trials
-  PUBLIC octet_grading octet_nemesis octet_worlds
-  PRIVATE octet_strict fmt::fmt Sodium::Sodium)
+target_link_libraries(octet_trials PUBLIC octet_audit octet_nemesis PRIVATE octet_strict fmt::fmt)
