@@ -1,7 +1,7 @@
 eval canvas(320)
-X(ms) = 76 + 1.6 * ms
+X(ms) = 84 + 1.6 * ms
 do for [y = 62:222:160] {
-  eval left(8, y, "leader").line(64, y, 432, y, gray).left(8, y + 76, "follower").line(64, y + 76, 432, y + 76, gray)
+  eval left(8, y, "leader").line(70, y, 432, y, gray).left(8, y + 76, "follower").line(70, y + 76, 432, y + 76, gray)
 }
 trip(ms, y, out, back) = arrow(X(ms), y, X(ms + 50), y + 76, blue, out) \
     .arrow(X(ms + 50), y + 76, X(ms + 100), y, gray, back)
