@@ -42,7 +42,7 @@ figures:
         say: delivers "late 2" as its second text
 
   two-inside:
-    title: An acknowledgement overtakes a request, and both members enter
+    title: An acknowledgment overtakes a request, and both members enter
     test: MutualExclusion.ModelCheck
     mutant: 435
     lanes: [member 4, member 7]
@@ -52,11 +52,11 @@ figures:
       - event: node 4 sends LockRequest{"timestamp":{"time":1,"process":4}}
         say: sends its request (1, 4), which is delayed
       - event: node 4 gets LockRequest
-        say: gets (1, 7), and acknowledges it with the timestamp (3, 4)
+        say: acknowledges (1, 7) with timestamp (3, 4)
       - event: node 4 tells its application Entered
         say: enters, as its own request is earlier
       - event: node 7 gets Acknowledgment{"timestamp":{"time":3,"process":4}
-        say: has the later timestamp (3, 4), and knows of no other request
+        say: gets (3, 4), and knows of no earlier request
       - event: node 7 tells its application Entered
         say: enters, too
 
