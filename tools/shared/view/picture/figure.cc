@@ -80,7 +80,10 @@ void draw_lines(std::ostream& out, const std::vector<std::string>& lines, Point 
 }
 
 void draw_names(std::ostream& out, const Layout& layout, const Figure& figure) {
-  out << "<g text-anchor='middle' font-weight='bold' font-size='11'>\n";
+  const bool has_long_ids =
+      std::ranges::any_of(layout.lanes, [](const Lane& lane) { return id_of(lane.id).size() > 8; });
+  fmt::print(out, "<g text-anchor='middle' font-weight='bold' font-size='{}'>\n",
+             has_long_ids ? 10 : 11);
   for (const Lane& lane : layout.lanes) {
     draw_lines(out, {xml_escaped(kind_of(lane.id, figure)), id_of(lane.id)},
                {lane.x, -line_height - 4});
