@@ -136,9 +136,10 @@ const AnyNode& World::node(NodeId id) const {
 }
 
 Host& World::host(NodeId address) const {
-  // Most worlds add their servers as 1, 2, 3 and so on, and oracles look them up at every event.
-  const std::size_t index = address.value - 1;
-  if (index < hosts_.size() && hosts_[index]->address() == address) return *hosts_[index];
+  // The servers usually come first, and scanning a few hosts is faster than hashing.
+  for (std::size_t i = 0; i < std::min<std::size_t>(hosts_.size(), 7); ++i) {
+    if (hosts_[i]->address() == address) return *hosts_[i];
+  }
   const auto found = by_address_.find(address.value);
   OCTET_CHECK(found != by_address_.end(), "no node has this id");
   return *found->second;
