@@ -22,5 +22,23 @@ TEST(InSyncSet, AFollowerInACrashLoopIsRemoved) {
   EXPECT_TRUE(requested.size() == 1 && requested.contains(1));
 }
 
+TEST(InSyncSet, ALeaderThatMissedAnEpochKeepsHealthyFollowers) {
+  const std::set<NodeId> all = {1, 2, 3};
+  sim::World world(1);
+  for (const NodeId id : all) world.add(id, [] { return make_replica({}); });
+  const auto announce = [&](Epoch epoch, NodeId leader, const std::set<NodeId>& recipients) {
+    for (const NodeId id : recipients)
+      world.input(id, Input(LeaderAndIsr{epoch, leader, all, all}));
+    world.run_for(2 * ReplicaConfig().max_lag);
+  };
+  announce(1, 1, all);
+  announce(2, 2, {2, 3});
+  announce(3, 1, all);
+  for (const Output& output : world.outputs<Output>(1)) {
+    const auto* const request = std::get_if<AlterIsr>(&output);
+    EXPECT_FALSE(request != nullptr && request->epoch == 3);
+  }
+}
+
 }  // namespace
 }  // namespace octet::topics

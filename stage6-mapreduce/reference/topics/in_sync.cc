@@ -10,9 +10,10 @@ bool Replica::is_caught_up(const Follower& follower, Time now) const {
 }
 
 /// Keeps those that stay in the set under the same leader. Every restart begins an epoch, so a
-/// follower in a crash loop would otherwise never appear to lag.
+/// follower in a crash loop would otherwise never appear to lag. During an epoch that this replica
+/// missed, however, not even a healthy follower could fetch from it.
 void Replica::forget_followers(const LeaderAndIsr& decision) {
-  if (leader_ != decision.leader) followers_.clear();
+  if (leader_ != decision.leader || decision.epoch != epoch_ + 1) followers_.clear();
   std::erase_if(followers_, [&](const auto& entry) {
     return !in_sync_.contains(entry.first) || !decision.in_sync.contains(entry.first);
   });
