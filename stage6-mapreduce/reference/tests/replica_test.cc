@@ -40,5 +40,21 @@ TEST(InSyncSet, ALeaderThatMissedAnEpochKeepsHealthyFollowers) {
   }
 }
 
+TEST(HighWatermark, ADeposedLeaderDoesNotAcknowledgeWhatItHasTrimmed) {
+  const std::set<NodeId> all = {1, 2};
+  const Duration pause = ReplicaConfig().retry_interval;
+  sim::World world(1);
+  for (const NodeId id : all) world.add(id, [] { return make_replica({}); });
+  world.input(1, Input(LeaderAndIsr{1, 1, all, all})).run_for(pause);
+  world.input(2, Input(LeaderAndIsr{3, 2, all, {2}})).run_for(pause);
+  // Both append a batch at offset 0, but only replica 2 can commit it.
+  for (const NodeId id : all) world.input(id, Input(Append{1, Acks::all, Batch()})).run_for(pause);
+  world.input(1, Input(Trim{1})).run_for(pause);
+  world.input(1, Input(LeaderAndIsr{2, 1, all, all})).run_for(pause);  // a delayed decision
+  for (const Output& output : world.outputs<Output>(1)) {
+    EXPECT_FALSE(std::holds_alternative<Appended>(output));
+  }
+}
+
 }  // namespace
 }  // namespace octet::topics

@@ -19,8 +19,6 @@ void Replica::become_leader(const std::set<NodeId>& replicas, Context& ctx) {
     follower.end = 0;
     follower.is_idle = false;
   }
-  // Deleted records were committed. Only a leader's log is sure to begin between two batches.
-  high_watermark_ = std::max(high_watermark_, log_.start());
   if (in_sync_.size() < config_.min_in_sync) refuse_pending(Reason::not_enough_replicas, ctx);
   advance_high_watermark(ctx);
   if (!keeps_timer) ctx.set_timer(IsrCheckTimeout{}, config_.max_lag / 4);
