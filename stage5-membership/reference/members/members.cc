@@ -12,6 +12,15 @@ namespace {
 /// The leader gives up on a new server that has not caught up after this number of rounds.
 constexpr int max_rounds = 10;
 
+/// A delayed reply from an earlier attempt to add the server can raise `match` while the leader is
+/// still probing further ahead. The server's rejections could then all look like duplicates.
+void resume_after_match(Progress& progress) {
+  const Index probed = progress.window.empty() ? progress.next : progress.window.front();
+  if (progress.match > Index{0} && probed > progress.match + 1) {
+    progress.on_rejected(progress.match + 1);
+  }
+}
+
 }  // namespace
 
 void Raft::on(const ChangeMembers& change, Context& ctx) {
@@ -61,6 +70,7 @@ void Raft::change_to(const std::set<NodeId>& members, Context& ctx) {
 void Raft::maybe_promote(NodeId server, Context& ctx) {
   if (!learner_ || learner_->id != server) return;
   ctx.set_timer(LearnerTimeout{}, 2 * config_.election_timeout);
+  resume_after_match(followers_.at(server));
   if (followers_.at(server).match < learner_->goal) return;
   if (ctx.now() > learner_->begun + config_.election_timeout) {
     if (learner_->round == max_rounds) return reject_learner(ctx);
