@@ -31,6 +31,14 @@ void Member::start_suspicion_timer(NodeId member, MemberContext& ctx) {
                 std::max(left, Duration::zero()));
 }
 
+/// A member has failed or left, so the open suspicions must not wait for its confirmation.
+void Member::shorten_suspicions(MemberContext& ctx) {
+  if (!config_.lifeguard) return;
+  for (const auto& [id, known] : members_) {
+    if (known.status == Status::suspect) start_suspicion_timer(id, ctx);
+  }
+}
+
 /// Falls with the number of accusers. A member that accuses alone is more likely to be the
 /// slow one.
 Duration Member::suspicion_timeout(const Rumour& suspicion) const {

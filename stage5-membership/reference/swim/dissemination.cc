@@ -29,6 +29,7 @@ void Member::merge(const Update& update, MemberContext& ctx) {
   if (!set_state(update.member, update.state, ctx)) return confirm_suspicion(update, ctx);
   rumours_[update.member] = {.since = ctx.now() - update.age, .accusers = update.accusers};
   if (update.state.status == Status::suspect) start_suspicion_timer(update.member, ctx);
+  if (update.state.status > Status::suspect) shorten_suspicions(ctx);
 }
 
 bool Member::is_outdated(const Update& update) const {

@@ -74,6 +74,7 @@ class Member {
   void update_local_health(bool is_healthy);
   Duration scale_timeout(Duration time) const;
   void start_suspicion_timer(NodeId member, MemberContext& ctx);
+  void shorten_suspicions(MemberContext& ctx);
   Duration suspicion_timeout(const Rumour& suspicion) const;
   void confirm_suspicion(const Update& update, MemberContext& ctx);
 

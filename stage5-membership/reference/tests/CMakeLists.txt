@@ -11,3 +11,7 @@ add_program_test(Raft.PassesTheTestsOfStage4 COMMAND grade_4_snapshots ${suites}
 add_unit_tests(stage5_raft_test chunks_test.cc raft_test.cc
   LIBRARIES stage5_reference octet_nemesis
   LABELS reference)
+
+add_unit_tests(stage5_lifeguard_test lifeguard_test.cc
+  LIBRARIES stage5_reference octet_worlds
+  LABELS reference)
