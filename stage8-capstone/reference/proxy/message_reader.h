@@ -37,8 +37,9 @@ class MessageReader {
   bool is_complete() const { return reader_.is_complete(); }
   bool is_broken() const { return reader_.is_broken(); }
 
-  /// Whether the current message is over and another one can follow.
+  /// Whether a final response is over and the connection can carry another request.
   bool can_continue() const {
+    if (reader_.head().status < 200) return false;
     return reader_.is_complete() && reader_.head().keeps_alive && unparsed_.empty();
   }
 

@@ -202,30 +202,64 @@ TEST_F(ProxyOverload, InterimResponsesWaitForASlowClient) {
   EXPECT_FALSE(is_sent);
 }
 
-/// A request is slow at host 2, and its hedge waits behind a download for the connection to host 1.
-class QueuedHedge : public ProxyOverload {
+/// Attempts are hedged after two seconds.
+class Hedge : public ProxyOverload {
  protected:
-  QueuedHedge() : ProxyOverload(RetryConfig{.first_delay = 0s, .hedge_percentile = 50}) {
+  Hedge() : ProxyOverload(RetryConfig{.first_delay = 0s, .hedge_percentile = 50}) {
     for (int i = 0; i < 100; ++i) serve(2s, "200 OK");
-    downloader_ = ask(io_, proxy_->port());
-    receive_head(io_, upstream_);
-    begin_response(upstream_, downloader_);
-    set_weights(0, 1);
-    client_ = ask(io_, proxy_->port());
-    slow_listener_.async_accept(slow_, [](asio::error_code) {});
-    while (!slow_.is_open()) io_.run_one();
-    receive_head(io_, slow_);
-    set_weights(1, 0);
-    clock_.advance(io_, 3s);
-    while (at_host_1() < 2) io_.run_one();
-    begin_response(slow_, client_);
   }
 
   void set_weights(std::uint32_t first, std::uint32_t second) {
     proxy_->set_upstreams(
         {{.host = {.id = 1, .weight = first}, .endpoint = listener_.local_endpoint()},
-         {.host = {.id = 2, .weight = second}, .endpoint = slow_listener_.local_endpoint()}},
+         {.host = {.id = 2, .weight = second}, .endpoint = second_listener_.local_endpoint()}},
         Algorithm::round_robin);
+  }
+
+  std::size_t at_host_1() const { return proxy_->upstreams().front().in_progress; }
+
+  tcp::acceptor second_listener_{io_, any_port};
+  tcp::socket second_{io_};
+};
+
+TEST_F(Hedge, ALoserThatOwesItsFinalResponseIsClosed) {
+  const tcp::socket client = ask(io_, proxy_->port());
+  receive_head(io_, upstream_);
+  // One hint at a time, so that the proxy stalls exactly at the end of one.
+  const std::string hint = "HTTP/1.1 103 Hints\r\nLink: " + std::string(4'000, 'x') + "\r\n\r\n";
+  upstream_.set_option(tcp::no_delay(true));
+  upstream_.non_blocking(true);
+  for (asio::error_code full; !full; io_.poll()) asio::write(upstream_, asio::buffer(hint), full);
+
+  set_weights(0, 1);
+  clock_.advance(io_, 3s);
+  second_listener_.async_accept(second_, [](asio::error_code) {});
+  while (!second_.is_open()) io_.run_one();
+  receive_head(io_, second_);
+  asio::write(second_, asio::buffer(std::string_view("HTTP/1.1 204 No Content\r\n\r\n")));
+  bool is_closed = false;
+  upstream_.async_wait(tcp::socket::wait_read, [&](asio::error_code) { is_closed = true; });
+  while (!is_closed && io_.run_one_for(10s) > 0) {
+  }
+  EXPECT_TRUE(is_closed);
+}
+
+/// A request is slow at host 2, and its hedge waits behind a download for the connection to host 1.
+class QueuedHedge : public Hedge {
+ protected:
+  QueuedHedge() {
+    downloader_ = ask(io_, proxy_->port());
+    receive_head(io_, upstream_);
+    begin_response(upstream_, downloader_);
+    set_weights(0, 1);
+    client_ = ask(io_, proxy_->port());
+    second_listener_.async_accept(second_, [](asio::error_code) {});
+    while (!second_.is_open()) io_.run_one();
+    receive_head(io_, second_);
+    set_weights(1, 0);
+    clock_.advance(io_, 3s);
+    while (at_host_1() < 2) io_.run_one();
+    begin_response(second_, client_);
   }
 
   void begin_response(tcp::socket& from, tcp::socket& to) {
@@ -240,16 +274,12 @@ class QueuedHedge : public ProxyOverload {
     io_.poll();
   }
 
-  std::size_t at_host_1() const { return proxy_->upstreams().front().in_progress; }
-
-  tcp::acceptor slow_listener_{io_, any_port};
-  tcp::socket slow_{io_};
   tcp::socket downloader_{io_};
   tcp::socket client_{io_};
 };
 
 TEST_F(QueuedHedge, NoLongerCountsAsWaitingOnceCanceled) {
-  end_response(slow_);
+  end_response(second_);
   const tcp::socket next = ask(io_, proxy_->port());
   while (shed_ == 0 && at_host_1() < 2) io_.run_one();
   EXPECT_EQ(shed_, 0);
