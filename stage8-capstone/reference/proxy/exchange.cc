@@ -1,11 +1,15 @@
 #include "exchange.h"
 
 #include <asio/experimental/awaitable_operators.hpp>
+#include <asio/this_coro.hpp>
+#include <asio/use_awaitable.hpp>
 
 #include "heads.h"
 
 namespace octet::service {
 namespace {
+
+using namespace asio::experimental::awaitable_operators;
 
 /// Passes the body of a message on, no faster than the receiver takes it.
 asio::awaitable<void> relay_body(MessageReader& from, Connection& to) {
@@ -33,7 +37,13 @@ asio::awaitable<const http::Head*> receive_head(RequestContext& context, Message
     if (head == nullptr || head->status >= 200) co_return head;
     if (context.has_response) continue;  // the response of another attempt has begun
     context.client.send(forwarded_response(*head, ""));
-    co_await context.client.drain(Connection::high_watermark);
+    if (context.client.queued_bytes() <= Connection::high_watermark) continue;
+    // The watchdog cannot end a wait for the client.
+    const auto executor = co_await asio::this_coro::executor;
+    Timer late(executor, context.attempt.deadline);
+    co_await (context.client.drain(Connection::high_watermark) ||
+              late.async_wait(asio::use_awaitable));
+    if (Clock::now() >= context.attempt.deadline) co_return nullptr;
   }
 }
 
@@ -55,7 +65,6 @@ asio::awaitable<Result> relay_response(RequestContext& context, UpstreamConnecti
 
 /// An upstream may respond before it has the whole body, for example because it refuses it.
 asio::awaitable<Result> relay_both(RequestContext& context, UpstreamConnection& upstream) {
-  using asio::experimental::awaitable_operators::operator||;
   const auto ended = co_await (relay_response(context, upstream) ||
                                relay_upload(context.requests, *upstream.connection));
   const bool has_upload = ended.index() == 0 && context.requests.is_complete();

@@ -187,7 +187,7 @@ TEST_F(ProxyOverload, KeepsAHostThatShedsLoad) {
   EXPECT_FALSE(proxy_->upstreams().front().is_usable);
 }
 
-TEST_F(ProxyOverload, InterimResponsesWaitForASlowClient) {
+TEST_F(ProxyOverload, InterimResponsesWaitForASlowClientUntilTheDeadline) {
   serve(1ms, "200 OK");
   const tcp::socket client = ask(io_, proxy_->port());
   receive_head(io_, upstream_);
@@ -200,6 +200,9 @@ TEST_F(ProxyOverload, InterimResponsesWaitForASlowClient) {
   while (io_.run_one_for(100ms) > 0) {
   }
   EXPECT_FALSE(is_sent);
+  clock_.advance(io_, 4s);
+  io_.poll();
+  EXPECT_EQ(proxy_->upstreams().front().in_progress, 0U);
 }
 
 /// Attempts are hedged after two seconds.
