@@ -104,7 +104,7 @@ asio::awaitable<Result> Forwarder::respond(RequestContext& context) {
     ++context.attempt.number;
     co_await pause_or_stop(*delay);
   }
-  const bool is_late = Clock::now() >= context.attempt.deadline;
+  const bool is_late = !call_time_left(context.attempt.deadline, Clock::now());
   context.client.send(is_late ? local_reply(504, "the servers take too long", true)
                       : context.attempt.was_sent
                           ? local_reply(502, "the server has not answered", true)

@@ -169,6 +169,18 @@ TEST_F(ProxyOverload, RejectsARequestThatWouldWaitTooLong) {
   EXPECT_EQ(shed_, 1);
 }
 
+TEST_F(ProxyOverload, LessThanAMillisecondLeftIsATimeout) {
+  serve(1ms, "200 OK");
+  const tcp::socket served = ask(io_, proxy_->port());
+  receive_head(io_, upstream_);
+  tcp::socket waiting = ask(io_, proxy_->port());
+  while (proxy_->upstreams().front().in_progress < 2) io_.run_one();
+  clock_.advance(io_, 4s - 500us);
+  asio::write(upstream_, asio::buffer(std::string_view("HTTP/1.1 204 No Content\r\n\r\n")));
+  const std::string response = receive_head(io_, waiting);
+  EXPECT_TRUE(response.starts_with("HTTP/1.1 504")) << response;
+}
+
 TEST_F(ProxyOverload, ReportsWhatAnUpstreamSheds) {
   serve(1ms, "404 Not Found");
   io_.poll();
