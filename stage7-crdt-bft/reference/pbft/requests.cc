@@ -56,7 +56,8 @@ void Replica::propose(ReplicaContext& ctx) {
   while (is_within_watermarks(next_sequence_ + config_.checkpoint_interval)) {
     Batch batch;
     for (const SignedRequest& request : pending_) {
-      const bool is_new = proposed_[request.client] < request.request.number;
+      const auto latest = proposed_.find(request.client);
+      const bool is_new = latest == proposed_.end() || latest->second < request.request.number;
       if (is_new && batch.size() < config_.max_batch) batch.push_back(request);
     }
     const bool can_grow =
