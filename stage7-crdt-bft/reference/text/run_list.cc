@@ -78,6 +78,10 @@ void RunList::skip_tombstones() {
   OCTET_CHECK(!right_.empty(), "callers know how long the text is");
 }
 
+void RunList::move_before_tombstones() {
+  while (left_.size() > 1 && left_.back().is_erased()) step_left();
+}
+
 void RunList::insert(Run run) {
   index_ += run.text.size();
   if (left_.empty() || !left_.back().try_append(run)) left_.push_back(std::move(run));

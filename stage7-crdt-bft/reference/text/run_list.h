@@ -41,6 +41,9 @@ class RunList {
   /// Moves the cursor to the right over characters that are erased already.
   void skip_tombstones();
 
+  /// Moves the cursor to the left, up to a visible character or the start.
+  void move_before_tombstones();
+
   /// Inserts a run. The cursor is behind it then.
   void insert(Run run);
 

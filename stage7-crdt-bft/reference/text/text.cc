@@ -15,6 +15,7 @@ Text::Text(ReplicaId replica) : replica_(replica) {
 void Text::insert(std::size_t index, const std::string& text) {
   if (text.empty()) return;
   runs_.move_to(index);
+  runs_.move_before_tombstones();
   const CharacterId left = runs_.left();
   const CharacterId right = runs_.right();
   const Insertion insertion{.id = {clock_ + 1, replica_},
