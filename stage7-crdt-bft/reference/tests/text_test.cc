@@ -32,5 +32,13 @@ TEST_F(TextTyping, AWordStaysWholeWhenAnErasureArrives) {
   EXPECT_EQ(ann_->text(), "teaB");
 }
 
+TEST_F(TextTyping, AWordStaysWholeWhenAnInsertionArrives) {
+  cem_->insert(0, "C");
+  ann_->receive(cem_->take_changes());
+  ann_->insert(1, "ea");
+  ann_->receive(bob_->take_changes());
+  EXPECT_EQ(ann_->text(), "teaBC.");
+}
+
 }  // namespace
 }  // namespace octet::crdt

@@ -10,18 +10,20 @@ Text::Text(ReplicaId replica) : replica_(replica) {
   runs_.insert({});  // the first character, which is erased, so that all others have a parent
 }
 
-/// The newer neighbour becomes the parent. So whatever one person types in a row is one subtree,
-/// in whichever direction they type, and nobody else's characters come between (7c.4).
+/// The newer neighbour becomes the parent, unless only the left one is ours. So whatever one person
+/// types in a row is one subtree, and no concurrent characters come between (7c.4).
 void Text::insert(std::size_t index, const std::string& text) {
   if (text.empty()) return;
   runs_.move_to(index);
   runs_.move_before_tombstones();
   const CharacterId left = runs_.left();
   const CharacterId right = runs_.right();
+  const bool follows_left =
+      left >= right || (left.replica == replica_ && right.replica != replica_);
   const Insertion insertion{.id = {clock_ + 1, replica_},
                             .previous = version_vector_[replica_],
-                            .parent = std::max(left, right),
-                            .side = left < right ? Side::left : Side::right,
+                            .parent = follows_left ? left : right,
+                            .side = follows_left ? Side::right : Side::left,
                             .text = text};
   apply(insertion);
   unsent_.emplace_back(insertion);
