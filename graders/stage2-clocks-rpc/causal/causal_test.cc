@@ -112,7 +112,7 @@ GRADED_TEST(
 void play_sequence(World& world, const std::vector<int>& arrival_order) {
   BroadcastGroup group(world, members_of_size(2), kind);
   for (std::size_t i = 0; i < arrival_order.size(); ++i) {
-    world.heal().delay([](const Envelope&) { return true; }, arrival_order[i] * 20ms);
+    world.heal().delay(grading::every_message, arrival_order[i] * 20ms);
     group.broadcast(group.members().front(), fmt::format("text {}", i + 1));
   }
   world.run_for(3 * 20ms + settle_time);
@@ -216,17 +216,17 @@ GRADED_TEST(Causal, HeldBackMessagesAreNoDependency, 1,
 /// Returns the total size of all members' states while one broadcast is still missing.
 std::size_t measure_state_bytes(World& world, bool duplicate_all) {
   BroadcastGroup group(world, members_of_size(4), kind);
-  world.delay([](const Envelope&) { return true; }, 1min);
+  world.delay(grading::every_message, 1min);
   group.broadcast(group.members().back(), "missing");
   world.heal();
   group.broadcast(group.members().back(), "waits for it");
   // Most of these are held back, and their duplicates arrive meanwhile.
-  if (duplicate_all) world.duplicate([](const Envelope&) { return true; });
+  if (duplicate_all) world.duplicate(grading::every_message);
   for (int i = 0; i < 15; ++i) {
     group.broadcast(group.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
   }
   world.run_for(1s).heal();
-  if (duplicate_all) world.duplicate([](const Envelope&) { return true; }, 200ms);
+  if (duplicate_all) world.duplicate(grading::every_message, 200ms);
   for (int i = 0; i < 30; ++i) {
     const NodeId who = group.members()[static_cast<std::size_t>(i % 3)];
     group.broadcast(who, fmt::format("text {}", i) + std::string(1'000, '.'));

@@ -200,11 +200,7 @@ std::vector<SlowLink> all_slow_links() {
 void play_slow_link(World& world, NodeFactory make, const SlowLink& at) {
   ElectionCluster cluster(world, make, 3);
   const NodeId highest = cluster.highest_up();
-  world.delay(
-      [from = cluster.id(at.slow_from), to = cluster.id(at.slow_to)](const sim::Envelope& message) {
-        return message.from == from && message.to == to;
-      },
-      8'800us);
+  world.delay(grading::sent_from_to(cluster.id(at.slow_from), cluster.id(at.slow_to)), 8'800us);
   world.crash(highest);
   cluster.elect(cluster.id(1));
   world.run_for(at.after);

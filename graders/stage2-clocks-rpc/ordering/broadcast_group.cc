@@ -180,7 +180,7 @@ void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, D
 
 void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {
   BroadcastGroup group(world, members_of_size(2), kind);
-  world.delay([](const sim::Envelope&) { return true; }, 10s);
+  world.delay(grading::every_message, 10s);
   for (int i = 1; i <= over_a_thousand; ++i) {
     group.broadcast(group.members().front(), std::to_string(i));
     world.heal().run_for(1ms);

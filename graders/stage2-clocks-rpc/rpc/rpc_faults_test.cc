@@ -1,8 +1,6 @@
 #include <fmt/format.h>
 
 #include <cstdint>
-#include <string>
-#include <utility>
 #include <vector>
 
 #include "graders/harness/coverage.h"

@@ -121,7 +121,7 @@ GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
       return execution == 1 ? 12s : 0s;
     };
     RpcRun run(world, {.call_timeout = 60s, .service_time = slow_first});
-    world.duplicate([](const sim::Envelope&) { return true; }, 2s);
+    world.duplicate(grading::every_message, 2s);
     std::size_t peak = 0;
     for (int i = 0; i < 500; ++i) {
       run.call(7, fmt::format("{} ", i) + std::string(1000, 'x'));

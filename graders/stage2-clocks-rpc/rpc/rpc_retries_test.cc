@@ -136,7 +136,7 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
   simulate({}, [](sim::World& world) {
     const auto slow = [](std::uint64_t, std::string_view) { return 8s; };
     RpcRun run(world, {.service_time = slow});
-    world.duplicate([](const sim::Envelope&) { return true; }, 50ms);
+    world.duplicate(grading::every_message, 50ms);
     for (int i = 0; i < 5; ++i) run.call(7, fmt::format("call {}", i));
     run.await_calls(60s);
     EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
