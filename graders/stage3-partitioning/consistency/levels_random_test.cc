@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include <functional>
-
 #include "graders/stage3-partitioning/consistency/causal_sessions.h"
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"

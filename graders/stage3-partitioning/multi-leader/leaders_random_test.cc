@@ -1,4 +1,3 @@
-#include <memory>
 
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 #include "runtime/describe.h"

@@ -2,9 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <map>
-#include <memory>
-
 #include "graders/harness/nemesis/swarm.h"
 #include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"

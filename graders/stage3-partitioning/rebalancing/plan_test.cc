@@ -11,7 +11,6 @@
 namespace octet::rebalancing::grader {
 namespace {
 
-using grading::log_step;
 using grading::Random;
 using slots::plan;
 

@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include <memory>
-
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Slots move during random faults.

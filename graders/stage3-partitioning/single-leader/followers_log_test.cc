@@ -4,7 +4,6 @@
 // every event.
 
 #include <limits>
-#include <memory>
 
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 #include "runtime/describe.h"
