@@ -1,7 +1,6 @@
 #include "graders/stage4-raft/servers.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace octet::raft::grader {
 namespace {

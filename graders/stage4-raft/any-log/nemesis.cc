@@ -1,7 +1,5 @@
 #include "graders/stage4-raft/any-log/nemesis.h"
 
-#include <algorithm>
-
 namespace octet::raft::grader {
 
 grading::Nemesis nemesis_of(World& world, LogCluster& cluster) {

@@ -1,6 +1,5 @@
 // Bounded model checking of all orders of events in replication.
 #include <algorithm>
-#include <string>
 #include <variant>
 
 #include "graders/stage4-raft/cluster.h"
