@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"

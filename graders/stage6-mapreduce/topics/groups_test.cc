@@ -14,7 +14,6 @@ namespace octet::topics::grader {
 namespace {
 
 using namespace std::chrono_literals;
-using grading::fail;
 
 GRADED_TEST(Groups, EveryPartitionHasAnOwner, 2,
             "the partitions are divided evenly among the members as they join and leave (6d.10)") {
