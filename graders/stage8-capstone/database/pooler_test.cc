@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <numeric>
-#include <string>
 #include <vector>
 
 #include "graders/harness/graded_test.h"

@@ -16,6 +16,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
+const ProxyConfig ten_second_deadline = {
+    .health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s};
+
 void expect_time_left(const Request& request, long max_ms) {
   const std::string left = request.header(time_left_header).value_or("nothing");
   const long number = std::strtol(left.c_str(), nullptr, 10);
@@ -29,8 +32,7 @@ GRADED_TEST(Proxy, RequestsEndAtTheirDeadline, 4,
             "is left (8d.10)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right},
-                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
+  ProxyProcess proxy({&left, &right}, ten_second_deadline);
   // The client may want less than response_timeout, but gets no more.
   for (const auto& [requested_ms, seconds] :
        {std::pair("", 10), std::pair("4000", 4), std::pair("60000", 10)}) {
@@ -54,8 +56,7 @@ GRADED_TEST(Proxy, AClientCanShortenTheDeadline, 1,
             "repeated (8d.10)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right},
-                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
+  ProxyProcess proxy({&left, &right}, ten_second_deadline);
   Wire urgent(proxy, {.name = "a client with little time"});
   for (int i = 0; i < 2; ++i) proxy.expect_served(urgent, "/first");
   const Request brief = proxy.forward_get(urgent, "/brief", "time-left-ms: 100\r\n");
@@ -69,8 +70,7 @@ GRADED_TEST(Proxy, ADownloadOutlivesTheDeadline, 1,
             "the deadline no longer applies once the response has started (8d.10)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right},
-                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
+  ProxyProcess proxy({&left, &right}, ten_second_deadline);
   Wire reader(proxy, {.name = "a client with a long download"});
   const Request download = proxy.forward_get(reader, "/long");
   download.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
@@ -87,8 +87,7 @@ GRADED_TEST(Proxy, AClientThatLeavesCancelsItsRequest, 2,
             "response (8d.10)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right},
-                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
+  ProxyProcess proxy({&left, &right}, ten_second_deadline);
   Wire reader(proxy, {.name = "a client with a long download"});
   const Request unread = proxy.forward_get(reader, "/unread");
   unread.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
