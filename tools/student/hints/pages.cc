@@ -2,6 +2,7 @@
 
 #include <regex>
 
+#include "runtime/read_file.h"
 #include "tools/shared/project/page.h"
 
 namespace octet::hints {
@@ -25,6 +26,7 @@ Rule find_rule(const fs::path& root, const std::string& number) {
     if (!stage.path().filename().string().starts_with("stage") || !stage.is_directory()) continue;
     for (const fs::directory_entry& page : fs::recursive_directory_iterator(stage)) {
       if (page.path().extension() != ".md") continue;
+      if (read_file(page).find("**" + number) == std::string::npos) continue;  // parsing is slow
       const std::string text = lab::Page::load(page).rule(number);
       if (!text.empty()) return {page.path().lexically_relative(root), text};
     }
