@@ -71,7 +71,7 @@ void Bully::on(const HaltTimeout&, Context& ctx) {
 }
 
 void Bully::on(const Coordinator&, NodeId from, Context& ctx) {
-  if (from < halted_by_) return;  // an older announcement, which must not cancel our timer
+  if (from != halted_by_) return;  // possibly an old announcement, which must not cancel our timer
   halted_by_.reset();
   stop(ctx);
   leader_ = from;
