@@ -14,6 +14,12 @@ bool has_passed_us(const Token& token, const Context& ctx) {
 
 void Ring::start(std::span<const Protocol::Record>, Context& ctx) {
   hold_election(ctx);
+  ctx.set_timer(RecheckTimeout{}, 2 * std::ssize(config_.members) * config_.max_delay);
+}
+
+/// An old leader token may have misled a process behind ours, so even a running election restarts.
+void Ring::on(const RecheckTimeout&, Context& ctx) {
+  on(ElectionTimeout{}, ctx);
 }
 
 void Ring::on(const Elect&, Context& ctx) {

@@ -35,10 +35,11 @@ struct AckTimeout {
 };
 
 struct ElectionTimeout {};
+struct RecheckTimeout {};  // all tokens that skipped this process before its start are gone
 
 struct Protocol : ProtocolDefaults {
   using Message = std::variant<Forward, Ack>;
-  using Timer = std::variant<AckTimeout, ElectionTimeout>;
+  using Timer = std::variant<AckTimeout, ElectionTimeout, RecheckTimeout>;
   using Input = election::Input;
   using Output = election::Output;
 };
@@ -62,6 +63,7 @@ class Ring {
   void on(const Ack& received, NodeId from, Context& ctx);
   void on(const AckTimeout& timer, Context& ctx);
   void on(const ElectionTimeout& timer, Context& ctx);
+  void on(const RecheckTimeout& timer, Context& ctx);
 
   View view() const { return {.participates = participates_, .leader = leader_}; }
   bool operator==(const Ring& other) const = default;
