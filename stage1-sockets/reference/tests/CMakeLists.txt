@@ -1,6 +1,10 @@
 add_unit_tests(stage1_machines_test machines_test.cc
   LIBRARIES octet_process PROGRAMS AS_MACHINE=as_machine GRADER=grade_1_reference)
 
+add_unit_tests(stage1_kv_server_test kv_server_test.cc
+  LIBRARIES stage1_reference
+  LABELS reference)
+
 # The reference against the real clients.
 find_program(REDIS_CLI redis-cli)
 if(REDIS_CLI)
