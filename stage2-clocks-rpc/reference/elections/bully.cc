@@ -71,7 +71,8 @@ void Bully::on(const HaltTimeout&, Context& ctx) {
 }
 
 void Bully::on(const Coordinator&, NodeId from, Context& ctx) {
-  if (from != halted_by_) return;  // possibly an old announcement, which must not cancel our timer
+  const std::optional<NodeId> expected = halted_by_ ? halted_by_ : leader_;
+  if (from != expected) return;  // possibly an old announcement, which must not cancel our timer
   halted_by_.reset();
   stop(ctx);
   leader_ = from;
