@@ -126,11 +126,11 @@ std::optional<std::vector<TestResult>> soak_tests(const std::vector<RegisteredTe
   while (all && SteadyClock::now() < begin + Minutes(options.soak_minutes)) {
     const std::vector<RegisteredTest> open = passing(*all);
     if (open.empty()) break;
-    listener(*all);
     round.seed += options.seeds;
     auto results = run_tests(open, round, [](const auto&) {});
     if (!results) return std::nullopt;
     add(std::move(*results), *all);
+    listener(*all);
   }
   fmt::print(stderr, "soaked for {:.1f} minutes, with seeds {} to {}\n",
              Minutes(SteadyClock::now() - begin).count(), options.seed,

@@ -119,6 +119,7 @@ class Runner {
         break;
       }
     }
+    notify_listener();
     return std::move(results_);
   }
 

@@ -9,8 +9,8 @@
 
 namespace octet::grading {
 
-/// Receives the results so far: at the beginning, about two seconds after a test has finished if
-/// others are still running, and when a signal stops the run.
+/// Receives the results so far: at the beginning, every two seconds while tests are finishing, and
+/// at the end, even if a signal stops the run.
 using Listener = std::function<void(const std::vector<TestResult>&)>;
 
 /// Runs the tests, each in its own process and several at a time, and shows progress on stderr. The
