@@ -21,6 +21,9 @@ std::vector<std::uint16_t> free_ports(std::size_t count) {
   while (ports.size() < count) {
     taken.emplace_back(io, asio::ip::tcp::endpoint(asio::ip::address_v4::loopback(), 0));
     ports.push_back(taken.back().local_endpoint().port());
+    asio::ip::tcp::socket client(io);
+    client.connect(taken.back().local_endpoint());
+    taken.back().accept().close();  // closing first leaves the port in TIME_WAIT
   }
   return ports;
 }

@@ -10,7 +10,8 @@ namespace octet {
 /// never listens there. So it disturbs no program that starts at the same moment.
 bool is_free(std::uint16_t port);
 
-/// Ports of 127.0.0.1 that nobody uses, all different.
+/// Ports of 127.0.0.1 that nobody uses, all different. For a minute, the kernel assigns them to no
+/// other socket, and only a server that sets SO_REUSEADDR can bind them.
 std::vector<std::uint16_t> free_ports(std::size_t count);
 
 inline std::uint16_t free_port() {

@@ -119,5 +119,10 @@ TEST(Ports, AreFreeUntilSomebodyListens) {
   Fleet().wait_for(port);
 }
 
+TEST(Ports, APortIsNotHandedOutTwice) {
+  std::set<std::uint16_t> ports;
+  for (int i = 0; i < 500; ++i) ASSERT_TRUE(ports.insert(free_port()).second);
+}
+
 }  // namespace
 }  // namespace octet
