@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "checker/transactions/isolation.h"
 #include "checker/transactions/jepsen_history.h"
 
