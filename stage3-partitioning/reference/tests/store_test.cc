@@ -1,0 +1,77 @@
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "runtime/sim/world.h"
+#include "stage3-partitioning/api/solution.h"
+
+namespace octet::store {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::size_t key_count = 40;
+
+/// Three nodes with sloppy quorums of one. Repair starts after 5 to 10 seconds, one key per batch.
+void add_nodes(sim::World& world, const SlotMap& map) {
+  const Config config{.initial_map = map,
+                      .reads = 1,
+                      .writes = 1,
+                      .sloppy = true,
+                      .repair_interval = 10s,
+                      .max_batch_bytes = 1};
+  for (const NodeId id : {1, 2, 3}) world.add(id, [=] { return make_store_node(config); });
+}
+
+void write_keys(sim::World& world) {
+  for (std::size_t i = 1; i <= key_count; ++i)
+    world.input(1, Input(Put{i, std::to_string(i), "value"}));
+  world.run_for(1s);
+}
+
+/// Node 1 must fill slot 1 over several events, or else its stack would grow with every batch.
+void expect_gradual_repair(sim::World& world, std::size_t missing) {
+  const auto repaired = [&] { return world.view<View>(1).slots[Slot{1}].size(); };
+  ASSERT_EQ(repaired(), 0U);
+  ASSERT_TRUE(world.run_until([&] { return repaired() > 0; }, 10s));
+  EXPECT_LT(repaired(), missing);
+  world.run_for(1s);
+  EXPECT_EQ(repaired(), missing);
+}
+
+TEST(LocalRepair, AntiEntropyDoesNotRecurse) {
+  sim::World world(1);
+  add_nodes(world, {Epoch{1}, 2, {1, 1}});
+  write_keys(world);  // each write ends as soon as slot 0 has it
+  expect_gradual_repair(world, key_count);
+}
+
+TEST(LocalRepair, HandoffDoesNotRecurse) {
+  sim::World world(1);
+  add_nodes(world, {Epoch{1}, 1, {1, 2}});
+  write_keys(world.isolate(2));
+  world.heal();
+  for (const NodeId id : {1, 2}) world.input(id, Input(NewMap{{Epoch{2}, 1, {1, 1}}}));
+  expect_gradual_repair(world, world.view<View>(1).hints.at(Slot{1}).size());
+}
+
+TEST(CausalRead, AsksAStaleFallbackAgain) {
+  sim::World world(1);
+  const SlotMap map{Epoch{1}, 1, {1, 2}};
+  add_nodes(world, map);
+  world.input(3, Input(Put{1, "x", "one", "", Level::causal})).run_for(1s);
+  const std::string session = std::get<Stored>(world.outputs<Output>(3).at(0)).session;
+  world.crash(slots::owner_of(map, slots::slot_of(map, slots::partition_of(map, "x"), 0)));
+  // The fallback has nothing when it first replies. The next write brings it both versions.
+  world.input(3, Input(Get{2, "x", Level::causal, session})).run_for(250ms);
+  world.input(3, Input(Put{3, "x", "two"})).run_for(1s);
+  const Output read = world.outputs<Output>(3).back();
+  ASSERT_TRUE(std::holds_alternative<GetResult>(read));
+  EXPECT_EQ(std::get<GetResult>(read).values, (std::vector<std::string>{"one", "two"}));
+}
+
+}  // namespace
+}  // namespace octet::store
