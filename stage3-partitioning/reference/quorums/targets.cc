@@ -26,12 +26,16 @@ std::vector<StoreNode::Target> StoreNode::targets(const Pending& request, NodeId
   return targets;
 }
 
+/// A node counts only once, so we skip those that have counted until the quorum is complete. After
+/// that, a causal read is waiting for newer versions, which any of them may receive (3g.4).
 std::vector<NodeId> StoreNode::fallbacks(const Pending& request) const {
   if (is_strict(request) || request.attempts == 0) return {};
   const SlotMap& map = slots_.map();
   std::set<NodeId> others(map.owners.begin(), map.owners.end());
   for (const Slot slot : slots_of(request.key)) others.erase(slots::owner_of(map, slot));
-  std::erase_if(others, [&](NodeId node) { return request.quorum.has(node); });
+  if (request.quorum.size() < quorum_size(request)) {
+    std::erase_if(others, [&](NodeId node) { return request.quorum.has(node); });
+  }
   return {others.begin(), others.end()};
 }
 
