@@ -52,7 +52,8 @@ void StoreNode::compare(Slot slot, Context& ctx) {
 }
 
 void StoreNode::compare(const SlotPair& slots, NodeId with, Context& ctx) {
-  send(with, CompareSubtrees{slots, {trees_.at(slots.from).root()}}, ctx);
+  // A real message even to this node, since send() would recurse once per batch.
+  ctx.send(with, CompareSubtrees{slots, {trees_.at(slots.from).root()}});
 }
 
 /// Goes one level down where digests differ.

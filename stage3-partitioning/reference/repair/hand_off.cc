@@ -31,7 +31,8 @@ void StoreNode::on(const HandOff& offer, NodeId fallback, Context& ctx) {
     merge_copy(offer.slot, key, copy, ctx);
     answer.copies[key] = digest_of(key, copy);
   }
-  send(fallback, answer, ctx);
+  // A real message even to this node, since send() would recurse once per batch.
+  ctx.send(fallback, answer);
 }
 
 void StoreNode::on(const HandOffAck& answer, NodeId, Context& ctx) {
