@@ -1,6 +1,8 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <array>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -99,6 +101,20 @@ TEST(CommandLine, ResultsReplaceAnOldFileAndLeaveNothingElse) {
   EXPECT_EQ(nlohmann::json::parse(read_file(folder.file("json")))["bonus"], 5);
   const auto names = std::filesystem::directory_iterator(folder.file(""));
   EXPECT_EQ(std::distance(begin(names), end(names)), 1);
+}
+
+TEST(CommandLine, ResultsAreCompleteBeforeTheScorecardIsPrinted) {
+  const TemporaryFolder folder;
+  Launch launch{.command = {GRADER_UNDER_TEST, "--part", "9d", "--json", folder.file("json")},
+                .errors = Launch::Output::discard};
+  launch.prepare = [] {  // printing to a pipe without a reader kills the grader
+    std::array<int, 2> ends{};
+    if (pipe(ends.data()) != 0 || dup2(ends[1], STDOUT_FILENO) < 0) _exit(127);
+    close(ends[0]);
+    std::signal(SIGPIPE, SIG_DFL);
+  };
+  EXPECT_EQ(ChildProcess(launch).wait().signal, SIGPIPE);
+  EXPECT_EQ(nlohmann::json::parse(read_file(folder.file("json")))["complete"], true);
 }
 
 TEST(CommandLine, ResultsMayGoToAPipe) {
