@@ -17,7 +17,7 @@ void Ring::start(std::span<const Protocol::Record>, Context& ctx) {
   ctx.set_timer(RecheckTimeout{}, 2 * std::ssize(config_.members) * config_.max_delay);
 }
 
-/// An old leader token may have misled a process behind ours, so even a running election restarts.
+/// An old leader token may have arrived somewhere after ours, so even a running election restarts.
 void Ring::on(const RecheckTimeout&, Context& ctx) {
   on(ElectionTimeout{}, ctx);
 }
