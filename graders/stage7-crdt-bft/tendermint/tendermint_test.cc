@@ -122,7 +122,7 @@ GRADED_TEST(
 void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& replicas) {
   const Round lost = {.prevotes = "ABCD>ABCD", .precommits = "ABCD>ABCD"};
   const Script script(world, cluster, replicas, std::vector<Round>(32, lost));
-  world.run_until([&] { return script.round() == 32 || world.events() > 20'000; }, 4000s);
+  world.run_until([&] { return script.round() == 32 || world.events() > 80'000; }, 4000s);
   world.run_for(latency).crash(replicas[script.round() % 4]).heal();
 }
 

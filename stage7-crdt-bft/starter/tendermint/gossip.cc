@@ -6,9 +6,17 @@
 /// What §2 of the paper takes for granted: whatever one correct replica knows, all others soon
 /// know, too.
 namespace octet::tendermint {
+namespace {
+
+/// The longest timeout must leave time to forward votes twice (7i.4).
+Duration gossip_interval(const Config& config) {
+  return std::min<Duration>(config.view_timeout, config.max_view_timeout / 4);
+}
+
+}  // namespace
 
 void Replica::start(std::span<const Protocol::Record>, ReplicaContext& ctx) {
-  ctx.set_timer(GossipTimeout{}, config_.view_timeout);
+  ctx.set_timer(GossipTimeout{}, gossip_interval(config_));
 }
 
 void Replica::on(const Submit& submit, ReplicaContext& ctx) {
@@ -30,7 +38,7 @@ void Replica::on(const Gossip& gossip, NodeId from, ReplicaContext& ctx) {
 void Replica::on(const GossipTimeout&, ReplicaContext& ctx) {
   forget_earlier_rounds();
   broadcast({height_, mempool_, votes_since(height_)}, ctx);
-  ctx.set_timer(GossipTimeout{}, config_.view_timeout);
+  ctx.set_timer(GossipTimeout{}, gossip_interval(config_));
 }
 
 void Replica::broadcast_vote(const Vote& vote, ReplicaContext& ctx) {
