@@ -234,14 +234,14 @@ struct Censorship {
   bool neglects_a_replica = false;
 };
 
-void try_censorship(World& world, const Part& part, const Censorship& attack) {
+void try_censorship(World& world, const Part& part, Duration max_delay, const Censorship& attack) {
   Random random(world.seed(), "censorship");
   Cluster cluster(world, part, 4, attack.slow == Slow::messages_with_the_command ? 30ms : 100ms);
   std::vector<NodeId> ids = cluster.replicas();
   grading::shuffle(ids, random);
   const NodeId faulty = ids[0];
   const NodeId victim = ids[1];
-  const Duration delay = Config().max_view_timeout / 4 - 1ms * (1 + random.below(50));
+  const Duration delay = max_delay - 1ms * (1 + random.below(50));
   const std::string command = fmt::format("censored command {}", random.below(1000));
   std::vector<NodeId> neglected;
   if (attack.neglects_a_replica) neglected = {ids[1 + random.below(3)]};
@@ -271,7 +271,7 @@ void try_censorship(World& world, const Part& part, const Censorship& attack) {
 
 }  // namespace
 
-void run_censorship_scenarios(const Part& part) {
+void run_censorship_scenarios(const Part& part, Duration max_delay) {
   Scenarios scenarios;
   for (const Slow slow : {Slow::messages_with_the_command, Slow::links_between_correct_nodes}) {
     for (const Censorship& attack : std::vector<Censorship>{
@@ -279,7 +279,7 @@ void run_censorship_scenarios(const Part& part) {
              {.slow = slow, .has_own_commands = true},
              {.slow = slow, .loses_first_broadcast = true},
              {.slow = slow, .has_own_commands = true, .neglects_a_replica = true}}) {
-      scenarios.emplace_back([=](World& world) { try_censorship(world, part, attack); });
+      scenarios.emplace_back([=](World& world) { try_censorship(world, part, max_delay, attack); });
     }
   }
   simulate_each(fixed_latency, scenarios);

@@ -98,8 +98,8 @@ class Cluster : public Replicas<Config> {
 void run_stalling_scenarios(const Part& part);
 
 /// A Byzantine leader tries to keep one command out by committing its own blocks quickly, while
-/// correct leaders face delays just within the bound of the rule on progress.
-void run_censorship_scenarios(const Part& part);
+/// correct leaders face delays just below `max_delay`, the bound in the rule on progress.
+void run_censorship_scenarios(const Part& part, Duration max_delay);
 
 /// Each replica in turn misses blocks. Then another one crashes, so the others need it.
 void run_catch_up_scenarios(const Part& part);

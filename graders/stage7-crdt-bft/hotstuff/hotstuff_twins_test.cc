@@ -152,7 +152,7 @@ GRADED_TEST(HotStuff, AStallingReplica, 1,
 
 GRADED_TEST(HotStuff, AFastCensor, 1,
             "a Byzantine leader cannot censor a command by keeping the timeouts short (7g.4)") {
-  run_censorship_scenarios(part);
+  run_censorship_scenarios(part, Config().max_view_timeout / 5);
 }
 
 /// The replica that leads after this one, when leaders take turns.

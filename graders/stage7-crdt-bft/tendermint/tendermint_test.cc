@@ -47,7 +47,7 @@ GRADED_TEST(Tendermint, AStallingReplica, 1,
 
 GRADED_TEST(Tendermint, AFastCensor, 1,
             "a Byzantine proposer cannot censor a command by keeping the timeouts short (7i.4)") {
-  run_censorship_scenarios(part);
+  run_censorship_scenarios(part, Config().max_view_timeout / 4);
 }
 
 void run_with_nemesis(World& world, Adversary adversary) {
