@@ -21,6 +21,12 @@ NodeId Replica::leader_of(std::uint64_t view) const {
   return config_.replicas[turn_of(view) % config_.replicas.size()];
 }
 
+/// Votes after a request for a later turn could create a lock that its leader does not hear of.
+bool Replica::has_abandoned_turn(NodeId replica) const {
+  const auto requested = requested_turns_.find(replica);
+  return requested != requested_turns_.end() && requested->second > turn_of(view_);
+}
+
 void Replica::reset_view_timer(ReplicaContext& ctx) const {
   ctx.set_timer(ViewTimeout{}, timeout_);
 }

@@ -66,6 +66,7 @@ bool Replica::store(const Block& block, ReplicaContext& ctx) {
 
 /// Votes for the leader's proposal, if it is already here. The next leader collects the votes.
 void Replica::vote(ReplicaContext& ctx) {
+  if (has_abandoned_turn(ctx.id())) return;
   const auto proposal = proposals_.find(leader_of(view_));
   if (proposal == proposals_.end() || proposal->second.view != view_) return;
   const Block& block = proposal->second;

@@ -68,6 +68,7 @@ class Replica {
   void execute(const std::string& command, ReplicaContext& ctx);
 
   // Turns.
+  bool has_abandoned_turn(NodeId replica) const;
   void reset_view_timer(ReplicaContext& ctx) const;
   void send_new_view(std::uint64_t turn, ReplicaContext& ctx);
   std::uint64_t turn_requested_by(std::size_t count) const;
