@@ -8,8 +8,7 @@
 
 namespace octet::grading {
 
-/// A results file, which is written again after each finished test. Whenever a reader looks, the
-/// file has one complete text.
+/// A results file, which is rewritten as grading proceeds. Readers never see a partial update.
 class ResultsFile {
  public:
   /// Throws std::system_error, naming the file, when it cannot be written.
