@@ -127,9 +127,10 @@ Selection::Labels slow_tests_left_out(const std::map<std::string, int>& changed_
   constexpr std::pair<const char*, const char*> whole[] = {
       {"class", "^tools/(instructor/class|shared/(jail|project|submission))/"},
       {"release", "^(lab$|tools/(cmake|packages|instructor/release/gradescope|shared/stubs)/)"},
+      {"program", "stage4-raft/(.*/)?(program|python)/"},
       {"students", "^(docs/|tools/(help|instructor/release)/)"}};
   std::vector<std::pair<int, unsigned>> ranked;
-  for (const auto& [suite, pattern] : whole) ranked.emplace_back(lines_in(pattern), share++ % 3);
+  for (const auto& [suite, pattern] : whole) ranked.emplace_back(lines_in(pattern), share++ % 4);
   const auto best = std::ranges::max_element(ranked) - ranked.begin();
   for (const auto& [suite, pattern] : whole) {
     if (suite != whole[best].first) labels.emplace_back(suite);

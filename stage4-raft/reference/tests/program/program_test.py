@@ -18,7 +18,7 @@ FIRST_TEST = "--test=Election.InitialElection"
 ALL_PARTS = ["--part=4a", "--part=4b", "--part=4c"]
 GOPATH = Path("/usr/share/gocode")
 GRADER = BUILD / "stage4-raft/program/grade_4_program"
-# These take most of the time. One of the eight shares of ./lab test all runs each.
+# These take most of the time. The suite runs in every fourth share of ./lab test all, with one of them.
 SLOW_TESTS = ["Replication.RandomFaults", "Election.RandomFaults", "Persistence.RandomCrashes",
               "Replication.EntriesOfManyTermsAreReplaced", "Election.TheLeaderStays",
               "Election.EveryVoteCounts", "Replication.OnlyTheCurrentTermCommits",
@@ -47,7 +47,7 @@ def tests_of_share(offset):
     """Selects all tests, unless this run has only a share."""
     names = [line.split()[2] for line in run(GRADER, "--list", *ALL_PARTS).stdout.splitlines()]
     if share := os.environ.get("OCTET_SHARE"):
-        names = {*names} - {*SLOW_TESTS} | {SLOW_TESTS[(int(share) + offset) % len(SLOW_TESTS)]}
+        names = {*names} - {*SLOW_TESTS} | {SLOW_TESTS[(int(share) // 4 + offset) % len(SLOW_TESTS)]}
     return [f"--test={name}" for name in names]
 
 
