@@ -40,7 +40,7 @@ std::string problem_of_correct(const GradedSolution& correct) {
 std::string problem_of_mutant(const GradedSolution& mutant) {
   const std::set<std::string> failing = mutant.always_fail();
   if (mutant.must_fail.empty()) return "it names no test: add a line 'Must fail: Suite.Name'";
-  if (failing.empty()) return "survives: no graded test fails on every seed";
+  if (failing.empty()) return "survives: none of the tests that ran fails on every seed";
   for (const std::string& name : mutant.must_fail) {
     if (std::ranges::count(mutant.runs.front().tests, name, &TestResult::name) == 0) {
       return fmt::format("must fail {}, which does not exist or never calls what it changes", name);

@@ -88,14 +88,14 @@ TEST(Mutant, HoldsWhenWhatItNamesFailsAndMore) {
 
 TEST(Mutant, MayNotSurvive) {
   EXPECT_EQ(check_scores(graded(Kind::mutant, {run(passes, passes)}, {"Suite.First"})).problem,
-            "survives: no graded test fails on every seed");
+            "survives: none of the tests that ran fails on every seed");
 }
 
 TEST(Mutant, MayNotSurviveOnOneSeed) {
   EXPECT_EQ(check_scores(graded(Kind::mutant, {run(fails, passes, 1), run(passes, passes, 2)},
                                 {"Suite.First"}))
                 .problem,
-            "survives: no graded test fails on every seed");
+            "survives: none of the tests that ran fails on every seed");
 }
 
 TEST(Mutant, MayNotMissATestThatItNames) {
