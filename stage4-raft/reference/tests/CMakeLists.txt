@@ -1,4 +1,4 @@
-add_unit_tests(stage4_reference_test batch_test.cc chunks_test.cc
+add_unit_tests(stage4_reference_test batch_test.cc chunks_test.cc reads_test.cc
   LIBRARIES stage4_reference
   LABELS reference)
 
