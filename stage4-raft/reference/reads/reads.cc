@@ -9,7 +9,8 @@ namespace octet::raft {
 
 void Raft::on(const Read& read, Context& ctx) {
   if (!leader_) return ctx.emit(NoRead{read.number, leader_});
-  if (open_reads_.size() == config_.max_waiting_reads) reject_reads(ctx);  // answers may be lost
+  // A follower makes room, since the answers to its old reads may be lost.
+  if (role_ != Role::leader && open_reads_.size() == config_.max_waiting_reads) reject_reads(ctx);
   open_reads_.insert(read.number);
   const ReadIndexRequest request{.number = read.number, .incarnation = started_};
   if (role_ == Role::leader) return on(request, ctx.id(), ctx);
