@@ -17,6 +17,8 @@ void Replica::on(const SignedRequest& request, NodeId from, ReplicaContext& ctx)
     return ctx.send(client,
                     Reply{view_, service_.last_replies.at(client)});  // it may have been lost
   }
+  // A Byzantine primary may have proposed a copy with a bad signature, which the next view drops.
+  std::erase_if(pending_, [&](const auto& old) { return old.client == client && !is_signed(old); });
   add_pending(request, ctx);
   propose(ctx);
   const NodeId primary = primary_of(view_);
