@@ -102,7 +102,8 @@ Update Member::update_about(NodeId member, const MemberContext& ctx) const {
 void Member::drop_old_rumours(const MemberContext& ctx) {
   const auto periods = 3 * static_cast<std::int64_t>(std::bit_width(members_.size()));
   std::erase_if(rumours_, [&](const auto& rumour) {
-    const bool is_old = ctx.now() > rumour.second.since + periods * config_.protocol_period;
+    const bool is_old =
+        ctx.now() > rumour.second.since + periods * scale_timeout(config_.protocol_period);
     return is_old && members_.at(rumour.first).status != Status::suspect;
   });
 }
