@@ -16,7 +16,7 @@ bool votes_for_the_first_block(Duration latency) {
   const std::vector<NodeId> replicas = {1, 2, 3, 4};
   const auto keys = make_keys(replicas, Signing::simulated, 1);
   sim::World world(1, {.network = {.min_latency = latency, .max_latency = latency}});
-  for (const NodeId id : replicas) {
+  for (const NodeId id : {4, 3, 2, 1}) {  // the leader proposes as soon as it starts
     world.add(id, [&, id] { return make_replica({.replicas = replicas, .keys = keys.at(id)}); });
   }
   const auto first_view = world.crash(3).crash(4).view<View>(2).view;
