@@ -93,7 +93,8 @@ model_checker::Model Script::from_here(std::uint64_t last_term) const {
 }
 
 Script& Script::lose(const std::function<bool(const Event&)>& is_lost) {
-  const auto kept = std::ranges::partition(in_flight_, is_lost);
+  const auto kept = std::ranges::partition(
+      in_flight_, [&](const Event& event) { return event.from != event.node && is_lost(event); });
   losses_ += static_cast<std::uint32_t>(kept.begin() - in_flight_.begin());
   prefix_.insert(prefix_.end(), in_flight_.begin(), kept.begin());
   in_flight_.erase(in_flight_.begin(), kept.begin());

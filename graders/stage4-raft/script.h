@@ -26,7 +26,8 @@ class Script {
   Script& until(const Description& what, std::string_view rule, std::uint64_t last_term,
                 const Predicate& predicate);
 
-  /// Loses the messages in flight.
+  /// Loses the messages in flight between servers. Those that a server has sent to itself remain,
+  /// since a candidate may collect its own vote that way.
   Script& lose_all();
   Script& lose_all_but(NodeId from, NodeId to);
   Script& lose_all_but_those_to(NodeId to);
