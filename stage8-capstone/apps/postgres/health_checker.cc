@@ -41,7 +41,7 @@ std::vector<NodeId> all_servers(NodeId primary) {
 }  // namespace
 
 HealthChecker::HealthChecker(asio::io_context& io, const Layout& layout, Pool& pool)
-    : io_(io), layout_(layout), pool_(pool) {
+    : layout_(layout), pool_(pool) {
   lease_.server = layout_.primary();
   const std::vector<NodeId> all = all_servers(lease_.server);
   roles_ = {.primary = lease_.server, .replicas = {all.begin() + 1, all.end()}, .epoch = 0};

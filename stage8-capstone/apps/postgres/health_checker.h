@@ -67,7 +67,6 @@ class HealthChecker {
   bool has_no_replica() const { return roles_.replicas.front() == roles_.primary; }
   void mark_down(NodeId id);
 
-  asio::io_context& io_;
   Layout layout_;
   Pool& pool_;
   std::map<NodeId, Server> servers_;
