@@ -86,8 +86,7 @@ void elect_despite_a_partial_partition(World& world, Cluster& cluster, std::stri
         "{} still leads, although no majority has replied to it for 3 election timeouts ({})",
         name(old), rule));
   }
-  cluster.wait_for_leader(majority);
-  // Without pre-vote, the old leader's elections may depose its successor.
+  // Without pre-vote, the old leader's elections may disrupt the others indefinitely (4a.6).
   if (!cluster.config().pre_vote) cluster.connect({majority});
   cluster.expect_progress(majority);
   cluster.connect_all();

@@ -34,7 +34,8 @@ void ask_again_after_a_crash(World& world, bool crash_the_winner) {
     world.skew_clock(crashed, -500'000).heal_one_way(crashed, late);
     for (const Duration up : {5ms, 500ms}) world.crash(crashed).restart(crashed).run_for(up);
   }
-  world.heal();
+  // The only servers that can win must not always be the last to time out.
+  world.heal().skew_clock(winner, 0).skew_clock(voter, 0);
   cluster.expect_progress();
 }
 
