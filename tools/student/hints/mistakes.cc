@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <nlohmann/json.hpp>
+
 #include "runtime/read_file.h"
 #include "tools/shared/catalogue/catalogue.h"
 #include "tools/shared/system/errors.h"
