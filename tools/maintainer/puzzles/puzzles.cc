@@ -1,6 +1,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <nlohmann/json.hpp>
+
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/maintainer/selftest/suite.h"
