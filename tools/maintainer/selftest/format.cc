@@ -81,7 +81,7 @@ Check check_assertions(const fs::path& root, const std::vector<fs::path>& files)
     if (!name.starts_with("graders/stage") || name.find("/tests/") != std::string::npos) continue;
     const std::string code = read_file(file);
     for (const std::string_view assertion : assertions_without_sentence(code)) {
-      const auto line = 1 + std::count(code.data(), assertion.data(), '\n');
+      const auto line = 1 + std::count(&code.front(), &assertion.front(), '\n');
       problems += fmt::format("{}:{}: add << \"what must hold (its rule)\"\n", name, line);
     }
   }

@@ -33,7 +33,7 @@ class Classes {
     Declaration self;
 
     std::string location_of(const Declaration& member) const {
-      const auto before = std::count(file->second.data(), member.name[0].text.data(), '\n');
+      const auto before = std::count(file->second.data(), &member.name[0].text.front(), '\n');
       return fmt::format("{}:{}", file->first, before + 1);
     }
   };
