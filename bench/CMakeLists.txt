@@ -1,8 +1,8 @@
 set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: each file by itself
 
 add_library(octet_bench STATIC
-  ../graders/harness/sandbox/proc.cc
-  ../graders/harness/sandbox/process_tree.cc
+  ../graders/harness/kernel/proc.cc
+  ../graders/harness/kernel/process_tree.cc
   flushes.cc
   background_load.cc
   interrupt.cc

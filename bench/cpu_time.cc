@@ -1,7 +1,7 @@
 #include "bench/cpu_time.h"
 
-#include "graders/harness/sandbox/proc.h"
-#include "graders/harness/sandbox/process_tree.h"
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/process_tree.h"
 
 namespace octet::bench {
 

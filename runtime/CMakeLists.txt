@@ -5,12 +5,12 @@ compile_alone(octet_asio)
 
 add_library(octet_runtime STATIC
   check.cc description.cc codec/id_text.cc print_buffer.cc random.cc
-  resp/words.cc screen.cc undefined_behavior.cc untrusted_text.cc utf8.cc)
+  resp/words.cc terminal/screen.cc undefined_behavior.cc untrusted_text.cc utf8.cc)
 target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimize(octet_runtime)  # the worlds show each state as text
 
-add_library(octet_text_table STATIC text_table.cc)
+add_library(octet_text_table STATIC terminal/text_table.cc)
 target_link_libraries(octet_text_table PUBLIC fmt::fmt octet_runtime PRIVATE octet_strict)
 
 # Programs that we start.

@@ -19,10 +19,10 @@
 #include "bench/process.h"
 #include "bench/program.h"
 #include "bench/samples.h"
-#include "graders/harness/sandbox/proc.h"
+#include "graders/harness/kernel/proc.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

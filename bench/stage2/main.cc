@@ -10,7 +10,7 @@
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage2/encodings.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

@@ -5,7 +5,7 @@
 #include "bench/plot.h"
 #include "bench/stage3/placement_measure.h"
 #include "bench/stage3/sections.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

@@ -7,7 +7,7 @@
 #include "bench/plot.h"
 #include "bench/stage3/sections.h"
 #include "bench/stage3/staleness.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

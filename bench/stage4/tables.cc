@@ -6,7 +6,7 @@
 #include "bench/plot.h"
 #include "bench/samples.h"
 #include "runtime/count_of.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

@@ -14,7 +14,7 @@
 #include "bench/samples.h"
 #include "bench/stage5/table.h"
 #include "runtime/process/child_process.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage5-membership/apps/locks/servers.h"
 
 namespace octet::bench {

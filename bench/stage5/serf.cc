@@ -12,7 +12,7 @@
 #include "runtime/cluster/setup.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

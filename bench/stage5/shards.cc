@@ -15,7 +15,7 @@
 #include "bench/stage5/table.h"
 #include "runtime/sim/work.h"
 #include "runtime/sim/world.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::bench {

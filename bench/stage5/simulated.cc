@@ -10,7 +10,7 @@
 #include "bench/plot.h"
 #include "bench/stage5/simulated_group.h"
 #include "bench/stage5/table.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

@@ -16,7 +16,7 @@
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage5-membership/api/solution.h"
 #include "stage5-membership/apps/demo/replicated.h"
 

@@ -13,7 +13,7 @@
 #include "runtime/cluster/setup.h"
 #include "runtime/process/fleet.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

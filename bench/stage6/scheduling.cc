@@ -8,7 +8,7 @@
 #include "bench/samples.h"
 #include "bench/stage6/table.h"
 #include "runtime/sim/world.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::bench {

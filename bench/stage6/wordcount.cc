@@ -16,7 +16,7 @@
 #include "bench/samples.h"
 #include "bench/stage6/table.h"
 #include "bench/stage6/text.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

@@ -20,7 +20,7 @@
 #include "bench/samples.h"
 #include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

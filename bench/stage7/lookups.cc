@@ -12,7 +12,7 @@
 #include "bench/page.h"
 #include "bench/plot.h"
 #include "bench/stage7/table.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage7-crdt-bft/apps/overlay/overlay.h"
 
 namespace octet::bench {

@@ -8,7 +8,7 @@
 #include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
 #include "runtime/sim/world.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::bench {

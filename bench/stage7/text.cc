@@ -15,7 +15,7 @@
 #include "bench/samples.h"
 #include "bench/stage7/table.h"
 #include "bench/stage7/typing.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::bench {

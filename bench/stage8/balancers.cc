@@ -13,7 +13,7 @@
 #include "bench/stage8/table.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

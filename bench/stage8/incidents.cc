@@ -12,7 +12,7 @@
 #include "bench/stage8/load.h"
 #include "bench/stage8/running_service.h"
 #include "runtime/plot/timeline.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

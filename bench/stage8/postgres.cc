@@ -21,7 +21,7 @@
 #include "runtime/process/child_process.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

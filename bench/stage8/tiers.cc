@@ -16,7 +16,7 @@
 #include "bench/stage8/load.h"
 #include "bench/stage8/table.h"
 #include "bench/stage8/tiers_report.h"
-#include "graders/harness/sandbox/proc.h"
+#include "graders/harness/kernel/proc.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"

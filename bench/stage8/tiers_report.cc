@@ -7,7 +7,7 @@
 #include "bench/page.h"
 #include "bench/plot.h"
 #include "bench/samples.h"
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
 namespace {

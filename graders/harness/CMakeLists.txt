@@ -5,6 +5,9 @@ add_library(octet_grading STATIC
   shared_folder.cc
   stage.cc
   text.cc
+  kernel/proc.cc
+  kernel/process_tree.cc
+  kernel/tcp_table.cc
   results/causes.cc
   results/full_report.cc
   results/outcome.cc
@@ -25,20 +28,17 @@ add_library(octet_grading STATIC
   sandbox/handler_watch.cc
   sandbox/machine.cc
   sandbox/prints.cc
-  sandbox/proc.cc
   sandbox/process_limit.cc
-  sandbox/process_tree.cc
   sandbox/replay_clock.cc
   sandbox/report.cc
   sandbox/sandbox.cc
   sandbox/shared_memory.cc
   sandbox/solution_memory.cc
-  sandbox/tcp_table.cc
   sandbox/test_process.cc
   sandbox/uncaught.cc
   sandbox/worker_process.cc)
 # <linux/tcp.h> cannot be included beside <netinet/tcp.h>.
-set_source_files_properties(sandbox/tcp_table.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(kernel/tcp_table.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 # The program's operator new. A sanitizer has its own.
 add_library(octet_own_new STATIC sandbox/operator_new.cc)
 target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)

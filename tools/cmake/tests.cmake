@@ -55,7 +55,7 @@ function(add_stage_tests n)
     add_part_tests(${n} ${id} ${TESTED_NODES})
   endforeach()
   add_lab_test(my_tests.${n} COMMAND lab_grade grade ${n} --reference --my-tests BUILDS lab_grade grade_${n}_reference.my
-               LABELS stage${n} PROPERTIES COST 20)
+               LABELS my_tests stage${n} PROPERTIES COST 20)
   if(n GREATER 1)
     add_suite(attacks.${n} attacks --only 4${n} BUILDS grade_${n}_judge LABELS stage${n}
               READS lab_staff whole-stage-${n} graders/attacks/* PROPERTIES COST 200)
@@ -74,7 +74,7 @@ function(add_part_tests n id has_nodes)
     endif()
     add_suite(${whose}.${id} grades ${id} --only ${whose} --seeds 1 BUILDS runner${n} grade_${n}_${whose}.${id} ${labels} ${quick})
   endforeach()
-  add_suite(sealed.${id} grades ${id} --sealed SUITE sealed ${labels} PROPERTIES COST 10
+  add_suite(sealed.${id} grades ${id} --sealed SUITE sealed ${labels} PROPERTIES COST 20
             BUILDS runner${n} grade_${n}_judge.${id} worker_${n}_starter.${id} worker_${n}_reference.${id})
   add_suite(asan.${id} grades ${id} --sanitizer address SUITE asan ${labels} PROPERTIES COST 30
             BUILDS runner${n}_address grade_${n}_reference_address.${id})

@@ -1,4 +1,4 @@
-#include "runtime/text_table.h"
+#include "runtime/terminal/text_table.h"
 
 #include <gtest/gtest.h>
 

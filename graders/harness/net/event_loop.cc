@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/sealing.h"
 #include "graders/harness/sandbox/machine.h"
-#include "graders/harness/sandbox/proc.h"
-#include "graders/harness/sandbox/tcp_table.h"
 
 namespace octet::grading {
 namespace {

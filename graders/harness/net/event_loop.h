@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/net/loop.h"
-#include "graders/harness/sandbox/proc.h"
 #include "runtime/clock.h"
 
 namespace octet::grading {

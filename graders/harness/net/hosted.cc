@@ -21,9 +21,9 @@
 #include <new>
 #include <string_view>
 
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/net/loop.h"
 #include "graders/harness/sandbox/allocation_watch.h"
-#include "graders/harness/sandbox/proc.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/shared_memory.h"
 #include "graders/harness/sandbox/uncaught.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "graders/harness/sandbox/tcp_table.h"
+#include "graders/harness/kernel/tcp_table.h"
 
 namespace octet::grading {
 

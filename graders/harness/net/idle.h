@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "graders/harness/sandbox/proc.h"
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/sanitizers.h"
 
 namespace octet::grading {

@@ -6,9 +6,9 @@
 #include <atomic>
 #include <thread>
 
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/net/sealing.h"
 #include "graders/harness/sandbox/allocation_watch.h"
-#include "graders/harness/sandbox/proc.h"
 
 namespace octet::grading {
 namespace {

@@ -7,8 +7,8 @@
 #include <atomic>
 #include <cstdint>
 
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/allocation_watch.h"
-#include "graders/harness/sandbox/proc.h"
 
 namespace octet::grading {
 namespace {

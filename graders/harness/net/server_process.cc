@@ -16,15 +16,15 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/process_tree.h"
+#include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/hosted.h"
 #include "graders/harness/net/sealing.h"
 #include "graders/harness/sandbox/crash_trace.h"
 #include "graders/harness/sandbox/machine.h"
 #include "graders/harness/sandbox/prints.h"
-#include "graders/harness/sandbox/proc.h"
 #include "graders/harness/sandbox/process_limit.h"
-#include "graders/harness/sandbox/process_tree.h"
-#include "graders/harness/sandbox/tcp_table.h"
 
 namespace octet::grading {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <poll.h>
 
+#include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/server_process.h"
-#include "graders/harness/sandbox/tcp_table.h"
 
 namespace octet::grading {
 namespace {

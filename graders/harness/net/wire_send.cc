@@ -9,8 +9,8 @@
 #include <system_error>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/bytes.h"
-#include "graders/harness/sandbox/tcp_table.h"
 #include "runtime/count_of.h"
 
 /// How a wire sends, and how much of it the server has read.

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "graders/harness/results/results.h"
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 
 namespace octet::grading {
 

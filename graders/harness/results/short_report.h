@@ -4,7 +4,7 @@
 
 #include "graders/harness/results/palette.h"
 #include "graders/harness/results/results.h"
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 
 namespace octet::grading {
 

@@ -5,7 +5,7 @@
 
 #include <cstdio>
 
-#include "runtime/status_line.h"
+#include "runtime/terminal/status_line.h"
 
 namespace octet::grading {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "graders/harness/sandbox/proc.h"
-#include "graders/harness/sandbox/process_tree.h"
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/process_tree.h"
 
 namespace octet::grading {
 void HandlerWatch::sample(bool is_quiet) {

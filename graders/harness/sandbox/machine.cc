@@ -15,9 +15,9 @@
 #include <thread>
 #include <vector>
 
-#include "graders/harness/sandbox/proc.h"
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/sandbox/report.h"
-#include "graders/harness/sandbox/tcp_table.h"
 #include "runtime/descriptor.h"
 #include "runtime/temporary_folder.h"
 

@@ -17,9 +17,9 @@
 #include <system_error>
 #include <utility>
 
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/process_tree.h"
 #include "graders/harness/sandbox/handler_watch.h"
-#include "graders/harness/sandbox/proc.h"
-#include "graders/harness/sandbox/process_tree.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "runtime/descriptor.h"
 #include "runtime/temporary_folder.h"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/machine.h"
-#include "graders/harness/sandbox/proc.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"
 

@@ -14,9 +14,9 @@
 #include <system_error>
 #include <utility>
 
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/process_tree.h"
 #include "graders/harness/sandbox/prints.h"
-#include "graders/harness/sandbox/proc.h"
-#include "graders/harness/sandbox/process_tree.h"
 #include "graders/harness/sandbox/sandbox.h"
 #include "graders/harness/sandbox/test_process.h"
 

@@ -15,8 +15,8 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/bytes.h"
-#include "graders/harness/sandbox/tcp_table.h"
 #include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::grader {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "graders/harness/sandbox/proc.h"
-#include "graders/harness/sandbox/process_tree.h"
+#include "graders/harness/kernel/proc.h"
+#include "graders/harness/kernel/process_tree.h"
 
 namespace octet::raft::program {
 

@@ -12,9 +12,9 @@
 #include <system_error>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/crash_trace.h"
 #include "graders/harness/sandbox/machine.h"
-#include "graders/harness/sandbox/proc.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"

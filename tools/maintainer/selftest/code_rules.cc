@@ -70,11 +70,11 @@ auto layer_of(const std::string& file) {
 
 /// The position of a file's layer in the harness. "" stands for the files at its top.
 auto harness_layer_of(const std::string& file) {
-  constexpr std::array layers = {"sandbox", "",        "results", "net",      "sealed",
-                                 "runner",  "nemesis", "world",   "processes"};
+  constexpr std::array layers = {"kernel", "sandbox", "",        "results", "net",
+                                 "sealed", "runner",  "nemesis", "world",   "processes"};
   const std::string name = file.substr(harness.size());
   std::string folder = name.find('/') == name.npos ? "" : name.substr(0, name.find('/'));
-  if (name.starts_with("text.")) folder = layers.front();
+  if (name.starts_with("text.")) folder = "sandbox";
   if (name.find("tests/") != name.npos) return std::ssize(layers);
   return std::ranges::find(layers, folder) - layers.begin();
 }

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <cstdio>
 
-#include "runtime/status_line.h"
+#include "runtime/terminal/status_line.h"
 
 namespace octet::lab {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/terminal.h"
 #include "tools/student/drill/working_folder.h"

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/file_lock.h"

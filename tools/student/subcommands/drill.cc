@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 #include "runtime/untrusted_text.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/yaml_value.h"

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/project/steps.h"
 #include "tools/shared/submission/sealed.h"

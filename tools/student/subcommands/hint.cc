@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <regex>
 
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 #include "runtime/untrusted_text.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/subcommands/subcommand.h"

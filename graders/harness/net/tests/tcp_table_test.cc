@@ -1,4 +1,4 @@
-#include "graders/harness/sandbox/tcp_table.h"
+#include "graders/harness/kernel/tcp_table.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "graders/harness/sandbox/proc.h"
+#include "graders/harness/kernel/proc.h"
 
 #include <fmt/format.h>
 #include <sys/fsuid.h>

@@ -1,4 +1,4 @@
-#include "graders/harness/sandbox/process_tree.h"
+#include "graders/harness/kernel/process_tree.h"
 
 #include <dirent.h>
 #include <signal.h>
@@ -11,7 +11,7 @@
 #include <memory>
 #include <string>
 
-#include "graders/harness/sandbox/proc.h"
+#include "graders/harness/kernel/proc.h"
 
 namespace octet::grading {
 namespace {

@@ -1,4 +1,4 @@
-#include "runtime/screen.h"
+#include "runtime/terminal/screen.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>

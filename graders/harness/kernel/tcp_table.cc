@@ -1,4 +1,4 @@
-#include "graders/harness/sandbox/tcp_table.h"
+#include "graders/harness/kernel/tcp_table.h"
 
 #include <arpa/inet.h>
 #include <linux/inet_diag.h>
