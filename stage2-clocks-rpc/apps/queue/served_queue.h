@@ -1,6 +1,5 @@
 #pragma once
 
-#include <charconv>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -8,6 +7,7 @@
 #include <vector>
 
 #include "runtime/codec/bytes.h"
+#include "runtime/parse.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::queue_demo {
@@ -105,13 +105,10 @@ class ServedQueue final : public AnyNode {
       return queue::Enqueue{.tag = 1, .body = std::string(body.substr(enqueue.size()))};
     }
     if (body == "receive") return queue::Receive{.tag = 1};
-    queue::Acknowledge acknowledge;
     if (!body.starts_with(ack)) return std::nullopt;
-    body.remove_prefix(ack.size());
-    const auto [end, error] =
-        std::from_chars(body.data(), body.data() + body.size(), acknowledge.receipt);
-    if (error != std::errc() || end != body.data() + body.size()) return std::nullopt;
-    return acknowledge;
+    const auto receipt = to_integer<std::uint64_t>(body.substr(ack.size()));
+    if (!receipt) return std::nullopt;
+    return queue::Acknowledge{.receipt = *receipt};
   }
 
   /// Returns the queue's answer as a sentence, and whether the queue understood the input. A

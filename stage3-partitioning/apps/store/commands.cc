@@ -30,7 +30,7 @@ resp::Parsed<Operation> level(const Request& command) {
   if (command.size() == 1) return Operation(ShowLevel{});
   const std::string name = resp::to_upper(command[1]);
   const auto found = std::ranges::find_if(
-      levels, [&](const auto& known) { return resp::to_upper(std::string(known.first)) == name; });
+      levels, [&](const auto& known) { return resp::to_upper(known.first) == name; });
   if (found == levels.end()) return resp::error("ERR the levels are eventual, causal and strong");
   return Operation(UseLevel{found->second});
 }
@@ -42,7 +42,9 @@ resp::Parsed<Operation> incr(const Request&) {
       "compare-and-swap");
 }
 
-const resp::Commands<Operation>& commands() {
+}  // namespace
+
+resp::Parsed<Operation> parse_command(const Request& command) {
   static const resp::Commands<Operation> all(
       "GET, GETC, SET, DEL and LEVEL",
       {{"GET", {2, 2, [](const Request& words) { return Operation(Read{words[1]}); }}},
@@ -51,13 +53,7 @@ const resp::Commands<Operation>& commands() {
        {"DEL", {2, 2, [](const Request& words) { return Operation(Overwrite{words[1], {}}); }}},
        {"INCR", {2, 2, incr}},
        {"LEVEL", {1, 2, level}}});
-  return all;
-}
-
-}  // namespace
-
-resp::Parsed<Operation> parse_command(const Request& command) {
-  return commands().parse_command(command);
+  return all.parse_command(command);
 }
 
 std::string_view name_of(Level level) {

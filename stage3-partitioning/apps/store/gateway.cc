@@ -1,28 +1,17 @@
 #include "stage3-partitioning/apps/store/gateway.h"
 
+#include <functional>
 #include <utility>
 #include <variant>
 
 #include "runtime/resp/replies.h"
 
 namespace octet::store::demo {
-namespace {
-
-Input write_of(std::uint64_t number, const Overwrite& what, const std::string& context, Level level,
-               const std::string& session) {
-  if (!what.value) return Delete{number, what.key, context, level, session};
-  return Put{number, what.key, *what.value, context, level, session};
-}
-
-}  // namespace
 
 Gateway::Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
                  Duration call_timeout)
     : calls_(io, runner, call_timeout),
-      values_(io,
-              [this](std::string key, std::vector<std::string> values) {
-                return set(std::move(key), std::move(values));
-              }),
+      values_(io, std::bind_front(&Gateway::set, this)),
       server_(io, listen, [this] {
         return [this, connection = Connection()](const resp::Request& request) mutable {
           return answer_to(request, connection);
@@ -108,8 +97,9 @@ asio::awaitable<Output> Gateway::read(const std::string& key, Connection& connec
 
 asio::awaitable<std::string> Gateway::write(const Overwrite& what, const std::string& context,
                                             Connection& connection) {
-  const auto put = [&](std::uint64_t number) {
-    return write_of(number, what, context, connection.level, connection.session);
+  const auto put = [&](std::uint64_t number) -> Input {
+    if (!what.value) return Delete{number, what.key, context, connection.level, connection.session};
+    return Put{number, what.key, *what.value, context, connection.level, connection.session};
   };
   const Output end = (co_await calls_.call(put)).value_or(Unknown{});
   const auto* stored = std::get_if<Stored>(&end);

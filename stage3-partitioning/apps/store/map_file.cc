@@ -37,14 +37,12 @@ MapFile::MapFile(std::filesystem::path folder, const SlotMap& initial_map)
 }
 
 void MapFile::add(const SlotMap& next) {
-  const std::filesystem::path file = folder_ / "maps";
-  std::filesystem::path temporary = file;
-  temporary += ".new";
+  const std::filesystem::path temporary = folder_ / "maps.new";
   std::ofstream out(temporary);
   out << slots::demo::to_string(maps_.now) << "\n" << slots::demo::to_string(next) << "\n";
   out.close();
   if (!out) throw std::runtime_error("cannot write " + temporary.string());
-  std::filesystem::rename(temporary, file);
+  std::filesystem::rename(temporary, folder_ / "maps");
   maps_ = {next, maps_.now};
 }
 

@@ -2,8 +2,6 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
-#include <filesystem>
 #include <functional>
 #include <map>
 #include <memory>
@@ -12,26 +10,20 @@
 #include <vector>
 
 #include "runtime/tcp/control_connection.h"
+#include "runtime/tcp/operator.h"
 #include "stage3-partitioning/apps/store/map_file.h"
 #include "stage3-partitioning/apps/store/report.h"
 
 namespace octet::store::demo {
 
-struct OperatorOptions {
-  std::map<NodeId, asio::ip::tcp::endpoint> controls;  // of all nodes, members or not
-  std::vector<NodeId> initial_members;                 // the owners in the first map
-  std::filesystem::path data;
-  bool on_terminal = false;  // use colors, and redraw pages in place
-  /// Makes the next map, for these members.
-  std::function<SlotMap(const SlotMap& now, const std::vector<NodeId>& members)> plan;
-  std::function<void(const std::string&)> print;
-};
-
 /// Makes the maps of a store, one at a time, and hands each to all nodes that are up, and later to
 /// each node that starts. Reports the state of the store from the views of its nodes.
 class Operator {
  public:
-  Operator(asio::io_context& io, OperatorOptions options);
+  /// Makes the next map, for these members.
+  using Plan = std::function<SlotMap(const SlotMap& now, const std::vector<NodeId>& members)>;
+
+  Operator(asio::io_context& io, tcp::OperatorConfig cluster, Plan plan);
 
   /// Carries out one line. Prints what is wrong with it.
   void execute(std::string_view line);
@@ -45,7 +37,6 @@ class Operator {
   // operator.cc
   void change(Change how, NodeId node);
   void distribute(NodeId node);
-  bool reject_if_invalid(Change how, NodeId node);
 
   // operator_views.cc
   asio::awaitable<void> report_when_moved(std::string what);
@@ -57,7 +48,8 @@ class Operator {
   const Maps& maps() const { return file_.maps(); }
 
   asio::io_context& io_;
-  OperatorOptions options_;
+  tcp::OperatorConfig cluster_;
+  Plan plan_;
   MapFile file_;
   std::map<NodeId, std::unique_ptr<tcp::ControlConnection>> connections_;
   std::uint64_t watches_ = 0;  // numbers the watches; the last one runs while is_watching_

@@ -6,7 +6,6 @@
 #include <asio/use_awaitable.hpp>
 #include <chrono>
 
-#include "stage3-partitioning/apps/store/maps.h"
 #include "stage3-partitioning/apps/store/operator.h"
 
 /// How an operator reads the nodes' views, and reports them.
@@ -29,18 +28,18 @@ asio::awaitable<void> Operator::report_when_moved(std::string what) {
     });
     if (maps().now.epoch != epoch) co_return;
     if (all_answer && report.in_transit == 0) {
-      options_.print(fmt::format("{}: {} slots with {} keys have moved", what, report.moved,
-                                 report.moved_keys));
+      tcp::print(fmt::format("{}: {} slots with {} keys have moved", what, report.moved,
+                             report.moved_keys));
       co_return;
     }
-    if (polls == 50) options_.print(what + ": not all slots have arrived yet; see status");
+    if (polls == 50) tcp::print(what + ": not all slots have arrived yet; see status");
     co_await wait(200ms);
   }
 }
 
 asio::awaitable<void> Operator::print_status() {
   const Report report = report_of(maps(), co_await poll_views());
-  options_.print(to_string(report, maps(), options_.on_terminal));
+  tcp::print(to_string(report, maps(), cluster_.on_terminal));
 }
 
 asio::awaitable<void> Operator::watch(std::uint64_t watch_id) {
@@ -48,8 +47,8 @@ asio::awaitable<void> Operator::watch(std::uint64_t watch_id) {
   while (is_watching_ && watch_id == watches_) {
     const Report report = report_of(maps(), co_await poll_views());
     if (!is_watching_) break;
-    options_.print((options_.on_terminal ? std::string(clear) : "") +
-                   to_string(report, maps(), options_.on_terminal) + "  Enter ends this\n");
+    tcp::print((cluster_.on_terminal ? std::string(clear) : "") +
+               to_string(report, maps(), cluster_.on_terminal) + "  Enter ends this\n");
     co_await wait(1s);
   }
 }
@@ -80,7 +79,7 @@ asio::awaitable<States> Operator::poll_views() {
 }
 
 asio::awaitable<void> Operator::wait(Duration time) {
-  asio::steady_timer timer(io_, std::chrono::duration_cast<asio::steady_timer::duration>(time));
+  asio::steady_timer timer(io_, time);
   co_await timer.async_wait(asio::use_awaitable);
 }
 

@@ -96,11 +96,9 @@ void add_moves(Report& report, const Maps& maps, const States& states) {
 
 std::optional<View> view_of(std::string_view json) try {
   const nlohmann::json all = nlohmann::json::parse(json);
-  View view;
-  view.epoch = Epoch{all.at("epoch").get<std::uint64_t>()};
-  view.slots = slots_of(all.at("slots"));
-  view.hints = slots_of(all.at("hints"));
-  return view;
+  return View{.epoch = Epoch{all.at("epoch").get<std::uint64_t>()},
+              .slots = slots_of(all.at("slots")),
+              .hints = slots_of(all.at("hints"))};
 } catch (const std::exception&) {
   return std::nullopt;
 }

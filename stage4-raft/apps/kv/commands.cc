@@ -1,33 +1,12 @@
 #include "stage4-raft/apps/kv/commands.h"
 
 #include "runtime/parse.h"
-
 #include "runtime/resp/replies.h"
 
 namespace octet::kv::demo {
 namespace {
 
 using resp::Request;
-
-Action get(const Request& command) {
-  return Get{command[1]};
-}
-
-Action set(const Request& command) {
-  return Put{command[1], command[2]};
-}
-
-Action append(const Request& command) {
-  return Append{command[1], command[2]};
-}
-
-Action cas(const Request& command) {
-  return Cas{command[1], command[2], command[3]};
-}
-
-Action incr(const Request& command) {
-  return Add{command[1], 1};
-}
 
 resp::Parsed<Action> incrby(const Request& command) {
   const auto number = number_of(command[2]);
@@ -56,13 +35,15 @@ struct ReplyFormatter {
 }  // namespace
 
 resp::Parsed<Action> parse_command(const Request& command) {
-  static const resp::Commands<Action> all("GET, SET, APPEND, CAS, INCR and INCRBY",
-                                          {{"GET", {2, 2, get}},
-                                           {"SET", {3, 3, set}},
-                                           {"APPEND", {3, 3, append}},
-                                           {"CAS", {4, 4, cas}},
-                                           {"INCR", {2, 2, incr}},
-                                           {"INCRBY", {3, 3, incrby}}});
+  static const resp::Commands<Action> all(
+      "GET, SET, APPEND, CAS, INCR and INCRBY",
+      {{"GET", {2, 2, [](const Request& words) { return Action(Get{words[1]}); }}},
+       {"SET", {3, 3, [](const Request& words) { return Action(Put{words[1], words[2]}); }}},
+       {"APPEND", {3, 3, [](const Request& words) { return Action(Append{words[1], words[2]}); }}},
+       {"CAS",
+        {4, 4, [](const Request& words) { return Action(Cas{words[1], words[2], words[3]}); }}},
+       {"INCR", {2, 2, [](const Request& words) { return Action(Add{words[1], 1}); }}},
+       {"INCRBY", {3, 3, incrby}}});
   return all.parse_command(command);
 }
 

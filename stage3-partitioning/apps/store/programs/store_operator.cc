@@ -9,13 +9,7 @@ int main(int argc, char** argv) {
   using namespace octet;
   using namespace octet::store::demo;
   const auto make = [&](asio::io_context& io, const tcp::OperatorConfig& cluster) {
-    const auto instance =
-        std::make_shared<Operator>(io, OperatorOptions{.controls = cluster.controls,
-                                                       .initial_members = cluster.members,
-                                                       .data = cluster.data,
-                                                       .on_terminal = cluster.on_terminal,
-                                                       .plan = slots::plan,
-                                                       .print = tcp::print});
+    const auto instance = std::make_shared<Operator>(io, cluster, slots::plan);
     return [instance](std::string_view line) { instance->execute(line); };
   };
   return tcp::run_operator(argc, argv, Operator::help, make);
