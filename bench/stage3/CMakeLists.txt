@@ -1,7 +1,6 @@
 # Measures how a solution places keys, and its replicated store.
 add_library(bench_3_parts OBJECT EXCLUDE_FROM_ALL
   main.cc
-  placement_measure.cc
   placement_memory.cc
   placement_section.cc
   staleness.cc

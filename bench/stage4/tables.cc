@@ -11,40 +11,33 @@
 namespace octet::bench {
 namespace {
 
-void add_row(TextTable& table, const std::string& first, const std::string& name,
-             const std::string& a, const std::string& b, const std::string& c) {
-  table.add("\t{}\t{}\t{}\t{}\t{}\n", first, name, a, b, c);
-}
-
-std::string ratio_label(const Results& store, const Results& first) {
-  return store.name + " / " + first.name;
-}
-
 void add_loads(TextTable& table, int clients, const std::vector<Results>& stores) {
   std::string label = count_of(clients, "client");
   for (const Results& store : stores) {
     const Results::Loads& loads = store.loads.at(clients);
-    add_row(table, label, store.name, as_text(summarize(loads.puts_per_second), 0),
-            as_text(summarize(loads.p50_ms), 2), as_text(summarize(loads.p99_ms), 2));
+    table.add("\t{}\t{}\t{}\t{}\t{}\n", label, store.name,
+              as_text(summarize(loads.puts_per_second), 0), as_text(summarize(loads.p50_ms), 2),
+              as_text(summarize(loads.p99_ms), 2));
     label.clear();
   }
   const Results::Loads& first = stores[0].loads.at(clients);
   for (std::size_t i = 1; i < stores.size(); ++i) {
     const Results::Loads& loads = stores[i].loads.at(clients);
-    add_row(table, "", ratio_label(stores[i], stores[0]),
-            as_text(ratio(loads.puts_per_second, first.puts_per_second)),
-            as_text(ratio(loads.p50_ms, first.p50_ms)), as_text(ratio(loads.p99_ms, first.p99_ms)));
+    table.add("\t\t{} / {}\t{}\t{}\t{}\n", stores[i].name, stores[0].name,
+              as_text(ratio(loads.puts_per_second, first.puts_per_second)),
+              as_text(ratio(loads.p50_ms, first.p50_ms)),
+              as_text(ratio(loads.p99_ms, first.p99_ms)));
   }
 }
 
 void add_outages(TextTable& table, const std::vector<Results>& stores) {
   table.add("\nafter kill -9 of the leader, until a later put through another member succeeds\n");
   for (const Results& store : stores) {
-    add_row(table, "", store.name, as_text(summarize(store.outages_s), 2) + " s", "", "");
+    table.add("\t\t{}\t{} s\t\t\n", store.name, as_text(summarize(store.outages_s), 2));
   }
   for (std::size_t i = 1; i < stores.size(); ++i) {
-    add_row(table, "", ratio_label(stores[i], stores[0]),
-            as_text(ratio(stores[i].outages_s, stores[0].outages_s)), "", "");
+    table.add("\t\t{} / {}\t{}\t\t\n", stores[i].name, stores[0].name,
+              as_text(ratio(stores[i].outages_s, stores[0].outages_s)));
   }
 }
 
@@ -114,7 +107,7 @@ void Results::add(int clients, const LoadResult& load) {
 void print_tables(const std::vector<Results>& stores) {
   fmt::print("\n");
   TextTable table;
-  add_row(table, "", "", "puts/s, median (min to max)", "p50, ms", "p99, ms");
+  table.add("\t\t\tputs/s, median (min to max)\tp50, ms\tp99, ms\n");
   for (const auto& [clients, loads] : stores[0].loads) add_loads(table, clients, stores);
   add_outages(table, stores);
   table.print();

@@ -80,14 +80,10 @@ void add_header(TextTable& table) {
 
 void add_row(TextTable& table, const Row& row) {
   const Detection& detection = row.detection;
-  table.add(
-      "\t{}\t{}\t{}\t{}\t{}\t{:.2f}\n", row.members,
-      fmt::format("{:.1f} s ({:.1f})", detection.suspected, periods_until_probed(row.members)),
-      fmt::format("+{:.1f} s ({:.1f})", detection.disseminated - detection.failed,
-                  dissemination_periods(row.members)),
-      fmt::format("{:.1f} (2)", row.load),
-      fmt::format("{:.2f} ({:.2f})", row.false_positives.suspicions, suspicions_in_an_hour()),
-      row.false_positives.failures);
+  table.add("\t{}\t{:.1f} s ({:.1f})\t+{:.1f} s ({:.1f})\t{:.1f} (2)\t{:.2f} ({:.2f})\t{:.2f}\n",
+            row.members, detection.suspected, periods_until_probed(row.members),
+            detection.disseminated - detection.failed, dissemination_periods(row.members), row.load,
+            row.false_positives.suspicions, suspicions_in_an_hour(), row.false_positives.failures);
 }
 
 std::string section(const std::vector<Row>& rows) {

@@ -39,7 +39,19 @@ struct Process {
 class Deployment {
  public:
   /// Starts the service with an empty database, and returns when it serves requests.
-  Deployment(const Stage8& programs, const Setup& setup);
+  Deployment(const Stage8& programs, const Setup& setup)
+      : programs_(programs), data_(programs.folder), free_(free_ports(15 * setup.servers)) {
+    const std::uint16_t next = balance("balancer-2", start_box_office(start_store(setup.servers)));
+    const Arguments options = {"--next", std::to_string(next), "--service-time",
+                               std::to_string(setup.service_time_ms)};
+    Ports frontends;
+    for (std::size_t i = 1; i <= setup.servers; ++i) {
+      frontends.push_back(start_web_server("frontend", i, options));
+    }
+    port_ = balance("balancer-1", frontends);
+    warm_up();
+    name_leader(setup.servers);
+  }
 
   /// Where clients find it.
   std::uint16_t port() const { return port_; }
@@ -51,14 +63,115 @@ class Deployment {
   using Ports = std::vector<std::uint16_t>;
   using Arguments = std::vector<std::string>;
 
-  Ports start_store(std::size_t servers);
-  Ports start_box_office(const Ports& store_clients);
-  std::uint16_t start_web_server(const std::string& role, std::size_t number, Arguments options);
-  std::uint16_t balance(const std::string& name, const Ports& upstreams);
-  void start(const std::string& name, const Arguments& command, std::uint16_t port);
-  std::uint16_t new_port();
-  void warm_up() const;
-  void name_leader(std::size_t servers);
+  /// Starts the servers of the store, and as many clients. Returns the clients' ports.
+  Ports start_store(std::size_t servers) {
+    Arguments nodes = {"--nodes"};
+    Arguments clients = {"--clients"};
+    for (std::size_t i = 1; i <= servers; ++i) {
+      nodes.push_back(fmt::format("{}={}", i, new_port()));
+      clients.push_back(fmt::format("{}={}", 100 + i, new_port()));
+    }
+    const auto start_node = [&](const std::string& name, const std::string& program, std::size_t id,
+                                const Arguments& more) {
+      const std::uint16_t control = new_port();
+      Arguments command = {program, "--control", std::to_string(control)};
+      command.insert(command.end(), {"--id", std::to_string(id)});
+      command.insert(command.end(), {"--data", data_.path() / std::to_string(id)});
+      for (const Arguments& words : {nodes, clients, more}) {
+        command.insert(command.end(), words.begin(), words.end());
+      }
+      start(name, command, control);
+    };
+    for (std::size_t i = 1; i <= servers; ++i) {
+      start_node(fmt::format("database-{}", i), programs_.kv_node, i, {"--reads", "index"});
+    }
+    Ports ports;
+    for (std::size_t i = 1; i <= servers; ++i) {
+      ports.push_back(new_port());
+      start_node(fmt::format("store-client-{}", i), programs_.kv_gateway, 100 + i,
+                 {"--serve", std::to_string(ports.back())});
+    }
+    return ports;
+  }
+
+  /// Starts an application server and a gateway for each client of the store. Work takes no time.
+  /// Returns the gateways' ports.
+  Ports start_box_office(const Ports& store_clients) {
+    const std::string provider = std::to_string(start_web_server("provider", 1, {}));
+    Arguments members;
+    for (std::size_t i = 1; i <= store_clients.size(); ++i) {
+      members.push_back(fmt::format("--gateways={}={}", 200 + i, new_port()));
+      members.push_back(fmt::format("--servers={}={}", 210 + i, new_port()));
+    }
+    const auto node = [&](std::size_t id, Arguments options) {
+      options.push_back(fmt::format("--id={}", id));
+      options.insert(options.end(), members.begin(), members.end());
+      return options;
+    };
+    Ports gateways;
+    for (std::size_t i = 1; i <= store_clients.size(); ++i) {
+      const std::string store = std::to_string(store_clients[i - 1]);
+      start_web_server("server", i, node(210 + i, {"--payments", provider, "--next", store}));
+    }
+    for (std::size_t i = 1; i <= store_clients.size(); ++i) {
+      gateways.push_back(start_web_server("gateway", i, node(200 + i, {})));
+    }
+    return gateways;
+  }
+
+  std::uint16_t start_web_server(const std::string& role, std::size_t number, Arguments options) {
+    const std::uint16_t port = new_port();
+    options.insert(options.begin(), {programs_.service, role, "--port", std::to_string(port)});
+    start(fmt::format("{}-{}", role, number), options, port);
+    return port;
+  }
+
+  /// Returns the port at which the previous tier finds these servers.
+  std::uint16_t balance(const std::string& name, const Ports& upstreams) {
+    if (upstreams.size() == 1) return upstreams[0];
+    const std::uint16_t port = new_port();
+    Arguments command = {programs_.balancer, "--algorithm", "least-connections", "--port",
+                         std::to_string(port)};
+    for (const std::uint16_t upstream : upstreams) {
+      command.insert(command.end(), {"--upstream", std::to_string(upstream)});
+    }
+    start(name, command, port);
+    return port;
+  }
+
+  void start(const std::string& name, const Arguments& command, std::uint16_t port) {
+    servers_.start(name, command);
+    servers_.wait_for(port);
+    processes_.push_back({name, servers_.pid(name), port});
+  }
+
+  std::uint16_t new_port() {
+    const std::uint16_t port = free_.back();
+    free_.pop_back();
+    return port;
+  }
+
+  void warm_up() const {
+    for (const auto deadline = Clock::now() + std::chrono::seconds(30);;) {
+      asio::io_context io(1);
+      Load load(io, port_);
+      load.send(100, 10);
+      io.run();
+      if (!load.sent().back().has_failed()) return;
+      if (Clock::now() < deadline) continue;
+      throw std::runtime_error("the service does not work: " + load.sent().back().problem);
+    }
+  }
+
+  /// Names the servers of the store after their roles, because each run elects another one.
+  void name_leader(std::size_t servers) {
+    const std::span store(processes_.data(), servers);
+    const auto leader = std::ranges::find_if(store, is_leader, &Process::port);
+    if (leader == store.end()) throw std::runtime_error("no server of the database leads");
+    std::swap(*leader, store[0]);
+    store[0].name = "leader";
+    for (std::size_t i = 1; i < servers; ++i) store[i].name = fmt::format("follower-{}", i);
+  }
 
   const Stage8& programs_;
   const TemporaryFolder data_;
@@ -67,131 +180,6 @@ class Deployment {
   std::vector<Process> processes_;
   std::uint16_t port_ = 0;
 };
-
-Deployment::Deployment(const Stage8& programs, const Setup& setup)
-    : programs_(programs), data_(programs.folder), free_(free_ports(15 * setup.servers)) {
-  const std::uint16_t next = balance("balancer-2", start_box_office(start_store(setup.servers)));
-  const Arguments options = {"--next", std::to_string(next), "--service-time",
-                             std::to_string(setup.service_time_ms)};
-  Ports frontends;
-  for (std::size_t i = 1; i <= setup.servers; ++i) {
-    frontends.push_back(start_web_server("frontend", i, options));
-  }
-  port_ = balance("balancer-1", frontends);
-  warm_up();
-  name_leader(setup.servers);
-}
-
-/// Starts the servers of the store, and as many clients. Returns the clients' ports.
-Deployment::Ports Deployment::start_store(std::size_t servers) {
-  Arguments nodes = {"--nodes"};
-  Arguments clients = {"--clients"};
-  for (std::size_t i = 1; i <= servers; ++i) {
-    nodes.push_back(fmt::format("{}={}", i, new_port()));
-    clients.push_back(fmt::format("{}={}", 100 + i, new_port()));
-  }
-  const auto start_node = [&](const std::string& name, const std::string& program, std::size_t id,
-                              const Arguments& more) {
-    const std::uint16_t control = new_port();
-    Arguments command = {program, "--control", std::to_string(control)};
-    command.insert(command.end(), {"--id", std::to_string(id)});
-    command.insert(command.end(), {"--data", data_.path() / std::to_string(id)});
-    for (const Arguments& words : {nodes, clients, more}) {
-      command.insert(command.end(), words.begin(), words.end());
-    }
-    start(name, command, control);
-  };
-  for (std::size_t i = 1; i <= servers; ++i) {
-    start_node(fmt::format("database-{}", i), programs_.kv_node, i, {"--reads", "index"});
-  }
-  Ports ports;
-  for (std::size_t i = 1; i <= servers; ++i) {
-    ports.push_back(new_port());
-    start_node(fmt::format("store-client-{}", i), programs_.kv_gateway, 100 + i,
-               {"--serve", std::to_string(ports.back())});
-  }
-  return ports;
-}
-
-/// Starts an application server and a gateway for each client of the store. Work takes no time.
-/// Returns the gateways' ports.
-Deployment::Ports Deployment::start_box_office(const Ports& store_clients) {
-  const std::string provider = std::to_string(start_web_server("provider", 1, {}));
-  Arguments members;
-  for (std::size_t i = 1; i <= store_clients.size(); ++i) {
-    members.push_back(fmt::format("--gateways={}={}", 200 + i, new_port()));
-    members.push_back(fmt::format("--servers={}={}", 210 + i, new_port()));
-  }
-  const auto node = [&](std::size_t id, Arguments options) {
-    options.push_back(fmt::format("--id={}", id));
-    options.insert(options.end(), members.begin(), members.end());
-    return options;
-  };
-  Ports gateways;
-  for (std::size_t i = 1; i <= store_clients.size(); ++i) {
-    const std::string store = std::to_string(store_clients[i - 1]);
-    start_web_server("server", i, node(210 + i, {"--payments", provider, "--next", store}));
-  }
-  for (std::size_t i = 1; i <= store_clients.size(); ++i) {
-    gateways.push_back(start_web_server("gateway", i, node(200 + i, {})));
-  }
-  return gateways;
-}
-
-std::uint16_t Deployment::start_web_server(const std::string& role, std::size_t number,
-                                           Arguments options) {
-  const std::uint16_t port = new_port();
-  options.insert(options.begin(), {programs_.service, role, "--port", std::to_string(port)});
-  start(fmt::format("{}-{}", role, number), options, port);
-  return port;
-}
-
-/// Returns the port at which the previous tier finds these servers.
-std::uint16_t Deployment::balance(const std::string& name, const Ports& upstreams) {
-  if (upstreams.size() == 1) return upstreams[0];
-  const std::uint16_t port = new_port();
-  Arguments command = {programs_.balancer, "--algorithm", "least-connections", "--port",
-                       std::to_string(port)};
-  for (const std::uint16_t upstream : upstreams) {
-    command.insert(command.end(), {"--upstream", std::to_string(upstream)});
-  }
-  start(name, command, port);
-  return port;
-}
-
-void Deployment::start(const std::string& name, const Arguments& command, std::uint16_t port) {
-  servers_.start(name, command);
-  servers_.wait_for(port);
-  processes_.push_back({name, servers_.pid(name), port});
-}
-
-std::uint16_t Deployment::new_port() {
-  const std::uint16_t port = free_.back();
-  free_.pop_back();
-  return port;
-}
-
-void Deployment::warm_up() const {
-  for (const auto deadline = Clock::now() + std::chrono::seconds(30);;) {
-    asio::io_context io(1);
-    Load load(io, port_);
-    load.send(100, 10);
-    io.run();
-    if (!load.sent().back().has_failed()) return;
-    if (Clock::now() < deadline) continue;
-    throw std::runtime_error("the service does not work: " + load.sent().back().problem);
-  }
-}
-
-/// Names the servers of the store after their roles, because each run elects another one.
-void Deployment::name_leader(std::size_t servers) {
-  const std::span store(processes_.data(), servers);
-  const auto leader = std::ranges::find_if(store, is_leader, &Process::port);
-  if (leader == store.end()) throw std::runtime_error("no server of the database leads");
-  std::swap(*leader, store[0]);
-  store[0].name = "leader";
-  for (std::size_t i = 1; i < servers; ++i) store[i].name = fmt::format("follower-{}", i);
-}
 
 /// Runs the load until this many more requests have ended.
 void run_requests(asio::io_context& io, const Load& load, std::size_t count) {
