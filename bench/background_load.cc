@@ -8,12 +8,13 @@
 #include <fstream>
 #include <string>
 
+#include "bench/samples.h"
+
 namespace octet::bench {
 namespace {
 
 double now_s() {
-  const auto now = std::chrono::steady_clock::now().time_since_epoch();
-  return std::chrono::duration<double>(now).count();
+  return in_seconds(std::chrono::steady_clock::now().time_since_epoch());
 }
 
 double cpu_s(int who) {

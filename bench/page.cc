@@ -6,6 +6,8 @@
 #include <stdexcept>
 #include <string_view>
 
+#include "bench/process.h"
+
 namespace octet::bench {
 namespace {
 
@@ -23,18 +25,6 @@ figure { margin: 0; }
 pre { overflow-x: auto; }
 )";
 
-std::string page_of(const std::string& title, const std::vector<std::string>& sections) {
-  std::string page = fmt::format(
-      "{} -->\n<html xmlns=\"http://www.w3.org/1999/xhtml\" lang=\"en\">\n<head>\n"
-      "<meta charset=\"utf-8\"/>\n"
-      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n"
-      "<title>{}</title>\n<style>\n{}</style>\n</head>\n"
-      "<body>\n",
-      page_prefix, title, style);
-  for (const std::string& section : sections) page += "<section>\n" + section + "</section>\n";
-  return page + "</body>\n</html>\n";
-}
-
 }  // namespace
 
 std::string figure(const std::string& title, const std::string& caption, const std::string& svg) {
@@ -42,9 +32,7 @@ std::string figure(const std::string& title, const std::string& caption, const s
 }
 
 void write_picture(const std::filesystem::path& file, const std::string& svg) {
-  if (!(std::ofstream(file) << svg << std::flush)) {
-    throw std::runtime_error("cannot write " + file.string());
-  }
+  write_file(file, svg);
   fmt::print("picture: {}\n", file.string());
 }
 
@@ -61,10 +49,15 @@ void check_overwritable(const std::filesystem::path& file) {
 
 void write_page(const std::filesystem::path& file, const std::string& title,
                 const std::vector<std::string>& sections) {
-  std::ofstream out(file, std::ios::binary);
-  out << page_of(title, sections);
-  out.close();
-  if (!out) throw std::runtime_error(fmt::format("cannot write {}", file.string()));
+  std::string page = fmt::format(
+      "{} -->\n<html xmlns=\"http://www.w3.org/1999/xhtml\" lang=\"en\">\n<head>\n"
+      "<meta charset=\"utf-8\"/>\n"
+      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n"
+      "<title>{}</title>\n<style>\n{}</style>\n</head>\n"
+      "<body>\n",
+      page_prefix, title, style);
+  for (const std::string& section : sections) page += "<section>\n" + section + "</section>\n";
+  write_file(file, page + "</body>\n</html>\n");
 }
 
 }  // namespace octet::bench

@@ -18,19 +18,9 @@ std::string output_of(const std::vector<std::string>& command) {
   throw std::runtime_error(command[0] + " failed");
 }
 
-ScratchFolder::ScratchFolder(const std::filesystem::path& folder)
-    : folder_(std::filesystem::absolute(folder)) {
-  std::filesystem::create_directories(folder_);
-}
-
-ScratchFolder::~ScratchFolder() {
-  std::error_code ignored;
-  std::filesystem::remove_all(folder_, ignored);
-}
-
-std::string ScratchFolder::write(const std::string& name, const std::string& text) const {
-  std::ofstream(folder_ / name) << text;
-  return folder_ / name;
+std::string write_file(const std::filesystem::path& file, const std::string& text) {
+  if (std::ofstream(file) << text << std::flush) return file;
+  throw std::runtime_error("cannot write " + file.string());
 }
 
 }  // namespace octet::bench

@@ -10,21 +10,8 @@ namespace octet::bench {
 /// does not end with status 0, and Interrupted.
 std::string output_of(const std::vector<std::string>& command);
 
-/// A folder for files of a measurement. It is removed in the end.
-class ScratchFolder {
- public:
-  /// Makes it.
-  explicit ScratchFolder(const std::filesystem::path& folder);
-  ~ScratchFolder();
-  ScratchFolder(const ScratchFolder&) = delete;
-  ScratchFolder& operator=(const ScratchFolder&) = delete;
-
-  /// Writes a file and returns its path.
-  std::string write(const std::string& name, const std::string& text) const;
-  std::string path() const { return folder_; }
-
- private:
-  std::filesystem::path folder_;
-};
+/// Writes a file, such as a program's configuration, and returns its path. Throws
+/// std::runtime_error if it cannot be written.
+std::string write_file(const std::filesystem::path& file, const std::string& text);
 
 }  // namespace octet::bench

@@ -1,9 +1,10 @@
 #include "bench/samples.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
 #include "runtime/check.h"
 
 namespace octet::bench {

@@ -10,6 +10,10 @@ inline double in_seconds(std::chrono::nanoseconds time) {
   return std::chrono::duration<double>(time).count();
 }
 
+inline double in_ms(std::chrono::nanoseconds time) {
+  return std::chrono::duration<double, std::milli>(time).count();
+}
+
 /// How many seconds a function takes.
 template <class Function>
 double seconds_of(const Function& function) {

@@ -23,10 +23,6 @@ constexpr std::array<Duration, 9> read_after = {0ms, 1ms, 2ms, 5ms, 10ms, 20ms, 
 constexpr sim::NetworkOptions long_tail_network = {
     .min_latency = 1ms, .max_latency = 3ms, .long_delay = 10_percent, .max_delay = 40ms};
 
-double ms(Duration time) {
-  return std::chrono::duration<double, std::milli>(time).count();
-}
-
 store::Config config_of(const Quorums& quorums) {
   return {.initial_map = {.epoch = store::Epoch{1}, .replicas = copies, .owners = {1, 2, 3}},
           .reads = quorums.reads,
@@ -45,20 +41,19 @@ class Trials {
     }
   }
 
-  /// Whether a read misses a write that was acknowledged this long before.
-  bool is_read_stale(Duration after) {
+  /// Whether a read misses a write that was acknowledged this long before. Records both latencies.
+  bool is_read_stale(Duration after, std::vector<double>& writes_ms,
+                     std::vector<double>& reads_ms) {
     const std::string key = fmt::format("key {}", ++number_);
     const auto [writer, reader] = two_nodes();
-    call<store::Stored>(writer, store::Put{.number = number_, .key = key, .value = "new"}, writes_);
+    call<store::Stored>(writer, store::Put{.number = number_, .key = key, .value = "new"},
+                        writes_ms);
     world_.run_for(after);
     const auto got =
-        call<store::GetResult>(reader, store::Get{.number = number_, .key = key}, reads_);
+        call<store::GetResult>(reader, store::Get{.number = number_, .key = key}, reads_ms);
     world_.run_for(config_.request_timeout);  // late messages must not disturb the next trial
     return got.values.empty();
   }
-
-  const std::vector<double>& writes_ms() const { return writes_; }
-  const std::vector<double>& reads_ms() const { return reads_; }
 
  private:
   /// All pairs of nodes, in turn.
@@ -79,7 +74,7 @@ class Trials {
     if (!reply_ || !std::holds_alternative<Reply>(*reply_)) {
       throw std::runtime_error("a request of the simulated store fails, although no node does");
     }
-    latencies_ms.push_back(ms(world_.now() - begin));
+    latencies_ms.push_back(in_ms(world_.now() - begin));
     return std::get<Reply>(*reply_);
   }
 
@@ -87,8 +82,6 @@ class Trials {
   sim::World world_;
   std::uint64_t number_ = 0;
   std::optional<store::Output> reply_;  // of the request in flight
-  std::vector<double> writes_;
-  std::vector<double> reads_;
 };
 
 Latency summary_of(std::vector<double> latencies_ms) {
@@ -105,10 +98,10 @@ Staleness simulate_staleness(const Quorums& quorums, std::size_t trials, std::ui
   for (const Duration after : read_after) {
     Trials all(quorums, mix(seed, std::to_string(after.count())));
     std::size_t missed = 0;
-    for (std::size_t i = 0; i < trials; ++i) missed += all.is_read_stale(after) ? 1 : 0;
+    for (std::size_t i = 0; i < trials; ++i) {
+      if (all.is_read_stale(after, writes_ms, reads_ms)) ++missed;
+    }
     result.points.push_back({after, static_cast<double>(missed) / static_cast<double>(trials)});
-    writes_ms.insert(writes_ms.end(), all.writes_ms().begin(), all.writes_ms().end());
-    reads_ms.insert(reads_ms.end(), all.reads_ms().begin(), all.reads_ms().end());
   }
   result.writes = summary_of(std::move(writes_ms));
   result.reads = summary_of(std::move(reads_ms));

@@ -5,6 +5,7 @@
 #include "bench/interrupt.h"
 #include "bench/page.h"
 #include "bench/plot.h"
+#include "bench/samples.h"
 #include "bench/stage3/sections.h"
 #include "bench/stage3/staleness.h"
 #include "runtime/terminal/text_table.h"
@@ -13,7 +14,6 @@ namespace octet::bench {
 namespace {
 
 using namespace std::chrono_literals;
-using Milliseconds = std::chrono::duration<double, std::milli>;
 
 const std::vector<Quorums> simulated_settings = {{1, 1}, {2, 1}, {1, 2}, {2, 2}, {3, 1}};
 
@@ -29,7 +29,7 @@ std::string as_ms(double ms) {
 plot::Line line_of(const Staleness& staleness) {
   plot::Line line{.name = as_text(staleness.quorums)};
   for (const auto& [after, missed] : staleness.points) {
-    if (missed > 0) line.points.push_back({Milliseconds(after).count(), 100 * missed});
+    if (missed > 0) line.points.push_back({in_ms(after), 100 * missed});
   }
   return line;
 }

@@ -80,7 +80,7 @@ class ClosedLoop {
   void succeeded(Clock::time_point sent, Clock::time_point now) {
     if (now >= begin_ && now < end_) ++completed_;
     if (sent < begin_) return;
-    latencies_ms_.push_back(std::chrono::duration<double, std::milli>(now - sent).count());
+    latencies_ms_.push_back(in_ms(now - sent));
   }
 
   LoadResult result() {

@@ -27,7 +27,7 @@ using Clock = std::chrono::steady_clock;
 
 const std::vector<std::string> services = {"zookeeper", "etcd", "octet"};
 
-constexpr double measurement_s = 2;
+constexpr auto measurement_time = 2s;
 
 /// Clients that work at the same time.
 struct Clients {
@@ -70,19 +70,18 @@ std::vector<double> acquire_release_loop(LockService& service, const std::string
     const auto begin = Clock::now();
     service.acquire(lock);
     service.release(lock);
-    all.push_back(std::chrono::duration<double, std::milli>(Clock::now() - begin).count());
+    all.push_back(in_ms(Clock::now() - begin));
   }
   return all;
 }
 
 void load(const std::string& service, const LockServers& servers, const Clients& clients,
-          double seconds, Samples& samples) {
+          Samples& samples) {
   std::vector<std::unique_ptr<LockService>> sessions;
   for (int i = 0; i < clients.count; ++i) {
     sessions.push_back(locks::demo::connect(service, servers.ports(), 10s));
   }
-  const auto end = Clock::now() + std::chrono::duration_cast<Clock::duration>(
-                                      std::chrono::duration<double>(seconds));
+  const auto end = Clock::now() + measurement_time;
   std::vector<std::future<std::vector<double>>> running;
   for (std::size_t i = 0; i < sessions.size(); ++i) {
     const std::string lock = clients.share_one_lock ? "one" : fmt::format("own-{}", i);
@@ -96,7 +95,7 @@ void load(const std::string& service, const LockServers& servers, const Clients&
     all.insert(all.end(), own.begin(), own.end());
   }
   std::ranges::sort(all);
-  samples.per_second.push_back(static_cast<double>(all.size()) / seconds);
+  samples.per_second.push_back(static_cast<double>(all.size()) / in_seconds(measurement_time));
   samples.p99_ms.push_back(percentile(all, 0.99));
 }
 
@@ -114,7 +113,7 @@ double lock_recovery_s(const std::string& service, const LockServers& servers,
   });
   const auto killed = Clock::now();
   holder.kill();
-  return std::chrono::duration<double>(taken.get() - killed).count();
+  return in_seconds(taken.get() - killed);
 }
 
 void add_speed(TextTable& table, const std::string& clients, const std::string& service,
@@ -132,7 +131,7 @@ std::string measure_locks(const Stage5& options) {
   std::map<std::string, std::vector<double>> freed_s;
   Samples ignored;  // Java compiles what it has executed often
   for (const std::string& service : services) {
-    load(service, *clusters.at(service), cases[1], measurement_s, ignored);
+    load(service, *clusters.at(service), cases[1], ignored);
   }
   for (int round = 1; round <= options.rounds; ++round) {
     for (const Clients& clients : cases) {
@@ -140,7 +139,7 @@ std::string measure_locks(const Stage5& options) {
         stop_if_interrupted();
         fmt::print(stderr, "round {} of {}, {}, clients: {}\n", round, options.rounds, service,
                    clients.label);
-        load(service, *clusters.at(service), clients, measurement_s, speeds[{clients, service}]);
+        load(service, *clusters.at(service), clients, speeds[{clients, service}]);
       }
     }
     for (const std::string& service : services) {

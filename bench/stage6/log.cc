@@ -50,7 +50,7 @@ std::string lines(int count) {
 class Brokers {
  public:
   Brokers(const Stage6& options, int count)
-      : scratch_(options.folder / "bench-6-log"),
+      : scratch_(options.folder),
         setup_{.program = options.broker,
                .data = scratch_.path(),
                .nodes = count,
@@ -61,10 +61,10 @@ class Brokers {
   }
 
   std::string servers() const { return fmt::format("127.0.0.1:{}", *setup_.serve); }
-  const ScratchFolder& scratch() const { return scratch_; }
+  const std::filesystem::path& folder() const { return scratch_.path(); }
 
  private:
-  ScratchFolder scratch_;
+  TemporaryFolder scratch_;
   cluster::Setup setup_;
   Fleet processes_;
 };
@@ -81,13 +81,13 @@ struct Rates {
 void measure(const Brokers& brokers, const Case& each, Rates& rates) {
   static int topics = 0;
   const std::string topic = fmt::format("topic-{}", ++topics);
-  const std::string file = brokers.scratch().write("lines", lines(each.records));
+  const std::string file = write_file(brokers.folder() / "lines", lines(each.records));
   const std::vector<std::string> kcat = {"kcat", "-q", "-b", brokers.servers(), "-t", topic};
   const auto with = [&](std::vector<std::string> more) {
     more.insert(more.begin(), kcat.begin(), kcat.end());
     return more;
   };
-  const std::string one = brokers.scratch().write("one", "x\n");
+  const std::string one = write_file(brokers.folder() / "one", "x\n");
   output_of(with({"-P", "-l", one}));  // makes the topic
   const double writing =
       seconds_to_run(with({"-P", "-z", std::string(each.compression), "-X",
@@ -95,7 +95,7 @@ void measure(const Brokers& brokers, const Case& each, Rates& rates) {
   const double reading =
       seconds_to_run({"sh", "-c",
                       fmt::format("kcat -C -q -b {} -t {} -c {} > {}/read", brokers.servers(),
-                                  topic, each.records + 1, brokers.scratch().path())});
+                                  topic, each.records + 1, brokers.folder().string())});
   rates.written.push_back(each.records / writing);
   rates.read.push_back(each.records / reading);
 }

@@ -16,6 +16,7 @@
 #include "bench/samples.h"
 #include "bench/stage6/table.h"
 #include "bench/stage6/text.h"
+#include "runtime/temporary_folder.h"
 #include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
@@ -83,15 +84,15 @@ constexpr std::array<unsigned, 4> worker_counts = {1, 2, 4, 8};
 using Row = std::map<unsigned, double>;
 
 Row measure(const Stage6& options, std::uint64_t size) {
-  const ScratchFolder scratch(options.folder / "bench-6");
-  const std::filesystem::path text = scratch.path() + "/text";
+  const TemporaryFolder scratch(options.folder);
+  const std::filesystem::path text = scratch.path() / "text";
   write_text(text, size);
   Row row;
   for (const unsigned workers : worker_counts) {
     std::vector<double> seconds;
     for (int round = 1; round <= options.rounds; ++round) {
       stop_if_interrupted();
-      const std::filesystem::path results = scratch.path() + "/counts";
+      const std::filesystem::path results = scratch.path() / "counts";
       seconds.push_back(seconds_of([&] { run_job(options, text, results, workers); }));
       std::filesystem::remove_all(results);
     }
@@ -118,10 +119,10 @@ std::string section(const std::map<std::uint64_t, Row>& rows) {
 }  // namespace
 
 std::string compare_word_counts(const Stage6& options) {
-  const ScratchFolder scratch(options.folder / "bench-6");
-  require_disk_space(scratch.path(), options.size * 5 / 2);
-  const std::filesystem::path text = scratch.path() + "/text";
-  const std::filesystem::path results = scratch.path() + "/counts";
+  const TemporaryFolder scratch(options.folder);
+  require_disk_space(options.folder, options.size * 5 / 2);
+  const std::filesystem::path text = scratch.path() / "text";
+  const std::filesystem::path results = scratch.path() / "counts";
   fmt::print(stderr, "writing {} MB of text\n", options.size >> 20);
   write_text(text, options.size);
 

@@ -15,11 +15,11 @@
 #include "bench/cpu_time.h"
 #include "bench/flushes.h"
 #include "bench/interrupt.h"
-#include "bench/process.h"
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
+#include "runtime/temporary_folder.h"
 #include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
@@ -51,7 +51,7 @@ class ClosedLoop {
  public:
   ClosedLoop(const System& system, const Stage7& options, std::size_t max_faulty,
              std::size_t clients)
-      : scratch_(options.folder / "bench-7-agreement"),
+      : scratch_(options.folder),
         sent_(clients),
         service_(system.start({.max_faulty = max_faulty,
                                .clients = clients,
@@ -61,8 +61,8 @@ class ClosedLoop {
 
   void run(double seconds, Samples& samples) {
     send(0);
-    run_until(Clock::now() + 30s, [this] { return finished_ > 0; });
-    if (finished_ == 0) throw std::runtime_error("a request gets no result within 30 s");
+    run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
+    if (times_ms_.empty()) throw std::runtime_error("a request gets no result within 30 s");
     for (std::size_t client = 1; client < sent_.size(); ++client) send(client);
     run_until(Clock::now() + warm_up, [] { return false; });
     times_ms_.clear();
@@ -94,19 +94,16 @@ class ClosedLoop {
   }
 
   void finish(std::size_t client) {
-    const std::chrono::duration<double, std::milli> time = Clock::now() - sent_[client];
-    times_ms_.push_back(time.count());
-    ++finished_;
+    times_ms_.push_back(in_ms(Clock::now() - sent_[client]));
     send(client);
   }
 
-  ScratchFolder scratch_;
+  TemporaryFolder scratch_;
   asio::io_context io_{1};
   /// Without work, the io_context would not sleep, and this thread would keep a CPU busy.
   asio::executor_work_guard<asio::io_context::executor_type> work_guard_{io_.get_executor()};
   std::vector<Clock::time_point> sent_;
   std::vector<double> times_ms_;
-  std::size_t finished_ = 0;
   std::unique_ptr<Service> service_;  // ends first
 };
 

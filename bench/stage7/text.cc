@@ -15,6 +15,7 @@
 #include "bench/samples.h"
 #include "bench/stage7/table.h"
 #include "bench/stage7/typing.h"
+#include "runtime/temporary_folder.h"
 #include "runtime/terminal/text_table.h"
 #include "stage7-crdt-bft/api/solution.h"
 
@@ -127,9 +128,9 @@ using Table = std::map<std::string, Costs>;
 
 /// Measures all libraries with this session.
 Table measure(const EditingTrace& typing, const Stage7& options) {
-  const ScratchFolder scratch(options.folder / "bench-7-text");
+  const TemporaryFolder scratch(options.folder);
   const auto file_for = [&](Unit unit) {
-    return scratch.path() + (unit == Unit::utf16 ? "/utf16.json" : "/characters.json");
+    return scratch.path() / (unit == Unit::utf16 ? "utf16.json" : "characters.json");
   };
   for (const Unit unit : {Unit::utf16, Unit::characters}) {
     write(convert_indices(unit, typing), file_for(unit));

@@ -1,7 +1,6 @@
 #include "bench/stage7/typing.h"
 
 #include <algorithm>
-#include <fstream>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
@@ -116,9 +115,7 @@ void write(const EditingTrace& typing, const std::filesystem::path& file) {
     patches.push_back({index, erased, inserted});
   }
   const nlohmann::json json = {{"endContent", typing.end}, {"txns", {{{"patches", patches}}}}};
-  std::ofstream out(file);
-  out << json;
-  if (!out.flush()) throw std::runtime_error("cannot write " + file.string());
+  write_file(file, json.dump());
 }
 
 }  // namespace octet::bench

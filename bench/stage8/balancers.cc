@@ -13,6 +13,7 @@
 #include "bench/stage8/table.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
+#include "runtime/temporary_folder.h"
 #include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
@@ -20,12 +21,12 @@ namespace {
 
 using Arguments = std::vector<std::string>;
 
-std::string nginx_config(const ScratchFolder& scratch, const std::string& name, int workers,
+std::string nginx_config(const TemporaryFolder& scratch, const std::string& name, int workers,
                          const std::string& http) {
-  const std::string temporary = scratch.path() + "/" + name;
+  const std::string temporary = scratch.path() / name;
   std::filesystem::create_directories(temporary);
-  return scratch.write(
-      name + ".conf",
+  return write_file(
+      temporary + ".conf",
       fmt::format("worker_processes {0}; daemon off; pid {1}/pid; error_log {1}/log crit;\n"
                   "worker_rlimit_nofile 20000; events {{ worker_connections 8192; }}\n"
                   "http {{ access_log off; keepalive_requests 1000000000;\n"
@@ -71,7 +72,7 @@ void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Sa
 
 using Ports = std::vector<std::uint16_t>;
 
-void start_servers(Fleet& fleet, const ScratchFolder& scratch, const Ports& ports) {
+void start_servers(Fleet& fleet, const TemporaryFolder& scratch, const Ports& ports) {
   std::string servers;
   for (const std::uint16_t port : ports) {
     servers += fmt::format(
@@ -84,7 +85,7 @@ void start_servers(Fleet& fleet, const ScratchFolder& scratch, const Ports& port
 
 // The commands of the balancers. Each listens at its port, and has these servers.
 
-Arguments nginx(const ScratchFolder& scratch, std::uint16_t port, const Ports& ports) {
+Arguments nginx(const TemporaryFolder& scratch, std::uint16_t port, const Ports& ports) {
   std::string upstream;
   for (const std::uint16_t server : ports) {
     upstream += fmt::format("server 127.0.0.1:{}; ", server);
@@ -97,7 +98,7 @@ Arguments nginx(const ScratchFolder& scratch, std::uint16_t port, const Ports& p
   return {"nginx", "-c", nginx_config(scratch, "balancer", 2, http)};
 }
 
-Arguments haproxy(const ScratchFolder& scratch, std::uint16_t port, const Ports& ports) {
+Arguments haproxy(const TemporaryFolder& scratch, std::uint16_t port, const Ports& ports) {
   std::string config = fmt::format(
       "global\n  maxconn 8000\n  nbthread 2\ndefaults\n  mode http\n  timeout connect 2s\n"
       "  timeout client 30s\n  timeout server 30s\n  http-reuse always\n"
@@ -107,7 +108,7 @@ Arguments haproxy(const ScratchFolder& scratch, std::uint16_t port, const Ports&
   for (const std::uint16_t server : ports) {
     config += fmt::format("  server s{0} 127.0.0.1:{0}\n", server);
   }
-  return {"haproxy", "-db", "-f", scratch.write("haproxy.cfg", config)};
+  return {"haproxy", "-db", "-f", write_file(scratch.path() / "haproxy.cfg", config)};
 }
 
 Arguments octet_balancer(const std::string& program, std::uint16_t port, const Ports& ports) {
@@ -121,7 +122,7 @@ Arguments octet_balancer(const std::string& program, std::uint16_t port, const P
 }  // namespace
 
 std::string compare_balancers(const Stage8& options) {
-  const ScratchFolder scratch(options.folder / "bench-8");
+  const TemporaryFolder scratch(options.folder);
   Fleet fleet;
   const Ports servers = free_ports(3);
   start_servers(fleet, scratch, servers);

@@ -47,7 +47,7 @@ void add_requests(plot::Timeline& timeline, const Load& load, Clock::time_point 
     ++timeline.seconds[second].offered;
     if (request.is_served()) ++timeline.seconds[second].goodput;
     if (request.has_failed()) continue;
-    latencies_ms[second].push_back(1000 * in_seconds(request.end - request.due));
+    latencies_ms[second].push_back(in_ms(request.end - request.due));
   }
   for (auto& [second, latencies] : latencies_ms) {
     std::ranges::sort(latencies);

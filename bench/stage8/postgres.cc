@@ -21,6 +21,7 @@
 #include "runtime/process/child_process.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
+#include "runtime/temporary_folder.h"
 #include "runtime/terminal/text_table.h"
 
 namespace octet::bench {
@@ -30,13 +31,14 @@ constexpr std::uint16_t port = 18'140;  // of our balancer; 18,151 to 18,153 are
 constexpr std::uint16_t primary_port = port + 11;
 
 /// PgBouncer with its defaults, except that it lends a connection for one transaction only.
-std::vector<std::string> bouncer(const ScratchFolder& scratch, std::uint16_t listens_at) {
+std::vector<std::string> bouncer(const TemporaryFolder& scratch, std::uint16_t listens_at) {
   const std::string config = fmt::format(
       "[databases]\n* = host=127.0.0.1 port={} user=notes dbname=notes\n"
       "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\nauth_type = any\n"
       "pool_mode = transaction\ndefault_pool_size = 20\nmax_client_conn = 2000\n",
       primary_port, listens_at);
-  std::vector<std::string> command = {"/usr/sbin/pgbouncer", scratch.write("bouncer.ini", config)};
+  std::vector<std::string> command = {"/usr/sbin/pgbouncer",
+                                      write_file(scratch.path() / "bouncer.ini", config)};
   if (geteuid() == 0) command.insert(command.begin() + 1, {"-u", "postgres"});
   return command;
 }
@@ -58,55 +60,48 @@ class PostgresSystems {
  public:
   /// `service` is the program service.cc of stage 8. Throws std::runtime_error if a program is
   /// missing or fails.
-  explicit PostgresSystems(const std::string& service);
+  explicit PostgresSystems(const std::string& service)
+      : all_({{"primary", primary_port}, {"pgbouncer", free_port()}, {"octet", port}}) {
+    // PostgreSQL refuses to run as root, so its own user must be able to reach the databases.
+    std::filesystem::permissions(folder(), std::filesystem::perms(0755));
+    processes_.start("PostgreSQL", {service, "databases", "--data", scratch_.path(), "--port",
+                                    std::to_string(port)});
+    processes_.start("pgbouncer", bouncer(scratch_, all_[1].port));
+    for (const System& system : all_) processes_.wait_for(system.port);
+    fill();
+  }
+
   ~PostgresSystems() { processes_.stop("PostgreSQL"); }
   PostgresSystems(const PostgresSystems&) = delete;
   PostgresSystems& operator=(const PostgresSystems&) = delete;
 
   const std::vector<System>& all() const { return all_; }
 
-  /// Runs pgbench and returns what it says, even if it fails.
-  std::string pgbench(const System& system, const std::vector<std::string>& options) const;
-
   /// For scripts of pgbench.
-  const ScratchFolder& scratch() const { return scratch_; }
+  const std::filesystem::path& folder() const { return scratch_.path(); }
 
  private:
-  void fill();
+  /// The tables go through our balancer, which waits for the primary. The replicas come a moment
+  /// later.
+  void fill() {
+    std::vector<std::string> command = client("pgbench", port);
+    command.insert(command.end(), {"--initialize", "--quiet", "notes"});
+    output_of(command);
+    command = client("psql", primary_port);
+    command.insert(command.end(), {"-Atc", "select count(*) from pg_stat_replication", "notes"});
+    while (output_of(command) != "2\n") {
+      stop_if_interrupted();
+      std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    }
+  }
 
-  ScratchFolder scratch_;
+  TemporaryFolder scratch_;
   Fleet processes_;
   std::vector<System> all_;
 };
 
-/// The databases are in the folder for temporary files, because their user can reach it. PostgreSQL
-/// refuses to run as root.
-PostgresSystems::PostgresSystems(const std::string& service)
-    : scratch_(std::filesystem::temp_directory_path() / fmt::format("octet-bench-{}", getpid())),
-      all_({{"primary", primary_port}, {"pgbouncer", free_port()}, {"octet", port}}) {
-  processes_.start("PostgreSQL", {service, "databases", "--data", scratch_.path(), "--port",
-                                  std::to_string(port)});
-  processes_.start("pgbouncer", bouncer(scratch_, all_[1].port));
-  for (const System& system : all_) processes_.wait_for(system.port);
-  fill();
-}
-
-/// The tables go through our balancer, which waits for the primary. The replicas come a moment
-/// later.
-void PostgresSystems::fill() {
-  std::vector<std::string> command = client("pgbench", port);
-  command.insert(command.end(), {"--initialize", "--quiet", "notes"});
-  output_of(command);
-  command = client("psql", primary_port);
-  command.insert(command.end(), {"-Atc", "select count(*) from pg_stat_replication", "notes"});
-  while (output_of(command) != "2\n") {
-    stop_if_interrupted();
-    std::this_thread::sleep_for(std::chrono::milliseconds(200));
-  }
-}
-
-std::string PostgresSystems::pgbench(const System& system,
-                                     const std::vector<std::string>& options) const {
+/// Runs pgbench and returns what it says, even if it fails.
+std::string pgbench(const System& system, const std::vector<std::string>& options) {
   Launch launch{.command = client("pgbench", system.port),
                 .output = Launch::Output::pipe,
                 .errors = Launch::Output::pipe};
@@ -125,11 +120,9 @@ struct Throughput {
   std::string refusal;               // of the server, if it does not take so many clients
 };
 
-void measure(const PostgresSystems& systems, const System& system, int clients, double seconds,
-             Throughput& speeds) {
-  const std::string output =
-      systems.pgbench(system, {"--select-only", fmt::format("--client={}", clients),
-                               fmt::format("--time={:.0f}", seconds)});
+void measure(const System& system, int clients, double seconds, Throughput& speeds) {
+  const std::string output = pgbench(system, {"--select-only", fmt::format("--client={}", clients),
+                                              fmt::format("--time={:.0f}", seconds)});
   std::smatch found;
   if (std::regex_search(output, found, std::regex("FATAL: +(.*)"))) {
     speeds.refusal = found[1];
@@ -151,7 +144,7 @@ void add_row(TextTable& table, int clients, const std::string& name, const Throu
             as_text(relative));
 }
 
-constexpr int analysis_clients = 500;  // clients
+constexpr int analysis_clients = 500;
 constexpr const char* analysis =
     "select aid % 10 as region, count(*), avg(aid), variance(aid) from pgbench_accounts "
     "group by region;\n";
@@ -162,12 +155,11 @@ struct Runs {
 };
 
 /// Each client connects when its turn comes, so one that is refused does not stop the others.
-void measure_analysis(const PostgresSystems& systems, const System& system, const std::string& file,
-                      Runs& runs) {
+void measure_analysis(const System& system, const std::string& file, Runs& runs) {
   const auto begin = std::chrono::steady_clock::now();
   const std::string output =
-      systems.pgbench(system, {"--connect", "--transactions=1", "--jobs=50", "--file=" + file,
-                               fmt::format("--client={}", analysis_clients)});
+      pgbench(system, {"--connect", "--transactions=1", "--jobs=50", "--file=" + file,
+                       fmt::format("--client={}", analysis_clients)});
   const std::chrono::duration<double> time = std::chrono::steady_clock::now() - begin;
   std::smatch found;
   if (!std::regex_search(output, found, std::regex("actually processed: ([0-9]+)"))) {
@@ -187,7 +179,7 @@ std::string compare_poolers(const Stage8& options) {
       for (const System& system : systems.all()) {
         fmt::print(stderr, "round {} of {}, {} clients, {}\n", round, options.rounds, clients,
                    system.name);
-        measure(systems, system, clients, options.seconds, all[{clients, system.name}]);
+        measure(system, clients, options.seconds, all[{clients, system.name}]);
       }
     }
   }
@@ -208,12 +200,12 @@ std::string compare_poolers(const Stage8& options) {
 
 std::string analyse_in_parallel(const Stage8& options) {
   const PostgresSystems systems(options.service);
-  const std::string file = systems.scratch().write("analysis.sql", analysis);
+  const std::string file = write_file(systems.folder() / "analysis.sql", analysis);
   std::map<std::string, Runs> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const System& system : systems.all()) {
       fmt::print(stderr, "round {} of {}, {}\n", round, options.rounds, system.name);
-      measure_analysis(systems, system, file, all[system.name]);
+      measure_analysis(system, file, all[system.name]);
     }
   }
   fmt::print("\n{} clients, each with one statement that reads 100,000 rows\n", analysis_clients);

@@ -1,9 +1,10 @@
 #include "bench/stage8/served.h"
 
 #include <algorithm>
-#include <chrono>
 #include <numeric>
 #include <stdexcept>
+
+#include "bench/samples.h"
 
 namespace octet::bench {
 
@@ -15,7 +16,7 @@ LoadStats served(std::span<const RequestRecord> ended, double seconds) {
       all.failed.push_back(sent);
       continue;
     }
-    latencies.push_back(std::chrono::duration<double, std::milli>(sent.end - sent.due).count());
+    latencies.push_back(in_ms(sent.end - sent.due));
     all.kilobytes_per_second += static_cast<double>(sent.bytes) / 1000 / seconds;
   }
   if (latencies.empty()) throw std::runtime_error("all requests have failed: " + ended[0].problem);
