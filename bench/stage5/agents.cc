@@ -147,18 +147,22 @@ void Agents::run_for(double seconds) {
   const auto time =
       std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
   const Clock::time_point end = Clock::now() + time;
-  wait_until([end] { return Clock::now() >= end; }, "");
+  while (Clock::now() < end) poll();
 }
 
 void Agents::wait_until(const std::function<bool()>& condition, const std::string& what) {
   const Clock::time_point deadline = Clock::now() + timeout;
   while (!condition()) {
-    stop_if_interrupted();
     if (Clock::now() > deadline)
       throw std::runtime_error(fmt::format("{}: {}", system_.name, what));
-    io_.run_one_for(20ms);
-    if (io_.stopped()) io_.restart();
+    poll();
   }
+}
+
+void Agents::poll() {
+  stop_if_interrupted();
+  io_.run_one_for(20ms);
+  if (io_.stopped()) io_.restart();
 }
 
 }  // namespace octet::bench

@@ -55,6 +55,7 @@ class Agents {
   bool has_converged() const;
   void run_for(double seconds);
   void wait_until(const std::function<bool()>& condition, const std::string& what);
+  void poll();
 
   System system_;
   int count_;
