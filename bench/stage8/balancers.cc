@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <cmath>
 #include <map>
 #include <regex>
 #include <stdexcept>
@@ -51,9 +52,9 @@ double milliseconds(const std::string& text) {
 
 void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Samples& figures) {
   const CpuTime used(balancer);
-  const std::string output =
-      output_of({"wrk", "-t1", fmt::format("-c{}", clients), fmt::format("-d{:.0f}s", seconds),
-                 "--latency", fmt::format("http://127.0.0.1:{}/", port)});
+  const std::string output = output_of({"wrk", "-t1", fmt::format("-c{}", clients),
+                                        fmt::format("-d{:.0f}s", std::ceil(seconds)), "--latency",
+                                        fmt::format("http://127.0.0.1:{}/", port)});
   std::smatch found;
   if (!std::regex_search(output, found, std::regex("Requests/sec: *([0-9.]+)"))) {
     throw std::runtime_error("wrk printed no result");

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <cmath>
 #include <cstdint>
 #include <filesystem>
 #include <map>
@@ -122,7 +123,7 @@ struct Throughput {
 
 void measure(const System& system, int clients, double seconds, Throughput& speeds) {
   const std::string output = pgbench(system, {"--select-only", fmt::format("--client={}", clients),
-                                              fmt::format("--time={:.0f}", seconds)});
+                                              fmt::format("--time={:.0f}", std::ceil(seconds))});
   std::smatch found;
   if (std::regex_search(output, found, std::regex("FATAL: +(.*)"))) {
     speeds.refusal = found[1];
