@@ -65,11 +65,12 @@ double lookup_ns(const Candidate& candidate, const std::vector<std::string>& key
   Owners owners(block);
   std::size_t done = 0;
   double taken_s = 0;
-  for (const std::clock_t start = std::clock(); taken_s < measurement_s;
-       taken_s = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC) {
+  const std::clock_t start = std::clock();
+  while (taken_s < measurement_s) {
     const std::size_t first = done % (keys.size() - block);
     candidate.owners(std::span(keys).subspan(first, block), owners);
     done += block;
+    taken_s = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
   }
   return taken_s * 1e9 / static_cast<double>(done);
 }

@@ -13,6 +13,7 @@
 #include "bench/interrupt.h"
 #include "bench/samples.h"
 #include "bench/stage5/table.h"
+#include "runtime/check.h"
 #include "runtime/sim/work.h"
 #include "runtime/sim/world.h"
 #include "runtime/terminal/text_table.h"
@@ -34,6 +35,7 @@ constexpr sim::NetworkOptions jittered_latency = {.min_latency = 100us, .max_lat
 
 /// Groups 1 to `groups` own the shards in turn.
 shards::Config config_with(std::uint32_t groups) {
+  OCTET_CHECK(groups > 0, "every shard needs an owner");
   shards::Config config{.controllers = {1, 2, 3}, .groups = {}, .initial_map = {}};
   for (std::uint32_t id = 1; id <= groups; ++id) {
     config.groups[id] = {10 * id + 1, 10 * id + 2, 10 * id + 3};

@@ -40,7 +40,7 @@ std::vector<std::string> all_words() {
 void write_text(const std::filesystem::path& path, std::uint64_t bytes) {
   const std::vector<std::string> words = all_words();
   std::ofstream file(path, std::ios::binary);
-  std::mt19937_64 random(1);
+  std::mt19937_64 random(1);  // NOLINT(bugprone-random-generator-seed): always the same text
   std::string piece;
   std::size_t in_line = 0;
   for (std::uint64_t left = bytes; left > 0 && file; left -= piece.size(), piece.clear()) {
