@@ -57,9 +57,11 @@ void show_deadline(const Project& project, plan::Date today) {
 bool is_outdated(const StageFolder& stage, const SavedGrades& saved) {
   const auto graded = saved.saved_at(stage.number);
   const fs::path folder = stage.folder / name_of(SolutionKind::starter);
+  std::error_code broken_link;  // Emacs locks a file with one
   return graded &&
-         std::ranges::any_of(fs::recursive_directory_iterator(folder),
-                             [&](const auto& file) { return file.last_write_time() > *graded; });
+         std::ranges::any_of(fs::recursive_directory_iterator(folder), [&](const auto& file) {
+           return file.last_write_time(broken_link) > *graded;
+         });
 }
 
 std::string advice(const StageFolder& stage, const std::optional<Grade>& grade) {
