@@ -176,7 +176,6 @@ void write_stubs(const std::filesystem::path& folder, const std::vector<std::str
   std::string includes;
   for (const std::string& header : headers) {
     const std::string text = read_file(header);
-    if (text.empty()) throw ParseError(fmt::format("cannot read {}", header));
     std::ranges::move(read_interface(text, header).scopes, std::back_inserter(interface.scopes));
     includes += fmt::format("#include \"{}\"\n", header);
   }
@@ -196,7 +195,7 @@ int main(int argc, char** argv) {
   }
   try {
     octet::stubs::write_stubs(argv[1], {argv + 2, argv + argc});
-  } catch (const octet::stubs::ParseError& problem) {
+  } catch (const std::runtime_error& problem) {
     fmt::print(stderr, "{}\n", problem.what());
     return 1;
   }
