@@ -67,8 +67,8 @@ Trace replicas(bool loses_its_disk) {
               .plan = {"15 of 100 messages are lost, 15 come twice", "node 2 crashes at 500 ms",
                        loses_its_disk ? "node 2 restarts at 900 ms with an empty disk"
                                       : "node 2 restarts at 900 ms"},
-              .replay = loses_its_disk ? "build/dev/tools/view/view_example failing run.jsonl"
-                                       : "build/dev/tools/view/view_example passing run.jsonl",
+              .replay = fmt::format("build/dev/tools/shared/view/view_example {} run.jsonl",
+                                    loses_its_disk ? "failing" : "passing"),
               .nodes = world.ids(),
               .clients = world.clients(),
               .end = world.now(),
@@ -148,7 +148,7 @@ Trace faulty_run(std::uint32_t requests) {
           .world = "simulator",
           .seed = seed,
           .plan = {"10 of 100 messages are lost, 10 come twice", "two parts", "a crash", "a pause"},
-          .replay = "build/dev/tools/view/view_example faulty run.jsonl",
+          .replay = "build/dev/tools/shared/view/view_example faulty run.jsonl",
           .nodes = world.ids(),
           .clients = world.clients(),
           .groups = {{"left", {1, 2}}, {"right", {3, 4, 5}}},
