@@ -136,16 +136,11 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
                                   const FileLock& /*lock*/) {
   BuildLog log(project);
   configure(project, request.preset, log);
-  Command command = {"ninja",
-                     "-C",
-                     build_folder(project, request.preset),
-                     "-j",
-                     std::to_string(build_jobs()),
-                     "-k",
-                     request.keeps_going ? "0" : "1"};
-  command.insert(command.begin(), request.wrapper.begin(), request.wrapper.end());
+  Command command = request.wrapper;
+  add_words(command, {"ninja", "-C", build_folder(project, request.preset)});
+  add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
   if (!request.target.empty()) command.push_back(request.target);
-  command.insert(command.end(), request.files.begin(), request.files.end());
+  add_words(command, request.files);
   setenv("NINJA_STATUS", "[%f/%t] ", 1);
   std::map<std::string, CompilerErrors> errors;  // by the file that was not made
   CompilerErrors* current = nullptr;

@@ -59,10 +59,10 @@ void probe_program(const fs::path& probe_4_program) {
 /// Tells the grader what it grades, so that the commands in its reports run the same code.
 void add_solution(Command& grader, const StageFolder& stage, const GraderRequest& request) {
   if (!request.program.empty()) {
-    grader.insert(grader.end(), {"--solution=program", "--source", shell_quote(request.program)});
+    add_words(grader, {"--solution=program", "--source", shell_quote(request.program)});
     return;
   }
-  grader.insert(grader.end(), {"--solution", name_of(request.kind)});
+  add_words(grader, {"--solution", name_of(request.kind)});
   if (request.on_reference) grader.emplace_back("--on-reference");
   if (!started_parts(stage).empty()) grader.emplace_back("--begun");
   if (request.sanitizer.empty() || request.sanitizer == "debug") return;

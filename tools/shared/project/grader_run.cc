@@ -44,7 +44,7 @@ Grade GraderRun::grade() const {
 GraderRun run_grader(Command grader, GraderOutput output) {
   const TemporaryFolder folder;
   const std::filesystem::path file = folder.path() / "results.json";
-  grader.insert(grader.end(), {"--json", file});
+  add_words(grader, {"--json", file});
   const Captured ended =
       output == GraderOutput::shown ? Captured{run(grader), ""} : capture(grader);
   GraderRun ran{ended.status, ended.output, try_read_file(file).value_or("")};
@@ -55,7 +55,7 @@ GraderRun run_grader(Command grader, GraderOutput output) {
 }
 
 void add_each(Command& grader, const char* option, const std::vector<std::string>& values) {
-  for (const std::string& value : values) grader.insert(grader.end(), {option, value});
+  for (const std::string& value : values) add_words(grader, {option, value});
 }
 
 }  // namespace octet::lab

@@ -18,8 +18,8 @@ trace::Trace record(const Job& job) {
   fs::create_directories(job.folder);
   lab::Command command = job.grader;
   command.insert(command.begin(), {"env", fmt::format("OCTET_VARIANT={}", job.variant)});
-  command.insert(command.end(), {"--test", job.test, "--seed", std::to_string(job.seed), "--traces",
-                                 job.folder, "--keep-passing"});
+  lab::add_words(command, {"--test", job.test, "--seed", std::to_string(job.seed), "--traces",
+                           job.folder, "--keep-passing"});
   const lab::Captured graded = lab::capture(command);
   if (graded.status > 1) throw lab::UsageError(lab::last_line(graded.output));
   std::ifstream in(job.trace_file(), std::ios::binary);

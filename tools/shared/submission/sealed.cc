@@ -28,7 +28,7 @@ Command some_files_in(const fs::path& path) {
 bool can_read_one(const jail::Jail& jail, const Command& files) {
   constexpr int none_is_readable = 7;
   Command command = {"sh", "-c", R"(for file; do true <"$file" && exit; done; exit 7)", "sh"};
-  command.insert(command.end(), files.begin(), files.end());
+  add_words(command, files);
   const Captured ran = capture(jail::jailed(command, jail));
   if (ran.status == 0 || ran.status == none_is_readable) return ran.status == 0;
   throw NoResult("this machine cannot start a jail: " + last_line(ran.output));

@@ -9,6 +9,11 @@ namespace octet::lab {
 
 using Command = std::vector<std::string>;
 
+/// Appends to a command.
+inline void add_words(Command& command, const Command& words) {
+  command.insert(command.end(), words.begin(), words.end());
+}
+
 /// The functions that run a command throw std::system_error if it cannot be started.
 
 /// Runs a command with our stdin, stdout and stderr. Returns its exit status, or 128 plus the

@@ -50,8 +50,8 @@ Measurements Solution::measure(std::uint64_t seed) const {
   }
   if (!grader_) return found;
   lab::Command command = grader_->command();
-  command.insert(command.end(), {"--seed", std::to_string(seed)});
-  command.insert(command.end(), selection_.begin(), selection_.end());
+  lab::add_words(command, {"--seed", std::to_string(seed)});
+  lab::add_words(command, selection_);
   const lab::Grade grade = lab::run_grader(command).grade();
   for (const lab::TestResult& test : grade.tests) {
     if (test.passed) found.tests.push_back({test.name, test.part, test.work, test.steps});

@@ -63,7 +63,7 @@ lab::GraderProgram build_variants(const lab::Project& project, const lab::StageF
 
 lab::Grade grade_variant(const lab::GraderProgram& grader, int number, const lab::Command& tests) {
   lab::Command command = {"env", fmt::format("OCTET_VARIANT={}", number)};
-  command.insert(command.end(), grader.command().begin(), grader.command().end());
+  lab::add_words(command, grader.command());
   lab::add_each(command, "--test", tests);
   return lab::run_grader(command).grade();
 }

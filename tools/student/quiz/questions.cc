@@ -89,8 +89,8 @@ std::vector<Question> make_questions(lab::Command grader, const lab::StageFolder
   const std::vector<std::string> names = tests_to_repeat(stage, grade, seed);
   if (names.empty()) return {};
   const TemporaryFolder traces;
-  grader.insert(grader.end(),
-                {"--seed", std::to_string(seed), "--traces", traces.path(), "--keep-passing"});
+  lab::add_words(grader,
+                 {"--seed", std::to_string(seed), "--traces", traces.path(), "--keep-passing"});
   lab::add_each(grader, "--test", names);
   const Grade repeated = lab::run_grader(grader).grade();
 

@@ -57,27 +57,12 @@ Command subjects(const Project& project, const StageFolder& stage, const Options
           "--kv-node",  demo(store, "kv_node"),  "--kv-gateway", demo(store, "kv_gateway")};
 }
 
-int bench_runtime(const Project& project, const Options& options) {
-  build(project, {.preset = options.preset(),
-                  .target = "bench_runtime",
-                  .folder = "bench/",
-                  .owner = "the benchmark"});
-  return run({build_folder(project, options.preset()) / "bench/runtime/bench_runtime"});
-}
-
-/// Measures this very program, in which the checker is always optimized.
-int bench_histories(const Project& project) {
-  build(
-      project,
-      {.preset = "dev", .target = "bench_histories", .folder = "bench/", .owner = "the benchmark"});
-  return run({build_folder(project, "dev") / "bench/histories/bench_histories",
-              fs::read_symlink("/proc/self/exe")});
-}
-
-int bench_build(const Project& project, const Options& options) {
-  Command command = {project.root() / "bench/build-time"};
-  command.insert(command.end(), options.forwarded.begin(), options.forwarded.end());
-  exec(command);
+/// Builds a benchmark that belongs to no stage, and returns its path.
+fs::path build_other(const Project& project, const std::string& name, const char* preset) {
+  const std::string target = "bench_" + name;
+  build(project,
+        {.preset = preset, .target = target, .folder = "bench/", .owner = "the benchmark"});
+  return build_folder(project, preset) / "bench" / name / target;
 }
 
 int run_bench(const Project& project, Options options) {
@@ -88,23 +73,25 @@ int run_bench(const Project& project, Options options) {
   if (options.on_reference && options.stage != "8")
     throw UsageError("--on-reference is only for stage 8");
   if (options.on_reference) check_reference(project, "4d");
-  if (options.stage == "build") return bench_build(project, options);
+  if (options.stage == "build") {
+    options.forwarded.insert(options.forwarded.begin(), project.root() / "bench/build-time");
+    exec(options.forwarded);
+  }
   install_packages(project, {"bench.txt", "bench-" + options.stage + ".txt"});
-  if (options.stage == "runtime") return bench_runtime(project, options);
-  if (options.stage == "histories") return bench_histories(project);
+  if (options.stage == "runtime") return run({build_other(project, "runtime", options.preset())});
+  if (options.stage == "histories") {  // measures this program, whose checker is always optimized
+    return run({build_other(project, "histories", "dev"), fs::read_symlink("/proc/self/exe")});
+  }
   const StageFolder stage = project.stage(options.stage);
   options.starter |= options.on_reference || !fs::exists(stage.folder / "reference");
   Command command = {build_bench(project, stage, options)};
-  const auto add = [&](const Command& words) {
-    command.insert(command.end(), words.begin(), words.end());
-  };
-  add(options.forwarded);
-  add(subjects(project, stage, options));
-  if (stage.number == 8 && options.quick) add({"--quick"});
+  add_words(command, options.forwarded);
+  add_words(command, subjects(project, stage, options));
+  if (stage.number == 8 && options.quick) add_words(command, {"--quick"});
   if (stage.number <= 2) return run(command);  // they need no files
-  if (stage.number > 3) add({"--folder", project.state()});
+  if (stage.number > 3) add_words(command, {"--folder", project.state()});
   const fs::path page = project.state() / fmt::format("bench-{}.html", stage.number);
-  add({"--page", options.page.empty() ? page.string() : options.page});
+  add_words(command, {"--page", options.page.empty() ? page.string() : options.page});
   return run(command);
 }
 

@@ -44,7 +44,7 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
   grader.emplace_back("--solution=submission");
   // Gradescope's folder does not exist on the student's machine.
   if (job.settings.gradescope.empty()) {
-    grader.insert(grader.end(), {"--source", printable_line(shell_quote(job.submission))});
+    add_words(grader, {"--source", printable_line(shell_quote(job.submission))});
   }
   return grade_with(job, grader);
 }

@@ -48,10 +48,10 @@ void link_latest_failure(const Project& project, const Grade& grade) {
 
 Command grading_command(Command command, const GradingJob& job, const fs::path& traces) {
   const auto pass = [&](const char* option, const std::string& value) {
-    if (!value.empty()) command.insert(command.end(), {option, value});
+    if (!value.empty()) add_words(command, {option, value});
   };
-  command.insert(command.end(), job.settings.forwarded.begin(), job.settings.forwarded.end());
-  command.insert(command.end(), job.selection.seeds.begin(), job.selection.seeds.end());
+  add_words(command, job.settings.forwarded);
+  add_words(command, job.selection.seeds);
   pass("--junit", job.settings.junit);
   pass("--gradescope", job.settings.gradescope);
   pass("--json", job.settings.json);
@@ -98,7 +98,7 @@ void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
         job.project, job.stage,
         {.kind = job.build.kind, .parts = {test->part}, .sanitizer = "address"});
     Command command = program.command();
-    command.insert(command.end(), {"--test", test->name, "--seed", std::to_string(test->seed)});
+    add_words(command, {"--test", test->name, "--seed", std::to_string(test->seed)});
     run(command);
   } catch (const Failure& problem) {
     fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());

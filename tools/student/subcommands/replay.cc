@@ -5,6 +5,7 @@
 
 #include "tools/shared/project/any_language.h"
 #include "tools/shared/project/grader_program.h"
+#include "tools/shared/project/grader_run.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/replay/record.h"
 #include "tools/shared/replay/steps.h"
@@ -31,22 +32,14 @@ struct Options {
 int debug(const replay::Job& job, const std::string& part, std::optional<std::uint64_t> until) {
   if (!is_installed("gdb")) throw Failure("gdb is not installed: sudo apt-get install gdb");
   Command command = {"gdb", "-q"};
-  const auto add_gdb_command = [&](const char* words) {
-    command.insert(command.end(), {"-ex", words});
-  };
-  if (until) {
-    add_gdb_command("break octet::sim::stop_here");
-    add_gdb_command("run");
-    add_gdb_command("eval \"tbreak %s::%s\", class_name, function");
-    add_gdb_command("delete 1");
-    add_gdb_command("continue");
-  } else {
-    add_gdb_command("run");
-  }
+  const Command to_handler = {"break octet::sim::stop_here", "run",
+                              "eval \"tbreak %s::%s\", class_name, function", "delete 1",
+                              "continue"};
+  add_each(command, "-ex", until ? to_handler : Command{"run"});
   const std::string program = job.grader.front() + (part == my_tests_id ? "" : "." + part);
-  command.insert(command.end(), {"--args", program, "--run-one", job.test, "--seed",
-                                 std::to_string(job.seed), "--traces", job.folder, "--keep-passing",
-                                 "--stop-at", std::to_string(until.value_or(0))});
+  add_words(command, {"--args", program, "--run-one", job.test, "--seed", std::to_string(job.seed),
+                      "--traces", job.folder, "--keep-passing", "--stop-at",
+                      std::to_string(until.value_or(0))});
   return run(command);
 }
 

@@ -51,7 +51,7 @@ int run_demo(const Project& project, const Options& options) {
     install_packages(project, {app_of(stage, options.demo) / ("packages-" + word + ".txt")});
   }
   Command command = {build_demo(project, stage, options.kind, options.demo)};
-  command.insert(command.end(), options.arguments.begin(), options.arguments.end());
+  add_words(command, options.arguments);
   exec(command);
 }
 

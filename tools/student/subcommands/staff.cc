@@ -17,7 +17,7 @@ void define(CLI::App& app, const CLI::App*& parsed) {
 int exec_staff(const char* subcommand, const Project& project, const CLI::App* parsed) {
   build(project, {.target = "lab_staff", .folder = "tools/", .owner = "the program of the staff"});
   Command command = {build_folder(project, "dev") / "tools/lab_staff", subcommand};
-  for (const std::string& word : parsed->remaining()) command.push_back(word);
+  add_words(command, parsed->remaining());
   exec(command);
 }
 

@@ -40,27 +40,27 @@ int up(const Project& project, const Options& options) {
   if (is_store_ours) check_reference(project, is_sharded ? "5h" : "4d");
   const SolutionKind cache_kind = has_reference(project, "1b") ? store_kind : SolutionKind::starter;
   Command command = {build_demo(project, stage, options.kind, "service")};
-  const auto add = [&](const Command& words) {
-    command.insert(command.end(), words.begin(), words.end());
-  };
   // Both the store and the box office have their own data format.
   const std::string owner(store_kind == options.kind ? name_of(store_kind) : "on-reference");
   const std::filesystem::path data = project.state() / "service" / owner;
-  add({"--data", is_sharded ? data / "shards" : data});
-  add({"--listen", (options.is_open ? "*:" : "") + std::to_string(options.port)});
+  add_words(command, {"--data", is_sharded ? data / "shards" : data});
+  add_words(command, {"--listen", (options.is_open ? "*:" : "") + std::to_string(options.port)});
   const char* const secret = std::getenv("OCTET_SECRET");  // which protects the dashboard's buttons
   const bool opens_dashboard = options.is_open && secret != nullptr && *secret != '\0';
-  add({"--dashboard", (opens_dashboard ? "*:" : "") + std::to_string(options.port + 1)});
-  if (options.is_open) add({"--open"});
-  if (options.has_netns) add({"--netns"});
-  add({"--algorithm", options.algorithm, "--database", options.database});
-  add(options.forwarded);
-  add({"--kv-server", build_demo(project, project.stage("1"), cache_kind, "kv_server")});
-  if (options.https) add({"--tls", data / "tls"});
+  add_words(command,
+            {"--dashboard", (opens_dashboard ? "*:" : "") + std::to_string(options.port + 1)});
+  if (options.is_open) add_words(command, {"--open"});
+  if (options.has_netns) add_words(command, {"--netns"});
+  add_words(command, {"--algorithm", options.algorithm, "--database", options.database});
+  add_words(command, options.forwarded);
+  add_words(command,
+            {"--kv-server", build_demo(project, project.stage("1"), cache_kind, "kv_server")});
+  if (options.https) add_words(command, {"--tls", data / "tls"});
   if (options.database != "postgres") {
     const std::string nodes = is_sharded ? "shards" : "kv";
-    add({"--kv-node", build_demo(project, store, store_kind, nodes + "_node")});
-    add({"--kv-gateway", build_demo(project, store, store_kind, nodes + "_gateway")});
+    add_words(command, {"--kv-node", build_demo(project, store, store_kind, nodes + "_node")});
+    add_words(command,
+              {"--kv-gateway", build_demo(project, store, store_kind, nodes + "_gateway")});
   }
   exec(command);
 }
