@@ -43,8 +43,7 @@ struct Options {
   std::optional<net::Address> kafka;  // the first node's port
   bool is_open = false;
   std::string file;
-  std::map<int, net::Address> addresses;  // from the file
-  std::map<int, int> gateway_ids;         // from the file
+  cluster::ClusterFile from_file;
   std::vector<int> here;
   std::string certificates;
   bool netns = false;
@@ -168,24 +167,22 @@ bool has_redis_port(const cluster::Setup& setup) {
 
 /// Fills in the options that follow from the cluster file.
 void read_file_into(Options& options) {
-  const cluster::ClusterFile file = cluster::read_cluster_file(options.file);
-  options.addresses = file.addresses;
-  options.gateway_ids = file.gateway_ids;
-  options.nodes = static_cast<int>(options.addresses.size());
+  options.from_file = cluster::read_cluster_file(options.file);
+  options.nodes = static_cast<int>(options.from_file.addresses.size());
   options.spares = 0;
   for (const int id : options.here) {
-    if (!options.addresses.contains(id))
+    if (!options.from_file.addresses.contains(id))
       throw UsageError(fmt::format("--here: {} has no node {}", options.file, id));
   }
-  if (options.certificates.empty() && !is_loopback(options.addresses.at(1))) {
+  if (options.certificates.empty() && !is_loopback(options.from_file.addresses.at(1))) {
     options.certificates = cluster::certificates_beside(options.file);
   }
 }
 
 /// Says where the processes run, and who may reach them.
 void place(cluster::Setup& setup, const Options& options) {
-  setup.addresses = options.addresses;
-  setup.gateway_ids = options.gateway_ids;
+  setup.addresses = options.from_file.addresses;
+  setup.gateway_ids = options.from_file.gateway_ids;
   setup.here = {options.here.begin(), options.here.end()};
   setup.certificates = options.certificates;
   setup.is_open = options.is_open;

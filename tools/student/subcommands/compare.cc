@@ -104,19 +104,16 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
   fmt::print("\nThese numbers give no points.\n");
 }
 
-void point_to_walkthrough(const StageFolder& stage) {
-  const fs::path file = stage.folder.filename() / "reference/README.md";
-  if (!fs::exists(stage.folder.parent_path() / file)) return;
-  fmt::print("Why our solution is as it is, part by part: {}\n", file.string());
-}
-
 int run_compare(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
   check_has_parts(stage);
   check_part_ids(stage, options.parts);
   if (options.on_reference) check_earlier_references(project, stage);
   compare_solutions(project, stage, options);
-  point_to_walkthrough(stage);
+  const fs::path walkthrough = stage.folder.filename() / "reference/README.md";
+  if (exists(project.root() / walkthrough)) {
+    fmt::print("Why our solution is as it is, part by part: {}\n", walkthrough.string());
+  }
   return 0;
 }
 

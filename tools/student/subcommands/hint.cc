@@ -33,8 +33,21 @@ std::vector<int> stages_of(const Project& project, const std::string& word) {
   return numbers;
 }
 
-int show_hint(const Project& project, const Options& options, const StageFolder& stage,
-              const std::optional<Grade>& grade) {
+/// The grade in the file of --results, which must be of one of the `named` stages.
+Grade read_results(const Project& project, const std::string& file, const std::vector<int>& named) {
+  if (!std::filesystem::is_regular_file(file)) throw Failure("there is no file " + file);
+  const std::optional<Grade> grade = read_grade(file);
+  if (!grade) throw Failure(file + " has no results of ./lab grade --json");
+  const StageFolder stage = project.stage(std::to_string(grade->stage));
+  if (std::ranges::count(named, stage.number) > 0) return *grade;
+  throw UsageError(fmt::format("{} has results of stage {}", file, stage.number));
+}
+
+int hint(const Project& project, const Options& options) {
+  const std::vector<int> named = stages_of(project, options.subject);
+  const auto grade = options.results.empty() ? hints::latest_grade(project, named)
+                                             : read_results(project, options.results, named);
+  const StageFolder stage = project.stage(std::to_string(grade ? grade->stage : named.front()));
   if (!hints::has_hints(stage.folder)) {
     fmt::print("Your course gives no hints. docs/FAILURES.md explains how to read a failure.\n");
     return 0;
@@ -56,25 +69,6 @@ int show_hint(const Project& project, const Options& options, const StageFolder&
   fmt::print("{}",
              screen ? wrap_text(regex_replace(text, soft_break, " "), screen->columns) : text);
   return 0;
-}
-
-int hint(const Project& project, const Options& options) {
-  const std::vector<int> named = stages_of(project, options.subject);
-  if (options.results.empty()) {
-    const std::optional<Grade> grade = hints::latest_grade(project, named);
-    const int stage = grade ? grade->stage : named.front();
-    return show_hint(project, options, project.stage(std::to_string(stage)), grade);
-  }
-  if (!std::filesystem::is_regular_file(options.results)) {
-    throw Failure(fmt::format("there is no file {}", options.results));
-  }
-  const std::optional<Grade> grade = read_grade(options.results);
-  if (!grade) throw Failure(options.results + " has no results of ./lab grade --json");
-  const StageFolder stage = project.stage(std::to_string(grade->stage));
-  if (std::ranges::count(named, stage.number) == 0) {
-    throw UsageError(fmt::format("{} has results of stage {}", options.results, stage.number));
-  }
-  return show_hint(project, options, stage, grade);
 }
 
 void define(CLI::App& app, Options& options) {

@@ -1,4 +1,3 @@
-
 #include <asio/signal_set.hpp>
 #include <map>
 

@@ -20,11 +20,8 @@ struct Options {
   std::string stage;
   std::string test;
   std::uint64_t seed = 1;
-  SolutionKind kind = SolutionKind::starter;
-  bool on_reference = false;
+  GraderRequest build;
   bool gdb = false;
-  std::string sanitizer;
-  std::string program;
   replay::Selection selection;
 };
 
@@ -45,32 +42,27 @@ int debug(const replay::Job& job, const std::string& part, std::optional<std::ui
 
 int replay_test(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
-  if (options.on_reference) check_earlier_references(project, stage);
-  const std::vector<std::string> parts = options.program.empty()
-                                             ? ids_of(select_parts(stage, {}, {options.test}))
-                                             : program_parts(stage, {}, {options.test});
-  if (parts.empty()) {
+  GraderRequest request = options.build;
+  if (request.on_reference) check_earlier_references(project, stage);
+  if (options.gdb && request.sanitizer.empty()) request.sanitizer = "debug";
+  request.parts = request.program.empty() ? ids_of(select_parts(stage, {}, {options.test}))
+                                          : program_parts(stage, {}, {options.test});
+  if (request.parts.empty()) {
     throw UsageError(
         fmt::format("there is no test {} (see ./lab grade {} --list)", options.test, stage.number));
   }
-  const GraderProgram grader(
-      project, stage,
-      {.kind = options.kind,
-       .parts = parts,
-       .sanitizer = options.gdb && options.sanitizer.empty() ? "debug" : options.sanitizer,
-       .on_reference = options.on_reference,
-       .program = options.program});
+  const GraderProgram grader(project, stage, request);
   const replay::Job job{.grader = grader.command(),
                         .test = options.test,
                         .seed = options.seed,
                         .folder = project.state() / "replay"};
-  if (options.gdb && !options.selection.until) return debug(job, parts.front(), {});
+  if (options.gdb && !options.selection.until) return debug(job, request.parts.front(), {});
   const trace::Trace trace = replay::record(job);
   replay::check(trace, options.selection);
   if (options.gdb) {  // an effect, such as an output, stands for its handler
     const trace::Event& event = trace.events.at(*options.selection.until - 1);
     const bool is_effect = event.kind > trace::Event::Kind::input && event.cause > 0;
-    return debug(job, parts.front(), is_effect ? event.cause : *options.selection.until);
+    return debug(job, request.parts.front(), is_effect ? event.cause : *options.selection.until);
   }
   replay::write_steps(std::cout, trace, options.selection);
   fmt::print("\nas a picture: ./lab view {}\n", fs::proximate(job.trace_file()).string());
@@ -81,17 +73,18 @@ void define(CLI::App& app, Options& options) {
   app.add_option("STAGE", options.stage)->required();
   app.add_option("TEST", options.test)->required();
   app.add_option("--seed", options.seed);
-  add_reference_flag(app, options.kind);
+  add_reference_flag(app, options.build.kind);
   app.add_option("--until", options.selection.until);
   app.add_option("--node", options.selection.node);
   app.add_flag("--gdb", options.gdb);
-  app.add_option("--sanitizer", options.sanitizer)->check(CLI::IsMember({"address", "thread"}));
-  app.add_option("--program", options.program)
+  app.add_option("--sanitizer", options.build.sanitizer)
+      ->check(CLI::IsMember({"address", "thread"}));
+  app.add_option("--program", options.build.program)
       ->check(check_program)
       ->excludes("--reference", "--gdb", "--sanitizer");
-  app.add_flag("--on-reference", options.on_reference)
+  app.add_flag("--on-reference", options.build.on_reference)
       ->excludes("--reference", "--gdb", "--sanitizer", "--program");
-  add_drill_flag(app, options.kind)->excludes("--program");
+  add_drill_flag(app, options.build.kind)->excludes("--program");
 }
 
 const Subcommand subcommand("replay", define, replay_test);

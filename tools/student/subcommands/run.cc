@@ -27,9 +27,8 @@ int list(const Project& project, const StageFolder& stage, const std::vector<std
   fmt::print("the demos of stage {}:\n", stage.number);
   const auto uses = build_folder(project, "dev") / stage.folder.filename() / "uses";  // add_app()
   for (const std::string& name : names) {
-    if (std::filesystem::exists(uses / name)) {
-      fmt::print("  ./lab run {} {:<14} uses {}", stage.number, name,
-                 try_read_file(uses / name).value_or(""));
+    if (const auto parts = try_read_file(uses / name)) {
+      fmt::print("  ./lab run {} {:<14} uses {}", stage.number, name, *parts);
     } else {
       fmt::print("  ./lab run {} {}\n", stage.number, name);
     }

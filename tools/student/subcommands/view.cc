@@ -71,11 +71,10 @@ int view_trace(const Project& project, Options options) {
   }
   std::optional<trace::Trace> other;
   if (!options.other.empty()) other = read(options.other);
-  const fs::path out = options.out.empty() ? fs::path(options.trace).replace_extension(".html")
-                                           : fs::path(options.out);
-  view::write_page(
-      out, view::page(trace, other ? &*other : nullptr, {}, view::drawings_of(project, trace)));
-  fmt::print("{}\n", out.string());
+  if (options.out.empty()) options.out = fs::path(options.trace).replace_extension(".html");
+  view::write_page(options.out, view::page(trace, other ? &*other : nullptr, {},
+                                           view::drawings_of(project, trace)));
+  fmt::print("{}\n", options.out);
   return 0;
 }
 
