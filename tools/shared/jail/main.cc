@@ -11,29 +11,19 @@
 // octet_jail OPTIONS -- COMMAND: runs a command in a jail. It starts itself again inside, with the
 // option --guard.
 
-namespace {
-
-using namespace octet::jail;
-
-void add_options(CLI::App& app, Jail& jail) {
+int main(int argc, char** argv) {
+  using namespace octet::jail;
+  CLI::App app("Runs a command in a jail.", "octet_jail");
+  Jail jail;
+  ChildOptions child;
+  Command command;
   for_each_option(jail, [&](const char* name, auto& field, const char* help) {
-    using Field = std::remove_reference_t<decltype(field)>;
-    if constexpr (std::is_same_v<Field, bool>) {
+    if constexpr (std::is_same_v<decltype(field), bool&>) {
       app.add_flag(name, field, help);
     } else {
       app.add_option(name, field, help)->allow_extra_args(false);
     }
   });
-}
-
-}  // namespace
-
-int main(int argc, char** argv) {
-  CLI::App app("Runs a command in a jail.", "octet_jail");
-  Jail jail;
-  ChildOptions child;
-  Command command;
-  add_options(app, jail);
   app.add_option("--guard", child.supervisor_socket)->group("");
   app.add_option("--user", child.user)->group("");
   app.add_flag("--landlock", child.uses_landlock)->group("");

@@ -1,6 +1,7 @@
 #include "tools/shared/replay/steps.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -13,19 +14,6 @@
 #include "tools/shared/system/errors.h"
 
 namespace octet::replay {
-namespace {
-
-constexpr std::string_view margin = "                                   ";
-
-std::string list_of(const std::vector<NodeId>& nodes) {
-  std::string text;
-  for (const NodeId node : nodes) {
-    text += (text.empty() ? "" : ", ") + codec::id_text(node);
-  }
-  return text;
-}
-
-}  // namespace
 
 void check(const trace::Trace& trace, const Selection& selection) {
   if (selection.until && (*selection.until == 0 || *selection.until > trace.events.size())) {
@@ -33,12 +21,15 @@ void check(const trace::Trace& trace, const Selection& selection) {
                                       *selection.until, trace.events.size()));
   }
   if (selection.node && std::ranges::count(trace.nodes, NodeId(*selection.node)) == 0) {
+    std::vector<std::string> ids;
+    for (const NodeId node : trace.nodes) ids.push_back(codec::id_text(node));
     throw lab::UsageError(fmt::format("there is no node {}: this run has the nodes {}",
-                                      codec::id_text(*selection.node), list_of(trace.nodes)));
+                                      codec::id_text(*selection.node), fmt::join(ids, ", ")));
   }
 }
 
 void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& selection) {
+  constexpr std::string_view margin = "                                   ";
   trace::write_head(out, trace);
   std::map<NodeId, std::string> states;  // of the nodes that are up
   const std::uint64_t end = selection.until.value_or(trace.events.size());

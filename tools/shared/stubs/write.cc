@@ -19,10 +19,6 @@ bool makes_node(const Function& function) {
   return function.result == "std::unique_ptr<AnyNode>" || !function.view.empty();
 }
 
-std::string joined(const std::vector<std::string>& words) {
-  return fmt::format("{}", fmt::join(words, ", "));
-}
-
 /// "const Config& config" without its type, as an argument: ", config".
 std::string arguments(const Function& function) {
   std::string all;
@@ -38,7 +34,8 @@ std::string pointer_to(const Function& function) {
   for (const std::string& parameter : function.parameters) {
     types.push_back(parameter.substr(0, parameter.find_last_of(" &") + 1));
   }
-  return fmt::format("static_cast<{} (*)({})>(&{})", function.result, joined(types), function.name);
+  return fmt::format("static_cast<{} (*)({})>(&{})", function.result, fmt::join(types, ", "),
+                     function.name);
 }
 
 /// A type of the stage, as the namespace of the function names it.
@@ -103,7 +100,8 @@ class Writer {
             "namespace {0} {{\n[[gnu::weak]] {1} {2}({3}) {{\n  throw std::logic_error(\"{2}() is "
             "not linked: begin its part, define it, or include a header of the part that "
             "does\");\n}}\n}}\n",
-            scope.namespace_name, function.result, function.name, joined(function.parameters));
+            scope.namespace_name, function.result, function.name,
+            fmt::join(function.parameters, ", "));
       }
     }
     return "#include <stdexcept>\n\n" + code_;
@@ -127,7 +125,7 @@ class Writer {
       code_ += location(function);
       code_ += fmt::format(
           "  {} {}({}){} override {{\n    return sealed::call<&{}::{}>(remote, {}{});\n  }}\n",
-          function.result, function.name, joined(function.parameters),
+          function.result, function.name, fmt::join(function.parameters, ", "),
           function.is_const ? " const" : "", scope.name, function.name, next(),
           arguments(function));
     }
@@ -141,7 +139,7 @@ class Writer {
                                    : fmt::format("call<{}>", pointer_to(function));
       code_ += location(function);
       code_ += fmt::format("{} {}({}) {{\n  return sealed::{}({}{});\n}}\n", function.result,
-                           function.name, joined(function.parameters), what, next(),
+                           function.name, fmt::join(function.parameters, ", "), what, next(),
                            arguments(function));
     }
   }

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <chrono>
 #include <csignal>
-#include <sstream>
 #include <utility>
 
 #include "graders/harness/sandbox/disturbance.h"
+#include "runtime/parse.h"
 #include "runtime/untrusted_text.h"
 #include "tools/shared/jail/jail.h"
 #include "tools/shared/project/build.h"
@@ -158,10 +158,9 @@ void SubmissionCompiler::read_commands(const Project& project, const std::string
   }
   for (const Part& part : stage_.parts) {
     Link& link = links_[part.id];
-    std::istringstream command(
-        build_commands(project, fmt::format("{}.{}.given", given_program, part.id)).back());
-    for (std::string word; command >> word;) {
-      link.words.push_back(word);
+    const std::string target = fmt::format("{}.{}.given", given_program, part.id);
+    link.words = split_at_spaces(build_commands(project, target).back());
+    for (const std::string& word : link.words) {
       const bool is_of_build = !word.starts_with('/') && !word.starts_with('-');
       if (is_of_build && (word.ends_with(".o") || word.ends_with(".a")))
         link.inputs.push_back(word);

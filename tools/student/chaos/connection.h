@@ -2,15 +2,28 @@
 
 #include <array>
 #include <asio/ip/tcp.hpp>
+#include <cstdint>
 #include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
+#include "runtime/clock.h"
 #include "runtime/random.h"
-#include "tools/student/chaos/faults.h"
 
+/// A proxy between clients and a server that injects network faults into their connections.
 namespace octet::chaos {
+
+/// The faults of every connection. They can be combined, and never reorder bytes.
+struct Faults {
+  Clock::duration delay = {};
+  Clock::duration jitter = {};  // each delay is drawn from delay - jitter ... delay + jitter
+  std::size_t chunk = 0;        // the largest piece in bytes; 0: forward bytes as they come
+  std::uint64_t bandwidth = 0;  // bytes per second and direction; 0: no limit
+  std::optional<Clock::duration> cut = {};        // the age at which the proxy closes a connection
+  std::optional<Clock::duration> blackhole = {};  // the age from which it silently drops all bytes
+};
 
 /// Gets a line for each event. An error is a real problem, and no injected fault.
 using Log = std::function<void(const std::string& line, bool is_error)>;

@@ -11,6 +11,10 @@
 #include "tools/shared/system/files.h"
 
 namespace octet::compare {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PassedTest, name, part, work, steps)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Measurements, lines, tests)
+
 namespace {
 
 namespace fs = std::filesystem;
@@ -28,17 +32,11 @@ void release_measurements(const lab::Project& project, const lab::StageFolder& s
     return;
   }
   fmt::print(stderr, "measuring our solution of stage {}\n", stage.number);
-  const Measurements measured =
+  Measurements measured =
       Solution(project, stage, stage.parts, lab::SolutionKind::reference).measure(released_seed);
   const std::set<std::string> released = lab::tests_of(tree, stage);
-  json tests = json::array();
-  for (const PassedTest& test : measured.tests) {
-    if (!released.contains(test.name)) continue;
-    tests.push_back(
-        {{"name", test.name}, {"part", test.part}, {"work", test.work}, {"steps", test.steps}});
-  }
-  lab::write_file(now / file_name,
-                  json{{"lines", measured.lines}, {"tests", tests}}.dump(1) + '\n');
+  std::erase_if(measured.tests, [&](const auto& test) { return !released.contains(test.name); });
+  lab::write_file(now / file_name, json(measured).dump(1) + '\n');
 }
 
 std::optional<Measurements> released_measurements(const lab::StageFolder& stage) {
@@ -46,15 +44,7 @@ std::optional<Measurements> released_measurements(const lab::StageFolder& stage)
   std::ifstream in(file);
   if (!in) return std::nullopt;
   try {
-    const json found = json::parse(in);
-    Measurements measured{.lines = found.at("lines")};
-    for (const json& test : found.at("tests")) {
-      measured.tests.push_back({.name = test.at("name"),
-                                .part = test.at("part"),
-                                .work = test.at("work"),
-                                .steps = test.value("steps", std::vector<std::string>())});
-    }
-    return measured;
+    return json::parse(in).get<Measurements>();
   } catch (const json::exception&) {
     throw lab::Failure(
         fmt::format("{0} is damaged; get it back: git checkout {0}", fs::proximate(file).string()));

@@ -123,13 +123,10 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
         "Your mistake is probably one of them, or another one in the same mechanism.\n",
         close);
   }
-  const std::string loose = best(min_loose_fit);
-  const std::string guesses = loose.empty()
-                                  ? ""
-                                  : fmt::format(
-                                        " These fail in a similar way, but they are only guesses:"
-                                        "\n\n- {}",
-                                        loose);
+  std::string guesses = best(min_loose_fit);
+  if (!guesses.empty()) {
+    guesses.insert(0, " These fail in a similar way, but they are only guesses:\n\n- ");
+  }
   return fmt::format(
       "No known mistake fits well.{}\n\n"
       "A whole mechanism may be missing. For each rule of the part, find the code that keeps it.\n",

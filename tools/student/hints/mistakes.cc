@@ -15,20 +15,13 @@ namespace octet::hints {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Mistake, sentence, must_fail, symptoms)
 
-namespace {
-
-std::vector<Mistake> read_released(const std::filesystem::path& file) {
-  try {
-    return nlohmann::json::parse(read_file(file));
-  } catch (const nlohmann::json::exception&) {
-    throw lab::Failure(fmt::format("{} is damaged; git restore brings it back", file.string()));
-  }
-}
-
-}  // namespace
-
 std::vector<Mistake> read_mistakes(const std::filesystem::path& stage) {
-  if (exists(stage / released_file)) return read_released(stage / released_file);
+  const std::filesystem::path released = stage / released_file;
+  try {
+    if (exists(released)) return nlohmann::json::parse(read_file(released));
+  } catch (const nlohmann::json::exception&) {
+    throw lab::Failure(fmt::format("{} is damaged; git restore brings it back", released.string()));
+  }
   RecordedSymptoms recorded = read_symptoms(stage);
   std::vector<Mistake> mistakes;
   for (const variants::Variant& variant : variants::read_catalogs(lab::grader_of(stage))) {

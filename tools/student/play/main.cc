@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <sstream>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/report.h"
@@ -15,6 +14,7 @@
 #include "graders/harness/world/models.h"
 #include "runtime/descriptor.h"
 #include "runtime/http/server.h"
+#include "runtime/parse.h"
 #include "tools/shared/view/page.h"
 #include "tools/student/play/live.h"
 #include "tools/student/play/table.h"
@@ -37,13 +37,11 @@ struct Site {
 };
 
 std::string table_after(const Site& site, const NamedModel& named, const std::string& body) {
-  std::istringstream words(body);
-  const std::vector<std::string> moves(std::istream_iterator<std::string>(words), {});
   return in_child(seconds_of_move, [&](const Death& death) {
     model_checker::Model model = named.make();
     model.progress = &grading::report()->progress;
     LiveGame game(model, death, site.opening.starts);
-    for (const std::string& move : moves) {
+    for (const std::string& move : split_at_spaces(body)) {
       renew_cpu_limit(seconds_of_move);
       if (!game.play(move)) break;
     }

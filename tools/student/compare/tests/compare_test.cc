@@ -119,7 +119,7 @@ TEST(Released, MeasurementsAreInTheStagesFolder) {
   EXPECT_FALSE(released_measurements(stage(folder.path())));
   std::ofstream(folder.path() / "measured.json") << R"({"lines": {"9a": 120}, "tests": [
       {"name": "Election.InitialElection", "part": "9a", "work": {"runs": 1, "requests": 0, "messages": 7,
-       "bytes": 70, "disk_writes": 2, "waited_ns": 5}}]})";
+       "bytes": 70, "disk_writes": 2, "waited_ns": 5}, "steps": []}]})";
   const auto measured = released_measurements(stage(folder.path()));
   ASSERT_TRUE(measured);
   EXPECT_EQ(measured->lines.at("9a"), 120U);
