@@ -45,9 +45,8 @@ void unshare_namespaces(Command& arguments, const Jail& jail) {
   if (!jail.same_network) add(arguments, {"--unshare-net"});
   if (geteuid() != 0) {
     add(arguments, {"--unshare-user"});
-  } else if (jail.writable.empty()) {
-    add(arguments,
-        {"--cap-add", "CAP_SETUID", "--cap-add", "CAP_SETGID"});  // to become another user
+  } else if (jail.writable.empty()) {  // it must become another user
+    add(arguments, {"--cap-add", "CAP_SETUID", "--cap-add", "CAP_SETGID"});
   } else {
     add(arguments, {"--cap-add", "CAP_DAC_OVERRIDE"});  // the folders may belong to another user
   }

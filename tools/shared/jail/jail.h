@@ -14,12 +14,11 @@ inline constexpr const char* incident_prefix = "jail: the program ";
 /// What a jailed program may see and use. Besides that it sees the programs and libraries of the
 /// system, which it cannot change, and an empty /tmp of its own.
 struct Jail {
-  std::vector<std::string> readable = {};  // files and folders that it can read
-  std::vector<std::string> writable = {};  // folders in which it can write
-  bool shares_files = false;               // it can write in the caller's TMPDIR
-  std::string folder = "/tmp";             // where it starts
-  std::vector<std::string> environment =
-      {};                      // "NAME=value"; it sees none of the caller's variables
+  std::vector<std::string> readable = {};     // files and folders that it can read
+  std::vector<std::string> writable = {};     // folders in which it can write
+  bool shares_files = false;                  // it can write in the caller's TMPDIR
+  std::string folder = "/tmp";                // where it starts
+  std::vector<std::string> environment = {};  // "NAME=value"; it inherits no variables
   bool sockets = false;        // it may open network sockets; they reach only the jail's loopback
   bool same_network = false;   // its sockets reach the caller's network instead
   bool processes = false;      // it may start processes; otherwise only threads

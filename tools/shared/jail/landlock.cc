@@ -20,8 +20,7 @@ void expect_success(bool has_succeeded) {
 }
 
 constexpr std::uint64_t to_read = LANDLOCK_ACCESS_FS_READ_FILE;
-constexpr std::uint64_t to_move =
-    LANDLOCK_ACCESS_FS_REFER;  // to another folder; any rules forbid it
+constexpr std::uint64_t to_move = LANDLOCK_ACCESS_FS_REFER;  // any ruleset denies it by default
 
 std::vector<std::string> readable_paths(const Jail& jail, const Command& command) {
   std::vector<std::string> paths = system_paths();

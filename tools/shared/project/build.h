@@ -63,8 +63,8 @@ std::filesystem::path build_demo(const Project& project, const StageFolder& stag
                                  const std::string& preset = "dev");
 
 /// The runner that grades a solution. With ".4a" behind it, the program of a part.
-/// `sanitizer` is "address", "thread" or empty. With
-/// `on_reference`, a student's solution uses the finished solutions of earlier stages.
+/// `sanitizer` is "address", "thread" or empty. With `on_reference`, a student's solution uses the
+/// finished solutions of earlier stages.
 std::string grader_target(const StageFolder& stage, SolutionKind kind,
                           const std::string& sanitizer = "", bool on_reference = false);
 

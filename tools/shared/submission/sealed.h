@@ -11,8 +11,7 @@ namespace octet::lab {
 
 /// The command of a grader whose solution runs in a process of its own, in a jail. It takes the
 /// same options as any other grader. A worker's name may end with ".PART", for the id of the test's
-/// part. The solution sees only these environment variables,
-/// "NAME=value".
+/// part. The solution sees only these environment variables, "NAME=value".
 Command sealed_grader(const StageFolder& stage, const std::filesystem::path& judge,
                       const std::filesystem::path& worker,
                       const std::vector<std::string>& environment = {});

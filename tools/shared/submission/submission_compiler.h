@@ -71,10 +71,9 @@ class SubmissionCompiler {
   TemporaryFolder programs_;           // the runner, and the judges if grading is sealed
   std::vector<std::string> readable_;  // what the compiler of a submission sees
   std::string options_;                // the compiler and its options for the starter
-  std::multimap<std::string, std::string>
-      adapters_;                                 // by folder; they include the student's headers
-  std::map<std::string, Link> links_;            // by the id of the part
-  mutable std::counting_semaphore<> compilers_;  // as many as the memory allows
+  std::multimap<std::string, std::string> adapters_;  // by folder; they include student code
+  std::map<std::string, Link> links_;                 // by the id of the part
+  mutable std::counting_semaphore<> compilers_;       // as many as the memory allows
 };
 
 }  // namespace octet::lab

@@ -8,8 +8,7 @@ namespace octet::view {
 std::vector<Outage> outages(const trace::Trace& trace) {
   using Kind = trace::Event::Kind;
   std::vector<Outage> all;
-  std::map<std::pair<NodeId, bool>, std::size_t>
-      open;  // by node and is_down: the position in `all`
+  std::map<std::pair<NodeId, bool>, std::size_t> open;  // index in `all`, by node and is_down
   std::uint64_t number = 0;
   for (const trace::Event& event : trace.events) {
     const Kind kind = event.kind;

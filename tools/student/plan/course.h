@@ -48,13 +48,11 @@ struct Assignment {
   TimeZone zone = {};     // that of the course
   int max_late_days = 0;  // later work does not count
   double weight = 0;
-  std::vector<std::string> hidden =
-      {};  // tests that students do not get: "4e", "Reads.*", "reads_test.cc"
+  std::vector<std::string> hidden = {};  // tests kept secret: "4e", "Reads.*", "reads_test.cc"
   std::vector<Team> teams = {};
   ByStudent<Extension> extensions = {};
   ByStudent<Correction> corrections = {};
-  std::set<std::string> accepted =
-      {};  // hashes of commits and uploads whose dates the staff believes
+  std::set<std::string> accepted = {};  // hashes of commits and uploads with trusted dates
 
   bool has_deadline() const { return due != Timestamp::max(); }
 

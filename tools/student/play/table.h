@@ -20,8 +20,8 @@ using lab::Budget;
 /// records and outputs, but no code. tools/shared/view/page/game.js reads these fields:
 ///
 ///     nodes     their ids and classes
-///     hosts     is_up, view, role, what it has told its application, and its moves with their
-///     words messages  by id: its receiver, the name of its delivery, and the entries of its faults
+///     hosts     is_up, view, role, what it has told its application, and its labeled moves
+///     messages  by id: its receiver, the name of its delivery, and the entries of its faults
 ///     entries   events as in a trace, each with its sentence and its label
 ///     rows      by "HOST MOVE", where a delivery is the id of its message: the next host, the
 ///               entries, the places for a crash, and whether the handler draws random numbers

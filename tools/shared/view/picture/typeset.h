@@ -9,10 +9,9 @@
 /// Measures, cuts and places text for a picture.
 namespace octet::view {
 
-constexpr double label_size = 12;  // the size of the font
-constexpr double baseline_offset =
-    4;                             // from the middle of a mark to the baseline of a text beside it
-constexpr double time_right = 76;  // the right edge of the column of times
+constexpr double label_size = 12;      // the size of the font
+constexpr double baseline_offset = 4;  // from the middle of a mark to its label's baseline
+constexpr double time_right = 76;      // the right edge of the column of times
 
 /// The width of a text in units of the picture, with one of the wider fonts that a browser may
 /// choose.
