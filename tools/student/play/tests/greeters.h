@@ -32,7 +32,8 @@ class Greeter {
   }
   void on(const Tick&, Context& ctx) {
     ctx.set_timer(Tick{}, std::chrono::milliseconds(10));
-    if ((ticks_ = (ticks_ + 1) % 5) != 0) return;
+    ticks_ = (ticks_ + 1) % 5;
+    if (ticks_ != 0) return;
     for (int i = 0; i < 2; ++i) ctx.send(3 - ctx.id().value, Hello{});
   }
   void on(const Hello&, NodeId, Context&) { std::printf("greeting %d", ++greetings_); }
