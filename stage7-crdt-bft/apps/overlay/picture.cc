@@ -121,6 +121,7 @@ std::string text(double x, double y, const std::string& words, const std::string
 std::string draw_buckets(Overlay& overlay, const Line& line, NodeId initiator) {
   std::string all;
   for (const std::vector<NodeId>& bucket : overlay.buckets(initiator)) {
+    if (bucket.empty()) continue;
     for (const NodeId id : bucket) {
       all += fmt::format("<circle class=\"contact\" cx=\"{:.1f}\" cy=\"{}\" r=\"2.5\"/>\n",
                          line.x(id), line.y - 14);
