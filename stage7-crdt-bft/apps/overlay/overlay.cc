@@ -133,6 +133,9 @@ Overlay::Overlay(const Options& options)
   std::set<NodeId> ids;
   while (ids.size() < options.nodes) ids.insert(static_cast<std::uint32_t>(random_.next()));
   nodes_.assign(ids.begin(), ids.end());
+  if (std::ranges::all_of(nodes_, [this](NodeId id) { return has_departed(id); })) {
+    throw std::runtime_error("all nodes have left; choose more --nodes or a smaller --gone");
+  }
 }
 
 bool Overlay::has_departed(NodeId id) const {

@@ -37,6 +37,7 @@ class Overlay {
     double departed_share = 0;  // the share of nodes that have left, and that others still know
     std::uint64_t seed = 1;
   };
+  /// Throws std::runtime_error if all nodes have left.
   explicit Overlay(const Options& options);
 
   /// All nodes, in the order of their ids.
