@@ -1,3 +1,4 @@
+#include <fmt/ranges.h>
 #include <grpcpp/grpcpp.h>
 
 #include <map>
@@ -20,10 +21,7 @@ using v3lockpb::Lock;
 
 /// gRPC tries the servers in turn until one accepts a connection.
 std::shared_ptr<grpc::Channel> channel_to(const Ports& servers) {
-  std::string target;
-  for (const std::uint16_t port : servers) {
-    target += (target.empty() ? "ipv4:127.0.0.1:" : ",127.0.0.1:") + std::to_string(port);
-  }
+  const std::string target = fmt::format("ipv4:127.0.0.1:{}", fmt::join(servers, ",127.0.0.1:"));
   grpc::ChannelArguments arguments;
   arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // or clients share one connection
   arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);          // no proxy leads to this machine

@@ -35,6 +35,7 @@ std::shared_ptr<void> serve(asio::io_context& io, const asio::ip::tcp::endpoint&
     co_return resp::error("UNKNOWN no leader answers: is a majority up, and does 5c pass?");
   };
   resp::print_usage(listen);
+  // NOLINTNEXTLINE(performance-no-automatic-move): each connection needs its own copy
   return std::make_shared<resp::Server>(io, listen, [session] { return session; });
 }
 

@@ -74,12 +74,12 @@ void append_under_lock(LockService& locks, resp::RedisClient& file, const std::s
 }
 
 /// Takes the lock and keeps it until somebody kills this process. `./lab bench 5` does.
-void hold(const WorkerOptions& options) {
+[[noreturn]] void hold(const WorkerOptions& options) {
   const auto locks = connect(options.service, options.servers);
   locks->acquire(lock_name);
   fmt::print("holds the lock\n");
   std::fflush(stdout);
-  pause();
+  while (true) pause();
 }
 
 /// Returns whether the file is as it should be: right with a fence, and wrong without one.
@@ -121,10 +121,7 @@ int main(int argc, char** argv) try {
   CLI11_PARSE(app, argc, argv);
   std::signal(SIGPIPE, SIG_IGN);  // a broken connection is an error of one call
   if (app.got_subcommand("worker")) work(worker);
-  if (app.got_subcommand("hold")) {
-    hold(worker);
-    return 0;
-  }
+  if (app.got_subcommand("hold")) hold(worker);
   return run(worker.service, !has_no_fence) ? 0 : 1;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());

@@ -21,6 +21,8 @@ using namespace octet::membership::demo;
 
 constexpr auto poll_interval = std::chrono::milliseconds(200);
 constexpr int max_unanswered = 5;  // polls; then a member is silent
+constexpr std::string_view save_cursor = "\0337";
+constexpr std::string_view restore_cursor = "\0338";
 
 constexpr std::string_view help = "join N     leave N       watch (until you press Enter)";
 
@@ -109,15 +111,10 @@ class Operator {
 
   /// Draws the table at the top, and puts the cursor back to where somebody may be typing.
   void draw(const std::string& table) {
-    std::string page =
-        "\x1b"
-        "7\x1b[H";
+    std::string page;
     std::istringstream lines(table);
     for (std::string line; std::getline(lines, line);) page += line + "\x1b[K\r\n";
-    terminal_ << page
-              << "\x1b[K\x1b"
-                 "8"
-              << std::flush;
+    terminal_ << save_cursor << "\x1b[H" << page << "\x1b[K" << restore_cursor << std::flush;
   }
 
   asio::io_context& io_;
