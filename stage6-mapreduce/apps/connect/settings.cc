@@ -13,14 +13,9 @@
 namespace octet::connect {
 namespace {
 
-/// A mistake in a value.
-struct InvalidValue : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-
 std::size_t number(const std::string& text) {
   const std::size_t value = to_integer<std::size_t>(text).value_or(0);
-  if (value == 0) throw InvalidValue("\"" + text + "\" is no number above 0");
+  if (value == 0) throw std::invalid_argument("\"" + text + "\" is no number above 0");
   return value;
 }
 
@@ -29,7 +24,8 @@ kafka::Compression compression(const std::string& text) {
                                                                 {"lz4", kafka::Compression::lz4},
                                                                 {"zstd", kafka::Compression::zstd}};
   const auto found = all.find(text);
-  if (found == all.end()) throw InvalidValue("\"" + text + "\" is unknown; use none, lz4 or zstd");
+  if (found == all.end())
+    throw std::invalid_argument("\"" + text + "\" is unknown; use none, lz4 or zstd");
   return found->second;
 }
 
@@ -63,10 +59,11 @@ std::string trimmed(const std::string& text) {
 void apply_line(const std::map<std::string, Setter>& properties, const std::string& line) {
   if (line.empty() || line.front() == '#' || line.front() == '!') return;
   const std::size_t equals = line.find('=');
-  if (equals == std::string::npos) throw InvalidValue("write NAME=VALUE");
+  if (equals == std::string::npos) throw std::invalid_argument("write NAME=VALUE");
   const std::string name = trimmed(line.substr(0, equals));
   const auto property = properties.find(name);
-  if (property == properties.end()) throw InvalidValue("there is no property \"" + name + "\"");
+  if (property == properties.end())
+    throw std::invalid_argument("there is no property \"" + name + "\"");
   property->second(trimmed(line.substr(equals + 1)));
 }
 
@@ -82,7 +79,7 @@ Settings read_settings(const std::filesystem::path& file) {
     if (number++ == 0 && line.starts_with(byte_order_mark)) line.erase(0, byte_order_mark.size());
     try {
       apply_line(properties, trimmed(line));
-    } catch (const InvalidValue& error) {
+    } catch (const std::invalid_argument& error) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, error.what()));
     }
   }

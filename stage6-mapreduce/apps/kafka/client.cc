@@ -22,17 +22,13 @@ std::string endpoint_of(const Metadata::Broker& broker) {
   return net::to_string({broker.host, static_cast<std::uint16_t>(broker.port)});
 }
 
-std::unique_ptr<Connection> connect(const std::string& address) {
-  const net::Address server = net::parse_address(address);
-  return std::make_unique<Connection>(server.host, std::to_string(server.port));
-}
-
 }  // namespace
 
-Connection::Connection(const std::string& host, const std::string& port) {
+Connection::Connection(const std::string& address) {
+  const auto [host, port] = net::parse_address(address);
   asio::error_code error;
   asio::ip::tcp::resolver resolver(io_);
-  const auto endpoints = resolver.resolve(host, port, error);
+  const auto endpoints = resolver.resolve(host, std::to_string(port), error);
   if (error) throw RequestTimeout(fmt::format("there is no host {}", host));
   asio::async_connect(socket_, endpoints,
                       [&](asio::error_code result, const auto&) { error = result; });
@@ -105,7 +101,7 @@ Metadata::Reply Producer::fetch_metadata() {
     std::istringstream servers(servers_);
     for (std::string address; std::getline(servers, address, ',');) {
       try {
-        return connect(address)->call(request);
+        return Connection(address).call(request);
       } catch (const RequestTimeout& error) {
         problem = error.what();
       }
@@ -133,9 +129,8 @@ bool Producer::try_to_send(std::int32_t partition, const std::string& batch) {
   request.topics.back().partitions.push_back({partition, {batch}});
   try {
     if (leader.empty()) return false;
-    auto& broker = brokers_[leader];
-    if (!broker) broker = connect(leader);
-    const Error error = broker->call(request).topics.at(0).partitions.at(0).error;
+    Connection& broker = brokers_.try_emplace(leader, leader).first->second;
+    const Error error = broker.call(request).topics.at(0).partitions.at(0).error;
     if (error == Error::none) return true;
     if (error == Error::out_of_order_sequence_number || error == Error::corrupt_message) {
       throw std::runtime_error(

@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <memory>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -25,8 +24,8 @@ class Connection {
  public:
   static constexpr std::chrono::seconds request_timeout{10};
 
-  /// Throws RequestTimeout, as call() does.
-  Connection(const std::string& host, const std::string& port);
+  /// Connects to HOST:PORT. Throws RequestTimeout, as call() does.
+  explicit Connection(const std::string& address);
 
   template <class Request>
   typename Request::Reply call(const Request& request) {
@@ -66,8 +65,8 @@ class Producer {
   std::string servers_;
   std::string topic_;
   std::function<void(const std::string&)> log_;
-  std::vector<std::string> leaders_;                            // by partition: HOST:PORT, or ""
-  std::map<std::string, std::unique_ptr<Connection>> brokers_;  // by HOST:PORT
+  std::vector<std::string> leaders_;           // by partition: HOST:PORT, or ""
+  std::map<std::string, Connection> brokers_;  // by HOST:PORT
 };
 
 }  // namespace octet::kafka

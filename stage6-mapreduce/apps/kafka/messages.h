@@ -43,7 +43,6 @@ struct Api {
   std::int16_t key = 0;
   std::int16_t first = 0;
   std::int16_t last = 0;
-  bool operator==(const Api&) const = default;
 };
 
 /// Begins each request. The reply begins with `correlation_id`.
@@ -171,7 +170,7 @@ struct Produce {
     Error error = Error::none;
     std::int64_t offset = -1;
     Since<2, std::int64_t> append_time = {-1};
-    Since<5, std::int64_t> start;
+    Since<5, std::int64_t> start = {};
   };
   struct Reply {
     ByTopic<Outcome> topics;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <functional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -17,13 +18,9 @@ namespace {
 
 /// Clients do not see the topic of the groups. The rule about names is Kafka's.
 bool is_valid_topic_name(const std::string& name) {
-  constexpr std::string_view others = "._-";
-  const auto is_allowed = [&](char letter) {
-    const bool is_letter = (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z');
-    return is_letter || (letter >= '0' && letter <= '9') || others.find(letter) != others.npos;
-  };
+  constexpr auto allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
   return !name.empty() && name.size() <= 249 && name != "." && name != ".." &&
-         name != Coordinator::topic && std::ranges::all_of(name, is_allowed);
+         name != Coordinator::topic && name.find_first_not_of(allowed) == name.npos;
 }
 
 std::vector<std::int32_t> numbers_of(const std::set<NodeId>& brokers) {
@@ -56,29 +53,19 @@ class Port {
         partitions_(io, runner),
         coordinator_(io, partitions_),
         server_(io, listen, [&runner](const std::string& why) { runner.on_refusal(why); }) {
-    const auto port_handler = [this](auto function) {
-      return [this, function](auto request) { return (this->*function)(std::move(request)); };
-    };
-    const auto coordinator_handler = [this](auto function) {
-      return
-          [this, function](auto request) { return (coordinator_.*function)(std::move(request)); };
-    };
-    const auto partition_handler = [this](auto function) {
-      return [this, function](auto request) { return function(partitions_, std::move(request)); };
-    };
-    server_.add<Metadata>(port_handler(&Port::describe));
-    server_.add<CreateTopics>(port_handler(&Port::create));
-    server_.add<FindCoordinator>(port_handler(&Port::find_coordinator));
-    server_.add<InitProducerId>(port_handler(&Port::init_producer_id));
-    server_.add<Produce>(partition_handler(produce));
-    server_.add<Fetch>(partition_handler(fetch));
-    server_.add<ListOffsets>(partition_handler(list_offsets));
-    server_.add<JoinGroup>(coordinator_handler(&Coordinator::join));
-    server_.add<SyncGroup>(coordinator_handler(&Coordinator::sync));
-    server_.add<Heartbeat>(coordinator_handler(&Coordinator::heartbeat));
-    server_.add<LeaveGroup>(coordinator_handler(&Coordinator::leave));
-    server_.add<OffsetCommit>(coordinator_handler(&Coordinator::commit));
-    server_.add<OffsetFetch>(coordinator_handler(&Coordinator::fetch_offsets));
+    server_.add<Metadata>(std::bind_front(&Port::describe, this));
+    server_.add<CreateTopics>(std::bind_front(&Port::create, this));
+    server_.add<FindCoordinator>(std::bind_front(&Port::find_coordinator, this));
+    server_.add<InitProducerId>(std::bind_front(&Port::init_producer_id, this));
+    server_.add<Produce>(std::bind_front(produce, std::ref(partitions_)));
+    server_.add<Fetch>(std::bind_front(fetch, std::ref(partitions_)));
+    server_.add<ListOffsets>(std::bind_front(list_offsets, std::ref(partitions_)));
+    server_.add<JoinGroup>(std::bind_front(&Coordinator::join, &coordinator_));
+    server_.add<SyncGroup>(std::bind_front(&Coordinator::sync, &coordinator_));
+    server_.add<Heartbeat>(std::bind_front(&Coordinator::heartbeat, &coordinator_));
+    server_.add<LeaveGroup>(std::bind_front(&Coordinator::leave, &coordinator_));
+    server_.add<OffsetCommit>(std::bind_front(&Coordinator::commit, &coordinator_));
+    server_.add<OffsetFetch>(std::bind_front(&Coordinator::fetch_offsets, &coordinator_));
   }
 
   net::Address advertised(NodeId broker) const {
@@ -139,21 +126,18 @@ class Port {
     const auto deadline = std::chrono::steady_clock::now() + timeout;
     CreateTopics::Reply reply;
     for (const CreateTopics::Topic& topic : request.topics) {
-      Error error = Error::none;
-      if (!is_valid_topic_name(topic.name)) {
-        error = Error::invalid_topic;
-      } else if (partitions_.map().topics.contains(topic.name)) {
-        error = Error::topic_already_exists;
-      } else if (!request.validate_only.value) {
-        error = co_await create_topic(topic, deadline);
-      }
+      const Error error = co_await create_topic(topic, request.validate_only.value, deadline);
       reply.topics.push_back({topic.name, error, {}});
     }
     co_return reply;
   }
 
   /// Returns when the topic is there.
-  asio::awaitable<Error> create_topic(CreateTopics::Topic topic, Signal::TimePoint deadline) {
+  asio::awaitable<Error> create_topic(CreateTopics::Topic topic, bool validate_only,
+                                      Signal::TimePoint deadline) {
+    if (!is_valid_topic_name(topic.name)) co_return Error::invalid_topic;
+    if (partitions_.map().topics.contains(topic.name)) co_return Error::topic_already_exists;
+    if (validate_only) co_return Error::none;
     partitions_.create(topic.name, topic.partitions > 0
                                        ? static_cast<std::uint32_t>(topic.partitions)
                                        : options_.default_partitions);

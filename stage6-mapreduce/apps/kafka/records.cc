@@ -17,28 +17,20 @@ constexpr std::int32_t max_timeout_ms = 60'000;
 
 asio::awaitable<Produce::Outcome> append(Partitions& partitions, const Produce& request,
                                          const std::string& topic, Produce::Partition& what) {
-  Produce::Outcome outcome;
-  outcome.number = what.number;
+  const auto failure = [&](Error error) { return Produce::Outcome{what.number, error}; };
+  // Each coordinator must understand all records of its topic.
+  if (topic == Coordinator::topic) co_return failure(Error::invalid_topic);
   const auto found = partitions.find(topic, what.number);
+  if (const auto* const error = std::get_if<Error>(&found)) co_return failure(*error);
   auto batch = batch_of(std::move(what.records.bytes));
-  if (topic == Coordinator::topic) {
-    outcome.error = Error::invalid_topic;  // each coordinator must understand all records there
-  } else if (const auto* const error = std::get_if<Error>(&found)) {
-    outcome.error = *error;
-  } else if (!batch) {
-    outcome.error = Error::corrupt_message;
-  } else {
-    const auto acks = request.acks == -1 ? topics::Acks::all : topics::Acks::leader;
-    const milliseconds timeout(std::clamp(request.timeout_ms, 0, max_timeout_ms));
-    const auto result =
-        co_await partitions.append(std::get<PartitionId>(found), std::move(*batch), acks, timeout);
-    if (const auto* const offset = std::get_if<topics::Offset>(&result)) {
-      outcome.offset = static_cast<std::int64_t>(*offset);
-    } else {
-      outcome.error = std::get<Error>(result);
-    }
-  }
-  co_return outcome;
+  if (!batch) co_return failure(Error::corrupt_message);
+  const auto acks = request.acks == -1 ? topics::Acks::all : topics::Acks::leader;
+  const milliseconds timeout(std::clamp(request.timeout_ms, 0, max_timeout_ms));
+  const auto result =
+      co_await partitions.append(std::get<PartitionId>(found), std::move(*batch), acks, timeout);
+  if (const auto* const error = std::get_if<Error>(&result)) co_return failure(*error);
+  const auto offset = static_cast<std::int64_t>(std::get<topics::Offset>(result));
+  co_return Produce::Outcome{.number = what.number, .offset = offset};
 }
 
 asio::awaitable<Fetch::PartitionData> fetch_partition(Partitions& partitions,

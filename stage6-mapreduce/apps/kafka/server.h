@@ -46,10 +46,7 @@ class Server {
     std::function<asio::awaitable<std::string>(std::string_view body, int version)> answer;
   };
 
-  template <class Request>
-  static bool expects_reply(const Request&) {
-    return true;
-  }
+  static bool expects_reply(const auto&) { return true; }
   static bool expects_reply(const Produce& request) { return request.acks != 0; }
 
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);

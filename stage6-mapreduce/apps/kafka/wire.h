@@ -26,14 +26,12 @@ namespace octet::kafka {
 
 struct Blob {
   std::string bytes;
-  bool operator==(const Blob&) const = default;
 };
 
 template <int version, class T>
 struct Since {
   static constexpr int since = version;
   T value = {};
-  bool operator==(const Since&) const = default;
 };
 
 struct Version {

@@ -9,16 +9,12 @@
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::live {
-namespace {
-
-constexpr std::size_t max_unacknowledged = 50'000;  // records
-
-}  // namespace
 
 Source::Source(const std::string& servers, Arrivals arrivals, double rate)
     : topic_(servers), arrivals_(std::move(arrivals)), rate_(rate), next_(arrivals_(rate)) {}
 
 void Source::send_due() {
+  constexpr std::size_t max_unacknowledged = 50'000;  // records
   topic_.receive();
   if (is_done()) return;
   const Instant before = newest_;

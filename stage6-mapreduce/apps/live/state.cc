@@ -30,28 +30,15 @@ json counts_json(std::uint64_t sent, std::uint64_t seen, const Counts::Minute& c
           {"tooLate", counts.too_late}};
 }
 
-/// The lines of each minute that all workers have counted.
-std::map<Instant, std::uint64_t> seen_minutes(const State& state) {
-  std::map<Instant, std::uint64_t> sums;
-  for (std::uint32_t number = 0; number < partition_count; ++number) {
-    for (const auto& [minute, lines] : state.job.progress(number).minutes) sums[minute] += lines;
-  }
-  return sums;
-}
-
-/// No worker expects lines from before this time. 1970 while a partition has no watermark.
-Instant watermark_of(const State& state) {
-  Instant smallest = Instant::max();
-  for (std::uint32_t number = 0; number < partition_count; ++number) {
-    smallest = std::min(smallest, state.job.progress(number).watermark);
-  }
-  return smallest;
-}
-
 /// Adds the last minutes, and the totals of all.
 void add_counts(json& all, const State& state) {
-  const Instant watermark = watermark_of(state);
-  auto seen = seen_minutes(state);
+  Instant watermark = Instant::max();     // 1970 while a partition has none
+  std::map<Instant, std::uint64_t> seen;  // the lines of each minute that all workers have counted
+  for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
+    const Progress& progress = state.job.progress(partition);
+    watermark = std::min(watermark, progress.watermark);
+    for (const auto& [minute, lines] : progress.minutes) seen[minute] += lines;
+  }
   auto results = state.job.counts().minutes();
   std::uint64_t all_sent = 0;
   std::uint64_t all_seen = 0;
@@ -65,8 +52,7 @@ void add_counts(json& all, const State& state) {
     counts["passed"] = std::clamp(passed.count(), 0.0, 1.0);
     minutes.push_back(std::move(counts));
   }
-  const std::size_t dropped = minutes.size() - std::min(minutes.size(), max_minutes);
-  minutes.erase(minutes.begin(), minutes.begin() + static_cast<std::ptrdiff_t>(dropped));
+  if (minutes.size() > max_minutes) minutes.erase(minutes.begin(), minutes.end() - max_minutes);
   all["minutes"] = std::move(minutes);
   all["totals"] = counts_json(all_sent, all_seen, state.job.counts().sum());
   all["watermark"] = time_of_day(watermark, 8);

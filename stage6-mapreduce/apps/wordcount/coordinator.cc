@@ -211,7 +211,7 @@ void check_no_old_results(const std::string& folder) {
 /// split. But a worker that has crashed or is slow should not take too much work with it.
 std::uint64_t default_split_bytes(const Options& options) {
   const std::uint64_t all = fs::file_size(options.job.input);
-  return std::clamp<std::uint64_t>(all / (2 * options.workers) + 1, 1 << 20, 256 << 20);
+  return std::clamp<std::uint64_t>(all / options.workers / 2 + 1, 1 << 20, 256 << 20);
 }
 
 void write_file(const fs::path& path, const std::string& content) {

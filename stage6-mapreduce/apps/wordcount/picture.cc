@@ -74,7 +74,8 @@ std::string grid(const Layout& layout) {
   double step = std::pow(10, std::floor(std::log10(layout.duration())));
   while (layout.duration() / step < 5) step /= 2;
   std::string lines;
-  for (double time = 0; time <= layout.duration(); time += step) {
+  for (int tick = 0; tick * step <= layout.duration(); ++tick) {
+    const double time = tick * step;
     lines += fmt::format("<line x1=\"{0:.1f}\" x2=\"{0:.1f}\" y1=\"{1}\" y2=\"{2}\"/>\n",
                          layout.x(time), top - 6, layout.bottom());
     lines += text(layout.x(time) - 6, layout.bottom() + 16, fmt::format("{:.4g} s", time));

@@ -44,7 +44,7 @@ class Executor {
   mapreduce::WorkerInput execute(const mapreduce::Execute& what) const try {
     const bool is_map = what.task.phase == mapreduce::Phase::map;
     log(fmt::format("begin {} {}", is_map ? "map" : "reduce", what.task.number));
-    const mapreduce::WorkerInput result = is_map ? map(what.task.number) : reduce(what);
+    mapreduce::WorkerInput result = is_map ? map(what.task.number) : reduce(what);
     log(std::holds_alternative<mapreduce::Executed>(result) ? "done" : "unreachable");
     return result;
   } catch (const std::exception& error) {

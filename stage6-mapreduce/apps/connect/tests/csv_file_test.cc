@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "runtime/temporary_folder.h"
+#include "runtime/tests/error_of.h"
 
 namespace octet::connect {
 namespace {
@@ -25,12 +26,7 @@ class CsvFile {
 
   /// Without the path of the file.
   std::string problem(const ChunkLimits& limits = {}) const {
-    try {
-      read(limits, true);
-      return "";
-    } catch (const std::runtime_error& error) {
-      return std::string(error.what()).substr(path.string().size());
-    }
+    return error_of<std::runtime_error>([&] { read(limits, true); }).erase(0, path.string().size());
   }
 
   TemporaryFolder folder;
@@ -117,13 +113,9 @@ TEST(CsvFile, ChangesBeforeThePositionAreRefused) {
   const CsvFile file("one\ntwo\n");
   const Chunk chunk = file.read();
   file.save("one\n2\nthree\n");
-  try {
-    read_csv(file.path, chunk.end, {}, false);
-    ADD_FAILURE() << "the change is not noticed";
-  } catch (const Incomplete& problem) {
-    ADD_FAILURE() << problem.what();
-  } catch (const std::runtime_error&) {
-  }
+  // An Incomplete would mean that waiting helps, so error_of() must not catch this error.
+  EXPECT_THROW(error_of<Incomplete>([&] { read_csv(file.path, chunk.end, {}, false); }),
+               std::runtime_error);
   EXPECT_THROW(read_csv_between(file.path, {}, chunk.end), std::runtime_error);
 }
 

@@ -27,26 +27,19 @@ const std::string produce_request = bytes_of(
     "00000000000000003e000000000246816a71000000000000000001a296ac0f74000001a296ac0f74000016334203a2"
     "f80000000000000000000118000000066b6579066f6e6500");
 
-/// A request with its header.
-template <class Request>
-struct ParsedRequest {
-  explicit ParsedRequest(const std::string& bytes) {
-    Reader header_reader(bytes, 0);
-    header_reader.read(header);
-    request = read<Request>(header_reader.remaining(), header.version);
-  }
-  std::string reencoded() const { return write(header) + write(request, header.version); }
-
+std::pair<RequestHeader, Produce> parse_produce(const std::string& bytes) {
+  Reader reader(bytes, 0);
   RequestHeader header;
-  Request request;
-};
+  reader.read(header);
+  return {header, read<Produce>(reader.remaining(), header.version)};
+}
 
 TEST(KafkaWire, Produce) {
-  const ParsedRequest<Produce> read(produce_request);
-  EXPECT_EQ(read.header.client, "rdkafka");
-  EXPECT_EQ(read.request.acks, -1);
-  EXPECT_EQ(read.reencoded(), produce_request);
-  const auto batch = batch_of(read.request.topics.at(0).partitions.at(0).records.bytes);
+  const auto [header, request] = parse_produce(produce_request);
+  EXPECT_EQ(header.client, "rdkafka");
+  EXPECT_EQ(request.acks, -1);
+  EXPECT_EQ(write(header) + write(request, header.version), produce_request);
+  const auto batch = batch_of(request.topics.at(0).partitions.at(0).records.bytes);
   ASSERT_TRUE(batch);
   EXPECT_EQ(batch->count, 1);
   EXPECT_EQ(batch->sequence, 0);
@@ -69,7 +62,7 @@ TEST(KafkaWire, OlderVersionsLackFields) {
 
 TEST(KafkaWire, ARequestThatEndsTooEarlyIsRefused) {
   for (std::size_t size = 0; size < produce_request.size(); ++size) {
-    EXPECT_THROW(ParsedRequest<Produce>(produce_request.substr(0, size)), DecodeError) << size;
+    EXPECT_THROW(parse_produce(produce_request.substr(0, size)), DecodeError) << size;
   }
 }
 

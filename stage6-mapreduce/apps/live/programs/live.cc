@@ -1,23 +1,24 @@
 // Counts the lines of each minute while they arrive: your brokers (part 6d) keep them, and your
 // windows (6e) count them in workers with your checkpoints (6f). Kill what you like on the page.
 #include "stage6-mapreduce/apps/live/live.h"
-#include "runtime/missing_code.h"
-
-#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <exception>
+#include <stdexcept>
 #include <string>
+
+#include "runtime/missing_code.h"
+#include "runtime/run_main.h"
 
 namespace {
 
-/// Keeps the location of "not written yet: windows.cc:8 (octet::...)", and all of any other
-/// problem.
-std::string with_hint(const std::string& problem) {
-  const std::string location = octet::missing_code_in(problem);
-  if (location.empty()) return problem;
-  return std::string(octet::missing_code_marker) + location +
-         "\nWrite this code first, or run ours: ./lab run 6 live --reference";
+/// Replaces the function in "not written yet: windows.cc:8 (octet::...)" with advice.
+void run_with_hint(const octet::live::Options& options) try {
+  run_live(options);
+} catch (const std::exception& error) {
+  const std::string location = octet::missing_code_in(error.what());
+  if (location.empty()) throw;
+  throw std::runtime_error(std::string(octet::missing_code_marker) + location +
+                           "\nWrite this code first, or run ours: ./lab run 6 live --reference");
 }
 
 }  // namespace
@@ -49,19 +50,8 @@ int main(int argc, char** argv) {
   std::uint32_t worker = 0;
   app.add_option("--worker", worker)->group("");
   app.add_option("--folder", options.folder)->group("");
-  try {
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? 0 : 2;
-  }
-  try {
-    if (worker == 0) {
-      run_live(options);
-    } else {
-      run_worker(options, worker);
-    }
-  } catch (const std::exception& error) {
-    fmt::print(stderr, "{}\n", worker == 0 ? with_hint(error.what()) : error.what());
-    return 1;
-  }
+  return octet::run_main(app, argc, argv, [&] {
+    if (worker != 0) return run_worker(options, worker);
+    run_with_hint(options);
+  });
 }

@@ -98,8 +98,9 @@ TEST(Live, EachLineCountsOnceThoughWorkersComeAndGo) {
   const std::string file = folder.path() / "lines.csv";
   std::ofstream lines(file);
   for (int i = 0; i < 4'500; ++i) {
-    lines << fmt::format("2026-05-04 08:{:02}:00,place {}", i / 100, i % 20) << std::endl;
+    lines << fmt::format("2026-05-04 08:{:02}:00,place {}\n", i / 100, i % 20);
   }
+  lines.close();
   RunningJob job({"--input", file, "--rate=20"});
   job.wait_for(1, 20);
   job.ask({.method = "POST", .target = "/rate/2000"});

@@ -34,10 +34,7 @@ int main(int argc, char** argv) {
   app.add_option("--folder", options.job.folder)->group("");
   return octet::run_main(app, argc, argv, [&] {
     if (options.job.reduce_tasks == 0) options.job.reduce_tasks = options.workers;
-    if (worker == 0) {
-      run_job(options);
-    } else {
-      run_worker(options.job, worker);
-    }
+    if (worker != 0) return run_worker(options.job, worker);
+    run_job(options);
   });
 }
