@@ -16,18 +16,16 @@ struct TwinTimer {
   Bytes timer;
 };
 
-struct ByzantineProtocol : ProtocolDefaults {
-  using Message = std::variant<Envelope>;
-  using Timer = std::variant<TwinTimer>;
-  using Input = ReplicaInput;
-};
-
 /// Lets a correct replica lie. This class does not know the replica's messages. So it drops them,
 /// searches them for a balance, or runs a second copy of the replica that receives and sends other
 /// messages: a twin (Bano et al. 2020).
 class ByzantineReplica {
  public:
-  using Protocol = ByzantineProtocol;
+  struct Protocol : ProtocolDefaults {
+    using Message = std::variant<Envelope>;
+    using Timer = std::variant<TwinTimer>;
+    using Input = ReplicaInput;
+  };
   using Context = octet::Context<Protocol>;
   using View = pbft::ReplicaView;
 

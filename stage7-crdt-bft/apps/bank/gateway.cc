@@ -16,13 +16,6 @@ struct ClientTimer {
   Bytes timer;
 };
 
-struct GatewayProtocol : ProtocolDefaults {
-  using Message = std::variant<Envelope>;
-  using Timer = std::variant<ClientTimer>;
-  using Input = GatewayInput;
-  using Output = GatewayOutput;
-};
-
 /// A client sees its own id here. Everything else comes from the gateway.
 class ClientEnvironment final : public Environment {
  public:
@@ -50,7 +43,12 @@ static std::string to_string(const AnyNode& client, const Bytes& message) {
 /// The clients of the bank, in one process.
 class Gateway {
  public:
-  using Protocol = GatewayProtocol;
+  struct Protocol : ProtocolDefaults {
+    using Message = std::variant<Envelope>;
+    using Timer = std::variant<ClientTimer>;
+    using Input = GatewayInput;
+    using Output = GatewayOutput;
+  };
   using Context = octet::Context<Protocol>;
   struct View {};
 

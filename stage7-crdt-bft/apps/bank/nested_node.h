@@ -17,7 +17,6 @@ class NestedNode {
     std::swap(node_, other.node_);
     return *this;
   }
-  ~NestedNode() = default;
 
   AnyNode& operator*() const { return *node_; }
   AnyNode* operator->() const { return node_.get(); }

@@ -27,12 +27,10 @@ json runs_of(const Characters& characters) {
   json runs = json::array();
   for (auto begin = characters.begin(); begin != characters.end();) {
     const Author author = author_of(begin->stamp);
-    const auto is_same = [&](const Character& character) {
-      return author_of(character.stamp) == author;
-    };
-    const auto end = std::find_if_not(begin, characters.end(), is_same);
     std::u32string codes;
-    for (; begin != end; ++begin) codes += begin->code;
+    for (; begin != characters.end() && author_of(begin->stamp) == author; ++begin) {
+      codes += begin->code;
+    }
     runs.push_back(json::array({author, utf8(codes)}));
   }
   return runs;
@@ -72,11 +70,14 @@ http::Response Server::answer(const http::Request& request) {
   if (target == "/") return html(editor_page);
   if (request.method == "POST" && target == "/changes") {
     if (is_cut_) return http::Response{.status = 503, .body = "this server is cut off\n"};
-    receive(request.body);
+    Message message;
+    decode(request.body, message);
+    document_.receive(message);
   } else if (request.method == "POST" && target == "/exchange") {
     result = exchange(http::parse_untrusted_json(request.body));
   } else if (request.method == "POST" && target == "/cut") {
-    cut(request.body == "true");
+    is_cut_ = request.body == "true";
+    for (auto& [author, link] : links_) link.cut(is_cut_);
   } else if (target.starts_with("/history/")) {
     result = history(parse_number(argument));
   } else if (target.starts_with("/merges/")) {
@@ -180,17 +181,6 @@ BrowserPage& Server::page(const std::string& name) {
                                           [](const auto& each) { return each.second.last_used; }));
   }
   return page;
-}
-
-void Server::receive(const std::string& message) {
-  Message received;
-  decode(message, received);
-  document_.receive(received);
-}
-
-void Server::cut(bool is_cut) {
-  is_cut_ = is_cut;
-  for (auto& [author, link] : links_) link.cut(is_cut);
 }
 
 Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, authors.size()>& ports,

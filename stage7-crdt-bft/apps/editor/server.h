@@ -44,8 +44,6 @@ class Server {
   nlohmann::json history(std::size_t first) const;
   nlohmann::json merge(std::size_t number);
   BrowserPage& page(const std::string& name);
-  void receive(const std::string& message);
-  void cut(bool is_cut);
 
   asio::io_context& io_;
   Document document_;

@@ -35,8 +35,7 @@ class Operator {
       : io_(io), replicas_(cluster.members) {
     for (const auto& [id, at] : cluster.controls) {
       // A replica that has restarted is honest, and must receive its behavior again.
-      connections_[id] =
-          std::make_unique<tcp::ControlConnection>(io, at, [this, id = id] { send(id); });
+      connections_.try_emplace(id, io, at, [this, id = id] { send(id); });
     }
   }
 
@@ -47,7 +46,7 @@ class Operator {
     std::string how;
     words >> command >> id >> how;
     if (parse_payments(line)) {
-      connections_.at(gateway)->ask("input " + std::string(line));
+      connections_.at(gateway).ask("input " + std::string(line));
     } else if (command == "accounts") {
       asio::co_spawn(io_, [this] { return show_accounts(); }, tcp::rethrow);
     } else if (command == "lie" && std::ranges::count(replicas_, NodeId(id)) > 0 &&
@@ -80,7 +79,7 @@ class Operator {
   void send(NodeId id) {
     const auto behavior = behaviors_.find(id);
     if (behavior != behaviors_.end())
-      connections_.at(id)->ask("input " + to_string(behavior->second));
+      connections_.at(id).ask("input " + to_string(behavior->second));
   }
 
   asio::awaitable<void> show_accounts() {
@@ -91,7 +90,7 @@ class Operator {
       const bool is_byzantine =
           behavior != behaviors_.end() && behavior->second.kind != Behavior::Kind::honest;
       (*status)[id].behavior = is_byzantine ? to_string(Behavior{behavior->second.kind, {}}) : "";
-      connections_.at(id)->ask(
+      connections_.at(id).ask(
           "view", [=](std::string_view view) { (*status)[id].view = parse_view(view); });
     }
     asio::steady_timer timer(io_, reply_timeout);
@@ -101,7 +100,7 @@ class Operator {
 
   asio::io_context& io_;
   std::vector<NodeId> replicas_;
-  std::map<NodeId, std::unique_ptr<tcp::ControlConnection>> connections_;
+  std::map<NodeId, tcp::ControlConnection> connections_;
   std::map<NodeId, Behavior> behaviors_;
 };
 
