@@ -5,11 +5,6 @@
 #include <utility>
 
 namespace octet::service::app::postgres {
-namespace {
-
-constexpr std::size_t max_startup_bytes = 10'000;
-
-}  // namespace
 
 ClientConnection::ClientConnection(Socket client) : Stream(std::move(client)) {
   asio::error_code ignored;  // if the client has left already, receive() notices it
@@ -18,6 +13,7 @@ ClientConnection::ClientConnection(Socket client) : Stream(std::move(client)) {
 }
 
 Task<std::string> ClientConnection::handshake() {
+  constexpr std::size_t max_startup_bytes = 10'000;
   for (;;) {
     while (received().size() < 8 || received().size() < read_uint32(received())) {
       const bool is_valid_length =

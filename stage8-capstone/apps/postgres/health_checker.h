@@ -13,7 +13,7 @@
 #include "stage8-capstone/apps/postgres/client.h"
 #include "stage8-capstone/apps/postgres/layout.h"
 #include "stage8-capstone/apps/postgres/pool.h"
-#include "stage8-capstone/apps/postgres/server_status.h"
+#include "stage8-capstone/apps/postgres/processes.h"
 
 namespace octet::service::app::postgres {
 

@@ -1,13 +1,22 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
+#include <string>
 #include <vector>
 
 #include "runtime/http/message.h"
 #include "stage8-capstone/apps/postgres/layout.h"
-#include "stage8-capstone/apps/postgres/server_status.h"
 
 namespace octet::service::app::postgres {
+
+/// What the proxy knows about a database server.
+struct ServerStatus {
+  std::string name;
+  std::uint64_t requests = 0;  // that it has answered
+  bool is_primary = false;
+  std::uint64_t lag_bytes = 0;  // behind the primary
+};
 
 /// Makes the response to GET /metrics.
 using MetricsPage = std::function<http::Response(const std::vector<ServerStatus>&)>;

@@ -104,7 +104,11 @@ Task<RelayStatus> Session::serve(Batch& request) {
     co_return RelayStatus::client_lost;
   }
   RelayStatus status = co_await answer(request);
-  if (!is_answered(status)) status = co_await fail();
+  if (!is_answered(status)) {
+    // The code says that nothing has happened, and that the client can try again.
+    const bool is_sent = co_await client_.fail("40001", last_error_);
+    status = is_sent ? RelayStatus::complete : RelayStatus::client_lost;
+  }
   release_slot();
   const bool has_lost_connection = is_pinned_ && (!connection_ || !connection_->is_open());
   co_return has_lost_connection ? RelayStatus::client_lost : status;
@@ -228,12 +232,6 @@ void Session::end_request(bool is_in_transaction) {
   if (is_in_transaction) return;
   if (connection_) pool_.release_connection(server_, std::move(connection_));
   connection_.reset();
-}
-
-/// The code says that nothing has happened, and that the client can try again.
-Task<RelayStatus> Session::fail() {
-  const bool is_sent = co_await client_.fail("40001", last_error_);
-  co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
 }
 
 }  // namespace octet::service::app::postgres

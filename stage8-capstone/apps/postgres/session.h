@@ -55,7 +55,6 @@ class Session {
   Task<void> open();
   Task<void> prepare(const Batch& request);
   void end_request(bool is_in_transaction);
-  Task<RelayStatus> fail();
 
   Pool& pool_;
   HealthChecker& health_;

@@ -11,5 +11,5 @@ add_library(app_service STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_p
 group_by_folder(app_service ${sources})
 target_link_libraries(app_service
   PUBLIC app_postgres octet_fleet octet_hosts octet_http octet_tcp OpenSSL::SSL prometheus-cpp::core
-  PRIVATE octet_authority octet_strict CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE octet_authority octet_resp octet_strict CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)
 add_folders(fuzz)

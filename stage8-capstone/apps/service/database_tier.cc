@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <asio/io_context.hpp>
 #include <csignal>
+#include <list>
 #include <memory>
 
 #include "runtime/net/options.h"
@@ -35,13 +36,11 @@ http::Response page_of_databases(const std::vector<ServerStatus>& servers) {
 
 void run_tier(const std::filesystem::path& data, Layout layout) {
   layout.prepare(data);
-  std::vector<std::unique_ptr<ChildProcess>> processes;
-  for (const Server& member : members(layout)) {
-    processes.push_back(std::make_unique<ChildProcess>(Launch{.command = member.command}));
-  }
+  std::list<ChildProcess> processes;
+  for (const Server& member : members(layout)) processes.emplace_back(Launch{member.command});
   asio::io_context io;
   run_until_stopped(io);
-  for (const auto& process : processes) signal_children(process->pid(), SIGKILL);
+  for (const auto& process : processes) signal_children(process.pid(), SIGKILL);
 }
 
 }  // namespace

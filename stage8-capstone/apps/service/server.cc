@@ -35,10 +35,6 @@ bool Server::apply_action(const std::string& action) {
   return true;
 }
 
-bool Server::is_up() const {
-  return processes ? processes->is_up(name) : is_reachable;
-}
-
 asio::awaitable<void> probe(std::shared_ptr<Server> server) {
   const net::Address address = server->address();
   for (;;) {

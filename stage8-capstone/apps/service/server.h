@@ -43,7 +43,8 @@ struct Server {
   std::string failure = {};           // why it has ended by itself
 
   net::Address address() const { return {host, port}; }
-  bool is_up() const;
+  bool is_up() const { return processes ? processes->is_up(name) : is_reachable; }
+  bool is_running() const { return is_up() && !is_paused && !is_isolated; }
 
   /// Lets an operator act on it: "kill", "pause", "resume", "slow", "fast", "drain", "undrain" or
   /// "remove". False if there is no such action.

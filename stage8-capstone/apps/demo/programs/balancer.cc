@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <list>
 #include <memory>
 #include <string>
 #include <thread>
@@ -18,13 +19,10 @@
 namespace octet::service::app {
 namespace {
 
-/// An HTTP server that answers every request with its name.
-std::unique_ptr<http::Server> sample_server(asio::io_context& io, const std::string& name) {
+/// Answers every request with this name.
+http::Server::Handler sample_handler(const std::string& name) {
   const http::Response response{.headers = {{"Content-Type", "text/plain"}}, .body = name + "\n"};
-  const auto answer = [response](const http::Request&) -> asio::awaitable<http::Response> {
-    co_return response;
-  };
-  return std::make_unique<http::Server>(io, loopback(0), answer);
+  return [response](const auto&) -> asio::awaitable<http::Response> { co_return response; };
 }
 
 struct Options {
@@ -57,23 +55,21 @@ struct Worker {
 void run(Options options) {
   check_open_port(options.listen, options.is_open);
   asio::io_context io(1);
-  std::vector<std::unique_ptr<http::Server>> samples;
+  std::list<http::Server> samples;
   if (options.upstreams.empty()) {
     for (const char* const name : {"server 1", "server 2", "server 3"}) {
-      samples.push_back(sample_server(io, name));
-      options.upstreams.push_back({net::loopback(samples.back()->port())});
+      samples.emplace_back(io, loopback(0), sample_handler(name));
+      options.upstreams.push_back({net::loopback(samples.back().port())});
     }
   }
 
-  std::vector<std::unique_ptr<Worker>> workers;
-  for (std::size_t i = 0; i < options.threads; ++i) {
-    workers.push_back(std::make_unique<Worker>(options, i));
-  }
+  std::list<Worker> workers;
+  for (std::size_t i = 0; i < options.threads; ++i) workers.emplace_back(options, i);
   fmt::print("balancing http://{} over {} servers; Ctrl-C stops\n", to_string(options.listen),
              options.upstreams.size());
   std::fflush(stdout);
   std::vector<std::jthread> threads;
-  for (const auto& worker : workers) threads.emplace_back([&worker] { worker->io.run(); });
+  for (Worker& worker : workers) threads.emplace_back([&worker] { worker.io.run(); });
   io.run();  // the small servers; a signal ends the process
 }
 

@@ -18,10 +18,6 @@ constexpr const char* first_balancer = "balancer-1";
 constexpr Clock::duration reading_interval = std::chrono::seconds(1);
 constexpr std::size_t max_scrapes = 6;  // so readings are those of the last five seconds
 
-bool is_running(const Server& server) {
-  return server.is_up() && !server.is_paused && !server.is_isolated;
-}
-
 double error_ratio_between(const std::string& earlier, const std::string& later) {
   Gauges before;
   Gauges after;
@@ -58,7 +54,7 @@ Metrics AlertEvaluator::metrics() const {
       "octet_server_up", "Whether the server runs.", prometheus::MetricType::Gauge, {}};
   for (const auto& server : fleet_.servers()) {
     all.metric.push_back(
-        gauge(all.name, all.help, server->name, is_running(*server)).metric.front());
+        gauge(all.name, all.help, server->name, server->is_running()).metric.front());
   }
   return {all};
 }
@@ -68,7 +64,7 @@ asio::awaitable<void> AlertEvaluator::watch() {
     co_await wait_for(reading_interval);
     Readings readings = co_await scrape_first_balancer();
     for (const auto& server : fleet_.servers()) {
-      if (!is_running(*server)) readings.down.push_back(server->name);
+      if (!server->is_running()) readings.down.push_back(server->name);
     }
     for (const std::string& line : alerts_.update(readings, Clock::now())) {
       fmt::print(stderr, "{}\n", line);

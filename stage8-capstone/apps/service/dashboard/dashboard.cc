@@ -13,9 +13,9 @@
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/control_port.h"
-#include "stage8-capstone/apps/service/dashboard/name_server.h"
 #include "stage8-capstone/apps/service/dashboard/page.h"
 #include "stage8-capstone/apps/service/parts.h"
+#include "stage8-capstone/apps/service/web/web_server.h"
 
 namespace octet::service::app {
 namespace {
@@ -30,9 +30,20 @@ constexpr ScalingConfig scaling{.min_servers = 2, .max_servers = 6, .stabilizati
 asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const Server& server,
                                                    std::uint16_t port,
                                                    const http::Request& request) {
-  if (!server.is_up() || server.is_paused || server.is_isolated) co_return std::nullopt;
+  if (!server.is_running()) co_return std::nullopt;
   http::Client client(io, net::Address{server.host, port});
   co_return co_await client.ask(request, request_timeout);
+}
+
+/// What a name server says about a tier. It lists paused servers, too: it knows only that they run.
+///
+///     {"addresses": {"cache-1": "127.0.0.1:18091"}, "ttl_s": 2}
+http::Response addresses_of(const Fleet::Servers& tier) {
+  nlohmann::json addresses = nlohmann::json::object();
+  for (const auto& server : tier) {
+    if (server->is_up()) addresses[server->name] = to_string(server->address());
+  }
+  return json_response({{"addresses", addresses}, {"ttl_s", 2}});
 }
 
 }  // namespace
@@ -44,27 +55,19 @@ Dashboard::Dashboard(asio::io_context& io, Fleet& fleet, std::vector<std::string
 }
 
 asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) {
-  http::Response response;
   if (request.method == "POST") {
-    response.status = apply_action(request.target) ? 200 : 404;
+    const unsigned status = apply_action(request.target) ? 200 : 404;
     co_await push_settings();
-  } else if (request.target == "/state") {
-    response.headers.emplace_back("Content-Type", "application/json");
-    response.body = state();
-  } else if (request.target == "/names/caches") {
-    response = addresses_of(fleet_.tier("caches"));
-  } else if (request.target == "/metrics") {
-    response = metrics_page(alert_evaluator_.metrics());
-  } else if (request.target == "/") {
-    response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
-    response.body = dashboard_page;
-  } else {
-    response.status = 404;
+    co_return http::Response{.status = status};
   }
-  co_return response;
+  if (request.target == "/state") co_return json_response(state());
+  if (request.target == "/names/caches") co_return addresses_of(fleet_.tier("caches"));
+  if (request.target == "/metrics") co_return metrics_page(alert_evaluator_.metrics());
+  if (request.target == "/") co_return html_response(dashboard_page);
+  co_return http::Response{.status = 404};
 }
 
-std::string Dashboard::state() const {
+nlohmann::json Dashboard::state() const {
   static const bool has_proxy = proxy_part.is_written();  // its stand-in has only one algorithm
   nlohmann::json servers = nlohmann::json::array();
   for (const auto& server : fleet_.servers()) {
@@ -104,7 +107,7 @@ std::string Dashboard::state() const {
                    {"seatsPerSection", box_office::seats_per_section},
                    {"charges", nlohmann::json::parse(charges_)},
                    {"shopUrls", shop_urls_}};
-  return state.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return state;
 }
 
 /// The target is /ACTION/WHAT or /ACTION/WHAT/VALUE. False if there is no such thing.

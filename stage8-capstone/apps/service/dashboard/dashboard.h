@@ -21,7 +21,7 @@ namespace octet::service::app {
 ///
 ///     GET /                                     the page
 ///     GET /state                                what the page shows
-///     GET /names/caches                         where frontends find the caches (name_server.h)
+///     GET /names/caches                         where frontends find the caches
 ///     GET /metrics                              which servers run, for Prometheus
 ///     POST /kill/server-2                       and all other actions of Fleet::apply_action()
 ///     POST /add/frontends                       starts one more
@@ -37,7 +37,7 @@ class Dashboard {
   asio::awaitable<http::Response> answer(const http::Request& request);
 
  private:
-  std::string state() const;
+  nlohmann::json state() const;
   bool apply_action(const std::string& target);
 
   /// Once a second, gives the servers their settings and looks at the balancers.

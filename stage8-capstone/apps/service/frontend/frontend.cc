@@ -64,10 +64,9 @@ asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
   if (!dashboard_url_.empty() && !context.span.span.trace_id.empty()) {
     page.trace_url = dashboard_url_ + "/trace/" + context.span.span.trace_id;
   }
-  http::Response response{.body = to_html(page)};
+  http::Response response = html_response(to_html(page));
   static const bool has_box_office = box_office_part.is_written();
   if (has_box_office) response.status = page.purchase ? page.purchase->status : status;
-  response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
   if (!page.visitor.set_cookie.empty()) {
     response.headers.emplace_back("Set-Cookie", page.visitor.set_cookie);
   }

@@ -2,7 +2,6 @@
 
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
-#include <exception>
 #include <utility>
 #include <variant>
 
@@ -44,14 +43,13 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
     }
     if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
       http::Response response{.status = 502};
-      std::exception_ptr problem;
       try {
         response = co_await fetcher();
       } catch (...) {
-        problem = std::current_exception();
+        finish(fetch->number, response);  // because others wait for it
+        throw;
       }
-      finish(fetch->number, response);  // in any case, because others wait for it
-      if (problem) std::rethrow_exception(problem);
+      finish(fetch->number, response);
       co_return response;
     }
     Waiter& waiting = waiting_.emplace(caller, Waiter{Timer(io_, deadline)}).first->second;

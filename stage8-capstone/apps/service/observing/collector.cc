@@ -69,10 +69,6 @@ asio::awaitable<void> send_copy(http::Client& other, std::string spans) {
 Collector::Collector(asio::io_context& io, std::function<std::string(const std::string&)> name_of)
     : io_(io), name_of_(std::move(name_of)) {}
 
-void Collector::copy_to(const net::Address& other) {
-  mirror_.emplace(io_, other);
-}
-
 std::optional<http::Response> Collector::answer(const http::Request& request) {
   constexpr std::string_view picture = "/trace/";
   if (request.target == "/v1/traces" && request.method == "POST") return ingest(request.body);

@@ -26,7 +26,7 @@ class Collector {
   Collector(asio::io_context& io, std::function<std::string(const std::string& address)> name_of);
 
   /// Sends a copy of all spans to another collector, such as Jaeger.
-  void copy_to(const net::Address& other);
+  void copy_to(const net::Address& other) { mirror_.emplace(io_, other); }
 
   /// Nothing if the request is not for the collector.
   std::optional<http::Response> answer(const http::Request& request);

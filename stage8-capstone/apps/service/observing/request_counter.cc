@@ -1,13 +1,9 @@
 #include "stage8-capstone/apps/service/observing/request_counter.h"
 
 namespace octet::service::app {
-namespace {
-
-constexpr std::size_t max_undecided = 100'000;
-
-}  // namespace
 
 void RequestCounter::add(const std::string& trace, bool has_failed, Clock::time_point now) {
+  constexpr std::size_t max_undecided = 100'000;
   undecided_.erase(trace);
   if (!has_failed) {
     ++successes_;

@@ -1,6 +1,7 @@
 #include "stage8-capstone/apps/service/observing/upstream_stats.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <sstream>
 #include <utility>
@@ -10,30 +11,26 @@ namespace {
 
 /// The upper ends of the buckets in seconds, from 100 us to 8 s. Each is about 25 % above the one
 /// before. One more bucket holds all longer attempts.
-std::vector<double> make_bucket_bounds() {
-  std::vector<double> bounds;
+constexpr auto bucket_bounds = [] {
+  std::array<double, 50> bounds{};
+  std::size_t i = 0;
   for (const double scale : {1e6, 1e5, 1e4, 1e3, 1e2}) {
-    for (const double end : {100, 125, 160, 200, 250, 315, 400, 500, 630, 800}) {
-      bounds.push_back(end / scale);
+    for (const int end : {100, 125, 160, 200, 250, 315, 400, 500, 630, 800}) {
+      bounds[i++] = end / scale;
     }
   }
   return bounds;
-}
-
-const std::vector<double>& bucket_bounds() {
-  static const std::vector<double> all = make_bucket_bounds();
-  return all;
-}
+}();
 
 }  // namespace
 
-UpstreamStats::UpstreamStats() : buckets(bucket_bounds().size() + 1) {}
+UpstreamStats::UpstreamStats() : buckets(bucket_bounds.size() + 1) {}
 
 void UpstreamStats::add(Clock::duration duration, bool has_failed) {
   const double taken = std::chrono::duration<double>(duration).count();
   if (has_failed) ++failures;
   seconds += taken;
-  const auto first = std::ranges::lower_bound(bucket_bounds(), taken) - bucket_bounds().begin();
+  const auto first = std::ranges::lower_bound(bucket_bounds, taken) - bucket_bounds.begin();
   for (auto bucket = buckets.begin() + first; bucket != buckets.end(); ++bucket) ++*bucket;
 }
 
@@ -58,11 +55,11 @@ double UpstreamStats::percentile(double share) const {
   const double rank = share * static_cast<double>(attempts());
   const auto bucket = static_cast<std::size_t>(
       std::ranges::lower_bound(buckets, rank, std::less<double>()) - buckets.begin());
-  if (bucket >= bucket_bounds().size()) return 1000 * bucket_bounds().back();
-  const double begin = bucket == 0 ? 0 : bucket_bounds()[bucket - 1];
+  if (bucket >= bucket_bounds.size()) return 1000 * bucket_bounds.back();
+  const double begin = bucket == 0 ? 0 : bucket_bounds[bucket - 1];
   const double below = bucket == 0 ? 0 : static_cast<double>(buckets[bucket - 1]);
   const double inside = static_cast<double>(buckets[bucket]) - below;
-  return 1000 * (begin + (bucket_bounds()[bucket] - begin) * (rank - below) / inside);
+  return 1000 * (begin + (bucket_bounds[bucket] - begin) * (rank - below) / inside);
 }
 
 Metrics metrics_of(const std::map<std::string, UpstreamStats>& upstreams) {
@@ -89,8 +86,8 @@ Metrics metrics_of(const std::map<std::string, UpstreamStats>& upstreams) {
     failures.metric.push_back(metric);
     metric.histogram.sample_count = traffic.attempts();
     metric.histogram.sample_sum = traffic.seconds;
-    for (std::size_t i = 0; i < bucket_bounds().size(); ++i) {
-      metric.histogram.bucket.push_back({traffic.buckets[i], bucket_bounds()[i]});
+    for (std::size_t i = 0; i < bucket_bounds.size(); ++i) {
+      metric.histogram.bucket.push_back({traffic.buckets[i], bucket_bounds[i]});
     }
     seconds.metric.push_back(std::move(metric));
   }

@@ -1,10 +1,13 @@
 #pragma once
 
 #include <map>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 
 #include "runtime/http/message.h"
+#include "stage8-capstone/apps/service/web/fields.h"
+#include "stage8-capstone/apps/service/web/web_server.h"
 
 namespace octet::service::app {
 
@@ -14,7 +17,13 @@ namespace octet::service::app {
 ///     GET /charges                how often each order has been charged: {"35845": 1}
 class PaymentProvider {
  public:
-  http::Response answer(const http::Request& request);
+  http::Response answer(const http::Request& request) {
+    const auto [path, query] = split_target(request.target);
+    if (path != "/charges") return error_response("there is no such page", 404);
+    if (request.method != "POST") return json_response(charges_);
+    if (idempotency_keys_.insert(request.body).second) ++charges_[form_value(query, "order")];
+    return {};
+  }
 
  private:
   std::set<std::string> idempotency_keys_;

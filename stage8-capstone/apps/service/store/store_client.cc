@@ -1,6 +1,5 @@
 #include "stage8-capstone/apps/service/store/store_client.h"
 
-#include <fmt/format.h>
 #include <hiredis/hiredis.h>
 
 #include <array>
@@ -9,28 +8,18 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 #include <chrono>
-#include <iterator>
 #include <optional>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
 
 #include "runtime/net/connect.h"
+#include "runtime/resp/replies.h"
 
 namespace octet::service::app {
 namespace {
 
 constexpr std::chrono::seconds connect_timeout(1);
-
-std::string encode_commands(const std::vector<StoreClient::Command>& commands) {
-  std::string bytes;
-  const auto out = std::back_inserter(bytes);
-  for (const StoreClient::Command& command : commands) {
-    fmt::format_to(out, "*{}\r\n", command.size());
-    for (const std::string& word : command) fmt::format_to(out, "${}\r\n{}\r\n", word.size(), word);
-  }
-  return bytes;
-}
 
 using Reader = std::unique_ptr<redisReader, decltype(&redisReaderFree)>;
 
@@ -98,7 +87,8 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute(
 
 asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     const std::vector<Command>& commands) {
-  const std::string bytes = encode_commands(commands);
+  std::string bytes;
+  for (const Command& command : commands) bytes += resp::array(command);
   const std::size_t failovers = failovers_;
   Socket socket = co_await connect();
   co_await asio::async_write(socket, asio::buffer(bytes), asio::use_awaitable);

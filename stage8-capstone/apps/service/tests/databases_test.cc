@@ -94,7 +94,7 @@ class Databases : public testing::Environment {
 /// In a transaction that can write, so at the primary.
 std::string path_of(Session& session) {
   session.ask("begin");
-  const std::string path = session.ask("show search_path");
+  std::string path = session.ask("show search_path");
   session.ask("commit");
   return path;
 }

@@ -76,7 +76,6 @@ class Service {
     const Caches& found =
         found_.emplace_back(io_, net::loopback(collector_.port()), caches.empty() ? "" : "secret");
     frontends_.emplace_back(io_, net::loopback(gateway_server_.port()), found, 0);
-    io_.restart();
     while (!caches.empty() && found.current().empty()) io_.run_one();
   }
 
@@ -97,21 +96,18 @@ class Service {
     const auto ask_one = [&](std::size_t i) -> asio::awaitable<void> {
       const auto response = co_await client_.ask(requests[i], 60s);
       if (response) responses[i] = *response;
-      if (--missing == 0) io_.stop();
+      --missing;
     };
     for (std::size_t i = 0; i < requests.size(); ++i) {
       asio::co_spawn(io_, ask_one(i), asio::detached);
     }
-    io_.restart();
-    io_.run();
+    while (missing > 0) io_.run_one();
     return responses;
   }
 
   /// Waits until this many spans have come.
   const std::vector<SpanRecord>& spans(std::size_t count) {
-    awaited_ = count;
-    io_.restart();
-    if (spans_.size() < count) io_.run();
+    while (spans_.size() < count) io_.run_one();
     return spans_;
   }
 
@@ -132,12 +128,10 @@ class Service {
   asio::awaitable<http::Response> collect(const http::Request& request) {
     if (request.target == "/names/caches") co_return names();
     for (SpanRecord& span : read_otlp(request.body)) spans_.push_back(std::move(span));
-    if (spans_.size() >= awaited_) io_.stop();
     co_return http::Response();
   }
 
   std::vector<SpanRecord> spans_;
-  std::size_t awaited_ = SIZE_MAX;
   http::Server collector_{io_, loopback(0), [this](const http::Request& r) { return collect(r); }};
   WebServer gateway_server_{io_, "gateway-1", loopback(0), net::loopback(collector_.port()),
                             std::bind_front(&FakeGateway::answer, &gateway)};

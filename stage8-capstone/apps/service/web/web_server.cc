@@ -84,6 +84,10 @@ http::Response error_response(const std::string& reason, unsigned status) {
   return json_response({{"error", reason}}, status);
 }
 
+http::Response html_response(std::string_view page) {
+  return {.headers = {{"Content-Type", "text/html; charset=utf-8"}}, .body = std::string(page)};
+}
+
 http::Response json_response(const nlohmann::json& value, unsigned status) {
   return {.status = status,
           .headers = {{"Content-Type", "application/json"}},

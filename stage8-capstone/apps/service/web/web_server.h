@@ -53,6 +53,7 @@ class WebServer {
   http::Server server_;
 };
 
+http::Response html_response(std::string_view page);
 http::Response json_response(const nlohmann::json& value, unsigned status = 200);
 http::Response error_response(const std::string& reason, unsigned status);
 

@@ -28,8 +28,7 @@ class Workers {
     if (service_time_ == Clock::duration::zero()) co_return;
     Clock::time_point& free_at = *std::ranges::min_element(free_at_);
     free_at = std::max(free_at, Clock::now()) + service_time_;
-    Timer done(io_);
-    done.expires_at(free_at);
+    Timer done(io_, free_at);
     co_await done.async_wait(asio::use_awaitable);
   }
 
