@@ -69,6 +69,7 @@ Arrivals taxis(std::uint32_t minutes, double speed) {
   const Instant begin =
       std::chrono::sys_days(std::chrono::year(2026) / 5 / 4) + std::chrono::hours(8);
   const duration<double> end = std::chrono::minutes(minutes);
+  // NOLINTNEXTLINE(bugprone-random-generator-seed): every run should have the same taxis
   return [=, random = std::mt19937(1),
           now = duration<double>(0)](double rate) mutable -> std::optional<Line> {
     if (now >= end) return std::nullopt;

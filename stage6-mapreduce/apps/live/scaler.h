@@ -32,7 +32,7 @@ class Scaler {
   std::uint32_t decide(const std::vector<Load>& loads) {
     // It doubles, because three workers cannot share four partitions evenly.
     std::uint32_t needed = 1;
-    while (2 * needed <= loads.size() && utilization(loads, needed) > target) needed *= 2;
+    while (needed <= loads.size() / 2 && utilization(loads, needed) > target) needed *= 2;
     low_load_seconds_ = needed < workers_ ? low_load_seconds_ + 1 : 0;
     if (utilization(loads, workers_) > 1 || low_load_seconds_ == cooldown_seconds) {
       workers_ = needed;
