@@ -139,7 +139,7 @@ TEST(Editor, AMergeShowsWhatBothSidesDid) {
   editors.pages[0].ask("/cut", false);
   editors.wait_for(9);
   const auto merge = editors.pages[0].ask("/merges/0", {});
-  const auto texts = merge.at("texts");
+  const json& texts = merge.at("texts");
   EXPECT_EQ(texts[0].dump(), R"(["before",[]])");
   EXPECT_EQ(texts[1].dump(), R"(["Ann",[[0,"tea"]]])");
   EXPECT_NE(texts[2].dump(), texts[1].dump());

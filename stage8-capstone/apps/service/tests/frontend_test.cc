@@ -339,6 +339,7 @@ TEST(Frontend, PrometheusUnderstandsTheNumbers) {
   service.ask({{}, {.target = "/nothing"}});
   const http::Response metrics = service.ask({{.target = "/metrics"}}).at(0);
   std::FILE* const promtool = popen("promtool check metrics", "w");
+  if (promtool == nullptr) throw std::runtime_error("cannot start promtool");
   std::fputs(metrics.body.c_str(), promtool);
   EXPECT_EQ(pclose(promtool), 0) << metrics.body;
 }
