@@ -39,7 +39,9 @@ std::uint64_t seed() {
 
 void log_step(std::string line) {
   if (log_listener) return log_listener(line);
-  if (Report* const test_report = report()) test_report->steps.add().set(line);
+  if (report() == nullptr) return;
+  report()->steps.add().set(line);
+  if (report()->failures.count > 0) ++report()->steps_after_failure;
 }
 
 LogRedirect::LogRedirect(Listener listener)

@@ -262,6 +262,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   report.steps.visit(
       [&](const Report::Line& line) { outcome.steps.push_back(printable(line.get())); });
   outcome.steps_left_out = report.steps.left_out();
+  outcome.steps_after_failure = report.steps_after_failure;
   report.story.visit([&](const Report::StoryLine& line) {
     outcome.story.push_back({line.rank, printable(line.when.get()), printable(line.text.get())});
   });
@@ -298,10 +299,11 @@ void name_unlisted_member(const std::map<std::string, std::string>& unlisted, Ou
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoryLine, rank, when, text)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out, printed,
-                                   trace_file, events, fingerprint, hung_function, seconds,
-                                   cpu_seconds, work, violation, exhausted, audit, no_result,
-                                   suspects_memory, can_be_played, is_observed, story, retold)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out,
+                                   steps_after_failure, printed, trace_file, events, fingerprint,
+                                   hung_function, seconds, cpu_seconds, work, violation, exhausted,
+                                   audit, no_result, suspects_memory, can_be_played, is_observed,
+                                   story, retold)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

@@ -25,6 +25,7 @@ struct Outcome {
   std::vector<std::string> trace = {};     // the functions of a crash, innermost first
   std::vector<std::string> steps = {};     // the lines of log_step(), without numbers
   std::size_t steps_left_out = 0;          // lines missing after the first Report::first_steps
+  std::size_t steps_after_failure = 0;     // a test may go on after its first failure
   std::string printed = {};                // output of the solution on stdout and stderr
   std::string trace_file = {};             // the trace of the failing run, if there is one
   std::uint64_t events = 0;                // of that run; 0 without a run

@@ -117,6 +117,14 @@ std::set<std::string> words_of(std::string text) {
   return {std::istream_iterator<std::string>(words), std::istream_iterator<std::string>()};
 }
 
+/// How many of the steps that were kept precede the first failure.
+std::size_t steps_before_failure(const Outcome& outcome) {
+  const std::size_t all = outcome.steps.size() + outcome.steps_left_out;
+  const std::size_t before = all - std::min(all, outcome.steps_after_failure);
+  const std::size_t beyond_head = before - std::min(before, Report::first_steps);
+  return std::min(outcome.steps.size(), before - std::min(beyond_head, outcome.steps_left_out));
+}
+
 /// A test outside of the simulator has only its logged steps. Besides the last ones, it pays to
 /// show those that share the rarest number with the failure, such as a key, and the last one of
 /// each kind.
@@ -136,7 +144,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
       rarest = word;
   }
   int rank_of_mention = 2;
-  std::vector<StoryLine> story(outcome.steps.size());
+  std::vector<StoryLine> story(steps_before_failure(outcome));
   std::set<std::string> later;
   for (std::size_t i = story.size(); i-- > 0;) {
     int rank = static_cast<int>(story.size() - i);

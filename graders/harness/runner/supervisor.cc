@@ -169,6 +169,7 @@ void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.story = std::move(rerun.story);
   outcome.printed.insert(0, rerun.printed);
   outcome.steps_left_out = rerun.steps_left_out;
+  outcome.steps_after_failure = rerun.steps_after_failure;
   outcome.trace_file = std::move(rerun.trace_file);
   outcome.events = rerun.events;
   outcome.violation = std::move(rerun.violation);

@@ -86,7 +86,8 @@ struct Report {
   std::atomic<pid_t> test_process;
   std::atomic<std::uintptr_t> load_address;
   HeadTailBuffer<Line, first_steps, 200> steps;
-  HeadTailBuffer<StoryLine, 20, 80> story;  // see results/story_line.h
+  std::atomic<std::size_t> steps_after_failure;  // those that follow the first failure
+  HeadTailBuffer<StoryLine, 20, 80> story;       // see results/story_line.h
   Message retold;                   // the part of the first failure that the story tells, too
   std::atomic<bool> has_timed_out;  // the test gave up waiting for something
   HeadTailBuffer<Message, 8, 8> failures;

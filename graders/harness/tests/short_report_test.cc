@@ -34,6 +34,12 @@ TEST(ShortReport, AnEarlyFaultOutranksLaterTraffic) {
                       on_screen(outcome));
 }
 
+TEST(ShortReport, StepsEndAtTheFailureThatItExplains) {
+  const std::string text =
+      on_screen({.messages = {"wrong"}, .steps = {"before", "after"}, .steps_after_failure = 1});
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "1 of 2 events ---\n  1  before\n\n", text);
+}
+
 TEST(ShortReport, BytesAreQuotedOnce) {
   const std::string message = plain_message(R"(Expected equality of these values:
   show(a)
