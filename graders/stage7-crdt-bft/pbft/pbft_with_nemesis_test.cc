@@ -154,22 +154,32 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
 
 GRADED_TEST(Pbft, ForgedState, 2,
             "a checkpoint counts only if 2f + 1 replicas have signed the same state (7f.5, 7f.6)") {
-  for (const std::size_t ahead : {1U, 10U, 22U, 23U}) {
+  for (const std::size_t ahead : {1U, 10U, 22U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead, .stall_hint = bad_proof_hint});
       cluster.watch_checkpoints();
-      if (ahead == 23) {  // a replica learns of true checkpoints, but can ask only the forger
-        world.isolate(cluster[2]);
-        cluster.keep_paying(cluster.clients()[0], 1150ms);  // for about as many requests
-        world.run_for(2s).heal().drop([&](const sim::Envelope& sent) {
-          return sent.from == cluster[2] && !cluster.is_byzantine(sent.to);
-        });
-        cluster.expect_results();
-      }
       forge_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
       cluster.expect_agreement();
     });
   }
+}
+
+GRADED_TEST(Pbft, ForgedStateOfAKnownCheckpoint, 1,
+            "a lagging replica verifies a state even if it already knows that a checkpoint with "
+            "this number is stable (7f.6)") {
+  simulate({.options = fixed_latency}, [](World& world) {
+    constexpr std::size_t hidden_requests = 23;
+    Cluster cluster(world, {.clients = 3 + hidden_requests, .stall_hint = bad_proof_hint});
+    cluster.watch_checkpoints();
+    world.isolate(cluster[2]);
+    cluster.keep_paying(cluster.clients()[0], 1150ms);  // for about as many true requests
+    world.run_for(2s).heal().drop([&](const sim::Envelope& sent) {  // it can ask only the forger
+      return sent.from == cluster[2] && !cluster.is_byzantine(sent.to);
+    });
+    cluster.expect_results();
+    forge_history(world, cluster, cluster[3], 0);
+    cluster.expect_agreement();
+  });
 }
 
 GRADED_TEST(Pbft, ForgedMessagesWhileLagging, 1,
