@@ -179,6 +179,19 @@ GRADED_TEST(Causal, ReadRepairKeepsDependencies, 1,
   simulate({}, play_on_two_sides, repair_by_a_read);
 }
 
+void restart_the_far_side(TwoSides& sides) {
+  sides.write(write_x(sides), sides.far_node, "y", "y, after x");
+  sides.world.run_for(sides.store.repair_bound());
+  for (const NodeId node : sides.far) sides.world.crash(node).restart(node);
+  sides.world.run_for(sides.store.repair_bound());
+  read_y_and_then_x(sides, sides.far_node);
+}
+
+GRADED_TEST(Causal, RestartsKeepDependencies, 1,
+            "a version keeps its dependencies when all replicas that have it restart (3g.2)") {
+  simulate({}, play_on_two_sides, restart_the_far_side);
+}
+
 std::string key_with_same_owners(const StoreCluster& store, const std::string& key) {
   for (int i = 0;; ++i) {
     const std::string other = fmt::format("{}", i);
