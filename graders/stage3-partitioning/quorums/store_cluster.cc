@@ -84,7 +84,7 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
   check_on_completion("a read shows what was written", [this](std::size_t request) {
     const ClientCall& asked = calls_[request];
     const Description violation = checker_.end(request, *asked.end);
-    if (violation.empty()) return violation;
+    if (violation.empty()) return Description();
     return describe("node {} responded to {}: {}", asked.node, to_string(asked.what), violation);
   });
   for (const NodeId id : nodes_) {

@@ -52,7 +52,8 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
   EXPECT_LE(most, least + 1) << "shares must differ by at most one slot, but members "
                              << to_string(members) << " own " << grader::to_string(map)
                              << " (3b.6)";
-  for (std::size_t first = 0; first < map.owners.size(); first += map.replicas) {
+  for (std::size_t first = 0, partition = 0; first < map.owners.size();
+       first += map.replicas, ++partition) {
     std::map<NodeId, std::size_t> replicas;
     for (const NodeId id : members) replicas[id] = 0;
     for (std::size_t i = first; i < first + map.replicas; ++i) {
@@ -61,7 +62,7 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
       ++replicas[map.owners[i]];
     }
     const auto [fewest, many] = std::ranges::minmax(std::views::values(replicas));
-    EXPECT_LE(many, fewest + 1) << "the replicas of partition " << first / map.replicas
+    EXPECT_LE(many, fewest + 1) << "the replicas of partition " << partition
                                 << " must be spread evenly over " << to_string(members)
                                 << ", but the map is " << grader::to_string(map) << " (3b.6)";
   }

@@ -81,7 +81,7 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
                              .sloppy = true});
   const std::vector<NodeId> up = first_of(store.nodes(), 3);
   world.crash(store.nodes().back());
-  const std::size_t each = 2 * partitions;
+  const std::size_t each = 2UL * partitions;
   for (std::size_t away = 0; away < 3; ++away) {
     world.heal().isolate(up[away]);
     for (std::size_t i = 0; i < each; ++i) {

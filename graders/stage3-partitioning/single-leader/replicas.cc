@@ -18,7 +18,7 @@ Config with_replicas(Config config, std::size_t size) {
   return config;
 }
 
-const Config& add_replicas(World& world, const Config& config) {
+Config add_replicas(World& world, const Config& config) {
   for (const NodeId id : config.replicas)
     world.add(id, [config] { return grading::audited<make_replica, View>(config); });
   return config;

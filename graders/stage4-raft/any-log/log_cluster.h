@@ -119,6 +119,7 @@ class LogCluster {
 
  private:
   const std::vector<NodeId>& or_members(const std::vector<NodeId>& among) const {
+    // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): callers pass no temporary
     return among.empty() ? members_ : among;
   }
 

@@ -65,7 +65,7 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
     }
   }
 
-  std::uint64_t new_caller(NodeId client) { return client.value * 1'000 + ++callers_[client]; }
+  std::uint64_t new_caller(NodeId client) { return client.value * 1'000UL + ++callers_[client]; }
 
   void invoke(NodeId client, std::uint64_t caller) {
     const Call call{calls().next_number(client), random_operation()};

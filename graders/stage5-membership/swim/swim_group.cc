@@ -124,7 +124,7 @@ void Group::wait_until(const std::function<Description()>& violation, Duration w
 
 /// If others know better, then the update exists, and has not spread.
 Description Group::wrong_belief(NodeId at, NodeId about) const {
-  const Description belief = name(at) + " " + describe_status(status(at, about), about);
+  Description belief = name(at) + " " + describe_status(status(at, about), about);
   const auto informed = std::ranges::count_if(ids_, [&](NodeId id) {
     if (id == about || !is_active(id)) return false;
     const std::optional<Status> shown = status(id, about);

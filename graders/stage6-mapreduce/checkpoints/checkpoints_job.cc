@@ -208,7 +208,7 @@ void Job::perform(Worker& worker, const Process& step) {
     return send(worker.outputs[0], fmt::format("{} {}", step.item, number));
   }
   ++worker.counts["records"];
-  const auto letter = static_cast<std::size_t>(step.item.at(0));
+  const auto letter = static_cast<unsigned char>(step.item.at(0));
   send(worker.outputs[letter % worker.outputs.size()], step.item);
 }
 

@@ -84,7 +84,7 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     partition.elect(first);
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (int i = 0; i < 5; ++i) partition.append_committed(sequenced_batch(7, 2 * i, 2));
+    for (auto i = 0UL; i < 5; ++i) partition.append_committed(sequenced_batch(7, 2 * i, 2));
     trim(world, {first, second}, 5);  // within a batch
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted (6d.9)");

@@ -101,7 +101,7 @@ void Cluster::equivocate() {
 }
 
 std::string Cluster::submit(NodeId at) {
-  const std::string command = fmt::format("command {}", submitted_.size() + 1);
+  std::string command = fmt::format("command {}", submitted_.size() + 1);
   submitted_.emplace(command, world_.now());
   if (has_committed(command)) return submit(at);  // not new: a Byzantine node has made it up
   submit(at, command);

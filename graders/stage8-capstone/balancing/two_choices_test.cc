@@ -32,7 +32,7 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
   }
   balancer->set_hosts(list);
   Picks picks = pick_sequentially(*balancer, list, 10'000);
-  const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1) / 2);
+  const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1)) / 2;
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     // The host wins against those behind it.
     const double expected = 10'000 * static_cast<double>(hosts.size() - 1 - i) / pairs;

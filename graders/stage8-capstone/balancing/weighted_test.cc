@@ -40,7 +40,7 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
     for (int round = 0; round < 5; ++round) {
       expect_exact_shares(pick_many(*balancer, hosts, total_weight(hosts)), hosts, 1);
     }
-    expect_exact_shares(pick_many(*balancer, hosts, 1000 * total_weight(hosts)), hosts, 1000);
+    expect_exact_shares(pick_many(*balancer, hosts, 1000UL * total_weight(hosts)), hosts, 1000);
   }
   const std::vector<Host> heavy = hosts_of({70'001, 300, 1});
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
@@ -77,7 +77,7 @@ GRADED_TEST(Weighted, TurnsAreSpread, 2,
     const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
     balancer->set_hosts(hosts);
     Picks picks;
-    for (std::size_t i = 1; i <= 10 * total_weight(hosts); ++i) {
+    for (std::size_t i = 1; i <= 10UL * total_weight(hosts); ++i) {
       ++picks[pick_one(*balancer, hosts)];
       for (const Host& host : hosts) {
         const double share = static_cast<double>(i * host.weight) / total_weight(hosts);

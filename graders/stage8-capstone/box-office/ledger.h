@@ -53,7 +53,7 @@ class Ledger {
   sim::World& world_;
   std::map<std::uint64_t, Buy> orders_;
   std::set<std::uint64_t> turned_away_;  // the orders that were told SoldOut
-  std::vector<Seat> seats_{sections * seats_per_section};
+  std::vector<Seat> seats_{std::size_t{sections} * seats_per_section};
   bool has_crashed_ = false;
 };
 

@@ -22,7 +22,7 @@ class ScenarioBuilder {
   ScenarioBuilder(const Schedule& schedule, int day, std::uint64_t seed)
       : day_{schedule, day, mix(seed + day)}, random_(day_.seed, "day") {
     Random same_every_day(seed, "schedule");
-    turn_ = same_every_day.below(12) + day * schedule.rounds;
+    turn_ = same_every_day.below(12) + static_cast<std::uint64_t>(day) * schedule.rounds;
     // Four days sample the whole life cycle of a cached seat map.
     first_round_ = between(same_every_day, 6s, 8s) + day * max_staleness / 4;
   }

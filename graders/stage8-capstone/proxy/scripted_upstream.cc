@@ -76,6 +76,7 @@ ScriptedUpstream::ScriptedUpstream(std::string name, bool is_down)
   static std::uint32_t created = 0;
   address = {.host = {.id = 4 + 5 * created++}, .endpoint = {asio::ip::address_v4::loopback(), 0}};
   auto size = static_cast<socklen_t>(address.endpoint.size());
+  // NOLINTNEXTLINE(clang-analyzer-unix.StdCLibraryFunctions): bind() reports a failed socket()
   check_call(bind(listener_.number(), address.endpoint.data(), size), "bind");
   check_call(getsockname(listener_.number(), address.endpoint.data(), &size), "getsockname");
   if (!is_down) listen();

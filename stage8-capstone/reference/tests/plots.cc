@@ -109,8 +109,9 @@ std::string all_combinations() {
       indexes.push_back(std::ranges::find(runs, run) - runs.begin());
       if (indexes.back() == std::ssize(runs)) runs.push_back(run);
     }
-    OCTET_CHECK(runs.at(static_cast<std::size_t>(indexes.front()))["miss"] != "",
-                "every incident must need a defense");
+    OCTET_CHECK(
+        !runs.at(static_cast<std::size_t>(indexes.front()))["miss"].get<std::string>().empty(),
+        "every incident must need a defense");
     data["incidents"].push_back({{"name", name}, {"runs", indexes}});
   }
   data["runs"] = runs;
