@@ -105,7 +105,7 @@ std::optional<std::vector<std::size_t>> Rows::costs_of(
 }
 
 /// Only lists the move. moves_in() runs it when the budgets allow that.
-void Rows::add_rows(Id host, Move move, std::vector<Row>& rows) {
+void Rows::add_rows(Id host, Move move, std::deque<Row>& rows) {
   const auto costs = costs_of({move.name});
   if (!costs) return;
   if (move.message == none || game_.host(host).is_up()) rows.push_back({move, *costs});
@@ -122,7 +122,7 @@ std::vector<const Row*> Rows::moves_in(const Situation& situation) {
   };
   const auto add = [&](Id host, Id message) {
     const auto [known, is_new] = rows_.try_emplace(std::uint64_t{host} << 32 | message);
-    std::vector<Row>& rows = known->second;
+    std::deque<Row>& rows = known->second;
     if (is_new) {
       const auto moves =
           message == none ? game_.moves_of(host) : std::vector{game_.delivery_of(message)};

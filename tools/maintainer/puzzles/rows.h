@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -46,7 +47,7 @@ class Rows {
   const Position& real_start() const { return real_start_; }
 
   /// The moves that the budgets allow. Losses are not among them, because a message that stays in
-  /// flight does the same harm.
+  /// flight does the same harm. The pointers stay valid when later calls add rows.
   std::vector<const Row*> moves_in(const Situation& situation);
   static Situation after(Situation situation, const Row& row);
 
@@ -60,7 +61,7 @@ class Rows {
 
  private:
   void begin_with(const std::string& pattern, Position& merged);
-  void add_rows(Id host, Move move, std::vector<Row>& rows);
+  void add_rows(Id host, Move move, std::deque<Row>& rows);
   Step record(Id host, const Move& move);
   std::optional<std::vector<std::size_t>> costs_of(const std::vector<std::string>& names) const;
   Id merged(Id host);
@@ -72,9 +73,9 @@ class Rows {
   Situation start_;
   Position real_start_;
   std::size_t size_ = 0;
-  std::map<Id, std::size_t> numbers_;                         // in the table, by host
-  std::unordered_map<std::uint64_t, std::vector<Row>> rows_;  // by host and message
-  std::map<Bytes, std::vector<Id>> disks_;                    // by what a restart does
+  std::map<Id, std::size_t> numbers_;                        // in the table, by host
+  std::unordered_map<std::uint64_t, std::deque<Row>> rows_;  // by host and message
+  std::map<Bytes, std::vector<Id>> disks_;                   // by what a restart does
   std::map<std::vector<Id>, bool> wins_;
 };
 
