@@ -88,7 +88,7 @@ std::optional<AttemptResults> ResultsFolder::find(const Attempt& attempt,
 
 void ResultsFolder::save(const Attempt& attempt, const GradingOptions& options,
                          const AttemptResults& grade) const {
-  write(name_of(attempt, options), nlohmann::json(grade).dump(1) + '\n');
+  replace_json(folder_ / name_of(attempt, options), grade);
 }
 
 std::string ResultsFolder::read(const fs::path& name) const {

@@ -23,9 +23,8 @@ std::string link_to(const std::string& name) {
   if (name.empty()) return "<b>our solution</b>";
   std::string address;
   for (const char character : name) {
-    const bool is_plain = std::isalnum(static_cast<unsigned char>(character)) != 0;
-    address += is_plain ? std::string(1, character)
-                        : fmt::format("%{:02X}", static_cast<unsigned char>(character));
+    const auto byte = static_cast<unsigned char>(character);
+    address += std::isalnum(byte) != 0 ? std::string{character} : fmt::format("%{:02X}", byte);
   }
   return fmt::format("<a href='students/{}.html'>{}</a>", address, xml_escaped(name));
 }
@@ -67,8 +66,7 @@ std::string tally(const std::vector<double>& scores, double full) {
   std::vector<std::string> groups;
   for (const auto& [count, what] :
        {std::pair(all, "all"), {std::ssize(scores) - all - none, "some"}, {none, "none"}}) {
-    if (count > 0)
-      groups.push_back(fmt::format("{} {} {}", count, count == 1 ? "has" : "have", what));
+    if (count > 0) groups.push_back(count_of(count, "has ", "have ") + what);
   }
   return fmt::format("{} points: {}", full, fmt::join(groups, ", "));
 }
@@ -100,7 +98,7 @@ std::string hard_test(const Class& all, const HardTest& test) {
       "<details><summary>{} <b>{}</b> <span class='quiet'>{} of {} fail{}</span><br>{}</summary>"
       "<p>For example {}:</p>{}</details>\n",
       share_bar(static_cast<double>(test.failed) / static_cast<double>(graded)),
-      xml_escaped(test.name), test.failed, graded, also, xml_escaped(test.claim),
+      xml_escaped(test.result->name), test.failed, graded, also, xml_escaped(test.result->claim),
       link_to(test.example->student.name), failure_html(*test.result, test.example->grade()));
 }
 

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <sstream>
 #include <tuple>
 
 #include "tools/shared/jail/jail.h"
+#include "tools/shared/system/files.h"
 
 namespace octet::classroom {
 namespace {
@@ -51,12 +51,7 @@ std::vector<HardTest> hard_tests(const Class& all) {
   std::map<std::string, HardTest> tests;
   for (const GradedStudent& student : all.students) {
     for (const TestResult& test : student.grade().tests) {
-      if (test.passed) continue;
-      HardTest& hard = tests[test.name];
-      hard.name = test.name;
-      hard.part = test.part;
-      hard.claim = test.claim;
-      count_failure(student, test, hard);
+      if (!test.passed) count_failure(student, test, tests[test.name]);
     }
   }
   std::vector<HardTest> sorted;
@@ -100,8 +95,7 @@ std::string signs_of_attack(const GradedStudent& student) {
     reports += test.printed + '\n';
     signs.insert(test.exhausted);
   }
-  std::istringstream lines(reports);
-  for (std::string line; std::getline(lines, line);) {
+  for (const std::string& line : lab::lines_of(reports)) {
     if (line.starts_with(jail::incident_prefix)) signs.insert(line);
   }
   signs.erase("");

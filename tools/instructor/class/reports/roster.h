@@ -33,14 +33,10 @@ struct Class {
 
 /// A graded test that some students fail.
 struct HardTest {
-  std::string name;
-  std::string part;
-  std::string claim;
-  std::size_t failed = 0;       // by students who have written the code
-  std::size_t not_written = 0;  // by the others
-  const GradedStudent* example =
-      nullptr;  // the student with the shortest counterexample, and the result
-  const lab::TestResult* result = nullptr;
+  std::size_t failed = 0;                   // by students who have written the code
+  std::size_t not_written = 0;              // by the others
+  const GradedStudent* example = nullptr;   // who has the shortest counterexample
+  const lab::TestResult* result = nullptr;  // of that student
 };
 
 /// The tests that students fail, and most of them first.

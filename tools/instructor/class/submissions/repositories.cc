@@ -36,12 +36,12 @@ lab::Command git(lab::Command arguments) {
   return arguments;
 }
 
-/// What such a call prints, without the last newline. Throws ReadError if it fails.
-std::string output_of(const lab::Command& command) {
+/// The lines that git prints. Throws ReadError if it fails.
+std::vector<std::string> run_git(const lab::Command& arguments) {
   constexpr int timeout_status = 124;  // the status of `timeout`
-  lab::Captured ran = lab::capture(command);
+  lab::Captured ran = lab::capture(git(arguments));
   while (ran.output.ends_with('\n')) ran.output.pop_back();
-  if (ran.status == 0) return ran.output;
+  if (ran.status == 0) return lab::lines_of(ran.output);
   if (ran.status == timeout_status) throw ReadError("not fetched: this takes longer than an hour");
   std::string reason = ran.output.substr(0, ran.output.find("\n\n"));  // advice follows
   std::ranges::replace(reason, '\n', ' ');
@@ -63,11 +63,10 @@ struct GradedCommit {
 };
 
 /// The first commit of the log is the end of the branch.
-std::vector<Commit> read_log(const std::filesystem::path& clone, const std::string& branch) {
+std::vector<Commit> read_log(const fs::path& clone, const std::string& branch) {
   std::vector<Commit> log;
-  const auto command =
-      git({"-C", clone, "rev-list", "--no-commit-header", "--format=%H %at %ct %P", branch, "--"});
-  for (const std::string& line : lab::lines_of(output_of(command))) {
+  for (const std::string& line : run_git({"-C", clone, "rev-list", "--no-commit-header",
+                                          "--format=%H %at %ct %P", branch, "--"})) {
     std::istringstream words(line);
     Commit commit;
     if (!(words >> commit.hash >> commit.authored >> commit.committed)) continue;
@@ -100,8 +99,8 @@ std::vector<Commit> states_at(long deadline, const std::set<std::string>& seen,
 }
 
 /// How many lines of the stage's solution `commit` has changed since it parted from `other`.
-long lines_changed_since_fork(const Commit& commit, const Commit& other,
-                              const std::filesystem::path& clone, const lab::StageFolder& stage) {
+long lines_changed_since_fork(const Commit& commit, const Commit& other, const fs::path& clone,
+                              const lab::StageFolder& stage) {
   lab::Command diff = git({"-C", clone, "diff", "--shortstat", other.hash + "..." + commit.hash,
                            "--", "*" + stage.folder.filename().string() + "/starter/*", "starter",
                            ":(glob)*.cc", ":(glob)*.h"});
@@ -120,8 +119,8 @@ long lines_changed_since_fork(const Commit& commit, const Commit& other,
 /// The author date counts, because a rebase keeps it. A merge after the deadline joins several such
 /// states, and one may be the instructor's. Then the state with the most work on the stage counts.
 /// Nothing if all commits are late. Throws ReadError if git fails.
-std::optional<GradedCommit> commit_at_deadline(const std::filesystem::path& clone,
-                                               const std::string& branch, plan::Timestamp deadline,
+std::optional<GradedCommit> commit_at_deadline(const fs::path& clone, const std::string& branch,
+                                               plan::Timestamp deadline,
                                                const std::set<std::string>& seen,
                                                const lab::StageFolder& stage) {
   const long limit = deadline.time_since_epoch().count();
@@ -152,9 +151,8 @@ std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix
                                 const std::string& head) {
   constexpr std::size_t max_branches = 10;
   std::vector<Branch> branches;
-  for (const std::string& line :
-       lab::lines_of(output_of(git({"-C", clone, "for-each-ref", "--sort=-committerdate",
-                                    "--format=%(refname:lstrip=3) %(objectname)", prefix})))) {
+  for (const std::string& line : run_git({"-C", clone, "for-each-ref", "--sort=-committerdate",
+                                          "--format=%(refname:lstrip=3) %(objectname)", prefix})) {
     const std::size_t space = line.find(' ');
     branches.push_back({printable_line(line.substr(0, space)), line.substr(space + 1)});
   }
@@ -168,8 +166,7 @@ std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix
 /// Empty if the remote has none.
 std::string default_branch(const std::string& remote) {
   constexpr std::string_view mark = "ref: refs/heads/";
-  for (const std::string& line :
-       lab::lines_of(output_of(git({"ls-remote", "--symref", "--", remote, "HEAD"})))) {
+  for (const std::string& line : run_git({"ls-remote", "--symref", "--", remote, "HEAD"})) {
     if (line.starts_with(mark)) return line.substr(mark.size(), line.find('\t') - mark.size());
   }
   return {};
@@ -215,8 +212,7 @@ fs::path unpack_commit(const fs::path& clone, const std::string& hash, const fs:
 
 /// Names a submodule or link in a commit, since we follow neither.
 std::string unfollowed_link(const fs::path& clone, const std::string& hash) {
-  for (const std::string& line :
-       lab::lines_of(output_of(git({"-C", clone, "ls-tree", "-r", hash})))) {
+  for (const std::string& line : run_git({"-C", clone, "ls-tree", "-r", hash})) {
     if (line.starts_with("100")) continue;  // the mode of a regular file
     return line.substr(line.find('\t') + 1) + " is a submodule or a link, which we don't follow\n";
   }
@@ -226,13 +222,11 @@ std::string unfollowed_link(const fs::path& clone, const std::string& hash) {
 /// Names the branches that have commits with other work on the stage.
 std::string other_work(const fs::path& clone, const std::vector<Branch>& branches,
                        const std::string& graded, const lab::StageFolder& stage) {
+  const std::string starter = "*" + stage.folder.filename().string() + "/starter/*";
   std::string remarks;
   for (const Branch& branch : branches) {
-    const std::string starter = "*" + stage.folder.filename().string() + "/starter/*";
-    if (output_of(
-            git({"-C", clone, "rev-list", "-1", graded + ".." + branch.commit, "--", starter}))
-            .empty())
-      continue;
+    const std::string range = graded + ".." + branch.commit;
+    if (run_git({"-C", clone, "rev-list", "-1", range, "--", starter}).empty()) continue;
     remarks += fmt::format("the branch {} has other work on this stage\n", branch.name);
   }
   return remarks;
@@ -264,10 +258,9 @@ Snapshot take_snapshot(const std::string& remote, const fs::path& mirror,
   const std::string head = default_branch(remote);
   const std::string prefix = fmt::format("refs/snapshots/{}", earlier.size());
   fs::remove_all(earlier.empty() ? mirror : mirror / prefix);  // an interrupted run leaves locks
-  if (!fs::exists(mirror)) output_of(git({"init", "--quiet", "--bare", "--template=", mirror}));
-  output_of(
-      git({"--git-dir", mirror, "-c", "fetch.unpackLimit=1", "fetch", "--quiet", "--no-tags",
-           "--no-auto-gc", "--update-shallow", "--", remote, "+refs/heads/*:" + prefix + "/*"}));
+  if (!fs::exists(mirror)) run_git({"init", "--quiet", "--bare", "--template=", mirror});
+  run_git({"--git-dir", mirror, "-c", "fetch.unpackLimit=1", "fetch", "--quiet", "--no-tags",
+           "--no-auto-gc", "--update-shallow", "--", remote, "+refs/heads/*:" + prefix + "/*"});
   Snapshot snapshot{now, branches_of(mirror, prefix, head)};
   if (earlier.empty()) return snapshot;
   snapshot.time = std::max(now, earlier.back().time);  // the clocks of two machines can differ
@@ -275,7 +268,7 @@ Snapshot take_snapshot(const std::string& remote, const fs::path& mirror,
     const auto same = std::ranges::find(snapshot.branches, old.name, &Branch::name);
     const std::string kept = same == snapshot.branches.end() ? "--glob=" + prefix : same->commit;
     return kept != old.commit &&
-           !output_of(git({"-C", mirror, "rev-list", "-1", old.commit, "--not", kept})).empty();
+           !run_git({"-C", mirror, "rev-list", "-1", old.commit, "--not", kept}).empty();
   });
   return snapshot;
 }
