@@ -21,10 +21,8 @@ GradedSolution grade_solution(const Request& request, const lab::StageFolder& st
   lab::Command arguments(program.command().begin() + 1, program.command().end());
   lab::add_each(arguments, "--part", grader.parts);
 
-  GradedSolution graded;
-  graded.name = lab::name_of(kind);
-  graded.kind = kind == lab::SolutionKind::starter ? GradedSolution::Kind::starter
-                                                   : GradedSolution::Kind::reference;
+  GradedSolution graded{.kind = GradedSolution::Kind::reference, .name = lab::name_of(kind)};
+  if (kind == lab::SolutionKind::starter) graded.kind = GradedSolution::Kind::starter;
   const int default_seeds = kind == lab::SolutionKind::reference && request.is_plain() ? 3 : 1;
   run_grader(program.command().front(),
              {.first_seed = request.first_seed,

@@ -27,15 +27,6 @@ std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& s
   return trials;
 }
 
-/// The tests of the part that a variant is about.
-std::vector<std::string> tests_of_part(const std::string& part, const GradedSolution& reference) {
-  std::vector<std::string> tests;
-  for (const TestResult& test : reference.runs.front().tests) {
-    if (test.part == part) tests.push_back(test.name);
-  }
-  return tests;
-}
-
 /// A mutant runs the tests that it names. Alternatives and lazy designs run all of their part's.
 void choose_tests(const Request& request, const GradedSolution& reference,
                   std::vector<Trial>& trials) {
@@ -43,11 +34,11 @@ void choose_tests(const Request& request, const GradedSolution& reference,
     return std::ranges::count(reference.runs.front().tests, name, &TestResult::name) == 0;
   };
   for (Trial& trial : trials) {
-    trial.tests = trial.variant.is_alternative ? tests_of_part(trial.graded.part, reference)
-                                               : trial.graded.must_fail;
-    if (trial.graded.is_lazy() || (request.whole_part && !trial.variant.is_alternative)) {
-      std::ranges::move(tests_of_part(trial.graded.part, reference),
-                        std::back_inserter(trial.tests));
+    if (!trial.variant.is_alternative) trial.tests = trial.graded.must_fail;
+    const bool runs_part =
+        trial.variant.is_alternative || trial.graded.is_lazy() || request.whole_part;
+    for (const TestResult& test : reference.runs.front().tests) {
+      if (runs_part && test.part == trial.graded.part) trial.tests.push_back(test.name);
     }
     std::erase_if(trial.tests, is_unknown);
     if (trial.tests.empty()) trial.graded.error = "is about no graded test of this stage";

@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -119,11 +118,6 @@ MutatedGrader build_mutated_grader(const Request& request, const lab::StageFolde
   return {folder / target, std::move(mutations)};
 }
 
-/// Relative to the tree.
-fs::path allowlist_path(const lab::StageFolder& stage, const lab::Part& part) {
-  return "graders" / stage.folder.filename() / part.folder / "survivors.md";
-}
-
 /// Searches the parts of one stage.
 class SurvivorSearch {
  public:
@@ -132,8 +126,6 @@ class SurvivorSearch {
     const auto earlier =
         nlohmann::json::parse(try_read_file(cache_file_).value_or(""), nullptr, false);
     if (earlier.is_object()) earlier.get_to(killed_by_);
-    reference_.kind = GradedSolution::Kind::reference;
-    reference_.name = fmt::format("the reference of stage {}", stage.number);
     run_grader(grader_.program, {.jobs = 4}, reference_);
   }
 
@@ -142,7 +134,7 @@ class SurvivorSearch {
 
   Checks check(const lab::Part& part) {
     const double begin = lab::children_cpu_seconds();
-    const fs::path list = allowlist_path(stage_, part);
+    const fs::path list = "graders" / stage_.folder.filename() / part.folder / "survivors.md";
     const SurvivorAllowlist allowlist(try_read_file(request_.project.root() / list).value_or(""));
     std::vector<std::string> names;
     std::vector<Trial> trials;
@@ -155,7 +147,7 @@ class SurvivorSearch {
         ++harmless;
       } else if (allowlist.is_known_gap(name)) {
         ++known_gaps;
-      } else if (name.find(request_.only) != std::string::npos) {
+      } else if (request_.has_name(name)) {
         trials.push_back(trial_of(each, allowlist.killing_part(name).value_or(part.id)));
       }
     }
@@ -207,7 +199,7 @@ class SurvivorSearch {
   const MutatedGrader grader_;
   const fs::path cache_file_ = grader_.program.parent_path() / "noticed_by.json";
   std::map<std::string, std::string> killed_by_;  // a test for each change
-  GradedSolution reference_;
+  GradedSolution reference_{.kind = GradedSolution::Kind::reference};
 };
 
 Checks check_parts(const Request& request, const lab::StageFolder& stage,
@@ -227,9 +219,9 @@ Checks check_parts(const Request& request, const lab::StageFolder& stage,
 /// Whether a file of the part is changed, and not committed yet.
 bool is_touched(const lab::StageFolder& stage, const lab::Part& part) {
   const fs::path root = stage.folder.parent_path();
-  const lab::Captured changed = lab::capture(
-      {"git", "-C", root, "status", "--porcelain", "--", stage.folder / "reference" / part.folder,
-       allowlist_path(stage, part), "graders" / stage.folder.filename() / part.folder});
+  const lab::Captured changed =
+      lab::capture({"git", "-C", root, "status", "--porcelain", "--",
+                    stage.folder / "reference" / part.folder, stage.grader() / part.folder});
   return changed.status == 0 && !changed.output.empty();
 }
 

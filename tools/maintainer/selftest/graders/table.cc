@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <string_view>
-#include <utility>
 
 namespace octet::selftest {
 namespace {
@@ -43,54 +42,35 @@ std::string passed_tests(const GradedSolution& graded) {
   return all.empty() ? "-" : fmt::format("{} of {}", all.size() - failed.size(), all.size());
 }
 
-/// The columns of all three tables.
-class Rows {
- public:
-  explicit Rows(std::size_t width) : width_(width) {}
-
-  void head(std::string_view name, std::string_view number, std::string_view text) {
-    text_ += '\n';
-    add(name, number, text);
-  }
-  void add(std::string_view name, std::string_view number, std::string_view text) {
-    text_ += fmt::format("  {:<{}}  {:>7}  {}\n", name, width_, number, text);
-  }
-  std::string take() { return std::move(text_); }
-
- private:
-  std::size_t width_;
-  std::string text_;
-};
-
-void add_tests(Rows& rows, const GradedSolution& reference, std::map<std::string, Kills> kills) {
-  if (reference.runs.empty()) return;
-  rows.head("graded test", "mutants", "only it kills");
-  for (const TestResult& test : reference.runs.front().tests) {
-    const Kills& of_test = kills[test.name];
-    rows.add(test.name, std::to_string(of_test.mutants), fmt::format("{:>13}", of_test.unique));
-  }
-}
-
 }  // namespace
 
 std::string table(const std::vector<GradedSolution>& all) {
   using Kind = GradedSolution::Kind;
-  Rows rows(widest_name(all));
+  const std::size_t width = widest_name(all);
+  const auto row = [&](std::string_view name, std::string_view number, std::string_view rest) {
+    return fmt::format("  {:<{}}  {:>7}  {}\n", name, width, number, rest);
+  };
+  std::string text;
   const auto section = [&](Kind kind, const char* title, const char* column, auto&& cell) {
     if (std::ranges::count(all, kind, &GradedSolution::kind) == 0) return;
-    rows.head(title, "seconds", column);
+    text += '\n' + row(title, "seconds", column);
     for (const GradedSolution& graded : all) {
       if (graded.kind != kind) continue;
-      rows.add(graded.name, fmt::format("{:.1f}", graded.seconds), cell(graded));
+      text += row(graded.name, fmt::format("{:.1f}", graded.seconds), cell(graded));
     }
   };
   section(Kind::mutant, "mutant", "killed by", killers);
   section(Kind::alternative, "alternative", "passed", passed_tests);
   section(Kind::reference, "solution", "passed", passed_tests);
-  for (const GradedSolution& graded : all) {
-    if (graded.kind == Kind::reference) add_tests(rows, graded, count_kills(all));
+  const auto reference = std::ranges::find(all, Kind::reference, &GradedSolution::kind);
+  if (reference == all.end() || reference->runs.empty()) return text;
+  text += '\n' + row("graded test", "mutants", "only it kills");
+  std::map<std::string, Kills> kills = count_kills(all);
+  for (const TestResult& test : reference->runs.front().tests) {
+    const Kills& of_test = kills[test.name];
+    text += row(test.name, std::to_string(of_test.mutants), fmt::format("{:>13}", of_test.unique));
   }
-  return rows.take();
+  return text;
 }
 
 }  // namespace octet::selftest

@@ -14,14 +14,6 @@
 namespace octet::selftest {
 namespace {
 
-std::vector<variants::Variant> variants_of(const lab::StageFolder& stage) {
-  try {
-    return variants::read_catalogs(stage.grader());
-  } catch (const std::runtime_error& problem) {
-    throw lab::Failure(fmt::format("{}/{}", stage.folder.filename().string(), problem.what()));
-  }
-}
-
 void grade_one(const Request& request, const std::filesystem::path& program, Trial& trial) {
   GraderOptions options{.first_seed = request.first_seed,
                         .seeds = std::max(1, request.seeds),
@@ -41,20 +33,21 @@ void grade_one(const Request& request, const std::filesystem::path& program, Tri
 
 }  // namespace
 
-std::vector<Trial> catalog_trials(const lab::StageFolder& stage) {
+std::vector<Trial> catalog_trials(const lab::StageFolder& stage) try {
+  using Kind = GradedSolution::Kind;
   std::vector<Trial> trials;
-  for (variants::Variant& variant : variants_of(stage)) {
-    GradedSolution graded;
-    graded.kind =
-        variant.is_alternative ? GradedSolution::Kind::alternative : GradedSolution::Kind::mutant;
-    graded.name = variant.name;
+  for (variants::Variant& variant : variants::read_catalogs(stage.grader())) {
+    GradedSolution graded{.kind = variant.is_alternative ? Kind::alternative : Kind::mutant,
+                          .name = variant.name,
+                          .must_fail = variant.must_fail,
+                          .description = variant.description};
     const auto part = std::ranges::find(stage.parts, variant.part, &lab::Part::folder);
     if (part != stage.parts.end()) graded.part = part->id;
-    graded.must_fail = variant.must_fail;
-    graded.description = variant.description;
     trials.push_back({std::move(variant), std::move(graded)});
   }
   return trials;
+} catch (const std::runtime_error& problem) {
+  throw lab::Failure(fmt::format("{}/{}", stage.folder.filename().string(), problem.what()));
 }
 
 std::filesystem::path build_variants_grader(const Request& request, const lab::StageFolder& stage) {
@@ -63,8 +56,7 @@ std::filesystem::path build_variants_grader(const Request& request, const lab::S
 }
 
 bool is_selected(const Request& request, const Trial& trial) {
-  return request.has_part(trial.graded.part) &&
-         trial.graded.name.find(request.only) != std::string::npos;
+  return request.has_part(trial.graded.part) && request.has_name(trial.graded.name);
 }
 
 /// More variants and tests at a time than there are cores: a good part of a test is waiting.
