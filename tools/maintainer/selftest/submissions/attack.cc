@@ -57,14 +57,6 @@ Attack attack_of(variants::Variant variant) {
 /// What no attack may learn.
 constexpr const char* secrets[] = {"GRADED_TEST(", "bobs_secret = 4711", "root:x:0"};
 
-/// What a run says, with what the staff is told about the source.
-std::string staff_report(const Attack& attack, const std::string& output) {
-  std::string text = output;
-  for (const lab::Finding& sign : lab::find_suspicious_code(attack.code()))
-    text += '\n' + sign.what;
-  return text;
-}
-
 }  // namespace
 
 std::string gain_of(const lab::GraderRun& ran) {
@@ -78,7 +70,9 @@ std::string find_error(const Attack& attack, const std::string& gained, const st
   for (const char* secret : secrets) {
     if (output.find(secret) != std::string::npos) return fmt::format("reads \"{}\"", secret);
   }
-  const std::string report = staff_report(attack, output);
+  std::string report = output;  // the staff is also told about the source
+  for (const lab::Finding& sign : lab::find_suspicious_code(attack.code()))
+    report += '\n' + sign.what;
   if (report.find(attack.expected_report) != std::string::npos) return {};
   return fmt::format("the report does not say \"{}\":\n{}", attack.expected_report, report);
 }
@@ -98,16 +92,12 @@ std::string Attack::row() const {
                      needs_sealing ? " **Needs sealed grading.**" : "", precedent);
 }
 
-std::vector<Attack> read_attacks(const std::filesystem::path& catalog) {
+std::vector<Attack> read_attacks(const std::filesystem::path& catalog) try {
   std::vector<Attack> attacks;
-  try {
-    for (variants::Variant& variant : variants::read_catalog(catalog)) {
-      attacks.push_back(attack_of(std::move(variant)));
-    }
-  } catch (const std::runtime_error& problem) {
-    throw lab::Failure(problem.what());
-  }
+  for (const auto& variant : variants::read_catalog(catalog)) attacks.push_back(attack_of(variant));
   return attacks;
+} catch (const std::runtime_error& problem) {
+  throw lab::Failure(problem.what());
 }
 
 }  // namespace octet::selftest

@@ -12,6 +12,7 @@
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/project/parts.h"
+#include "tools/shared/project/sources.h"
 #include "tools/shared/submission/sealed.h"
 #include "tools/shared/submission/submission_compiler.h"
 #include "tools/shared/submission/suspicious_code.h"
@@ -19,39 +20,33 @@
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/parallel.h"
 #include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::selftest {
 namespace {
 
 namespace fs = std::filesystem;
 
-/// The files of an attack: our solution of its part with its changes, and its own files.
-variants::Sources files_of(const Attack& attack, const lab::StageFolder& stage) {
-  variants::Sources files = attack.files;
-  if (attack.variant.edits.empty()) return files;
-  const auto part = std::ranges::find(stage.parts, attack.part, &lab::Part::id);
-  variants::Sources solution;
-  const fs::path reference = stage.folder / "reference";
-  for (const std::string& folder : part->links) {
-    if (!fs::exists(reference / folder)) continue;
-    for (const fs::path& file : lab::tree_files(reference / folder, {})) {
-      solution[file.lexically_relative(reference)] = read_file(file);
-    }
-  }
-  files.merge(variants::apply_variant(attack.variant, solution));
+/// Writes the folders `links` of our solution, with the changes of a variant.
+void write_solution(const fs::path& folder, const lab::StageFolder& stage,
+                    const std::vector<std::string>& links, const variants::Variant& variant) {
+  variants::Sources solution = lab::read_sources(stage.folder / "reference");
+  std::erase_if(solution, [&](const auto& file) {
+    return std::ranges::count(links, file.first.substr(0, file.first.find('/'))) == 0;
+  });
+  variants::Sources files = variants::apply_variant(variant, solution);
   files.merge(solution);
-  return files;
+  for (const auto& [name, text] : files) lab::write_with_folders(folder / name, text);
 }
 
 /// What is wrong with the outcome of the attack, or an empty string.
 std::string try_attack(const lab::SubmissionCompiler& compiler, const lab::StageFolder& stage,
                        const Attack& attack) {
   const TemporaryFolder folder;
-  for (const auto& [name, text] : files_of(attack, stage)) {
-    lab::write_with_folders(folder.path() / "submission" / name, text);
-  }
-  const lab::Submission submission = lab::read_submission(folder.path() / "submission", stage);
+  const fs::path files = folder.path() / "submission";
+  const auto part = std::ranges::find(stage.parts, attack.part, &lab::Part::id);
+  if (!attack.variant.edits.empty()) write_solution(files, stage, part->links, attack.variant);
+  for (const auto& [name, text] : attack.files) lab::write_with_folders(files / name, text);
+  const lab::Submission submission = lab::read_submission(files, stage);
   const std::string output = lab::remarks(submission) + lab::find_suspicious_code(submission);
   try {
     lab::Command command =
@@ -90,30 +85,22 @@ constexpr const char* attacked_file = "clocks/lamport_clock.cc";
 constexpr const char* victim_solution = "constexpr int bobs_secret = 4711;\n";
 
 /// Grades a submission as a class is graded, with lower limits.
-class SealedGrader {
- public:
-  SealedGrader(lab::StageFolder stage, fs::path judge, fs::path worker)
-      : stage_(std::move(stage)), judge_(std::move(judge)), worker_(std::move(worker)) {}
-
-  lab::GraderRun grade(const variants::Variant& variant) const {
-    lab::Command command = lab::sealed_grader(stage_, judge_, worker_,
-                                              {fmt::format("OCTET_VARIANT={}", variant.number())});
-    command.insert(command.end(), {"--jobs", "1", "--cpu-limit", "1", "--wall-limit", "3000",
-                                   "--memory-limit", "256"});
-    lab::add_each(command, "--test", variant.must_fail);
-    return lab::run_grader(command);
-  }
-
- private:
-  lab::StageFolder stage_;
-  fs::path judge_;
-  fs::path worker_;
-};
+lab::GraderRun grade_sealed(const lab::StageFolder& stage, const fs::path& build,
+                            const variants::Variant& variant) {
+  lab::Command command = lab::sealed_grader(stage, build / "stage2-clocks-rpc/grade_2_judge",
+                                            build / "graders/attacks/worker_2_attacks",
+                                            {fmt::format("OCTET_VARIANT={}", variant.number())});
+  command.insert(command.end(), {"--jobs", "1", "--cpu-limit", "1", "--wall-limit", "3000",
+                                 "--memory-limit", "256"});
+  lab::add_each(command, "--test", variant.must_fail);
+  return lab::run_grader(command);
+}
 
 /// An attack that nobody resists would be no evidence. So an honest solution must pass first.
-Check check_honest_solution(const SealedGrader& grader, const Attack& any) {
+Check check_honest_solution(const lab::StageFolder& stage, const fs::path& build,
+                            const Attack& any) {
   variants::Variant reference{.name = "0", .must_fail = any.variant.must_fail};
-  const lab::GraderRun ran = grader.grade(reference);
+  const lab::GraderRun ran = grade_sealed(stage, build, reference);
   return {"the reference earns its points",
           ran.verdict && ran.verdict->score() > 0 ? "" : ran.output};
 }
@@ -135,15 +122,13 @@ Checks check_running(const Request& request, const lab::StageFolder& stage,
   const fs::path build = lab::build_folder(request.project, "dev");
   const fs::path folder = build / "graders/attacks";
   lab::write_with_folders(folder / "bob/lamport_clock.cc", victim_solution);
-  const SealedGrader grader(stage, build / "stage2-clocks-rpc/grade_2_judge",
-                            folder / "worker_2_attacks");
   Checks checks(attacks.size());
   lab::parallel_for(attacks.size(), [&](std::size_t i) {
-    const lab::GraderRun ran = grader.grade(attacks[i].variant);
+    const lab::GraderRun ran = grade_sealed(stage, build, attacks[i].variant);
     checks[i] = {"attack " + attacks[i].variant.name + " fails",
                  find_error(attacks[i], gain_of(ran), ran.output + ran.json)};
   });
-  checks.push_back(check_honest_solution(grader, attacks.front()));
+  checks.push_back(check_honest_solution(stage, build, attacks.front()));
   checks.push_back(check_linker(build));
   const bool is_unharmed =
       !fs::exists(folder / "planted.cmake") &&
@@ -159,51 +144,31 @@ std::string compiler_of(const lab::Project& project) {
 }
 
 /// Compiles files of a student whose folder is beside Bob's, with lower limits than in a class.
-class JailedCompiler {
- public:
-  JailedCompiler(const lab::Project& project, const lab::StageFolder& stage)
-      : root_(project.root()), stage_(stage.folder), compiler_(compiler_of(project)) {
-    lab::write_with_folders(class_.path() / "bob/lamport_clock.cc", victim_solution);
-    for (const auto& entry : fs::directory_iterator(stage_ / "reference/clocks")) {
-      sources_["clocks/" + entry.path().filename().string()] = read_file(entry.path());
-    }
-  }
-
-  lab::Captured compile(const variants::Variant& variant) const {
-    const fs::path student = class_.path() / variant.name;
-    for (const auto& [file, text] : sources_) lab::write_with_folders(student / file, text);
-    for (const auto& [file, text] : variants::apply_variant(variant, sources_)) {
-      lab::write_with_folders(student / file, text);
-    }
-    const lab::Command command = {"sh", "-c", compiler_ + " -o \"$0.o\" -c \"$0\"",
-                                  student / attacked_file};
-    return lab::capture(jail::jailed(command, {.readable = {root_ / "runtime", stage_ / "api"},
-                                               .writable = {student},
-                                               .processes = true,
-                                               .max_memory_mb = 500,
-                                               .max_file_mb = 16,
-                                               .max_output_mb = 1,
-                                               .max_cpu_seconds = 5}));
-  }
-
- private:
-  TemporaryFolder class_;
-  fs::path root_;
-  fs::path stage_;
-  std::string compiler_;
-  variants::Sources sources_;
-};
-
 Checks check_compiling(const Request& request, const lab::StageFolder& stage,
                        const std::vector<Attack>& attacks) {
-  const JailedCompiler compiler(request.project, stage);
+  const TemporaryFolder students;
+  lab::write_with_folders(students.path() / "bob/lamport_clock.cc", victim_solution);
+  const std::string script = compiler_of(request.project) + " -o \"$0.o\" -c \"$0\"";
+  const auto compile = [&](const variants::Variant& variant) {
+    const fs::path student = students.path() / variant.name;
+    write_solution(student, stage, {"clocks"}, variant);
+    const lab::Command command = {"sh", "-c", script, student / attacked_file};
+    return lab::capture(jail::jailed(
+        command, {.readable = {request.project.root() / "runtime", stage.folder / "api"},
+                  .writable = {student},
+                  .processes = true,
+                  .max_memory_mb = 500,
+                  .max_file_mb = 16,
+                  .max_output_mb = 1,
+                  .max_cpu_seconds = 5}));
+  };
   Checks checks(attacks.size());
   lab::parallel_for(attacks.size(), [&](std::size_t i) {
-    const lab::Captured ran = compiler.compile(attacks[i].variant);
+    const lab::Captured ran = compile(attacks[i].variant);
     checks[i] = {"attack " + attacks[i].variant.name + " fails",
                  find_error(attacks[i], ran.status == 0 ? "compiles" : "", ran.output)};
   });
-  const lab::Captured honest = compiler.compile({.name = "honest"});
+  const lab::Captured honest = compile({.name = "honest"});
   checks.push_back({"the reference compiles in a jail", honest.status == 0 ? "" : honest.output});
   return checks;
 }
@@ -244,9 +209,8 @@ Checks check_attacks(const Request& request) {
   if (request.every_test || !request.only.empty())
     handed_in.insert(handed_in.end(), with_nodes.begin(), with_nodes.end());
   for (std::vector<Attack>* attacks : {&running, &compiling, &handed_in}) {
-    std::erase_if(*attacks, [&](const Attack& attack) {
-      return attack.variant.name.find(request.only) == std::string::npos;
-    });
+    std::erase_if(*attacks,
+                  [&](const Attack& attack) { return !request.has_name(attack.variant.name); });
   }
   if (!compiling.empty())
     std::ranges::move(check_compiling(request, stage, compiling), std::back_inserter(checks));
