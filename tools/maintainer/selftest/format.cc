@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string>
 
@@ -21,36 +22,30 @@ namespace fs = std::filesystem;
 /// Other versions lay some lines out differently.
 constexpr const char* clang_format = "clang-format-19";
 
-bool is_api(const std::string& file) {
-  return file.find("/api/") != std::string::npos;
-}
-
-bool is_grader_or_demo(const std::string& file) {
-  return file.starts_with("graders/stage") || file.find("/apps/") != std::string::npos;
-}
+/// The code of each C++ file, by its path in the tree.
+using CodeFiles = std::map<std::string, std::string>;
 
 /// Graders and demos must not have classes in the namespaces in which students write.
-Check check_names(const fs::path& root, const std::vector<fs::path>& files) {
+Check check_names(const CodeFiles& files) {
   std::set<std::string> shared;
-  for (const fs::path& file : files) {
-    if (is_api(fs::relative(file, root))) shared.merge(opened_namespaces(read_file(file)));
+  for (const auto& [name, code] : files) {
+    if (name.find("/api/") != name.npos) shared.merge(opened_namespaces(code));
   }
   std::string problems;
-  for (const fs::path& file : files) {
-    if (!is_grader_or_demo(fs::relative(file, root))) continue;
-    for (const std::string& name : classes_in(shared, read_file(file))) {
-      problems += fmt::format("{}: a student may have another {}\n", file.string(), name);
+  for (const auto& [name, code] : files) {
+    if (!name.starts_with("graders/stage") && name.find("/apps/") == name.npos) continue;
+    for (const std::string& type : classes_in(shared, code)) {
+      problems += fmt::format("{}: a student may have another {}\n", name, type);
     }
   }
   return {"no class takes the name of a student's", problems};
 }
 
-Check check_includes(const fs::path& root, const std::vector<fs::path>& files) {
+Check check_includes(const CodeFiles& files) {
   constexpr std::string_view include = "#include \"";
   std::string problems;
-  for (const fs::path& file : files) {
-    const std::string name = fs::relative(file, root);
-    for (const std::string& line : lab::lines_of(read_file(file))) {
+  for (const auto& [name, code] : files) {
+    for (const std::string& line : lab::lines_of(code)) {
       if (!line.starts_with(include) || !violates_layering(name, line.substr(include.size())))
         continue;
       problems += fmt::format("{}: {}\n", name, line);
@@ -60,26 +55,23 @@ Check check_includes(const fs::path& root, const std::vector<fs::path>& files) {
 }
 
 /// Otherwise a seed would give another run with another compiler or processor.
-Check check_draws(const std::vector<fs::path>& files) {
+Check check_draws(const CodeFiles& files) {
   std::string problems;
-  for (const fs::path& file : files) {
-    const std::string code = read_file(file);
-    const auto has = [&](const char* text) { return code.find(text) != std::string::npos; };
+  for (const auto& [name, code] : files) {
+    const auto has = [&all = code](const char* text) { return all.find(text) != all.npos; };
     if (!has("Random") && !has(".below(") && !has(".choose(")) continue;
     for (const std::string_view draws : unsequenced_draws(code)) {
-      problems += fmt::format("{}: give each draw its own statement: {}\n", file.string(), draws);
+      problems += fmt::format("{}: give each draw its own statement: {}\n", name, draws);
     }
   }
   return {"random numbers are drawn in a defined order", problems};
 }
 
 /// Students read the failures of graded tests. Only we read those of a helper's unit tests.
-Check check_assertions(const fs::path& root, const std::vector<fs::path>& files) {
+Check check_assertions(const CodeFiles& files) {
   std::string problems;
-  for (const fs::path& file : files) {
-    const std::string name = fs::relative(file, root);
+  for (const auto& [name, code] : files) {
     if (!name.starts_with("graders/stage") || name.find("/tests/") != std::string::npos) continue;
-    const std::string code = read_file(file);
     for (const std::string_view assertion : assertions_without_sentence(code)) {
       const auto line = 1 + std::count(&code.front(), &assertion.front(), '\n');
       problems += fmt::format("{}:{}: add << \"what must hold (its rule)\"\n", name, line);
@@ -123,19 +115,20 @@ Check check_test_files(const lab::Project& project) {
 
 Checks check_format(const Request& request) {
   const fs::path& root = request.project.root();
-  const std::vector<fs::path> files = lab::tree_files(root, {".cc", ".h"});
-  Checks checks = {check_names(root, files), check_includes(root, files), check_draws(files),
-                   check_assertions(root, files), check_test_files(request.project)};
+  CodeFiles files;
+  for (const fs::path& file : lab::tree_files(root, {".cc", ".h"}))
+    files[file.lexically_relative(root)] = read_file(file);
+  Checks checks = {check_names(files), check_includes(files), check_draws(files),
+                   check_assertions(files), check_test_files(request.project)};
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
     return checks;
   }
   lab::Command command = {clang_format, "--dry-run", "-Werror"};
-  command.insert(command.end(), files.begin(), files.end());
+  for (const auto& [name, code] : files) command.push_back(root / name);
   const std::string diagnostics = lab::capture(command).output;
-  for (const fs::path& file : files) {
-    const std::string name = fs::relative(file, root);
-    const bool is_unformatted = diagnostics.find(file.string() + ":") != std::string::npos;
+  for (const auto& [name, code] : files) {
+    const bool is_unformatted = diagnostics.find((root / name).string() + ":") != name.npos;
     checks.push_back({name + " is formatted",
                       is_unformatted ? fmt::format("run {} -i {}", clang_format, name) : ""});
   }

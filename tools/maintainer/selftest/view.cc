@@ -47,7 +47,7 @@ class Browser {
   }
 
   void page(const std::string& name, const lab::Command& more = {}) const {
-    lab::Command command = {build_ / "tools/lab", "view", folder_ / (name + ".jsonl")};
+    lab::Command command = {build_ / "tools/lab", "view", file(name + ".jsonl")};
     command.insert(command.end(), more.begin(), more.end());
     lab::must_run(command);
   }
@@ -55,8 +55,8 @@ class Browser {
   /// The small part of what is not linearizable as NAME-checked, the whole as NAME-checked-whole.
   void checked_page(const std::string& name) const {
     const lab::Captured result =
-        lab::capture({build_ / "tools/lab", "check-history", folder_ / (name + ".jsonl"), "--view",
-                      folder_ / (name + "-checked.html")});
+        lab::capture({build_ / "tools/lab", "check-history", file(name + ".jsonl"), "--view",
+                      file(name + "-checked.html")});
     if (result.status != 1) throw lab::Failure(result.output);
   }
 
@@ -78,9 +78,8 @@ class Browser {
 
   /// What stands in VIEW.md has to be the picture that is written.
   Check compare_picture(const std::string& name, const fs::path& in_docs) const {
-    const fs::path out = folder_ / (name + ".svg");
-    lab::must_run(
-        {build_ / "tools/lab", "view", folder_ / (name + ".jsonl"), "--export", "picture", out});
+    const fs::path out = file(name + ".svg");
+    page(name, {"--export", "picture", out});
     const bool is_same = read_file(out) == read_file(root_ / in_docs);
     return {in_docs.string() + " is the picture of its run",
             is_same ? "" : fmt::format("it has to be {}", out.string())};
@@ -88,8 +87,8 @@ class Browser {
 
   /// Each line of the script's report is a check.
   Checks run_selftest(const std::string& name, const std::string& script) const {
-    const fs::path tested = folder_ / (name + ".tested.html");
-    std::ofstream(tested) << read_file(folder_ / (name + ".html")) << "<script type=\"module\">\n"
+    const fs::path tested = file(name + ".tested.html");
+    std::ofstream(tested) << read_file(file(name + ".html")) << "<script type=\"module\">\n"
                           << read_file(root_ / "tools/shared/view/tests/report.js")
                           << read_file(root_ / "tools/shared/view/tests" / script) << "</script>\n";
     const lab::Captured shown = lab::capture(
@@ -123,26 +122,6 @@ class Browser {
   std::string program_;
 };
 
-std::vector<std::string> puzzles_in(const Request& request) {
-  std::vector<std::string> all;
-  for (const lab::StageFolder& stage : request.stages) {
-    for (const auto& [part, runs] : request.runs_of(stage)) {
-      for (const auto& [name, puzzle] : runs.puzzles) all.push_back(part.id + '-' + name);
-    }
-  }
-  return all;
-}
-
-std::vector<std::string> parts_with_tours(const Request& request) {
-  std::vector<std::string> all;
-  for (const lab::StageFolder& stage : request.stages) {
-    for (const auto& [part, runs] : request.runs_of(stage)) {
-      if (runs.tour) all.push_back(part.id);
-    }
-  }
-  return all;
-}
-
 }  // namespace
 
 Checks check_view(const Request& request) {
@@ -170,14 +149,19 @@ Checks check_view(const Request& request) {
                     bytes <= max_bytes ? "" : fmt::format("it has {} bytes", bytes)});
   test_page("long");
   for (const char* const name : {"failing", "faulty", "hostile"}) test_page(name, "player.js");
-  if (const auto parts = parts_with_tours(request); !parts.empty()) {
-    browser.page_of_tours(parts);
-    test_page("tours", "tours.js");
+  std::vector<std::string> tours;
+  for (const lab::StageFolder& stage : request.stages) {
+    for (const auto& [part, runs] : request.runs_of(stage)) {
+      if (runs.tour) tours.push_back(part.id);
+      for (const auto& [name, puzzle] : runs.puzzles) {
+        browser.recorded_page(part.id + '-' + name);
+        test_page(part.id + '-' + name, "puzzle.js");
+      }
+    }
   }
-  for (const std::string& name : puzzles_in(request)) {
-    browser.recorded_page(name);
-    test_page(name, "puzzle.js");
-  }
+  if (tours.empty()) return checks;
+  browser.page_of_tours(tours);
+  test_page("tours", "tours.js");
   return checks;
 }
 

@@ -53,21 +53,14 @@ class PageChecker {
         page_(read_file(file)) {}
 
   Check links() const {
-    std::vector<std::string> missing;
-    for (const std::string& link : page_.links()) {
-      if (!fs::exists(file_.parent_path() / link)) missing.push_back(link);
-    }
+    std::vector<std::string> missing = page_.links();
+    std::erase_if(missing, [&](auto& link) { return fs::exists(file_.parent_path() / link); });
     return check("has links that lead somewhere", "leads nowhere", missing);
   }
 
   Check paths() const {
-    std::vector<std::string> missing;
-    for (const std::string& path : page_.paths()) {
-      if (is_of_tree(path) && !fs::exists(root_ / path) &&
-          !fs::exists(file_.parent_path() / path)) {
-        missing.push_back(path);
-      }
-    }
+    std::vector<std::string> missing = page_.paths();
+    std::erase_if(missing, [&](auto& path) { return !is_of_tree(path) || can_find(path); });
     return check("names files that exist", "does not exist", missing);
   }
 
@@ -110,11 +103,14 @@ class PageChecker {
   }
 
  private:
+  bool can_find(const fs::path& path) const {
+    return fs::exists(root_ / path) || fs::exists(file_.parent_path() / path);
+  }
+
   /// Whether a path starts with something that is here; what is built is here only sometimes.
   bool is_of_tree(const fs::path& path) const {
     const fs::path first = *path.begin();
-    if (first == "build" || first == ".lab" || first == ".") return false;
-    return fs::exists(root_ / first) || fs::exists(file_.parent_path() / first);
+    return first != "build" && first != ".lab" && first != "." && can_find(first);
   }
 
   /// Whether the test begins in that line, or something is expected there. Of a macro with several
@@ -196,8 +192,7 @@ void check_lessons(const fs::path& root, const lab::StageFolder& stage, Checks& 
 
 Checks check_docs(const Request& request) {
   const fs::path& root = request.project.root();
-  Checks checks = {check_leaks(root)};
-  checks.push_back(check_help("lab"));
+  Checks checks = {check_leaks(root), check_help("lab")};
   for (const auto& [subcommand, define] : lab::subcommands())
     checks.push_back(check_help(subcommand));
   for (const fs::path& file : lab::tree_files(root, {".md"})) {
