@@ -1,11 +1,119 @@
 #include <gtest/gtest.h>
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
 
-#include "tools/tests/proxy_fixture.h"
+#include <array>
+#include <asio/write.hpp>
+
+#include "tools/student/chaos/proxy.h"
 
 namespace octet::chaos {
 namespace {
 
 using namespace std::chrono_literals;
+
+const asio::ip::tcp::endpoint any_port(asio::ip::address_v4::loopback(), 0);
+
+/// A client that has connected to a server through a proxy. The test plays both ends, in virtual
+/// time: the clock moves only when the test moves it.
+class ProxyFixture {
+ public:
+  /// The client or the server.
+  struct Peer {
+    asio::ip::tcp::socket socket;     // that of the server is closed until the proxy connects
+    std::string received = {};        // everything so far
+    std::error_code read_error = {};  // eof, connection_reset, or nothing
+  };
+
+  explicit ProxyFixture(Faults faults) {
+    Clock::use_virtual_time(&virtual_time_);
+    acceptor_.async_accept(server.socket,
+                           [this](std::error_code) { server.socket.non_blocking(true); });
+    const auto note = [this](const std::string& line, bool) { events_ += line + '\n'; };
+    proxy.emplace(io_, ProxyOptions{any_port, acceptor_.local_endpoint(), faults, 1, note});
+    client.socket.connect({any_port.address(), proxy->port()});
+    client.socket.non_blocking(true);
+    while (!has_event("accepted")) io_.run_one();
+    settle();
+  }
+  ~ProxyFixture() { Clock::use_virtual_time(nullptr); }
+
+  void client_sends(std::string_view bytes) { send(client, bytes); }
+  void server_sends(std::string_view bytes) { send(server, bytes); }
+
+  /// Runs handlers until no byte is in flight and no handler is ready. Then both ends read.
+  void settle() {
+    // Checks twice, because an acknowledgement may come before the news that bytes can be read.
+    for (int quiet = 0; quiet < 2;) {
+      quiet = io_.poll() == 0 && is_flushed(client) && is_flushed(server) ? quiet + 1 : 0;
+    }
+    receive(client);
+    receive(server);
+  }
+
+  /// Moves the clock in small steps and settles after each.
+  void advance(Clock::duration by) {
+    constexpr int steps = 10;
+    for (int step = 0; step < steps; ++step) {
+      virtual_time_ += by.count() / steps;
+      // A timer that comes before all others makes Asio check the clock.
+      Timer wakeup(io_, Clock::time_point());
+      bool has_fired = false;
+      wakeup.async_wait([&](std::error_code) { has_fired = true; });
+      while (!has_fired) io_.run_one();
+      settle();
+    }
+  }
+
+  /// Sends until the buffers of the sockets and the proxy are full. Nobody reads meanwhile.
+  std::size_t client_sends_until_full(std::size_t max) {
+    const std::string bytes(64 << 10, 'x');
+    std::size_t sent = 0;
+    int refused = 0;
+    // The proxy may still empty a full buffer, so one refusal is not enough.
+    while (sent < max && refused < 3) {
+      std::error_code error;
+      sent += client.socket.write_some(asio::buffer(bytes), error);
+      refused = error ? refused + 1 : 0;
+      io_.poll();
+    }
+    return sent;
+  }
+
+  bool has_event(std::string_view text) const { return events_.find(text) != std::string::npos; }
+
+ private:
+  /// True if the system of the other end has taken every byte that was sent.
+  static bool is_flushed(Peer& peer) {
+    int unsent = 0;
+    return ioctl(peer.socket.native_handle(), SIOCOUTQ, &unsent) != 0 || unsent == 0;
+  }
+
+  static void receive(Peer& peer) {
+    std::array<char, 4096> buffer;
+    while (peer.socket.is_open() && !peer.read_error) {
+      std::error_code error;
+      peer.received.append(buffer.data(), peer.socket.read_some(asio::buffer(buffer), error));
+      if (error == asio::error::would_block) return;
+      peer.read_error = error;
+    }
+  }
+
+  void send(Peer& peer, std::string_view bytes) {
+    asio::write(peer.socket, asio::buffer(bytes));
+    settle();
+  }
+
+  std::atomic<std::int64_t> virtual_time_ = 3'600'000'000'000;
+  asio::io_context io_;
+  asio::ip::tcp::acceptor acceptor_{io_, any_port};
+  std::string events_;
+
+ public:  // after what they use
+  Peer client{asio::ip::tcp::socket(io_)};
+  Peer server{asio::ip::tcp::socket(io_)};
+  std::optional<Proxy> proxy;
+};
 
 std::string sample(std::size_t size) {
   std::string bytes;

@@ -3,7 +3,6 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <thread>
 
@@ -22,28 +21,23 @@ namespace fs = std::filesystem;
 class FreshTree {
  public:
   FreshTree() {
-    const fs::path root = OCTET_ROOT;
-    fs::create_directories(tree_ / "tools/packages");
-    fs::copy_file(root / "lab", tree_ / "lab");
-    for (const char* script : {"repair-build", "install", "progress.sh", "build-jobs"}) {
-      fs::copy_file(root / "tools" / script, tree_ / "tools" / script);
+    copy("lab");
+    for (const fs::path tool : {"repair-build", "install", "progress.sh", "build-jobs", "help"}) {
+      copy("tools" / tool);
     }
-    std::ofstream(tree_ / "tools/packages/build.txt") << "bash\n";
-    fs::copy(root / "tools/help", tree_ / "tools/help");
-    fs::create_directories(tree_ / "stage1-sockets");
-    std::ofstream(tree_ / "stage1-sockets/README.md") << "# Sockets\n";
+    write("tools/packages/build.txt", "bash\n");
+    write("stage1-sockets/README.md", "# Sockets\n");
     fs::create_directories(tree_ / "stage2-left-out");
-    fs::create_directories(programs_);
     for (const char* const program : {"apt-get", "apt-cache"}) break_program(program);
   }
 
   void break_program(const char* program) const {
-    std::ofstream(programs_ / program) << "#!/bin/sh\nexit 1\n";
+    write_with_folders(programs_ / program, "#!/bin/sh\nexit 1\n");
     fs::permissions(programs_ / program, fs::perms::owner_all);
   }
 
   void needs_package(const std::string& purpose) const {
-    std::ofstream(tree_ / "tools/packages" / (purpose + ".txt")) << "octet-no-such-package\n";
+    write("tools/packages/" + purpose + ".txt", "octet-no-such-package\n");
   }
 
   /// Copies a file or a folder from our tree.

@@ -13,6 +13,7 @@ namespace octet::lab {
 namespace {
 
 namespace fs = std::filesystem;
+using Destinations = std::map<std::string, std::string>;
 
 /// A stage with two parts, and a submission for it.
 class SubmissionFixture {
@@ -40,8 +41,8 @@ class SubmissionFixture {
   Submission read() const { return read_submission(submitted(), stage()); }
 
   /// {to: from} of the files that are taken.
-  std::map<std::string, std::string> taken() const {
-    std::map<std::string, std::string> destinations;
+  Destinations taken() const {
+    Destinations destinations;
     for (const auto& file : read().taken) destinations[file.to] = file.from;
     return destinations;
   }
@@ -49,8 +50,6 @@ class SubmissionFixture {
  private:
   TemporaryFolder folder_;
 };
-
-using Destinations = std::map<std::string, std::string>;
 
 TEST(Submission, AFolderInsideAFolderIsFound) {
   const SubmissionFixture fixture;
@@ -142,9 +141,7 @@ TEST(Submission, WhatIsNoSourceIsRefused) {
   fixture.submit("__MACOSX/echo/frame_codec.cc");
   fixture.submit("echo/.DS_Store");
   fixture.submit("echo/._frame_codec.cc");
-  fixture.submit("echo/frame_codec.o", std::string("\x7f"
-                                                   "ELF\0",
-                                                   5));
+  fixture.submit("echo/frame_codec.o", std::string("\177ELF\0", 5));
   fixture.submit("echo/frame_codec.cc", std::string(2'000'000, ' '));
   EXPECT_EQ(fixture.taken(), Destinations());
   EXPECT_EQ(fixture.read().refused.size(), 2u);

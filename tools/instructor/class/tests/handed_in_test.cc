@@ -68,11 +68,11 @@ TEST(ReadClass, StudentsAreSortedAndHaveTheStartersFiles) {
 
 TEST(ReadClass, AWrongFolderIsNamed) {
   const Fixture fixture;
-  EXPECT_NE(fixture.error_message().find("there is no "), std::string::npos);
+  EXPECT_HAS(fixture.error_message(), "there is no ");
   fs::create_directories(fixture.path("class"));
-  EXPECT_NE(fixture.error_message().find("contains no submissions"), std::string::npos);
+  EXPECT_HAS(fixture.error_message(), "contains no submissions");
   fixture.hand_in("echo/codec.cc");
-  EXPECT_NE(fixture.error_message().find("is a submission itself"), std::string::npos);
+  EXPECT_HAS(fixture.error_message(), "is a submission itself");
 }
 
 TEST(ReadClass, AnotherStageIsNamed) {
@@ -103,7 +103,7 @@ TEST(ReadClass, TwoStudentsWithOneNameAreNamed) {
   const Fixture fixture;
   fixture.hand_in("ANN/codec.cc");
   fixture.hand_in("ann.zip");
-  EXPECT_NE(fixture.error_message().find("two submissions are named ann: "), std::string::npos);
+  EXPECT_HAS(fixture.error_message(), "two submissions are named ann: ");
 }
 
 TEST(ReadClass, AnArchiveWritesNothingOutside) {

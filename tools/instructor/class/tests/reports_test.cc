@@ -35,9 +35,9 @@ TEST(Reports, OnlyTheStaffsSheetHasTheAnswers) {
   Class all{.stage = fixture.stage(), .students = {graded("ann", ""), graded("bob", "")}};
   all.students[0].grades[0].questions = {{"1a", "Why?", "Because.", ""}};
   write_pages(all, results);
-  EXPECT_NE(results.read("oral/ann.html").find("Why?"), std::string::npos);
-  EXPECT_EQ(results.read("oral/ann.html").find("Because."), std::string::npos);
-  EXPECT_NE(results.read("oral/ann.staff.html").find("Because."), std::string::npos);
+  EXPECT_HAS(results.read("oral/ann.html"), "Why?");
+  EXPECT_LACKS(results.read("oral/ann.html"), "Because.");
+  EXPECT_HAS(results.read("oral/ann.staff.html"), "Because.");
   EXPECT_EQ(results.read("oral/bob.html"), "");
 }
 
@@ -52,7 +52,7 @@ TEST(Reports, ACompileErrorIsPrintedOnce) {
                                    .messages = {"expected a semicolon"}});
   }
   const std::string page = student_page({.stage = fixture.stage()}, ann);
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "a semicolon", page);
+  EXPECT_HAS(page, "a semicolon");
   EXPECT_EQ(page.find("a semicolon"), page.rfind("a semicolon"));
 }
 
@@ -62,19 +62,17 @@ TEST(Reports, AStudentIsSentToTheFirstOpenPart) {
   all.stage.parts.push_back({.id = "1e", .folder = "", .title = "", .points = 5});
   all.students[0].grades[0] = scoring(5, "1e");
   const std::string page = class_page(all, find_similar_code(all));
-  for (const char* text :
-       {"nobody has any of the 100 points yet", "5 points: 1 has all, 1 has none",
-        "lacks 105 points in 1a, 1e; should go on with 1a Echo"}) {
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, text, page);
-  }
+  EXPECT_HAS(page, "nobody has any of the 100 points yet");
+  EXPECT_HAS(page, "5 points: 1 has all, 1 has none");
+  EXPECT_HAS(page, "lacks 105 points in 1a, 1e; should go on with 1a Echo");
 }
 
 TEST(Tables, ANameIsNoFormula) {
   const Fixture fixture;
   const Class all{.stage = fixture.stage(), .students = {graded("=1+1, \"x\"", "")}};
-  EXPECT_NE(results_table(all).find("\n\"'=1+1, \"\"x\"\"\",0,0,"), std::string::npos);
+  EXPECT_HAS(results_table(all), "\n\"'=1+1, \"\"x\"\"\",0,0,");
   const Class semicolon{.stage = fixture.stage(), .students = {graded("ann;=1+1", "")}};
-  EXPECT_NE(results_table(semicolon).find("\nann;'=1+1,0,0,"), std::string::npos);
+  EXPECT_HAS(results_table(semicolon), "\nann;'=1+1,0,0,");
 }
 
 TEST(Tables, ChangedScoresAreNamed) {

@@ -52,7 +52,7 @@ TEST(ReadClass, WorkBesideTheDefaultBranchIsFound) {
     git checkout -q master)");
   const Attempt attempt = fetch(fixture, "ann.git");
   EXPECT_EQ(attempt.files.at(source), "// mine\n");
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "the branch work was graded", attempt.remarks);
+  EXPECT_HAS(attempt.remarks, "the branch work was graded");
 }
 
 TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
@@ -105,9 +105,9 @@ TEST(Deadline, TheRemarksNameLateWork) {
       after_the_deadline("echo >>echo/codec.cc; on 5 commit -a -m late; on 6 rebase course");
   EXPECT_EQ(late.files.at(source), "// mine\n");
   for (const char* const remark : {"was graded", "rebased or amended", "has later work"}) {
-    EXPECT_NE(late.remarks.find(remark), std::string::npos) << late.remarks;
+    EXPECT_HAS(late.remarks, remark);
   }
-  EXPECT_EQ(after_the_deadline("true").remarks.find("later"), std::string::npos);
+  EXPECT_LACKS(after_the_deadline("true").remarks, "later");
 }
 
 }  // namespace

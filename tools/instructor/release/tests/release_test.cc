@@ -1,3 +1,4 @@
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <string>
@@ -15,10 +16,10 @@ namespace {
 TEST(Release, StudentsGetNoSolutionsAndNoLaterStage) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1});
-  EXPECT_TRUE(fs::exists(fixture.course() / "stage1-first/starter"));
-  EXPECT_FALSE(fs::exists(fixture.course() / "stage1-first/reference"));
-  EXPECT_FALSE(fs::exists(fixture.course() / "graders/stage1-first/sums/mutants.md"));
-  EXPECT_FALSE(fs::exists(fixture.course() / "stage2-second"));
+  EXPECT_TRUE(fixture.has("stage1-first/starter"));
+  EXPECT_FALSE(fixture.has("stage1-first/reference"));
+  EXPECT_FALSE(fixture.has("graders/stage1-first/sums/mutants.md"));
+  EXPECT_FALSE(fixture.has("stage2-second"));
   EXPECT_EQ(fixture.text("README.md"), "- [one](stage1-first/README.md)\nhello\n");
   EXPECT_EQ(fixture.text("stage1-first/README.md"), "See mistakes.\n");
 }
@@ -31,9 +32,9 @@ TEST(Release, NothingAnswersAGradedTest) {
   }
   fixture.commit();
   fixture.release({.through = 2});
-  EXPECT_TRUE(fs::exists(fixture.course() / "runtime/resp/builtin.h"));
-  EXPECT_FALSE(fs::exists(fixture.course() / "runtime/resp/server.cc"));
-  EXPECT_FALSE(fs::exists(fixture.course() / "runtime/tests"));
+  EXPECT_TRUE(fixture.has("runtime/resp/builtin.h"));
+  EXPECT_FALSE(fixture.has("runtime/resp/server.cc"));
+  EXPECT_FALSE(fixture.has("runtime/tests"));
 }
 
 TEST(Release, UnlistedFilesStayBehindAndAreNamed) {
@@ -105,7 +106,7 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   write_with_folders(home.path() / "hooks/pre-commit", "#!/bin/sh\nexit 1\n");
   fs::permissions(home.path() / "hooks/pre-commit", fs::perms::owner_all);
   write_with_folders(home.path() / "ignored", "*.md\n");
-  std::string settings = R"(
+  constexpr auto settings = R"(
 [user]
   name = Ann
   email = ann@example.org
@@ -115,15 +116,12 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   program = false
 [init]
   defaultBranch = trunk
-  templateDir = HOME
+  templateDir = {0}
 [core]
-  excludesFile = HOME/ignored
-  hooksPath = HOME/hooks
+  excludesFile = {0}/ignored
+  hooksPath = {0}/hooks
 )";
-  for (std::size_t at = 0; (at = settings.find("HOME")) != std::string::npos;) {
-    settings.replace(at, 4, home.path().string());
-  }
-  write_with_folders(home.path() / "settings", settings);
+  write_with_folders(home.path() / "settings", fmt::format(settings, home.path().string()));
 
   setenv("GIT_CONFIG_GLOBAL", (home.path() / "settings").c_str(), 1);
   fixture.release({.through = 1});
@@ -131,7 +129,7 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   const Git git(fixture.course());
   EXPECT_EQ(git({"log", "--format=%an, %D"}), "Ann, HEAD -> main");
   EXPECT_EQ(git({"ls-files", "README.md"}), "README.md");
-  EXPECT_FALSE(fs::exists(fixture.course() / ".git/hooks"));
+  EXPECT_FALSE(fixture.has(".git/hooks"));
 }
 
 TEST(Release, HintsCanBeLeftOut) {
@@ -165,7 +163,7 @@ TEST(Release, AnUpdateMergesWithTheWorkOfStudents) {
   merge(fixture.course(), fixture.draft({.through = 2, .solutions = 1}));
   EXPECT_EQ(fixture.text(mine), "int answer() { return 43; }\n");
   EXPECT_EQ(fixture.text("stage1-first/reference/sums/answer.cc"), solved);
-  EXPECT_TRUE(fs::exists(fixture.course() / "stage2-second/starter"));
+  EXPECT_TRUE(fixture.has("stage2-second/starter"));
   const Contents contents = last_contents(fixture.course());
   EXPECT_EQ(contents.through, 2);
   EXPECT_EQ(contents.solutions, 1);
@@ -189,7 +187,7 @@ TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
   fixture.commit();
 
   const Draft draft = fixture.draft({.through = 1});
-  EXPECT_EQ(draft.kept, std::vector<std::string>{starter});
+  EXPECT_EQ(draft.kept, Words{starter});
   EXPECT_EQ(draft.changes, (Words{"M\tREADME.md", "M\tstage1-first/api/starter.digests"}));
   merge(fixture.course(), draft);
   EXPECT_EQ(fixture.text(starter), "int answer() { YOUR_CODE_HERE; }\n");
@@ -240,7 +238,7 @@ TEST(Release, AConflictIsReportedBeforeAnythingIsWritten) {
   EXPECT_TRUE(uncommitted.ends_with(": README.md")) << uncommitted;
   EXPECT_TRUE(committed.ends_with(": README.md")) << committed;
   EXPECT_EQ(fixture.text("README.md"), "theirs\n");
-  EXPECT_FALSE(fs::exists(fixture.course() / "stage2-second"));
+  EXPECT_FALSE(fixture.has("stage2-second"));
 }
 
 TEST(Leaks, SecretFilesAreFoundInTheHistoryEvenWithTheSolution) {
@@ -264,21 +262,19 @@ TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1});
   const auto leaks = [&] { return find_leaks(fixture.project(), fixture.course(), "HEAD"); };
-  EXPECT_EQ(leaks(), std::vector<std::string>());
+  EXPECT_EQ(leaks(), Words());
 
   write_with_folders(fixture.course() / "page.md", std::string("Try:\n\n    ") + solved);
   write_with_folders(fixture.course() / "picture.svg",
                      "<text>int answer() { return six() <b>*</b> seven(); }</text>");
   ReleaseFixture::commit(fixture.course());
-  const std::vector<std::string> both = {
-      "page.md:3 has a line of stage1-first/reference/sums/answer.cc",
-      "picture.svg:1 has a line of stage1-first/reference/sums/answer.cc"};
+  const Words both = {"page.md:3 has a line of stage1-first/reference/sums/answer.cc",
+                      "picture.svg:1 has a line of stage1-first/reference/sums/answer.cc"};
   EXPECT_EQ(leaks(), both);
   fs::remove(fixture.course() / "page.md");
   ReleaseFixture::commit(fixture.course());
   EXPECT_EQ(leaks(), both);
-  EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD", "HEAD^"),
-            std::vector<std::string>());
+  EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD", "HEAD^"), Words());
 }
 
 }  // namespace

@@ -23,8 +23,7 @@ cat > "$results" <<END
 END
 )");
   std::filesystem::permissions(program, std::filesystem::perms::owner_all);
-  GradedSolution graded;
-  graded.kind = GradedSolution::Kind::alternative;
+  GradedSolution graded{.kind = GradedSolution::Kind::alternative};
   run_grader(program, {.seeds = 6, .randomized = true}, graded);
   return check_scores(graded).problem;
 }

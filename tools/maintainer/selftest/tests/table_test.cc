@@ -2,20 +2,16 @@
 
 #include <gtest/gtest.h>
 
-#include <utility>
-
 namespace octet::selftest {
 namespace {
 
 using Kind = GradedSolution::Kind;
 
-GradedSolution graded(Kind kind, std::string name, bool first, bool second) {
-  GradedSolution result;
-  result.kind = kind;
-  result.name = std::move(name);
-  result.runs = {{1, {{"Suite.First", "1a", first}, {"Suite.Second", "1b", second}}}};
-  result.seconds = 1.25;
-  return result;
+GradedSolution graded(Kind kind, const char* name, bool first, bool second) {
+  return {.kind = kind,
+          .name = name,
+          .runs = {{1, {{"Suite.First", "1a", first}, {"Suite.Second", "1b", second}}}},
+          .seconds = 1.25};
 }
 
 TEST(Table, ShowsMutantsAlternativesAndTests) {
@@ -41,9 +37,7 @@ TEST(Table, ShowsMutantsAlternativesAndTests) {
 }
 
 TEST(Table, HasARowForWhatCouldNotBeGraded) {
-  GradedSolution broken;
-  broken.name = "01_stale";
-  broken.error = "does not apply";
+  const GradedSolution broken{.name = "01_stale", .error = "does not apply"};
   EXPECT_EQ(table({broken}), "\n  mutant    seconds  killed by\n  01_stale      0.0  -\n");
 }
 

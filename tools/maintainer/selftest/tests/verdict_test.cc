@@ -20,12 +20,7 @@ GradedSolution::Run run(bool first, bool second, std::uint64_t seed = 1) {
 
 GradedSolution graded(Kind kind, std::vector<GradedSolution::Run> runs,
                       std::vector<std::string> must_fail = {}) {
-  GradedSolution result;
-  result.kind = kind;
-  result.name = "01_x";
-  result.runs = std::move(runs);
-  result.must_fail = std::move(must_fail);
-  return result;
+  return {.kind = kind, .name = "01_x", .must_fail = std::move(must_fail), .runs = std::move(runs)};
 }
 
 TEST(Starter, HoldsAtZero) {
