@@ -208,7 +208,7 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
 }
 
 /// Upstreams are asked for /health. One fails its health checks, and one says nothing.
-GRADED_TEST(Proxy, HealthChecks, 3,
+GRADED_TEST(Proxy, HealthChecks, 4,
             "the proxy polls /health, ejects upstreams that fail or stay silent, and readmits "
             "those that recover (8d.8)") {
   ScriptedUpstream healthy("the healthy upstream");

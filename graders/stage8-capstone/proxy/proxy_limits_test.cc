@@ -157,7 +157,7 @@ std::size_t send_until_full(ProxyProcess& proxy, const Request& request, std::st
   return size - rest.size();
 }
 
-GRADED_TEST(Proxy, UploadsAreStreamed, 3,
+GRADED_TEST(Proxy, UploadsAreStreamed, 4,
             "the proxy reads an upload no faster than the upstream does, and passes on an early "
             "response (8d.6)") {
   ProxyWith<OneUpstream> proxy;
@@ -186,7 +186,7 @@ GRADED_TEST(Proxy, UploadsAreStreamed, 3,
   proxy.stop();
 }
 
-GRADED_TEST(Proxy, DownloadsAreStreamed, 3,
+GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
             "the proxy reads a response no faster than its client does (8d.6)") {
   ProxyWith<OneUpstream> proxy;
   const std::string body = large_body();
