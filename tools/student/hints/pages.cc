@@ -4,6 +4,7 @@
 
 #include "runtime/read_file.h"
 #include "tools/shared/project/page.h"
+#include "tools/shared/system/tree_files.h"
 
 namespace octet::hints {
 
@@ -24,11 +25,10 @@ std::vector<std::string> cited_rules(const std::string& text) {
 Rule find_rule(const fs::path& root, const std::string& number) {
   for (const fs::directory_entry& stage : fs::directory_iterator(root)) {
     if (!stage.path().filename().string().starts_with("stage") || !stage.is_directory()) continue;
-    for (const fs::directory_entry& page : fs::recursive_directory_iterator(stage)) {
-      if (page.path().extension() != ".md") continue;
+    for (const fs::path& page : lab::tree_files(stage, {".md"})) {
       if (read_file(page).find("**" + number) == std::string::npos) continue;  // parsing is slow
       const std::string text = lab::Page::load(page).rule(number);
-      if (!text.empty()) return {page.path().lexically_relative(root), text};
+      if (!text.empty()) return {page.lexically_relative(root), text};
     }
   }
   return {};

@@ -24,6 +24,7 @@ int write_quiz(const Project& project, const Options& options) {
   check_part_ids(stage, options.parts);
   const bool is_chosen = options.kind == SolutionKind::reference || !options.parts.empty();
   const auto parts = ids_of(is_chosen ? select_parts(stage, options.parts) : started_parts(stage));
+  if (parts.empty()) throw Failure(fmt::format("you have not begun stage {} yet", stage.number));
   const GraderProgram program(project, stage, {.kind = options.kind, .parts = parts});
   Command grader = program.command();
   add_each(grader, "--part", parts);

@@ -90,6 +90,13 @@ TEST(Pages, HaveEachRuleThatAMistakeCites) {
   for (const std::string& rule : rules) EXPECT_NE(find_rule(OCTET_ROOT, rule).text, "") << rule;
 }
 
+TEST(Hints, IgnoreTheLockOfAPageThatIsOpenInEmacs) {
+  const TemporaryFolder root;
+  fs::create_directory(root.path() / "stage1-sums");
+  fs::create_symlink("ann@laptop.42", root.path() / "stage1-sums/.#notes.md");
+  EXPECT_EQ(find_rule(root.path(), "1a.1").text, "");
+}
+
 TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
