@@ -57,7 +57,7 @@ std::string on_one_line(std::string_view text) {
 /// "Coordinator::on(Reached)". Only handlers need their first parameter, because all are called
 /// on().
 std::string name_of(const Declaration& function, const std::string& scope) {
-  const std::string name = scope + std::string(spelling(function.name));
+  std::string name = scope + std::string(spelling(function.name));
   if (function.name.back().text != "on") return name;
   const Tokens parameters = inside(function.head, find(function.head, "("));
   const Tokens first = parameters.first(std::min(find(parameters, "&"), find(parameters, ",")));

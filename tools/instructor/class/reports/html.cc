@@ -44,7 +44,7 @@ std::string joined(const std::vector<std::string>& lines) {
 
 std::string collapsible(std::string_view title, std::string_view text) {
   constexpr auto few_lines = 12;
-  const std::string block = fmt::format("<pre>{}</pre>", xml_escaped(text));
+  std::string block = fmt::format("<pre>{}</pre>", xml_escaped(text));
   if (std::ranges::count(text, '\n') <= few_lines) return block;
   return fmt::format("<details><summary>{}</summary>{}</details>", xml_escaped(title), block);
 }
