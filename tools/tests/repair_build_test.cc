@@ -15,8 +15,8 @@ std::string output_after(const std::string& fault) {
     write() { echo "int main() { __builtin_puts(\"$1\"); }" >$2; }
     build() { "$repair"; ninja -C build/dev >/dev/null; }
     write new copy.cc; write old stage1/a.cc; build; eval "$2"; build; build/dev/grader)sh";
-  return capture({"bash", "-c", script, tree.path(), OCTET_ROOT "/tools/repair-build", fault})
-      .output;
+  constexpr auto repair = OCTET_ROOT "/tools/repair-build";
+  return capture({"bash", "-c", script, tree.path(), repair, fault}).output;
 }
 
 TEST(RepairBuild, AnOlderFileIsCompiled) {

@@ -17,7 +17,8 @@ class Terminal {
 
   /// The exit status and the output, "1 lab: cannot read x", without any wait for other tests.
   std::string lab(Command words) const {
-    words.insert(words.begin(), {"env", "-C", folder_.path(), "LAB_ROOT=" OCTET_ROOT, OCTET_LAB});
+    constexpr auto root = "LAB_ROOT=" OCTET_ROOT;
+    words.insert(words.begin(), {"env", "-C", folder_.path(), root, OCTET_LAB});
     const Captured ran = capture(words);
     const std::regex wait("waiting until another ./lab has finished building\n");
     return std::to_string(ran.status) + " " + std::regex_replace(ran.output, wait, "");
