@@ -18,6 +18,7 @@ function(add_fuzzers)
   endif()
   list(TRANSFORM FUZZ_LIBRARIES PREPEND -l REGEX "^[^/]")
   list(TRANSFORM FUZZ_DEPENDS PREPEND ${here}/)
+  list(APPEND FUZZ_SOURCES runtime/check.cc)  # any codec may assert its invariants
   list(TRANSFORM FUZZ_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/)
   foreach(source ${FUZZ_CODECS})
     get_filename_component(codec ${source} NAME)
