@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-
 #include <regex>
 
 #include "tools/maintainer/selftest/incremental/input_graph.h"
