@@ -26,7 +26,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Writes the folders `links` of our solution, with the changes of a variant.
+/// Writes the folders `links` of our solution, with the changes of a variant. Like an attacker, it
+/// removes our assertions, which would stop a cheat before the grader could notice it.
 void write_solution(const fs::path& folder, const lab::StageFolder& stage,
                     const std::vector<std::string>& links, const variants::Variant& variant) {
   variants::Sources solution = lab::read_sources(stage.folder / "reference");
@@ -35,7 +36,8 @@ void write_solution(const fs::path& folder, const lab::StageFolder& stage,
   });
   variants::Sources files = variants::apply_variant(variant, solution);
   files.merge(solution);
-  for (const auto& [name, text] : files) lab::write_with_folders(folder / name, text);
+  for (const auto& [name, text] : files)
+    lab::write_with_folders(folder / name, variants::without_assertions(text));
 }
 
 /// What is wrong with the outcome of the attack, or an empty string.
