@@ -15,7 +15,7 @@ namespace octet::lab {
 namespace {
 
 struct Options {
-  std::vector<std::string> words;  // names of suites, stages and parts
+  std::vector<std::string> words;  // names of suites, tasks, stages and parts
   selftest::Settings settings;
   unsigned minutes = 45;
   bool list = false;
@@ -96,19 +96,19 @@ int run_suites(const std::vector<selftest::Suite>& suites, selftest::Request req
 
 using Labels = std::vector<std::string>;
 
-/// The tasks that have one of the suites and one of the subjects. An empty list accepts all.
+/// The tasks that match one of the suites and one of the subjects. An empty list accepts all.
 std::vector<selftest::Task> select_tasks(const Project& project, const Labels& suites,
                                          const Labels& subjects) {
   build(project, {.target = "build.ninja", .owner = "the tree"});
   std::vector<selftest::Task> tasks = selftest::list_tasks(project);
   for (const Labels& wanted : {subjects, suites}) {
     std::erase_if(tasks, [&](const selftest::Task& task) {
-      return !wanted.empty() && std::ranges::find_first_of(wanted, task.labels) == wanted.end();
+      const auto matches = [&](const std::string& word) { return task.matches(word); };
+      return !wanted.empty() && std::ranges::none_of(wanted, matches);
     });
   }
   for (const std::string& suite : suites) {
-    if (std::ranges::any_of(tasks, [&](const auto& task) { return task.labels.contains(suite); }))
-      continue;
+    if (std::ranges::any_of(tasks, [&](const auto& task) { return task.matches(suite); })) continue;
     throw UsageError(
         fmt::format("\"{}\" selects no test; ./lab test --list shows the suites", suite));
   }

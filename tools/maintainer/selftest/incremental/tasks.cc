@@ -1,6 +1,7 @@
 #include "tools/maintainer/selftest/incremental/tasks.h"
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 
 #include <map>
 #include <nlohmann/json.hpp>
@@ -126,6 +127,10 @@ void add_parts_of_catalog(Task& task, const lab::StageFolder& stage, const lab::
 }
 
 }  // namespace
+
+bool Task::matches(const std::string& word) const {
+  return labels.contains(word) || fnmatch(word.c_str(), name.c_str(), 0) == 0;
+}
 
 std::vector<Task> list_tasks(const lab::Project& project) {
   const lab::Captured listed =

@@ -32,6 +32,12 @@ void expect_edit(const std::string& file, const char* stale, const char* fresh) 
   EXPECT_GT(matches, 0);
 }
 
+TEST(Task, IsSelectedByALabelOrItsWholeName) {
+  const Task task{.name = "asan.4a", .labels = {"stage4"}};
+  for (const char* word : {"stage4", "asan.4a", "asan.4*"}) EXPECT_TRUE(task.matches(word)) << word;
+  for (const char* word : {"stage5", "asan.4", "tsan.*"}) EXPECT_FALSE(task.matches(word)) << word;
+}
+
 TEST(Editing, TheSimulator) {
   expect_edit("runtime/sim/world.cc", R"(.*\.([2-7][a-z]|8k))", "reference.1a");
 }
