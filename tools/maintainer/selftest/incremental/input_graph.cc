@@ -149,9 +149,13 @@ bool InputGraph::has_changed(const Inputs& inputs) const {
     std::error_code is_gone;
     return modified_.contains(path) && modified_.at(path) != last_write_time(path, is_gone);
   };
+  const auto has_new_file = [&](const fs::path& folder) {
+    const auto is_new = [&](const fs::path& file) { return !modified_.contains(file); };
+    return differs(folder) && std::ranges::any_of(lab::tree_files(folder, {}), is_new);
+  };
   return std::ranges::any_of(inputs, [&](const Input* input) {
     const fs::path path = root_ / input->file;
-    return !input->file.empty() && (differs(path) || differs(path.parent_path()));
+    return !input->file.empty() && (differs(path) || has_new_file(path.parent_path()));
   });
 }
 

@@ -27,7 +27,7 @@ class InputGraph {
   /// matches slashes. Throws lab::Failure if a plain target or path doesn't exist.
   Inputs closure(const std::vector<std::string>& names);
 
-  /// Whether one of these files, or its folder, has been modified since the graph was made.
+  /// Whether one of these files has changed, or its folder has gained a file, since construction.
   bool has_changed(const Inputs& inputs) const;
 
   /// The text without the location of the tree.

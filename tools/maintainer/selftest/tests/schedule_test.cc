@@ -61,6 +61,15 @@ TEST_F(Schedule, AnEditDuringTheRunVoidsThePass) {
   EXPECT_TRUE(runs_again_after([&] { clone("first"); }, "touch -d yesterday b.h"));
 }
 
+TEST_F(Schedule, AFileAddedDuringTheRunVoidsThePass) {
+  EXPECT_EQ(run({task("touch -d yesterday new.md .")}).owed.size(), 1U);
+}
+
+TEST_F(Schedule, ATaskMayOpenADrill) {
+  const Task opens = task("mkdir drills; ln -s drills drill; touch -d yesterday drills/a.md .");
+  EXPECT_EQ(run({opens}).passed.size(), 1U);
+}
+
 TEST_F(Schedule, WhatTheDeadlineStopsIsOwed) {
   EXPECT_EQ(run({task("sleep infinity"), task("true")}, 1).owed.size(), 2U);
 }
