@@ -30,6 +30,7 @@ class ZooKeeperClient final : public LockService {
     for (const std::uint16_t port : servers) {
       hosts += (hosts.empty() ? "127.0.0.1:" : ",127.0.0.1:") + std::to_string(port);
     }
+    // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): level 0 turns the log off
     zoo_set_debug_level(ZooLogLevel());  // it says nothing; the functions below return errors
     const auto lease_ms = std::chrono::duration_cast<std::chrono::milliseconds>(lease).count();
     session_ = zookeeper_init(hosts.c_str(), watcher, static_cast<int>(lease_ms), nullptr, this, 0);
