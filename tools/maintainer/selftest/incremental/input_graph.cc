@@ -44,6 +44,18 @@ std::vector<std::string> words_in(std::string text) {
   return {std::istream_iterator<std::string>(words), {}};
 }
 
+/// Reads build.ninja without the names of MSVC's debug files. No command uses them, and CMake 3.25
+/// changes them when it configures a folder for the second time.
+std::string read_ninja_file(const fs::path& file) {
+  std::istringstream lines(replaced(read_file(file), "$ ", " "));
+  std::string text;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("  TARGET_PDB =") || line.starts_with("  TARGET_COMPILE_PDB =")) continue;
+    text += line + '\n';
+  }
+  return text;
+}
+
 }  // namespace
 
 InputGraph::InputGraph(const fs::path& root) : root_(root) {
@@ -51,8 +63,7 @@ InputGraph::InputGraph(const fs::path& root) : root_(root) {
     files_.emplace(file.filename(), "." / file.lexically_relative(root));
     for (const fs::path& path : {file, file.parent_path()}) modified_[path] = last_write_time(path);
   }
-  const std::string ninja =
-      portable(replaced(read_file(root / in_build / "build.ninja"), "$ ", " "));
+  const std::string ninja = portable(read_ninja_file(root / in_build / "build.ninja"));
   constexpr std::string_view keyword = "\nbuild ";
   for (std::size_t at = 0; (at = ninja.find(keyword, at)) != ninja.npos;) {
     at += keyword.size();

@@ -45,6 +45,13 @@ TEST_F(Schedule, APassSurvivesIrrelevantChanges) {
   EXPECT_FALSE(runs_again_after([&] { packages += "gdb 13\n"; }));
 }
 
+TEST_F(Schedule, APassSurvivesConfiguringAgain) {
+  lab::write_file(root / "CMakeLists.txt", "project(a CXX)\nadd_executable(app a.cc)\n");
+  const auto configure = [&] { lab::must_run(task("cmake -G Ninja -B build/dev").command); };
+  configure();
+  EXPECT_FALSE(runs_again_after(configure));
+}
+
 TEST_F(Schedule, EveryKindOfInputInvalidatesAPass) {
   EXPECT_TRUE(runs_again_after([&] { clone("first", "-O2"); }));
   EXPECT_TRUE(runs_again_after([&] { lab::write_file(root / "b.h", "int b;"); }));
