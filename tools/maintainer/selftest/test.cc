@@ -47,6 +47,16 @@ void install_for_apps(const selftest::Request& request) {
   install_packages(request.project, lists);
 }
 
+/// Installs what the documented commands would install during a complete run. Installing a package
+/// can upgrade another one, which would discard all that the run had recorded until then.
+void install_for_commands(const Project& project) {
+  std::vector<std::filesystem::path> lists;
+  for (const auto& list : std::filesystem::directory_iterator(project.root() / "tools/packages")) {
+    if (!list.path().filename().string().starts_with("test")) lists.push_back(list);
+  }
+  install_packages(project, lists);
+}
+
 int list_suites() {
   for (const selftest::Suite& suite : selftest::suites()) {
     fmt::print("{:<11} {}\n", suite.name, suite.summary);
@@ -134,6 +144,7 @@ int run_tasks(const selftest::Request& request, const Labels& suites, const Labe
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(minutes);
   const Project& project = request.project;
   if (suites != Labels{"quick"}) install_for_apps(request);
+  if (suites.empty() && subjects.empty()) install_for_commands(project);
   std::set<std::filesystem::path> lists;
   for (const selftest::Task& task : select_tasks(project, suites, subjects)) {
     for (const std::string& label : task.labels) lists.insert("test-" + label + ".txt");

@@ -28,7 +28,9 @@ PassCache::PassCache(const std::filesystem::path& folder, const std::string& pac
   std::string known;
   for (std::string name, version; lines >> name && std::getline(lines, version);) {
     if (versions.try_emplace(name, version).second) known += name + version + '\n';
-    if (versions[name] != version) remove_all(passed_);
+    if (versions[name] != version && remove_all(passed_) > 0) {
+      fmt::print("the package {} has changed, so every test is owed again\n", name);
+    }
   }
   lab::write_with_folders(folder / "packages", known);
 }
