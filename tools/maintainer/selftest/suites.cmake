@@ -8,8 +8,13 @@ add_suite(view view BUILDS lab view_example PROPERTIES COST 400 RUN_SERIAL ON
 register_test(book COMMAND sh -c "./check-links && ./check-accessibility" READS * LABELS book
               PROPERTIES COST 200 TIMEOUT 1200 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}/tools/student/book)
 foreach(n RANGE 1 8)
+  set(pages stage${n}-* README.md docs/*)
+  # Only the first stage builds the book. In the others, prose can only fail by quoting a solution, which release_test checks.
+  if(n GREATER 1)
+    list(TRANSFORM pages APPEND "#structure")
+  endif()
   add_lab_test(term.${n} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/term ${n} SHARES lab_staff LABELS term stage${n}
-               READS whole-lab whole-stage-${n} stage${n}-* README.md docs/* PROPERTIES COST 600 RUN_SERIAL ON)
+               READS whole-lab whole-stage-${n} stage${n}-*/reference/* ${pages} PROPERTIES COST 600 RUN_SERIAL ON)
 endforeach()
 set(class READS whole-lab whole-stage-2 graders/attacks/*)
 add_suite(class class BUILDS lab grade_2_judge ${class} PROPERTIES COST 300)

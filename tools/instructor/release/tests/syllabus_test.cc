@@ -5,6 +5,7 @@
 #include <string>
 
 #include "runtime/tests/error_of.h"
+#include "tools/instructor/release/leaks.h"
 #include "tools/instructor/release/syllabus.h"
 #include "tools/instructor/release/tests/fixture.h"
 #include "tools/instructor/release/texts.h"
@@ -35,6 +36,16 @@ TEST(OurPages, NameOnlyCommandsThatWorkInTheirRelease) {
       }
     }
   }
+}
+
+TEST(OurPages, QuoteNoSolution) {
+  const lab::Project project(OCTET_ROOT);
+  if (lab::has_changes(project.root())) GTEST_SKIP() << "a release needs a commit";
+  const TemporaryFolder tree;
+  const Contents contents{.through = 8};
+  write_students_tree(project, contents, tree.path());
+  begin_history(tree.path(), contents);
+  EXPECT_EQ(find_leaks(project, tree.path(), "HEAD"), Words());
 }
 
 TEST(OurTree, ReleasesDrillsOnlyWithTheirSolutionAndNeverTheExam) {

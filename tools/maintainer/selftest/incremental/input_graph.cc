@@ -11,6 +11,7 @@
 
 #include "runtime/keys/digest.h"
 #include "runtime/read_file.h"
+#include "tools/shared/project/page.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/tree_files.h"
 
@@ -22,6 +23,7 @@ namespace fs = std::filesystem;
 /// The name of a file begins with this, which distinguishes ./lab from the target `lab`.
 constexpr std::string_view in_tree = "./";
 constexpr std::string_view in_build = "./build/dev/";
+constexpr std::string_view only_structure = "#structure";
 
 /// Replaces `old` wherever `keeps` doesn't hold for the next character.
 std::string replaced(const std::string& text, std::string_view old, std::string_view by,
@@ -54,6 +56,25 @@ std::string read_ninja_file(const fs::path& file) {
     text += line + '\n';
   }
   return text;
+}
+
+/// The paragraphs of a page that our tools may interpret: those with code, a heading, a list, a
+/// table, a notice, a mark for releases, or the tests of a step.
+std::string structure_of(const std::string& markdown) {
+  const lab::Page page(markdown + "\n\n");
+  std::string structure;
+  std::string paragraph;
+  bool is_prose = true;
+  for (const auto& [text, fence, is_fence] : page.lines()) {
+    paragraph += text + '\n';
+    is_prose &= fence.empty() && text.find_first_of(" #-|><") != 0 && !text.ends_with("-->") &&
+                !text.starts_with("**Tests:**");
+    if (!text.empty()) continue;
+    if (!is_prose) structure += paragraph;
+    paragraph.clear();
+    is_prose = true;
+  }
+  return structure;
 }
 
 }  // namespace
@@ -112,7 +133,9 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
   const auto [entry, is_new] = inputs_.try_emplace(name);
   Input& input = entry->second;
   if (!is_new) return &input;
-  const fs::path path = name.starts_with(in_tree) ? root_ / name : root_ / in_build / name;
+  const std::string filter(name.ends_with(only_structure) ? only_structure : "");
+  const std::string bare = name.substr(0, name.size() - filter.size());
+  const fs::path path = name.starts_with(in_tree) ? root_ / bare : root_ / in_build / bare;
   std::string contents;
   std::vector<std::string> next;
   if (statements_.contains(name)) {
@@ -125,12 +148,14 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
     }
   } else if (name.find('*') != name.npos) {
     for (const auto& [last, file] : files_) {
-      if (fnmatch(name.c_str(), file.c_str(), 0) == 0) next.push_back(file);
+      if (fnmatch(bare.c_str(), file.c_str(), 0) == 0) next.push_back(file + filter);
     }
   } else if (std::error_code no_path;
              !name.starts_with("/usr/") && is_regular_file(path, no_path)) {
-    contents = (access(path.c_str(), X_OK) == 0 ? "x" : "-") + portable(read_file(path));
-    if (name.starts_with(in_tree)) input.file = name.substr(in_tree.size());
+    contents = portable(read_file(path));
+    if (!filter.empty() && path.extension() == ".md") contents = structure_of(contents);
+    contents.insert(0, access(path.c_str(), X_OK) == 0 ? "x" : "-");
+    if (name.starts_with(in_tree)) input.file = bare.substr(in_tree.size());
     next = included_by(contents);
   }
   input.digest = digest_of_text(name + '\n' + contents).bytes;

@@ -21,7 +21,7 @@ struct Schedule : testing::Test {
     lab::write_file(root / "b.h", "");
   }
   Task task(const std::string& script) const {
-    return {"task", {"env", "-C", root, "sh", "-c", script}, {}, {}, {"app", "*.md"}, 1, true};
+    return {"task", {"env", "-C", root, "sh", "-c", script}, {}, {}, {"app", pages}, 1, true};
   }
   Outcomes run(const std::vector<Task>& tasks, int seconds = 600) const {
     return run_stale(lab::Project(root), tasks, PassCache(folder.path() / "cache", packages),
@@ -36,6 +36,7 @@ struct Schedule : testing::Test {
 
   TemporaryFolder folder;
   std::filesystem::path root;
+  std::string pages = "*.md";
   std::string packages = "clang 19\n";
 };
 
@@ -57,6 +58,20 @@ TEST_F(Schedule, EveryKindOfInputInvalidatesAPass) {
   EXPECT_TRUE(runs_again_after([&] { lab::write_file(root / "b.h", "int b;"); }));
   EXPECT_TRUE(runs_again_after([&] { lab::write_file(root / "new.md", ""); }));
   EXPECT_TRUE(runs_again_after([&] { packages = "clang 20\n"; }));
+}
+
+TEST_F(Schedule, TheStructureOfAPageIsAllButItsProse) {
+  pages = "*.md#structure";
+  const auto notices_edit = [&](const std::string& before, const std::string& after = "") {
+    lab::write_file(root / "page.md", before + "old" + after);
+    return runs_again_after([&] { lab::write_file(root / "page.md", before + "new" + after); });
+  };
+  EXPECT_FALSE(notices_edit("# Title\n\n```\ncode\n```\n\nThis text\nis "));
+  for (const char* before : {"    ./lab ", "```\n\n./lab ", "### Step 1: ", "**Tests:** `A.B`,\n",
+                             "- **4a.1** ", "| ", "> ", "Text\n<!-- "}) {
+    EXPECT_TRUE(notices_edit(before)) << before;
+  }
+  EXPECT_TRUE(notices_edit("Text\n", " -->"));
 }
 
 TEST_F(Schedule, OnlyAPassIsCached) {

@@ -60,7 +60,8 @@ TEST(Editing, ACatalog) {
 
 TEST(Editing, ALesson) {
   expect_edit("stage6-mapreduce/lessons/6e-windows/README.md",
-              "docs|book|pictures.6e|commands.*/6e-.*", R"(.*\.\d[a-z]|commands.*|lint.*)");
+              "docs|book|term.6|units.release_test|pictures.6e|commands.*/6e-.*",
+              R"(.*\.\d[a-z]|commands.*|lint.*)");
 }
 
 TEST(Editing, APackageList) {
