@@ -1,15 +1,18 @@
 # The simulator, model checker and traces, which we always optimize because grading speed depends on
 # them.
-add_library(octet_worlds STATIC
+set(world_sources
   durable/durable.cc
   durable/links.cc
   minimize/minimize.cc
+  minimize/playback.cc
+  minimize/recording.cc
+  minimize/shrink_schedule.cc
   model_checker/catalog.cc
-  model_checker/handler.cc
+  model_checker/counterexample.cc
   model_checker/explore.cc
+  model_checker/handler.cc
   model_checker/snapshot.cc
   model_checker/state.cc
-  model_checker/counterexample.cc
   model_checker/trace_of.cc
   model_checker/transitions.cc
   sim/disk.cc
@@ -21,7 +24,8 @@ add_library(octet_worlds STATIC
   sim/world_effects.cc
   sim/world_faults.cc
   sim/world_handlers.cc
-  sim/world_plan.cc
+  sim/world_plan.cc)
+set(trace_sources
   trace/changes.cc
   trace/clues.cc
   trace/digests.cc
@@ -34,16 +38,17 @@ add_library(octet_worlds STATIC
   trace/stall.cc
   trace/summary.cc
   trace/text.cc
-  trace/vector_clocks.cc
-  minimize/playback.cc
-  minimize/recording.cc
-  minimize/shrink_schedule.cc)
+  trace/vector_clocks.cc)
+add_library(octet_worlds STATIC ${world_sources} ${trace_sources})
 target_link_libraries(octet_worlds
   PUBLIC octet_codec
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
 optimize(octet_worlds)
 set_source_files_properties(sim/stop_here.cc PROPERTIES COMPILE_OPTIONS "-O0;-g2" SKIP_PRECOMPILE_HEADERS ON)
-set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+# Keeping the traces in one unity group means that the JSON parser is optimized only once.
+set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_MODE GROUP)
+set_source_files_properties(${world_sources} PROPERTIES UNITY_GROUP worlds)
+set_source_files_properties(${trace_sources} PROPERTIES UNITY_GROUP traces)
 
 # Describes a run on a small screen. This happens once per failure, so it isn't worth optimizing.
 add_library(octet_narration STATIC trace/fields.cc trace/idle.cc)
