@@ -58,7 +58,8 @@ void install_for_apps(const selftest::Request& request) {
 void install_for_commands(const Project& project) {
   std::vector<std::filesystem::path> lists;
   for (const auto& list : std::filesystem::directory_iterator(project.root() / "tools/packages")) {
-    if (!list.path().filename().string().starts_with("test")) lists.push_back(list);
+    const std::string name = list.path().filename();
+    if (name.ends_with(".txt") && !name.starts_with("test")) lists.push_back(list);
   }
   install_packages(project, lists);
 }
