@@ -2,8 +2,9 @@ find_package(ZLIB REQUIRED)
 
 embed_page(.
   json data causality words labels drawings layout cuts glyph_table glyphs arrows roles operations draw pane panel states header filter
-  compare topics topics_messaging topics_partitioning topics_raft topics_clusters rings label_layout network scene
-  timeline player keys game game_run game_cards game_compare game_clock game_page main)
+  compare topics/topics topics/messaging topics/partitioning topics/raft topics/clusters
+  scene/rings scene/label_layout scene/network scene/scene scene/timeline scene/player keys
+  game/game game/run game/cards game/compare game/clock game/page main)
 
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc picture/*.cc)
 add_library(octet_view STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)

@@ -17,7 +17,8 @@ namespace octet::play {
 using lab::Budget;
 
 /// Transition table that tells the browser what each move does to each host, including views,
-/// messages, records and outputs but no code. tools/shared/view/page/game.js reads these fields:
+/// messages, records and outputs but no code. tools/shared/view/page/game/game.js reads these
+/// fields:
 ///
 ///     nodes     their ids and classes
 ///     hosts     is_up, view, role, the outputs so far, and the labeled moves

@@ -8,7 +8,7 @@ function declare(drawings, id = '', lessons = []) {
   Object.assign(part, drawings, {id, lessons});
 }
 
-const topics = {};  // by name; see topics.js
+const topics = {};  // by name; see topics/topics.js
 const topic = () => topics[part.topic] ?? {};
 
 const nouns = new Map();  // idText(id) -> a noun such as "server"

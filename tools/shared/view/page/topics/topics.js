@@ -1,4 +1,4 @@
-// A *topic* teaches the scene what a part is about. The part's drawings.json selects one of those in topics_*.js.
+// A *topic* teaches the scene what a part is about. The part's drawings.json selects one of those in this folder.
 // Every key is optional. The first two apply to all of the part's pages:
 //
 //   words      for each type of message, timer, input or output, a function from its content to plain words

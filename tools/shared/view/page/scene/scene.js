@@ -2,7 +2,7 @@
 // two rows of cards that show each node's state.
 
 class Scene {
-  // The last argument is the topic (topics.js) of an illustrated tour. Its outsiders are indexed after the nodes.
+  // The last argument is the topic (topics/topics.js) of an illustrated tour. Its outsiders are indexed after the nodes.
   constructor(ids, groups = [], {outsiders = {}, rows} = {}) {
     tagNodes(ids);
     const everyone = [...ids, ...Object.keys(outsiders)];
