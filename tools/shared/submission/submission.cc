@@ -14,6 +14,7 @@
 #include "runtime/read_file.h"
 #include "runtime/support/open_without_links.h"
 #include "runtime/text/untrusted_text.h"
+#include "tools/shared/source/tokens.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::lab {
@@ -278,6 +279,18 @@ std::set<std::string> perhaps_replaced(const Submission& submission) {
     if (file.extension() == ".cc" && has_folder) beside_own.insert(file);
   }
   return is_partial ? beside_own : all;
+}
+
+std::set<std::string> folders_with_own_code(const SolutionFiles& files, const StageFolder& stage) {
+  SolutionFiles starter = with_starter_files({}, stage);
+  std::set<std::string> folders;
+  for (const auto& [name, text] : files) {
+    const bool is_same =
+        std::ranges::equal(source::tokens_of(text), source::tokens_of(starter[name]), {},
+                           &source::Token::text, &source::Token::text);
+    if (!is_same) folders.insert(name.substr(0, name.find('/')));
+  }
+  return folders;
 }
 
 std::string why_no_work(const Submission& submission, const StageFolder& stage) {

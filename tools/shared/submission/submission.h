@@ -46,6 +46,10 @@ SolutionFiles with_starter_files(const Submission& submission, const StageFolder
 /// files. If a submission doesn't compile with these, it is worth retrying without them.
 std::set<std::string> perhaps_replaced(const Submission& submission);
 
+/// Returns the parts' folders that differ from the starter in more than comments and whitespace.
+/// Comments say little, because students keep their starters when an update rewords ours.
+std::set<std::string> folders_with_own_code(const SolutionFiles& files, const StageFolder& stage);
+
 /// Explains why the submission contains no work on this stage, or returns "" if there is some.
 std::string why_no_work(const Submission& submission, const StageFolder& stage);
 

@@ -237,6 +237,14 @@ std::string other_work(const fs::path& clone, const std::vector<Branch>& branche
   return remarks;
 }
 
+/// How far a commit departs from the starter. We grade the first branch that ranks highest.
+enum class Edits { none, comments, code };
+
+Edits edits_in(const Attempt& attempt, const lab::StageFolder& stage) {
+  if (!attempt.problem.empty()) return Edits::none;
+  return lab::folders_with_own_code(attempt.files, stage).empty() ? Edits::comments : Edits::code;
+}
+
 }  // namespace
 
 std::vector<Repository> read_repositories(const fs::path& list) {
@@ -295,8 +303,10 @@ Attempt CommitReader::last_before(plan::Timestamp cutoff, const fs::path& mirror
           read_attempt(stage_, std::bind_front(unpack_commit, mirror, commit->hash));
     }
     const Attempt& attempt = commits_.at(commit->hash);
-    if (attempt.files.empty()) return attempt;  // it could not be unpacked
-    if (!attempt.problem.empty() && !graded.commit.empty()) continue;
+    const bool is_unpacked = !attempt.files.empty();
+    if (!is_unpacked && !graded.problem.empty()) return attempt;
+    const Edits edits = edits_in(attempt, stage_);
+    if (!graded.commit.empty() && edits <= edits_in(graded, stage_)) continue;
     graded = attempt;
     graded.commit = commit->hash;
     graded.remarks = commit->remarks + other_work(mirror, branches, branch.commit, stage_);
@@ -306,8 +316,8 @@ Attempt CommitReader::last_before(plan::Timestamp cutoff, const fs::path& mirror
                       branch.name, branches.front().name);
     }
     graded.remarks += attempt.remarks;
-    if (graded.problem.empty()) break;
-    graded.remarks += printable(unfollowed_link(mirror, graded.commit));
+    if (edits == Edits::code) break;
+    if (edits == Edits::none) graded.remarks += printable(unfollowed_link(mirror, graded.commit));
   }
   return graded;
 } catch (const ReadError& error) {

@@ -55,6 +55,16 @@ TEST(ReadClass, WorkBesideTheDefaultBranchIsFound) {
   EXPECT_HAS(attempt.remarks, "the branch work was graded");
 }
 
+TEST(ReadClass, AnOlderStarterDoesNotHideWorkOnAnotherBranch) {
+  const Fixture fixture;
+  fixture.run("ann.git", R"(
+    git init -q -b master "$0" && cd "$0" && git config user.name ann && git config user.email a@b
+    mkdir echo && echo "// older starter" >echo/codec.cc && git add . && git commit -q -m first
+    git checkout -q -b work && echo "int mine;" >echo/codec.cc && git commit -q -am work
+    git checkout -q master)");
+  EXPECT_EQ(fetch(fixture, "ann.git").files.at(source), "int mine;\n");
+}
+
 TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
   const Fixture fixture;
   fixture.run("all", R"(
