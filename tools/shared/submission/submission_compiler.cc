@@ -344,11 +344,13 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
   }
   errors.locate_handlers("");
   const CompilerError& first = errors.all().front();
+  // If the error lies in a library's header, one of its notes leads back to the student's code.
+  std::optional<std::string> location;
   for (const Part& part : stage_.compiled_parts()) {
-    const auto location = errors.first_location(part.folder + "/");
-    if (location) return printable_line(fmt::format("{}: {}", *location, first.message));
+    if (first.location.starts_with(part.folder + "/")) location = first.location;
+    if (!location) location = errors.first_location(part.folder + "/");
   }
-  return printable_line(first.message);
+  return printable_line(location ? *location + ": " + first.message : first.message);
 }
 
 }  // namespace octet::lab

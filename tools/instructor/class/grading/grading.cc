@@ -93,16 +93,15 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
 AttemptResults grade_attempt(const lab::SubmissionCompiler& compiler, const lab::StageFolder& stage,
                              const Attempt& attempt, const GradingOptions& options) {
   AttemptResults grade = compile_and_test(compiler, stage, attempt, options);
-  const std::string folder = unassigned_folder_of(grade.problem, stage);
+  const std::string folder = suspected_draft(grade.problem, attempt.files, stage);
   if (folder.empty()) return grade;
 
   // A draft of a later part shouldn't cost any points, so we try again without it.
   Attempt repaired = attempt;
   repaired.files = with_starter_folder(attempt.files, folder, stage);
-  if (repaired.files == attempt.files) return grade;
   AttemptResults retry = grade_attempt(compiler, stage, repaired, options);
   retry.fallback +=
-      fmt::format("{}{}/ doesn't compile and isn't assigned, so we used the starter's version",
+      fmt::format("{}{}/ isn't assigned, so we used the starter's version after a compile error",
                   retry.fallback.empty() ? "" : "; ", folder);
   return retry.score() + retry.bonus() > grade.score() + grade.bonus() ? retry : grade;
 }

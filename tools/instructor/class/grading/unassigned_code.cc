@@ -25,6 +25,16 @@ std::vector<lab::Part> with_prerequisites(std::vector<lab::Part> parts,
   return parts;
 }
 
+/// Returns the folders of the parts that are neither assigned nor prerequisites, in course order.
+std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
+  const std::vector<lab::Part> required = with_prerequisites(stage.parts, {stage});
+  std::vector<std::string> folders;
+  for (const lab::Part& part : stage.left_out) {
+    if (std::ranges::count(required, part.id, &lab::Part::id) == 0) folders.push_back(part.folder);
+  }
+  return folders;
+}
+
 std::string cpp_examples_in(const std::string& page) {
   std::string code;
   bool is_example = false;
@@ -41,12 +51,26 @@ std::string cpp_examples_in(const std::string& page) {
 }  // namespace
 
 std::string unassigned_folder_of(const std::string& error, const lab::StageFolder& stage) {
-  for (const lab::Part& part : stage.left_out) {
-    if (!error.starts_with("does not compile: " + part.folder + "/")) continue;
-    if (std::ranges::count(with_prerequisites(stage.parts, {stage}), part.id, &lab::Part::id) == 0)
-      return part.folder;
+  for (const std::string& folder : unassigned_folders(stage)) {
+    if (error.starts_with("does not compile: " + folder + "/")) return folder;
   }
   return {};
+}
+
+std::string suspected_draft(const std::string& error, const lab::SolutionFiles& files,
+                            const lab::StageFolder& stage) {
+  if (!error.starts_with("does not compile: ")) return {};
+  std::string named = unassigned_folder_of(error, stage);
+  if (!named.empty() && with_starter_folder(files, named, stage) != files) return named;
+
+  const std::set<std::string> edited = lab::folders_with_own_code(files, stage);
+  std::set<std::string> linked;
+  for (const lab::Part& part : stage.parts) linked.insert(part.links.begin(), part.links.end());
+  std::string latest;
+  for (const std::string& folder : unassigned_folders(stage)) {
+    if (edited.contains(folder) && linked.contains(folder)) latest = folder;
+  }
+  return latest;
 }
 
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,

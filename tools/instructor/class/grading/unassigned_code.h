@@ -14,6 +14,12 @@ namespace octet::classroom {
 /// a prerequisite, and "" otherwise. For example, 4a's program also links the folder of 4f.
 std::string unassigned_folder_of(const std::string& error, const lab::StageFolder& stage);
 
+/// Returns the folder of the draft that most likely caused a compile error, or "" if there is no
+/// such error or no draft. A draft is the student's code in an unassigned folder. If the error
+/// names none, as is usual for the linker, we suspect the latest part that the assignment links.
+std::string suspected_draft(const std::string& error, const lab::SolutionFiles& files,
+                            const lab::StageFolder& stage);
+
 /// Replaces one folder of a solution with the starter's version.
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
                                        const lab::StageFolder& stage);
