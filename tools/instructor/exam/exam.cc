@@ -119,6 +119,8 @@ void grade_exam(const lab::Project& project, const fs::path& key, const fs::path
         result = reason.empty() ? "pass" : "fail";
       } catch (const lab::NoResult& error) {
         reason = fault = error.what();
+      } catch (const std::system_error& error) {  // such as a path that is too long
+        reason = fault = fmt::format("cannot read {}/{}: {}", name, bug, error.code().message());
       }
       lab::print_now(fmt::format("{}, {}: {}  {}", name, bug, result, reason));
       table += fmt::format("{},{},{},{},{}\n", lab::csv_cell(name), bug, part, result,

@@ -201,18 +201,24 @@ plan::Timestamp download_time(const fs::path& source) {
       std::chrono::file_clock::to_sys(fs::last_write_time(dated)));
 }
 
-/// Sorts `sources` by student. Throws if there are none, if two share a name, or if the folder `of`
-/// is itself a single submission.
-void check_names(std::vector<Source>& sources, const fs::path& of, const lab::StageFolder& stage) {
+/// Throws if the entries of the folder `of` are pieces of one submission rather than students.
+void check_is_class(const std::vector<Source>& sources, const fs::path& of,
+                    const lab::StageFolder& stage) {
+  for (const Source& source : sources) {
+    if (!is_inside_submission(source.student, stage)) continue;
+    throw lab::Failure(
+        fmt::format("{} is a submission itself; pass the folder that contains it. If \"{}\" is a "
+                    "student, rename that entry",
+                    of.string(), source.student));
+  }
+}
+
+/// Sorts `sources` by student. Throws if there are none, or if two share a name.
+void check_names(std::vector<Source>& sources, const fs::path& of) {
   if (sources.empty()) {
     throw lab::Failure(
         fmt::format("{} contains no submissions; it needs a folder or a zip file for each student",
                     of.string()));
-  }
-  for (const Source& source : sources) {
-    if (!is_inside_submission(source.student, stage)) continue;
-    throw lab::Failure(
-        fmt::format("{} is a submission itself; pass the folder that contains it", of.string()));
   }
   std::ranges::sort(sources, {}, &Source::student);
   plan::ByStudent<std::string> origins;
@@ -278,7 +284,8 @@ std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector
         is_list ? sources_in_list(source)
                 : sources_in_folder(folder_of_students(is_folder ? source : scratch.path(), stage),
                                     is_of_course);
-    check_names(found, source, stage);
+    if (!is_list) check_is_class(found, source, stage);
+    check_names(found, source);
     if (is_list) {
       for (const Source& each : found) students[each.student].remotes.insert(each.from);
       continue;

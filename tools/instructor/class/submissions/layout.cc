@@ -37,6 +37,21 @@ fs::path unwrapped(fs::path folder, const lab::StageFolder& stage) {
   return folder;
 }
 
+/// True if `folder` holds the archives of a class. A few students may have uploaded a bare source
+/// file instead, so we go by the majority.
+bool has_uploads(const fs::path& folder, const lab::StageFolder& stage) {
+  int archives = 0;
+  int pieces_of_solution = 0;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+    const fs::path name = entry.path().filename();
+    if (entry.is_symlink() || lab::is_tool_artifact(name)) continue;
+    if (entry.is_regular_file() && is_archive(entry)) ++archives;
+    if (name.extension() == ".cc" || is_inside_submission(name, stage)) ++pieces_of_solution;
+  }
+  if (pieces_of_solution > 0) return archives > pieces_of_solution;
+  return archives > 0 && candidates_in(folder, stage).size() > 1;
+}
+
 }  // namespace
 
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage) {
@@ -82,11 +97,7 @@ fs::path folder_of_students(const fs::path& folder, const lab::StageFolder& stag
   fs::path inner = unwrapped(folder, stage);
   // Only a Gradescope export has submission_metadata.yml.
   if (inner == folder || fs::exists(inner / "submission_metadata.yml")) return inner;
-  const std::vector<fs::path> entries = candidates_in(inner, stage);
-  const bool has_archives =
-      entries.size() > 1 &&
-      !std::ranges::all_of(entries, [](const auto& entry) { return fs::is_directory(entry); });
-  return has_archives || !conflicting_solutions(inner, stage).empty() ? inner : folder;
+  return has_uploads(inner, stage) || !conflicting_solutions(inner, stage).empty() ? inner : folder;
 } catch (const std::runtime_error&) {
   return folder;  // the error will be reported when we read the submission
 }

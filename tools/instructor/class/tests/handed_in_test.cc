@@ -17,6 +17,19 @@ TEST(ReadClass, SkipsAWrapperFolder) {
   EXPECT_EQ(fixture.read().at(1).name, "bob");
 }
 
+TEST(ReadClass, ABareSourceFileDoesNotHideTheClassInAWrapperFolder) {
+  const Fixture fixture;
+  for (const char* upload : {"ann_1_11_hw.zip", "bob_2_12_hw.zip", "eve_3_13_codec.cc"})
+    fixture.hand_in(fs::path("submissions") / upload);
+  EXPECT_HAS(fixture.read().at(1).name, "bob");
+}
+
+TEST(ReadClass, ALoginInAListMayBeTheNameOfAPart) {
+  const Fixture fixture;
+  write_with_folders(fixture.path("list.txt"), "echo https://example.org/echo.git\n");
+  EXPECT_EQ(read_class(fixture.stage(), {fixture.path("list.txt")}).at(0).name, "echo");
+}
+
 TEST(ReadClass, GradescopesExportKeepsItsNamesGroupsAndTimes) {
   const Fixture fixture;
   fixture.hand_in("export/submission_101/codec.cc");
