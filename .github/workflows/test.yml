@@ -15,7 +15,7 @@ jobs:
     container:
       image: ${{ matrix.image }}
       options: --privileged --init  # the jail and the hosts need namespaces
-    timeout-minutes: 60
+    timeout-minutes: 90
     env:
       XDG_CACHE_HOME: /var/cache/ci
       CCACHE_MAXSIZE: 2G
