@@ -188,6 +188,8 @@ function(solution_libraries variable solution)
     # A class may have only the plain reference, and a student's runs must be the same at home as in class.
     string(REGEX REPLACE ".*_on_reference" reference/plain earlier ${earlier})
     string(REPLACE drill reference earlier ${earlier})
+    # The instrumented builds of an earlier stage exist only on demand, so we link its ordinary one.
+    string(REGEX REPLACE "_(address|thread|debug)$" "" earlier ${earlier})
     run_libraries(others ${earlier} ${ARGN})
     list(APPEND libraries ${others})
   endif()
