@@ -48,8 +48,9 @@ std::string run_clang_tidy(const fs::path& root, nlohmann::json command,
   command["file"] = group;
   lab::write_file(folder.path() / "compile_commands.json", "[" + command.dump() + "]");
   const std::string configuration = "--config-file=" + (root / ".clang-tidy").string();
-  const lab::Captured tidy = lab::capture(
-      {"nice", "-n19", clang_tidy, "--quiet", configuration, "-p", folder.path(), group});
+  const char* const huge_pages = "GLIBC_TUNABLES=glibc.malloc.hugetlb=1";  // fewer page faults
+  const lab::Captured tidy = lab::capture({"env", huge_pages, "nice", "-n19", clang_tidy, "--quiet",
+                                           configuration, "-p", folder.path(), group});
   return tidy.status == 0 ? "" : tidy.output;
 }
 
