@@ -1,2 +1,2 @@
 include(fuzz)
-add_fuzzers(CODECS bytes IN ../../codec DEPENDS ../../fuzz.h ../hello.h)
+add_fuzzers(CODECS bytes IN ../../codec DEPENDS ../../support/fuzz.h ../hello.h)
