@@ -303,8 +303,7 @@ Attempt CommitReader::last_before(plan::Timestamp cutoff, const fs::path& mirror
           read_attempt(stage_, std::bind_front(unpack_commit, mirror, commit->hash));
     }
     const Attempt& attempt = commits_.at(commit->hash);
-    const bool is_unpacked = !attempt.files.empty();
-    if (!is_unpacked && !graded.problem.empty()) return attempt;
+    if (attempt.files.empty()) return attempt;  // it could not be unpacked
     const Edits edits = edits_in(attempt, stage_);
     if (!graded.commit.empty() && edits <= edits_in(graded, stage_)) continue;
     graded = attempt;
@@ -317,7 +316,7 @@ Attempt CommitReader::last_before(plan::Timestamp cutoff, const fs::path& mirror
     }
     graded.remarks += attempt.remarks;
     if (edits == Edits::code) break;
-    if (edits == Edits::none) graded.remarks += printable(unfollowed_link(mirror, graded.commit));
+    graded.remarks += printable(unfollowed_link(mirror, graded.commit));
   }
   return graded;
 } catch (const ReadError& error) {
