@@ -108,8 +108,8 @@ std::string student_name(std::string name) {
 /// take the first ID in the name because students control the rest.
 struct UploadName {
   std::string student;  // name and ID, such as "leeann (12345)"
-  // The file ID, such as "678910". If a student has several archives, we grade the one with the
-  // highest ID.
+  // Canvas's file ID, such as "678910", which is higher for later uploads. Moodle has none, so we
+  // use "file" for its files and "" for its text entries, which makes us prefer the files.
   std::string number;
   // A name for the student that is the same in every assignment. For Moodle it omits the ID, which
   // changes.
@@ -128,7 +128,9 @@ std::optional<UploadName> upload_of(const std::string& name, bool is_folder) {
                     found[2].matched};
 }
 
-/// One student's uploads, keyed so that the latest archive sorts last.
+/// One student's uploads, ordered so that the one to grade comes last. The key holds whether the
+/// upload is usable, the length of its file ID, and the ID. Comparing lengths first sorts the IDs
+/// numerically.
 using Uploads = std::map<std::tuple<bool, std::size_t, std::string>, Source>;
 
 Source last_of(const Uploads& uploads) {
