@@ -129,8 +129,8 @@ std::optional<UploadName> upload_of(const std::string& name, bool is_folder) {
 }
 
 /// One student's uploads, ordered so that the one to grade comes last. The key holds whether the
-/// upload is usable, the length of its file ID, and the ID. Comparing lengths first sorts the IDs
-/// numerically.
+/// upload is an archive, the length of its file ID, and the ID. Comparing lengths first sorts the
+/// IDs numerically.
 using Uploads = std::map<std::tuple<bool, std::size_t, std::string>, Source>;
 
 Source last_of(const Uploads& uploads) {
