@@ -249,6 +249,8 @@ class ClassRun {
                    .remarks = attempt.remarks};
     if (!unassigned_folder_of(grade.problem, stage_).empty())
       score.needs_review = "code outside this assignment " + grade.problem;
+    if (has_unclear_origin(grade.problem, attempt.files, stage_))
+      score.needs_review = "code that may be outside this assignment " + grade.problem;
     return score;
   }
 

@@ -73,6 +73,14 @@ std::string suspected_draft(const std::string& error, const lab::SolutionFiles& 
   return latest;
 }
 
+bool has_unclear_origin(const std::string& error, const lab::SolutionFiles& files,
+                        const lab::StageFolder& stage) {
+  for (const lab::Part& part : stage.compiled_parts()) {
+    if (error.starts_with("does not compile: " + part.folder + "/")) return false;
+  }
+  return !suspected_draft(error, files, stage).empty();
+}
+
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
                                        const lab::StageFolder& stage) {
   std::erase_if(files, [&](const auto& file) { return file.first.starts_with(folder + "/"); });

@@ -20,6 +20,10 @@ std::string unassigned_folder_of(const std::string& error, const lab::StageFolde
 std::string suspected_draft(const std::string& error, const lab::SolutionFiles& files,
                             const lab::StageFolder& stage);
 
+/// True if a compile error names no part's folder, although a draft may have caused it.
+bool has_unclear_origin(const std::string& error, const lab::SolutionFiles& files,
+                        const lab::StageFolder& stage);
+
 /// Replaces one folder of a solution with the starter's version.
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
                                        const lab::StageFolder& stage);
