@@ -203,11 +203,18 @@ plan::Timestamp download_time(const fs::path& source) {
       std::chrono::file_clock::to_sys(fs::last_write_time(dated)));
 }
 
-/// Throws if the entries of the folder `of` are pieces of one submission rather than students.
+/// Throws if the entries of the folder `of` are pieces of one submission rather than students. A
+/// login such as "kv" can also be the name of a part, so we accept such names in a minority.
 void check_is_class(const std::vector<Source>& sources, const fs::path& of,
                     const lab::StageFolder& stage) {
+  const auto has_name_of_part = [&](const Source& source) {
+    return std::ranges::count(stage.parts, source.student, &lab::Part::folder) > 0;
+  };
+  const bool are_minority =
+      2 * std::ranges::count_if(sources, has_name_of_part) < std::ssize(sources);
   for (const Source& source : sources) {
     if (!is_inside_submission(source.student, stage)) continue;
+    if (are_minority && has_name_of_part(source)) continue;
     throw lab::Failure(
         fmt::format("{} is a submission itself; pass the folder that contains it. If \"{}\" is a "
                     "student, rename that entry",

@@ -30,6 +30,15 @@ TEST(ReadClass, ALoginInAListMayBeTheNameOfAPart) {
   EXPECT_EQ(read_class(fixture.stage(), {fixture.path("list.txt")}).at(0).name, "echo");
 }
 
+TEST(ReadClass, AStudentsFolderMayHaveTheNameOfAPart) {
+  const Fixture fixture;
+  for (const char* login : {"ann", "bob", "echo"}) fixture.hand_in(fs::path(login) / source);
+  const std::vector<Student> students = fixture.read();
+  ASSERT_EQ(students.size(), 3u);
+  EXPECT_EQ(students[2].name, "echo");
+  EXPECT_EQ(students[2].attempts.at(0).files.at(source), "// mine\n");
+}
+
 TEST(ReadClass, GradescopesExportKeepsItsNamesGroupsAndTimes) {
   const Fixture fixture;
   fixture.hand_in("export/submission_101/codec.cc");

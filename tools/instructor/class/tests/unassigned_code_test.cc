@@ -7,10 +7,8 @@
 namespace octet::classroom {
 namespace {
 
-/// Returns the suspect in a solution with code in `folders`. The assigned part links three others,
-/// of which it needs "base".
-std::string suspect(const std::string& error, const std::vector<std::string>& folders) {
-  const Fixture fixture;
+/// Returns a stage whose assigned part links three others, of which it needs "base".
+lab::StageFolder assignment(const Fixture& fixture) {
   lab::StageFolder stage = fixture.stage();
   stage.parts[0].needs = {"1b"};
   stage.parts[0].links = {"echo", "base", "next", "last"};
@@ -18,9 +16,23 @@ std::string suspect(const std::string& error, const std::vector<std::string>& fo
                     {.id = "1c", .folder = "next", .title = "Next"},
                     {.id = "1d", .folder = "last", .title = "Last"},
                     {.id = "1e", .folder = "unlinked", .title = "Unlinked"}};
+  return stage;
+}
+
+lab::SolutionFiles code_in(const std::vector<std::string>& folders) {
   lab::SolutionFiles files;
   for (const std::string& folder : folders) files[folder + "/own.cc"] = "int mine;";
-  return suspected_draft(error, files, stage);
+  return files;
+}
+
+std::string suspect(const std::string& error, const std::vector<std::string>& folders) {
+  const Fixture fixture;
+  return suspected_draft(error, code_in(folders), assignment(fixture));
+}
+
+bool is_unclear(const std::string& error, const std::vector<std::string>& folders) {
+  const Fixture fixture;
+  return has_unclear_origin(error, code_in(folders), assignment(fixture));
 }
 
 TEST(SuspectedDraft, IsTheOneThatTheErrorNames) {
@@ -38,6 +50,18 @@ TEST(SuspectedDraft, IsNeverAssignedOrAPrerequisite) {
 
 TEST(SuspectedDraft, RequiresACompileError) {
   EXPECT_EQ(suspect("", {"next"}), "");
+}
+
+TEST(OriginOfError, IsUnclearAfterALinkerErrorWithADraft) {
+  EXPECT_TRUE(is_unclear("does not compile: undefined symbol: f()", {"echo", "next"}));
+}
+
+TEST(OriginOfError, IsClearWithoutADraft) {
+  EXPECT_FALSE(is_unclear("does not compile: undefined symbol: f()", {"echo"}));
+}
+
+TEST(OriginOfError, IsClearIfTheErrorNamesAFolder) {
+  EXPECT_FALSE(is_unclear("does not compile: echo/own.cc:1: expected ')'", {"echo", "next"}));
 }
 
 }  // namespace
