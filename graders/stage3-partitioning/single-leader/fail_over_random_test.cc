@@ -10,8 +10,8 @@ GRADED_TEST(FailOver, RandomFaults, 4,
   grading::expect_marks({"a failover must end without a new epoch",
                          "a bare quorum needs a new leader", "a replica removes entries",
                          "a read gets Lost", "a read gets Busy"});
-  simulate({.options = limited, .runs = 550}, replicate_with_faults, RandomRun{});
-  simulate({.runs = 50}, replicate_with_faults, RandomRun{.draws_workload = true});
+  simulate({.options = limited, .runs = 550}, replicate_at_random, RandomRun{});
+  simulate({.runs = 50}, replicate_at_random, RandomRun{.draws_workload = true});
 }
 
 }  // namespace

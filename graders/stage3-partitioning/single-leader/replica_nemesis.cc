@@ -96,7 +96,7 @@ struct Users {
 
 }  // namespace
 
-void replicate_with_faults(World& world, RandomRun run) {
+void replicate_at_random(World& world, RandomRun run) {
   Random draws(world.seed(), "configuration");
   const auto size = one_of<std::size_t>(draws, {1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7});
   Config config = random_config(size, draws);

@@ -11,6 +11,11 @@ struct RandomRun {
 
 /// Runs the nemesis on a random configuration. Unaware of the faults, the operator and the clients
 /// send failovers, writes and reads to arbitrary replicas.
-void replicate_with_faults(World& world, RandomRun run);
+void replicate_at_random(World& world, RandomRun run);
+
+/// Wrapper for tests that students wrote for version 5.0.0.
+inline void replicate_with_faults(World& world, bool expects_prompt_reads) {
+  replicate_at_random(world, {.expects_prompt_reads = expects_prompt_reads});
+}
 
 }  // namespace octet::single_leader::grader

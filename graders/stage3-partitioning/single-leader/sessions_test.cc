@@ -50,7 +50,7 @@ GRADED_TEST(
 GRADED_TEST(Sessions, MonotonicReadsAndOwnWrites, 3,
             "under random faults, a client reads its own writes and never reads anything older "
             "than before (3c.7)") {
-  simulate({.options = limited, .runs = 60}, replicate_with_faults,
+  simulate({.options = limited, .runs = 60}, replicate_at_random,
            RandomRun{.expects_prompt_reads = true});
 }
 
