@@ -42,7 +42,7 @@ class Cluster : public chain::Cluster {
 
 /// Finds the successor of `leader` by watching one rotation, or picks any other replica if leaders
 /// don't rotate.
-inline NodeId leader_after(World& world, const Cluster& cluster, NodeId leader) {
+inline NodeId successor_of(World& world, const Cluster& cluster, NodeId leader) {
   const auto leads = [&] { return cluster.leader() == leader; };
   world.run_until(leads, cluster.liveness_timeout());
   world.run_until([&] { return !leads(); }, 5s);

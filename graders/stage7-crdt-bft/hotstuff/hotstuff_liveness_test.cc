@@ -39,7 +39,7 @@ GRADED_TEST(HotStuff, AFastCensor, 1,
 void cancel_turns(World& world, std::uint64_t views_per_turn) {
   Cluster cluster(world, 4);
   const NodeId faulty = cluster.leader();
-  const NodeId victim = leader_after(world, cluster, faulty);
+  const NodeId victim = successor_of(world, cluster, faulty);
   const std::vector<NodeId> others = cluster.without({faulty, victim});
   const std::string command = "censored command";
   const Duration start = world.now();

@@ -11,7 +11,7 @@ namespace {
 /// extend the chain.
 void propose_late(World& world, Cluster& cluster, Duration late) {
   const NodeId old = cluster.leader();
-  const NodeId next = leader_after(world, cluster, old);
+  const NodeId next = successor_of(world, cluster, old);
   const std::vector<NodeId> others = cluster.without({old, next});
   const auto cut_some = [&] { world.isolate(others.back()).cut_one_way(old, next); };
   // 1. Delay the old leader by more than the 100 ms timeout. Halfway to that timeout, isolate one
