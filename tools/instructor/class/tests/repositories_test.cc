@@ -65,7 +65,7 @@ TEST(ReadClass, AnOlderStarterDoesNotHideWorkOnAnotherBranch) {
   EXPECT_EQ(fetch(fixture, "ann.git").files.at(source), "int mine;\n");
 }
 
-TEST(ReadClass, AnOlderStarterDoesNotHideAnUnreadableBranch) {
+TEST(ReadClass, AnOlderStarterDoesNotHideAReadErrorOnAnotherBranch) {
   const Fixture fixture;
   fixture.run("ann.git", R"(
     git init -q -b master "$0" && cd "$0" && git config user.name ann && git config user.email a@b
