@@ -29,7 +29,7 @@ function(add_fuzzers)
     endif()
 
     set(fuzzer ${CMAKE_CURRENT_BINARY_DIR}/${codec}_fuzz)
-    set(scratch ${CMAKE_CURRENT_BINARY_DIR}/${codec}_findings)
+    set(findings ${CMAKE_CURRENT_BINARY_DIR}/${codec}_findings)
     add_custom_command(
       OUTPUT ${fuzzer}
       COMMAND ${FUZZ_CXX} -std=c++20 -O1 -g -fsanitize=fuzzer,address,undefined
@@ -40,11 +40,9 @@ function(add_fuzzers)
       COMMENT "Building the fuzzer of ${codec}"
       VERBATIM)
     add_custom_target(fuzz_${codec} DEPENDS ${fuzzer})
-    # libFuzzer adds what it finds to the first folder; a new one each time keeps runs alike.
+
     register_test(fuzz.${codec} BUILDS fuzz_${codec} READS */corpus/${codec}/* LABELS fuzz ${label} PROPERTIES COST 30 TIMEOUT 300
-      COMMAND sh -c "rm -rf ${scratch} && mkdir ${scratch} && exec ${fuzzer} -runs=200000 -seed=1 \
--max_len=256 -malloc_limit_mb=16 -rss_limit_mb=1024 -artifact_prefix=${scratch}/ ${scratch} \
-${here}/corpus/${codec}")
+      COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/run-fuzzer ${fuzzer} ${here}/corpus/${codec} ${findings})
   endforeach()
 endfunction()
 

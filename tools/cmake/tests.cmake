@@ -34,8 +34,8 @@ function(add_program_test name)
   cmake_parse_arguments(TEST "" "" "COMMAND;LABELS" ${ARGN})
   list(POP_FRONT TEST_COMMAND program)
   unit_labels(labels ${TEST_LABELS})
-  set(script [["$@" >$0.log 2>&1 || ! cat $0.log || exit 1 && ! grep -A1 -E ': Skipped$|^.  SKIPPED' $0.log || exit 77]])
-  register_test(units.${name} COMMAND sh -c "${script}" ${name} $<TARGET_FILE:${program}> ${TEST_COMMAND}
+  register_test(units.${name}
+                COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/run-unit-test ${name}.log $<TARGET_FILE:${program}> ${TEST_COMMAND}
                 BUILDS ${program} LABELS ${labels} PROPERTIES COST 15 TIMEOUT 1200)
 endfunction()
 
@@ -155,7 +155,7 @@ endfunction()
 function(register_test name)
   cmake_parse_arguments(NEW "" "SKIP" "COMMAND;BUILDS;SHARES;READS;ENV;LABELS;PROPERTIES" ${ARGN})
   if(NEW_SKIP)
-    add_test(NAME ${name} COMMAND sh -c "echo \"$0\" && exit 77" "${NEW_SKIP}" CONFIGURATIONS selftest)
+    add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/skip-test "${NEW_SKIP}" CONFIGURATIONS selftest)
   else()
     set(targets ${NEW_BUILDS} ${NEW_SHARES})
     list(POP_FRONT NEW_COMMAND program)
@@ -181,8 +181,9 @@ function(add_build_fixture target)
     return()
   endif()
   set_property(GLOBAL PROPERTY OCTET_FIXTURE_${target} ON)
-  set(script [[mkdir -p .lab && tools/cmake/request "$1" $2 && exec flock .lab/lock "$0" --build "$1" --target $2]])
-  add_test(NAME build.${target} COMMAND sh -c "${script}" ${CMAKE_COMMAND} ${CMAKE_BINARY_DIR} ${target}
+
+  add_test(NAME build.${target}
+           COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/build-target ${CMAKE_COMMAND} ${CMAKE_BINARY_DIR} ${target}
            WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} ${ARGN})
   set_tests_properties(build.${target} PROPERTIES FIXTURES_SETUP ${target} RESOURCE_LOCK build)
 endfunction()

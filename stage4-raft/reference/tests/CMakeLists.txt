@@ -5,8 +5,7 @@ add_unit_tests(stage4_reference_test batch_test.cc chunks_test.cc reads_test.cc
 # The plain reference has its own copies of these files, so that it can be read and released by itself.
 unit_labels(labels reference)
 register_test(units.PlainRaft.HasCurrentCopies LABELS ${labels} quick READS stage4-*/reference/*
-  COMMAND sh -c "ls replication/raft_log.* store/kv_client.* store/kv_messages.h store/store.* | xargs -I% diff -u % plain/%"
-  PROPERTIES WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/..)
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-copies)
 
 find_program(PYTHON python3)
 set(skip)

@@ -24,5 +24,6 @@ set(incidents Spike Flood SlowServer ColdCaches StoreOutage LostPayments)
 unit_labels(labels 8k)
 foreach(defense incident IN ZIP_LISTS defenses incidents)
   register_test(units.pull_design.without_${defense} BUILDS grade_8_pull LABELS ${labels} ENV OCTET_WITHOUT=${defense}
-    COMMAND sh -c "./grade_8_pull --test Incidents.${incident} | grep 'objective missed'")
+    READS */reference/tests/expect-missed-objective
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/expect-missed-objective $<TARGET_FILE:grade_8_pull> Incidents.${incident})
 endforeach()
