@@ -1,59 +1,125 @@
+# shellcheck shell=bash
 # Progress and error reporting for ./lab and the scripts in tools/. Set `root` before sourcing this file.
+
+# shellcheck disable=SC2154 # the caller sets root
 log=$root/.lab/build.log
 
-# Updates a single status line on a terminal, and prints ordinary lines elsewhere.
-say() {
-  [ -t 2 ] || { printf '%s\n' "$1" >&2 && return; }
+# The exit status when the machine is at fault, rather than anyone's code.
+no_result=3
+
+terminal_width() {
   local size
-  size=$(stty size <&2 2>/dev/null) && [ "${size#* }" -gt 0 ] || size='24 80'
-  printf '\r\033[K%s' "${1:0:${size#* }-1}" >&2 # truncated, because we couldn't erase a wrapped line
+  if size=$(stty size <&2 2>/dev/null) && [ "${size#* }" -gt 0 ]; then
+    echo "${size#* }"
+  else
+    echo 80
+  fi
 }
-clear_line() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
-complain() { clear_line && printf 'lab: %s\n' "$1" >&2; }
-stop() { complain "$1" && exit "${2:-1}"; }
+
+# say TEXT: updates a single status line on a terminal, and prints ordinary lines elsewhere.
+say() {
+  if [ ! -t 2 ]; then
+    printf '%s\n' "$1" >&2
+    return
+  fi
+
+  # We truncate the text, because we couldn't erase a wrapped line.
+  local width
+  width=$(terminal_width)
+  printf '\r\033[K%s' "${1:0:width-1}" >&2
+}
+
+clear_line() {
+  if [ -t 2 ]; then
+    printf '\r\033[K' >&2
+  fi
+}
+
+# complain MESSAGE
+complain() {
+  clear_line
+  printf 'lab: %s\n' "$1" >&2
+}
+
+# stop MESSAGE [STATUS]
+stop() {
+  complain "$1"
+  exit "${2:-1}"
+}
 
 # logged WHAT COMMAND...: appends the command's output to the log, showing the latest line on a terminal. Prints nothing
-# if the command has no work to do.
+# if the command has no work to do. The caller must have set pipefail to get the command's status.
 logged() {
-  local what=$1 said='' line
-  "${@:2}" 2>&1 </dev/null | while IFS= read -r line; do
+  local what=$1
+  shift
+  "$@" 2>&1 </dev/null | log_lines "$what"
+}
+
+# log_lines WHAT: the reading half of logged().
+log_lines() {
+  local what=$1 is_announced=false line
+  while IFS= read -r line; do
     printf '%s\n' "$line" 2>/dev/null >>"$log" || true # failed() reports a full disk
+
     case $line in
-      'ninja: '[En]* | *'Re-checking globbed'*) continue ;;
+      'ninja: Entering'* | 'ninja: no work'* | *'Re-checking globbed'*) continue ;;
       *'unchecked iterators: '*) complain "warning:${line#*iterators:} (.lab/build.log)" ;;
     esac
-    if [ -t 2 ]; then say "$what: $line"; elif [ -z "$said" ]; then say "$what" && said=yes; fi
+
+    if [ -t 2 ]; then
+      say "$what: $line"
+    elif ! $is_announced; then
+      say "$what"
+      is_announced=true
+    fi
   done
 }
 
 # try_writing FOLDER: fails and prints the reason if the folder has no room for a small file. Unlike df, this detects an
 # exhausted quota. It creates the folder if necessary, even behind a link to a scratch disk that has been wiped.
 try_writing() {
-  local error probe=$1/.write-test.$$
-  error=$({ mkdir -p "$(readlink -m "$1")" && head -c 256K /dev/zero >"$probe"; } 2>&1) && error= || echo "${error##*: }"
+  local probe=$1/.write-test.$$ error status=0
+  if ! error=$({ mkdir -p "$(readlink -m "$1")" && head -c 256K /dev/zero >"$probe"; } 2>&1); then
+    echo "${error##*: }"
+    status=1
+  fi
+
   rm -f "$probe" 2>/dev/null
-  [ -z "$error" ]
+  return "$status"
 }
 
-# Exits with status 3 (no result) unless we can write to .lab/ and build/.
+# Exits with no result unless we can write to .lab/ and build/.
 require_writable_folders() {
-  local name reason advice="run this as the tree's owner, or in your own copy"
-  for name in .lab build; do
-    reason=$(try_writing "$root/$name") && continue
-    [ ! -L "$root/$name" ] || advice="it is a link to $(readlink "$root/$name"), so restore that folder or delete the link"
-    [[ ! $reason =~ space|[Qq]uota ]] || advice='free up some space, or use a scratch disk (docs/SETUP.md)'
-    stop "cannot write to $root/$name: $reason; $advice" 3
+  local folder reason advice
+  for folder in "$root/.lab" "$root/build"; do
+    if reason=$(try_writing "$folder"); then
+      continue
+    fi
+
+    if [[ $reason =~ space|[Qq]uota ]]; then
+      advice='free up some space, or use a scratch disk (docs/SETUP.md)'
+    elif [ -L "$folder" ]; then
+      advice="it is a link to $(readlink "$folder"), so restore that folder or delete the link"
+    else
+      advice="run this as the tree's owner, or in your own copy"
+    fi
+    stop "cannot write to $folder: $reason; $advice" "$no_result"
   done
 }
 
 # failed ADVICE: prints the errors in the log and exits. The advice appears only if the machine doesn't seem to be at fault.
 failed() {
   clear_line
-  grep -m 5 -E '(error|^E): |undefined reference' "$log" >&2 || tail -n 15 "$log" >&2
+  if ! grep -m 5 -E '(error|^E): |undefined reference' "$log" >&2; then
+    tail -n 15 "$log" >&2
+  fi
+
   require_writable_folders
-  ! grep -qE 'No space left|[Qq]uota exceeded' "$log" ||
-    stop "the disk or your quota is full; the build needs 3 GB, which can be on a scratch disk (docs/SETUP.md)" 3
-  ! grep -qE 'Killed|code=137|out of memory|memory exhausted|Cannot allocate memory' "$log" ||
-    stop "the build seems to have run out of memory; it needs 1 GB, which ./lab doctor can check" 3
+  if grep -qE 'No space left|[Qq]uota exceeded' "$log"; then
+    stop "the disk or your quota is full; the build needs 3 GB, which can be on a scratch disk (docs/SETUP.md)" "$no_result"
+  fi
+  if grep -qE 'Killed|code=137|out of memory|memory exhausted|Cannot allocate memory' "$log"; then
+    stop "the build seems to have run out of memory; it needs 1 GB, which ./lab doctor can check" "$no_result"
+  fi
   stop "$1 (full log: .lab/build.log)"
 }
