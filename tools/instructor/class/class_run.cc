@@ -46,12 +46,15 @@ void run_tasks(const std::vector<Task>& tasks,
                const std::function<std::string(const Task&)>& work) {
   const auto start = std::chrono::steady_clock::now();
   std::atomic<std::size_t> finished = 0;
+
   lab::parallel_for(tasks.size(), [&](std::size_t i) {
     if (lab::DelayedInterrupt::is_pending()) return;
+
     std::string result;
     if (const auto error = run_contained([&] { result = work(tasks[i]); }))
       result = "not graded: " + *error;
     if (lab::DelayedInterrupt::is_pending()) return;
+
     const std::size_t done = ++finished;
     const auto left = (std::chrono::steady_clock::now() - start) / done * (tasks.size() - done);
     if (const auto minutes = left / std::chrono::minutes(1))
@@ -92,14 +95,17 @@ class ClassRun {
 
   void record() {
     if (job_.no_fetch) return;
+
     const std::vector<Student> listed =
         read_class(whole_stage_, job_.sources, !job_.course.file.empty());
     if (lab::DelayedInterrupt::is_pending()) return;
+
     check_stage(project_, stage_, listed);
     if (job_.course.file.empty() && job_.assignment.has_deadline() &&
         std::ranges::all_of(listed, [](const Student& each) { return each.remotes.empty(); })) {
       throw lab::UsageError("--deadline applies only to a list of git repositories");
     }
+
     for (const Student& student : listed) listed_.insert(student.name);
     const lab::FileLock lock(project_, folder_.lock_file().c_str(), "with the records");
     folder_.add(job_.assignment.name, listed, job_.clock);
@@ -115,6 +121,7 @@ class ClassRun {
         problem += records.repositories.at(remote).problem;
       if (!problem.empty()) problems += fmt::format("\n{}: {}", name, problem);
     }
+
     if (!problems.empty()) throw lab::Failure("recorded all submissions except these:" + problems);
     fmt::print("recorded the submissions at {}\n", job_.assignment.zone.to_text(job_.clock()));
   }
@@ -124,6 +131,7 @@ class ClassRun {
     const Records records = folder_.read();
     if (!records.assignments.contains(job_.assignment.name))
       throw lab::Failure("no submissions have been recorded yet; leave out --no-fetch");
+
     const plan::Names names = students_of(job_.course, records);
     for (const std::string& name : std::set(names.begin(), names.end())) {
       const TeamWork work = work_of(name, job_.assignment, records);
@@ -131,6 +139,7 @@ class ClassRun {
       if (team % job_.shard.count == job_.shard.number - 1)
         students_.push_back({{name, {}, work.team}, work});
     }
+
     lab::parallel_for(students_.size(), [&](std::size_t i) {
       if (lab::DelayedInterrupt::is_pending()) return;
       std::vector<Attempt>& attempts = students_[i].attempts;
@@ -139,6 +148,7 @@ class ClassRun {
           [&] { attempts = folder_.open(versions, records, whole_stage_, job_.assignment.zone); });
       if (error) attempts.assign(versions.size(), {.problem = *error, .is_readable = false});
     });
+
     if (job_.shard.count == 1) check_stage(project_, stage_, {students_.begin(), students_.end()});
   }
 
@@ -150,6 +160,7 @@ class ClassRun {
     const std::vector<Task> tasks = ungraded_tasks();
     if (tasks.empty()) return;
     if (job_.delegate) return job_.delegate();
+
     const lab::SubmissionCompiler compiler(project_, stage_, job_.is_sealed);
     if (job_.is_sealed) {
       lab::check_jail();
@@ -157,6 +168,7 @@ class ClassRun {
       folders.insert(folders.end(), {job_.out(), job_.root});
       lab::check_hidden(project_, stage_, folders);
     }
+
     const fs::path markers = job_.out() / "grades/tested";
     fs::create_directories(markers);
     plan::Names tested;
@@ -170,6 +182,7 @@ class ClassRun {
       return "ran the visible tests";
     };
     if (withholds_tests_ && !feedback_.tests.empty()) run_tasks(tasks, give_feedback);
+
     run_tasks(tasks, [&](const Task& task) {
       for (const std::string& name : task.students) lab::write_file(markers / (name + ".txt"), "");
       const AttemptResults grade = grade_attempt(compiler, stage_, *task.attempt, job_.grading);
@@ -185,6 +198,7 @@ class ClassRun {
     Class all{
         stage_, {}, job_.course.leaderboard, withholds_tests_, released_code(project_, stage_)};
     for (const RecordedStudent& student : students_) all.students.push_back(collect(student));
+
     if (job_.shard.count == 1) write_reports(all);
     if (const auto grade = results_.find(starter_, job_.grading);
         grade && grade->score() + grade->bonus() > 0) {
@@ -193,6 +207,7 @@ class ClassRun {
           "whether a solution was committed there, run: git log -- {0}\n",
           (stage_.folder.filename() / "starter").string(), grade->score() + grade->bonus());
     }
+
     if (faults_.empty()) return;
     std::fflush(stdout);
     fmt::print(stderr, "{}\n", fmt::join(faults_, "\n"));
@@ -216,6 +231,7 @@ class ClassRun {
       task.students.insert(name);
       task.attempt = &attempt;
     };
+
     for (const Student& student : students_) {
       for (const Attempt& attempt : student.attempts) {
         if (!attempt.problem.empty()) continue;
@@ -223,6 +239,7 @@ class ClassRun {
         if (attempt.own.size() < attempt.files.size()) add("the starter", starter_);
       }
     }
+
     std::vector<Task> all;
     for (const auto& [name, task] : tasks) all.push_back(task);
     return all;
@@ -235,6 +252,7 @@ class ClassRun {
     std::optional<AttemptResults> grade = results_.find(attempt, job_.grading);
     const fs::path file = job_.out() / results_.name_of(attempt, job_.grading);
     if (!grade) return grade;
+
     grade->file = file.lexically_relative(job_.root);
     grade->safety_cap = job_.course.safety_cap;
     return grade;
@@ -247,6 +265,7 @@ class ClassRun {
                    .file = grade.file,
                    .warning = attempt.warning.empty() ? grade.fallback : attempt.warning,
                    .remarks = attempt.remarks};
+
     if (!unassigned_folder_of(grade.problem, stage_).empty())
       score.needs_review = "code outside this assignment " + grade.problem;
     if (has_unclear_origin(grade.problem, attempt.files, stage_))
@@ -268,6 +287,7 @@ class ClassRun {
     GradedStudent graded{{.name = student.name, .team = student.team}};
     std::vector<Attempt>& attempts = graded.student.attempts;
     std::string fault = student.work.problem;
+
     for (std::size_t i = 0; i < student.attempts.size(); ++i) {
       const Attempt& attempt = student.attempts[i];
       const Version& version = student.work.versions[i];
@@ -277,12 +297,14 @@ class ClassRun {
         scores_.versions[version.id] = {.has_result = false, .problem = fault};
         continue;
       }
+
       scores_.versions[version.id] = raw_score(attempt, *grade);
       if (!version.remote.empty() && !attempts.empty() && attempts.back().files == attempt.files)
         continue;
       attempts.push_back(attempt);
       graded.grades.push_back(*grade);
     }
+
     if (!fault.empty() && !job_.assignment.correction_for(student.name).points)
       faults_.push_back(student.name + ": " + fault);
     return graded;
@@ -297,6 +319,7 @@ class ClassRun {
       apply_entry(book.rows.at(graded.student.name).entries.at(column), graded);
       graded.feedback = feedback_on(graded.student.attempts.back());
     }
+
     if (withholds_tests_)
       fmt::print("reports withhold hidden tests unless you add --early, because {}\n", why_open_);
     write_pages(all, results_);
@@ -326,10 +349,12 @@ void grade_class(const lab::Project& project, const Job& job) {
   const lab::DelayedInterrupt interrupt("run the same command again to resume");
   check_tree(project, job.assignment.stage);
   if (job.out() != job.root) claim_for_term(job.root, job.course);
+
   ClassRun run(project, job);
   run.record();
   if (interrupt.is_pending()) return;
   if (job.snapshot_only) return run.report_snapshot();
+
   run.open_records();
   if (!interrupt.is_pending()) run.grade();
   if (!interrupt.is_pending()) run.report();

@@ -31,6 +31,7 @@ struct Options {
 classroom::Shard read_shard(const std::string& text) {
   classroom::Shard shard;
   if (text.empty()) return shard;
+
   char rest = 0;
   const int read = std::sscanf(text.c_str(), "%d/%d%c", &shard.number, &shard.count, &rest);
   if (read == 2 && shard.number >= 1 && shard.number <= shard.count) return shard;
@@ -64,12 +65,14 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, const O
   if (options.early) command += " --early";
   if (job.grading.has_questions) command += " --oral";
   if (job.grading.fresh > 0) command += fmt::format(" --again {}", job.grading.fresh);
+
   constexpr int interrupted = 130;
   const fs::path output = job.out() / "slurm-1.txt";
   fs::remove(output);
   const int status =
       run({"sbatch", "--wait", fmt::format("--array=1-{}", jobs), "--job-name=grade-class",
            fmt::format("--output={}/slurm-%a.txt", job.out().string()), "--wrap", command});
+
   if (status == 0) return;
   if (status == interrupted) {
     throw Failure("interrupted; to cancel the jobs, run: scancel --name=grade-class");
@@ -83,9 +86,11 @@ plan::Course course_of_stage(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.what);
   plan::Assignment only{.name = fmt::format("stage{}", stage.number), .stage = stage, .weight = 1};
   if (options.deadline.empty()) return {.assignments = {only}};
+
   const std::optional<plan::Timestamp> due = only.zone.read(options.deadline);
   if (!due)
     throw UsageError("--deadline expects a date, such as 2026-10-31 or \"2026-10-31 18:00 +0100\"");
+
   fmt::print("the deadline is {}\n", only.zone.to_text(*due));
   only.due = *due;
   only.accepted = options.accepted;
@@ -107,12 +112,14 @@ plan::Course course_in_file(const Project& project, const Options& options) {
 int grade_submissions(const Project& project, const Options& options) {
   install_packages(project, {"grade-class.txt"});
   check_sources(options.submissions);
+
   if (options.what.ends_with(".yaml")) {
     if (options.submissions.size() > 1)
       throw UsageError("all exam submissions must be in a single folder");
     exam::grade_exam(project, options.what, options.submissions.front(), options.out);
     return 0;
   }
+
   // Assignment names start with a letter, whereas stages start with a digit.
   const bool is_stage = options.what.find_first_of("0123456789") == 0 && options.course.empty();
   classroom::Job job = options.job;
@@ -122,9 +129,11 @@ int grade_submissions(const Project& project, const Options& options) {
   job.grading.first_fresh = static_cast<std::uint64_t>(std::time(nullptr));
   job.grading.safety_cap = job.course.safety_cap;
   job.shard = read_shard(options.shard);
+
   if (!options.early) job.tests = release::split_tests(job.course, job.assignment.stage);
   for (const std::string& source : options.submissions) job.sources.push_back(fs::absolute(source));
   if (options.slurm > 0) job.delegate = [&] { grade_with_slurm(project, job, options); };
+
   classroom::grade_class(project, job);
   return 0;
 }
@@ -133,9 +142,11 @@ void define(CLI::App& app, Options& options) {
   app.add_option("WHAT", options.what)->required();
   app.add_option("SUBMISSIONS", options.submissions)->required();
   app.add_option("--out", options.out)->required();
+
   app.add_option("--course", options.course);
   app.add_option("--deadline", options.deadline);
   app.add_option("--accept", options.accepted)->needs("--deadline")->allow_extra_args(false);
+
   app.add_option("--seed", options.job.grading.seed);
   app.add_option("--again", options.job.grading.fresh)->check(CLI::PositiveNumber);
   app.add_flag("--oral", options.job.grading.has_questions);
@@ -144,6 +155,7 @@ void define(CLI::App& app, Options& options) {
       ->check(CLI::IsMember(classroom::tables_for_platforms()))
       ->allow_extra_args(false);
   app.add_flag("--unsealed{false}", options.job.is_sealed);
+
   app.add_option("--shard", options.shard);
   app.add_option("--slurm", options.slurm)->check(CLI::PositiveNumber);
   app.add_flag("--snapshot", options.job.snapshot_only)

@@ -19,6 +19,7 @@ std::vector<Question> Deck::deal() {
   Cards hand;
   if (!complete(hand))
     throw lab::UsageError("these parts have too few exam bugs; name a later stage");
+
   std::vector<Question> questions;
   for (const std::size_t card : hand) {
     questions.push_back(pool_[card]);

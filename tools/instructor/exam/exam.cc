@@ -30,6 +30,7 @@ class Examiner {
   std::string problem_of(const fs::path& folder, const std::string& part) try {
     if (!is_directory(folder) || is_symlink(folder) || is_symlink(folder.parent_path()))
       return "not handed in";
+
     const lab::StageFolder whole = project_.stage(part.substr(0, 1));
     check_part_ids(whole, {part});
     const lab::StageFolder stage = with_only(whole, select_parts(whole, {part}));
@@ -37,6 +38,7 @@ class Examiner {
         compilers_.try_emplace(part, project_, stage, /*is_sealed=*/true).first->second;
     lab::check_jail();
     check_hidden(project_, stage, secrets_);
+
     const lab::Submission submission = read_submission(folder, whole);
     const TemporaryFolder build;
     lab::Command grader = compiler.compile(with_starter_files(submission, whole),
@@ -60,11 +62,13 @@ class Examiner {
 void write_exam(const lab::Project& project, release::Contents contents, const fs::path& roster,
                 std::uint64_t seed, const fs::path& out) {
   if (!is_regular_file(roster)) throw lab::Failure("there is no file " + roster.string());
+
   contents.has_hints = false;
   contents.deadlines.clear();
   write_students_tree(project, contents, out / "octet");
   lab::write_file(out / "octet/README.md",
                   read_file(project.root() / "tools/instructor/exam/instructions.txt"));
+
   std::vector<Question> pool;
   for (const lab::StageFolder& stage : syllabus(project.stages(), contents)) {
     for (const lab::Part& part : stage.parts) {
@@ -75,6 +79,7 @@ void write_exam(const lab::Project& project, release::Contents contents, const f
       }
     }
   }
+
   Deck deck(std::move(pool), seed);
   std::string key;
   for (const std::string& name : lab::lines_of(read_file(roster))) {
@@ -86,6 +91,7 @@ void write_exam(const lab::Project& project, release::Contents contents, const f
           fmt::format("\"{}\" appears twice in the roster or is not a valid folder name",
                       printable_line(name)));
     }
+
     key += nlohmann::json(name).dump() + ":\n";
     int number = 0;
     for (const auto& [stage, part, drill] : deck.deal()) {
@@ -93,6 +99,7 @@ void write_exam(const lab::Project& project, release::Contents contents, const f
       key += fmt::format("  bug-{}: {{part: {}, mutant: {}}}\n", number, part.id, drill.bug.name);
     }
   }
+
   if (key.empty()) throw lab::Failure("the roster is empty; write one name per line");
   lab::write_file(out / "key.yaml", key);
 }
@@ -106,6 +113,7 @@ void grade_exam(const lab::Project& project, const fs::path& key, const fs::path
     throw lab::Failure(fmt::format("{} is not in the roster; rename or remove it",
                                    printable_line(folder.string())));
   }
+
   Examiner examiner(project, {absolute(key), absolute(handed_in)});
   std::string table = "name,bug,part,result,reason\n";
   std::string fault;
@@ -127,6 +135,7 @@ void grade_exam(const lab::Project& project, const fs::path& key, const fs::path
                            lab::csv_cell(reason));
     }
   }
+
   lab::write_with_folders(out / "exam.csv", table);
   lab::print_now((out / "exam.csv").string());
   if (!fault.empty()) throw lab::NoResult(fault);

@@ -32,6 +32,7 @@ std::string message_of(const Contents& contents) {
   std::string message = fmt::format("Hand out {}\n\nOctet-stages: {}\nOctet-solutions: {}\n",
                                     describe(contents), contents.through, contents.solutions);
   message += fmt::format("Octet-version: {}\n", octet_version);
+
   const auto add = [&](const char* key, const std::vector<std::string>& words) {
     if (!words.empty()) message += fmt::format("{}: {}\n", key, fmt::join(words, " "));
   };
@@ -45,6 +46,7 @@ std::string message_of(const Contents& contents) {
 
 Contents contents_of(const std::string& message) {
   Contents contents{.has_hints = false};
+
   for (const std::string& line : lab::lines_of(message)) {
     std::istringstream words(line);
     std::string key;
@@ -54,6 +56,7 @@ Contents contents_of(const std::string& message) {
     if (key == "Octet-version:") words >> contents.major_version;
     if (key == "Octet-hints:") contents.has_hints = true;
     if (key == "Octet-tutor:") contents.has_tutor_instructions = true;
+
     for (std::string word; words >> word;) {
       if (key == "Octet-solved-parts:") contents.solved_parts.push_back(word);
       if (key == "Octet-left-out:") contents.left_out.push_back(word);

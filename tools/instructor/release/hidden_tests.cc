@@ -38,6 +38,7 @@ void remove_runs(const fs::path& ours, const fs::path& lesson, const Names& test
 void remove_typical_failure(std::string& page, const Names& tests) {
   const std::size_t begin = page.find("\n## A typical failure\n");
   if (begin == page.npos) return;
+
   const std::size_t size = page.find("\n## ", begin + 1) - begin;
   const auto is_shown = [section = page.substr(begin, size)](const std::string& test) {
     return section.find("FAILED " + test + " ") != section.npos;
@@ -75,6 +76,7 @@ void remove_from_pages(const fs::path& tree, const lab::StageFolder& stage, cons
     remove_measures(lab::grader_of(folder) / part.folder / lab::measures_file, tests);
     remove_runs(stage.folder / part.lesson(), folder / part.lesson(), tests);
     if (!fs::exists(folder / part.page())) continue;
+
     std::string page = read_file(folder / part.page());
     remove_typical_failure(page, tests);
     remove_from_steps(page, tests);
@@ -105,6 +107,7 @@ bool selects(const std::string& word, const lab::Part& part, const fs::path& fil
 bool is_selected(const fs::path& file, const lab::Part& part, const std::vector<std::string>& words,
                  Names& unused) {
   const std::string name = fs::path(part.folder) / file.filename();
+
   std::vector<std::string> selected, others;
   for (const std::string& test : lab::test_names(read_file(file))) {
     bool is_match = false;
@@ -115,6 +118,7 @@ bool is_selected(const fs::path& file, const lab::Part& part, const std::vector<
     }
     (is_match ? selected : others).push_back(test);
   }
+
   if (selected.empty() || others.empty()) return others.empty();
   throw lab::UsageError(
       fmt::format("cannot hide {0}, because {1} also contains {2}; tests are hidden as whole "
@@ -126,6 +130,7 @@ bool is_selected(const fs::path& file, const lab::Part& part, const std::vector<
 bool implements(const fs::path& source, const fs::path& header) {
   if (fs::path(source).replace_extension(".h") == header) return true;
   if (source.extension() != ".cc") return false;
+
   const std::string declarations = read_file(header);
   const std::vector<std::string> names = source::exported_names(read_file(source));
   return !names.empty() && std::ranges::all_of(names, [&](const std::string& name) {
@@ -144,6 +149,7 @@ void remove_unused_helpers(const fs::path& tree, const lab::StageFolder& stage) 
       includers[tree / line.substr(begin, line.rfind('"') - begin)].push_back(file);
     }
   }
+
   for (const fs::path& header : lab::tree_files(tree / graders, {".h"})) {
     if (header.filename() == "model.h") continue;  // kept, because ./lab play needs the model
     const auto is_own = [&](const fs::path& file) { return implements(file, header); };
@@ -175,6 +181,7 @@ int remove_tests(const fs::path& tree, const lab::StageFolder& stage,
     }
     fs::remove(file);
   }
+
   remove_unused_helpers(tree, stage);
   remove_from_pages(tree, stage, tests);
   remove_from_declarations(tree / stage.folder.filename() / "CMakeLists.txt", tests);
@@ -212,6 +219,7 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
                       fmt::format("HIDDEN_WEIGHT {}", remove_tests(tree, *stage, files)));
     }
   }
+
   if (unused.empty()) return;
   throw lab::UsageError(fmt::format(
       "cannot hide {}: this release has no such part, test or file; see ./lab grade N --list",
@@ -229,6 +237,7 @@ TestSplit split_tests(const plan::Course& course, const lab::StageFolder& stage)
   std::vector<std::string> words;
   for (const plan::Assignment& each : course.assignments)
     std::ranges::copy(each.hidden, std::back_inserter(words));
+
   TestSplit tests;
   for (const lab::Part& part : stage.parts) {
     for (const fs::path& file : test_files(stage.folder.parent_path(), stage, part)) {
@@ -248,6 +257,7 @@ std::vector<std::string> hidden_too_late(const lab::Project& project, const fs::
   for (const std::string& commit : history.lines({"rev-list", release + "^@"})) {
     known.merge(tests_in(history, commit));
   }
+
   const std::set<std::string> released = tests_in(history, release);
   std::vector<std::string> names;
   for (const std::string& name : tests_in(Git(project.root()), "HEAD")) {

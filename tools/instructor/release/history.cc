@@ -93,6 +93,7 @@ Draft draft_release(const lab::Project& project, const fs::path& course, const f
   const TemporaryFolder folder;
   const Git git(course, tree, folder.path() / "index");
   git({"add", "--all"});
+
   Draft draft;
   if (!correct_starters) {
     draft.kept = git.lines({"diff", "--cached", "--name-only", "--no-renames", "--diff-filter=MD",
@@ -105,15 +106,18 @@ Draft draft_release(const lab::Project& project, const fs::path& course, const f
     rewrite_digests(project, tree);
     git({"add", "--", ":(glob)stage*/api/**/starter.digests"});
   }
+
   // Find the released files that were deleted from the course after the last release. We report
   // them, because merging won't restore them.
   draft.removed =
       git.lines({"diff", "--name-only", "--no-renames", "--diff-filter=D", last, "HEAD"});
+
   draft.changes = git.lines({"diff", "--cached", "--name-status", "--no-renames", last});
   if (draft.changes.empty()) {
     throw lab::Failure(
         fmt::format("{} is already up to date{}", course.string(), removed_files(draft)));
   }
+
   draft.commit = git({"commit-tree", git({"write-tree"}), "-p", last, "-m", message_of(contents)});
   return draft;
 }

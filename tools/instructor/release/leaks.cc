@@ -44,6 +44,7 @@ std::string normalized(std::string line, const fs::path& file) {
       line = std::regex_replace(line, std::regex(entity), character);
     }
   }
+
   line.resize(std::min(line.find("//"), line.size()));
   std::erase_if(line, [](unsigned char character) { return std::isspace(character); });
   return line.starts_with('+') || line.starts_with('-') ? line.substr(1) : line;
@@ -56,6 +57,7 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
                                const std::string& commit) {
   SolutionLines secret;
   SolutionLines given;
+
   const std::vector<std::string> released = git.lines({"ls-tree", "-r", "--name-only", commit});
   const auto add = [&](const fs::path& folder, SolutionLines& unless_released) {
     if (!fs::exists(folder)) return;
@@ -71,11 +73,13 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
       }
     }
   };
+
   for (const lab::StageFolder& stage : project.stages()) {
     add(stage.folder / "reference", secret);
     add(stage.folder / "starter", given);
     add(stage.folder / "api", given);
   }
+
   for (const auto& [line, file] : given) secret.erase(line);
   return secret;
 }
@@ -153,6 +157,7 @@ std::vector<std::string> find_leaks(const lab::Project& project, const fs::path&
                                     const std::string& commit, const std::string& known) {
   const Git git(course);
   const SolutionLines unreleased = unreleased_lines(project, git, commit);
+
   const auto log = [&](lab::Command options) {
     // Pass explicit options so that the user's git configuration can't change the output format.
     options.insert(options.begin(), {"log", "--format=", "--diff-merges=first-parent", "--no-color",
@@ -161,18 +166,21 @@ std::vector<std::string> find_leaks(const lab::Project& project, const fs::path&
     options.emplace_back("--");
     return options;
   };
+
   const lab::ReleaseList list(project);
   std::set<std::string> secrets;
   for (const std::string& file : git.lines(log({"--name-only", "--diff-filter=d"}))) {
     if (list.first_stage_of(file) != lab::ReleaseList::secret) continue;
     secrets.insert(file + " is only for the staff");
   }
+
   LeakScanner search(unreleased);
   const int status = lab::run_lines(
       git.command(log({"--patch", "--unified=0", "--src-prefix=a/", "--dst-prefix=b/"})),
       [&](std::string_view line) { search.read(std::string(line)); });
   if (status != 0)
     throw lab::Failure(fmt::format("cannot read the history of {}", course.string()));
+
   std::vector<std::string> leaks = search.leaks();
   leaks.insert(leaks.begin(), secrets.begin(), secrets.end());
   return leaks;

@@ -24,6 +24,7 @@ std::vector<fs::path> folders_of(const fs::path& tree, const lab::StageFolder& s
 /// True if stage `later` is in the tree and uses a part, file or target from stage `number`.
 bool depends_on(const fs::path& tree, const lab::StageFolder& later, int number) {
   if (later.number <= number || !fs::exists(tree / later.folder.filename())) return false;
+
   const auto is_in_stage = [&](const std::string& id) { return std::stoi(id) == number; };
   const auto names_it = [&](const fs::path& file) {
     return read_file(file).find(fmt::format("stage{}", number)) != std::string::npos;
@@ -42,6 +43,7 @@ void shorten_tables(const fs::path& readme, const lab::StageFolder& stage) {
       "\nYour course leaves out {}, so the stage has {} points.\n"
       "The build still needs all of `starter/`, but write only what your lessons ask for.\n",
       fmt::join(ids, ", "), stage.points());
+
   std::string text;
   bool has_removed = false;
   for (const std::string& line : lab::lines_of(read_file(readme))) {
@@ -51,6 +53,7 @@ void shorten_tables(const fs::path& readme, const lab::StageFolder& stage) {
     if (has_removed && line.empty()) text += std::exchange(note, "");
     if (!is_row) text += line + '\n';
   }
+
   lab::write_file(readme, text + note);
 }
 

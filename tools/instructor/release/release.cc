@@ -64,6 +64,7 @@ void check_parts(const Project& project, const Options& options, const release::
     throw UsageError(fmt::format("students already have {}, and an update cannot take parts away",
                                  fmt::join(lost, ", ")));
   }
+
   const auto added = release::parts_only_in(project.stages(), next, last);
   if (added.empty() || std::stoi(added.front()) > last.solutions || !options.solutions.empty())
     return;
@@ -82,6 +83,7 @@ release::Contents contents_of(const Project& project, const Options& options,
   if (options.course) release::follow_course(*options.course, contents);
   if (contents.through == 0)
     throw UsageError("specify the last stage to release, such as --through 1");
+
   for (const std::string& word : options.solutions) {
     const StageFolder stage = project.stage(word.substr(0, 1));
     if (stage.number > contents.through) {
@@ -95,6 +97,7 @@ release::Contents contents_of(const Project& project, const Options& options,
       contents.solved_parts = with_words(contents.solved_parts, {word});
     }
   }
+
   if (contents.through < last.through || contents.solutions < last.solutions) {
     throw UsageError(fmt::format("students already have {}", describe(last)));
   }
@@ -115,6 +118,7 @@ void expect_no_leaks(const std::vector<std::string>& leaks) {
 void print_result(const Project& project, const fs::path& out, const release::Contents& contents,
                   const std::string& exception = "") {
   fmt::print("{} has {}{}\n", out.string(), describe(contents), exception);
+
   if (!contents.left_out.empty()) fmt::print("Left out: {}\n", fmt::join(contents.left_out, ", "));
   const std::set<std::string> solved = solved_parts(project.stages(), contents);
   if (!solved.empty()) fmt::print("Solved: {}\n", fmt::join(solved, ", "));
@@ -132,6 +136,7 @@ std::string write_tree(const Project& project, const Options& options,
     warnings = fmt::format("Not released, because {} does not list them:\n  {}\n",
                            ReleaseList::file, fmt::join(unlisted, "\n  "));
   }
+
   for (StageFolder stage : release::syllabus(project.stages(), contents)) {
     if (stage.number <= contents.solutions || stage.parts.empty()) continue;
     if (options.measures) compare::release_measurements(project, stage, tree, options.out);
@@ -160,6 +165,7 @@ void check_new(const Project& project, const fs::path& out) {
 int make_tree(const Project& project, const Options& options, const fs::path& out) {
   const release::Contents contents = contents_of(project, options, {});
   check_new(project, out);
+
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
   const fs::path tree = folder.path() / "tree";
@@ -167,6 +173,7 @@ int make_tree(const Project& project, const Options& options, const fs::path& ou
   begin_history(tree, contents);
   expect_no_leaks(release::find_leaks(project, tree, "HEAD"));
   fs::rename(tree, out);
+
   print_result(project, out, contents);
   const int last = release::last_stage(release::syllabus(project.stages(), contents));
   fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), last, warnings);
@@ -186,6 +193,7 @@ void print_changes(const release::Draft& draft) {
   }
   for (const auto& [location, count] : added)
     fmt::print("new     {} ({} files)\n", location.string(), count);
+
   if (draft.kept.empty()) return;
   fmt::print(
       "\nStudents keep their version of these files, although ours has changed:\n  {}\nUse "
@@ -210,6 +218,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
     throw UsageError(
         fmt::format("{} was released from a course file; pass it with --course", out.string()));
   }
+
   const release::Contents contents = contents_of(project, options, release::last_contents(out));
   const TemporaryFolder folder;
   const std::string warnings = write_tree(project, options, contents, folder.path() / "tree");
@@ -217,6 +226,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
                                                       contents, options.correct_starters);
   expect_no_leaks(release::find_leaks(project, out, draft.commit, draft.commit + "^"));
   merge(out, draft);
+
   print_changes(draft);
   fmt::print("\n");
   print_result(project, out, contents, removed_files(draft));
@@ -251,11 +261,13 @@ int make_exam(const Project& project, Options options, const fs::path& out) {
   const release::Contents contents = contents_of(project, options, {});
   options.solutions = {options.through};
   contents_of(project, options, {});  // checks the deadlines, since an exam reveals our solutions
+
   check_new(project, out);
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
   exam::write_exam(project, contents, options.exam, options.seed, folder.path() / "exam");
   fs::rename(folder.path() / "exam", out);
+
   fmt::print(
       "{} has the exam.\nGive each student octet/ and her own folder from students/, but keep "
       "key.yaml private.\n",
@@ -265,15 +277,18 @@ int make_exam(const Project& project, Options options, const fs::path& out) {
 
 int run_release(const Project& project, Options options) {
   if (!options.check.empty()) return check(project, options.check);
+
   if (options.out.empty()) {
     const char* const example = options.gradescope.empty() ? "../course" : "autograder.zip";
     throw UsageError(fmt::format("specify where to write the release, such as --out {}", example));
   }
+
   options.course = plan::find_course(options.course_file, project);
   if (options.course && !(options.hide.empty() && options.leave_out.empty())) {
     throw UsageError(fmt::format("{} determines the parts and the hidden tests; edit it instead",
                                  options.course->file.string()));
   }
+
   const DelayedInterrupt interrupt("run the same command again");
   const fs::path out = (fs::absolute(options.out) / "").lexically_normal().parent_path();
   if (!options.gradescope.empty()) return make_autograder(project, options, out);
@@ -291,9 +306,11 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--out", options.out);
   app.add_flag("--update", options.update);
   app.add_flag("--correct-starters", options.correct_starters)->needs("--update");
+
   app.add_flag("--no-measurements{false}", options.measures);
   app.add_option("--check", options.check);
   app.add_option("--gradescope", options.gradescope);
+
   CLI::Option* const seed = app.add_option("--seed", options.seed);
   seed->needs(app.add_option("--exam", options.exam)
                   ->needs(seed)

@@ -32,6 +32,7 @@ void check_committed(const Git& git) {
     throw lab::Failure(fmt::format("a release comes from your last commit, but git finds none: {}",
                                    lab::lines_of(last.output).front()));
   }
+
   const auto changed =
       git.lines({"diff", "--name-only", "HEAD", "--", ".", ":(exclude,glob)stage*/starter/**",
                  ":(exclude,glob)stage*/my-tests/**"});
@@ -64,6 +65,8 @@ Files sort_files(const lab::Project& project, const Git& git, const Stages& stag
     while (known_folders.insert(folder).second) folder = folder.parent_path();
     if (first <= last_stage(stages)) files.released.push_back(file);
   }
+
+  // Report an unlisted file by its outermost folder that has no listed file.
   for (const fs::path& file : unlisted) {
     fs::path top = file;
     while (!known_folders.contains(top.parent_path())) top = top.parent_path();
@@ -78,6 +81,7 @@ void copy_last_commit(const Git& git, const std::vector<std::string>& files, con
   lab::Command pack = {"archive", "--output", archive, "HEAD"};
   for (const std::string& file : files) pack.push_back(":(literal)" + file);
   git(pack);
+
   const lab::Captured unpacked = lab::capture({"tar", "-x", "-f", archive, "-C", tree});
   if (unpacked.status != 0) {
     throw lab::Failure(fmt::format("cannot write {}: {}", tree.string(), unpacked.output));
@@ -110,6 +114,7 @@ void withhold_solutions(const fs::path& tree, lab::StageFolder stage,
     kept.insert({folder, ours, ours / part.folder});
     for (const std::string& linked : part.links) kept.insert(ours / linked);
   }
+
   if (!page.empty()) lab::write_file(folder / "README.md", page);
   // The Python solution covers the same parts as the plain Raft.
   if (!kept.contains(plain_reference(stage))) fs::remove_all(folder / "python");
@@ -136,19 +141,24 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
                                           const fs::path& tree) {
   const Stages stages = syllabus(project.stages(), contents);
   const fs::path ours = project.root() / "tools/instructor/release";
+
   const Git git(project.root());
   check_committed(git);
   const Files files = sort_files(project, git, stages);
   copy_last_commit(git, files.released, tree);
+
   const std::set<std::string> solved = solved_parts(stages, contents);
   for (const lab::StageFolder& stage : stages) withhold_solutions(tree, stage, solved);
+
   fs::create_directories(tree / ".github/workflows");
   for (const char* name : {"book.yml", "grade.yml", "grade-last-stage"}) {
     fs::copy(ours / "github" / name, tree / ".github/workflows");
   }
+
   hide_tests(tree, stages, contents.hidden_tests);
   leave_out(tree, stages);
   if (contents.has_hints) add_hints(tree, stages);
+
   if (!contents.deadlines.empty()) {
     lab::write_file(tree / "deadlines.txt", contents.deadlines);
     lab::write_file(tree / "HANDING-IN.md", contents.hand_in_page);
@@ -160,6 +170,7 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
     fs::copy_file(ours / "tutor.txt", tree / "AGENTS.md");
     lab::write_file(tree / "CLAUDE.md", "@AGENTS.md\n");
   }
+
   write_for_students(tree, project.stages());
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.parts) {
@@ -177,9 +188,11 @@ void write_autograder(const lab::Project& project, const lab::StageFolder& stage
     throw lab::UsageError(
         fmt::format("stage {} is left out, so it has no autograder", stage.number));
   }
+
   const TemporaryFolder folder;
   const fs::path tree = folder.path() / "octet";
   write_students_tree(project, contents, tree);
+
   const std::string number = std::to_string(stage.number);
   std::string grade = "grade " + number;
   if (!stage.left_out.empty()) {
@@ -191,9 +204,11 @@ void write_autograder(const lab::Project& project, const lab::StageFolder& stage
     const std::string text = std::regex_replace(read_file(file), std::regex("grade STAGE"), grade);
     lab::write_file(file, std::regex_replace(text, std::regex("STAGE"), number));
   }
+
   if (!tests.hidden.empty())
     lab::write_file(folder.path() / "visible.txt",
                     fmt::format("{}", fmt::join(tests.visible, "\n")));
+
   const Git git(folder.path());
   git({"init", "--quiet", "--template="});
   git({"add", "--all"});

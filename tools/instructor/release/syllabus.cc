@@ -62,6 +62,7 @@ void check_needs(const Stages& stages, Contents contents) {
   const std::set<std::string> solved = solved_parts(stages, contents);
   std::string problem;
   std::vector<std::string> blocked;
+
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.parts) {
       const auto lacking = std::ranges::find_if(part.needs, [&](const std::string& id) {
@@ -69,6 +70,7 @@ void check_needs(const Stages& stages, Contents contents) {
         return !has_part(contents, id) && !is_solved;
       });
       if (lacking == part.needs.end()) continue;
+
       if (blocked.empty()) problem = fmt::format("part {} needs {}; ", part.id, *lacking);
       if (blocked.empty() && stage_of(*lacking) < stage.number) {
         problem += fmt::format("hand out ours with --solutions {}, or ", *lacking);
@@ -77,6 +79,7 @@ void check_needs(const Stages& stages, Contents contents) {
       contents.left_out.push_back(part.id);
     }
   }
+
   if (blocked.empty()) return;
   throw lab::UsageError(fmt::format("{}leave out {}, too", problem, fmt::join(blocked, ", ")));
 }
@@ -99,6 +102,7 @@ void check_cores(const Stages& stages) {
 
 Stages syllabus(const Stages& all, const Contents& contents) {
   plan::select_tasks(all, contents.left_out, /*challenges=*/true);  // rejects unknown words
+
   Stages stages;
   for (lab::StageFolder stage : all) {
     if (stage.number > contents.through) break;
@@ -107,6 +111,7 @@ Stages syllabus(const Stages& all, const Contents& contents) {
     }
     stages.push_back(std::move(stage));
   }
+
   check_needs(stages, contents);
   check_cores(stages);
   return stages;
@@ -121,6 +126,7 @@ std::set<std::string> solved_parts(const Stages& stages, const Contents& content
         add_with_needs(stages, part, Reference::plain, solved);
     }
   }
+
   std::erase_if(needed, [&](const std::string& id) { return stage_of(id) > contents.solutions; });
   solved.merge(needed);
   solved.merge(revealed_by_electives(stages, solved));
@@ -148,6 +154,7 @@ void follow_course(const plan::Course& course, Contents& contents) {
   contents.safety_cap = course.safety_cap;
   contents.deadlines = plan::deadlines_of(course);
   contents.hand_in_page = hand_in_page(course);
+
   contents.hidden_tests = {};
   for (const plan::Assignment& assignment : course.assignments) {
     if (assignment.stage.number > contents.through) continue;
@@ -162,6 +169,7 @@ void check_deadlines(const plan::Course& course, const std::set<std::string>& la
       return std::ranges::count_if(assignment.stage.parts,
                                    [&](auto& part) { return solved.contains(part.id); });
     };
+
     const std::string open = assignment.why_open(now);
     if (count_in(next) == 0 || open.empty()) continue;
     if (count_in(next) > count_in(last)) {

@@ -47,11 +47,14 @@ bool has_all(const std::string& words, const fs::path& tree, const Stages& stage
   static const std::regex part(
       R"((?:^view |^(?:grade|compare|quiz) (?=\d[a-z])|--part |--only |,)((\d)[a-z]?)\b)");
   static const std::regex test(R"(\b(?!My\.)[A-Z]\w+\.[A-Z]\w+\b(?!\*))");
+
   std::smatch found;
   if (!std::regex_match(words, found, head)) return true;
   if (!fs::exists(tree / "tools/help" / (found.str(1) + ".txt"))) return false;
+
   const auto has = [&](const char* word) { return words.find(word) != words.npos; };
   if (has("bench build") || has("bench runtime") || has("bench histories")) return false;
+
   for (std::sregex_iterator at(words.begin(), words.end(), part), end; at != end; ++at) {
     const lab::StageFolder* const stage = released_stage(tree, stages, std::stoi(at->str(2)));
     const auto is_released = [&](const lab::Part& each) {
@@ -61,6 +64,7 @@ bool has_all(const std::string& words, const fs::path& tree, const Stages& stage
     const bool names_parts = found.str(1) == "plan" || at->position() == 0 || has("--part");
     if (names_parts && (!stage || std::ranges::none_of(stage->parts, is_released))) return false;
   }
+
   if (!found[2].matched) return true;
   const lab::StageFolder* const stage = released_stage(tree, stages, std::stoi(found[2]));
   if (stage == nullptr) return false;
@@ -115,6 +119,7 @@ Lines without_commands_that_fail(const Lines& lines, const fs::path& tree, const
       kept.push_back(lines[i]);
       continue;
     }
+
     const bool has_output = lines[i].starts_with("$ ");
     const auto next_is = [&](const char* begin) {
       return i + 1 == lines.size() || lines[i + 1].starts_with(begin);
@@ -163,9 +168,11 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
     return line.starts_with("  ") &&
            !can_run("./lab " + line.substr(2, line.find(' ', 2) - 2), tree, stages);
   };
+
   Targets shown = {(tree / "tools/student/book/icon.svg").lexically_normal()};
   for (const fs::path& file : lab::tree_files(tree, {".md", ".txt"})) {
     if (file.extension() == ".txt" && file.parent_path() != tree / "tools/help") continue;
+
     Lines lines = visible_lines(lab::lines_of(read_file(file)), tree, stages);
     if (file == tree / "README.md" || file == tree / "docs/README.md")
       std::erase_if(lines, names_missing);
@@ -176,9 +183,11 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
           lines[i - 1].clear();  // heading of an empty group
       }
     }
+
     lines = without_commands_that_fail(lines, tree, stages);
     lab::write_file(file, to_string(lines, file.parent_path(), shown));
   }
+
   for (const fs::path& file : lab::tree_files(tree, {".svg", ".png"})) {
     if (!shown.contains(file.lexically_normal())) fs::remove(file);
   }

@@ -49,9 +49,11 @@ class Policy {
   GradebookEntry after_penalty(double points, int days, int free_days) const {
     if (days == 0) return {.points = points, .rule = "on time"};
     if (days > assignment_.max_late_days) return {.points = 0, .rule = "too late to count"};
+
     const auto penalty = [&](int free) {
       return std::min(100.0, course_.late_penalty * (days - free));
     };
+
     // Free days are spent only if they save points.
     const int free = points > 0 && penalty(free_days) < 100 ? std::min(days, free_days) : 0;
     const double percent = penalty(free);
@@ -79,6 +81,7 @@ class Policy {
     if (!assignment_.has_deadline()) return 0;
     if (version.upload.is_marked_late) return correction_.late_days;
     if (!correction_.late_days) return version.late_days;
+
     const bool has_marked = std::ranges::any_of(
         work_.versions, [](const Version& each) { return each.upload.is_marked_late; });
     if (!has_marked && version.is_undated() && version.id == last_undated_)
@@ -138,6 +141,7 @@ class Policy {
               .rule = score.problem.empty() ? "the tests award no points" : score.problem,
               .score = score};
     }
+
     const int days = *late_days_of(version);
     GradebookEntry entry = after_penalty(score.points, days, free_days);
     entry.score = score;
@@ -159,6 +163,7 @@ class Policy {
         .points = 0,
         .rule = work_.versions.empty() ? "nothing was submitted" : "we saw no work in time"};
     Rank best_rank;
+
     for (const Version& version : work_.versions) {
       if (!counts(version)) continue;
       const GradebookEntry entry = entry_for(version, free_days);
@@ -186,12 +191,15 @@ class Policy {
       return fmt::format("{} until {}; collect and grade it again after that", what,
                          assignment_.zone.to_text(cutoff));
     };
+
     if (!work_.problem.empty()) return {.waits_for = work_.problem};
     if (const plan::Timestamp due = work_.cutoffs.front(); work_.known_until < due) {
       return {.waits_for = waiting(due > assignment_.due ? "extension" : "open", due)};
     }
+
     entry.status = Status::final;
     if (has_full_marks_on_time()) return entry;
+
     std::set<std::string> doubts;  // questions that only the staff can settle
     for (const Version& version : work_.versions) {
       if (const std::string why = obstacle_of(version); !why.empty()) return {.waits_for = why};
@@ -200,6 +208,7 @@ class Policy {
       if (!score.needs_review.empty() && counts(version) && days <= assignment_.max_late_days &&
           !has_reached(assignment_.max_points(), days))
         doubts.insert(score.needs_review + "; review it and add a correction with points");
+
       if (score.points == 0 || has_reached(score.points, days) ||
           !entry.unverified.emplace(hash_of(version), first_seen(version)).second)
         continue;
@@ -207,6 +216,7 @@ class Policy {
                                 score.points, count_of(static_cast<std::size_t>(days), "late day"),
                                 first_seen(version)));
     }
+
     if (!doubts.empty()) {
       entry.waits_for = fmt::format("{}", fmt::join(doubts, "; "));
     } else if (work_.known_until < work_.cutoffs.back()) {
@@ -214,6 +224,7 @@ class Policy {
     } else {
       return entry;
     }
+
     entry.status = Status::provisional;
     if (entry.points > 0) return entry;
     return {.waits_for = entry.waits_for, .unverified = entry.unverified};
@@ -225,6 +236,7 @@ class Policy {
     entry.status = Status::final;
     entry.score = best.score;
     if (!correction_.late_days) entry.rule = "no penalty";
+
     if (entry.points >= best.points) return entry;
     entry.warnings.push_back(fmt::format("the correction gives {} points, but the tests give {}",
                                          *entry.points, *best.points));
@@ -239,6 +251,7 @@ class Policy {
       text += fmt::format("; extension until {} ({})", assignment_.zone.to_text(extension.due),
                           extension.where);
     }
+
     if (correction_.reason.empty()) return text;
     text += "; corrected";
     if (correction_.points) text += fmt::format(" to {} points", *correction_.points);
@@ -247,6 +260,7 @@ class Policy {
 
   void add_warnings(GradebookEntry& entry) const {
     std::ranges::copy(work_.warnings, std::back_inserter(entry.warnings));
+
     std::string contradiction;
     std::set<std::string> undated;  // uploads whose lateness we have to assume
     for (const Version& version : work_.versions) {
@@ -255,6 +269,7 @@ class Policy {
         contradiction = scores_.at(version.id).warning;
     }
     if (!contradiction.empty()) entry.warnings.push_back(contradiction);
+
     if (!entry.points || correction_.points) return;
     if (entry.points == 0) entry.warnings.push_back("0 points: " + cause_of_zero(entry));
     if (undated.size() > 1 && assignment_.has_deadline())
@@ -278,6 +293,7 @@ GradebookRow row_of(const std::string& student, const plan::Course& course, cons
   GradebookRow row{.free_days_left = course.free_late_days};
   std::string unsettled;                       // the first assignment that is not final
   int most_free_days = course.free_late_days;  // upper bound on the free late days left
+
   for (const plan::Assignment& assignment : course.assignments) {
     GradebookEntry entry;
     if (scores.contains(assignment.name)) {
@@ -292,6 +308,7 @@ GradebookRow row_of(const std::string& student, const plan::Course& course, cons
       row.free_days_left -= entry.free_days;
       row.entries.push_back(entry);
     }
+
     if (entry.status != Status::final && unsettled.empty()) unsettled = assignment.name;
     if (unsettled.empty()) most_free_days = row.free_days_left;
   }
@@ -307,6 +324,7 @@ std::optional<double> total_of(const GradebookRow& row, const Gradebook& book) {
         book.assignments[i]->weight * *row.entries[i].points / book.assignments[i]->stage.points();
     weights += book.assignments[i]->weight;
   }
+
   return weights == 0 ? 0 : rounded(100 * sum / weights);
 }
 
@@ -330,6 +348,7 @@ Gradebook make_gradebook(const plan::Course& course, const Records& records,
   for (const plan::Assignment& assignment : course.assignments) {
     if (scores.contains(assignment.name)) book.assignments.push_back(&assignment);
   }
+
   for (const std::string& student : students_of(course, records)) {
     GradebookRow& row = book.rows[student] = row_of(student, course, records, scores);
     row.total = total_of(row, book);

@@ -67,6 +67,7 @@ void RecordsFolder::add(const std::string& assignment, const std::vector<Student
   AssignmentRecord& submitted = records.assignments[assignment];
   const plan::Timestamp now = clock();
   records.runs[assignment].insert(now);
+
   std::vector<std::string> remotes;
   for (const Student& student : students) {
     if (auto known = submitted.extract(student.name)) {
@@ -82,6 +83,7 @@ void RecordsFolder::add(const std::string& assignment, const std::vector<Student
       if (std::ranges::count(remotes, remote) == 0) remotes.push_back(remote);
     }
   }
+
   lab::parallel_for(remotes.size(), [&](std::size_t i) {
     if (lab::DelayedInterrupt::is_pending()) return;
     RepositoryRecord& record = records.repositories.at(remotes[i]);
@@ -91,6 +93,7 @@ void RecordsFolder::add(const std::string& assignment, const std::vector<Student
     });
     if (!error || !lab::DelayedInterrupt::is_pending()) record.problem = error.value_or("");
   });
+
   if (!remotes.empty()) records.fetches.insert({now, clock()});
   replace_json(folder_ / "records.json", records);
 }
@@ -105,11 +108,14 @@ std::vector<Attempt> RecordsFolder::open(const std::vector<Version>& versions,
       attempts.push_back(open_upload(version.upload, stage));
       continue;
     }
+
     const std::vector<Snapshot>& snapshots = records.repositories.at(version.remote).snapshots;
     const Snapshot& deciding = snapshots[version.snapshot];
     const fs::path mirror = mirror_of(version.remote);
     Attempt& attempt = attempts.emplace_back(
         reader.last_before(version.cutoff, mirror, {snapshots.data(), version.snapshot + 1}));
+
+    // If later snapshots claim different work for the same cutoff, a commit was backdated.
     if (deciding.time < version.cutoff || deciding.branches == snapshots.back().branches) continue;
     const Attempt claimed = reader.last_before(version.cutoff, mirror, snapshots);
     if (claimed.commit == attempt.commit)
@@ -149,10 +155,12 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
     }
     record.remotes = student.remotes;
   }
+
   if (student.attempts.empty()) return;
   record.group = student.team;
   record.collected = std::max(record.collected, std::min(now, student.collected));
   record.problem.clear();
+
   std::vector<Upload> uploads;
   for (const Attempt& attempt : student.attempts) {
     if (attempt.is_readable) {
@@ -162,6 +170,8 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
       record.problem = attempt.problem;
     }
   }
+
+  // If anything is new, all of this run's uploads move to the end, which keeps their order.
   const auto is_known = [&](const Upload& each) {
     return std::ranges::count(record.uploads, each);
   };
@@ -175,8 +185,10 @@ Upload RecordsFolder::save_upload(const Attempt& attempt) const {
   for (const std::string& file : attempt.own) contents += file + hex_digest(attempt.files.at(file));
   Upload upload{hex_digest(contents), attempt.time.value_or(plan::Timestamp()),
                 attempt.is_marked_late};
+
   const fs::path copy = folder_ / "uploads" / upload.digest;
   if (fs::exists(copy / "notes.json")) return upload;
+
   fs::create_directories(copy);
   for (const std::string& file : attempt.own) {
     lab::write_with_folders(copy / "starter" / file, attempt.files.at(file));
@@ -192,6 +204,7 @@ Attempt RecordsFolder::open_upload(const Upload& upload, const lab::StageFolder&
   for (const std::string& file : attempt.own) {
     submission.taken.push_back({file, file, read_file(copy / "starter" / file)});
   }
+
   attempt.files = lab::with_starter_files(submission, stage);
   if (upload.is_marked_late) attempt.remarks += "Canvas marks this submission as late\n";
   return attempt;

@@ -49,6 +49,7 @@ void add_commits(const std::string& remote, const plan::Assignment& assignment,
   const std::vector<Snapshot>& snapshots = records.repositories.at(remote).snapshots;
   std::set<plan::Timestamp> runs = records.runs.at(assignment.name);
   runs.insert(records.fetches.begin(), records.fetches.end());
+
   std::size_t at = 0;
   for (const plan::Timestamp cutoff : work.cutoffs) {
     const auto evidence = [&](std::size_t i) {
@@ -60,6 +61,8 @@ void add_commits(const std::string& remote, const plan::Assignment& assignment,
       work.versions.push_back({id, late_days_at(cutoff, work), evidence(i), remote, i, cutoff});
       work.versions.back().seen = snapshots[i].time;
     };
+
+    // An earlier snapshot still counts if the next one has lost its commits or can't be trusted.
     for (; at + 1 < snapshots.size() && snapshots[at].time < cutoff; ++at) {
       if (snapshots[at + 1].is_rewritten || evidence(at + 1) == Evidence::none) add(at);
     }
@@ -73,18 +76,21 @@ void add_repository(const std::string& remote, const plan::Assignment& assignmen
   const auto& [snapshots, problem] = records.repositories.at(remote);
   const plan::Timestamp fetched = snapshots.empty() ? plan::Timestamp() : snapshots.back().time;
   work.known_until = std::min(work.known_until, fetched);
+
   if (!problem.empty() && fetched < work.cutoffs.front()) {
     work.problem = problem;
   } else if (!problem.empty()) {
     work.warnings.push_back(fmt::format("our snapshot of {} counts, because the repository was {}",
                                         assignment.zone.to_text(fetched), problem));
   }
+
   const auto rewrite =
       std::ranges::find_if(snapshots.rbegin(), snapshots.rend(), &Snapshot::is_rewritten);
   if (rewrite != snapshots.rend()) {
     work.warnings.push_back(fmt::format("the history was rewritten after our snapshot of {}",
                                         assignment.zone.to_text(std::next(rewrite)->time)));
   }
+
   if (!snapshots.empty()) add_commits(remote, assignment, records, work);
 }
 
@@ -108,6 +114,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
   const AssignmentRecord& submitted = records.assignments.at(assignment.name);
   TeamWork work{.team = whole_team(student, assignment, submitted)};
   work.cutoffs = assignment.cutoffs_for(work.team);
+
   std::set<std::string> remotes;
   std::vector<Version> uploads;
   for (const std::string& member : work.team) {
@@ -126,6 +133,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
                                       records.runs.at(assignment.name));
     }
   }
+
   if (!remotes.empty()) {
     work.known_until = plan::Timestamp::max();
   } else if (uploads.empty()) {
@@ -133,6 +141,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
   }
   for (const std::string& remote : remotes) add_repository(remote, assignment, records, work);
   if (!assignment.has_deadline()) work.known_until = plan::Timestamp::max();
+
   if (work.team.size() > assignment.team_of(student).size())
     work.warnings.emplace_back(
         "shares a submission with someone outside her team in the course file");
@@ -141,6 +150,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
     work.warnings.push_back(
         fmt::format("has the same repository as {}, who is not a declared partner", name));
   }
+
   std::ranges::move(uploads, std::back_inserter(work.versions));
   for (const lab::Part& part : assignment.stage.parts) {
     for (Version& version : work.versions)
@@ -159,6 +169,7 @@ plan::Names students_of(const plan::Course& course, const Records& records) {
       partners.merge(assignment.team_of(name));
     }
   }
+
   students.merge(partners);
   for (const std::string& name : course.dropped) students.erase(name);
   return students;

@@ -22,6 +22,7 @@ std::set<fs::path> grading_folders(const lab::Project& project, const lab::Stage
   std::set<fs::path> folders = {project.root() / "runtime", project.root() / "checker",
                                 graders / "harness",        graders / stage.folder.filename(),
                                 stage.folder / "api",       project.root() / "tools/cmake"};
+
   for (const lab::StageFolder& earlier : project.stages()) {
     if (earlier.number < stage.number)
       folders.insert(graders / earlier.folder.filename());  // for shared test helpers
@@ -61,6 +62,7 @@ std::string grader_version(const lab::Project& project, const lab::StageFolder& 
   std::string all;
   for (const lab::Part& part : stage.parts)
     all += fmt::format("{}={} {}\n", part.id, part.points, safety_list(stage, part));
+
   for (const fs::path& folder : grading_folders(project, stage)) {
     for (const fs::path& file : lab::tree_files(folder, {".h", ".cc", ".cmake"})) {
       const std::string name = file.lexically_relative(project.root());

@@ -50,16 +50,19 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
                                 const GradingOptions& options) {
   const auto start = std::chrono::steady_clock::now();
   const TemporaryFolder folder;
+
   lab::Command grader;
   try {
     grader = compiler.compile(attempt.files, attempt.replaced, folder.path());
   } catch (const lab::DoesNotCompile& compile_error) {
     return without_tests(printable(compile_error.what()));
   }
+
   grader.insert(grader.end(), {"--solution", "starter", "--jobs", test_jobs, "--safety-cap",
                                std::to_string(options.safety_cap)});
   lab::add_each(grader, "--part", lab::ids_of(stage.parts));
   lab::add_each(grader, "--test", {options.tests.begin(), options.tests.end()});
+
   const fs::path traces = folder.path() / "traces";
   AttemptResults grade{grade_with_seed(grader, traces, options.seed), {.first_seed = options.seed}};
   for (const lab::TestResult& test : grade.tests) {
@@ -68,11 +71,13 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
     }
     if (const std::string svg = picture_of(test); !svg.empty()) grade.pictures[test.name] = svg;
   }
+
   for (int i = 0; i < options.fresh; ++i) {
     const std::uint64_t seed = options.first_fresh + static_cast<std::uint64_t>(i);
     const lab::Grade again = grade_with_seed(grader, traces, seed);
     grade.fresh.push_back({seed, again.score(), again.failed_tests()});
   }
+
   if (options.has_questions) {
     std::uint64_t seed = options.first_fresh;
     for (const auto& [file, text] : attempt.files) seed = mix(seed, text);
@@ -84,6 +89,7 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
                  printable(error.what()));
     }
   }
+
   grade.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   return grade;
 }

@@ -46,6 +46,7 @@ void check_tree(const lab::Project& project, const lab::StageFolder& stage) {
     lab::check_reference(project, stage.uses.back());
   }
   lab::check_earlier_references(project, stage);
+
   const fs::path starter = stage.folder.filename() / "starter";
   const lab::Captured changes =
       lab::capture({"git", "-C", stage.folder, "status", "--porcelain", "--", "starter"});
@@ -67,6 +68,7 @@ void check_stage(const lab::Project& project, const lab::StageFolder& stage,
       // such as messages.h.
       return count_common(own, names) > 2 * count_common(own, expected);
     };
+
     const auto count = static_cast<std::size_t>(std::ranges::count_if(students, is_of_other));
     if (2 * count <= students.size()) continue;
     throw lab::Failure(fmt::format("these submissions appear to be for stage {}, not stage {}",

@@ -28,6 +28,7 @@ void replace_file(const fs::path& file, const std::string& text) {
   std::ofstream out(partial, std::ios::binary);
   out << text;
   out.close();
+
   std::error_code problem;
   if (out) {
     fs::rename(partial, file, problem);
@@ -35,6 +36,7 @@ void replace_file(const fs::path& file, const std::string& text) {
     problem.assign(errno != 0 ? errno : EIO, std::generic_category());
   }
   if (!problem) return;
+
   std::error_code ignored;
   fs::remove(partial, ignored);
   throw lab::Failure(fmt::format("cannot write {}: {}", file.string(), problem.message()));
@@ -64,11 +66,13 @@ ResultsFolder::ResultsFolder(fs::path folder, int stage, bool is_sealed, std::st
     throw lab::Failure(
         fmt::format("{} contains unrelated files; choose a new folder", folder_.string()));
   }
+
   fs::create_directories(folder_ / "grades", problem);
   if (!problem) fs::create_directories(folder_ / "students", problem);
   if (problem) {
     throw lab::Failure(fmt::format("cannot write to {}: {}", folder_.string(), problem.message()));
   }
+
   for (const fs::directory_entry& grade : fs::directory_iterator(folder_ / "grades")) {
     const std::string name = grade.path().filename();
     if (!name.starts_with("stage") || name.starts_with(fmt::format("stage{}-", stage))) continue;

@@ -33,12 +33,14 @@ std::string link_to(const std::string& name) {
 std::string histogram(const std::vector<double>& scores, double full) {
   constexpr int width = 22;
   constexpr int height = 60;
+
   std::array<std::size_t, 12> columns = {};
   for (const double score : scores) {
     const double share = std::clamp(score / full, 0.0, 1.0);
     const std::size_t tenth = share >= 1 ? 11 : 1 + static_cast<std::size_t>(10 * share);
     ++columns[share <= 0 ? 0 : tenth];
   }
+
   const double highest =
       static_cast<double>(std::max<std::size_t>(1, *std::ranges::max_element(columns)));
   std::string svg = fmt::format("<svg width='{}' height='{}' role='img'>", 12 * width, height + 32);
@@ -51,6 +53,7 @@ std::string histogram(const std::vector<double>& scores, double full) {
     svg += fmt::format("<text class='axis' x='{}' y='{:.1f}' text-anchor='middle'>{}</text>",
                        x + width / 2, 11 + height - bar_height, columns[i]);
   }
+
   return svg + fmt::format(
                    "<text class='axis' x='2' y='{0}'>none</text><text class='axis' x='{1}' "
                    "y='{0}' text-anchor='end'>all points</text></svg>",
@@ -64,6 +67,7 @@ std::string tally(const std::vector<double>& scores, double full) {
   if (all == std::ssize(scores)) return fmt::format("everyone earned all {} points", full);
   if (none == std::ssize(scores))
     return fmt::format("no one has earned any of the {} points yet", full);
+
   std::vector<std::string> groups;
   for (const auto& [count, what] :
        {std::pair(all, "all"), {std::ssize(scores) - all - none, "some"}, {none, "none"}}) {
@@ -106,9 +110,11 @@ std::string hard_test(const Class& all, const HardTest& test) {
 std::string hard_tests_of(const Class& all) {
   const std::vector<HardTest> tests = hard_tests(all);
   if (tests.empty()) return {};
+
   std::string html = "<h2>Hard tests</h2>\n";
   for (std::size_t i = 0; i < std::min(shown_tests, tests.size()); ++i)
     html += hard_test(all, tests[i]);
+
   if (tests.size() <= shown_tests) return html;
   return html +
          fmt::format("<p class='quiet'>{} more tests fail</p>\n", tests.size() - shown_tests);
@@ -125,6 +131,7 @@ std::string remarks_table(const Class& all, const std::string& title, const std:
         "<tr><td>{}<td class='number'>{}<td class='lines'>{}\n", link_to(student.student.name),
         student.is_pending() ? "" : fmt::to_string(student.score()), xml_escaped(remark));
   }
+
   if (rows.empty()) return {};
   return fmt::format("<h2>{}</h2><p>{}</p><table>{}</table>\n", title, note, rows);
 }
@@ -136,12 +143,14 @@ std::string similar_groups(const SimilarCode& similar) {
               : "Each student shares most of a part, or a long passage, with another member of the "
                 "group, ignoring names, formatting and released code. This can happen by chance, "
                 "so review the code before drawing conclusions.\n";
+
   if (!similar.small_parts.empty()) {
     html += fmt::format(
         "<p>These parts are too small to tell an edited copy from independent work, so we list "
         "only close copies: {}.\n",
         fmt::join(similar.small_parts, ", "));
   }
+
   for (const SimilarGroup& group : similar.groups) {
     std::vector<std::string> links;
     for (const std::string& member : group.members) links.push_back(link_to(member));
@@ -182,6 +191,7 @@ std::string leaderboard(const Class& all) {
     }
   }
   if (ranks.empty()) return {};
+
   std::string html =
       "<h2>Leaderboard</h2><p>Only solutions with full marks on the part are ranked. Lower is "
       "better.</p><div class='cards'>";
@@ -206,17 +216,20 @@ std::string class_page(const Class& all, const SimilarCode& similar) {
   double mean = 0;
   for (const GradedStudent& student : scored.students)
     mean += student.score() / static_cast<double>(scored.students.size());
+
   std::string html = fmt::format("<h1>Stage {}: {}</h1>", all.stage.number, all.stage.name);
   if (!scored.students.empty()) {
     html += fmt::format("<p class='total'>{}, with {:.0f} of {} points on average.\n{}",
                         count_of(scored.students.size(), "student"), mean, all.stage.points(),
                         distributions(scored));
   }
+
   html += remarks_table(
       all, "No score yet", "These students are excluded from the scores on this page.",
       [](const GradedStudent& each) {
         return each.is_pending() ? each.entry.waits_for + '\n' + each.grade().problem : "";
       });
+
   html += hard_tests_of(all);
   html += remarks_table(scored, "Who needs help",
                         "Students whose code could not be graded, or who appear to be stuck.",
@@ -224,6 +237,7 @@ std::string class_page(const Class& all, const SimilarCode& similar) {
   html += remarks_table(all, "Warnings", "From the gradebook.", [](const GradedStudent& each) {
     return fmt::format("{}", fmt::join(each.entry.warnings, "\n"));
   });
+
   html += similar_groups(similar);
   html += remarks_table(
       all, "Not compared", "This code was not checked for similarity, so review it by hand.",
@@ -236,6 +250,7 @@ std::string class_page(const Class& all, const SimilarCode& similar) {
                         "This code does things that no exercise requires. Honest code can trigger "
                         "these warnings too, and they don't affect grades.",
                         signs_of_attack);
+
   if (all.has_leaderboard) html += leaderboard(all);
   return page(fmt::format("Stage {} class report", all.stage.number), html + score_table(scored));
 }

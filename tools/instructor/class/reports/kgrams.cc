@@ -17,6 +17,7 @@ std::string_view normalized(const source::Token& token) {
   static const std::map<std::string_view, std::string_view> respelled = {
       {";", ""},    {"{", ""},    {"}", ""},        {"::", ""},      {"const", ""},  {"and", "&&"},
       {"or", "||"}, {"not", "!"}, {"not_eq", "!="}, {"bitand", "&"}, {"bitor", "|"}, {"xor", "^"}};
+
   const std::string_view text = token.text;
   if (respelled.contains(text)) return respelled.at(text);
   if (text.starts_with('#')) return {};
@@ -36,6 +37,7 @@ void Kgrams::add(std::string code, const Kgrams& given) {
     if (end > i && end < code.size() && code[end] == '\n')
       code[i] = code[end - 1] = code[end] = ' ';
   }
+
   std::vector<std::string_view> tokens;
   const std::size_t first = offsets_.size();
   for (const source::Token& token : source::tokens_of(code)) {
@@ -45,6 +47,8 @@ void Kgrams::add(std::string code, const Kgrams& given) {
     offsets_.push_back(code_.size() + (token.text.data() - code.data()));
   }
   code_ += code;
+
+  // Hash each k-gram, but count only those that are new and don't overlap the given code.
   for (std::size_t i = 0, given_until = 0; i + k <= tokens.size(); ++i) {
     std::uint64_t hash = 0;
     for (std::size_t j = i; j < i + k; ++j)

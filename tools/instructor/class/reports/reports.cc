@@ -30,6 +30,7 @@ void check_decisions(const plan::Course& course, const Records& records, const G
     if (known.contains(student) || course.dropped.contains(student)) return std::string();
     return fmt::format("{}: no student named \"{}\" has submitted anything", where, student);
   };
+
   for (const plan::Assignment* const assignment : book.assignments) {
     for (const auto& [student, extension] : assignment->extensions) {
       const std::string problem = problem_with(student, extension.where);
@@ -60,6 +61,7 @@ void print_remarks(const Gradebook& book, const plan::Assignment& current,
                    const AssignmentRecord& submitted) {
   std::map<std::string, std::vector<std::string>> students;
   std::string unverified;
+
   for (const auto& [student, row] : book.rows) {
     if (!submitted.contains(student) && current.team_of(student).size() > 1)
       students["these partners have no submission, so check their names"].push_back(student);
@@ -79,6 +81,7 @@ void print_remarks(const Gradebook& book, const plan::Assignment& current,
         students[name + ": " + warning].push_back(student);
     }
   }
+
   for (const auto& [remark, names] : students)
     fmt::print(stderr, "{}: {}\n", remark, fmt::join(names, ", "));
   if (unverified.empty()) return;
@@ -94,12 +97,14 @@ void write_oral_sheets(const Class& all, const ResultsFolder& results) {
   constexpr std::size_t for_five_minutes = 3;
   const fs::path root = all.stage.folder.parent_path();
   std::size_t count = 0;
+
   for (const GradedStudent& graded : all.students) {
     const std::string& name = graded.student.name;
     const auto questions = quiz::draw(graded.grade().questions, for_five_minutes, name);
     const std::string file = "oral/" + name;
     for (const char* ending : {".html", ".staff.html"})
       fs::remove(results.path() / (file + ending));
+
     if (questions.empty()) continue;
     ++count;
     fs::create_directories(results.path() / "oral");
@@ -108,6 +113,7 @@ void write_oral_sheets(const Class& all, const ResultsFolder& results) {
     results.write(file + ".staff.html",
                   quiz::sheet(name + ", for the staff", questions, quiz::Answers::shown, root));
   }
+
   if (count == 0) return;
   if (all.withholds_tests)
     fmt::print(stderr,
@@ -129,6 +135,7 @@ void keep_earlier_feedback(const Class& all, const ResultsFolder& results) {
     replace_file(folder / file, report);
     names.push_back(graded.student.name);
   }
+
   if (names.empty()) return;
   fmt::print(stderr, "these students' new reports have no feedback: {}\nthe old ones are in {}/\n",
              fmt::join(names, ", "), fs::proximate(folder).string());
@@ -141,6 +148,7 @@ void write_pages(const Class& all, const ResultsFolder& results) {
     fmt::print("{}\n", change);
   }
   results.write("results.csv", results_table(all));
+
   if (all.withholds_tests) keep_earlier_feedback(all, results);
   for (const fs::directory_entry& old : fs::directory_iterator(results.path() / "students")) {
     if (old.path().extension() == ".html") fs::remove(old);  // so stale reports can't be sent out
@@ -152,6 +160,7 @@ void write_pages(const Class& all, const ResultsFolder& results) {
         [&] { results.write("students/" + name + ".html", student_page(all, student)); });
     if (error) problems += fmt::format("\n{}: {}", name, *error);
   }
+
   write_oral_sheets(all, results);
   results.write("class.html", class_page(all, find_similar_code(all)));
   fmt::print("{0}/class.html\n{0}/results.csv\n", fs::proximate(results.path()).string());
@@ -162,20 +171,24 @@ Gradebook write_gradebook(const lab::Project& project, const Job& job, const Raw
   const RecordsFolder folder(job.root);
   const lab::FileLock lock(project, folder.lock_file().c_str(), "with the records");
   folder.save_scores(job.assignment.name, current);
+
   Records records = folder.read();
   for (const plan::Assignment& each : job.course.assignments)
     records.assignments.try_emplace(each.name);
   const std::map<std::string, RawScores> scores = folder.read_scores();
+
   Gradebook book = make_gradebook(job.course, records, scores);
   check_decisions(job.course, records, book);
   warn_of_old_scores(project, job.course, scores);
   print_remarks(book, job.assignment, records.assignments.at(job.assignment.name));
+
   const auto write = [&](const std::string& name, const std::string& table) {
     replace_file(job.root / name, table);
     fmt::print("{}\n", fs::proximate(job.root / name).string());
   };
   write("gradebook.csv", gradebook_table(book));
   write("reasons.csv", reasons_table(book));
+
   Sheet sheet = sheet_of(book);
   sheet.is_worksheet = job.course.file.empty();
   for (const auto& [platform, table] : tables_for_platforms()) {

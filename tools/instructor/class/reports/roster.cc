@@ -38,6 +38,7 @@ void count_failure(const GradedStudent& student, const TestResult& test, HardTes
     ++hard.not_written;
     return;
   }
+
   ++hard.failed;
   if (hard.result != nullptr && step_count(*hard.result) <= step_count(test)) return;
   hard.example = &student;
@@ -53,6 +54,7 @@ std::vector<HardTest> hard_tests(const Class& all) {
       if (!test.passed) count_failure(student, test, tests[test.name]);
     }
   }
+
   std::vector<HardTest> sorted;
   for (auto& [name, test] : tests) {
     if (test.failed > 0) sorted.push_back(test);
@@ -63,6 +65,7 @@ std::vector<HardTest> hard_tests(const Class& all) {
 
 std::string reason_for_help(const Class& all, const GradedStudent& student) {
   if (!student.grade().problem.empty()) return student.grade().problem;
+
   std::string needs;
   const Points gained = student.grade().score() - student.grades.front().score();
   const bool is_done = student.score() >= all.stage.points();
@@ -70,6 +73,7 @@ std::string reason_for_help(const Class& all, const GradedStudent& student) {
     needs = fmt::format("{} attempts; the score has changed by {:+} points since the first",
                         student.grades.size(), gained);
   }
+
   std::vector<lab::Part> open;
   std::ranges::copy_if(all.stage.parts, std::back_inserter(open), [&](const lab::Part& part) {
     return !part.challenge && 2 * student.score_of(part) < part.points;
@@ -78,6 +82,7 @@ std::string reason_for_help(const Class& all, const GradedStudent& student) {
     return student.score_of(part) == 0 && is_solved_by_majority(all, part);
   };
   if (std::ranges::none_of(open, is_behind)) return needs;
+
   Points missing;
   for (const lab::Part& part : open) missing += part.points - student.grade().score_of(part.id);
   return fmt::format("{}{}missing {} points in {}; should continue with {} {}", needs,
@@ -94,6 +99,7 @@ std::string signs_of_attack(const GradedStudent& student) {
     reports += test.printed + '\n';
     signs.insert(test.exhausted);
   }
+
   for (const std::string& line : lab::lines_of(reports)) {
     if (line.starts_with(jail::incident_prefix)) signs.insert(line);
   }
@@ -114,6 +120,7 @@ std::string dependence_on_seed(const GradedStudent& student) {
     highest = std::max(highest, run.score);
     for (const std::string& test : run.failed) ++failures[test];
   }
+
   std::string tests;
   for (const auto& [test, count] : failures) {
     if (count < seeds) tests += fmt::format("; {} fails with {} of them", test, count);

@@ -44,6 +44,7 @@ std::string preprocessed(const lab::SolutionFiles& files, const std::string& fol
   }
   if (unit.empty()) return {};
   lab::write_file(root / "@unit.cc", unit);
+
   // The first pass lists the headers, so that empty files can stand in for the missing ones.
   const char* const script = R"sh(exec 2>@errors; set -- "$0" -std=c++20 -w -nostdinc -I. ./@unit.cc
       headers=$("$@" -M -MG); mkdir -p $(dirname $headers); touch $headers; exec "$@" -E -P)sh";
@@ -71,6 +72,7 @@ Solution indexed(const std::string& author, const lab::SolutionFiles& files,
     solution.folders.try_emplace(part.folder);
     for (const std::string& folder : part.links) solution.folders.try_emplace(folder);
   }
+
   for (auto& [folder, kgrams] : solution.folders) {
     const std::string code = preprocessed(files, folder);
     kgrams.add(code, given);
@@ -108,11 +110,13 @@ std::vector<SimilarGroup> groups_of(std::vector<Match> matches, const std::vecto
   std::ranges::stable_sort(matches, std::greater(), [](const Match& match) {
     return std::pair(match.other.empty(), match.share);
   });
+
   std::vector<SimilarGroup> groups;
   for (const Solution& solution : all) groups.push_back({{solution.author}});
   const auto group_of = [&](const std::string& name) {
     return std::ranges::find_if(groups, [&](auto& group) { return group.members.contains(name); });
   };
+
   for (const Match& match : matches) {
     const auto from = group_of(match.one), into = group_of(match.other);
     if (from == into) continue;
@@ -121,6 +125,7 @@ std::vector<SimilarGroup> groups_of(std::vector<Match> matches, const std::vecto
     into->matches.push_back(match);
     groups.erase(from);
   }
+
   std::erase_if(groups, [](const SimilarGroup& group) { return group.matches.empty(); });
   return groups;
 }
@@ -142,6 +147,7 @@ std::string gaps_in(const Solution& solution, const GradedStudent& student, cons
 SimilarCode find_similar_code(const Class& all) {
   Kgrams given = indexed("", lab::with_starter_files({}, all.stage), all.stage, {}).everything;
   for (const std::string& code : all.released_code) given.add(code, {});
+
   std::vector<Solution> solutions(all.students.size());
   lab::parallel_for(solutions.size(), [&](std::size_t i) {
     const Student& student = all.students[i].student;
@@ -150,12 +156,14 @@ SimilarCode find_similar_code(const Class& all) {
     });
     if (error) solutions[i] = {.author = student.name, .error = error};
   });
+
   const Solution& ours = solutions.emplace_back(
       indexed("", lab::read_sources(all.stage.folder / "reference"), all.stage, given));
   SimilarCode found;
   for (const lab::Part& part : all.stage.parts) {
     if (ours.folders.at(part.folder).size() < small_part) found.small_parts.push_back(part.id);
   }
+
   std::vector<Match> matches;
   for (std::size_t i = 0; i < all.students.size(); ++i) {
     found.not_compared[solutions[i].author] = gaps_in(solutions[i], all.students[i], all);
@@ -165,6 +173,7 @@ SimilarCode find_similar_code(const Class& all) {
         matches.push_back(std::move(match));
     }
   }
+
   found.groups = groups_of(std::move(matches), solutions);
   return found;
 }

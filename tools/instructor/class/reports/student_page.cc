@@ -25,6 +25,7 @@ std::string scorecard(const Class& all, const GradedStudent& student) {
                         xml_escaped(part.title), share_bar(score / part.points), score, part.points,
                         remark);
   }
+
   return fmt::format(
       ": <b>{} of {} points</b>{}<p>Your grade is {} at {} points: {}\n<table>{}</table>\n",
       student.score(), all.stage.points(),
@@ -47,10 +48,12 @@ std::string student_page(const Class& all, const GradedStudent& student) {
   std::string html = fmt::format("<h1>Stage {}: {}</h1><p class='total'>{}", all.stage.number,
                                  all.stage.name, xml_escaped(student.student.name));
   html += student.is_pending() ? "<p>Your grade is pending.\n" : scorecard(all, student);
+
   const AttemptResults shown =
       all.withholds_tests
           ? student.feedback.value_or(without_tests(student.student.attempts.back().problem))
           : student.grade();
+
   if (all.withholds_tests) {
     html += fmt::format(
         "<p>Results of hidden tests{} are withheld until everyone's deadline has passed.\n",
@@ -63,6 +66,7 @@ std::string student_page(const Class& all, const GradedStudent& student) {
                         shown.tests.empty() ? "Your code" : "Some of your code",
                         xml_escaped(shown.problem));
   }
+
   const std::string remarks = student.student.attempts.back().remarks + shown.fallback;
   if (!remarks.empty()) html += "<h2>Your files</h2><pre>" + xml_escaped(remarks) + "</pre>\n";
 
@@ -79,17 +83,20 @@ std::string student_page(const Class& all, const GradedStudent& student) {
       missing[test.missing_code] += " " + test.name;
     }
   }
+
   for (const auto& [error, ids] : broken) {
     html += fmt::format(
         "<p class='bad'>No tests ran for {} because {}\n", fmt::join(ids, ", "),
         error == shown.problem ? "of the error above." : "the code " + xml_escaped(error));
   }
+
   if (!failed.empty() && !all.stage.uses.empty()) {
     failed.insert(0,
                   "<p>We used our solutions to earlier stages. If your course hasn't released "
                   "them, leave out <code>--on-reference</code> below to use your own.\n");
   }
   if (!failed.empty()) html += "<h2>Failed tests</h2>\n" + failed;
+
   if (!missing.empty()) html += "<h2>Not written yet</h2>\n<table>";
   for (const auto& [location, tests] : missing) {
     html += fmt::format("<tr><td><code>{}</code><td class='quiet'>for{}\n", xml_escaped(location),

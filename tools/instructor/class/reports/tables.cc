@@ -88,6 +88,7 @@ std::string gradebook_table(const Gradebook& book) {
       "student" + titles_of(sheet_of(book)) + ",weighted total,free late days left,status\n";
   for (const auto& [student, row] : book.rows) {
     text += csv_cell(student);
+
     std::vector<std::string> open;
     for (std::size_t i = 0; i < row.entries.size(); ++i) {
       const GradebookEntry& entry = row.entries[i];
@@ -95,6 +96,7 @@ std::string gradebook_table(const Gradebook& book) {
       if (entry.status != Status::final)
         open.push_back(book.assignments[i]->name + " is " + to_text(entry.status));
     }
+
     if (open.empty()) open.emplace_back(to_text(Status::final));
     text += fmt::format(",{},{},{}\n", cell_of(row.total), row.free_days_left,
                         fmt::join(open, " and "));
@@ -124,6 +126,7 @@ Sheet sheet_of(const Gradebook& book) {
   for (const plan::Assignment* const assignment : book.assignments) {
     sheet.columns.emplace_back(assignment->name, assignment->stage.points());
   }
+
   for (const auto& [student, row] : book.rows) {
     if (std::ranges::count(row.entries, Status::final, &GradebookEntry::status) == 0) continue;
     for (const GradebookEntry& entry : row.entries)
@@ -137,6 +140,7 @@ std::string canvas_table(const Sheet& sheet) {
   text += "\nPoints Possible,,,,";
   for (const auto& [title, full] : sheet.columns) text += fmt::format(",{}", full);
   text += "\n";
+
   for (const auto& [student, points] : sheet.rows) {
     const auto [name, number, mail] = identity_of(student);
     const std::string login = mail.empty() ? name : mail;

@@ -54,6 +54,7 @@ fs::path destination_of(archive_entry* entry) {
   if (name == nullptr || archive_entry_filetype(entry) != AE_IFREG) return {};
   const fs::path path = fs::path(name).lexically_normal();
   if (path.is_absolute() || *path.begin() == ".." || is_generated(path)) return {};
+
   fs::path target;
   for (const std::string part : path) {
     constexpr std::size_t longest = 255;
@@ -69,6 +70,7 @@ void write_entry(archive* reader, const fs::path& file, Quota& quota) try {
   fs::create_directories(file.parent_path());
   std::ofstream out(file, std::ios::binary);
   if (!out) throw std::system_error(errno, std::generic_category(), "create " + file.string());
+
   std::array<char, 65'536> bytes;
   while (max > 0) {
     const la_ssize_t count =
@@ -79,6 +81,7 @@ void write_entry(archive* reader, const fs::path& file, Quota& quota) try {
     max -= static_cast<std::uintmax_t>(count);
     quota.bytes -= static_cast<std::uintmax_t>(count);
   }
+
   if (!out.flush()) {
     throw std::system_error(errno, std::generic_category(), "write " + file.string());
   }
@@ -127,11 +130,13 @@ void unpack_archive(const Descriptor& archive, const fs::path& folder, Quota& qu
   if (!archive.is_open()) {
     throw std::system_error(errno, std::generic_category(), "open the archive");
   }
+
   // We switch to a UTF-8 locale, because libarchive drops file names that the thread's locale can't
   // represent, such as those with umlauts.
   static const locale_t utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
   const std::shared_ptr<void> restore_locale(uselocale(utf8), uselocale);
   const Reader reader(archive_read_new(), archive_read_free);
+
   // Enable only formats that record where the next entry is. With other formats, libarchive could
   // scan an unbounded amount of data looking for it.
   for (const auto support :
@@ -142,11 +147,13 @@ void unpack_archive(const Descriptor& archive, const fs::path& folder, Quota& qu
   }
   constexpr std::size_t block = 65'536;
   check_archive(archive_read_open_fd(reader.get(), archive.number(), block), reader.get());
+
   archive_entry* entry = nullptr;
   while (true) {
     const int result = archive_read_next_header(reader.get(), &entry);
     if (result == ARCHIVE_EOF) return;
     check_archive(result, reader.get());
+
     charge_read_quota(entry, quota);
     const fs::path target = destination_of(entry);
     if (!target.empty()) {

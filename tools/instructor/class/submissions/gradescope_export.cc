@@ -9,6 +9,7 @@ std::map<std::string, ExportedSubmission> read_gradescope_export(
     const std::filesystem::path& folder) {
   const std::filesystem::path file = folder / "submission_metadata.yml";
   if (!std::filesystem::exists(file)) return {};
+
   std::map<std::string, ExportedSubmission> submissions;
   for (const auto& [name, entry] : lab::YamlValue::load(file).entries()) {
     for (const lab::YamlValue& student : entry.or_empty(":submitters").list()) {

@@ -53,6 +53,7 @@ std::vector<fs::path> archives_in(const fs::path& folder) {
       at.disable_recursion_pending();
       continue;
     }
+
     const std::string ending = path.extension();
     if (ending == ".cc" || ending == ".h") return {};  // already unpacked
     // Skip symlinks, which could point to another student's archive.
@@ -60,6 +61,7 @@ std::vector<fs::path> archives_in(const fs::path& folder) {
       archives.push_back(path.lexically_relative(folder));
     }
   }
+
   std::ranges::sort(archives);
   return archives;
 }
@@ -71,6 +73,7 @@ fs::path unpack_nested(const fs::path& source, const fs::path& scratch) {
   fs::path folder = is_folder ? source : source.parent_path();
   std::vector<fs::path> archives =
       is_folder ? archives_in(source) : std::vector<fs::path>{source.filename()};
+
   for (int depth = 0; depth < max_nested_archives && !archives.empty(); ++depth) {
     const fs::path inner = scratch / std::to_string(depth);
     fs::create_directories(inner);
@@ -162,6 +165,7 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
       fmt::print(stderr, "skipping {}, which contains results\n", printable(path.string()));
       continue;
     }
+
     const bool is_link = entry.is_symlink();  // could point to another student's folder
     const bool is_folder = !is_link && entry.is_directory();
     const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
@@ -173,6 +177,7 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
       fmt::print(stderr, "{}\n", source.problem);
       if (!upload) continue;
     }
+
     if (exported.contains(name)) {
       add_exported(source, exported.at(name), sources);
     } else if (upload) {
@@ -183,6 +188,7 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
       sources.push_back(source);
     }
   }
+
   for (const auto& [student, all] : uploads) sources.push_back(last_of(all));
   return sources;
 }
@@ -212,6 +218,7 @@ void check_is_class(const std::vector<Source>& sources, const fs::path& of,
   };
   const bool are_minority =
       2 * std::ranges::count_if(sources, has_name_of_part) < std::ssize(sources);
+
   for (const Source& source : sources) {
     if (!is_inside_submission(source.student, stage)) continue;
     if (are_minority && has_name_of_part(source)) continue;
@@ -229,6 +236,7 @@ void check_names(std::vector<Source>& sources, const fs::path& of) {
         fmt::format("{} contains no submissions; it needs a folder or a zip file for each student",
                     of.string()));
   }
+
   std::ranges::sort(sources, {}, &Source::student);
   plan::ByStudent<std::string> origins;
   for (const Source& source : sources) {
@@ -252,11 +260,13 @@ Attempt read_attempt(const lab::StageFolder& stage,
                                      "student a folder in the class's folder",
                                      fmt::join(conflicts, ", "))));
     }
+
     const lab::Submission submission = lab::read_submission(folder, stage);
     attempt.remarks = lab::remarks(submission);
     attempt.signs = lab::find_suspicious_code(submission, stage.files);
     attempt.problem = lab::why_no_work(submission, stage);
     if (!attempt.problem.empty()) attempt.remarks.insert(0, misplaced_work(folder, stage));
+
     attempt.files = lab::with_starter_files(submission, stage);
     for (const auto& file : submission.taken) {
       if (attempt.files.contains(file.to)) attempt.own.insert(file.to);
@@ -310,6 +320,7 @@ std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector
       student.collected = std::max(student.collected, download_time(source));
     }
   }
+
   std::vector<Student> all;
   for (auto& [name, student] : students) {
     student.name = name;

@@ -42,12 +42,14 @@ fs::path unwrapped(fs::path folder, const lab::StageFolder& stage) {
 bool has_uploads(const fs::path& folder, const lab::StageFolder& stage) {
   int archives = 0;
   int pieces_of_solution = 0;
+
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     const fs::path name = entry.path().filename();
     if (entry.is_symlink() || lab::is_tool_artifact(name)) continue;
     if (entry.is_regular_file() && is_archive(entry)) ++archives;
     if (name.extension() == ".cc" || is_inside_submission(name, stage)) ++pieces_of_solution;
   }
+
   if (pieces_of_solution > 0) return archives > pieces_of_solution;
   return archives > 0 && candidates_in(folder, stage).size() > 1;
 }
@@ -64,6 +66,7 @@ std::set<std::string> conflicting_solutions(const fs::path& submission,
   const lab::SolutionFiles starter = lab::with_starter_files({}, stage);
   std::map<fs::path, std::string> first_with;
   std::set<std::string> conflicts;
+
   for (const fs::path& folder : candidates_in(unwrapped(submission, stage), stage)) {
     if (!fs::is_directory(folder)) continue;
     for (const auto& file : lab::read_submission(folder, stage).taken) {
@@ -82,6 +85,7 @@ std::string misplaced_work(const fs::path& submission, const lab::StageFolder& s
     if (lab::is_tool_artifact(file.filename())) at.disable_recursion_pending();
     if (at->is_symlink() || !at->is_regular_file() || at->file_size() > lab::max_source_size)
       continue;
+
     const auto is_edited_copy = [&](const auto& given) {
       return given.first.ends_with(".cc") && file.extension() != ".h" &&
              file.stem().stem() == fs::path(given.first).stem() && read_file(*at) != given.second &&

@@ -42,6 +42,7 @@ std::vector<std::string> run_git(const lab::Command& arguments) {
   lab::Captured ran = lab::capture(git(arguments));
   while (ran.output.ends_with('\n')) ran.output.pop_back();
   if (ran.status == 0) return lab::lines_of(ran.output);
+
   if (ran.status == timeout_status) throw ReadError("not fetched: timed out after an hour");
   std::string reason = ran.output.substr(0, ran.output.find("\n\n"));  // drop git's advice
   std::ranges::replace(reason, '\n', ' ');
@@ -73,6 +74,7 @@ std::vector<Commit> read_log(const fs::path& clone, const std::string& branch) {
     commit.parents.assign(std::istream_iterator<std::string>(words), {});
     log.push_back(commit);
   }
+
   if (log.empty()) throw ReadError("git cannot read the dates of the commits");
   return log;
 }
@@ -83,6 +85,7 @@ std::vector<Commit> states_at(long deadline, const std::set<std::string>& seen,
                               const std::vector<Commit>& log) {
   std::map<std::string, Commit> unvisited;
   for (const Commit& commit : log) unvisited[commit.hash] = commit;
+
   std::vector<Commit> states;
   std::vector<std::string> next = {log.front().hash};
   while (!next.empty() && states.size() < max_states) {
@@ -130,6 +133,7 @@ std::optional<GradedCommit> commit_at_deadline(const fs::path& clone, const std:
   const std::vector<Commit> log = read_log(clone, branch);
   const std::vector<Commit> states = states_at(limit, seen, log);
   if (states.empty()) return std::nullopt;
+
   const auto work = [&](const Commit& commit, const Commit& other) {
     return commit.hash == other.hash ? 0 : lines_changed_since_fork(commit, other, clone, stage);
   };
@@ -137,6 +141,7 @@ std::optional<GradedCommit> commit_at_deadline(const fs::path& clone, const std:
   for (const Commit& state : states) {
     if (work(state, best) > work(best, state)) best = state;
   }
+
   std::string remarks = fmt::format("commit {:.10} was graded\n", best.hash);
   if (best.committed > limit && !seen.contains(best.hash))
     remarks += "it was rebased or amended after the deadline\n";
@@ -160,6 +165,7 @@ std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix
     const std::size_t space = line.find(' ');
     branches.push_back({printable_line(line.substr(0, space)), line.substr(space + 1)});
   }
+
   for (const std::string& first : {std::string("main"), head}) {
     std::ranges::stable_partition(branches, [&](const Branch& each) { return each.name == first; });
   }
@@ -200,6 +206,7 @@ fs::path unpack_commit(const fs::path& clone, const std::string& hash, const fs:
                                             "--format=tar", hash + "^{tree}"}),
                             .output = Launch::Output::pipe,
                             .errors = Launch::Output::discard});
+
   Quota left = repository_quota;
   std::string problem;
   try {
@@ -207,6 +214,7 @@ fs::path unpack_commit(const fs::path& clone, const std::string& hash, const fs:
   } catch (const lab::Failure& failure) {
     problem = failure.what();
   }
+
   const ExitStatus status = git_archive.wait();
   if (status != ExitStatus{} && status.signal != SIGPIPE) {
     throw ReadError("git cannot read the last commit");
@@ -259,6 +267,7 @@ std::vector<Repository> read_repositories(const fs::path& list) {
           "{}: \"{}\" does not end with a git URL; expected one line per student: NAME URL",
           list.string(), printable(line.substr(0, 60))));
     }
+
     const std::string name = fmt::format("{}", fmt::join(all.begin(), all.end() - 1, " "));
     repositories.push_back({name.empty() ? repository_name(remote) : name, remote});
   }
@@ -269,10 +278,12 @@ Snapshot take_snapshot(const std::string& remote, const fs::path& mirror,
                        const std::vector<Snapshot>& earlier, plan::Timestamp now) {
   const std::string head = default_branch(remote);
   const std::string prefix = fmt::format("refs/snapshots/{}", earlier.size());
+
   fs::remove_all(earlier.empty() ? mirror : mirror / prefix);  // clear stale locks
   if (!fs::exists(mirror)) run_git({"init", "--quiet", "--bare", "--template=", mirror});
   run_git({"--git-dir", mirror, "-c", "fetch.unpackLimit=1", "fetch", "--quiet", "--no-tags",
            "--no-auto-gc", "--update-shallow", "--", remote, "+refs/heads/*:" + prefix + "/*"});
+
   Snapshot snapshot{now, branches_of(mirror, prefix, head)};
   if (earlier.empty()) return snapshot;
   snapshot.time = std::max(now, earlier.back().time);  // tolerate clock skew between machines
@@ -292,18 +303,22 @@ Attempt CommitReader::last_before(plan::Timestamp cutoff, const fs::path& mirror
     if (snapshot.time >= cutoff) break;
     for (const Branch& branch : snapshot.branches) seen.insert(branch.commit);
   }
+
   const std::vector<Branch>& branches = snapshots.back().branches;
   Attempt graded{.problem =
                      branches.empty() ? "has no commit" : "has no commit before the deadline"};
   for (const Branch& branch : branches) {
     const auto commit = commit_at_deadline(mirror, branch.commit, cutoff, seen, stage_);
     if (!commit) continue;
+
     if (!commits_.contains(commit->hash)) {
       commits_[commit->hash] =
           read_attempt(stage_, std::bind_front(unpack_commit, mirror, commit->hash));
     }
     const Attempt& attempt = commits_.at(commit->hash);
     if (attempt.files.empty()) return attempt;  // it could not be unpacked
+
+    // Keep the first branch whose edits rank highest.
     const Edits edits = edits_in(attempt, stage_);
     if (!graded.commit.empty() && edits <= edits_in(graded, stage_)) continue;
     graded = attempt;

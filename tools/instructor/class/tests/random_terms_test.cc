@@ -60,11 +60,13 @@ struct Model {
           time_of(fetched) > time_of(*runs.lower_bound(24 * (due_day + 1))) + std::chrono::hours(1);
       if (is_doubted || !std::ranges::count(history, last.id, &ModelCommit::id))
         proven = std::max(proven, last.points);
+
       last = {};
       if (!is_after) seen.insert(history.back().id);
       for (const ModelCommit& commit : history) {
         if (commit.claimed_hour / 24 <= day || seen.contains(commit.id)) last = commit;
       }
+
       if (is_doubted && !accepted.contains(last.hash)) return {proven, last.points};
       if (is_after) break;
     }
@@ -77,10 +79,12 @@ struct Model {
     for (const auto& [name, days] : work.extra_days) {
       if (team.contains(name)) due = std::max(due, work.due_day + days);
     }
+
     bool is_perfect = false;
     std::optional<int> days_late;        // of the version that counts, unless all score 0
     std::map<int, int> proven, claimed;  // best score by number of late days
     const bool has_mail = team.contains(work.mailed_by);
+
     for (int day = 0; day <= max_days; ++day) {
       const int late = has_mail ? std::min(day, work.mailed_days) : day;
       int points = has_mail && day == work.mailed_days ? work.mailed_points : 0;
@@ -97,10 +101,12 @@ struct Model {
       if (hundredths > best || (points > 0 && !days_late)) days_late = late;
       best = std::max(best, hundredths);
     }
+
     const auto is_open = [&](const auto& claim) { return claim.second > proven[claim.first]; };
     const bool is_final =
         is_perfect || (fetched > due + max_days && std::ranges::none_of(claimed, is_open));
     if (fetched <= due || (!is_final && best == 0)) return {Status::pending, {}};
+
     free -= used;
     return {is_final ? Status::final : Status::provisional, best / 100.0,
             lateness(days_late.value_or(has_mail ? work.mailed_days : 0), used)};
@@ -131,6 +137,7 @@ plan::Course course_of(const Model& model, const lab::StageFolder& stage) {
   plan::Course course{.file = "course.yaml",
                       .free_late_days = model.free_days,
                       .late_penalty = 1.0 * model.penalty};
+
   for (const auto& [name, work] : model.homework) {
     plan::Assignment assignment{name, stage, end_of(work.due_day), zone, model.max_days};
     assignment.stage.parts = {stage.parts.at(course.assignments.size())};
@@ -174,6 +181,7 @@ class StubbedTerm {
       const bool is_kept = std::ranges::count(histories_[tips_[student]], old, &ModelCommit::id);
       all.push_back({now, {{"main", tips_[student]}}, !is_kept});
     }
+
     if (how == Run::interrupted) return;
     if (how == Run::from_scratch) scores_.erase(name);
     for (const std::string& student : everybody) {
@@ -229,6 +237,7 @@ class RealTerm {
     Job job = term_.job(course, name, listed, now);
     job.snapshot_only = how == Run::interrupted;
     if (how == Run::from_scratch) fs::remove_all(job.out());
+
     for (const std::string& each : unreachable)
       fs::rename(term_.path(each), term_.path(each + "~"));
     try {
@@ -246,6 +255,7 @@ class RealTerm {
     for (const auto& mail : fs::directory_iterator(term_.path("results/_records/uploads"), no_mail))
       for (plan::Assignment& each : course.assignments)
         each.accepted.insert(mail.path().filename());
+
     const RecordsFolder folder(term_.path("results"));
     return make_gradebook(course, folder.read(), folder.read_scores());
   }
@@ -265,6 +275,7 @@ class RandomTerm {
   void play() {
     for (const std::string& student : everybody) push(student, false);
     grade_everything(Run::complete);
+
     while (model_.hour < 16 * 24 && !testing::Test::HasFailure()) {
       for (int pushes = below(4); pushes > 0; --pushes) {
         model_.hour += below(20);
@@ -287,9 +298,11 @@ class RandomTerm {
     Model::Homework& work = model_.homework.at(name);
     if (below(2) == 0) model_.hour += 24 - model_.hour % 24;  // cron runs at midnight
     if (!model_.unreachable.erase(student) && below(3) == 0) model_.unreachable.insert(student);
+
     const int event = below(13);
     if (event < 6) return run(name, {student, everybody[below(3)]}, static_cast<Run>(event % 3));
     if (event == 6) return grade_everything(Run::complete);
+
     promised_.clear();  // the remaining events are staff decisions, which can change final grades
     if (event == 7) work.due_day = 3 + below(6);
     if (event == 8) work.extra_days[student] = below(7);
@@ -300,6 +313,7 @@ class RandomTerm {
       model_.penalty = 10 * below(5);
     }
     if (event == 12) model_.accepted.insert(model_.fetches[student].back().second.back().hash);
+
     if (event != 11 || !work.mailed_by.empty()) return;
     work.mailed_by = student;
     work.mailed_days = below(5);
@@ -342,6 +356,7 @@ class RandomTerm {
         const GradebookEntry& entry = book.rows.at(student).entries.at(i);
         const std::string cell = student + " in " + course.assignments[i].name;
         if (entry.status == Status::final) promised_.emplace(cell, *entry.points);
+
         if (!is_up_to_date && !promised_.contains(cell)) continue;
         ASSERT_TRUE(entry.status == expected[i].status && entry.points == expected[i].points)
             << fmt::format(
@@ -349,8 +364,10 @@ class RandomTerm {
                    model_.hour, cell, to_text(entry.status), entry.points.value_or(0),
                    entry.explanation(), to_text(expected[i].status),
                    expected[i].points.value_or(0));
+
         ASSERT_TRUE(!promised_.contains(cell) || entry.points == promised_[cell])
             << "the final grade of " << cell << " changed at hour " << model_.hour;
+
         if (!is_up_to_date) continue;
         const std::string reason = entry.rule.substr(0, entry.rule.find(';'));
         ASSERT_EQ(reason.find("late") == reason.npos ? "" : reason, expected[i].lateness) << cell;

@@ -64,13 +64,16 @@ void expect_ann_is_graded(Term& term, plan::Team repositories, const char* archi
   term.solve("ann", "1a", 40);
   term.commit("ann", {});
   repositories.insert("ann");
+
   const plan::Course course{.file = "course.yaml",
                             .assignments = {{"hw", term.project().stage("1")}}};
   Job job = term.job(course, "hw", repositories, {});
   if (archive != nullptr) job.sources.push_back(term.path(archive));
+
   testing::internal::CaptureStderr();
   const std::string error = error_of<lab::Failure>([&] { term.grade(job); });
   testing::internal::GetCapturedStderr();
+
   ASSERT_TRUE(fs::exists(term.path("results/hw/class.html"))) << error;
   EXPECT_HAS(term.read("hw/students/ann.html"), "final at 40 points");
 }
@@ -92,6 +95,7 @@ TEST(StrangeSubmissions, FoldersInTheArchiveOfAClass) {
     for (const auto& [name, text] : strange_files(random))
       all[fmt::format("eve{}/{}", i, name)] = text;
   }
+
   write_tar(term.path("class.tar"), all);
   expect_ann_is_graded(term, {}, "class.tar");
 }
@@ -116,6 +120,7 @@ TEST(StrangeSubmissions, ALostCopyOfAnUpload) {
   Term term;
   term.solve("mail/eve", "1a", 10);
   expect_ann_is_graded(term, {});
+
   for (const char* folder : {"mail", "results/hw", "results/_records/uploads"})
     fs::remove_all(term.path(folder));
   expect_ann_is_graded(term, {});

@@ -25,10 +25,12 @@ class Term {
       stages[id[0] == '1' ? 0 : 1]["parts"].push_back(part);
       write_with_folders(path("tree") / file_of(id), "0");
     }
+
     for (const char* name : {"runtime", "checker", "graders/harness", "graders/stage1-x",
                              "graders/stage2-x", "stage1-x/api", "stage2-x/api", "tools/cmake"}) {
       fs::create_directories(path("tree") / name);
     }
+
     write_with_folders(path("tree/build/dev/stages.json"), stages.dump());
   }
 
@@ -60,9 +62,11 @@ class Term {
     std::string list;
     for (const std::string& student : students) list += path(student).string() + "\n";
     write_with_folders(path("list"), list);
+
     std::vector<fs::path> sources;
     if (!list.empty()) sources.push_back(path("list"));
     if (fs::exists(path("mail"))) sources.push_back(path("mail"));
+
     return {.course = course,
             .assignment = course.assignment(name),
             .sources = sources,
@@ -77,6 +81,7 @@ class Term {
     const lab::StageFolder& stage = job.assignment.stage;
     const ResultsFolder results(job.out(), stage.number, false, grader_version(project(), stage));
     const std::string id = stage.parts.front().id;
+
     for (const Attempt& attempt : solutions_) {
       const auto file = attempt.files.find(fmt::format("{0}/{0}.cc", id));
       if (file == attempt.files.end()) continue;
@@ -84,6 +89,7 @@ class Term {
       grade.tests.push_back({"A.Hidden", id});
       results.save(attempt, {}, grade);
     }
+
     grade_class(project(), job);
   }
 

@@ -71,17 +71,21 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   push("ann", 6, "1a", 40);
   push("ann", 9, "1b", 45);  // after echo's deadline, but uses no late days
   push("ann", 20, "2a", 80);
+
   push("cem", 7, "1a", 10);
   push("cem", 8, "1a", 30);                            // one day late, which is free
   const std::string late = push("cem", 17, "1b", 60);  // 3 days late, 1 of them free: 48 points
   push("cem", 21, "2a", 70);
-  push("cem", 22, "2a", 75);   // 67.5 after the penalty, so 70 counts
+  push("cem", 22, "2a", 75);  // 67.5 after the penalty, so 70 counts
+
   push("dan", 11, "1a", 40);   // four days late: 0 points
   push("dan", 20, "1b", 54);   // within the extension
   push("dan", 23, "2a", 100);  // two days late, both free
+
   push("eva", 7, "1a", 20);
   push("eva", 14, "1b", 30);
   push("eva", 21, "2a", 5);  // corrected to 95
+
   grade_on(28);
   EXPECT_HAS(read("gradebook.csv"), "\ncem,30,75,1,final\n");
   for (const char* name : {"clocks", "store", "clocks"}) grade_on(28, name);
@@ -137,6 +141,7 @@ TEST_F(TermTest, ASnapshotForAnyAssignmentExposesBackdating) {
   Job snapshot = job_on(8, "store");
   snapshot.snapshot_only = true;
   grade_class(project(), snapshot);
+
   push("ann", 6, "1a", 40);
   EXPECT_HAS(grade_on(20), "may be backdated");
   EXPECT_HAS(read("gradebook.csv"), "\nann,10,25,0,echo is provisional");
@@ -145,8 +150,10 @@ TEST_F(TermTest, ASnapshotForAnyAssignmentExposesBackdating) {
 TEST_F(TermTest, AGradeOutlivesItsHistoryAndItsRepository) {
   push("ann", 5, "1a", 30);
   grade_on(6);
+
   push("ann", 19, "1a", 30, /*amends=*/true);
   EXPECT_HAS(grade_on(20), "the history was rewritten");
+
   fs::remove_all(path("ann"));
   EXPECT_HAS(grade_on(21), "not fetched");
   EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,final\n");
@@ -162,6 +169,7 @@ TEST_F(TermTest, NoResultIsPending) {
 TEST_F(TermTest, StudentsJoinAndLeave) {
   for (const char* name : {"ann", "bob"}) push(name, 6, "1a", 20);
   grade_on(20);
+
   listed = {};
   push("007", 6, "1b", 30);
   set_course("due: 2027-02-07", "dropped: [ann]");
@@ -173,6 +181,7 @@ TEST_F(TermTest, ALateUploadDoesNotPenalizeOnTimeWork) {
   push("ann", 6, "1a", 30);
   solve("mail/bob", "1a", 30);
   grade_on(20);
+
   for (const char* folder : {"mail/ann", "mail/bob", "mail/cem"}) solve(folder, "1a", 35);
   set_course("due: 2027-02-07, corrections: {ann: &x {late_days: 2, reason: x}, bob: *x, cem: *x}");
   grade_on(20);
@@ -185,6 +194,7 @@ TEST_F(TermTest, WorkThatCanvasMarksAsLateNeedsACorrection) {
   for (const char* file : {"mail/ann_LATE_11_901_x.tar", "mail/ann_12_902_x.tar"})
     lab::must_run({"tar", "-C", path("work"), "-cf", path(file), "."});
   EXPECT_HAS(grade_on(20), "add a correction with late_days): ann (11)\n");
+
   set_course("due: 2027-02-07, corrections: {ann (11): {late_days: 1, reason: x}}");
   grade_on(20);
   EXPECT_HAS(read("canvas.csv"), "\nann,11,,,,36\nann,12,,,,40\n");
@@ -195,6 +205,7 @@ TEST_F(TermTest, AGroupOnGradescopeSharesItsExtension) {
   write_with_folders(path("mail/submission_metadata.yml"), R"(submission_1:
   :submitters: [{":name": A, ":email": a@x}, {":name": B, ":email": b@x}]
   :created_at: 2027-02-10 23:30:00 Z)");
+
   set_course("due: 2027-02-07, extensions: {B (b@x): 2027-02-10}", "timezone: Europe/Berlin");
   export_on(20);
   grade_on(20);
@@ -223,12 +234,14 @@ TEST_F(TermTest, WorkThatMissedTheClassRunCountsOnlyIfAccepted) {
   push("ann", 6, "1a", 40);
   push("cem", 6, "1a", 10);
   EXPECT_HAS(grade_on(12), "--snapshot wasn't run in time: ann, cem\n");
+
   const std::string hash = push("bob", 6, "1a", 40);
   solve("mail/cem", "1a", 40);
   const std::string warnings = grade_on(20);
   EXPECT_HAS(warnings, "echo is pending (" + hash.substr(0, 10) + " claims 40 points");
   EXPECT_HAS(warnings,
              "12 days after the deadline\n    accepted: [" + hash + "]\n  cem, first seen");
+
   set_course("due: 2027-02-07, corrections: {cem: {late_days: 0, reason: x}}, accepted: [" + hash +
              "]");
   grade_on(21);
@@ -271,13 +284,16 @@ TEST_F(TermTest, AReportThatLosesItsFeedbackIsKept) {
   Job hiding = job_on(8);
   hiding.tests.visible = {"A.Visible"};
   hiding.tests.hidden = {"A.Hidden"};
+
   const ResultsFolder results(hiding.out(), 1, false);
   const Attempt attempt =
       read_attempt(project().stage("1"), [&](const fs::path&) { return path("ann"); });
   const GradingOptions visible{.tests = hiding.tests.visible};
   results.save(attempt, visible, scoring(30, "1a"));
+
   grade(hiding);
   const std::string report = read("echo/students/ann.html");
+
   fs::remove(results.path() / results.name_of(attempt, visible));
   grade(hiding);
   grade(hiding);  // must not overwrite the copy
@@ -311,8 +327,10 @@ TEST_F(TermTest, AnUpdateThatChangesNoCodeKeepsTheGrades) {
 TEST_F(TermTest, HandingInAClassmatesRepositoryMakesNoTeam) {
   set_course("due: 2027-02-07, corrections: {eve: {points: 0, reason: Misconduct}}");
   push("ann", 6, "1a", 40);
+
   const Job both = job_on(20);
   write_with_folders(path("list"), fmt::format("ann {0}\neve {0}\n", path("ann").string()));
+
   grade(both);
   EXPECT_HAS(read("gradebook.csv"), "\nann,40,100,0,final\neve,0,0,0,final\n");
   EXPECT_HAS(read("reasons.csv"), "has the same repository as ann");
@@ -323,12 +341,14 @@ TEST_F(TermTest, ACompileErrorInAnUnassignedPartIsNoFinalZero) {
   const Job echo = job(job_on(20).course, "echo", {"ann", "bob"}, noon(20));
   const lab::StageFolder& stage = echo.assignment.stage;
   const ResultsFolder results(echo.out(), 1, false, grader_version(project(), stage));
+
   for (const std::string name : {"ann", "bob"}) {
     const std::string part = name == "ann" ? "1a" : "1b";
     push(name.c_str(), 6, part.c_str(), 1);
     results.save(read_attempt(project().stage("1"), [&](const fs::path&) { return path(name); }),
                  {}, without_tests("does not compile: " + part + "/x.cc:1"));
   }
+
   grade_class(project(), echo);
   EXPECT_HAS(read("gradebook.csv"), "\nann,0,0,0,final\nbob,,,0,echo is pending\n");
 }
@@ -360,6 +380,7 @@ TEST_F(TermTest, TheCodeThatCountsIsExamined) {
   listed = {};  // Ann now appears only in the records
   push("cem", 7, "1a", 10);
   grade_on(20);
+
   EXPECT_HAS(read("echo/class.html"), "more.cc:1");
 }
 

@@ -34,6 +34,7 @@ class ReleaseFixture {
         {"number": 2, "name": "second", "nodes": false, "uses": [],
         "parts": [{"id": "2a", "folder": "powers", "title": "Powers", "points": 100, "hours": 1,
         "challenge": false, "suites": ["Powers"]}]}])");
+
     write(".gitignore", "/build/\n/.lab/\n");
     write("README.md",
           "- [one](stage1-first/README.md)\n- [two](stage2-second/README.md)\n<!-- staff "
@@ -44,6 +45,7 @@ class ReleaseFixture {
       fs::create_directories((project_ / ours).parent_path());
       fs::copy(fs::path(OCTET_ROOT) / ours, project_ / ours);
     }
+
     for (const std::string stage : {"stage1-first", "stage2-second"}) {
       const std::string part = stage == "stage1-first" ? "sums" : "powers";
       write(stage + "/README.md", "See [mistakes](../docs/MUTANTS.md).\n");
@@ -55,6 +57,7 @@ class ReleaseFixture {
     }
     write("graders/stage1-first/sums/easy_test.cc", "GRADED_TEST(Sums, Easy, 60, \"\") {}\n");
     write("graders/stage1-first/sums/hard_test.cc", "GRADED_TEST(\n    Sums, Hard, 40, \"\") {}\n");
+
     Git{project_}({"init", "--quiet"});
     commit(project_);
   }
@@ -76,6 +79,7 @@ class ReleaseFixture {
       write("stage1-first/lessons" / lesson / "README.md", "");
       write("stage1-first/lessons" / lesson / "tour.js", "");
     }
+
     write("stage1-first/starter/products/times.h", "");
     write("graders/stage1-first/products/products_test.cc",
           "GRADED_TEST(Products, Easy, 5, \"\") {}\n");

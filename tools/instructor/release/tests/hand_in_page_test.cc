@@ -13,6 +13,7 @@ TEST(HandInPage, StatesThePolicyButNamesNoStudent) {
             {.name = "b", .due = {}, .weight = 3}},
        .free_late_days = 3,
        .late_penalty = 10});
+
   for (const char* const text :
        {"Push to main.", "25.0%", "5 days late", "3 free late days", "costs 10%"}) {
     EXPECT_PRED_FORMAT2(testing::IsSubstring, text, page);

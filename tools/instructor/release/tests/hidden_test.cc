@@ -69,6 +69,7 @@ TEST(Hiding, KeepsOnlyTheHelpersOfVisibleTests) {
   fixture.write(sums / "adding.cc", include("common.h") + include("digits.h") + "void add() {}\n");
   fixture.write(sums / "digits.h", "");
   fixture.commit();
+
   fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}});
   for (const char* file : {"scenarios.h", "overflow.cc", "limits.h"})
     EXPECT_FALSE(fixture.has(sums / file)) << file;
@@ -87,6 +88,7 @@ TEST(Hiding, RemovesTheTestFromItsLesson) {
                 "figures: {one: *easy, two: {title: c, test: Sums.Hard, marks: *marks}}\n");
   for (const char* file : {"one.svg", "two.svg", "tour.js"}) fixture.write(lesson / file, "");
   fixture.commit();
+
   fixture.release({.through = 1, .hidden_tests = {"Sums.Easy"}});
   EXPECT_EQ(fixture.text(lesson / "README.md"),
             "# 1a\n\nOne is lost. ![Two](two.svg)\n"
@@ -111,6 +113,7 @@ TEST(Release, HintsHaveNoCodeAndNothingOfHiddenTests) {
                 "## 2_b\nFails with two and two.\nMust fail: Sums.Hard\n");
   fixture.write("graders/stage1-first/symptoms.txt", "Sums.Easy 1=aa 2=bb\nSums.Hard 1=cc 2=dd\n");
   fixture.commit();
+
   fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}});
   EXPECT_EQ(fixture.text("stage1-first/hints.json"), R"([
 {"must_fail":["Sums.Easy"],"sentence":"Adds one.","symptoms":{"Sums.Easy":"aa"}}

@@ -39,11 +39,13 @@ TEST(PlainRaft, IsReleasedWithoutALineOfTheLaterParts) {
   const TemporaryFolder tree;
   const Contents contents{.through = 4, .solved_parts = {"4c"}};
   write_students_tree(project, contents, tree.path());
+
   const fs::path ours = tree.path() / "stage4-raft/reference";
   const std::set<fs::path> released(fs::directory_iterator{ours}, {});
   EXPECT_EQ(released, (std::set{ours / "README.md", ours / "plain", ours / "python"}));
   EXPECT_TRUE(exists(ours / "plain/election/raft.cc"));
   EXPECT_FALSE(exists(ours / "plain/store"));
+
   begin_history(tree.path(), contents);
   EXPECT_EQ(find_leaks(project, tree.path(), "HEAD"), Words());
 }

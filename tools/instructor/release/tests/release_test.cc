@@ -46,8 +46,10 @@ TEST(Release, WithholdsAndReportsUnlistedFiles) {
                         "stage1-first/lessons/1a-sums/answers.md",
                         "stage1-first/lessons/1a-sums/solution.cc",
                         "tools/x"};
+
   for (const std::string& file : theirs) fixture.write(file, "");
   fixture.commit();
+
   EXPECT_EQ(fixture.release({.through = 1, .solutions = 1}), theirs);
   for (const std::string& file : theirs) EXPECT_FALSE(fixture.has(file)) << file;
 }
@@ -66,8 +68,10 @@ TEST(Release, AHandoutShipsWithItsListedStage) {
   fixture.write(lab::ReleaseList::file, ours + "2 docs/ slides.pdf\n");
   fixture.write("docs/slides.pdf", "");
   fixture.commit();
+
   fixture.release({.through = 1});
   EXPECT_FALSE(fixture.has("docs/slides.pdf"));
+
   merge(fixture.course(), fixture.draft({.through = 2}));
   EXPECT_TRUE(fixture.has("docs/slides.pdf"));
 }
@@ -126,6 +130,7 @@ TEST(Release, IgnoresGitConfigExceptTheIdentity) {
   setenv("GIT_CONFIG_GLOBAL", (home.path() / "settings").c_str(), 1);
   fixture.release({.through = 1});
   unsetenv("GIT_CONFIG_GLOBAL");
+
   const Git git(fixture.course());
   EXPECT_EQ(git({"log", "--format=%an, %D"}), "Ann, HEAD -> main");
   EXPECT_EQ(git({"ls-files", "README.md"}), "README.md");
@@ -145,9 +150,11 @@ TEST(Release, TheWalkthroughComesWithTheSolution) {
   fixture.write("stage1-first/reference/README.md", sentence + solved);
   fixture.write("stage1-first/lessons/1a-sums/README.md", sentence);
   fixture.commit();
+
   fixture.release({.through = 1});
   EXPECT_FALSE(fixture.has("stage1-first/reference/README.md"));
   EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD"), Words());
+
   merge(fixture.course(), fixture.draft({.through = 1, .solutions = 1}));
   EXPECT_TRUE(fixture.has("stage1-first/reference/README.md"));
 }
@@ -204,6 +211,7 @@ TEST(Release, AStarterThatStudentsKeepIsNotBegun) {
   fixture.release({.through = 1});
   fixture.write(starter, "/// A new comment.\nlong tick();\n");
   fixture.commit();
+
   merge(fixture.course(), fixture.draft({.through = 2}));
 
   lab::StageFolder stage = fixture.project().stage("1");
@@ -219,6 +227,7 @@ TEST(Release, AnUpdateChangesNoTestOfAStudent) {
   fixture.release({.through = 1, .hidden_tests = {"1a"}});
   fixture.write(example, "// second\n");
   fixture.commit();
+
   merge(fixture.course(), fixture.draft({.through = 2}));
   EXPECT_EQ(fixture.text(example), "// first\n");
 }
@@ -228,13 +237,16 @@ TEST(Release, AConflictIsReportedBeforeAnythingIsWritten) {
   fixture.release({.through = 1});
   fixture.write("README.md", "ours\n");
   fixture.commit();
+
   const auto problem = [&] {
     return error_of<lab::Failure>([&] { merge(fixture.course(), fixture.draft({.through = 2})); });
   };
+
   write_with_folders(fixture.course() / "README.md", "theirs\n");
   const std::string uncommitted = problem();
   ReleaseFixture::commit(fixture.course());
   const std::string committed = problem();
+
   EXPECT_TRUE(uncommitted.ends_with(": README.md")) << uncommitted;
   EXPECT_TRUE(committed.ends_with(": README.md")) << committed;
   EXPECT_EQ(fixture.text("README.md"), "theirs\n");
@@ -244,6 +256,7 @@ TEST(Release, AConflictIsReportedBeforeAnythingIsWritten) {
 TEST(Leaks, SecretFilesAreFoundInTheHistoryEvenWithTheSolution) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1, .solutions = 1});
+
   Words expected;
   for (const std::string file :
        {"graders/stage1-first/sums/alternatives.md", "graders/stage1-first/sums/mutants.md",
@@ -253,8 +266,10 @@ TEST(Leaks, SecretFilesAreFoundInTheHistoryEvenWithTheSolution) {
     write_with_folders(fixture.course() / file, "");
     expected.push_back(file + " is only for the staff");
   }
+
   ReleaseFixture::commit(fixture.course());
   Git(fixture.course())({"revert", "--no-edit", "HEAD"});
+
   EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD"), expected);
 }
 
@@ -271,6 +286,7 @@ TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {
   const Words both = {"page.md:3 has a line of stage1-first/reference/sums/answer.cc",
                       "picture.svg:1 has a line of stage1-first/reference/sums/answer.cc"};
   EXPECT_EQ(leaks(), both);
+
   fs::remove(fixture.course() / "page.md");
   ReleaseFixture::commit(fixture.course());
   EXPECT_EQ(leaks(), both);

@@ -21,6 +21,7 @@ TEST(OurPages, NameOnlyCommandsThatWorkInTheirRelease) {
   const lab::Project project(OCTET_ROOT);
   if (lab::has_changes(project.root()))
     GTEST_SKIP() << "commit your changes first, because this test releases the last commit";
+
   const Words term = {"1a", "1b", "2a", "2c", "2d", "3a", "3b", "3e",
                       "4",  "5c", "5e", "6a", "7a", "8j", "8k"};
   const std::regex quoted(R"(`\./lab [^`]*`)");
@@ -55,8 +56,10 @@ TEST(OurTree, ReleasesDrillsOnlyWithTheirSolutionAndNeverTheExam) {
   const lab::Project project(OCTET_ROOT);
   if (lab::has_changes(project.root()))
     GTEST_SKIP() << "commit your changes first, because this test releases the last commit";
+
   const TemporaryFolder tree;
   write_students_tree(project, {.through = 2, .solved_parts = {"2c"}}, tree.path());
+
   Words pools;
   for (const fs::path& file : fs::recursive_directory_iterator(tree.path())) {
     if (file.filename() == "drills.yaml" || file.filename() == "exam.yaml")
@@ -82,6 +85,7 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
                    .hidden_tests = {"Sums.Hard"},
                    .left_out = {"1b", "2"},
                    .deadlines = "soon\n"});
+
   EXPECT_EQ(fixture.text("deadlines.txt"), "soon\n");
   const auto count_files = [&] {
     return std::ranges::count_if(Words{"stage1-first/lessons/1b-products/README.md",
@@ -89,6 +93,7 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
                                        "graders/stage1-first/products/products_test.cc"},
                                  [&](const std::string& file) { return fixture.has(file); });
   };
+
   EXPECT_EQ(count_files(), 0);
   EXPECT_TRUE(fixture.has("stage1-first/starter/products/times.h"));
   EXPECT_TRUE(fixture.has("stage1-first/lessons/1a-sums/tour.js"));
@@ -100,6 +105,7 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
       readme.starts_with("| [1a](lessons/1a-sums/README.md) |\n\nYour course leaves out 1b,"))
       << readme;
   EXPECT_TRUE(readme.ends_with("\n\nSee part\n1b [not assigned].\n")) << readme;
+
   EXPECT_EQ(last_contents(fixture.course()).left_out, (Words{"1b", "2"}));
   EXPECT_EQ(last_contents(fixture.course()).hidden_tests, Words{"Sums.Hard"});
 
@@ -113,10 +119,12 @@ TEST(LeftOut, APartIsSolvedOnlyOnRequest) {
   fixture.write("stage1-first/reference/README.md",
                 "<!-- needs 1b. -->\n- [1a S](#1a-s)\n- [1b P](#1b-p)\n## 1b P\nb\n## 1a S\n");
   fixture.add_products();
+
   fixture.release({.through = 1, .solutions = 1, .left_out = {"1b"}});
   EXPECT_FALSE(fixture.has("stage1-first/reference/products"));
   EXPECT_EQ(fixture.text("stage1-first/reference/README.md"),
             "> **Your course leaves out part 1b**.\n- [1a S](#1a-s)\n## 1a S\n");
+
   merge(fixture.course(), fixture.draft({.through = 1, .solved_parts = {"1b"}}));
   EXPECT_TRUE(fixture.has("stage1-first/reference/products"));
   EXPECT_EQ(last_contents(fixture.course()).solved_parts, Words{"1b"});
@@ -131,6 +139,7 @@ TEST(LeftOut, AStageStaysOnlyAsCodeThatALaterOneNeeds) {
 
   fixture.write("stage2-second/api/powers.h", "#include \"stage1-first/api/sums.h\"\n");
   fixture.commit();
+
   merge(fixture.course(), fixture.draft({.through = 2, .left_out = {"1"}}));
   EXPECT_TRUE(fixture.has("stage1-first/starter"));
   for (const char* file :
