@@ -10,6 +10,7 @@
 #include <map>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/grading/grader_version.h"
@@ -81,7 +82,7 @@ void claim_for_term(const fs::path& folder, const plan::Course& course) {
   fs::create_directories(folder);
   for (const auto& entry : fs::directory_iterator(folder)) {
     const std::string name = entry.path().filename();
-    if (std::ranges::count(course.assignments, name, &plan::Assignment::name) > 0) continue;
+    if (contains(course.assignments, name, &plan::Assignment::name)) continue;
     if (fs::exists(folder / "reasons.csv")) break;
     throw lab::Failure(
         fmt::format("{} contains unrelated files; choose a new folder", folder.string()));
@@ -159,7 +160,10 @@ class ClassRun {
   void grade() const {
     const std::vector<Task> tasks = ungraded_tasks();
     if (tasks.empty()) return;
-    if (job_.delegate) return job_.delegate();
+    if (job_.delegate) {
+      job_.delegate();
+      return;
+    }
 
     const lab::SubmissionCompiler compiler(project_, stage_, job_.is_sealed);
     if (job_.is_sealed) {
@@ -353,7 +357,10 @@ void grade_class(const lab::Project& project, const Job& job) {
   ClassRun run(project, job);
   run.record();
   if (interrupt.is_pending()) return;
-  if (job.snapshot_only) return run.report_snapshot();
+  if (job.snapshot_only) {
+    run.report_snapshot();
+    return;
+  }
 
   run.open_records();
   if (!interrupt.is_pending()) run.grade();

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "graders/harness/random.h"
+#include "runtime/contains.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::exam {
@@ -44,11 +45,11 @@ bool Deck::complete(Cards& hand) const {
 
 bool Deck::fits(std::size_t card, const Cards& hand) const {
   const auto shares_code = [&](std::size_t other) {
-    return std::ranges::count(pool_[card].part.links, pool_[other].part.folder) > 0 ||
-           std::ranges::count(pool_[other].part.links, pool_[card].part.folder) > 0;
+    return contains(pool_[card].part.links, pool_[other].part.folder) ||
+           contains(pool_[other].part.links, pool_[card].part.folder);
   };
   return pool_[card].drill.difficulty == drill::difficulties[hand.size()] &&
-         std::ranges::count(previous_hand_, card) == 0 && std::ranges::none_of(hand, shares_code);
+         !contains(previous_hand_, card) && std::ranges::none_of(hand, shares_code);
 }
 
 }  // namespace octet::exam

@@ -156,7 +156,8 @@ void remove_unused_helpers(const fs::path& tree, const lab::StageFolder& stage) 
     if (!std::ranges::all_of(includers[header], is_own)) continue;
     for (const fs::path& file : includers[header]) fs::remove(file);
     fs::remove(header);
-    return remove_unused_helpers(tree, stage);  // the removal can orphan more helpers
+    remove_unused_helpers(tree, stage);  // the removal can orphan more helpers
+    return;
   }
 }
 

@@ -8,6 +8,7 @@
 #include <set>
 #include <unordered_map>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/release/git.h"
 #include "tools/shared/project/release_list.h"
@@ -65,7 +66,7 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
       if (file.extension() == ".md") continue;  // walkthroughs only quote the sources
       if (*file.lexically_relative(folder).begin() == "tests") continue;
       const std::string name = file.lexically_relative(project.root());
-      SolutionLines& lines = std::ranges::count(released, name) > 0 ? given : unless_released;
+      SolutionLines& lines = contains(released, name) ? given : unless_released;
       for (const std::string& text : lab::lines_of(read_file(file))) {
         const std::string line = normalized(text, file);
         if (line.size() < min_distinctive_length || line.starts_with("#include")) continue;

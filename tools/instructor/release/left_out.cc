@@ -61,7 +61,11 @@ void leave_out_parts(const fs::path& tree, const lab::StageFolder& stage) {
   const fs::path folder = tree / stage.folder.filename();
   remove_tests_of_left_out(tree, stage);
   for (const lab::Part& part : stage.left_out) fs::remove_all(folder / part.lesson());
-  if (!stage.parts.empty()) return shorten_tables(folder / "README.md", stage);
+  if (!stage.parts.empty()) {
+    shorten_tables(folder / "README.md", stage);
+    return;
+  }
+
   // No part is left, so we remove all pages. The launcher and texts.h treat a stage without a
   // README.md as a build dependency only.
   for (const fs::path& page : lab::tree_files(folder, {".md"})) fs::remove(page);

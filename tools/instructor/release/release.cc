@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/exam/exam.h"
 #include "tools/instructor/release/hidden_tests.h"
@@ -44,7 +45,7 @@ struct Options {
 std::vector<std::string> with_words(std::vector<std::string> words,
                                     const std::vector<std::string>& more) {
   for (const std::string& word : more) {
-    if (std::ranges::count(words, word) == 0) words.push_back(word);
+    if (!contains(words, word)) words.push_back(word);
   }
   return words;
 }

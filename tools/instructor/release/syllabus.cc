@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "tools/instructor/release/hand_in_page.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/system/errors.h"
@@ -35,8 +36,8 @@ void add_with_needs(const Stages& stages, const lab::Part& part, Reference refer
     const bool is_plain = reference == Reference::plain && exists(plain_reference(stage));
     for (const lab::Part& other : stage.compiled_parts()) {
       const bool is_linked =
-          std::ranges::count(part.links, other.folder) > 0 && (other.on_main_path || !is_plain);
-      if (is_linked || std::ranges::count(part.needs, other.id) > 0)
+          contains(part.links, other.folder) && (other.on_main_path || !is_plain);
+      if (is_linked || contains(part.needs, other.id))
         add_with_needs(stages, other, reference, ids);
     }
   }
@@ -122,7 +123,7 @@ std::set<std::string> solved_parts(const Stages& stages, const Contents& content
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.compiled_parts()) {
       if (has_part(contents, part.id)) add_with_needs(stages, part, Reference::plain, needed);
-      if (std::ranges::count(contents.solved_parts, part.id))
+      if (contains(contents.solved_parts, part.id))
         add_with_needs(stages, part, Reference::plain, solved);
     }
   }

@@ -1,6 +1,7 @@
 #include "tools/instructor/release/texts.h"
 
 #include <algorithm>
+#include <optional>
 #include <regex>
 #include <set>
 #include <utility>
@@ -84,25 +85,39 @@ std::string with_own_solution(const std::string& line, const fs::path& tree, con
   return has_ours ? line : std::regex_replace(line, demo, "$1");
 }
 
+constexpr std::string_view needs_mark = "<!-- needs ";
+
+/// Turns a line such as "<!-- needs 1c, which this demo runs. -->" into a notice, unless the tree
+/// has that part.
+std::optional<std::string> notice_for(std::string line, const fs::path& tree,
+                                      const Stages& stages) {
+  constexpr std::string_view end_mark = " -->";
+  constexpr std::size_t id_length = 2;
+  line.erase(0, needs_mark.size());
+  line.resize(line.size() - end_mark.size());
+
+  const std::string part = line.substr(0, id_length);
+  if (has_all("plan --only " + part, tree, stages)) return std::nullopt;
+  return "> **Your course leaves out part " + part + "**" + line.substr(id_length);
+}
+
 /// Processes the HTML comment directives described in texts.h.
 Lines visible_lines(const Lines& lines, const fs::path& tree, const Stages& stages) {
+  constexpr std::string_view stage_mark = "<!-- stage ";
   Lines kept;
   std::string hidden_until;
+
   for (const std::string& line : lines) {
-    const bool is_stage = line.starts_with("<!-- stage ");
     if (!hidden_until.empty()) {
       if (line == hidden_until) hidden_until.clear();
     } else if (line == "<!-- staff -->") {
       hidden_until = "<!-- /staff -->";
-    } else if (line.starts_with("<!-- needs ")) {
-      const std::string part = line.substr(11, 2);
-      if (has_all("plan --only " + part, tree, stages)) continue;
-      kept.push_back("> **Your course leaves out part " + part + "**" +
-                     line.substr(13, line.size() - 17));
-    } else if (is_stage && !released_stage(tree, stages, std::stoi(line.substr(11)))) {
-      hidden_until = "<!-- /stage -->";
-    } else if (!is_stage && line != "<!-- /stage -->" && line != "<!-- students" &&
-               line != "students -->") {
+    } else if (line.starts_with(needs_mark)) {
+      if (const auto notice = notice_for(line, tree, stages)) kept.push_back(*notice);
+    } else if (line.starts_with(stage_mark)) {
+      const int number = std::stoi(line.substr(stage_mark.size()));
+      if (!released_stage(tree, stages, number)) hidden_until = "<!-- /stage -->";
+    } else if (line != "<!-- /stage -->" && line != "<!-- students" && line != "students -->") {
       kept.push_back(with_own_solution(line, tree, stages));
     }
   }

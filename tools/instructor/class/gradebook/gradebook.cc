@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <tuple>
 
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/gradebook/versions.h"
@@ -25,6 +24,15 @@ std::string cause_of_zero(const GradebookEntry& entry) {
   const std::string cause = score.problem.empty() ? "no test passes" : score.problem;
   return fmt::format("{}", fmt::join(lab::lines_of(cause + '\n' + score.remarks), "; "));
 }
+
+/// Orders the versions that earn points, with the best one last.
+struct Rank {
+  double points = 0;   // after any penalty
+  int days_early = 0;  // negative for late work
+  bool is_verified = false;
+
+  auto operator<=>(const Rank&) const = default;
+};
 
 /// Applies the course policy to one student's work on one assignment.
 class Policy {
@@ -158,18 +166,17 @@ class Policy {
   /// Selects the version with the most points, preferring fewer late days and then a verified date.
   /// If no version passes any test, the latest one gives the most useful feedback.
   GradebookEntry best_version(int free_days) const {
-    using Rank = std::optional<std::tuple<double, int, bool>>;
     GradebookEntry best{
         .points = 0,
         .rule = work_.versions.empty() ? "nothing was submitted" : "we saw no work in time"};
-    Rank best_rank;
+    std::optional<Rank> best_rank;
 
     for (const Version& version : work_.versions) {
       if (!counts(version)) continue;
       const GradebookEntry entry = entry_for(version, free_days);
-      Rank rank;
+      std::optional<Rank> rank;
       if (entry.score->points > 0)
-        rank.emplace(*entry.points, -*late_days_of(version), !needs_acceptance(version));
+        rank = Rank{*entry.points, -*late_days_of(version), !needs_acceptance(version)};
       if (rank < best_rank) continue;
       best = entry;
       best_rank = rank;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/submissions/contained.h"
@@ -80,7 +81,7 @@ void RecordsFolder::add(const std::string& assignment, const std::vector<Student
       record.problem = *error;
     for (const std::string& remote : student.remotes) {
       records.repositories.try_emplace(remote);
-      if (std::ranges::count(remotes, remote) == 0) remotes.push_back(remote);
+      if (!contains(remotes, remote)) remotes.push_back(remote);
     }
   }
 
@@ -172,9 +173,7 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
   }
 
   // If anything is new, all of this run's uploads move to the end, which keeps their order.
-  const auto is_known = [&](const Upload& each) {
-    return std::ranges::count(record.uploads, each);
-  };
+  const auto is_known = [&](const Upload& each) { return contains(record.uploads, each); };
   if (std::ranges::all_of(uploads, is_known)) return;
   for (const Upload& upload : uploads) std::erase(record.uploads, upload);
   std::ranges::move(uploads, std::back_inserter(record.uploads));

@@ -38,6 +38,7 @@ int late_days_at(plan::Timestamp time, const TeamWork& work) {
 /// are the times at which we collected the class's work.
 Evidence evidence_for(plan::Timestamp cutoff, plan::Timestamp seen,
                       const plan::Assignment& assignment, const std::set<plan::Timestamp>& runs) {
+  // A scheduled snapshot needs some time to reach every repository (docs/GRADING.md, "Dates").
   constexpr std::chrono::hours grace(1);
   if (seen - grace <= cutoff) return Evidence::observed;
   const auto first = runs.lower_bound(assignment.due);
@@ -58,8 +59,13 @@ void add_commits(const std::string& remote, const plan::Assignment& assignment,
     const auto add = [&](std::size_t i) {
       std::string id = std::to_string(cutoff.time_since_epoch().count()) + " " + remote;
       for (const Branch& branch : snapshots[i].branches) id += " " + branch.commit;
-      work.versions.push_back({id, late_days_at(cutoff, work), evidence(i), remote, i, cutoff});
-      work.versions.back().seen = snapshots[i].time;
+      work.versions.push_back({.id = id,
+                               .late_days = late_days_at(cutoff, work),
+                               .evidence = evidence(i),
+                               .remote = remote,
+                               .snapshot = i,
+                               .cutoff = cutoff,
+                               .seen = snapshots[i].time});
     };
 
     // An earlier snapshot still counts if the next one has lost its commits or can't be trusted.

@@ -6,6 +6,7 @@
 #include <regex>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/shared/project/plain.h"
@@ -27,7 +28,7 @@ std::set<fs::path> grading_folders(const lab::Project& project, const lab::Stage
     if (earlier.number < stage.number)
       folders.insert(graders / earlier.folder.filename());  // for shared test helpers
     for (const lab::Part& part : earlier.compiled_parts()) {
-      if (std::ranges::count(stage.uses, part.id) == 0) continue;
+      if (!contains(stage.uses, part.id)) continue;
       folders.insert(earlier.folder / "api");
       for (const lab::Part& each : earlier.compiled_parts()) {
         const fs::path solution = reference_for(earlier, part) / each.folder;

@@ -45,6 +45,21 @@ std::string picture_of(const lab::TestResult& test) {
   }
 }
 
+/// Adds questions for an oral check, which differ between solutions even if `seed` is the same.
+void add_questions(const lab::Command& grader, const lab::StageFolder& stage,
+                   const Attempt& attempt, std::uint64_t seed, AttemptResults& grade) {
+  constexpr std::uint64_t seed_count = 1'000'000;  // keeps the seed short enough to type
+  for (const auto& [file, text] : attempt.files) seed = mix(seed, text);
+
+  try {
+    grade.questions = quiz::make_questions(grader, stage, grade, seed % seed_count);
+    grade.has_questions = true;
+  } catch (const std::exception& error) {  // keep the score; the next run will retry
+    fmt::print(stderr, "could not generate oral questions for a submission: {}\n",
+               printable(error.what()));
+  }
+}
+
 AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
                                 const lab::StageFolder& stage, const Attempt& attempt,
                                 const GradingOptions& options) {
@@ -78,17 +93,7 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
     grade.fresh.push_back({seed, again.score(), again.failed_tests()});
   }
 
-  if (options.has_questions) {
-    std::uint64_t seed = options.first_fresh;
-    for (const auto& [file, text] : attempt.files) seed = mix(seed, text);
-    try {
-      grade.questions = quiz::make_questions(grader, stage, grade, seed % 1'000'000);
-      grade.has_questions = true;
-    } catch (const std::exception& error) {  // keep the score; the next run will retry
-      fmt::print(stderr, "could not generate oral questions for a submission: {}\n",
-                 printable(error.what()));
-    }
-  }
+  if (options.has_questions) add_questions(grader, stage, attempt, options.first_fresh, grade);
 
   grade.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   return grade;

@@ -43,7 +43,9 @@ void replace_file(const fs::path& file, const std::string& text) {
 }
 
 void replace_json(const fs::path& file, const nlohmann::json& json) {
-  replace_file(file, json.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + '\n');
+  const std::string text = json.dump(/*indent=*/1, ' ', /*ensure_ascii=*/false,
+                                     nlohmann::json::error_handler_t::replace);
+  replace_file(file, text + '\n');
 }
 
 std::string hex_digest(const std::string& text) {

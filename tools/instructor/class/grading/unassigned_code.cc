@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/submission/submission.h"
@@ -17,8 +18,8 @@ std::vector<lab::Part> with_prerequisites(std::vector<lab::Part> parts,
   for (std::size_t i = 0; i < parts.size(); ++i) {
     for (const lab::StageFolder& stage : stages) {
       for (const lab::Part& other : stage.compiled_parts()) {
-        const bool is_new = std::ranges::count(parts, other.id, &lab::Part::id) == 0;
-        if (is_new && std::ranges::count(parts[i].needs, other.id) > 0) parts.push_back(other);
+        const bool is_new = !contains(parts, other.id, &lab::Part::id);
+        if (is_new && contains(parts[i].needs, other.id)) parts.push_back(other);
       }
     }
   }
@@ -30,7 +31,7 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
   const std::vector<lab::Part> required = with_prerequisites(stage.parts, {stage});
   std::vector<std::string> folders;
   for (const lab::Part& part : stage.left_out) {
-    if (std::ranges::count(required, part.id, &lab::Part::id) == 0) folders.push_back(part.folder);
+    if (!contains(required, part.id, &lab::Part::id)) folders.push_back(part.folder);
   }
   return folders;
 }
@@ -106,7 +107,7 @@ std::vector<std::string> released_code(const lab::Project& project, const lab::S
   for (const lab::Part& part : stage.parts) {
     folders.erase(part.folder);
     for (const lab::Part& other : stage.compiled_parts()) {
-      if (std::ranges::count(other.links, part.folder) > 0) folders.erase(other.folder);
+      if (contains(other.links, part.folder)) folders.erase(other.folder);
     }
   }
   for (const lab::StageFolder& each : stages) {

@@ -31,19 +31,21 @@ std::string link_to(const std::string& name) {
 
 /// Draws twelve bars: one for zero, one for each 10% band, and one for full marks.
 std::string histogram(const std::vector<double>& scores, double full) {
-  constexpr int width = 22;
+  constexpr int bars = 12;
+  constexpr int width = 22;  // of one bar
   constexpr int height = 60;
 
-  std::array<std::size_t, 12> columns = {};
+  std::array<std::size_t, bars> columns = {};
   for (const double score : scores) {
     const double share = std::clamp(score / full, 0.0, 1.0);
-    const std::size_t tenth = share >= 1 ? 11 : 1 + static_cast<std::size_t>(10 * share);
+    const std::size_t tenth = share >= 1 ? bars - 1 : 1 + static_cast<std::size_t>(10 * share);
     ++columns[share <= 0 ? 0 : tenth];
   }
 
   const double highest =
       static_cast<double>(std::max<std::size_t>(1, *std::ranges::max_element(columns)));
-  std::string svg = fmt::format("<svg width='{}' height='{}' role='img'>", 12 * width, height + 32);
+  std::string svg =
+      fmt::format("<svg width='{}' height='{}' role='img'>", bars * width, height + 32);
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const double bar_height = height * static_cast<double>(columns[i]) / highest;
     const std::size_t x = i * width;
@@ -57,7 +59,7 @@ std::string histogram(const std::vector<double>& scores, double full) {
   return svg + fmt::format(
                    "<text class='axis' x='2' y='{0}'>none</text><text class='axis' x='{1}' "
                    "y='{0}' text-anchor='end'>all points</text></svg>",
-                   height + 29, 12 * width);
+                   height + 29, bars * width);
 }
 
 /// Summarizes scores, for example "25 points: 3 have all, 2 have some, 1 has none".

@@ -25,18 +25,24 @@ std::string_view normalized(const source::Token& token) {
   return is_operator || keywords.contains(text) ? text : "name";
 }
 
-}  // namespace
-
-void Kgrams::add(std::string code, const Kgrams& given) {
-  for (std::size_t i = 0; i + 1 < code.size(); ++i) {  // undo digraphs and line continuations
+/// Replaces digraphs, carriage returns and line continuations, without moving any other character.
+void undo_disguises(std::string& code) {
+  for (std::size_t i = 0; i + 1 < code.size(); ++i) {
     const std::string_view two(&code[i], 2);
     if (two == "<%" || two == "%>") code.replace(i, 2, "  ");
     if (two == "<:" || two == ":>") code.replace(i, 2, two == "<:" ? "[ " : "] ");
     if (code[i] == '\r') code[i] = '\n';
+
     const std::size_t end = code[i] == '\\' ? code.find_first_not_of(" \t\r", i + 1) : i;
     if (end > i && end < code.size() && code[end] == '\n')
       code[i] = code[end - 1] = code[end] = ' ';
   }
+}
+
+}  // namespace
+
+void Kgrams::add(std::string code, const Kgrams& given) {
+  undo_disguises(code);
 
   std::vector<std::string_view> tokens;
   const std::size_t first = offsets_.size();

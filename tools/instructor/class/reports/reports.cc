@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/grading/grader_version.h"
@@ -46,7 +47,7 @@ void check_decisions(const plan::Course& course, const Records& records, const G
 void warn_of_old_scores(const lab::Project& project, const plan::Course& course,
                         const std::map<std::string, RawScores>& all) {
   for (const auto& [name, scores] : all) {
-    if (std::ranges::count(course.assignments, name, &plan::Assignment::name) == 0) {
+    if (!contains(course.assignments, name, &plan::Assignment::name)) {
       fmt::print(stderr, "{} is no longer in the course file, so its grades don't count\n", name);
     } else if (scores.grader != grader_version(project, course.assignment(name).stage)) {
       fmt::print(stderr, "the tests of {} have changed; to apply them, grade it again\n", name);
@@ -193,8 +194,7 @@ Gradebook write_gradebook(const lab::Project& project, const Job& job, const Raw
   sheet.is_worksheet = job.course.file.empty();
   for (const auto& [platform, table] : tables_for_platforms()) {
     const bool is_stale = fs::exists(job.root / (platform + ".csv"));  // refresh any old export
-    if (is_stale || std::ranges::count(job.formats, platform) > 0)
-      write(platform + ".csv", table(sheet));
+    if (is_stale || contains(job.formats, platform)) write(platform + ".csv", table(sheet));
   }
   return book;
 }

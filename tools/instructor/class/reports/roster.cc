@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <tuple>
 
 #include "tools/shared/jail/jail.h"
 #include "tools/shared/system/files.h"
@@ -27,9 +26,10 @@ bool is_solved_by_majority(const Class& all, const lab::Part& part) {
   return 2 * static_cast<std::size_t>(able) >= all.students.size();
 }
 
-/// Sort key that prefers short counterexamples and ranks failures without one last.
-std::tuple<bool, std::size_t> step_count(const TestResult& test) {
-  return {test.steps.empty(), test.steps.size()};
+/// Whether `one` has the shorter counterexample, where having none counts as longest.
+bool is_better_example(const TestResult& one, const TestResult& other) {
+  if (one.steps.empty()) return false;
+  return other.steps.empty() || one.steps.size() < other.steps.size();
 }
 
 void count_failure(const GradedStudent& student, const TestResult& test, HardTest& hard) {
@@ -40,7 +40,7 @@ void count_failure(const GradedStudent& student, const TestResult& test, HardTes
   }
 
   ++hard.failed;
-  if (hard.result != nullptr && step_count(*hard.result) <= step_count(test)) return;
+  if (hard.result != nullptr && !is_better_example(test, *hard.result)) return;
   hard.example = &student;
   hard.result = &test;
 }

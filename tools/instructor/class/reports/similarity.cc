@@ -85,19 +85,18 @@ Solution indexed(const std::string& author, const lab::SolutionFiles& files,
 /// Returns the strongest match between two solutions. We search for each in the other, so that
 /// padding a copy with extra code doesn't hide it.
 Match best_match(const Solution& one, const Solution& other) {
-  Match best{one.author, other.author, "", 0, "", ""};
+  Match best{.one = one.author, .other = other.author};
   for (const auto& [needle, haystack] : {std::pair(&one, &other), {&other, &one}}) {
     for (const auto& [folder, code] : needle->folders) {
       if (code.size() < min_tokens) continue;
       const Kgrams::Overlap overlap = code.overlap_with(haystack->everything);
       const double share = static_cast<double>(overlap.tokens) / static_cast<double>(code.size());
       if (!is_suspicious(overlap, code.size()) || share <= best.share) continue;
-      best = {one.author,
-              other.author,
-              folder,
-              share,
-              code.excerpt(overlap.begin, overlap.longest),
-              haystack->everything.excerpt(overlap.other_begin, overlap.longest)};
+
+      best.folder = folder;
+      best.share = share;
+      best.passage = code.excerpt(overlap.begin, overlap.longest);
+      best.other_passage = haystack->everything.excerpt(overlap.other_begin, overlap.longest);
       if (needle != &one) std::swap(best.passage, best.other_passage);
     }
   }

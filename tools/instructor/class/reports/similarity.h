@@ -12,9 +12,9 @@ namespace octet::classroom {
 /// Code shared by two solutions, where an empty name denotes the reference.
 struct Match {
   std::string one, other;
-  std::string folder;  // the folder with the greatest overlap
-  double share = 0;    // matching fraction of one author's non-starter code in that folder
-  std::string passage, other_passage;
+  std::string folder = {};  // the folder with the greatest overlap
+  double share = 0;         // matching fraction of one author's non-starter code in that folder
+  std::string passage = {}, other_passage = {};
 };
 
 struct SimilarGroup {

@@ -42,6 +42,45 @@ std::string failed_test(const Class& all, const AttemptResults& results,
       all.stage.number, test.seed, xml_escaped(results.options));
 }
 
+/// Renders the tests that did not pass, grouped into compile errors, failures and unwritten code.
+std::string failures(const Class& all, const AttemptResults& shown) {
+  std::string failed;
+  std::map<std::string, std::string> missing;
+  std::map<std::string, std::set<std::string>> broken;  // part IDs, by compile error
+  for (const lab::TestResult& test : shown.tests) {
+    if (test.passed) continue;
+    if (test.part_state == lab::PartState::broken) {
+      broken[test.first_message()].insert(test.part);
+    } else if (test.missing_code.empty()) {
+      failed += failed_test(all, shown, test);
+    } else {
+      missing[test.missing_code] += " " + test.name;
+    }
+  }
+
+  std::string html;
+  for (const auto& [error, ids] : broken) {
+    html += fmt::format(
+        "<p class='bad'>No tests ran for {} because {}\n", fmt::join(ids, ", "),
+        error == shown.problem ? "of the error above." : "the code " + xml_escaped(error));
+  }
+
+  if (!failed.empty() && !all.stage.uses.empty()) {
+    failed.insert(0,
+                  "<p>We used our solutions to earlier stages. If your course hasn't released "
+                  "them, leave out <code>--on-reference</code> below to use your own.\n");
+  }
+  if (!failed.empty()) html += "<h2>Failed tests</h2>\n" + failed;
+
+  if (!missing.empty()) html += "<h2>Not written yet</h2>\n<table>";
+  for (const auto& [location, tests] : missing) {
+    html += fmt::format("<tr><td><code>{}</code><td class='quiet'>for{}\n", xml_escaped(location),
+                        xml_escaped(tests));
+  }
+  if (!missing.empty()) html += "</table>";
+  return html;
+}
+
 }  // namespace
 
 std::string student_page(const Class& all, const GradedStudent& student) {
@@ -69,40 +108,7 @@ std::string student_page(const Class& all, const GradedStudent& student) {
 
   const std::string remarks = student.student.attempts.back().remarks + shown.fallback;
   if (!remarks.empty()) html += "<h2>Your files</h2><pre>" + xml_escaped(remarks) + "</pre>\n";
-
-  std::string failed;
-  std::map<std::string, std::string> missing;
-  std::map<std::string, std::set<std::string>> broken;  // part IDs, by compile error
-  for (const lab::TestResult& test : shown.tests) {
-    if (test.passed) continue;
-    if (test.part_state == lab::PartState::broken) {
-      broken[test.first_message()].insert(test.part);
-    } else if (test.missing_code.empty()) {
-      failed += failed_test(all, shown, test);
-    } else {
-      missing[test.missing_code] += " " + test.name;
-    }
-  }
-
-  for (const auto& [error, ids] : broken) {
-    html += fmt::format(
-        "<p class='bad'>No tests ran for {} because {}\n", fmt::join(ids, ", "),
-        error == shown.problem ? "of the error above." : "the code " + xml_escaped(error));
-  }
-
-  if (!failed.empty() && !all.stage.uses.empty()) {
-    failed.insert(0,
-                  "<p>We used our solutions to earlier stages. If your course hasn't released "
-                  "them, leave out <code>--on-reference</code> below to use your own.\n");
-  }
-  if (!failed.empty()) html += "<h2>Failed tests</h2>\n" + failed;
-
-  if (!missing.empty()) html += "<h2>Not written yet</h2>\n<table>";
-  for (const auto& [location, tests] : missing) {
-    html += fmt::format("<tr><td><code>{}</code><td class='quiet'>for{}\n", xml_escaped(location),
-                        xml_escaped(tests));
-  }
-  if (!missing.empty()) html += "</table>";
+  html += failures(all, shown);
   return page(fmt::format("{}, stage {}", student.student.name, all.stage.number), html);
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "runtime/contains.h"
 #include "runtime/version.h"
 #include "tools/shared/system/csv_cell.h"
 #include "tools/shared/system/files.h"
@@ -128,7 +129,7 @@ Sheet sheet_of(const Gradebook& book) {
   }
 
   for (const auto& [student, row] : book.rows) {
-    if (std::ranges::count(row.entries, Status::final, &GradebookEntry::status) == 0) continue;
+    if (!contains(row.entries, Status::final, &GradebookEntry::status)) continue;
     for (const GradebookEntry& entry : row.entries)
       sheet.rows[student].push_back(entry.status == Status::final ? cell_of(entry.points) : "");
   }

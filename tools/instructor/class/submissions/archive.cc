@@ -13,6 +13,7 @@
 #include <memory>
 #include <system_error>
 
+#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/text/utf8.h"
 #include "tools/shared/submission/submission.h"
@@ -42,8 +43,7 @@ void check_archive(int result, archive* reader) {
 bool is_generated(const fs::path& file) {
   constexpr std::string_view objects[] = {".a", ".gch", ".o", ".obj", ".so"};
   const std::string ending = file.extension();
-  return std::ranges::any_of(file, lab::is_tool_artifact) ||
-         std::ranges::count(objects, ending) > 0;
+  return std::ranges::any_of(file, lab::is_tool_artifact) || contains(objects, ending);
 }
 
 /// Returns the relative path to extract to, or an empty path if the entry is generated, isn't a

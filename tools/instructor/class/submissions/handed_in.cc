@@ -8,8 +8,8 @@
 #include <optional>
 #include <regex>
 #include <system_error>
-#include <tuple>
 
+#include "runtime/contains.h"
 #include "runtime/support/open_without_links.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
@@ -105,40 +105,56 @@ std::string student_name(std::string name) {
   return truncated_name(printable_line(name));
 }
 
-/// Fields parsed from a platform's name for an upload. Canvas uses leeann_LATE_12345_678910_stage2,
-/// with the student's name and ID followed by a file ID that changes on each attempt. Moodle uses
-/// "Ann Lee_12345_assignsubmission_file_", with onlinetext instead of file for text entries. We
-/// take the first ID in the name because students control the rest.
-struct UploadName {
-  std::string student;  // name and ID, such as "leeann (12345)"
-  // Canvas's file ID, such as "678910", which is higher for later uploads. Moodle has none, so we
-  // use "file" for its files and "" for its text entries, which makes us prefer the files.
-  std::string number;
-  // A name for the student that is the same in every assignment. For Moodle it omits the ID, which
-  // changes.
-  std::string lasting_name;
-  bool is_marked_late;
+/// Orders one student's uploads, so that the one to grade comes last.
+struct UploadOrder {
+  bool is_archive = false;
+  bool is_file = false;  // as opposed to one of Moodle's text entries
+  /// Canvas's file ID, which is higher for later uploads. Students can make it arbitrarily long, so
+  /// we compare the lengths and then the digits instead of converting it.
+  std::size_t id_length = 0;
+  std::string id = {};
+
+  auto operator<=>(const UploadOrder&) const = default;
 };
 
+/// Fields parsed from a platform's name for an upload.
+struct UploadName {
+  std::string student;  // name and ID, such as "leeann (12345)"
+  /// A name that is the same in every assignment. For Moodle it omits the ID, which changes.
+  std::string lasting_name;
+  UploadOrder order = {};
+  bool is_marked_late = false;
+};
+
+/// Canvas uses leeann_LATE_12345_678910_stage2, with the student's name and ID followed by a file
+/// ID that changes on each attempt. Moodle uses "Ann Lee_12345_assignsubmission_file_", with
+/// onlinetext instead of file for text entries. We take the first ID in the name because students
+/// control the rest.
 std::optional<UploadName> upload_of(const std::string& name, bool is_folder) {
   static const std::regex pattern(
       R"((.+?)(_LATE|_late)?_(\d+)_(?:(\d+)_.+|assignsubmission_(file)?.*))");
+  enum Group { full_name = 1, late_mark, student_id, canvas_file_id, moodle_file };
   std::smatch found;
   if (!std::regex_match(name, found, pattern)) return std::nullopt;
-  if (is_folder && found[4].matched) return std::nullopt;  // Canvas exports only files
-  const std::string student = fmt::format("{} ({})", found.str(1), found.str(3));
-  return UploadName{student, found.str(4) + found.str(5), found[4].matched ? student : found.str(1),
-                    found[2].matched};
+
+  const bool is_canvas = found[canvas_file_id].matched;
+  if (is_folder && is_canvas) return std::nullopt;  // Canvas exports only files
+
+  const std::string student = fmt::format("{} ({})", found.str(full_name), found.str(student_id));
+  const std::string file_id = found.str(canvas_file_id);
+  return UploadName{.student = student,
+                    .lasting_name = is_canvas ? student : found.str(full_name),
+                    .order = {.is_file = is_canvas || found[moodle_file].matched,
+                              .id_length = file_id.size(),
+                              .id = file_id},
+                    .is_marked_late = found[late_mark].matched};
 }
 
-/// One student's uploads, ordered so that the one to grade comes last. The key holds whether the
-/// upload is an archive, the length of its file ID, and the ID. Comparing lengths first sorts the
-/// IDs numerically.
-using Uploads = std::map<std::tuple<bool, std::size_t, std::string>, Source>;
+using Uploads = std::map<UploadOrder, Source>;
 
 Source last_of(const Uploads& uploads) {
   const Source& last = uploads.rbegin()->second;
-  for (const auto& [number, source] : uploads) {
+  for (const auto& [order, source] : uploads) {
     if (source.from == last.from) continue;
     fmt::print(stderr, "ignoring {} in favor of {}\n", printable(source.from),
                printable(last.from));
@@ -170,7 +186,7 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
     const bool is_folder = !is_link && entry.is_directory();
     const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
     Source source{student_name(is_packed ? name_of_archive(path) : name), path};
-    const auto upload = upload_of(source.student, is_folder);
+    std::optional<UploadName> upload = upload_of(source.student, is_folder);
     if (!is_folder && !is_packed) {
       source.problem =
           printable(path.string()) + " is not a submission: expected a folder or a zip file";
@@ -183,7 +199,8 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
     } else if (upload) {
       source.student = is_of_course ? upload->lasting_name : upload->student;
       source.is_marked_late = upload->is_marked_late;
-      uploads[upload->student][{is_packed, upload->number.size(), upload->number}] = source;
+      upload->order.is_archive = is_packed;
+      uploads[upload->student][upload->order] = source;
     } else {
       sources.push_back(source);
     }
@@ -214,7 +231,7 @@ plan::Timestamp download_time(const fs::path& source) {
 void check_is_class(const std::vector<Source>& sources, const fs::path& of,
                     const lab::StageFolder& stage) {
   const auto has_name_of_part = [&](const Source& source) {
-    return std::ranges::count(stage.parts, source.student, &lab::Part::folder) > 0;
+    return contains(stage.parts, source.student, &lab::Part::folder);
   };
   const bool are_minority =
       2 * std::ranges::count_if(sources, has_name_of_part) < std::ssize(sources);
@@ -243,6 +260,43 @@ void check_names(std::vector<Source>& sources, const fs::path& of) {
     if (origins.emplace(source.student, source.from).second) continue;
     throw lab::Failure(fmt::format("two submissions are named {}: {} and {}; rename one of them",
                                    source.student, origins.at(source.student), source.from));
+  }
+}
+
+using Students = std::map<std::string, Student>;
+
+void add_repositories(const fs::path& list, Students& students) {
+  std::vector<Source> found = sources_in_list(list);
+  check_names(found, list);
+  for (const Source& each : found) students[each.student].remotes.insert(each.from);
+}
+
+/// Adds an attempt for each student in `source`, which is a folder or an archive of the whole
+/// class.
+void add_uploads(const fs::path& source, const lab::StageFolder& stage, bool is_of_course,
+                 Students& students) {
+  const TemporaryFolder scratch;
+  const bool is_folder = fs::is_directory(source);
+  if (!is_folder) {
+    Quota quota = class_quota;
+    unpack_archive(Descriptor(open(source.c_str(), O_RDONLY | O_CLOEXEC)), scratch.path(), quota);
+  }
+
+  const fs::path folder = folder_of_students(is_folder ? source : scratch.path(), stage);
+  std::vector<Source> found = sources_in_folder(folder, is_of_course);
+  check_is_class(found, source, stage);
+  check_names(found, source);
+
+  std::vector<Attempt> attempts(found.size());
+  lab::parallel_for(found.size(), [&](std::size_t i) {
+    if (!lab::DelayedInterrupt::is_pending()) attempts[i] = read_upload(stage, found[i]);
+  });
+
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    Student& student = students[found[i].student];
+    student.team.merge(found[i].team);
+    student.attempts.push_back(std::move(attempts[i]));
+    student.collected = std::max(student.collected, download_time(source));
   }
 }
 
@@ -287,37 +341,17 @@ Attempt read_attempt(const lab::StageFolder& stage,
 
 std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector<fs::path>& sources,
                                 bool is_of_course) {
-  std::map<std::string, Student> students;
+  Students students;
   for (const fs::path& source : sources) {
     if (!fs::exists(source)) throw lab::Failure(fmt::format("there is no {}", source.string()));
     if (has_results(source)) {
       throw lab::Failure(fmt::format("{} contains results, not submissions", source.string()));
     }
-    const TemporaryFolder scratch;
-    const bool is_folder = fs::is_directory(source);
-    const bool is_list = !is_folder && !is_archive(source);
-    Quota quota = class_quota;
-    if (!is_folder && !is_list)
-      unpack_archive(Descriptor(open(source.c_str(), O_RDONLY | O_CLOEXEC)), scratch.path(), quota);
-    std::vector<Source> found =
-        is_list ? sources_in_list(source)
-                : sources_in_folder(folder_of_students(is_folder ? source : scratch.path(), stage),
-                                    is_of_course);
-    if (!is_list) check_is_class(found, source, stage);
-    check_names(found, source);
-    if (is_list) {
-      for (const Source& each : found) students[each.student].remotes.insert(each.from);
-      continue;
-    }
-    std::vector<Attempt> attempts(found.size());
-    lab::parallel_for(found.size(), [&](std::size_t i) {
-      if (!lab::DelayedInterrupt::is_pending()) attempts[i] = read_upload(stage, found[i]);
-    });
-    for (std::size_t i = 0; i < found.size(); ++i) {
-      Student& student = students[found[i].student];
-      student.team.merge(found[i].team);
-      student.attempts.push_back(std::move(attempts[i]));
-      student.collected = std::max(student.collected, download_time(source));
+
+    if (fs::is_directory(source) || is_archive(source)) {
+      add_uploads(source, stage, is_of_course, students);
+    } else {
+      add_repositories(source, students);
     }
   }
 

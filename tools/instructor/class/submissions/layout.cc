@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
@@ -58,7 +59,7 @@ bool has_uploads(const fs::path& folder, const lab::StageFolder& stage) {
 
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage) {
   return name == "starter" || name == stage.folder.filename() ||
-         std::ranges::count(stage.parts, name, &lab::Part::folder) > 0;
+         contains(stage.parts, name, &lab::Part::folder);
 }
 
 std::set<std::string> conflicting_solutions(const fs::path& submission,

@@ -2,6 +2,7 @@
 
 #include <climits>
 
+#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "tools/instructor/class/gradebook/gradebook.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
@@ -58,7 +59,7 @@ struct Model {
       const bool is_doubted =
           fetched > 24 * (day + 1) &&
           time_of(fetched) > time_of(*runs.lower_bound(24 * (due_day + 1))) + std::chrono::hours(1);
-      if (is_doubted || !std::ranges::count(history, last.id, &ModelCommit::id))
+      if (is_doubted || !contains(history, last.id, &ModelCommit::id))
         proven = std::max(proven, last.points);
 
       last = {};
@@ -153,6 +154,7 @@ plan::Course course_of(const Model& model, const lab::StageFolder& stage) {
 }
 
 enum class Run { complete, interrupted, machine_fault, from_scratch };
+enum class Decision { deadline, extension, team, late_policy, mail, accept };
 
 /// Backend that stores the records in memory and fakes git and the grader.
 class StubbedTerm {
@@ -178,7 +180,7 @@ class StubbedTerm {
       if (unreachable.contains(student)) continue;
       std::vector<Snapshot>& all = records_.repositories[student].snapshots;
       const int old = std::stoi(all.empty() ? tips_[student] : all.back().branches[0].commit);
-      const bool is_kept = std::ranges::count(histories_[tips_[student]], old, &ModelCommit::id);
+      const bool is_kept = contains(histories_[tips_[student]], old, &ModelCommit::id);
       all.push_back({now, {{"main", tips_[student]}}, !is_kept});
     }
 
@@ -187,7 +189,7 @@ class StubbedTerm {
     for (const std::string& student : everybody) {
       for (const Version& version : work_of(student, course.assignment(name), records_).versions) {
         RawScore& score =
-            scores_[name].versions.emplace(version.id, RawScore{0, false}).first->second;
+            scores_[name].versions.emplace(version.id, RawScore{.has_result = false}).first->second;
         if (!score.has_result && how != Run::machine_fault) score = score_of(version);
       }
     }
@@ -241,7 +243,11 @@ class RealTerm {
     for (const std::string& each : unreachable)
       fs::rename(term_.path(each), term_.path(each + "~"));
     try {
-      how == Run::machine_fault ? grade_class(term_.project(), job) : term_.grade(job);
+      if (how == Run::machine_fault) {
+        grade_class(term_.project(), job);
+      } else {
+        term_.grade(job);
+      }
     } catch (const lab::Failure&) {
       if (how != Run::machine_fault && unreachable.empty()) throw;
     }
@@ -273,7 +279,7 @@ class RandomTerm {
       : backend_(term), stage_(term.project().stage("1")), random_(seed, "term") {}
 
   void play() {
-    for (const std::string& student : everybody) push(student, false);
+    for (const std::string& student : everybody) push(student, /*amends=*/false);
     grade_everything(Run::complete);
 
     while (model_.hour < 16 * 24 && !testing::Test::HasFailure()) {
@@ -295,29 +301,55 @@ class RandomTerm {
 
   void step(const std::string& student) {
     const std::string name = below(2) == 0 ? "a" : "b";
-    Model::Homework& work = model_.homework.at(name);
     if (below(2) == 0) model_.hour += 24 - model_.hour % 24;  // cron runs at midnight
     if (!model_.unreachable.erase(student) && below(3) == 0) model_.unreachable.insert(student);
 
     const int event = below(13);
-    if (event < 6) return run(name, {student, everybody[below(3)]}, static_cast<Run>(event % 3));
-    if (event == 6) return grade_everything(Run::complete);
-
-    promised_.clear();  // the remaining events are staff decisions, which can change final grades
-    if (event == 7) work.due_day = 3 + below(6);
-    if (event == 8) work.extra_days[student] = below(7);
-    if (event == 9) work.team = {student, everybody[below(3)]};
-    if (event == 10) {
-      model_.max_days = below(5);
-      model_.free_days = below(4);
-      model_.penalty = 10 * below(5);
+    if (event < 6) {
+      run(name, {student, everybody[below(3)]}, static_cast<Run>(event % 3));
+    } else if (event == 6) {
+      grade_everything(Run::complete);
+    } else {
+      promised_.clear();  // a decision by the staff can change final grades
+      decide(static_cast<Decision>(event - 7), student, name);
     }
-    if (event == 12) model_.accepted.insert(model_.fetches[student].back().second.back().hash);
+  }
 
-    if (event != 11 || !work.mailed_by.empty()) return;
+  void decide(Decision decision, const std::string& student, const std::string& name) {
+    Model::Homework& work = model_.homework.at(name);
+    switch (decision) {
+      case Decision::deadline:
+        work.due_day = 3 + below(6);
+        break;
+      case Decision::extension:
+        work.extra_days[student] = below(7);
+        break;
+      case Decision::team:
+        work.team = {student, everybody[below(3)]};
+        break;
+
+      case Decision::late_policy:
+        model_.max_days = below(5);
+        model_.free_days = below(4);
+        model_.penalty = 10 * below(5);
+        break;
+      case Decision::mail:
+        if (work.mailed_by.empty()) mail(student, name);
+        break;
+      case Decision::accept:
+        model_.accepted.insert(model_.fetches[student].back().second.back().hash);
+        break;
+    }
+  }
+
+  /// Records an upload, together with a correction that says how late it was.
+  void mail(const std::string& student, const std::string& name) {
+    Model::Homework& work = model_.homework.at(name);
     work.mailed_by = student;
     work.mailed_days = below(5);
-    backend_.mail(student, name, work.mailed_points = 1 + below(40));
+    work.mailed_points = 1 + below(40);
+
+    backend_.mail(student, name, work.mailed_points);
     run(name, {student}, Run::interrupted);
   }
 

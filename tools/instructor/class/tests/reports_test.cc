@@ -12,20 +12,22 @@ namespace {
 
 TEST(ResultsFolder, GradesAreKeyedByFilesAndGraderVersion) {
   const Fixture fixture;
-  const ResultsFolder results(fixture.path("results"), 1, true);
+  const ResultsFolder results(fixture.path("results"), 1, /*is_sealed=*/true);
   const Attempt attempt{.files = {{source, "// 1"}}};
   results.save(attempt, {}, scoring(7));
   EXPECT_EQ(results.find(attempt, {}).value().score(), 7);
   EXPECT_FALSE(results.find({.files = {{source, "// 2"}}}, {}));
   EXPECT_FALSE(results.find(attempt, {.fresh = 3}));
-  EXPECT_FALSE(ResultsFolder(fixture.path("results"), 1, true, "new grader").find(attempt, {}));
+  EXPECT_FALSE(ResultsFolder(fixture.path("results"), 1, /*is_sealed=*/true, "new grader")
+                   .find(attempt, {}));
 }
 
 TEST(ResultsFolder, FeedbackOutlivesAnUpdate) {
   const Fixture fixture;
   Attempt attempt{.files = {{source, "// 1"}, {"given.h", "// old"}}, .own = {source}};
-  ResultsFolder(fixture.path("results"), 1, true).save(attempt, {.tests = {"A.One"}}, scoring(7));
-  const ResultsFolder updated(fixture.path("results"), 1, true, "new grader");
+  ResultsFolder(fixture.path("results"), 1, /*is_sealed=*/true)
+      .save(attempt, {.tests = {"A.One"}}, scoring(7));
+  const ResultsFolder updated(fixture.path("results"), 1, /*is_sealed=*/true, "new grader");
   attempt.files["given.h"] = "// new";
   EXPECT_TRUE(updated.find(attempt, {.tests = {"A.One", "A.New"}}));
   attempt.files[source] = "// 2";
@@ -34,15 +36,15 @@ TEST(ResultsFolder, FeedbackOutlivesAnUpdate) {
 
 TEST(ResultsFolder, OtherFilesAreNotReplaced) {
   const Fixture fixture;
-  ResultsFolder(fixture.path("results"), 1, true).save({}, {}, scoring(7));
-  EXPECT_THROW(ResultsFolder(fixture.path("results"), 2, true), lab::Failure);
+  ResultsFolder(fixture.path("results"), 1, /*is_sealed=*/true).save({}, {}, scoring(7));
+  EXPECT_THROW(ResultsFolder(fixture.path("results"), 2, /*is_sealed=*/true), lab::Failure);
   write_with_folders(fixture.path("thesis/chapter1.txt"), "x");
-  EXPECT_THROW(ResultsFolder(fixture.path("thesis"), 1, true), lab::Failure);
+  EXPECT_THROW(ResultsFolder(fixture.path("thesis"), 1, /*is_sealed=*/true), lab::Failure);
 }
 
 TEST(Reports, OnlyTheStaffsSheetHasTheAnswers) {
   const Fixture fixture;
-  const ResultsFolder results(fixture.path("results"), 1, true);
+  const ResultsFolder results(fixture.path("results"), 1, /*is_sealed=*/true);
   Class all{.stage = fixture.stage(), .students = {graded("ann", ""), graded("bob", "")}};
   all.students[0].grades[0].questions = {{"1a", "Why?", "Because.", ""}};
   write_pages(all, results);
@@ -109,7 +111,8 @@ TEST(Tables, CanvasFindsStudentsByNumberOrLogin) {
 }
 
 TEST(Tables, MoodleFindsStudentsByNumber) {
-  const Sheet sheet{{}, {{"Ann Lee (17)", {"0"}}, {"bob@example.org", {"0"}}}, true};
+  const Sheet sheet{.rows = {{"Ann Lee (17)", {"0"}}, {"bob@example.org", {"0"}}},
+                    .is_worksheet = true};
   EXPECT_EQ(moodle_table(sheet),
             "Identifier,Full name,Email address,Grade,Last modified (grade)\n"
             "Participant 17,Ann Lee,,0,\n"

@@ -79,7 +79,8 @@ class Term {
   /// Runs the job after saving fake grader results, in which A.Hidden always fails.
   void grade(const Job& job) const {
     const lab::StageFolder& stage = job.assignment.stage;
-    const ResultsFolder results(job.out(), stage.number, false, grader_version(project(), stage));
+    const ResultsFolder results(job.out(), stage.number, /*is_sealed=*/false,
+                                grader_version(project(), stage));
     const std::string id = stage.parts.front().id;
 
     for (const Attempt& attempt : solutions_) {

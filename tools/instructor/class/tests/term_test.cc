@@ -285,7 +285,7 @@ TEST_F(TermTest, AReportThatLosesItsFeedbackIsKept) {
   hiding.tests.visible = {"A.Visible"};
   hiding.tests.hidden = {"A.Hidden"};
 
-  const ResultsFolder results(hiding.out(), 1, false);
+  const ResultsFolder results(hiding.out(), 1, /*is_sealed=*/false);
   const Attempt attempt =
       read_attempt(project().stage("1"), [&](const fs::path&) { return path("ann"); });
   const GradingOptions visible{.tests = hiding.tests.visible};
@@ -340,7 +340,7 @@ TEST_F(TermTest, HandingInAClassmatesRepositoryMakesNoTeam) {
 TEST_F(TermTest, ACompileErrorInAnUnassignedPartIsNoFinalZero) {
   const Job echo = job(job_on(20).course, "echo", {"ann", "bob"}, noon(20));
   const lab::StageFolder& stage = echo.assignment.stage;
-  const ResultsFolder results(echo.out(), 1, false, grader_version(project(), stage));
+  const ResultsFolder results(echo.out(), 1, /*is_sealed=*/false, grader_version(project(), stage));
 
   for (const std::string name : {"ann", "bob"}) {
     const std::string part = name == "ann" ? "1a" : "1b";

@@ -199,7 +199,7 @@ TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
   merge(fixture.course(), draft);
   EXPECT_EQ(fixture.text(starter), "int answer() { YOUR_CODE_HERE; }\n");
 
-  merge(fixture.course(), fixture.draft({.through = 1}, true));
+  merge(fixture.course(), fixture.draft({.through = 1}, /*correct_starters=*/true));
   EXPECT_EQ(fixture.text(starter), "long answer() { YOUR_CODE_HERE; }\n");
 }
 
