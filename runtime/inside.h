@@ -55,6 +55,7 @@ std::vector<typename Inner::Output> forward(Context<Inner>& inner, Context<Outer
   using InnerEffects = Effects<Inner>;
   constexpr const typename Outer::Record* outer_records = nullptr;
   const std::string self = owner<typename Inner::Record>(outer_records);
+
   std::vector<typename Inner::Output> emitted;
   const auto forward_one = [&]<class Effect>(Effect& effect) {
     if constexpr (std::is_same_v<Effect, typename InnerEffects::Send>) {
@@ -76,6 +77,7 @@ std::vector<typename Inner::Output> forward(Context<Inner>& inner, Context<Outer
       emitted.push_back(std::move(effect.output));
     }
   };
+
   for (auto& effect : inner.effects()) std::visit(forward_one, effect);
   return emitted;
 }
@@ -112,6 +114,7 @@ auto start_inside(Node& node, Context<Outer>& ctx,
       own.push_back(*inner);
     }
   }
+
   Context<typename Node::Protocol> inner(ctx.environment());
   node.start(own, inner);
   return detail::forward(inner, ctx);

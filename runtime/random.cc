@@ -11,6 +11,7 @@ std::uint64_t hash_of(std::string_view bytes) {
     hash = mix(hash ^ word);
   }
   if (bytes.empty()) return hash;
+
   std::uint64_t rest = 0;
   for (std::size_t i = 0; i < bytes.size(); ++i) {
     rest |= std::uint64_t{static_cast<unsigned char>(bytes[i])} << 8 * i;

@@ -72,6 +72,7 @@ class Calls {
              call.incarnation == nodes_.incarnation(node);
     });
     if (found == open_.end()) return std::nullopt;
+
     const std::size_t index = *found;
     open_.erase(found);
     calls_[index].end = std::move(how);

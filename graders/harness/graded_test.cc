@@ -18,6 +18,7 @@ void report_violation(const Failed& failed) {
   Report* const test_report = report();
   if (test_report == nullptr || test_report->failures.count > 0)
     return;  // record just the first failure
+
   test_report->property.set(failed.property);
   for (const NodeId node : failed.mentions.nodes) test_report->nodes.add() = node.value;
   for (const std::string& value : failed.mentions.values) test_report->values.add().set(value);
@@ -39,6 +40,7 @@ std::uint64_t seed() {
 
 void log_step(std::string line) {
   if (log_listener) return log_listener(line);
+
   if (report() == nullptr) return;
   report()->steps.add().set(line);
   if (report()->failures.count > 0) ++report()->steps_after_failure;
@@ -69,6 +71,7 @@ void run_body(void (*body)(), const char* file, int line) {
     if (!failure.empty()) ADD_FAILURE_AT(file, line) << failure;
     return;
   }
+
   try {
     body();
     check_marks();

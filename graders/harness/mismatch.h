@@ -16,6 +16,7 @@ std::string mismatch(std::vector<Value> actual, std::vector<Value> expected, con
     expected.erase(found);
     return true;
   });
+
   if (actual.empty() && expected.empty()) return "";
   return "must say " + (expected.empty() ? "nothing more" : "that " + text(expected.front())) +
          (actual.empty() ? ", and does not" : ", but says that " + text(actual.front()));

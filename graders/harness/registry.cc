@@ -62,6 +62,7 @@ std::vector<RegisteredTest> assign_to_parts(const Stage& stage,
                                             const std::vector<GradedTest>& tests) {
   std::multimap<std::string, GradedTest> by_file;  // keeps the order within a file
   for (const GradedTest& test : tests) by_file.emplace(file_stem(test), test);
+
   std::vector<RegisteredTest> registered;
   for (const Part& part : stage.parts) {
     int number = 0;
@@ -78,11 +79,13 @@ void sort_by_steps(std::vector<RegisteredTest>& tests, const std::vector<std::st
   const auto position = [](const std::string& step, const RegisteredTest& test) {
     return ("," + step + ",").find("," + test.name() + ",");
   };
+
   for (RegisteredTest& test : tests) {
     while (test.step < steps.size() && position(steps[test.step], test) == std::string::npos) {
       ++test.step;
     }
   }
+
   std::ranges::stable_sort(tests, {}, [&](const RegisteredTest& test) {
     const bool is_named = test.step < steps.size();
     return std::tuple(test.part, test.step, is_named ? position(steps[test.step], test) : 0);
@@ -108,6 +111,7 @@ std::string find_error(const Stage& stage, const std::vector<GradedTest>& tests)
     if (test.weight <= 0) return fmt::format("the weight of {} is not positive", name);
     if (!names.insert(name).second) return fmt::format("{} is defined twice", name);
   }
+
   for (const Part& part : stage.parts) {
     if (part.hidden_weight > 0) continue;  // this tree lacks some of the tests
     const auto has_match = [&](const std::string& pattern) {
@@ -115,12 +119,14 @@ std::string find_error(const Stage& stage, const std::vector<GradedTest>& tests)
         return has_test(part, test) && RegisteredTest{test}.matches(pattern);
       });
     };
+
     if (!has_match("*")) return fmt::format("part {} has no tests", part.id);
     for (const std::string& pattern : part.safety) {
       if (!is_rule(pattern) && !has_match(pattern))
         return fmt::format("SAFETY {} matches no test of part {}", pattern, part.id);
     }
   }
+
   return {};
 }
 

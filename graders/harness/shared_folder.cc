@@ -47,6 +47,7 @@ void write_file(const fs::path& file, std::string_view bytes) {
 std::optional<std::string> read_shared_file(const fs::path& file) {
   const Descriptor opened = open_without_links("/", file, O_RDONLY);
   if (!is_plain_file(opened)) return std::nullopt;
+
   std::string text;
   std::array<char, 1 << 16> buffer;
   for (;;) {

@@ -22,6 +22,7 @@ Stage parse_stage(const std::string& text) {
   const auto json = nlohmann::json::parse(text);
   Stage stage{.number = json.at("number"), .name = json.at("name"), .parts = {}};
   stage.has_nodes = json.at("nodes") || !json.at("uses").empty();  // the capstone uses Raft nodes
+
   for (const auto& declared : json.at("parts")) {
     if (declared.at("left_out").get<bool>()) continue;
     const std::string id = declared.at("id");

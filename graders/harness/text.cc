@@ -17,6 +17,7 @@ std::string with_sentence_first(const std::string& message) {
            line.starts_with("Value of: ");
   };
   if (!is_comparison(message)) return message;
+
   for (std::size_t end = message.find('\n'); end != std::string::npos;
        end = message.find('\n', end + 1)) {
     const std::string_view rest = std::string_view(message).substr(end + 1);
@@ -95,6 +96,7 @@ std::string plain_message(std::string message) {
     message.erase(end - 1, 1);
     message.erase(at, value + value_begins.size() - at);
   }
+
   while (message.ends_with('\n')) message.pop_back();
   if (message.find("-byte object") != message.npos) message = with_numbers_for_dumps(message);
   static const std::regex address_of_literal("\"\n    Which is: 0x[0-9a-f]{1,16}");

@@ -50,6 +50,7 @@ bool Cluster::start(int id) {
   if (processes_.is_up(name_of(id))) return false;
   failed_.erase(id);
   controls_.erase(id);
+
   // We react only to the first "is ready" line, because a student's code could print another.
   const std::string ready = id == Operator::id
                                 ? "the operator is ready"
@@ -61,12 +62,14 @@ bool Cluster::start(int id) {
     print_from(id, line);
     if (is_ready) connect(id);
   };
+
   const auto on_end = [this, id](const ExitStatus& status) {
     controls_.erase(id);
     published_.erase(id);
     if (status != ExitStatus{}) failed_.insert(id);
     print_from(id, to_sentence(status));
   };
+
   processes_.start(name_of(id), command_of(setup_, id), {io_, on_line, on_end});
   return true;
 }
@@ -86,9 +89,11 @@ void Cluster::connect(int id) {
   asio::error_code error;
   control->connect({asio::ip::address_v4::loopback(), control_port_of(setup_, id)}, error);
   if (error) return print_from(id, "cannot connect to the control port: " + error.message());
+
   controls_[id] = control;
   send(id, "");  // an empty line tells the control port that we are a real client
   asio::co_spawn(io_, listen(id, control), tcp::rethrow);
+
   if (starting_ == 0) return;
   if (--starting_ == 0) print_("Ctrl-C stops");
 }
@@ -167,12 +172,15 @@ bool Cluster::run_node_command(const std::vector<std::string>& words) {
       {"resume", &Cluster::resume}};
   const auto found = commands.find(words[0]);
   if (found == commands.end()) return false;
+
   const int id = parse_id(words[1]);
   if (is_remote(id)) throw CommandError(fmt::format("{} is {}", title_of(id), state_of(id)));
+
   const bool was_up = processes_.is_up(name_of(id));
   if (!(this->*found->second)(id)) {
     throw CommandError(fmt::format("{} is already {}", title_of(id), was_up ? "up" : "down"));
   }
+
   if (words[0] != "restart") print_from(id, words[0] + " done");
   return true;
 }
@@ -193,6 +201,7 @@ void Cluster::view(const std::vector<int>& which) {
 void Cluster::cut(int one, int other) {
   if (one == other) throw CommandError("a node has no link to itself; name two nodes");
   if (network_ != nullptr) return network_->cut(host_of(one), host_of(other));
+
   for (const auto& [id, peer] : {std::pair(one, other), std::pair(other, one)}) {
     if (send(id, fmt::format("cut {}", node_id_of(setup_, peer)))) continue;
     print_from(id, fmt::format("is {}, so it does not know about the cut", state_of(id)));
@@ -213,6 +222,7 @@ void Cluster::input(int id, std::string_view line) {
   line.remove_prefix(line.find("input") + 5);
   line.remove_prefix(line.find(name_of(id)) + name_of(id).size());
   line.remove_prefix(std::min<std::size_t>(1, line.size()));
+
   if (!send(id, "input " + std::string(line))) {
     throw CommandError(fmt::format("{} is {}", title_of(id), state_of(id)));
   }
@@ -225,6 +235,7 @@ int Cluster::parse_id(const std::string& word) const {
     if (word == name_of(other)) return other;
     others = " and " + name_of(other);
   }
+
   const int nodes = setup_.nodes + setup_.spares;
   const int id = to_integer<int>(word).value_or(0);
   if (id < 1 || id > nodes) {

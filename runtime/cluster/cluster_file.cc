@@ -38,11 +38,13 @@ void add_node(ClusterFile& cluster, const std::vector<std::string>& words) {
          fmt::format("write a number from 1 to {} and an address, such as 1 alice.local:7700",
                      max_nodes));
   expect(!nodes.contains(id), fmt::format("node {} is named twice", id));
+
   const net::Address address = net::parse_address(words[1]);
   expect(!is_wildcard(address),
          "name the host that other nodes should connect to, instead of a wildcard address");
   expect(address.port >= min_port && address.port <= max_port,
          fmt::format("choose a port from {} to {}", min_port, max_port));
+
   for (const auto& [other, at] : nodes) {
     expect(at.host != address.host || std::abs(at.port - address.port) >= ports_per_node,
            fmt::format("the port is too close to node {}'s; each node needs {} consecutive ports",
@@ -50,6 +52,7 @@ void add_node(ClusterFile& cluster, const std::vector<std::string>& words) {
     expect(is_loopback(at) == is_loopback(address),
            "other machines cannot reach a node on the loopback; name the host of each node");
   }
+
   nodes[id] = address;
   if (words.size() == 3) add_gateway(cluster.gateway_ids, id, words[2]);
 }
@@ -68,6 +71,7 @@ ClusterFile read_cluster_file(const std::filesystem::path& file) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, error.what()));
     }
   }
+
   const auto& nodes = cluster.addresses;
   if (nodes.size() < 2 || nodes.rbegin()->first != std::ssize(nodes)) {
     throw std::runtime_error(file.string() +

@@ -77,6 +77,7 @@ Words address_options(const Setup& setup, int id) {
                                                     : address_of(setup, other);
     words.push_back(fmt::format("{}={}", other, short_form(address)));
   };
+
   for (int node = 1; node <= setup.nodes; ++node) add(node);
   const std::vector<int> clients = clients_of(setup, id);
   if (!clients.empty()) words.emplace_back("--clients");
@@ -91,6 +92,7 @@ Words serve_options(const Setup& setup, int id) {
   Words words = {"--serve", short_form({setup.serve_host, *port})};
   if (setup.is_open) words.emplace_back("--open");
   if (!setup.controller || !is_split(setup)) return words;
+
   words.emplace_back("--advertise");  // each broker tells clients where the others are
   for (const auto& [node, address] : setup.addresses) {
     words.push_back(
@@ -172,6 +174,7 @@ std::vector<std::uint32_t> certified_ids(const Setup& setup) {
 
 net::Address address_of(const Setup& setup, int id) {
   if (setup.addresses.empty()) return net::loopback(port_of(setup, id));
+
   std::optional<std::string> host;
   if (id == Gateway::id) host = setup.gateway->host;
   if (id == Controller::id) host = setup.controller->host;
@@ -188,6 +191,7 @@ std::uint16_t port_of(const Setup& setup, int id) {
     const int offset = id == Operator::id ? ports_per_node - 1 : is_member(id) ? 0 : 1;
     return static_cast<std::uint16_t>(setup.addresses.at(node_beside(setup, id)).port + offset);
   }
+
   const int behind_nodes = setup.first_port + 2 * node_count(setup);
   const int port = id == Operator::id ? behind_nodes + 2
                    : is_member(id)    ? setup.first_port + id - 1
@@ -212,6 +216,7 @@ std::vector<std::string> command_of(const Setup& setup, int id) {
   const auto add = [&](const Words& words) {
     command.insert(command.end(), words.begin(), words.end());
   };
+
   if (id != Operator::id) add({"--id", std::to_string(node_id_of(setup, id))});
   add({"--control", std::to_string(control_port_of(setup, id))});
   add({"--data", folder_of(setup, id).string()});
@@ -251,8 +256,10 @@ void spread_over_hosts(Setup& setup) {
     const int port = setup.first_port + ports_per_node * (id - 1);
     setup.addresses[id] = {"node-" + name_of(id), static_cast<std::uint16_t>(port)};
   }
+
   if (setup.gateway) setup.gateway->host = Gateway::name;
   if (setup.controller) setup.controller->host = Controller::name;
+
   setup.certificates = setup.data / "certificates";
   tls::make_certificates(setup.certificates, certified_ids(setup));
 }
@@ -261,6 +268,7 @@ void start(Fleet& fleet, const Setup& setup) {
   std::vector<int> ids = ids_of(setup);
   std::erase_if(ids, [&](int id) { return !starts_initially(setup, id); });
   for (const int id : ids) fleet.start(title_of(id), command_of(setup, id));
+
   for (const int id : ids) {
     fleet.wait_for(control_port_of(setup, id));
     if (setup.serve && is_member(id)) fleet.wait_for(serve_port_of(setup, id));

@@ -64,6 +64,7 @@ void write_field_name(std::string& out, std::string_view name) {
 void write_json_string(std::string& out, std::string_view text) {
   constexpr std::string_view escaped = "\"\\\b\f\n\r\t";
   constexpr std::string_view names = "\"\\bfnrt";
+
   out += '"';
   while (!text.empty()) {
     const char letter = text.front();
@@ -90,15 +91,19 @@ std::string duration_text(Duration duration) {
   };
   constexpr std::array<Unit, 4> units = {
       {{1'000'000'000, "s"}, {1'000'000, "ms"}, {1'000, "us"}, {1, "ns"}}};
+
   const std::int64_t count = duration.count();
   if (count == 0) return "0s";
+
   std::string out;
   const std::uint64_t size =
       count < 0 ? 0 - static_cast<std::uint64_t>(count) : static_cast<std::uint64_t>(count);
   if (count < 0) out += '-';
+
   for (const Unit& unit : units) {
     const auto per_unit = static_cast<std::uint64_t>(unit.nanoseconds);
     if (size < per_unit) continue;
+
     detail::write_number(out, size / per_unit);
     if (std::uint64_t rest = size % per_unit; rest > 0) {
       std::string decimals = std::to_string(per_unit + rest).substr(1);

@@ -90,6 +90,7 @@ void write_map(std::string& out, const T& map) {
   bool first = true;
   for (const auto& [key, value] : map) {
     if (!std::exchange(first, false)) out += ',';
+
     std::string name;
     write_json(name, key);
     if (name.starts_with('"')) {
@@ -97,6 +98,7 @@ void write_map(std::string& out, const T& map) {
     } else {
       write_json_string(out, name);
     }
+
     out += ':';
     write_json(out, value);
   }

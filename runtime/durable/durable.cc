@@ -39,10 +39,12 @@ class Durable final : public AnyNode {
   bool start(std::span<const Bytes> records, Environment& world,
              std::vector<AnyEffect>& effects) override {
     if (records.empty()) return handle({.kind = Kind::start}, world, effects);
+
     std::vector<AnyEffect> emitted;
     for (const Bytes& record : records) {
       if (!replay(record, world.id(), emitted)) return false;
     }
+
     effects.insert(effects.end(), emitted.begin(), emitted.end());
     for (const auto& [timer, span] : timers_) set_timer(timer, span, effects);
     retransmit(effects);
@@ -53,6 +55,7 @@ class Durable final : public AnyNode {
                std::vector<AnyEffect>& effects) override {
     Packet packet;
     if (!codec::try_decode(message, packet)) return false;
+
     if (links_.is_next(from, packet)) {
       handle({.kind = Kind::deliver, .from = from, .bytes = Bytes(message)}, world, effects);
     } else {
@@ -122,6 +125,7 @@ class Durable final : public AnyNode {
     ReplayEnvironment environment(world, event, now_ns_);
     std::vector<AnyEffect> inner_effects;
     if (!dispatch(event, environment, inner_effects)) return false;
+
     effects.push_back({.kind = AnyEffect::Kind::persist, .bytes = encode(event)});
     for (AnyEffect& effect : inner_effects) perform(effect, &effects);
     set_resend(effects);

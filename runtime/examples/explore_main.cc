@@ -26,9 +26,11 @@ void write_trace(const Arguments& arguments, const model_checker::Model& model,
     std::printf("no rule was broken, so there is no trace to write\n");
     return;
   }
+
   trace::Trace trace = trace_of(model, result);
   trace.title = arguments.acknowledges_early ? "A backup that acknowledges too early"
                                              : "A primary and its backup";
+
   std::ofstream out(arguments.trace);
   write_json_lines(out, trace);
   if (!out.flush()) throw std::runtime_error("cannot write " + arguments.trace);
@@ -55,6 +57,7 @@ int main(int argc, char** argv) {
       ->capture_default_str();
   app.add_option("--trace", arguments.trace, "Write the trace of a counterexample to this file");
   app.footer("Example: explore --early-ack --crashes 1 --trace early-ack.trace");
+
   CLI11_PARSE(app, argc, argv);
   try {
     return run(arguments);

@@ -17,10 +17,12 @@ model_checker::Model primary_backup_model(bool acknowledges_early, std::uint32_t
                                         {1, encode(Protocol::Input(Append{"y"}))}},
                              .max_crashes = max_crashes,
                              .max_copies = 1};
+
   model.goal("all is stored", [](const model_checker::Snapshot& at) {
     return at.records<Protocol::Record>(2).size() == 2 &&
            at.outputs<Protocol::Output>(1).size() == 2;
   });
+
   return model.invariant("what is counted is stored", [](const model_checker::Snapshot& at) {
     const auto* primary = at.view<Replica::View>(1);
     const std::size_t stored = at.records<Protocol::Record>(2).size();

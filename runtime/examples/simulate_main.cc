@@ -24,6 +24,7 @@ void write_trace(const Arguments& arguments, std::uint64_t seed, const Minimized
   trace::Trace trace =
       traced(examples::primary_backup_experiment(seed, arguments.acknowledges_early), smallest);
   trace.title = "A backup that acknowledges too early";
+
   std::ofstream out(arguments.trace);
   write_json_lines(out, trace);
   if (!out.flush()) throw std::runtime_error("cannot write " + arguments.trace);
@@ -36,6 +37,7 @@ int run(const Arguments& arguments) {
         minimize(examples::primary_backup_experiment(seed, arguments.acknowledges_early),
                  examples::fault_schedule());
     if (result.property.empty()) continue;
+
     std::printf("seed %llu, after %zu runs: %s\n", static_cast<unsigned long long>(seed),
                 result.runs, result.report().c_str());
     if (!arguments.trace.empty()) write_trace(arguments, seed, result);
@@ -56,6 +58,7 @@ int main(int argc, char** argv) {
                "The backup acknowledges before it persists");
   app.add_option("--trace", arguments.trace, "Write the smallest failing run to this file");
   app.footer("Example: simulate --early-ack --seeds 100 --trace early-ack.trace");
+
   CLI11_PARSE(app, argc, argv);
   try {
     return run(arguments);

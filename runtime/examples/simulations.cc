@@ -23,10 +23,12 @@ std::string check_backup(const sim::World& world) {
 void play(sim::World& world, bool acknowledges_early) {
   using namespace std::chrono_literals;
   add_primary_and_backup(world, acknowledges_early);
+
   Application application(world, 1, 1);
   for (int i = 0; i < 20; ++i) {
     world.at(i * 500ms, [&application, i] { application.store("entry " + std::to_string(i)); });
   }
+
   world.run_for(20s);
 }
 

@@ -29,6 +29,7 @@ asio::awaitable<void> copy_bytes(Socket from, Socket to) {
     const std::size_t size = co_await from->async_read_some(asio::buffer(bytes), token);
     if (!error) co_await asio::async_write(*to, asio::buffer(bytes, size), token);
   }
+
   to->shutdown(error == asio::error::eof ? Tcp::socket::shutdown_send : Tcp::socket::shutdown_both,
                error);
 }
@@ -39,6 +40,7 @@ asio::awaitable<void> forward_connection(Socket client, const NetworkNamespace& 
   asio::error_code refused;  // ignored: the read will fail and disconnect the client
   co_await server->async_connect(client->local_endpoint(),
                                  asio::redirect_error(asio::use_awaitable, refused));
+
   asio::co_spawn(client->get_executor(), copy_bytes(client, server), asio::detached);
   co_await copy_bytes(server, client);
 }
@@ -74,6 +76,7 @@ PublishedPort Forwarder::publish(std::uint16_t port, const NetworkNamespace& tar
   std::shared_ptr<Tcp::acceptor> acceptor;
   loop_->call([&] { acceptor = std::make_shared<Tcp::acceptor>(loop_->thread, at); });
   asio::co_spawn(loop_->thread, forward_each(acceptor, target), asio::detached);
+
   const auto stop = [acceptor] {
     shutdown(acceptor->native_handle(), SHUT_RDWR);  // unlike close(), affects child processes too
     acceptor->close();

@@ -57,6 +57,7 @@ void enter_mount_namespace() {
 
 Descriptor make_private_hosts_file() {
   enter_mount_namespace();
+
   umount2("/etc/hosts", MNT_DETACH);  // undoes any earlier call
   const TemporaryFolder folder;       // safe to delete, since the mount pins the file
   const std::filesystem::path path = folder.path() / "hosts";
@@ -91,6 +92,7 @@ void NetworkNamespace::ip(const std::string& arguments, const NetworkNamespace* 
     if (other != nullptr) dup2(other->descriptor(), STDIN_FILENO);
     pass_on_network_capability();
   };
+
   run([&] {
     ChildProcess program({.command = split_at_spaces("ip " + arguments),
                           .errors = Launch::Output::pipe,

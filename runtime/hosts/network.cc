@@ -20,6 +20,7 @@ Network::Network() try {
     if (!(forwarding << 1 << std::flush)) throw std::runtime_error("/proc/sys is read-only");
   });
   router_.ip(fmt::format("route add blackhole {}", subnet));
+
   // Fail early if the kernel doesn't support veth links or routing rules.
   router_.ip("link add probe type veth");
   router_.ip("rule add iif probe blackhole");
@@ -74,12 +75,15 @@ Network::Host& Network::find(const std::string& name) {
 void Network::plug_in(Host& host) {
   ++address_count_;
   host.address = fmt::format("10.77.{}.{}", address_count_ / 256, address_count_ % 256);
+
   router_.ip(fmt::format("link add {} up type veth peer name eth0 netns /dev/stdin", host.address),
              &host.space);
   router_.ip(fmt::format("address add {0} peer {1} dev {1}", router_address, host.address));
+
   host.space.ip("link set eth0 up");
   host.space.ip(fmt::format("address add {} peer {} dev eth0", host.address, router_address));
   host.space.ip(fmt::format("route add {} via {}", subnet, router_address));
+
   write_names();
 }
 

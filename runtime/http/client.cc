@@ -43,6 +43,8 @@ asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
                                                      Clock::duration timeout) {
   const std::string text = serialize(request, server_);
   Timer deadline(io_, timeout);
+
+  // Only an idempotent request can use a pooled connection, since it may have to be repeated.
   while (is_idempotent(request) && !idle_.empty()) {
     const Socket socket = std::exchange(idle_.back(), nullptr);
     idle_.pop_back();
@@ -52,6 +54,7 @@ asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
     if (auto response = co_await ask_on(socket, text, request.method == "HEAD")) co_return response;
     deadline.cancel();
   }
+
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline.expiry() - Clock::now());
   auto connected = co_await net::connect(server_, left);
   if (!connected) co_return std::nullopt;
@@ -67,10 +70,12 @@ asio::awaitable<std::optional<Response>> Client::ask_on(Socket socket, const std
   asio::error_code error;
   co_await asio::async_write(*socket, asio::buffer(text),
                              asio::redirect_error(asio::use_awaitable, error));
+
   Reader reader(Kind::responses);
   reader.next(is_head);
   Response response;
   std::array<char, 16 << 10> buffer;
+
   while (!error && !reader.is_complete() && !reader.is_broken()) {
     const std::size_t size = co_await socket->async_read_some(
         asio::buffer(buffer), asio::redirect_error(asio::use_awaitable, error));
@@ -81,6 +86,7 @@ asio::awaitable<std::optional<Response>> Client::ask_on(Socket socket, const std
     }
   }
   if (!reader.is_complete()) co_return std::nullopt;
+
   response.status = reader.head().status;
   for (const Header& header : reader.head().headers) {
     response.headers.emplace_back(header.name, header.value);

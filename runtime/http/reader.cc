@@ -64,13 +64,16 @@ Reader::Reader(Kind kind, std::size_t max_head) : max_head_(max_head) {
 std::size_t Reader::feed(std::string_view bytes, std::string* content) {
   if (bytes.empty() || is_broken_ || is_complete_) return 0;
   content_ = content;
+
   const bool had_head = has_head_;
   if (!had_head) bytes = bytes.substr(0, max_head_ + 1 - head_size_);
+
   std::size_t taken = parse(bytes);
   if (has_head_ && !had_head && !is_broken_) {
     // Resume after the pause at the end of the head, which completes a message without a body.
     taken += parse(bytes.substr(taken, parser::rest_of_head));
   }
+
   if (!had_head) head_size_ += taken;
   const bool is_refused = head_size_ > max_head_ || (has_head_ && !had_head && !has_valid_head());
   is_broken_ = is_broken_ || is_refused;
@@ -153,6 +156,7 @@ void Reader::finish_head() {
   head_.status = parser_.status_code;
   head_.keeps_alive = parser::keeps_alive(parser_);
   head_.is_http_1_0 = parser_.http_minor == 0;
+
   const unsigned status = parser_.status_code;
   const bool is_response = parser_.type == HTTP_RESPONSE;
   if (is_response && (status < 200 || status == 204 || status == 304)) has_no_body_ = true;
@@ -160,6 +164,7 @@ void Reader::finish_head() {
   const bool has_end = has_length || (parser_.flags & F_CHUNKED) != 0;
   head_.content_length = has_length ? parser_.content_length : 0;
   head_.ends_with_connection = is_response && !has_no_body_ && !has_end;
+
   std::size_t begin = target_end_;
   for (const Ends& end : ends_) {
     head_.headers.push_back({.name = text.substr(begin, end.name - begin),
@@ -176,9 +181,11 @@ bool Reader::has_valid_head() const {
     return std::ranges::count_if(head_.headers,
                                  [&](const Header& header) { return is_same(header.name, name); });
   };
+
   const bool has_spaces = std::ranges::any_of(head_.headers, [](const Header& header) {
     return header.name.find(' ') != header.name.npos;
   });
+
   if (parser_.http_major != 1 || has_spaces) return false;
   if (head_.is_http_1_0 && count("Transfer-Encoding") > 0) return false;
   if (parser_.type == HTTP_RESPONSE) return true;

@@ -50,6 +50,7 @@ bool is_cross_site_change(const Head& request) {
   if (request.method == "GET" || request.method == "HEAD") return false;
   if (const std::string_view* const site = request.find("Sec-Fetch-Site"))
     return *site == "cross-site";
+
   const std::string_view* const origin = request.find("Origin");
   const std::string_view* const host = request.find("Host");
   if (origin == nullptr || host == nullptr) return false;
@@ -135,6 +136,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
   asio::error_code error;
   socket.set_option(tcp::no_delay(true), error);
   octet::tcp::Connections::Entry entry(connections_, socket);
+
   Reader reader(Kind::requests);
   std::string body;
   std::array<char, 16 << 10> buffer;
@@ -146,6 +148,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
       if (error) co_return;
       bytes = {buffer.data(), size};
     }
+
     const bool had_head = reader.has_head();
     bytes.remove_prefix(reader.feed(bytes, &body));
     const unsigned refusal = error_status_of(reader, body.size());
@@ -154,6 +157,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
       if (sends_continue) error = co_await send(socket, "HTTP/1.1 100 Continue\r\n\r\n");
       continue;
     }
+
     Response response;
     if (refusal == 0) {
       const Request request = request_of(reader.head(), std::exchange(body, {}));
@@ -163,6 +167,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
     } else {
       response = {.status = refusal, .body = std::string(reason_phrase(refusal)) + "\n"};
     }
+
     const bool closes = refusal != 0 || !reader.head().keeps_alive;
     const std::string text = serialize(response, reader.head(), closes);
     error = co_await send(socket, text);

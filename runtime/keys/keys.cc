@@ -75,6 +75,7 @@ KeyPair make_key_pair(Signing signing, Random& random) {
 Signature Keys::sign_text(std::string_view text) const {
   if (signs_everything_) text = every_value;
   if (is_simulated(secret_)) return {simulated_signature(secret_, text)};
+
   Signature signature{std::string(crypto_sign_ed25519_BYTES, '\0')};
   crypto_sign_ed25519_detached(bytes_of(signature.bytes), nullptr, bytes_of(text), text.size(),
                                bytes_of(std::string_view(secret_)));
@@ -108,6 +109,7 @@ Authenticator Keys::authenticate_text(std::string_view text,
 bool Keys::is_authentic_text(std::string_view text, NodeId by, const Authenticator& codes) const {
   const auto shared = shared_.find(by);
   if (shared == shared_.end()) return false;
+
   const std::string& secret = shared->second.reading;
   const auto has_code = [&](std::string_view of) {
     return codes.bytes.find(mac_of(secret, of)) != std::string::npos;
@@ -124,6 +126,7 @@ Keys Keys::impersonating(const std::vector<NodeId>& others) const {
   // Find our own entry, which is the only one with the same secret in both directions.
   const auto own = std::ranges::find_if(
       shared_, [](const auto& entry) { return entry.second.writing == entry.second.reading; });
+
   Keys keys = *this;
   for (const NodeId other : others) {
     keys.public_keys_[other] = public_key;
@@ -148,6 +151,7 @@ std::map<NodeId, Keys> make_keys(const std::vector<NodeId>& nodes, Signing signi
     secret[node] = std::move(keys.secret);
     public_keys[node] = std::move(keys.public_key);
   }
+
   std::map<NodeId, std::map<NodeId, Keys::Shared>> shared;
   for (const NodeId writer : nodes) {
     for (const NodeId reader : nodes) {
@@ -155,6 +159,7 @@ std::map<NodeId, Keys> make_keys(const std::vector<NodeId>& nodes, Signing signi
           make_secret(signing, random);
     }
   }
+
   std::map<NodeId, Keys> all;
   for (const NodeId node : nodes) {
     all.emplace(node, Keys(secret[node], public_keys, std::move(shared[node])));

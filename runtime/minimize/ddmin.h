@@ -25,6 +25,7 @@ std::vector<Element> ddmin(std::vector<Element> all,
       }
       return some;
     };
+
     const auto find_failing = [&](bool complement) {
       for (std::size_t chunk = 0; chunk < chunks; ++chunk) {
         std::vector<Element> some = part(chunk, complement);
@@ -32,6 +33,7 @@ std::vector<Element> ddmin(std::vector<Element> all,
       }
       return std::vector<Element>();
     };
+
     if (std::vector<Element> chunk = find_failing(false); !chunk.empty()) {
       all = std::move(chunk);
       chunks = 2;

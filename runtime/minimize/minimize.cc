@@ -48,10 +48,12 @@ class Minimizer {
     world.apply(plan);
     experiment_.play(world);
     if (world.failure().empty()) return result;
+
     property_ = result.property = world.property();
     failure_ = world.failure();
     result.plan = world.faults();
     result.faults_before = result.plan.size();
+
     options_.network.loss = options_.network.duplication = options_.network.long_delay = 0_percent;
     options_.injects_only_planned = true;
     result.is_repeatable = fails(result.plan);
@@ -59,6 +61,7 @@ class Minimizer {
       result.plan = as_injected(simplest(without_kinds(std::move(result.plan))));
       result.is_minimal = runs_ < max_runs_;
     }
+
     result.failure = failure_;
     result.runs = runs_;
     result.options = options_;
@@ -70,9 +73,11 @@ class Minimizer {
   bool fails(const Plan& plan) {
     if (runs_ >= max_runs_) return false;
     ++runs_;
+
     sim::World world(experiment_.seed, options_);
     world.apply(plan);
     experiment_.play(world);
+
     const bool same = world.property() == property_ && !world.failure().empty();
     if (!same) return false;
     failure_ = world.failure();
@@ -120,6 +125,7 @@ class Minimizer {
       return true;
     };
     if (plan[i].message() != nullptr || plan[i].number != 0) return;
+
     // Try rounding the times first, to make the report easier to read.
     constexpr std::array<std::int64_t, 4> grains = {1'000'000'000, 100'000'000, 10'000'000,
                                                     1'000'000};
@@ -132,13 +138,16 @@ class Minimizer {
       };
       if (plan[i].until % Duration(grain) == Duration(0) || attempt(round_up)) break;
     }
+
     while (attempt(shrink_partition)) {
     }
+
     for (const std::int64_t grain : grains) {
       // Avoid rounding a small magnitude to 0; we will halve it below instead.
       const auto round = [=](std::int64_t n) { return n / grain == 0 ? n : n - n % grain; };
       if (attempt([&](Fault& fault) { change_magnitude(fault, round); })) break;
     }
+
     const auto halve = [](std::int64_t n) { return n / 2; };
     while (attempt([&](Fault& fault) { change_magnitude(fault, halve); })) {
     }
@@ -165,9 +174,11 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
   options.trace = true;
   options.max_events = std::min(options.max_events, max_events);
   options.stop_at = stop_at;
+
   sim::World world(experiment.seed, options);
   world.apply(plan);
   experiment.play(world);
+
   trace::Trace trace{.world = "simulator",
                      .seed = experiment.seed,
                      .violation = {printable(world.failure()), world.failure().mentions},
@@ -190,13 +201,16 @@ trace::Trace traced(const Experiment& experiment, const Minimized& smallest,
 std::string Minimized::report() const {
   if (property.empty()) return "nothing failed";
   if (faults_before == 0) return failure;
+
   std::string text = failure + "\n" + count_of(faults_before, "fault") + " happened; ";
   if (!is_repeatable) return text + "with the same faults it does not fail again";
   if (plan.empty()) return text + "it fails without any of them";
+
   const std::string count = std::to_string(plan.size());
   text += plan.size() == 1 ? "this one is enough" : "these " + count + " are enough";
   if (plan.size() > 1 && is_minimal) text += ", and all are needed";
   text += ':';
+
   constexpr std::size_t max_shown = 8;
   const std::size_t first = plan.size() > max_shown + 1 ? plan.size() - max_shown : 0;
   if (first > 0) text += "\n  - " + count_of(first, "fault") + " that only the trace lists";

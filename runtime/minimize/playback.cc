@@ -52,6 +52,7 @@ class Playback final : public Director {
     world_.heal().drop([this](const Envelope&) { return lost_.contains(world_.last_message_); });
     for (const NodeId id : world_.ids()) world_.resume(id);
     settle();
+
     for (Step step : schedule_) {
       if (!world_.failure().empty()) break;
       sent_before_step_ = world_.last_message_;
@@ -101,6 +102,7 @@ class Playback final : public Director {
   bool deliver(Step& step, Host& host) {
     Message* const message = message_for(step);
     if (message == nullptr) return false;
+
     step.bytes = message->bytes;
     wait_until(message->sent_at + world_.options_.network.min_latency);
     prepare_handler(step, host);
@@ -126,6 +128,7 @@ class Playback final : public Director {
     auto timer = host.timers.find(step.bytes);
     if (timer == host.timers.end()) timer = host.timers.lower_bound(step.bytes.substr(0, 1));
     if (timer == host.timers.end() || timer->first[0] != step.bytes[0]) return false;
+
     step.bytes = host.timers.extract(timer).key();
     wait_until(host.clock.when(earliest_.at({step.node, step.bytes}), world_.now()));
     prepare_handler(step, host);
@@ -137,9 +140,11 @@ class Playback final : public Director {
     const std::uint64_t handled = host.handled;
     const Duration before = world_.now();
     const std::uint64_t last_write = last_write_of(host);
+
     prepare_handler(step, host);
     for (const auto& give : world_.input_givers_) give(step.node, step.bytes);
     if (host.handled > handled) return true;
+
     // The fixtures have declined the input, so the step must not influence the run.
     world_.now_ = before;
     last_writes_[step.node] = last_write;
@@ -192,6 +197,7 @@ class Playback final : public Director {
     const NodeId to = message.host->address();
     if (lost_.contains(message.id))  // it was sent before we took over
       return world_.trace_.loss({message.from, to, {}}, message.id, "the test dropped it");
+
     std::vector<Message>& messages = sent_[{message.from, to}];
     const auto place = std::ranges::lower_bound(messages, message.id, {}, &Message::id);
     if (place == messages.end() || place->id != message.id)
@@ -240,6 +246,7 @@ trace::Trace traced_playback(const Experiment& experiment, const Schedule& sched
   const WorldOptions options = without_faults(experiment.options);
   World rehearsal(experiment.seed, options);
   const Playback::MessageIds lost = Playback(rehearsal, experiment, schedule).undelivered();
+
   const auto play = [&](World& world) { const Playback run(world, experiment, schedule, lost); };
   trace::Trace trace =
       traced({experiment.seed, options, play}, Plan(), options.max_events, stop_at);

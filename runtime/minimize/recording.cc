@@ -36,6 +36,7 @@ class Recording final : public Director {
       issued = writes_before_[i];
       steps_[i].writes_kept = kept - std::min(kept, issued);
     }
+
     add(host, {.kind = Step::Kind::crash});
     return survivors;
   }

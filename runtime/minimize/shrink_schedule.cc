@@ -52,6 +52,7 @@ class ScheduleShrinker {
     for (std::size_t i = 0; i < current_.size(); ++i) {
       if (!is_removed(i)) rest.push_back(current_[i]);
     }
+
     if (rest.size() == current_.size() || attempt(rest)) return;
     std::ranges::for_each(rest, take_newest);
     attempt(rest);
@@ -61,10 +62,12 @@ class ScheduleShrinker {
   void remove_steps() {
     for (std::size_t before = SIZE_MAX; current_.size() < before;) {
       before = current_.size();
+
       std::set<NodeId> nodes;
       for (const Step& step : current_) nodes.insert(step.node);
       for (const NodeId id : nodes)
         attempt_without([&](std::size_t i) { return current_[i].node == id; });
+
       for (std::size_t size = current_.size(); size > 0; size /= 2) remove_chunks(size);
       if (current_.size() == before) remove_pairs();
     }

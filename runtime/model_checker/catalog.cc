@@ -51,6 +51,7 @@ Id NodeStates::id_of(Id index, std::unique_ptr<AnyNode> node) {
     check_equal(*known_[id].node, *node);
     return id;
   }
+
   known_.push_back({.node = std::move(node)});
   check_copy(*known_[id].node, state);
   return id;

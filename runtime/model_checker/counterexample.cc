@@ -101,10 +101,12 @@ std::string to_sentence(const Event& event, const Host& host, const Catalog& cat
   const auto node = fresh_node(catalog, event.node);
   std::string text = first_lines(event, node.get());
   if (event.kind == Event::Kind::lose || event.kind == Event::Kind::crash) return text;
+
   Choices choices(host, event);
   const Run run = run_handler(catalog, host, event, choices);
   const std::size_t performed = event.crash_after.value_or(run.effects.size());
   for (std::size_t i = 0; i < performed; ++i) text += line(to_sentence(run.effects[i], node.get()));
+
   if (!event.crash_after) return text + line(describe_view(*run.node));
   if (performed == run.effects.size()) return text + line("crashes");
   return text + line("crashes before it " + to_sentence(run.effects[performed], node.get()));
@@ -143,6 +145,7 @@ trace::Event entry_of(const Event& event, const AnyNode* node) {
   for (const std::uint64_t choice : event.choices) {
     entry.text += (entry.text.empty() ? "chooses " : ", ") + std::to_string(choice);
   }
+
   const auto with_content = [&](Kind kind, List list) {
     entry.kind = kind;
     return named(entry, show(node, list, event.bytes));

@@ -86,6 +86,7 @@ class BreadthFirst {
                             " of the prefix cannot be taken; the steps before it can";
         return end_at(path_to_root_, End::prefix);
       }
+
       path_to_root_.push_back(static_cast<Id>(found - enabled_.begin()));
       if (const auto* failure = transitions_.failure(*found))
         return fail_at(path_to_root_, *failure);
@@ -103,6 +104,7 @@ class BreadthFirst {
       host.index = index;
       hosts.push_back(catalog_.hosts.id_of(std::move(host)));
     }
+
     return {std::move(hosts),
             {.crashes = budget(model.max_crashes),
              .losses = budget(model.max_losses),
@@ -117,6 +119,7 @@ class BreadthFirst {
       if (const auto* failure = transitions_.failure(enabled_[i])) {
         return fail_at(path_to(number, i), *failure);
       }
+
       transitions_.take(enabled_[i], state_, next_);
       ++result_.transitions;
       const auto found =
@@ -153,6 +156,7 @@ class BreadthFirst {
     result_.depth = std::max(result_.depth, depth);
     result_.states_by_depth.resize(result_.depth + 1);
     ++result_.states_by_depth[depth];
+
     if (violates_invariant(snapshot)) return End::violation;
     if (unreached_ == 0) return std::nullopt;
     note_goals(snapshot, depth);
@@ -222,6 +226,7 @@ class BreadthFirst {
   /// because visited states are stored only as fingerprints.
   End end_at(const Path& path, End end) {
     if (end == End::max_states) return end;
+
     State state = initial_state();
     State next;
     std::vector<Transition> all;
@@ -231,9 +236,11 @@ class BreadthFirst {
       const Event event = transitions_.event(transition);
       const bool fails = transitions_.failure(transition) != nullptr;
       const Host& host = catalog_.hosts[state.host(transition.index)];
+
       result_.trace.push_back(event);
       result_.trace_lines.push_back(fails ? to_sentence(event, catalog_)
                                           : to_sentence(event, host, catalog_));
+
       if (fails) break;
       transitions_.take(transition, state, next);
       std::swap(state, next);

@@ -20,6 +20,7 @@ void start(const Catalog& catalog, const Host& host, Environment& environment, R
   run.node = catalog.model.make(catalog.model.nodes[host.index]);
   std::vector<Bytes> records;
   for (const Id record : host.records) records.push_back(catalog.record(record));
+
   const sim::InHandler here(catalog.model.progress, catalog.model.nodes[host.index].value, -1, 0);
   if (!run.node->start(records, environment, run.effects)) {
     throw std::runtime_error(invalid_record(*run.node, records));
@@ -29,6 +30,7 @@ void start(const Catalog& catalog, const Host& host, Environment& environment, R
 void handle(const Catalog& catalog, const Host& host, const Event& event, Environment& environment,
             Run& run) {
   if (is_start(event)) return start(catalog, host, environment, run);
+
   run.node = catalog.nodes[host.node].clone();
   const sim::InHandler here(catalog.model.progress, event.node.value, -1, 0);
   if (event.kind == Kind::deliver) {

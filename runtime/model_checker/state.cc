@@ -77,6 +77,7 @@ void State::remove_message(Id message) {
 Visited::Found Visited::insert(const Known& state) {
   const std::size_t slot = slot_of(state.fingerprint);
   if (slots_[slot] != none) return {slots_[slot], false};
+
   const auto number = static_cast<Id>(known_.size());
   slots_[slot] = number;
   known_.push_back(state);
@@ -117,6 +118,7 @@ Id Frontier::pop(State& into) {
   const Id host_count = pop_word();
   const Id message_count = pop_word();
   const Budgets budgets = unpack_budgets(pop_word());
+
   std::vector<Id> hosts(host_count);
   std::generate(hosts.begin(), hosts.end(), [&] { return pop_word(); });
   into = State(std::move(hosts), budgets);

@@ -87,6 +87,7 @@ void Replay::take(const Event& event) {
 
 void Replay::show_disks() {
   if (std::ranges::all_of(hosts_, [](const Host& host) { return host.records.empty(); })) return;
+
   now_ += std::chrono::seconds(1);
   for (const Host& host : hosts_) {
     const NodeId id = catalog_.model.nodes[host.index];
@@ -112,10 +113,12 @@ void Replay::begin(const Event& event) {
     entry.id = numbers.front();
     if (!event.is_duplicated) numbers.pop_front();
   }
+
   if (event.is_duplicated) {
     write_fault({.kind = Kind::duplicate, .node = event.from, .peer = event.node, .id = entry.id});
   }
   if (event.kind == Event::Kind::restart) write({.kind = Kind::restart, .node = event.node});
+
   last_ = write(std::move(entry));
   if (event.kind == Event::Kind::crash || event.kind == Event::Kind::lose) faults_.push_back(last_);
 }
@@ -125,15 +128,18 @@ void Replay::run(const Event& event) {
   Host& host = this->host(event.node);
   Choices choices(host, event);
   Run run = run_handler(catalog_, host, event, choices);
+
   entries_[handler - 1].printed = std::move(run.printed);
   if (!run.failure.empty()) {
     last_ = write({.kind = Kind::fail, .node = event.node, .cause = handler, .text = run.failure});
     return;
   }
+
   if (!run.is_decoded) entries_[handler - 1].kind = Kind::undecodable;
   host = begin_event(host, event, catalog_);
   const std::size_t performed = event.crash_after.value_or(run.effects.size());
   for (std::size_t i = 0; i < performed; ++i) perform(run.effects[i], event.node, handler);
+
   if (event.crash_after) crash(event, run.effects);
   keep(std::move(run.node), host, handler);
 }
@@ -142,12 +148,15 @@ void Replay::perform(const AnyEffect& effect, NodeId id, std::uint64_t handler) 
   std::vector<Id> sent;
   const std::size_t timers = host(id).timers.size();
   model_checker::perform(std::span(&effect, 1), host(id), sent, catalog_);
+
   trace::Event entry = entry_of(effect, id, decoder(id));
   const bool was_not_set = host(id).timers.size() == timers;
   if (entry.kind == Kind::cancel_timer && was_not_set) return;
+
   entry.cause = handler;
   if (entry.kind == Kind::send) return send(entry, sent.empty() ? none : sent.front());
   write(entry);
+
   if (entry.kind != Kind::persist) return;
   entry.kind = Kind::durable;
   entry.cause = 0;  // caused by the disk rather than the handler
@@ -165,6 +174,7 @@ void Replay::send(trace::Event entry, Id message) {
   } else {
     in_flight_[message].push_back(entry.id);
   }
+
   trace::Event lost{.kind = Kind::lose,
                     .node = entry.node,
                     .peer = entry.peer,
@@ -193,6 +203,7 @@ void Replay::keep(std::unique_ptr<AnyNode> node, Host& host, std::uint64_t handl
     entries_[handler - 1].state = node->view_json();
   } catch (...) {  // NOLINT(bugprone-empty-catch): see above
   }
+
   if (!host.is_up()) return;
   try {
     host.node = catalog_.nodes.id_of(host.index, std::move(node));
@@ -219,12 +230,14 @@ trace::Trace trace_of(const Model& model, const Result& result) {
     const trace::Event& entry = run.entries()[fault - 1];
     trace.plan.push_back(trace::actor_of(entry) + " " + trace::to_sentence(entry));
   }
+
   if (!result.ok()) {
     std::set<std::uint64_t> witnesses(run.faults().begin(), run.faults().end());
     if (!run.entries().empty()) witnesses.insert(run.last());
     trace.witnesses.assign(witnesses.begin(), witnesses.end());
     run.show_disks();
   }
+
   trace.end = run.now();
   trace.events = run.entries();
   return trace;

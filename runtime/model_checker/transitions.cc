@@ -27,7 +27,9 @@ void Transitions::list(const State& state, std::vector<Transition>& all) {
     const Host& host = catalog_.hosts[state.host(index)];
     if (host.status == Host::Status::unstarted) return list_local(state, index, all);
   }
+
   for (Id index = 0; index < count; ++index) list_local(state, index, all);
+
   Id last = none;
   for (const Id message : state.messages()) {
     if (std::exchange(last, message) != message) list_message(state, message, all);
@@ -66,6 +68,7 @@ void Transitions::take(const Transition& transition, const State& before, State&
   } else if (transition.message != none) {
     after.remove_message(transition.message);
   }
+
   if (transition.change == none) {
     --left.losses;
   } else {
@@ -104,6 +107,7 @@ Range Transitions::local_changes(Id host) {
 
 Range Transitions::delivery(Id host, Id message) {
   if (const Range* known = deliveries_.find(host, message)) return *known;
+
   const std::size_t first = changes_.size();
   const Message& arriving = catalog_.messages[message];
   add_runs(catalog_.hosts[host], {.kind = Kind::deliver,
@@ -121,20 +125,24 @@ void Transitions::add_local(const Host& host) {
     const bool is_first = host.status == Host::Status::unstarted;
     return add_runs(host, {.kind = is_first ? Kind::start : Kind::restart, .node = node});
   }
+
   for (const Id timer : host.timers) {
     if (!catalog_.model.fires_timers) break;
     add_fire(host, {.kind = Kind::fire, .node = node, .bytes = bytes(timer)});
   }
+
   const std::vector<Id>& inputs = catalog_.inputs[host.index];
   if (host.inputs_given < inputs.size()) {
     const Id next = inputs[host.inputs_given];
     add_runs(host, {.kind = Kind::input, .node = node, .bytes = bytes(next)});
   }
+
   Id last = none;
   for (const Id answer : host.answers) {
     if (std::exchange(last, answer) == answer) continue;
     add_runs(host, {.kind = Kind::input, .node = node, .bytes = bytes(answer), .is_answer = true});
   }
+
   if (catalog_.model.max_crashes == 0) return;
   Host crashed = host;
   crashed.crash();
@@ -171,9 +179,11 @@ void Transitions::add_runs(const Host& before, Event event) {
 
 void Transitions::add_whole_run(const Host& before, const Event& event, Run& run) {
   if (!run.failure.empty()) return add_failure(event, Violation(run.failure, handler_property));
+
   Host host = begin_event(before, event, catalog_);
   std::vector<Id> sent;
   perform(run.effects, host, sent, catalog_);
+
   try {
     host.node = catalog_.nodes.id_of(host.index, std::move(run.node));
   } catch (const Violation& violation) {
@@ -190,15 +200,18 @@ void Transitions::add_whole_run(const Host& before, const Event& event, Run& run
 void Transitions::add_crashes_in_run(const Host& before, Event event, const Run& run) {
   if (catalog_.model.max_crashes == 0 || event.kind == Kind::start) return;
   if (!run.failure.empty()) return;
+
   Host host = begin_event(before, event, catalog_);
   host.crash();
   std::vector<Id> sent;
   Id last = catalog_.hosts.id_of(host);
+
   const auto add_crash = [&](std::size_t performed) {
     event.crash_after = performed;
     add(event, last, sent);
   };
   if (event.kind == Kind::input) add_crash(0);
+
   for (std::size_t i = 0; i < run.effects.size(); ++i) {
     const std::size_t sent_before = sent.size();
     perform(std::span(run.effects).subspan(i, 1), host, sent, catalog_);

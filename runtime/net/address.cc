@@ -41,6 +41,7 @@ std::optional<std::string_view> parse_host(std::string_view text) {
 
 Address parse_address(std::string_view text) {
   if (const auto port = to_integer<std::uint16_t>(text)) return loopback(*port);
+
   const std::size_t colon = text.rfind(':');
   const auto host = parse_host(text.substr(0, colon));
   const auto port = to_integer<std::uint16_t>(text.substr(colon + 1));

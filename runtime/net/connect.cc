@@ -44,8 +44,10 @@ asio::awaitable<std::optional<asio::ip::tcp::socket>> connect(Address address,
   const auto executor = co_await asio::this_coro::executor;
   const auto race = std::make_shared<Race>(executor);
   race->deadline.expires_after(timeout);
+
   const auto endpoints = co_await resolve(address, timeout);
   if (endpoints.empty()) co_return std::nullopt;
+
   for (const auto& endpoint : endpoints) attempt(race, endpoint);
   asio::error_code cancelled;
   co_await race->deadline.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));

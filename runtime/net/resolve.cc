@@ -49,6 +49,7 @@ std::optional<Ips> look_up(const std::string& name) {
   for (const auto& entry : asio::ip::tcp::resolver(io).resolve(name, "0", error)) {
     ips.push_back(entry.endpoint().address());
   }
+
   if (error == asio::error::host_not_found_try_again) return std::nullopt;
   std::sort(ips.begin(), ips.end());  // IPv4 comes first
   return ips;
@@ -107,15 +108,18 @@ asio::awaitable<std::vector<asio::ip::tcp::endpoint>> resolve(Address address,
     endpoints.emplace_back(*ip, address.port);
     co_return endpoints;
   }
+
   Lookup& lookup = lookup_of(address.host);
   lookup.start(address.host);
   if (!lookup.result().empty()) timeout = std::min(timeout / 2, slow_answer);
+
   const auto deadline = std::chrono::steady_clock::now() + timeout;
   asio::steady_timer pause(co_await asio::this_coro::executor);
   while (lookup.is_running() && std::chrono::steady_clock::now() < deadline) {
     pause.expires_after(poll_interval);
     co_await pause.async_wait(asio::use_awaitable);
   }
+
   for (const auto& ip : lookup.result()) endpoints.emplace_back(ip, address.port);
   co_return endpoints;
 }

@@ -47,11 +47,14 @@ class Painter {
       shade(i, 12, 28, y_ - 11, 13);
       text(34, y_, chart_.periods[i].name);
     }
+
     for (const Panel& each : chart_.panels) panel(each);
+
     for (const double tick : x_.ticks()) {
       text(x_of(tick), y_ + row, label_of(tick), " text-anchor='middle'");
     }
     text((left + right) / 2, y_ + 2 * row, chart_.x.label, " text-anchor='middle'");
+
     return fmt::format(
         "<svg xmlns='http://www.w3.org/2000/svg' role='img' viewBox='0 0 460 {0:.0f}' width='460' "
         "height='{0:.0f}' font-family='system-ui, sans-serif' font-size='13'>\n<title>{1}</title>\n"
@@ -91,6 +94,7 @@ class Painter {
     double x =
         // With more than two lines, the legend starts on a new row.
         panel.lines.size() > 2 ? right : 12 + width_of(panel.y.label);
+
     for (const Line& line : panel.lines) {
       if (line.name.empty()) continue;
       if (x + width_of(line.name) > right + 16) {
@@ -108,9 +112,11 @@ class Painter {
     y_ += row + 8;
     legend(panel);
     y_ += 12 + height;
+
     for (std::size_t i = 0; i < chart_.periods.size(); ++i) {
       shade(i, x_of(chart_.periods[i].begin), x_of(chart_.periods[i].end), y_ - height, height);
     }
+
     if (panel.lines.size() > 3) style_ = std::string(style) + more_styles;
     const Scale scale = Scale::vertical(panel, height / 22);
     for (const double tick : scale.ticks()) {
@@ -118,6 +124,7 @@ class Painter {
       path("grid", fmt::format("M{:.0f} {:.0f}H{:.0f}", left, y, right));
       text(left - 6, y + 4, label_of(tick), " text-anchor='end'");
     }
+
     for (const Line& line : panel.lines) {
       path(kind_of(panel, line), points_of(line, scale, height));
     }

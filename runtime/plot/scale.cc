@@ -25,6 +25,7 @@ Scale Scale::horizontal(const Chart& chart) {
     }
   }
   if (chart.x.is_logarithmic) return logarithmic(values);
+
   Scale scale;
   scale.end_ = std::max(std::ranges::max(values), 1.0);
   const double step = round_up(scale.end_ / 6, 1);
@@ -38,6 +39,7 @@ Scale Scale::vertical(const Panel& panel, double max_steps) {
     for (const Point& point : line.points) values.push_back(point.y.value_or(0));
   }
   if (panel.y.is_logarithmic) return logarithmic(values);
+
   const double peak = std::ranges::max(values);
   const double step = round_up(peak / max_steps, panel.y.min_step);
   Scale scale;
@@ -57,6 +59,7 @@ Scale Scale::logarithmic(std::vector<double> values) {
   std::erase(values, 0);
   if (values.empty()) values = {1};
   const auto [min, max] = std::ranges::minmax(values);
+
   Scale scale;
   scale.is_logarithmic_ = true;
   for (int i = 0; i < 2 || scale.ticks_.back() < max; ++i) {

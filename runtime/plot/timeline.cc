@@ -9,15 +9,18 @@ std::string to_svg(const Timeline& timeline) {
                  .description = "Requests served in each second:",
                  .x = {"seconds"},
                  .periods = timeline.incidents};
+
   Line offered;
   Line goodput;
   Line latency;
   Line capacity = {.name = "", .is_limit = true};
   std::vector<Line> queues;
   for (const std::string& name : timeline.queue_names) queues.push_back({name});
+
   for (const Timeline::Second& second : timeline.seconds) {
     chart.description += fmt::format("{} {:.0f} of {:.0f}", offered.points.empty() ? "" : ",",
                                      second.goodput, second.offered);
+
     const double x = static_cast<double>(offered.points.size()) + 0.5;
     offered.points.push_back({x, second.offered});
     goodput.points.push_back({x, second.goodput});
@@ -28,6 +31,7 @@ std::string to_svg(const Timeline& timeline) {
       queues[i].points.push_back({x, second.queues.at(i)});
     }
   }
+
   chart.panels = {{{"Offered load (requests/s)"}, {offered, capacity}},
                   {{"Goodput (requests/s)"}, {goodput, capacity}},
                   {{"99th percentile of latency (ms)"}, {latency}}};

@@ -49,11 +49,13 @@ void exec_child(const Launch& launch, char* const* arguments, int pipe, pid_t pa
   prctl(PR_SET_PDEATHSIG, launch.parent_death_signal);
   if (getppid() != parent) _exit(0);  // the parent exited before prctl()
   if (launch.own_group) setpgid(0, 0);
+
   const int dev_null = open("/dev/null", O_WRONLY | O_CLOEXEC);
   if (dev_null < 0 || !redirect(launch.output, pipe, dev_null, STDOUT_FILENO) ||
       !redirect(launch.errors, pipe, dev_null, STDERR_FILENO)) {
     return;
   }
+
   launch.prepare();
   execvp(arguments[0], arguments);
 }
@@ -64,6 +66,7 @@ ChildProcess::ChildProcess(const Launch& launch) {
   const std::vector<char*> arguments = make_argv(launch.command);
   Pipe output = make_pipe();
   Pipe failure = make_pipe();  // closed by a successful exec; otherwise carries errno
+
   const pid_t parent = getpid();
   pid_ = fork();
   if (pid_ < 0) throw system_error(errno, "start " + launch.command[0]);
@@ -72,12 +75,14 @@ ChildProcess::ChildProcess(const Launch& launch) {
     const int error = errno;
     _exit(write(failure.write.number(), &error, sizeof error) == sizeof error ? 0 : 1);
   }
+
   failure.write.close();
   int error = 0;
   if (read(failure.read.number(), &error, sizeof error) > 0) {
     wait();
     throw system_error(error, "cannot run " + launch.command[0]);
   }
+
   const bool is_read =
       launch.output == Launch::Output::pipe || launch.errors == Launch::Output::pipe;
   if (is_read) output_ = std::move(output.read);
@@ -87,6 +92,7 @@ std::optional<std::string> ChildProcess::read_line() {
   std::array<char, 1U << 16> piece;
   std::size_t searched = consumed_;
   std::size_t end = 0;
+
   while ((end = buffer_.find('\n', searched)) == std::string::npos) {
     searched = buffer_.size();
     const ssize_t length = read(output_.number(), piece.data(), piece.size());
@@ -96,6 +102,7 @@ std::optional<std::string> ChildProcess::read_line() {
     searched -= std::exchange(consumed_, 0);
     buffer_.append(piece.data(), static_cast<std::size_t>(length));
   }
+
   if (end == std::string::npos && consumed_ == buffer_.size()) return std::nullopt;
   end = std::min(end, buffer_.size());  // the last line may have no line feed
   std::string line = buffer_.substr(consumed_, end - consumed_);

@@ -100,6 +100,7 @@ asio::awaitable<void> Fleet::listen(std::weak_ptr<Program> program, Descriptor o
                                     Listener listener) {
   asio::posix::stream_descriptor pipe(listener.io, output.release());
   co_await each_line(pipe, listener.on_line);
+
   asio::steady_timer pause(listener.io);
   while (!program.expired()) {
     // Don't hold this reference across the wait, since kill() relies on the destructor.

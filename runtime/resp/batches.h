@@ -34,10 +34,13 @@ class Batches {
     const std::shared_ptr<Batch> batch = queue.back();
     const std::size_t position = batch->writes.size();
     batch->writes.push_back(std::move(write));
+
     if (position > 0) {
       co_await end_of(batch);
       co_return batch->replies[position];
     }
+
+    // The first write of a batch executes it for all, once the previous batch has ended.
     if (queue.size() == 2) co_await end_of(queue.front());
     batch->replies = co_await execute_(key, std::exchange(batch->writes, {}));
     batch->ended.cancel();

@@ -30,9 +30,11 @@ std::optional<Reply> builtin_reply(Words command) {
   if ((name == "PING" || name == "ECHO") && args.size() == 1) return bulk(args[0]);
   if (name == "QUIT") return Reply::make_simple("OK");
   if (name == "COMMAND") return Reply::make_array({});  // no completion hints for redis-cli
+
   if (name == "INFO") {
     return bulk("redis_version:" + std::string(redis_version) + "\r\nloading:0\r\n");
   }
+
   if (name == "SELECT" && option == "0") return Reply::make_simple("OK");
   if (name == "CLIENT" && (option == "SETINFO" || option == "SETNAME")) {
     return Reply::make_simple("OK");
@@ -40,11 +42,13 @@ std::optional<Reply> builtin_reply(Words command) {
   if (name == "CONFIG" && option == "GET" && args.size() == 2) {
     return Reply::make_array({bulk(args[1]), bulk("")});
   }
+
   // Most client libraries that request RESP3 will also accept a RESP2 reply.
   if (name == "HELLO" && (option.empty() || option == "2" || option == "3")) {
     return Reply::make_array({bulk("server"), bulk("octet"), bulk("version"), bulk(redis_version),
                               bulk("proto"), Reply::make_integer(2)});
   }
+
   if (name == "HELLO") return Reply::make_error("NOPROTO unsupported protocol version");
   if (name == "PING" || name == "ECHO") {
     return Reply::make_error(wrong_number_of_arguments(command[0]));

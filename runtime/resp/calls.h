@@ -39,10 +39,12 @@ class Calls {
     const std::uint64_t number = ++last_;
     PendingCall& open = open_.try_emplace(number, asio::steady_timer(io_, timeout_)).first->second;
     runner_.input(encode(input_of(number)));
+
     if (!open.result) {
       asio::error_code cancelled;  // cancelling the timer wakes this coroutine
       co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
     }
+
     const std::optional<Output> result = open.result;
     open_.erase(number);
     co_return result;

@@ -63,9 +63,11 @@ std::optional<Request> RequestReader::next() {
     if (reader_->pos == reader_->len) return std::nullopt;
     if (begins_inline_command(reader_->buf[reader_->pos])) return next_inline();
   }
+
   void* request = nullptr;
   if (redisReaderGetReply(reader_.get(), &request) != REDIS_OK) is_broken_ = true;
   if (request != nullptr) return std::exchange(*words_, {});
+
   std::size_t so_far = reader_->len - reader_->pos;
   for (const std::string& word : *words_) so_far += word.size();
   if (so_far > max_request) is_broken_ = true;
@@ -80,6 +82,7 @@ std::optional<Request> RequestReader::next_inline() {
     return std::nullopt;
   }
   if (end == std::string_view::npos) return std::nullopt;
+
   std::optional<Request> words = parse_inline_command(rest.substr(0, end));
   is_broken_ = !words || words->size() > max_words;
   restart(std::string(rest.substr(end + 1)));

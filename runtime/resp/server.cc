@@ -54,11 +54,13 @@ class Connection {
     const std::vector<std::string_view> words(request.begin(), request.end());
     const std::string name = to_upper(words[0]);
     has_quit_ = name == "QUIT";
+
     if (name == "HELLO" && words.size() > 1 && words[1] == "2") has_resp3_ = false;
     if (name == "HELLO" && (words.size() > 1 ? words[1] == "3" : has_resp3_)) {
       has_resp3_ = true;
       co_return hello3();
     }
+
     if (const auto builtin = builtin_reply<Encoded>(words)) co_return builtin->bytes;
     std::string reply = co_await session_(request);
     // Of the replies that we use, only nil needs a different encoding in RESP3.
@@ -91,6 +93,7 @@ asio::awaitable<bool> answer_all(Connection& connection, RequestReader& requests
     if (!co_await write(socket, reply)) co_return false;
     if (connection.has_quit()) co_return false;
   }
+
   if (!requests.is_broken()) co_return true;
   co_await write(socket, error("ERR Protocol error: invalid or oversized request"));
   co_return false;
@@ -112,10 +115,12 @@ Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
 asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
   asio::error_code error;
   socket.set_option(asio::ip::tcp::no_delay(true), error);
+
   Connection connection(connect_());
   RequestReader requests;
   std::array<char, 16U << 10> piece;
   tcp::Connections::Entry entry(connections_, socket);
+
   bool is_open = true;
   while (is_open) {
     const std::size_t size = co_await socket.async_read_some(

@@ -21,6 +21,7 @@ char take(std::string_view& line) {
 char take_escaped(std::string_view& line) {
   constexpr std::string_view names = "nrtba";
   constexpr std::string_view meanings = "\n\r\t\b\a";
+
   if (line.size() >= 3 && line[0] == 'x') {
     unsigned char byte = 0;
     if (std::from_chars(line.data() + 1, line.data() + 3, byte, 16).ptr == line.data() + 3) {
@@ -28,6 +29,7 @@ char take_escaped(std::string_view& line) {
       return static_cast<char>(byte);
     }
   }
+
   const char name = take(line);
   const std::size_t known = names.find(name);
   return known == std::string_view::npos ? name : meanings[known];
@@ -70,6 +72,7 @@ std::optional<std::vector<std::string>> parse_inline_command(std::string_view li
       line.remove_prefix(1);
       continue;
     }
+
     std::string& word = words.emplace_back();
     while (!line.empty() && !is_space(line.front())) {
       const char byte = take(line);
@@ -80,6 +83,8 @@ std::optional<std::vector<std::string>> parse_inline_command(std::string_view li
       }
     }
   }
+
+  // As Redis does, refuse HTTP requests, which any web page could send to this port.
   if (!words.empty() && (words[0] == "POST" || words[0] == "Host:")) return std::nullopt;
   return words;
 }

@@ -48,6 +48,7 @@ class EventQueue {
       free_.pop_back();
       events_[slot] = std::move(event);
     }
+
     heap_.push_back({at, order, slot});
     std::push_heap(heap_.begin(), heap_.end(), later);
   }

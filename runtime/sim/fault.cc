@@ -80,6 +80,7 @@ FaultText format_fault(const faults::FaultyLinks& fault) {
   std::string messages =
       is_all ? "all messages" : std::to_string(fault.percent) + " % of the messages";
   if (fault.is_by_type) messages = "some types of messages";
+
   const std::string by = (is_all ? "" : "up to ") + duration_text(fault.by);
   const std::string begin = links_text(fault.from, fault.to) + " begin to ";
   if (fault.effect == lose) return {begin + "lose " + messages, "stop"};
@@ -119,6 +120,7 @@ std::string to_string(const Fault& fault) {
            id_text(message->from) + " to " + id_text(message->to) + ", sent at " +
            duration_text(fault.at) + ", " + words.begins;
   }
+
   std::string text = words.begins + " at " + rounded_text(fault.at);
   if (fault.until > fault.at) text += " and " + words.ends + " at " + rounded_text(fault.until);
   if (fault.until == fault.at && fault.number != 0 && !words.ends.empty())

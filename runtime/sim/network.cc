@@ -22,12 +22,14 @@ Network::Network(std::uint64_t seed, const NetworkOptions& options, Namer name)
 Network::DeliveryOutcome Network::decide(const Envelope& message, Duration now,
                                          const Plan& lasting) {
   if (is_cut(message.from, message.to)) return {.lost = "the link is cut"};
+
   const std::uint64_t key = key_of(message);
   DeliveryOutcome outcome{.latency = latency(key)};
   apply_random_faults(message, key, now, outcome);
   for (const Fault& fault : lasting) apply_link_fault(fault, message, key, outcome);
   if (!script_.empty()) apply_script(key, outcome);
   apply_rules(message, key, outcome);
+
   if (outcome.is_duplicated) outcome.second_latency += latency(~key);
   return outcome;
 }
@@ -59,8 +61,10 @@ void Network::apply_link_fault(const Fault& fault, const Envelope& message, std:
       std::ranges::count(links->to, message.to) == 0) {
     return;
   }
+
   const std::uint64_t salt = mix(fault.number);
   if (loss_.at(salt ^ (links->is_by_type ? message.type() : key)) % 100 >= links->percent) return;
+
   const auto hundredths = static_cast<std::int64_t>(long_delay_.between(1, 100, salt ^ key));
   const Duration by = links->percent == 100 ? links->by : links->by * hundredths / 100;
   if (links->effect == Effect::lose) outcome.lost = "the network lost it";
@@ -88,6 +92,7 @@ void Network::apply_rules(const Envelope& message, std::uint64_t key,
                           DeliveryOutcome& outcome) const {
   const auto rule = std::find_if(rules_.rbegin(), rules_.rend(),
                                  [&](const Rule& each) { return each.matches(message); });
+
   if (rule == rules_.rend()) return;
   if (rule->action == Rule::Action::lose) outcome.lost = "the test dropped it";
   if (rule->action == Rule::Action::delay) outcome.latency += rule->by;

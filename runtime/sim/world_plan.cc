@@ -67,6 +67,7 @@ bool World::inject(Fault fault) {
   OCTET_CHECK(fault.number != 0, "an injected fault needs a nonzero number");
   if (options_.injects_only_planned && !planned_.contains(fault.number)) return false;
   if (!failure_.empty()) return false;
+
   fault.at = now_;
   fault.until = Duration::min();
   begin(fault);
@@ -102,9 +103,11 @@ Plan World::faults() const {
 /// Ignores faults of nodes that the test has not added.
 void World::begin(const Fault& fault) {
   if (const auto target = target_of(fault); target && !has_host(*target)) return;
+
   begun_.push_back(fault);
   lasting_.push_back(fault);
   for (const auto& [from, to] : links_cut_by(fault, ids())) cut_one_way(from, to);
+
   const Overloaded cases{
       [&](const faults::Crash& what) { crash(what.node); },
       [&](const faults::CrashInHandler& what) {
@@ -122,6 +125,7 @@ void World::begin(const Fault& fault) {
 
 void World::end(const Fault& fault) {
   if (const auto target = target_of(fault); target && !has_host(*target)) return;
+
   std::erase(lasting_, fault);
   for (const auto& link : links_cut_by(fault, ids())) {
     const auto still_cuts = [&](const Fault& other) {
@@ -129,6 +133,7 @@ void World::end(const Fault& fault) {
     };
     if (std::ranges::none_of(lasting_, still_cuts)) heal_one_way(link.first, link.second);
   }
+
   // When faults of the same kind overlap, the node reverts to the newest one that is still active.
   const auto lasting = [&]<class What>(const What& like) -> const What* {
     for (const Fault& other : std::views::reverse(lasting_)) {
@@ -140,6 +145,7 @@ void World::end(const Fault& fault) {
   const auto end_crash = [&](NodeId id) {
     if (!lasting(faults::Crash{id})) restart(id);
   };
+
   const Overloaded cases{
       [&](const faults::Crash& what) { end_crash(what.node); },
       [&](const faults::CrashInHandler& what) {

@@ -14,6 +14,7 @@ DiskIds::DiskIds(NodeId self, std::unique_ptr<Disk> disk, bool is_gateway)
     decode(record, entry);
     ids_.insert(entry);
   }
+
   if (ids_.contains(self_)) return;
   std::random_device random;
   remember(self_, std::uniform_int_distribution<std::uint64_t>(1)(random));
@@ -28,6 +29,7 @@ bool DiskIds::admit(NodeId peer, const Pair& pair) {
                     "records and must not take part",
                     peer.value));
   }
+
   if (!is_gateway_ && !ids_.contains(peer)) remember(peer, pair.sender);
   return true;
 }

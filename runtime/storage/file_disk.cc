@@ -82,20 +82,24 @@ void FileDisk::lock() {
 void FileDisk::open_file() {
   if (!fs::exists(path_)) replace({});
   const std::string content = read_whole(path_);
+
   if (!content.starts_with(header_)) {
     throw DiskError(
         fmt::format("the data in {} belongs to another protocol or version: it begins with \"{}\"",
                     folder_.string(), content.substr(0, content.find('\n'))));
   }
+
   const auto scanned = record_file::scan(std::string_view(content).substr(header_.size()));
   const std::size_t valid_size = header_.size() + scanned.valid_bytes;
   if (scanned.is_damaged) {
     throw LostRecords(fmt::format("record {} in {} was damaged, at byte {}; nothing was changed",
                                   scanned.records.size() + 1, path_.string(), valid_size));
   }
+
   if (!file_.is_open()) file_ = open_or_throw(path_, O_WRONLY);
   end_ = valid_size;
   torn_bytes_ = std::max(content.find_last_not_of('\0') + 1, valid_size) - valid_size;
+
   if (content.size() == valid_size) return;
   if (ftruncate(file_.number(), static_cast<off_t>(valid_size)) != 0) {
     throw system_error("truncate " + path_.string());
@@ -119,12 +123,14 @@ void FileDisk::write(std::span<const AnyEffect> writes) {
       record_file::append(batch, {write.owner, write.bytes});
       continue;
     }
+
     // Write out the batch so far, because the compaction must also replace those records.
     append(std::exchange(batch, {}));
     std::vector<StoredRecord> records = stored();
     apply(write, records);
     replace(records);
   }
+
   append(std::move(batch));
   flush(file_, path_);
 }
@@ -146,10 +152,12 @@ void FileDisk::append(std::string records) {
 void FileDisk::replace(const std::vector<StoredRecord>& records) {
   std::string content = header_;
   for (const StoredRecord& record : records) record_file::append(content, record);
+
   const fs::path next = folder_ / "records.new";
   Descriptor file = open_or_throw(next, O_WRONLY | O_CREAT | O_TRUNC);
   write_all(file, content, next);
   flush(file, next);
+
   fs::rename(next, path_);
   file_ = std::move(file);
   end_ = content.size();

@@ -18,6 +18,7 @@ void remember_first_members(const std::filesystem::path& folder,
   const std::vector<Bytes> known = disk.read();
   const AnyEffect write{.kind = AnyEffect::Kind::persist, .bytes = list_of_members(members)};
   if (known.empty()) return disk.write({&write, 1});
+
   if (known.front() == write.bytes) return;
   throw DiskError(
       fmt::format("the cluster in {} began with the nodes {}, not with {}; name those nodes again, "

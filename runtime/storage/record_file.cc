@@ -35,13 +35,16 @@ Scanned scan(std::string_view file) {
   while (!left.empty()) {
     scanned.is_torn = left.size() < sizeof(Head);
     if (scanned.is_torn) break;
+
     Head head;
     decode(left.substr(0, sizeof(head)), head);
     left.remove_prefix(sizeof(head));
     const bool has_length = head.length_checksum == checksum_of(head.length);
+
     // If less data remains than the length promises, the write was interrupted.
     scanned.is_torn = has_length && left.size() < head.length;
     if (scanned.is_torn) break;
+
     const std::string_view record = left.substr(0, has_length ? head.length : 0);
     const bool is_valid = has_length && head.record_checksum == crc32c(record);
     left.remove_prefix(record.size());
@@ -52,6 +55,7 @@ Scanned scan(std::string_view file) {
       (is_blank ? scanned.is_torn : scanned.is_damaged) = true;
       break;
     }
+
     decode(record, scanned.records.emplace_back());
     scanned.valid_bytes = file.size() - left.size();
   }

@@ -14,6 +14,7 @@ namespace octet {
 [[gnu::no_sanitize_thread]] void PrintBuffer::append(std::string_view text,
                                                      std::string_view writer) {
   if (writer.empty()) return write(text);
+
   while (!text.empty()) {
     const std::size_t size = size_.load(std::memory_order_relaxed);
     if (size == 0 || bytes_[(size - 1) % capacity] == '\n') {
@@ -38,6 +39,7 @@ std::string PrintBuffer::text(std::size_t max) const {
   const std::string_view all(bytes_.data(), capacity);
   std::string end(all.substr((size - length) % capacity, length));
   end += all.substr(0, length - end.size());
+
   if (length == size) return end;
   const std::size_t cut_line = end.find('\n') + 1;
   return "...\n" + end.substr(cut_line < end.size() ? cut_line : 0);

@@ -62,6 +62,7 @@ Control::Control(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Ru
                  ParseInput parse_input)
     : io_(io), acceptor_(io, listen), runner_(runner), parse_input_(std::move(parse_input)) {
   runner_.on_output = [this](const Bytes& output) { broadcast(output); };
+
   const auto begin = [this](asio::ip::tcp::socket socket) {
     const auto session = std::make_shared<Session>(std::move(socket));
     sessions_.insert(session);
@@ -84,10 +85,12 @@ asio::awaitable<void> Control::serve(std::shared_ptr<Session> session) {
                          " bytes");
     }
     if (error) break;
+
     std::string line = input.substr(0, length - 1);
     input.erase(0, length);
     if (line.ends_with('\r')) line.pop_back();
     if (is_http_request(line)) break;
+
     entry.set_idle();
     if (line.empty()) continue;
     if (line.starts_with("input ")) co_await runner_.wait_for_capacity();
@@ -122,6 +125,7 @@ void Control::broadcast(const Bytes& output) {
   const Shown shown = runner_.node().show(List::output, output);
   const std::string line = "output " + shown.name + " " + shown.json;
   for (const auto& session : sessions_) session->send_line(line);
+
   if (!sessions_.empty()) return;
   unsent_.push_back(line);
   if (unsent_.size() > max_unsent) unsent_.pop_front();

@@ -44,6 +44,7 @@ asio::awaitable<void> ControlConnection::stay_connected() {
       socket_.reset();
       answers_.clear();
     }
+
     asio::steady_timer pause(io_, retry_interval);
     co_await pause.async_wait(asio::use_awaitable);
   }

@@ -16,6 +16,7 @@ std::map<NodeId, net::Address> parse_endpoints(const std::vector<std::string>& t
       throw std::invalid_argument("\"" + text +
                                   "\" is not a valid node; expected NUMBER=HOST:PORT");
     }
+
     const net::Address address = net::parse_address(all.substr(equals + 1));
     if (is_wildcard(address) || address.port == 0) {
       throw std::invalid_argument("peers cannot connect to " + text +

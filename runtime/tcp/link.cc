@@ -64,6 +64,7 @@ asio::awaitable<void> Link::stay_connected() {
     if (!is_cut_) co_await use_connection();
     disconnect();
     if (is_closed_) co_return;
+
     // Don't reset the backoff after a short-lived connection, which the peer might have rejected.
     if (std::chrono::steady_clock::now() - start > max_backoff) pause = min_backoff;
     pause_.expires_after(pause);
@@ -79,9 +80,11 @@ asio::awaitable<void> Link::use_connection() {
   auto socket = co_await net::connect(options_.address, connect_timeout);
   if (!is_open_) co_return;
   if (!socket) co_return report("is unreachable; still trying");
+
   const auto stream = options_.transport(std::move(*socket));
   stream_ = stream;
   asio::error_code error;
+
   const std::string refusal = co_await stream->handshake(net::Stream::Side::client, error);
   if (!is_open_) co_return;
   if (!refusal.empty()) co_return report("is refused: " + refusal);
@@ -89,10 +92,12 @@ asio::awaitable<void> Link::use_connection() {
   if (!stream->is_node(options_.peer.value)) {
     co_return report("is refused: the peer's certificate belongs to another node");
   }
+
   report("is reachable");
   asio::co_spawn(
       pause_.get_executor(), [self = shared_from_this(), stream] { return self->watch(stream); },
       rethrow);
+
   std::string hello;
   append_frame(hello, options_.hello());
   queue_.insert(0, hello);

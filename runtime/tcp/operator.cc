@@ -30,6 +30,7 @@ struct OperatorArguments {
 OperatorConfig config_of(const OperatorArguments& arguments) {
   OperatorConfig cluster{
       .controls = {}, .members = {}, .data = arguments.data, .on_terminal = arguments.on_terminal};
+
   auto addresses = parse_endpoints(arguments.nodes);
   for (const auto& [id, at] : addresses) cluster.members.push_back(id);
   addresses.merge(parse_endpoints(arguments.clients));
@@ -51,6 +52,7 @@ asio::awaitable<void> serve_commands(asio::ip::tcp::socket socket, Connections c
       return;
     }
     entry.set_idle();
+
     if (!std::exchange(is_first, false) || !line.empty()) execute(line);
   };
   co_await each_line(socket, on_line);
@@ -69,12 +71,14 @@ int run_operator(
     const std::function<CommandHandler(asio::io_context&, const OperatorConfig&)>& make) {
   CLI::App app("Run the protocol-specific console of a cluster.");
   OperatorArguments arguments;
+
   app.add_option("--control", arguments.control, "Port for receiving commands")->required();
   app.add_option("--data", arguments.data, "Folder for the operator's files")->required();
   app.add_option("--nodes", arguments.nodes, "Initial members and their control ports: 1=8001")
       ->required();
   app.add_option("--clients", arguments.clients, "Nodes that may join later, in the same form");
   app.add_flag("--terminal", arguments.on_terminal, "Use colors, and redraw pages in place");
+
   try {
     app.parse(argc, argv);
   } catch (const CLI::Success& success) {
@@ -83,16 +87,19 @@ int run_operator(
     std::fprintf(stderr, "operator: %s (see --help)\n", error.what());
     return 2;
   }
+
   try {
     asio::io_context io(1);
     asio::signal_set stop(io, SIGINT, SIGTERM);
     stop.async_wait([&](asio::error_code, int) { io.stop(); });
+
     const CommandHandler execute = make(io, config_of(arguments));
     asio::ip::tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), arguments.control});
     const auto begin = [&, connections = Connections(8)](asio::ip::tcp::socket socket) {
       asio::co_spawn(io, serve_commands(std::move(socket), connections, execute), rethrow);
     };
     asio::co_spawn(io, accept_each(acceptor, begin), rethrow);
+
     print(std::string(help));
     print("the operator is ready");
     io.run();

@@ -60,13 +60,16 @@ RunnerOptions runner_options(const Arguments& arguments, const Program& program)
                         .listen = {},
                         .peers = parse_endpoints(all_endpoints(arguments)),
                         .first_members = members(arguments)};
+
   const auto own = options.peers.extract(options.id);
   if (!own)
     throw std::invalid_argument("--nodes has no address for node " + std::to_string(arguments.id));
+
   // Unless our address is a loopback one, we listen on all interfaces by default. Binding to our
   // own host name is unreliable, since it might not resolve yet or might resolve to loopback.
   const net::Address everywhere{"*", own.mapped().port};
   options.listen = arguments.listen.value_or(is_loopback(own.mapped()) ? own.mapped() : everywhere);
+
   if (arguments.certificates.empty()) {
     for (const auto& [id, address] : options.peers) require_loopback(address);
     require_loopback(options.listen);
@@ -114,22 +117,27 @@ void run(const Arguments& arguments, const Program& program) {
   RunnerOptions options = runner_options(arguments, program);
   check_open_port(arguments.serve, arguments.is_open);
   if (arguments.only_check) return;
+
   asio::io_context io(1);
   asio::signal_set stop(io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
+
   const std::filesystem::path data = arguments.data;
   // If the records are gone, discard the disk ids as well, so that peers will detect the loss.
   if (!exists(data / "records")) remove_all(data / "disk-ids");
   auto disk = std::make_unique<FileDisk>(data, program.protocol);
   remember_first_members(data, options.first_members);
+
   if (program.trusts_peers) {
     options.disk_ids = std::make_shared<DiskIds>(
         options.id, std::make_unique<FileDisk>(data / "disk-ids", "disk ids"), program.is_gateway);
   }
+
   const std::size_t torn = disk->torn_bytes();
   auto node = program.make(options.id, options.first_members);
   options.message_types = message_types(*node, program);
   Runner runner(io, options, std::move(node), std::move(disk));
+
   const Control control(io, endpoint_of(net::loopback(arguments.control)), runner,
                         program.parse_input);
   if (program.on_output) runner.on_output = program.on_output;
@@ -137,10 +145,12 @@ void run(const Arguments& arguments, const Program& program) {
       program.serve ? program.serve(io, endpoint_of(arguments.serve), runner) : nullptr;
   runner.on_refusal = ErrorLog(arguments.id);
   report_links(runner, arguments);
+
   if (torn > 0) {
     std::fprintf(stderr, "node %u: a crash left an incomplete record; removed its %zu bytes\n",
                  arguments.id, torn);
   }
+
   runner.start();
   std::printf("node %u is ready\n", arguments.id);
   std::fflush(stdout);
@@ -159,6 +169,7 @@ const char* explain(const std::system_error& error) {
 int run_process(int argc, char** argv, const Program& program) {
   CLI::App app("Run a node of the protocol " + program.protocol + " as a process.");
   Arguments arguments;
+
   app.add_option("--id", arguments.id, "Id of this node")->required();
   app.add_option("--nodes", arguments.nodes,
                  "All nodes and their addresses: 1=7001 2=bob.local:7700")
@@ -170,14 +181,17 @@ int run_process(int argc, char** argv, const Program& program) {
                  "Folder created by ./lab certificates; enables mutual TLS");
   app.add_option("--control", arguments.control, "Local control port")->required();
   app.add_option("--data", arguments.data, "Folder for this node's records")->required();
+
   if (program.serve) {
     net::add_address(app, "--serve", arguments.serve, "Port for client programs")->required();
     net::add_open_flag(app, arguments.is_open);
   }
   app.add_flag("--check", arguments.only_check, "Only check the command line");
   if (program.add_options) program.add_options(app);
+
   app.footer("Example: " + program.protocol +
              " --id 1 --nodes 1=7001 2=7002 --control 8001 --data /tmp/node1");
+
   try {
     app.parse(argc, argv);
   } catch (const CLI::Success& help) {
@@ -186,6 +200,7 @@ int run_process(int argc, char** argv, const Program& program) {
     std::fprintf(stderr, "%s: %s (see --help)\n", program.protocol.c_str(), error.what());
     return 2;
   }
+
   try {
     run(arguments, program);
     return 0;

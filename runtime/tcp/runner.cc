@@ -59,10 +59,12 @@ Runner::~Runner() {
 
 void Runner::start() {
   for (const auto& [peer, link] : links_) link->start();
+
   const auto begin = [this](asio::ip::tcp::socket socket) {
     asio::co_spawn(io_, receive(options_.transport(std::move(socket))), rethrow);
   };
   asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
+
   const std::vector<Bytes> records = disk_->read();
   if (!handle([&] { return node_->start(records, *this, effects_); })) {
     throw DiskError("cannot start: " + invalid_record(*node_, records));
@@ -96,6 +98,7 @@ Hello Runner::own_hello(NodeId peer) const {
               .from = options_.id,
               .node_class = std::string(node_->class_name()),
               .first_members = options_.first_members};
+
   for (const std::string& schema : options_.message_types)
     hello.message_types.push_back(crc32c(schema));
   if (options_.disk_ids) hello.disks = options_.disk_ids->pair_for(peer);
@@ -108,6 +111,7 @@ asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream) {
   FrameReader frames(*stream);
   const std::optional<NodeId> peer = co_await identify(*stream, frames);
   if (!peer) co_return;
+
   const NodeId from = *peer;
   const std::string name = "node " + std::to_string(from.value);
   const std::string closed = "closed a connection from " + name + ": ";
@@ -127,10 +131,12 @@ asio::awaitable<std::optional<NodeId>> Runner::identify(net::Stream& stream, Fra
   const std::string refusal = co_await stream.handshake(net::Stream::Side::server, error);
   if (!refusal.empty()) on_refusal(refused + refusal);
   if (error) co_return std::nullopt;
+
   const auto first = co_await next(frames, refused, max_hello);
   if (!first) co_return std::nullopt;
   Hello hello;
   if (!codec::try_decode(*first, hello)) hello.magic.clear();  // makes validate() fail
+
   std::string wrong = validate(hello, stream);
   if (wrong.empty() && options_.disk_ids && !options_.disk_ids->admit(hello.from, hello.disks)) {
     wrong = "node " + std::to_string(hello.from.value) + " has lost its records";
@@ -144,11 +150,13 @@ asio::awaitable<std::optional<NodeId>> Runner::identify(net::Stream& stream, Fra
 std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
   if (hello.magic != Hello().magic) return "the peer is not an Octet node";
   if (hello.protocol != options_.protocol) return "the node uses another protocol";
+
   const std::vector<NodeId>& ours = options_.first_members;
   if (!ours.empty() && !hello.first_members.empty() && hello.first_members != ours) {
     return "node " + std::to_string(hello.from.value) + " disagrees with our node list " +
            list_of_members(ours) + "; give all machines the same cluster file";
   }
+
   if (!options_.peers.contains(hello.from)) return "the node does not belong to this cluster";
   if (!stream.is_node(hello.from.value)) return "the peer's certificate belongs to another node";
   if (!have_same_messages(own_hello(hello.from), hello)) {
@@ -200,9 +208,11 @@ void Runner::set_timer(const AnyEffect& effect) {
   const auto span =
       static_cast<std::uint64_t>((std::max(effect.min, effect.max) - effect.min).count());
   const Duration after = effect.min + Duration(static_cast<std::int64_t>(random_() % (span + 1)));
+
   auto timer = std::make_shared<asio::steady_timer>(io_, after);
   if (const auto old = timers_.extract(effect.bytes)) old.mapped()->cancel();
   timers_.emplace(effect.bytes, timer);
+
   const auto fire = [this, timer, bytes = effect.bytes] {
     // The handler may have been queued before the timer was cancelled or replaced.
     const auto set = timers_.find(bytes);
@@ -254,6 +264,7 @@ void Runner::when_not_full(Event event) {
 
 void Runner::transmit(AnyEffect effect) {
   if (effect.kind == AnyEffect::Kind::emit) return on_output(effect.bytes);
+
   if (effect.to == options_.id) {
     const auto arrive = [this, message = std::move(effect.bytes)] {
       handle([&] { return node_->deliver(message, options_.id, *this, effects_); });

@@ -41,12 +41,14 @@ std::optional<Screen> stdout_screen() {
 std::vector<std::string> wrap_line(std::string line, std::size_t columns, std::size_t indent) {
   columns = std::max<std::size_t>(columns, 20);
   indent = std::min(indent, columns / 3);
+
   std::vector<std::string> rows;
   for (std::size_t end = 0; (end = end_of_row(line, columns)) < line.size();) {
     const std::size_t space = line.rfind(' ', end) + 1;  // 0 if there is none
     const std::size_t comma = line.rfind(',', end - 1) + 1;
     const std::size_t best = space > columns / 2 ? space : std::max(space, comma);
     if (best > indent + 1) end = best;
+
     rows.push_back(line.substr(0, line.find_last_not_of(' ', end - 1) + 1));
     line.replace(0, line.find_first_not_of(' ', end), indent, ' ');
   }

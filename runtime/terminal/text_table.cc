@@ -29,6 +29,7 @@ std::string aligned(const std::vector<Cells>& rows) {
     std::size_t width = 0;
     bool is_number = false;
   };
+
   std::vector<Column> columns;
   for (const Cells& row : rows) {
     columns.resize(std::max(columns.size(), row.size()));
@@ -38,6 +39,7 @@ std::string aligned(const std::vector<Cells>& rows) {
                     row[i][0] >= '0' && row[i][0] <= '9'};
     }
   }
+
   std::string text;
   for (const Cells& row : rows) {
     std::string line;

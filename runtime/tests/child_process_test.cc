@@ -101,11 +101,14 @@ TEST(ChildProcess, DiesWithItsParent) {
     if (write(ends[1], "x", 1) == 1) pause();
     _exit(1);
   }
+
   close(ends[1]);  // leaves the write end open only in the two descendants
   char started = 0;
   EXPECT_EQ(read(ends[0], &started, 1), 1);
+
   ::kill(parent, SIGKILL);
   waitpid(parent, nullptr, 0);
+
   pollfd held{.fd = ends[0], .events = POLLIN, .revents = 0};
   constexpr int long_enough_ms = 60'000;  // expires only if the test fails
   EXPECT_EQ(poll(&held, 1, long_enough_ms), 1) << "the child outlived its parent";

@@ -14,6 +14,7 @@ TEST(FlatMap, IsSortedAndHasEachKeyOnce) {
   map[9] = 'c';
   map[5] = 'd';
   EXPECT_EQ((std::map<int, char>(map)), (std::map<int, char>{{1, 'b'}, {5, 'd'}, {9, 'c'}}));
+
   map.erase(5);
   map.erase(6);
   EXPECT_FALSE(map.contains(5));

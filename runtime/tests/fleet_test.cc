@@ -53,10 +53,12 @@ TEST(Fleet, ProgramsAreKilledAndRestarted) {
 TEST(Fleet, KillsTheWholeProcessGroup) {
   std::array<int, 2> ends{};
   ASSERT_EQ(pipe(ends.data()), 0);
+
   Fleet fleet;
   const std::string notify = "echo > /dev/fd/" + std::to_string(ends[1]);
   fleet.start("it", {"sh", "-c", "sleep 1000 & " + notify + "; wait"});
   close(ends[1]);  // leaves the write end open only in sh and sleep
+
   char byte = 0;
   EXPECT_EQ(read(ends[0], &byte, 1), 1);
   EXPECT_TRUE(fleet.kill("it"));
@@ -76,10 +78,12 @@ TEST(Fleet, ReportsAnExitAfterOutputIsClosed) {
     later.expires_after(std::chrono::milliseconds(100));
     later.async_wait([&](asio::error_code) { ::kill(fleet.pid("it"), SIGTERM); });
   };
+
   const std::string script =
       "trap 'exit 3' TERM; echo one; exec >&- 2>&-; while :; do sleep 0.01; done";
   fleet.start("it", {"sh", "-c", script}, {io, on_line, [&](const ExitStatus& how) { end = how; }});
   io.run();
+
   EXPECT_EQ(lines, std::vector<std::string>{"one"});
   EXPECT_EQ(end, ExitStatus{.exit_code = 3});
 }

@@ -30,6 +30,7 @@ TEST(UntrustedText, PrintableKeepsTextAndSpellsOutEverythingElse) {
        "a",
        "\\xe2\\x80\\xaea"},  // right-to-left override
   };
+
   for (const auto& row : rows) EXPECT_EQ(printable(row.bytes), row.text);
 }
 

@@ -41,6 +41,7 @@ bool add_constraints(X509* certificate, const char* value) {
 Identity issue(const std::string& name, const Identity* authority) {
   Identity made{{X509_new(), X509_free}, {EVP_EC_gen("P-256"), EVP_PKEY_free}};
   require(made.certificate && made.key, "make a key");
+
   const Identity& issuer = authority != nullptr ? *authority : made;
   X509* const x509 = made.certificate.get();
   const auto* const text = reinterpret_cast<const unsigned char*>(name.c_str());
@@ -65,6 +66,7 @@ void save(const fs::path& path, const Identity& identity) {
       open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, identity.key ? 0600 : 0644);
   if (number < 0)
     throw std::system_error(errno, std::generic_category(), "cannot write " + path.string());
+
   const File file(BIO_new_fd(number, BIO_CLOSE), BIO_free);
   const bool is_written =
       PEM_write_bio_X509(file.get(), identity.certificate.get()) &&
@@ -91,12 +93,14 @@ void make_certificates(const fs::path& folder, const std::vector<std::uint32_t>&
   std::error_code error;
   if (fs::create_directories(folder, error)) std::ofstream(folder / ".gitignore") << "*\n";
   if (error) throw std::system_error(error, "cannot make " + folder.string());
+
   const fs::path key_file = folder / "ca.key";
   if (!fs::exists(authority_file(folder))) {
     const std::string name = "Octet cluster " + std::to_string(std::random_device()());
     if (!fs::exists(key_file)) save(key_file, issue(name, nullptr));
     save(authority_file(folder), {load(key_file).certificate, {nullptr, EVP_PKEY_free}});
   }
+
   for (const std::uint32_t id : ids) {
     if (fs::exists(node_file(folder, id))) continue;
     const Identity authority = load(key_file);

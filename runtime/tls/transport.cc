@@ -38,13 +38,16 @@ class TlsStream final : public net::Stream, public std::enable_shared_from_this<
     const bool is_client = side == Side::client;
     if (socket().is_open())
       net::limit_silence(socket(), is_client ? max_client_silence : max_server_silence);
+
     asio::steady_timer deadline(socket().get_executor(), handshake_timeout);
     deadline.async_wait([self = shared_from_this()](asio::error_code cancelled) {
       if (!cancelled) self->close();
     });
+
     const auto role = is_client ? asio::ssl::stream_base::client : asio::ssl::stream_base::server;
     co_await tls_.async_handshake(role, asio::redirect_error(asio::use_awaitable, error));
     if (!error || error.category() != asio::error::get_ssl_category()) co_return "";
+
     const long result = SSL_get_verify_result(tls_.native_handle());
     if (result == X509_V_OK) co_return "the peer presented no certificate of this cluster";
     co_return "the peer's certificate " + flaw_of(result);
@@ -83,6 +86,7 @@ void load_files(asio::ssl::context& context, const std::filesystem::path& folder
   const auto fail = [&](const std::string& problem) {
     throw std::runtime_error(problem + "; " + make_new);
   };
+
   const std::string own = node_file(folder, id);
   asio::error_code error;
   context.load_verify_file(authority_file(folder), error);
@@ -90,11 +94,13 @@ void load_files(asio::ssl::context& context, const std::filesystem::path& folder
   context.use_certificate_chain_file(own, error);
   if (!error) context.use_private_key_file(own, asio::ssl::context::pem, error);
   if (error) fail("cannot read " + own);
+
   if (!names(SSL_CTX_get0_certificate(context.native_handle()), id))
     fail(own + " belongs to another node");
   const int result = verify_own(context.native_handle());
   if (result == X509_V_OK) return;
   const std::string flaw = own + " " + flaw_of(result);
+
   if (result == X509_V_ERR_CERT_NOT_YET_VALID) {
     throw std::runtime_error(flaw + "; correct the date here, or on the machine that has made it");
   }

@@ -50,6 +50,7 @@ class Comparison {
     const auto name_of = [&](const std::string& key) {
       return (name.empty() ? "" : name + ".") + printable(key);
     };
+
     for (const auto& [key, old] : before.items()) {
       const auto now = after.find(key);
       if (now == after.end()) {
@@ -60,6 +61,7 @@ class Comparison {
         compare(name_of(key), old, *now);
       }
     }
+
     for (const auto& [key, now] : after.items()) {
       if (!before.contains(key)) found_.push_back({name_of(key), "", now.dump()});
     }
@@ -75,6 +77,7 @@ class Comparison {
         found_.push_back({entry(number), before[number].dump(), ""});
       }
     }
+
     for (std::uint64_t number = after.first; after.has(number); ++number) {
       if (!before.has(number)) found_.push_back({entry(number), "", after[number].dump()});
     }
@@ -88,6 +91,7 @@ std::string truncation_text(const Json& before, const Json& after) {
   const Json& old = before["log"];
   const Json& log = after["log"];
   if (!old.is_array() || !log.is_array() || log.size() >= old.size()) return {};
+
   const std::uint64_t end = first_number(after) + log.size();
   if (first_number(before) + old.size() <= end) return {};  // only a prefix was compacted
   return fmt::format("log loses {}",
@@ -115,6 +119,7 @@ std::string notable_change(std::string_view before, std::string_view after) {
   const Json old = parse(before);
   const Json now = parse(after);
   if (!old.is_object() || !now.is_object()) return {};
+
   std::string text;
   const auto add = [&](const std::string& change) {
     if (!change.empty()) text += (text.empty() ? "" : "; ") + change;

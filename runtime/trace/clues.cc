@@ -38,12 +38,14 @@ void add_mentions(const Trace& trace, const std::set<NodeId>& nodes,
   Texts quotes;
   for (const std::string& value : trace.violation.mentions.values) quotes.push_back(quote(value));
   if (quotes.size() > max_quotes) return;
+
   std::vector<std::uint64_t> numbers;
   while (!quotes.empty()) {
     numbers = events_mentioning(trace, quotes);
     if (!numbers.empty()) break;
     quotes.pop_back();  // no event matches them all; earlier quotes matter most
   }
+
   std::map<NodeId, std::uint64_t> last;
   for (const std::uint64_t number : numbers) {
     const NodeId node = trace.events[number - 1].node;
@@ -51,6 +53,7 @@ void add_mentions(const Trace& trace, const std::set<NodeId>& nodes,
     if (is_first && last.size() < max_nodes) clues[number] = quotes.back();
     last[node] = number;
   }
+
   for (const auto& [node, number] : last) {
     if (nodes.contains(node)) clues[number] = quotes.back();
   }
@@ -110,6 +113,7 @@ std::uint64_t culprit(const Trace& trace, std::uint64_t detected) {
     const bool is_named = named.empty() || std::ranges::count(named, event.node) > 0;
     const bool is_output = event.kind == Kind::emit;
     if (number == detected && (is_named || is_output)) return number;
+
     const std::string* const old = before[number - 1];
     const bool is_change = !event.state.empty() && (old == nullptr || *old != event.state);
     if (is_named && (is_output || is_change)) return number;
@@ -120,6 +124,7 @@ std::uint64_t culprit(const Trace& trace, std::uint64_t detected) {
 std::map<std::uint64_t, std::string> clues(const Trace& trace) {
   std::map<std::uint64_t, std::string> clues;
   if (trace.violation.empty()) return clues;
+
   const std::vector<NodeId>& named = trace.violation.mentions.nodes;
   const std::set<NodeId> nodes(named.begin(), named.end());
   const Before before = states_before(trace);

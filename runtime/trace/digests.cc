@@ -38,6 +38,7 @@ std::string with_short_digests(std::string_view json) {
     std::string_view rest = json.substr(at + opening.size());
     std::string digits;
     while (!rest.empty() && rest.front() != '"') digits += fmt::format("{:02x}", take_byte(rest));
+
     const bool is_digest = digits.size() > shown_digits && rest.starts_with(closing);
     const std::size_t length = json.size() - rest.size() + (is_digest ? closing.size() : 0);
     out += json.substr(0, is_digest ? at : length);

@@ -35,6 +35,7 @@ Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> w
     if (event.cause >= first && event.cause > 0) wanted.insert(event.cause);
     if (event.kind == Kind::deliver) messages.insert(event.id);
   }
+
   Trace part = trace;
   part.events.clear();
   std::map<std::uint64_t, std::uint64_t> numbers;  // old number -> new number, or 0 if omitted
@@ -43,6 +44,7 @@ Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> w
     event.cause = numbers[event.cause];
     numbers[number] = part.events.size();
   }
+
   for (std::uint64_t& witness : part.witnesses) witness = numbers[witness];
   return part;
 }

@@ -43,6 +43,7 @@ Json condensed(const Json& value, const std::set<std::string>& omitted) {
     return {{"#", fmt::format("#{:04x}", hash & 0xffff)}};
   }
   if (!value.is_structured() || value.contains("bytes")) return value;
+
   Json rest(value.type());
   for (const auto& [name, inner] : value.items()) {
     const bool is_variant = inner.is_object() && inner.size() == 1 && inner.front().is_object() &&
@@ -71,23 +72,27 @@ void collect_fields(const Json& value, std::map<std::string, std::vector<std::st
 std::string value_text(const Json& value, std::size_t limit, std::string_view clue) {
   constexpr std::size_t max_fields = 8;
   if (value.is_null()) return "none";
+
   if (!value.is_structured()) {
     std::string text = value.dump();
     if (!value.is_string() || text.size() <= limit + 6) return text;
     return text.substr(0, character_boundary(text, limit)) + "...\"";
   }
+
   if (value.size() == 1 && value.contains("#") && value.front().is_string()) return value.front();
   if (value.size() == 1 && value.contains("variant")) return value_text(value.front(), limit, clue);
   if (value.size() == 1 && value.contains("bytes")) {
     std::string digest = with_short_digests(value.dump(-1, ' ', /*ensure_ascii=*/true));
     if (!digest.starts_with('{')) return digest;
   }
+
   const bool is_struct = value.is_object() && value.size() <= (limit > min_limit ? max_fields : 1);
   std::string text;
   for (const auto& [name, inner] : value.items()) {
     if (value.is_object() && !is_struct && text.size() > limit / 2) return "{" + text + ", ...}";
     text += text.empty() ? "" : ", ";
     text += (value.is_object() ? name + " " : "") + value_text(inner, limit, clue);
+
     if (value.is_object() || text.size() <= limit) continue;
     text = count_of(value.size(), "item");
     if (!clue.empty() && value.dump().find(clue) != text.npos) text.append(" with ").append(clue);
@@ -113,6 +118,7 @@ DrawnLog drawn_log(NodeId node, Json state) {
   for (const Json& entry : state["log"]) {
     if (entry.is_object()) log.entries[index++] = entry;
   }
+
   if (const Json status = state["status"]; status.is_object()) state.update(status);
   if (state["role"].is_string()) log.remark = state["role"].get<std::string>();
   for (const std::string name : {"term", "epoch", "commit_index", "applied"}) {
@@ -129,6 +135,7 @@ std::uint64_t last_shown_index(const std::vector<DrawnLog>& logs) {
   for (const DrawnLog& log : logs) {
     for (const auto& [index, entry] : log.entries) versions[index].insert(entry.dump());
   }
+
   for (const auto& [index, entries] : versions) {
     if (entries.size() > 1) return std::min(index + 3, versions.rbegin()->first);
   }
@@ -161,6 +168,7 @@ std::string action_of(const Event& event) {
 std::string fields_of(std::string_view json, std::size_t room, std::string_view clue) {
   if (json.empty()) return {};
   const Json value = parse_or_null(json);
+
   std::string text;
   for (const std::size_t limit : {100UL, 50UL, 25UL, min_limit + 1, min_limit}) {
     text.clear();
@@ -179,12 +187,14 @@ std::set<std::string> constant_fields(const Events& events, std::string_view fai
   constexpr std::size_t max_events = 1'000;  // parsing is slow
   constexpr std::size_t max_bytes = 1'000;
   constexpr std::size_t min_count = 3;
+
   std::set<std::string_view> seen;
   std::map<std::string, std::vector<std::string>> values;
   for (const Event& event : std::span(events).last(std::min(events.size(), max_events))) {
     if (!event.is_client_event() && event.json.size() < max_bytes && seen.insert(event.json).second)
       collect_fields(parse_or_null(event.json), values);
   }
+
   std::set<std::string> names;
   for (const auto& [name, all] : values) {
     const bool is_constant = std::ranges::count(all, all[0]) == std::ssize(all);
@@ -206,11 +216,13 @@ std::string condense(std::string_view json, const std::set<std::string>& omitted
 std::string changed_fields(std::string_view before, std::string_view after) {
   constexpr std::size_t limit = 25;
   constexpr std::size_t max_of_a_list = 2;
+
   std::map<std::string, std::vector<Change>> by_list;  // plain fields come first, under ""
   for (const Change& change : changes(before, after)) {
     const std::size_t bracket = change.field.find('[');
     by_list[bracket == std::string::npos ? "" : change.field.substr(0, bracket)].push_back(change);
   }
+
   std::vector<std::string> texts;
   for (const auto& [list, changes] : by_list) {
     if (!list.empty() && changes.size() > max_of_a_list) {
@@ -243,12 +255,15 @@ std::string table_of_logs(const std::map<NodeId, std::string>& states) {
     if (const Json state = parse_or_null(text); state.contains("log"))
       logs.push_back(drawn_log(node, state));
   }
+
   const std::uint64_t last = last_shown_index(logs);
   if (last == 0) return {};
+
   const std::size_t width = std::max<std::size_t>(3, fmt::formatted_size(" {}", last));
   const std::uint64_t count = std::min(last, std::max<std::uint64_t>(4, room / width));
   std::string table = fmt::format("{:14}", "term at index");
   for (std::uint64_t back = count; back-- > 0;) table += fmt::format("{:>{}}", last - back, width);
+
   for (const DrawnLog& log : logs) {
     table += fmt::format("\n{:14}", "node " + codec::id_text(log.node));
     for (std::uint64_t back = count; back-- > 0;) {

@@ -26,11 +26,13 @@ std::string operation_line(const Trace& trace, const Operation& operation) {
   if (result != nullptr) fmt::format_to(out, ",\"return\":{}", result->at.count());
   fmt::format_to(out, ",\"op\":{},\"arguments\":{}", codec::to_json(call.name),
                  call.json.empty() ? "{}" : call.json);
+
   const Outcome outcome = result != nullptr ? outcome_of(result->name) : Outcome::unknown;
   fmt::format_to(out, ",\"outcome\":\"{}\"", name_of(outcome));
   if (result != nullptr && !result->json.empty()) {
     fmt::format_to(out, ",\"result\":{}", result->json);
   }
+
   fmt::format_to(out, ",\"events\":[{}", operation.call);
   if (result != nullptr) fmt::format_to(out, ",{}", operation.result);
   return line + "]}";

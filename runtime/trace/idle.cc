@@ -47,9 +47,11 @@ std::uint64_t receiving_step(const Trace& trace, std::uint64_t step) {
 std::vector<bool> repeated_events(const Trace& trace) {
   const std::vector<const std::string*> before = states_before(trace);
   const std::set<std::uint64_t> with_results = steps_with_results(trace);
+
   std::vector<bool> repeated(trace.events.size());
   std::set<StepKey> seen;
   std::set<std::uint64_t> folded_messages;
+
   for (std::size_t i = 0; i < trace.events.size(); ++i) {
     const Event& event = trace.events[i];
     const bool is_step = event.kind <= Kind::input;
@@ -70,12 +72,14 @@ std::vector<bool> repeated_events(const Trace& trace) {
 Cycle find_cycle(const Trace& trace, const Stall& stall) {
   constexpr std::size_t min_count = 3;
   constexpr std::size_t max_steps = 4;
+
   std::map<StepKey, std::vector<std::uint64_t>> alike;
   for (std::uint64_t number = stall.progress + 1; number <= trace.events.size(); ++number) {
     const Event& event = trace.events[number - 1];
     if (event.kind <= Kind::input && event.node == stall.node)
       alike[key_of(event)].push_back(number);
   }
+
   const auto most =
       std::ranges::max_element(alike, {}, [](const auto& each) { return each.second.size(); });
   if (most == alike.end() || most->second.size() < min_count) return {};

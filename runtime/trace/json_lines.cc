@@ -55,6 +55,7 @@ std::string head_line(const Trace& trace) {
     append_json(line, "violation_nodes", codec::to_json(numbers_of(about.nodes)));
     append_json(line, "violation_values", codec::to_json(about.values));
   }
+
   append_json(line, "witnesses", codec::to_json(trace.witnesses));
   append_json(line, "plan", codec::to_json(trace.plan));
   append_text(line, "replay", trace.replay);
@@ -62,6 +63,7 @@ std::string head_line(const Trace& trace) {
   if (!trace.clients.empty())
     append_json(line, "clients", codec::to_json(numbers_of(trace.clients)));
   if (!trace.groups.empty()) append_json(line, "groups", groups_json(trace.groups));
+
   fmt::format_to(std::back_inserter(line), ",\"end\":{}}}", trace.end.count());
   return line;
 }
@@ -141,6 +143,7 @@ Trace read_head(const json& head) {
     throw ParseError(fmt::format("this trace has version {}; this program reads version {}",
                                  version, format_version));
   }
+
   Trace trace{.title = head.value("title", ""),
               .world = head.value("world", ""),
               .seed = head.value("seed", std::uint64_t{0}),
@@ -149,6 +152,7 @@ Trace read_head(const json& head) {
               .plan = head.value("plan", std::vector<std::string>()),
               .replay = head.value("replay", ""),
               .end = Duration(head.value("end", std::int64_t{0}))};
+
   Mentions& about = trace.violation.mentions;
   about.values = head.value("violation_values", std::vector<std::string>());
   about.nodes = ids_of<NodeId>(head, "violation_nodes");
@@ -176,6 +180,7 @@ void write_json_lines(std::ostream& out, const Trace& trace) {
 Trace read_json_lines(std::istream& in) {
   std::string line;
   if (!std::getline(in, line)) throw ParseError("the trace is empty");
+
   Trace trace;
   std::size_t number = 1;
   try {

@@ -30,6 +30,7 @@ Sends unrepeated_sends(const Trace& trace, NodeId node) {
     if (event.kind == Kind::crash) down.insert(event.node);
     if (event.kind == Kind::start) down.erase(event.node);
   }
+
   Sends sends;
   for (const auto& [message, numbers] : all) {
     const Event& send = trace.events[numbers.front() - 1];
@@ -70,16 +71,19 @@ std::vector<std::uint64_t> lasting_losses(const Trace& trace, NodeId node, std::
     const Event& event = trace.events[number - 1];
     if (event.kind == Kind::deliver) last_arrivals[{event.node, event.name}] = number;
   }
+
   Sends sends = unrepeated_sends(trace, node);
   std::map<Series, std::uint64_t> last_losses;
   for (const std::uint64_t number : sends) {
     last_losses[{trace.events[number - 1].peer, trace.events[number - 1].name}] = number;
   }
+
   Sends found = with_missing_values(trace, sends);
   for (const auto& [series, lost] : last_losses) {
     if (lost > std::max(since, last_arrivals[series])) found.push_back(lost);
   }
   if (found.empty() && sends.size() == 1) return sends;
+
   std::set<std::uint64_t> seen;
   std::erase_if(found, [&](std::uint64_t number) { return !seen.insert(number).second; });
   return found;

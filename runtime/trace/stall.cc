@@ -68,10 +68,12 @@ NodesAtEnd nodes_at_end(const Trace& trace) {
     if (event.kind == Kind::result) {
       for (auto& [id, node] : nodes) node.open_calls.erase(event.id);
     }
+
     if (event.is_client_event() || !nodes.contains(event.node)) continue;
     NodeAtEnd& node = nodes[event.node];
     update(node, event, number);
     if (event.state.empty()) continue;
+
     node.has_view = event.state != "{}";
     if (before[number - 1] != nullptr && *before[number - 1] != event.state)
       node.progress.push_back(number);
@@ -86,6 +88,7 @@ NodeId stuck_node(const Trace& trace, const NodesAtEnd& running) {
       if (running.contains(id)) return id;
     }
   }
+
   // Rank partitioned nodes lower, since they aren't expected to make progress, and also nodes with
   // an empty view, whose progress we might not see.
   const auto rank = [](const NodesAtEnd::value_type& each) {
@@ -118,8 +121,10 @@ std::optional<Stall> find_stall(const Trace& trace) {
   NodesAtEnd running = nodes_at_end(trace);
   std::erase_if(running, [](const auto& each) { return !each.second.is_running; });
   if (running.empty()) return std::nullopt;
+
   Stall stall{.node = stuck_node(trace, running)};
   const NodeAtEnd& node = running.at(stall.node);
+
   const auto is_timer = [&](std::uint64_t number) {
     return number > 0 && trace.events[number - 1].kind == Kind::fire;
   };
@@ -128,6 +133,7 @@ std::optional<Stall> find_stall(const Trace& trace) {
     stall.last_timer = stall.progress;
     stall.progress = *std::find_if_not(node.progress.rbegin(), node.progress.rend(), is_timer);
   }
+
   stall.received = repetitions(trace, stall, {Kind::deliver, Kind::input, Kind::undecodable});
   stall.sent = repetitions(trace, stall, {Kind::send});
   stall.lost = lasting_losses(trace, stall.node, stall.progress);

@@ -122,9 +122,11 @@ std::vector<bool> idle(const Trace& trace, const Numbers& lines) {
 /// Selects the tail of the run or, if the tail is idle, a shorter one plus the last state changes.
 void keep_end(const std::vector<bool>& idle, std::vector<bool>& keep) {
   const std::size_t whole = idle.size() - std::min(idle.size(), tail_length);
+
   const bool is_idle =
       std::find(idle.begin() + static_cast<std::ptrdiff_t>(whole), idle.end(), false) == idle.end();
   std::size_t changes = is_idle ? tail_length - idle_tail_length : 0;
+
   for (std::size_t i = idle.size(); i-- > 0;) {
     const bool is_change = !idle[i] && changes > 0;
     if (is_change) --changes;
@@ -136,10 +138,12 @@ void keep_end(const std::vector<bool>& idle, std::vector<bool>& keep) {
 /// each, and the last inputs and outputs.
 std::vector<bool> chosen(const Trace& trace, const Numbers& lines, LinkChanges links) {
   std::vector<bool> keep(lines.size(), is_shortest(trace) || lines.size() <= short_run_length);
+
   const auto keep_upto = [&](std::size_t last, std::size_t count) {
     for (std::size_t i = last + 1 - std::min(last + 1, count); i <= last; ++i) keep[i] = true;
   };
   keep_end(idle(trace, lines), keep);
+
   const auto keep_last = [&](bool (*is_one)(const Event&), std::size_t max, std::size_t lead) {
     for (std::size_t i = lines.size(); i-- > 0 && max > 0;) {
       if (!is_one(trace.events[lines[i] - 1])) continue;
@@ -147,6 +151,7 @@ std::vector<bool> chosen(const Trace& trace, const Numbers& lines, LinkChanges l
       --max;
     }
   };
+
   keep_last(is_fault, links == LinkChanges::folded ? max_folded_contexts : max_faults,
             fault_context);
   if (links == LinkChanges::folded) {
@@ -194,6 +199,7 @@ std::vector<SummaryEvent> summary_events(const Trace& trace, LinkChanges links) 
     std::erase_if(lines,
                   [&](std::uint64_t each) { return continues_link_change(trace, each + 1); });
   }
+
   const std::set<std::uint64_t> witnesses = shown_witnesses(trace, lines);
   std::vector<bool> keep = chosen(trace, lines, links);
   const std::map<std::uint64_t, std::string> found = clues(trace);
@@ -202,6 +208,7 @@ std::vector<SummaryEvent> summary_events(const Trace& trace, LinkChanges links) 
     keep[i] = keep[i] || witnesses.contains(lines[i]) || found.contains(lines[i]);
   }
   fill_small_gaps(keep);
+
   std::vector<SummaryEvent> summary;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::size_t gap = gap_at(i, keep);  // stays in bounds: the last event is always kept
@@ -210,6 +217,7 @@ std::vector<SummaryEvent> summary_events(const Trace& trace, LinkChanges links) 
     const auto clue = found.find(number);
     const bool is_clue = clue != found.end();
     const Event& event = trace.events[number - 1];
+
     const bool is_near_end = links == LinkChanges::folded && i + detailed_length >= lines.size();
     const bool is_step =
         (is_shortest(trace) || is_near_end) && !changes_nothing(event, before[number - 1]);

@@ -74,6 +74,7 @@ std::string to_sentence(const Event& event) {
       fmt::format(fmt::runtime(sentence), fmt::arg("name", event.name + event.json),
                   fmt::arg("outcome", event.name + (event.json.empty() ? "" : ": " + event.json)),
                   fmt::arg("peer", codec::id_text(event.peer)), fmt::arg("text", event.text));
+
   // Append the event's text unless the format string already included it.
   const bool is_shown = sentence.find("{text}") != std::string_view::npos;
   if (!event.text.empty() && !is_shown) text += ": " + event.text;
@@ -103,12 +104,14 @@ void write_head(std::ostream& out, const Trace& trace) {
   out << (trace.violation.empty() ? "no property was violated"
                                   : "VIOLATED: " + on_one_line(trace.violation))
       << '\n';
+
   if (!trace.witnesses.empty()) {
     out << "witnesses:";
     for (const std::uint64_t number : trace.witnesses) out << " #" << number;
     out << '\n';
   }
   for (const std::string& fault : trace.plan) out << "plan: " << on_one_line(fault) << '\n';
+
   out << fmt::format("world: {}, seed {}, {}, {}{}, {}\n", on_one_line(trace.world), trace.seed,
                      count_of(trace.nodes.size(), "node"), clients_text(trace),
                      count_of(trace.events.size(), "event"), time_text(trace.end));

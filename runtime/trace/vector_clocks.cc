@@ -49,6 +49,7 @@ std::vector<std::vector<std::uint32_t>> vector_clocks(const Trace& trace) {
       clocks.emplace_back(lanes.size());
       continue;
     }
+
     Clock& clock = now[own];
     if (event.kind == Event::Kind::deliver || event.kind == Event::Kind::undecodable) {
       if (const auto message = sent.find(event.id); message != sent.end()) {
@@ -56,6 +57,7 @@ std::vector<std::vector<std::uint32_t>> vector_clocks(const Trace& trace) {
       }
     }
     if (event.cause > 0 && event.cause <= clocks.size()) merge_into(clock, clocks[event.cause - 1]);
+
     ++clock[own];
     if (event.kind == Event::Kind::send) sent[event.id] = clock;
     clocks.push_back(clock);

@@ -52,6 +52,7 @@ class ErasedNode : public AnyNode {
         if (!codec::try_decode(bytes, recovered.emplace_back())) return false;
       }
     }
+
     auto ctx = context(environment);
     node_.start(recovered, ctx);
     take_effects(ctx, effects);

@@ -26,6 +26,7 @@ std::string_view value(std::string_view text, std::string_view field) {
     std::string_view line = text.substr(at, end - at);
     at = end + 1;
     if (!line.starts_with(field) || line.substr(field.size(), 1) != ":") continue;
+
     line.remove_prefix(field.size() + 1);
     line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
     return line;

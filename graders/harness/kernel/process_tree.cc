@@ -66,10 +66,12 @@ bool has_no_children(pid_t parent) {
 std::vector<pid_t> living_children(pid_t parent) {
   std::vector<pid_t> children;
   if (has_no_children(parent)) return children;  // avoids a slow scan of all processes
+
   const std::unique_ptr<DIR, int (*)(DIR*)> proc(opendir("/proc"), &closedir);
   while (const dirent* const entry = proc ? readdir(proc.get()) : nullptr) {
     const pid_t process = static_cast<pid_t>(std::strtol(entry->d_name, nullptr, 10));
     if (process <= 0) continue;
+
     const Status status = status_of(entry->d_name);
     const bool dead = status.state == 'Z' || status.state == 'X';
     // Check in this order, because a killed process dequeues the signal before starting to exit.
@@ -87,6 +89,7 @@ pid_t first_child(pid_t parent) {
     const std::vector<pid_t> children = living_children(parent);
     return children.empty() ? 0 : children.front();
   }
+
   for (pid_t child = 0; file >> child;) {
     if (status_of(std::to_string(child)).state != 'Z') return child;
   }
@@ -98,6 +101,7 @@ std::chrono::nanoseconds waited_for_cpu(pid_t process) {
   std::uint64_t ran = 0;
   std::int64_t waited = 0;
   file >> ran >> waited;
+
   std::chrono::nanoseconds sum(waited);
   for (const pid_t child : living_children(process)) sum += waited_for_cpu(child);
   return sum;

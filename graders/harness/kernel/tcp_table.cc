@@ -34,6 +34,7 @@ Request diag_request(std::uint16_t flags) {
   request.header.nlmsg_len = sizeof request;
   request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
   request.header.nlmsg_flags = static_cast<std::uint16_t>(NLM_F_REQUEST | flags);
+
   request.body.sdiag_family = AF_INET;
   request.body.sdiag_protocol = IPPROTO_TCP;
   request.body.idiag_ext = 1 << (INET_DIAG_INFO - 1);
@@ -77,6 +78,7 @@ int netlink_socket() {
     owner = getpid();
     descriptor = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
   }
+
   if (descriptor >= 0) return descriptor;
   throw std::system_error(errno, std::generic_category(),
                           "the kernel does not list its sockets (sock_diag)");
@@ -88,11 +90,13 @@ bool query_kernel(const Request& request, const std::function<void(const TcpSock
   if (send(netlink_socket(), &request, sizeof request, 0) < 0) {
     throw std::system_error(errno, std::generic_category(), "sock_diag: send");
   }
+
   const bool is_dump = (request.header.nlmsg_flags & NLM_F_DUMP) != 0;
   alignas(nlmsghdr) static std::array<char, 64 << 10> buffer;
   for (;;) {
     const ssize_t size = recv(netlink_socket(), buffer.data(), buffer.size(), 0);
     if (size < 0) throw std::system_error(errno, std::generic_category(), "sock_diag: recv");
+
     auto left = static_cast<unsigned>(size);
     for (auto* message = reinterpret_cast<const nlmsghdr*>(buffer.data()); NLMSG_OK(message, left);
          message = NLMSG_NEXT(message, left)) {
@@ -113,6 +117,7 @@ std::optional<TcpSocketInfo> find(std::uint16_t local_port, std::uint16_t remote
   id.idiag_dport = htons(remote_port);
   id.idiag_src[0] = id.idiag_dst[0] = htonl(INADDR_LOOPBACK);
   id.idiag_cookie[0] = id.idiag_cookie[1] = INET_DIAG_NOCOOKIE;
+
   std::optional<TcpSocketInfo> found;
   query_kernel(request, [&](const TcpSocketInfo& end) { found = end; });
   return found;
@@ -159,8 +164,10 @@ std::optional<TcpSocketInfo> find_tcp_socket(std::uint16_t local_port, std::uint
 std::optional<TcpSocketInfo> tcp_socket_of(int socket) {
   const std::uint16_t local_port = port_of(socket, &getsockname);
   if (local_port == 0) return std::nullopt;
+
   const std::uint16_t remote_port = port_of(socket, &getpeername);
   if (remote_port != 0) return find_tcp_socket(local_port, remote_port);
+
   // getpeername() does not work while the socket is connecting.
   if (state_of(socket) != syn_sent) return std::nullopt;
   const std::vector<TcpSocketInfo> table = tcp_table();

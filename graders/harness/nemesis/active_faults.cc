@@ -14,6 +14,7 @@ bool ActiveFaults::inject(const sim::faults::Any& what, std::optional<NodeId> ta
                           std::uint64_t turns) {
   const sim::Fault fault{.what = what, .number = ++last_number_};
   if (!world_.run_for(Duration()).inject(fault)) return false;
+
   if (turns == 0) {
     world_.revoke(fault.number);
   } else {
@@ -34,16 +35,21 @@ std::vector<NodeId> ActiveFaults::end_if(const std::function<bool(const Entry&)>
   std::vector<NodeId> returned;
   for (const Entry& each : entries_) {
     if (!is_over(each)) continue;
+
     // Run pending listeners first, so that the test sees a node's outputs before the node restarts.
     world_.run_for(Duration()).revoke(each.fault.number).run_for(Duration());
+
     if (each.target &&
         (each.fault.is<sim::faults::Partition>() || each.fault.is<sim::faults::Crash>()))
       returned.push_back(*each.target);
+
+    // Delayed messages and slow writes outlast the fault that caused them.
     if (const auto* links = std::get_if<sim::faults::FaultyLinks>(&each.fault.what))
       calm_at_ = std::max(calm_at_, world_.now() + links->by);
     if (const auto* disk = std::get_if<sim::faults::SlowDisk>(&each.fault.what))
       calm_at_ = std::max(calm_at_, world_.now() + disk->latency);
   }
+
   std::erase_if(entries_, is_over);
   return returned;
 }

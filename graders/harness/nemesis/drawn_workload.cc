@@ -29,20 +29,25 @@ std::size_t draw_magnitude(Random& random, std::size_t limit) {
 void age_system(sim::World& world, const Nemesis& nemesis, const Swarm& swarm, std::size_t age) {
   Random random(world.seed(), "age");
   ActiveFaults faults(world);
+
+  // Choose a minority that will miss the end of the history.
   Nemesis::Nodes behind;
   if (nemesis.faults.contains(FaultKind::partition) && one_in(random, 2)) {
     const NodeId target = one_of(random, nemesis.nodes);
     behind = draw_minority(nemesis, target, random);
   }
   const Nemesis::Nodes others = without(nemesis.nodes, behind);
+
   const auto leaders = [&] {
     return nemesis.leaders ? without(nemesis.leaders(), behind) : others;
   };
   world.run_until([&] { return !leaders().empty(); }, 4 * nemesis.timeout);
+
   const std::size_t cut_at = log_uniform(random, age);
   for (std::size_t step = 1; step <= age && world.failure().empty(); ++step) {
     if (step == cut_at && !behind.empty())
       faults.inject(sim::faults::Partition{behind, others}, behind.front(), 1);
+
     const NodeId at = one_of(random, leaders().empty() ? others : leaders());
     if (!swarm.workload.empty() && world.is_up(at)) {
       const Nemesis::Operation operation = one_of(random, swarm.workload);
@@ -50,6 +55,7 @@ void age_system(sim::World& world, const Nemesis& nemesis, const Swarm& swarm, s
     }
     world.run_for(25ms);  // about one round trip
   }
+
   faults.end_if([](const auto&) { return true; });
 }
 
@@ -69,6 +75,7 @@ void restart_every_node(sim::World& world, const Nemesis& nemesis) {
     for (const NodeId id : nemesis.nodes) faults.inject(sim::faults::Crash{id}, id, 0);
     world.run_for(25ms);
   }
+
   if (nemesis.expect_progress && world.failure().empty()) nemesis.expect_progress(nemesis.nodes);
 }
 
@@ -91,6 +98,7 @@ DrawnWorkload::DrawnWorkload(std::uint64_t seed, const Magnitudes& limits) {
   magnitudes_.burst = draw_magnitude(random, limits.burst);
   magnitudes_.keys = draw_magnitude(random, limits.keys);
   magnitudes_.bytes = draw_magnitude(random, limits.bytes);
+
   repeat_percent_ = one_of<std::uint64_t>(random, {0, 25, 50, 90});
   first_word_ = random.below(awkward_words.size());
 }
@@ -119,11 +127,14 @@ void run_nemesis(sim::World& world, Nemesis nemesis, const DrawnWorkload& worklo
   Random random(world.seed(), "swarm");
   Swarm swarm = draw_swarm(nemesis, random);
   age_system(world, nemesis, swarm, workload.magnitudes().age);
+
   for (Nemesis::Operation& operation : swarm.workload)
     operation = with_bursts(world, operation, workload.magnitudes().burst);
+
   // In a short run, the liveness check comes while the minority is still catching up.
   nemesis.turns = static_cast<int>(draw_magnitude(random, nemesis.turns));
   run_nemesis(world, nemesis, swarm);
+
   if (nemesis.faults.contains(FaultKind::crash) && !nemesis.may_crash && one_in(random, 2))
     restart_every_node(world, nemesis);
 }

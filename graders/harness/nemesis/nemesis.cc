@@ -23,14 +23,17 @@ class NemesisRun {
 
   void run() {
     if (swarm_.echoes) observer_.on_rare_message = [this](const auto& old) { faults_.echo(old); };
+
     const int liveness_interval = std::min(nemesis_.turns, 20);
     Random extremes(world_.seed(), "silence");
     const bool has_silence = nemesis_.has_silences && one_in(extremes, 4);
     const int silent_turn = has_silence ? 1 + static_cast<int>(extremes.below(nemesis_.turns)) : 0;
+
     for (int turn = 1; turn <= nemesis_.turns && world_.failure().empty(); ++turn) {
       begin_turn(turn);
       if (turn == silent_turn) fall_silent();
       if (turn % liveness_interval == 1) replace_noise(liveness_interval);
+
       const NodeId target = choose_target(wait_for(one_of(random_, swarm_.triggers)));
       if (turn % liveness_interval == 0 && nemesis_.is_quorum && nemesis_.expect_progress) {
         expect_progress_without(draw_minority(nemesis_, target, random_));
@@ -40,6 +43,7 @@ class NemesisRun {
         change_faults(target);
       }
     }
+
     expect_progress_without({});
   }
 
@@ -68,12 +72,16 @@ class NemesisRun {
   void fall_silent() {
     Random random = random_for_turn("silence");
     faults_.end_if([](const Entry& each) { return each.fault.is<sim::faults::Pause>(); });
+
     const NodeId first = nemesis_.nodes.front();
     if (!faults_.inject(sim::faults::Pause{first}, first, 1)) return;
+
     for (const NodeId id : world_.ids()) world_.pause(id);
     world_.run_for(one_of<Duration>(random, {2min, 20min, 3h, 50h, 1000h}));
+
     faults_.end_if([](const Entry& each) { return each.fault.is<sim::faults::Pause>(); });
     for (const NodeId id : world_.ids()) world_.resume(id);
+
     if (!nemesis_.faults.contains(FaultKind::duplication)) return;
     for (const NodeId id : nemesis_.nodes) replay(id, Random(random.next(), "replay"));
   }
@@ -95,7 +103,9 @@ class NemesisRun {
       if (trigger == Trigger::phase_change) return observer_.take_phase_change();
       return trigger == Trigger::rare_message ? observer_.take_rare_message() : std::nullopt;
     };
+    // Discard whatever has happened before this wait.
     take();
+
     std::optional<NodeId> node;
     int count = one_of<int>(random_, {1, 1, 2, 3});
     const auto has_fired = [&] {
@@ -103,6 +113,7 @@ class NemesisRun {
       if (next) node = next;
       return next && --count == 0;
     };
+
     if (trigger == Trigger::election) {
       node = wait_for_election();
     } else if (trigger == Trigger::leader) {
@@ -111,8 +122,10 @@ class NemesisRun {
     } else if (trigger != Trigger::round_trip) {
       run_workload(has_fired, trigger == Trigger::timeouts ? one_of<int>(random_, {1, 2, 4}) : 2);
     }
+
     if (swarm_.replays)
       replay(node.value_or(leader_or(nemesis_.nodes.front(), random_)), random_for_turn("replay"));
+
     // Wait briefly, so that the fault hits before the node's write is durable, before its messages
     // arrive, or before it receives the replies.
     world_.run_for(node ? one_of<Duration>(random_, {0ms, 1ms, 1ms, 6ms, 12ms, 25ms})
@@ -155,13 +168,16 @@ class NemesisRun {
   void change_faults(NodeId target) {
     if (swarm_.faults.empty()) return;
     const FaultKind kind = one_of(random_, swarm_.faults);
+
     const bool replaces = kind == FaultKind::partition && !swarm_.nests_partitions;
     const Nodes returned = faults_.end_if([&](const Entry& each) {
       return each.last_turn <= turn_ || (replaces && each.fault.is<sim::faults::Partition>());
     });
+
     if (faults_.count_without_noise() < swarm_.max_faults) {
       for (const NodeId id : with_companions(target, kind)) inject_at(id, kind);
     }
+
     if (!one_in(workload_random_, 4)) operate(target);
     if (!returned.empty() && !swarm_.relapses.empty() && one_in(random_, 2))
       interrupt_recovery(returned.back());
@@ -171,10 +187,12 @@ class NemesisRun {
   /// stale or have diverged from its peers'.
   void interrupt_recovery(NodeId id) {
     if (faults_.is_target(id) || (nemesis_.leaders && !wait_for_leader_other_than(id))) return;
+
     const std::uint64_t last_old = faults_.last_number();
     inject_at(id, one_of(random_, swarm_.relapses));
     run_workload([] { return false; }, one_of<int>(random_, {2, 4, 6}));
     faults_.end_if([&](const Entry& each) { return each.fault.number > last_old; });
+
     world_.run_for(25ms);
   }
 
@@ -182,11 +200,13 @@ class NemesisRun {
   /// fault.
   void rotate_quorum(NodeId target) {
     faults_.end_if([&](const Entry& each) { return each.last_turn <= turn_; });
+
     const NodeId any = one_of(random_, nemesis_.nodes);
     const Nodes minority = draw_minority(nemesis_, one_in(random_, 5) ? any : target, random_);
     if (!minority.empty())
       faults_.inject(sim::faults::Partition{minority, without(nemesis_.nodes, minority)},
                      minority[0], 1);
+
     if (one_in(workload_random_, 2)) operate(target);
     if (!swarm_.faults.empty() && one_in(random_, 3))
       inject_at(any, one_of(random_, swarm_.faults));
@@ -201,6 +221,7 @@ class NemesisRun {
       elected = without(known, before);
       return !elected.empty();
     };
+
     if (!run_workload(has_ended, 5)) return std::nullopt;
     if (one_in(workload_random_, 3)) operate(elected.front());
     return elected.front();
@@ -219,6 +240,7 @@ class NemesisRun {
     const bool is_shared = kind == FaultKind::crash || kind == FaultKind::pause ||
                            (kind == FaultKind::crash_in_handler && !nemesis_.may_crash);
     if (!is_shared || !one_in(random_, 3)) return {target};
+
     Nodes others = without(nemesis_.nodes, {target});
     shuffle(others, random_);
     if (!others.empty() && one_in(random_, 2)) others.resize(1);
@@ -230,9 +252,11 @@ class NemesisRun {
     Random random = random_for_turn("fault");
     const std::uint64_t turns = 1 + random.below(swarm_.max_turns);
     if (kind == FaultKind::duplication && one_in(random, 2)) return replay(target, random);
+
     const bool is_crash = kind == FaultKind::crash || kind == FaultKind::crash_in_handler;
     if ((is_crash || kind == FaultKind::pause) && !world_.is_up(target)) return;
     if (is_crash && nemesis_.may_crash && !nemesis_.may_crash(target)) return;
+
     // Half of the crashes restart immediately, so that the node receives replies meant for its
     // previous incarnation.
     const bool is_quick = kind == FaultKind::crash && one_in(random, 2);
@@ -254,8 +278,10 @@ class NemesisRun {
     for (const NodeId id : minority) {
       if (disable(id)) std::erase(healthy, id);
     }
+
     faults_.end_if([&](const Entry& each) { return each.fault.number <= last_old; });
     world_.run_for(std::max(faults_.calm_at() - world_.now(), Duration()));
+
     if (nemesis_.expect_progress && world_.failure().empty()) nemesis_.expect_progress(healthy);
   }
 
@@ -266,6 +292,7 @@ class NemesisRun {
       for (const auto& cut : draw_one_way_cuts(id, others, random_)) faults_.inject(cut, id, 1);
       return true;  // even without cuts of its own, the node can be affected by another outsider's
     }
+
     sim::faults::Partition fault{{id}, others, one_in(random_, 2)};
     if (nemesis_.outsiders == Outsiders::silent_or_send_only && one_in(random_, 2))
       fault = {others, {{id}}, true};

@@ -21,6 +21,7 @@ std::optional<NodeId> Observer::take_phase_change() {
     const NodeId id = nemesis_.nodes[i];
     const std::uint64_t handled = world_.handled(id);
     if (std::exchange(phases_[i].handled, handled) == handled || !world_.is_up(id)) continue;
+
     const std::uint64_t hash = nemesis_.phase(id);
     if (std::exchange(phases_[i].hash, hash) != hash) changed = id;
   }
@@ -53,13 +54,16 @@ sim::faults::Replay Observer::predecessors_of(const sim::Envelope& message) cons
 void Observer::on_sent(const sim::Envelope& message, std::uint64_t id) {
   constexpr std::size_t max_kept = 4;
   if (!sent_.contains(message.from) || !sent_.contains(message.to)) return;
+
   Samples& samples = sent_[message.to][mix(message.from.value) ^ message.type()];
   const std::uint64_t draw = mix(world_.seed() ^ id);
+  // A message is rare if its sender hasn't recently sent one of that type to this receiver.
   if (++samples.count == 1 || world_.now() - samples.last > 2 * nemesis_.timeout) {
     const NodeId end = draw % 2 == 0 ? message.from : message.to;
     if (std::ranges::count(nemesis_.nodes, end) > 0) rare_ = end;
     if (on_rare_message) on_rare_message(predecessors_of(message));
   }
+
   samples.last = world_.now();
   if (on_rare_message) samples.latest = {message.from, id, Bytes(message.bytes)};
 

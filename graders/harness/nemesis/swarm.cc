@@ -49,18 +49,21 @@ faults::Partition draw_partition(const Nemesis& nemesis, NodeId target, Random& 
     const auto [from, to] = draw_links(nemesis, target, random);
     return {from, to, !one_in(random, 3)};
   }
+
   Nodes group = draw_minority(nemesis, target, random);
   if (group.empty() || one_in(random, 4)) {
     group = alone_or_with_group(nemesis, target, random);
     if (one_in(random, 2))
       group = joined(group, about_half_of(without(nemesis.nodes, group), random));
   }
+
   // Sometimes split the nodes exactly in half, which leaves neither side with a majority.
   if (const std::size_t size = nemesis.nodes.size(); size % 2 == 0 && one_in(random, 3)) {
     group = nemesis.nodes;
     shuffle(group, random);
     group.resize(size / 2);
   }
+
   // Partition only about half of the clients, so that the others can reach both sides.
   const Nodes clients = about_half_of(nemesis.clients, random);
   group = joined(group, about_half_of(clients, random));
@@ -81,6 +84,7 @@ faults::FaultyLinks draw_faulty_links(const Nemesis& nemesis, FaultKind kind, No
   const auto [from, to] = draw_links(nemesis, target, random);
   faults::FaultyLinks fault{from, to, effect_of(kind), draw_delay(nemesis, random)};
   if (kind != FaultKind::loss && one_in(random, 2)) return fault;
+
   fault.percent = 40;
   fault.is_by_type = one_in(random, 2);
   if (one_in(random, 4)) fault.from = fault.to = joined(nemesis.nodes, nemesis.clients);
@@ -92,30 +96,37 @@ faults::FaultyLinks draw_faulty_links(const Nemesis& nemesis, FaultKind kind, No
 Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
   using enum Trigger;
   Swarm swarm;
+
   std::vector<FaultKind> kinds(nemesis.faults.begin(), nemesis.faults.end());
   if (kinds.size() > 1) std::erase(kinds, FaultKind::clock_drift);  // covered by draw_noise()
   // Favor partitions, since most other faults don't matter until the nodes have diverged.
   if (nemesis.faults.contains(FaultKind::partition))
     kinds.insert(kinds.end(), 3, FaultKind::partition);
   swarm.faults = weighted(kinds, random);
+
   const Trigger change = nemesis.phase ? phase_change : rare_message;
   swarm.triggers = weighted<Trigger>({change, change, rare_message, round_trip, timeouts}, random);
   swarm.triggers.push_back(timeouts);
+
   swarm.workload = weighted(nemesis.workload, random);
   if (!nemesis.workload.empty()) swarm.workload.push_back(nemesis.workload.front());
   swarm.load = one_of<std::uint64_t>(random, {1, 1, 2, 4});
+
   swarm.max_faults = one_of<std::size_t>(random, {1, 2, 3, 5});
   swarm.max_turns = one_of<std::uint64_t>(random, {2, 5, 10});
+
   for (const FaultKind kind : {FaultKind::pause, FaultKind::delay, FaultKind::duplication}) {
     if (nemesis.faults.contains(kind) && one_in(random, kind == FaultKind::pause ? 2 : 4))
       swarm.relapses.push_back(kind);
   }
+
   swarm.hunts_leaders = nemesis.leaders && one_in(random, 2);
   if (swarm.hunts_leaders) {
     swarm.triggers.insert(swarm.triggers.end(), 2 * swarm.triggers.size(), leader);
     if (nemesis.faults.contains(FaultKind::partition))
       swarm.faults.insert(swarm.faults.end(), swarm.faults.size(), FaultKind::partition);
   }
+
   swarm.replays = nemesis.faults.contains(FaultKind::duplication) && one_in(random, 3);
   swarm.nests_partitions = one_in(random, 3);
   swarm.echoes = nemesis.faults.contains(FaultKind::duplication) && one_in(random, 2);
@@ -125,10 +136,13 @@ Swarm draw_swarm(const Nemesis& nemesis, Random& random) {
 Swarm draw_rotating_swarm(const Nemesis& nemesis, Random& random) {
   Swarm swarm = draw_swarm(nemesis, random);
   swarm.rotates_quorums = swarm.hunts_leaders = true;
+
   swarm.echoes = nemesis.faults.contains(FaultKind::duplication) && !one_in(random, 4);
   swarm.replays = swarm.echoes;
+
   swarm.triggers.assign(one_of<std::size_t>(random, {1, 3, 20}), Trigger::election);
   swarm.triggers.push_back(Trigger::rare_message);
+
   std::erase(swarm.faults, FaultKind::partition);
   swarm.load = 0;
   swarm.max_turns = 1;
@@ -171,12 +185,14 @@ faults::Any draw_fault(const Nemesis& nemesis, FaultKind kind, NodeId target, Ra
 std::vector<faults::Any> draw_noise(const Nemesis& nemesis, Random& random) {
   const Nodes all = joined(nemesis.nodes, nemesis.clients);
   std::vector<faults::Any> noise;
+
   for (const FaultKind kind : {FaultKind::loss, FaultKind::delay, FaultKind::duplication}) {
     if (!nemesis.faults.contains(kind) || one_in(random, 2)) continue;
     const Duration by = draw_delay(nemesis, random);
     const auto percent = one_of<std::uint32_t>(random, {2, 5, 20});
     noise.emplace_back(faults::FaultyLinks{all, all, effect_of(kind), by, percent});
   }
+
   // Links that leave a group get much higher fault rates, since these faults don't stop the group
   // from working internally.
   for (const Nodes& group : nemesis.groups) {
@@ -189,6 +205,7 @@ std::vector<faults::Any> draw_noise(const Nemesis& nemesis, Random& random) {
           faults::FaultyLinks{group, without(all, group), effect_of(kind), by, percent});
     }
   }
+
   if (!nemesis.faults.contains(FaultKind::clock_drift) || one_in(random, 3)) return noise;
   for (const NodeId id : nemesis.nodes)
     noise.push_back(draw_fault(nemesis, FaultKind::clock_drift, id, random));
@@ -205,6 +222,7 @@ std::vector<faults::Partition> draw_one_way_cuts(NodeId target, const Nodes& pee
   };
   const Nodes unreached = draw_peers();
   const Nodes unheard = one_in(random, 4) ? unreached : draw_peers();
+
   std::vector<faults::Partition> cuts;
   if (!unreached.empty()) cuts.push_back({{target}, unreached, true});
   if (!unheard.empty()) cuts.push_back({unheard, Nodes{target}, true});
@@ -213,8 +231,10 @@ std::vector<faults::Partition> draw_one_way_cuts(NodeId target, const Nodes& pee
 
 Nodes draw_minority(const Nemesis& nemesis, NodeId target, Random& random) {
   if (!nemesis.is_quorum) return {};
+
   Nodes others = without(nemesis.nodes, {target});
   shuffle(others, random);
+
   Nodes minority;
   for (const NodeId id : joined({target}, others)) {
     minority.push_back(id);

@@ -30,6 +30,7 @@ std::string show(std::string_view bytes, std::size_t max) {
 
 std::string difference(std::string_view actual, std::string_view expected) {
   if (actual == expected) return {};
+
   const auto at = std::ranges::mismatch(actual, expected).in1;
   const auto same = static_cast<std::size_t>(at - actual.begin());
   if (same == actual.size()) return fmt::format("only {} of {} bytes came", same, expected.size());

@@ -39,6 +39,7 @@ bool kernel_is_busy_for(pid_t solution) {
              (end.inode == 0 || has_socket(getpid(), end.inode) || has_socket(solution, end.inode));
     });
   }
+
   return std::ranges::any_of(descriptors_of(getpid()), [](int descriptor) {
     const auto end = tcp_socket_of(descriptor);
     return end && has_bytes_in_flight(*end);
@@ -55,6 +56,7 @@ class IdleDetector {
     } else if (++idle_samples_ == idle_polls) {
       return true;
     }
+
     poll(nullptr, 0, idle_poll_ms);
     return false;
   }
@@ -90,6 +92,7 @@ void EventLoop::run_until(std::string_view what, const std::function<bool()>& do
       if (++handlers < max_handlers) continue;
       fail(fmt::format("waited for {}; handlers run in an endless loop", what));
     }
+
     if (detector.is_idle(other_threads_ran()) && !done()) {
       fail(
           fmt::format("waited for {}, but nothing is left to do: no handler is ready, and no byte "
@@ -115,6 +118,7 @@ void EventLoop::settle() {
 void EventLoop::advance(Clock::duration by) {
   log_step(fmt::format("the clock moves by {} ms",
                        std::chrono::duration<double, std::milli>(by).count()));
+
   if (other_threads_ran()) settle();
   loop_->move_clock(by);
   run_until("the timers", [&] { return loop_->timers_checked(); });

@@ -75,10 +75,12 @@ int close_inherited(int control) {
 
 void limit_memory(std::size_t more) {
   if (sanitized()) return;  // sanitizers need terabytes of address space
+
   // Limit the number of malloc arenas, because each reserves 64 MB of address space and the default
   // allows eight per core.
   constexpr int max_arenas = 8;
   mallopt(M_ARENA_MAX, max_arenas);
+
   rlimit limit = {};
   getrlimit(RLIMIT_AS, &limit);
   const rlim_t max = bytes_of(getpid(), "status", "VmSize") + more;
@@ -90,10 +92,12 @@ void prepare_server_process(HostedState& state, std::size_t memory_limit) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   // Disable huge pages, with which writing one byte could count as using 2 MB.
   prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0);
+
   hosted = &state;
   std::set_terminate(on_terminate);
   on_exit(on_exit_called, nullptr);
   signal(SIGPIPE, SIG_DFL);
+
   limit_memory(memory_limit);
   Clock::use_virtual_time(&state.clock);
 }
@@ -131,6 +135,7 @@ class Control {
       serve_judge_();
       return listen();
     }
+
     check_timers(io_, [this] {
       malloc_trim(0);  // otherwise freed memory could count as the server's
       hosted->largest_allocation = allocations_.largest();
@@ -155,6 +160,7 @@ void serve(const StartServer& start, HostedState& state, int control) {
     HostedServer server = start(io);
     where = "a handler";
     state.port = server.port;
+
     bool stopped = false;
     const Control commands(io, control, server.serve_judge, [&] {
       stopped = true;
@@ -163,6 +169,7 @@ void serve(const StartServer& start, HostedState& state, int control) {
     io.run();
     if (!stopped)
       return set_exit_message("its io_context was stopped, although stop() had not been called");
+
     where = "its destructor";
     server = {};
   } catch (...) {
@@ -179,9 +186,11 @@ void serve(const StartServer& start, HostedState& state, int control) {
 extern "C" [[gnu::weak]] int epoll_wait(int epoll, epoll_event* events, int max, int timeout_ms) {
   const int count = epoll_pwait(epoll, events, max, timeout_ms, nullptr);
   if (hosted == nullptr || count < 0) return count;
+
   for (int i = 0; i < count; ++i) {
     if (events[i].events == EPOLLOUT && hosted->spurious_wakeups-- > 0) events[i].events |= EPOLLIN;
   }
+
   errno = EAGAIN;  // misleading on purpose, which is legal after a successful call
   return count;
 }

@@ -24,9 +24,11 @@ bool main_thread_sleeps() {
 void interleave(int allocation, const std::function<void()>& first,
                 const std::function<void()>& second) {
   if (sealing != nullptr) return sealing->interleave(allocation, first, second);
+
   std::atomic<bool> is_turn = false;  // whether `second` can start
   std::atomic<bool> has_begun = false;
   std::atomic<bool> has_ended = false;
+
   std::thread thread([&] {
     int allocations = 0;
     const AllocationHook stop([&] {
@@ -37,6 +39,7 @@ void interleave(int allocation, const std::function<void()>& first,
     first();
     is_turn = true;
   });
+
   while (!is_turn) std::this_thread::yield();
   has_begun = true;
   second();

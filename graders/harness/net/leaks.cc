@@ -13,15 +13,19 @@ void expect_no_leak(ServerProcess& server, std::string_view what,
                     const std::function<void()>& visit) {
   constexpr int visits_per_round = 80;
   constexpr int max_rounds = 15;
+
   const std::int64_t at_start = server.live_allocations();
   std::int64_t live = at_start;
   for (int round = 0; round < max_rounds; ++round) {
     for (int i = 0; i < visits_per_round; ++i) visit();
     server.advance(std::chrono::seconds(59));  // stay below the 60 s idle timeout
+
+    // A leak costs at least one allocation per visit, whereas a cache or a pool stops growing.
     const std::int64_t before = live;
     live = server.live_allocations();
     if (live - before < visits_per_round / 2) return;
   }
+
   fail(
       fmt::format("expected {} to forget {}; after {} visits, it has not freed {} allocations. "
                   "Look for a container that only grows, or a cycle of shared_ptr",

@@ -28,6 +28,7 @@ void make_network() {
   check_syscall(unshare(is_root ? CLONE_NEWNET : CLONE_NEWUSER | CLONE_NEWNET) == 0,
                 "cannot create a network namespace");
   if (is_root) return;
+
   std::ofstream("/proc/self/setgroups") << "deny";
   std::ofstream("/proc/self/uid_map") << user + " " + user + " 1";
   std::ofstream("/proc/self/gid_map") << group + " " + group + " 1";
@@ -37,6 +38,7 @@ void make_network() {
 
 void enter_network_namespace() {
   make_network();
+
   const Descriptor any(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
   ifreq loopback{};
   loopback.ifr_name[0] = 'l';

@@ -74,8 +74,10 @@ ServerProcess::ServerProcess(StartServer start, Options options)
     : name_(std::move(options.name)), memory_limit_(options.memory_limit) {
   depend_on(Need::sockets);
   this->start(start);
+
   Watchdog watchdog(*this);
   while (!answered(ready)) watchdog.wait_or_fail(control_, POLLIN, name_ + " did not start");
+
   if (!sealed_) port_ = state_->port;
   expect_own_port();
   log_step(fmt::format("{} starts", name_));
@@ -86,6 +88,7 @@ void ServerProcess::expect_own_port() {
   for (const TcpSocketInfo& end : tcp_table()) {
     const bool is_named = end.remote_port == 0 && end.local_port == port_;
     if (!is_named || has_socket(pid_, end.inode)) continue;
+
     if (ended()) return;  // the test will report the exit instead
     fail(fmt::format("{} claims to listen on port {}, but that port belongs to another process",
                      name_, port_));
@@ -98,8 +101,10 @@ void ServerProcess::start(const StartServer& start) {
     throw std::system_error(errno, std::generic_category(), "socketpair");
   }
   control_ = ends[0];
+
   Descriptor memory;
   state_ = make_hosted_state(memory);
+
   if (sealing != nullptr) {
     sealed_ = sealing->serve_in_worker(*this, ends[1], memory.number(), memory_limit_);
     pid_ = sealed_->pid();
@@ -112,6 +117,7 @@ void ServerProcess::start(const StartServer& start) {
       host(start, *state_, ends[1], memory_limit_);
     }
   }
+
   close(ends[1]);
   if (sealed_) port_ = sealed_->start(start);
 }
@@ -159,6 +165,7 @@ void ServerProcess::stop() {
   log_step(fmt::format("{} is told to stop", name_));
   command(grading::stop);
   if (sealed_) sealed_->stop();
+
   Watchdog watchdog(*this);
   while (!ended()) {
     const auto reason = watchdog.wait(-1, 0);
@@ -167,6 +174,7 @@ void ServerProcess::stop() {
                                  "operation was not cancelled",
                                  name_));
   }
+
   if (!state_->finished) give_up(Watchdog::Reason::ended, fmt::format("{} did not stop", name_));
 }
 
@@ -176,6 +184,7 @@ std::optional<std::string> ServerProcess::ended() {
   if (!status_ && waitpid(child_pid_, &status, wait_if_ending) == child_pid_) {
     status_ = sealed_ ? sealed_->ended(status) : status;
   }
+
   if (!status_) return std::nullopt;
   return describe_exit(*status_, *state_);
 }
@@ -242,6 +251,7 @@ void ServerProcess::limit_descriptors(std::optional<std::size_t> more) {
     }
     limit.rlim_cur = static_cast<rlim_t>(next);
   }
+
   limit_process(pid_, RLIMIT_NOFILE, limit);
 }
 

@@ -41,6 +41,7 @@ std::optional<Watchdog::Reason> Watchdog::wait(int socket, short events) {
   pollfd interest{.fd = socket, .events = events, .revents = 0};
   poll(&interest, 1, poll_interval_ms);
   if (interest.revents & events) return std::nullopt;
+
   if (server_->ended()) return Reason::ended;
   if (server_->has_paused_itself()) return Reason::paused;
   if (watch_.sample()) return Reason::idle;
@@ -71,6 +72,7 @@ bool Watchdog::is_busy_without_progress() {
     cpu_ += used;  // restart the budget, as this sample can be late on a busy machine
     return false;
   }
+
   if (used <= max_busy_cpu) return false;
   if (bytes_read_at(server_->port()) == bytes_read_) return true;
   progress();

@@ -45,6 +45,7 @@ Wire::Wire(ServerProcess& server, Options options)
     : server_(&server), name_(std::move(options.name)) {
   socket_ = Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   if (!socket_.is_open()) throw std::system_error(errno, std::generic_category(), "socket");
+
   set_option(socket_.number(), IPPROTO_TCP, TCP_NODELAY, 1);
   if (options.receive_buffer > 0) {
     set_option(socket_.number(), SOL_SOCKET, SO_RCVBUF, options.receive_buffer);
@@ -52,6 +53,7 @@ Wire::Wire(ServerProcess& server, Options options)
     // megabytes.
     set_option(socket_.number(), IPPROTO_TCP, TCP_MAXSEG, 1460);
   }
+
   connect();
   port_ = local_port(socket_.number());
   log_step(fmt::format("{} connects to {}", name_, server.name()));
@@ -64,6 +66,7 @@ void Wire::connect() {
   while (::connect(socket_.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address) !=
          0) {
     if (errno == EISCONN) return;
+
     const std::string what = fmt::format("{} cannot connect to {}", name_, server_->name());
     if (errno != EINPROGRESS && errno != EALREADY) {
       const std::string refused = fmt::format("{}: {}", what, std::strerror(errno));

@@ -27,6 +27,7 @@ Wire::ReadResult Wire::read_some(std::size_t max) {
     received_ += static_cast<std::uint64_t>(size);
     return ReadResult::bytes;
   }
+
   if (size == 0) return ReadResult::end;
   if (errno == EAGAIN || errno == EINTR) return ReadResult::nothing;
   was_reset_ = true;
@@ -42,6 +43,7 @@ void Wire::read_until(const std::string& what, std::size_t max, const std::funct
       watchdog.progress();
       continue;
     }
+
     const std::string waited =
         fmt::format("{} waited for {}; {}", name_, what, describe_received());
     if (input != ReadResult::nothing) fail_disconnected(input, waited);
@@ -82,6 +84,7 @@ void Wire::expect(std::string_view bytes) {
   };
   read_until(show(bytes), bytes.size(),
              [&] { return buffer_.size() >= bytes.size() || !as_expected(); });
+
   if (!as_expected()) {
     fail_claim(fmt::format("{} expected {}; {}", name_, show(bytes),
                            difference(buffer_, bytes.substr(0, buffer_.size()))));
@@ -109,6 +112,7 @@ void Wire::expect_close_after(std::string_view rest) {
                         : fmt::format("{} waited for {} and then for the connection to close",
                                       name_, show(rest));
   };
+
   for (;;) {
     const ReadResult input = read_some(read_chunk_size);
     if (input == ReadResult::bytes) {
@@ -117,6 +121,7 @@ void Wire::expect_close_after(std::string_view rest) {
       if (came.size() <= rest.size() && came == rest.substr(0, came.size())) continue;
       fail(fmt::format("{}; {}", expectation(), difference(came, rest)));
     }
+
     if (input == ReadResult::end && buffer_ == rest) break;
     if (input == ReadResult::reset && rest.empty() && buffer_.empty()) break;
     if (input != ReadResult::nothing) {
@@ -126,6 +131,7 @@ void Wire::expect_close_after(std::string_view rest) {
         socket_.number(), POLLIN,
         fmt::format("{}; {}, and it stays open", expectation(), describe_received()));
   }
+
   if (!rest.empty()) consume(rest.size());
   if (const auto end = server_->ended()) server_->give_up(Watchdog::Reason::ended, expectation());
   log_step(fmt::format("{} sees the server close the connection", name_));

@@ -21,6 +21,7 @@ std::size_t Wire::write_some(std::string_view bytes) {
     sent_ += static_cast<std::uint64_t>(size);
     return static_cast<std::size_t>(size);
   }
+
   if (errno == EAGAIN || errno == EINTR) return 0;
   if (errno == EPIPE || errno == ECONNRESET) {
     fail_disconnected(ReadResult::reset, fmt::format("{} could not send {}", name_, show(bytes)));
@@ -54,6 +55,7 @@ std::size_t Wire::send_until_full(std::string_view bytes) {
   Watchdog watchdog(*server_);
   std::optional<Watchdog::Reason> reason;  // result of the last wait
   std::size_t sent = 0;
+
   while (sent < bytes.size()) {
     const ssize_t size =
         ::send(socket_.number(), bytes.data() + sent, bytes.size() - sent, MSG_NOSIGNAL);
@@ -63,11 +65,13 @@ std::size_t Wire::send_until_full(std::string_view bytes) {
       reason.reset();
       continue;
     }
+
     if (errno != EAGAIN && errno != EINTR) break;  // the server disconnected
     if (reason == Watchdog::Reason::idle) break;
     if (reason) server_->give_up(*reason, fmt::format("{} had sent {} bytes", name_, sent));
     reason = watchdog.wait(socket_.number(), POLLOUT);
   }
+
   sent_ += sent;
   log_step(fmt::format("{} sends as much as it can: {} of {} bytes", name_, sent, bytes.size()));
   return sent;
@@ -76,6 +80,7 @@ std::size_t Wire::send_until_full(std::string_view bytes) {
 void Wire::send_cut(std::string_view bytes, const std::vector<std::size_t>& cuts) {
   log_step(fmt::format("{} sends {} in {}: {}", name_, count_of(bytes.size(), "byte"),
                        count_of(cuts.size() + 1, "piece"), show(bytes)));
+
   std::size_t from = 0;
   for (const std::size_t cut : cuts) {
     write_all(bytes.substr(from, cut - from));
@@ -94,16 +99,19 @@ void Wire::send_in_pieces(std::string_view bytes, std::size_t size) {
 std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
   log_step(fmt::format("{} sends {} and receives meanwhile", name_, show(bytes)));
   Watchdog watchdog(*server_);
+
   std::size_t sent = 0;
   while (sent < bytes.size() || buffer_.size() < count) {
     const std::size_t pushed = sent < bytes.size() ? write_some(bytes.substr(sent)) : 0;
     sent += pushed;
     const ReadResult input =
         buffer_.size() < count ? read_some(count - buffer_.size()) : ReadResult::nothing;
+
     if (pushed > 0 || input == ReadResult::bytes) {
       watchdog.progress();
       continue;
     }
+
     const std::string what = fmt::format("{} sent {} of {} bytes and received {} of {}", name_,
                                          sent, bytes.size(), buffer_.size(), count);
     if (input == ReadResult::end || input == ReadResult::reset) fail_disconnected(input, what);
@@ -118,6 +126,7 @@ void Wire::wait_until_read() {
   for (int attempt = 0;; ++attempt) {
     const auto end = find_tcp_socket(server_->port(), port_);
     if (!end || (end->received >= sent_ && end->unread == 0)) return;
+
     if (attempt < spin_count) {
       sched_yield();
       continue;

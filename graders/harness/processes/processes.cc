@@ -51,6 +51,7 @@ std::string names(const std::vector<NodeId>& nodes) {
 Processes::Processes(Options options, Random random)
     : options_(std::move(options)), random_(random) {
   depend_on(Need::sockets);
+
   std::uint16_t port = 20'000;
   for (const NodeId id : options_.nodes) {
     nodes_[id] = first_free_endpoint(io_, static_cast<std::uint16_t>(port + 1));
@@ -66,6 +67,7 @@ void Processes::start(NodeId id) {
                 .data = folder_.path() / std::to_string(id.value)};
   processes_[id] = std::make_unique<ServerProcess>(
       start_node(std::move(spec)), ServerProcess::Options{.name = options_.name(id)});
+
   connect_control(id);
   ++incarnations_[id];
   options_.on_start(id);
@@ -96,6 +98,7 @@ void Processes::heal_all() {
     process->resume();
     send(id, BlockPeers{});
   }
+
   std::vector<NodeId> down;
   for (const auto& [id, endpoint] : nodes_) {
     if (!is_up(id)) down.push_back(id);
@@ -135,6 +138,7 @@ asio::awaitable<void> Processes::listen(NodeId id, ControlSocket control) {
 void Processes::run_once() {
   io_.run_one_for(10ms);
   if (io_.stopped()) io_.restart();
+
   for (const auto& [id, process] : processes_) {
     if (const auto how = process->ended()) fail(fmt::format("{}: {}", process->name(), *how));
   }
@@ -147,6 +151,7 @@ void Processes::run_for(std::chrono::milliseconds time) {
 
 bool Processes::run_until(const std::function<bool()>& condition,
                           const std::function<void()>& slow_down) {
+  // These add up to the 30 seconds that Workload::wait_until() allows.
   for (const auto time : {8s, 10s, 12s}) {
     const auto end = steady_clock::now() + time;
     while (steady_clock::now() < end) {

@@ -79,6 +79,7 @@ class Workload {
     if (!call)
       fail(fmt::format("{} reported a result for call {}, which is not in flight", name(id),
                        number));
+
     if (on_end(id, *call, output) && *call >= first_counted_) ++completed_[id];
   }
 
@@ -86,6 +87,7 @@ class Workload {
     processes_.heal_all();
     first_counted_ = calls_.size();
     completed_.clear();
+
     const auto is_done = [&](NodeId id) { return completed_[id] >= calls; };
     wait_until([&] { return std::ranges::all_of(clients_, is_done); },
                fmt::format("each client completes {} more calls", calls));

@@ -27,6 +27,7 @@ std::string cause_of(const TestResult& result) {
   if (!outcome.hung_function.empty()) return outcome.hung_function;
   if (!outcome.trace.empty()) return outcome.trace.front();
   if (!outcome.violation.rule.empty()) return outcome.violation.rule;
+
   if (outcome.messages.empty()) return result.registered.name();
   const std::string& message = outcome.messages.front();
   const std::string& property = outcome.violation.property;
@@ -42,6 +43,7 @@ void sort_simplest_first(Failures& failures) {
   std::ranges::stable_sort(runs, {}, [](const TestResult* result) {
     return std::pair(result->registered.part, result->outcome.events);
   });
+
   auto next = runs.begin();
   for (const TestResult*& result : failures) {
     if (is_run(result)) result = *next++;

@@ -66,6 +66,7 @@ std::string messages_block(TestResult result, std::size_t max_expectations) {
 std::string counterexample_block(const TestResult& result, std::size_t max_step_lines) {
   const std::vector<std::string> lines = numbered_steps(result.outcome);
   if (lines.empty()) return {};
+
   std::string text = "    the counterexample:\n";
   const std::size_t skipped = lines.size() > max_step_lines ? lines.size() - max_step_lines : 0;
   if (skipped > 0) text += fmt::format("      ... {} earlier lines, see --json ...\n", skipped);
@@ -78,6 +79,7 @@ std::string failed_test(const Results& results, const TestResult& result, const 
   if (results.stage->is_graded) text += "  part " + result.registered.part->id;
   text += fmt::format("\n    {}\n", palette.strong(result.registered.test.claim));
   text += broken_rule(*results.stage, result.outcome.violation.rule, palette);
+
   const Detail detail = results.tests.size() == 1 ? of_single_test : of_many_tests;
   text += messages_block(result, detail.expectations);
   text += counterexample_block(result, detail.steps);
@@ -85,6 +87,7 @@ std::string failed_test(const Results& results, const TestResult& result, const 
     text += "    it printed:\n";
     text += indented(last_lines(result.outcome.printed, printed_lines), "      ");
   }
+
   for (const auto& [purpose, command] : commands_for(results, result)) {
     text += fmt::format("    {}: {}\n", purpose, command);
   }
@@ -96,6 +99,7 @@ std::string other_causes(const Results& results, std::span<const Failures> cause
   if (causes.empty()) return {};
   std::string text =
       "\nFix that first. These tests fail in other ways, perhaps for the same mistake:\n";
+
   Failures without_rule;
   for (const Failures& cause : causes) {
     const std::string& rule = cause.front()->outcome.violation.rule;
@@ -105,6 +109,7 @@ std::string other_causes(const Results& results, std::span<const Failures> cause
       text += test_names("    rule " + rule + ":", cause);
     }
   }
+
   return text + test_names("   ", without_rule) +
          fmt::format("    see one: {}\n", rerun_command(results, *causes.front().front()));
 }

@@ -107,6 +107,7 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
     return fmt::format("used all of its {} of CPU time: probably an endless loop",
                        seconds_of(limits.cpu));
   }
+
   if (WIFSIGNALED(result.status)) {
     const int signal = WTERMSIG(result.status);
     if (signal == SIGKILL) {
@@ -115,11 +116,13 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
     }
     return signal == SIGABRT ? aborted(report, result) : "killed by " + signal_name(signal);
   }
+
   const int status = WEXITSTATUS(result.status);
   if (is_sanitizer_report(result)) return "a sanitizer found: " + abort_message(result);
   if (!report.finished || status != finished_exit) {
     return fmt::format("the solution ended the process: exit({})", status);
   }
+
   if (result.leaked_processes > 0) {
     return count_of(result.leaked_processes, "process was", "processes were") +
            " still running after the test had ended";
@@ -154,6 +157,7 @@ std::vector<std::string> trace_of(const Report& report, const TestInvocation& in
   const std::vector<std::string>& worker = invocation.worker;
   constexpr std::size_t longest_part = 1'000;  // template names can be megabytes long
   std::vector<std::string> trace;
+
   const auto add = [&](const std::vector<std::string>& frames) {
     for (const std::string& frame : frames) {
       const std::size_t position = frame.rfind(" at ");
@@ -161,6 +165,7 @@ std::vector<std::string> trace_of(const Report& report, const TestInvocation& in
                                 shortened(frame.substr(position), longest_part)));
     }
   };
+
   if (!worker.empty()) add(symbolize(report.worker_crash, report.worker_load_address, worker));
   const std::size_t of_worker = trace.size();
   report.crashes.visit([&](const Report::Crash& crash) {
@@ -210,10 +215,12 @@ bool contains_poison(const Outcome& outcome, std::uint64_t bytes) {
 void look_for_memory_errors(const Report& report, Outcome& outcome) {
   const bool shows_freed = contains_poison(outcome, poison::freed);
   outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
+
   const auto explain = [&](std::uint64_t bytes, const char* source) {
     outcome.messages.push_back(
         fmt::format("the number {} or {} comes from {}", bytes, bytes >> 32, source));
   };
+
   if (shows_freed) explain(poison::freed, "freed memory");
   if (contains_poison(outcome, poison::uninitialized))
     explain(poison::uninitialized, "an uninitialized variable");
@@ -250,12 +257,15 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
         "variable.");
   }
   outcome.passed = outcome.messages.empty();
+
+  // The verdict is settled. Everything below only explains it.
   const bool in_fork =
       begin_of_sanitizer_report(result.standard_error.text()) != std::string::npos &&
       !is_sanitizer_report(result);
   if (!outcome.passed && in_fork) {
     outcome.messages.push_back("a sanitizer found: " + abort_message(result));
   }
+
   if (!outcome.passed && !is_too_slow(result, limits)) outcome.trace = trace_of(report, invocation);
   if (!outcome.passed) outcome.violation = violation_of(report, outcome.messages.front());
   for (const std::string& message : outcome.messages) {
@@ -263,24 +273,29 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   }
   if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits);
   if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(outcome.trace);
+
   report.steps.visit(
       [&](const Report::Line& line) { outcome.steps.push_back(printable(line.get())); });
   outcome.steps_left_out = report.steps.left_out();
   outcome.steps_after_failure = report.steps_after_failure;
+
   report.story.visit([&](const Report::StoryLine& line) {
     outcome.story.push_back({line.rank, printable(line.when.get()), printable(line.text.get())});
   });
   outcome.retold = printable(report.retold.get());
   outcome.printed = printed_by(report, result);
+
   outcome.can_be_played =
       report.progress.now_ns < 0 && (report.progress.in_handler || report.trace_file.length > 0);
   outcome.trace_file = printable(report.trace_file.get());
   outcome.can_shrink = report.can_shrink && outcome.messages.size() == 1;
+
   outcome.events = report.events;
   outcome.fingerprint = report.fingerprint;
   outcome.seconds = result.wall_seconds;
   outcome.cpu_seconds = result.cpu_seconds;
   outcome.work = report.work;
+
   if (!outcome.passed) look_for_memory_errors(report, outcome);
   return outcome;
 }
@@ -288,6 +303,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
 void name_unlisted_member(const std::map<std::string, std::string>& unlisted, Outcome& outcome) {
   const Violation& violation = outcome.violation;
   if (violation.property != serialize_property || violation.values.empty()) return;
+
   std::string& message = outcome.messages.front();
   const auto own = unlisted.find(violation.values.front());
   const std::size_t end = std::min(message.find('\n'), message.size());

@@ -34,6 +34,7 @@ Tally Results::tally(const Part& part) const {
   int selected_weight = 0;
   int passed_weight = 0;
   Points cap = part.points;
+
   for (const TestResult& result : tests) {
     if (result.registered.part != &part) continue;
     ++tally.tests;
@@ -43,6 +44,7 @@ Tally Results::tally(const Part& part) const {
     ++tally.passed;
     passed_weight += result.registered.test.weight;
   }
+
   tally.is_capped = part.points_for(passed_weight) > cap;
   tally.score = tally.is_capped ? cap : part.points_for(passed_weight);
   tally.max = part.points_for(selected_weight);
@@ -79,12 +81,14 @@ std::string Results::machine_fault() const {
 void withdraw_points_after_audits(std::vector<TestResult>& tests) {
   // Skip the quadratic loop below in the usual case, where no test has failed the audit.
   if (std::ranges::none_of(tests, &TestResult::has_finding)) return;
+
   for (TestResult& result : tests) {
     if (!result.passed() || result.seeds_left > 0) continue;
     const auto has_finding = [&](const TestResult& other) {
       return other.registered.part == result.registered.part && other.has_finding();
     };
     if (std::ranges::count_if(tests, has_finding) < findings_that_cost_a_part) continue;
+
     result.is_withdrawn = true;
     result.outcome.passed = false;
     result.outcome.messages = {fmt::format(
@@ -133,16 +137,19 @@ std::vector<std::string> numbered_steps(const Outcome& outcome) {
   const bool is_run = outcome.events > 0;  // events are already numbered
   std::vector<std::string> lines;
   std::size_t left_out = 0;
+
   for (std::size_t i = 0; i < steps.size();) {
     if (i == Report::first_steps && outcome.steps_left_out > 0) {
       left_out = outcome.steps_left_out;
       lines.push_back(fmt::format("     ... {} left out ...", count_of(left_out, "line", "lines")));
     }
+
     const std::size_t end = i < Report::first_steps
                                 ? std::min<std::size_t>(Report::first_steps, steps.size())
                                 : steps.size();
     std::size_t next = i + 1;
     while (next < end && steps[next] == steps[i]) ++next;
+
     const std::string times = next - i > 1 ? fmt::format(" ({} times)", next - i) : "";
     const std::string number = is_run ? "" : fmt::format("{:4} ", left_out + i + 1);
     lines.push_back(number + steps[i] + times);
@@ -159,6 +166,7 @@ std::string rerun_command(const Results& results, const TestResult& result) {
   if (result.is_withdrawn)  // rerun the whole part, since this test alone would pass
     return fmt::format("{} --seed {}", grade_command(results, *result.registered.part),
                        result.seed);
+
   // Don't suggest a sanitizer for an audit finding, because the finding can depend on addresses
   // that the sanitizer would change.
   const bool has_sanitizer = results.solution.can_add_sanitizer() && !result.has_finding();
@@ -184,6 +192,7 @@ std::vector<std::pair<std::string, std::string>> commands_for(const Results& res
   const GradedCode& code = results.solution;
   const std::string test = result.registered.name();
   std::vector<std::pair<std::string, std::string>> commands;
+
   if (const std::string& file = result.outcome.trace_file; !file.empty()) {
     commands.emplace_back("look", "./lab view " + file);
     if (code.can_be_replayed()) {
@@ -191,10 +200,12 @@ std::vector<std::pair<std::string, std::string>> commands_for(const Results& res
                                                      {.test = test, .seed = result.seed}));
     }
   }
+
   if (result.outcome.can_be_played && results.stage->is_graded && code.is_edited()) {
     commands.emplace_back("play", fmt::format("./lab play {} {}{}", result.registered.part->id,
                                               test, code.play_options()));
   }
+
   commands.emplace_back("again", rerun_command(results, result));
   return commands;
 }
@@ -209,6 +220,7 @@ std::string missing_code(const TestResult& result) {
 std::string full_output(const Results& results, const TestResult& result) {
   std::string text = result.registered.test.claim + "\n";
   if (result.passed()) return text;
+
   if (result.outcome.no_result) text += "no result: ";
   text += failure_text(result);
   if (!result.outcome.steps.empty()) text += "the counterexample:\n";

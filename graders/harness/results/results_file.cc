@@ -20,11 +20,13 @@ ResultsFile::ResultsFile(const std::string& path) : path_(path) {
   if (std::filesystem::is_symlink(path_, ignored)) {
     path_ = std::filesystem::weakly_canonical(path_, ignored);
   }
+
   const std::filesystem::file_status status = std::filesystem::status(path_, ignored);
   if (std::filesystem::is_directory(status)) cannot_write(path_, EISDIR);
   if (std::filesystem::exists(status) && access(path_.c_str(), W_OK) != 0) {
     cannot_write(path_, errno);
   }
+
   const bool in_place =
       std::filesystem::exists(status) && !std::filesystem::is_regular_file(status);
   if (!in_place) partial_ = path_.string() + ".partial-" + std::to_string(getpid());

@@ -44,11 +44,13 @@ std::string test_suite(const Results& results, const Part& part) {
   std::string cases = fmt::format(
       "    <properties><property name=\"version\" value=\"{}\"/></properties>\n", octet_version);
   JunitCounts counts;
+
   for (const TestResult& result : results.tests) {
     if (result.registered.part != &part) continue;
     counts.add(result);
     cases += test_case(results, result);
   }
+
   if (counts.tests == 0) return {};
   return fmt::format("  <testsuite name=\"{}\" {}>\n{}  </testsuite>\n",
                      xml_escaped(part.id + " " + part.title), counts.attributes(), cases);
@@ -98,6 +100,7 @@ std::string to_json(const Results& results) {
                               {"safety_cap", results.safety_cap},
                               {"parts", parts_json(results)},
                               {"tests", nlohmann::ordered_json::array()}};
+
   for (const TestResult& result : results.tests) {
     const Points share = result.registered.part->points_for(result.registered.test.weight);
     json["tests"].push_back({{"name", result.registered.name()},
@@ -127,8 +130,10 @@ std::string to_json(const Results& results) {
                              {"printed", result.outcome.printed},
                              {"trace_file", result.outcome.trace_file}});
   }
+
   if (const TestResult* const first = first_failure(results))
     json["first_failure"] = first->registered.name();
+
   if (const std::string fault = results.machine_fault(); !fault.empty()) {
     json.erase("score");
     json.erase("bonus");
@@ -148,6 +153,7 @@ std::string to_gradescope(const Results& results) {
              fault}};
     return json.dump(2) + "\n";
   }
+
   nlohmann::ordered_json json{
       {"score", results.core().score + results.bonus().score},
       {"output", fmt::format("Stage {}: {}, {}/{} points and {} bonus{}", results.stage->number,
@@ -156,6 +162,7 @@ std::string to_gradescope(const Results& results) {
       {"visibility", "visible"},
       {"extra_data", {{"version", octet_version}}},
       {"tests", nlohmann::ordered_json::array()}};
+
   // Only parts carry scores, because the rounded shares of their tests may not add up.
   for (const TestResult& result : results.tests) {
     const Part& part = *result.registered.part;
@@ -168,6 +175,7 @@ std::string to_gradescope(const Results& results) {
                                {"output", why_capped(results, part)},
                                {"visibility", "visible"}});
     }
+
     json["tests"].push_back(
         {{"status", result.passed() ? "passed" : "failed"},
          {"name", result.registered.name()},

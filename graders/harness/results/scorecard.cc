@@ -30,7 +30,9 @@ std::string title_of(const GradedCode& solution) {
 
 std::string parts_table(const Results& results, const Palette& palette) {
   if (results.solution.kind == GradedCode::Kind::drill) return {};  // drills have no points
+
   std::string text;
+
   std::size_t width = 0;
   std::size_t score_width = 3;
   for (const Part& part : results.stage->parts) {
@@ -38,9 +40,11 @@ std::string parts_table(const Results& results, const Palette& palette) {
     width = std::max(width, part.title.size());
     score_width = std::max(score_width, fmt::formatted_size(" {}", results.tally(part).score));
   }
+
   for (const Part& part : results.stage->parts) {
     const Tally tally = results.tally(part);
     if (tally.tests == 0) continue;
+
     const auto has_no_result = [&](const TestResult& result) {
       return result.registered.part == &part && result.outcome.no_result;
     };
@@ -48,6 +52,7 @@ std::string parts_table(const Results& results, const Palette& palette) {
       text += fmt::format("  {:3} {:{}}  no result\n", part.id, part.title, width);
       continue;
     }
+
     const PartState state = results.first_test(part)->state;
     const std::string drawn = state == PartState::compiled
                                   ? bar(tally)
@@ -124,6 +129,7 @@ std::string deductions(const Results& results, const Palette& palette) {
                             tests.size(), tests.front()->registered.part->id)) +
             "\n";
   }
+
   for (const Part& part : results.stage->parts) {
     if (const std::string why = why_capped(results, part); !why.empty()) text += why + "\n";
   }
@@ -140,6 +146,7 @@ std::string missing_locations(const Results& results, const Palette& palette) {
     if (tests[location].empty()) locations.push_back(location);
     tests[location].push_back(&result);
   }
+
   std::string text;
   for (const std::string& location : locations) {
     const Failures& all = tests[location];
@@ -164,6 +171,7 @@ std::string earlier_stage_advice(const Results& results) {
   for (const TestResult& result : results.tests) {
     const int stage = unfinished_stage(results, result);
     if (stage == 0) continue;
+
     Results on_ours{results.stage, results.solution, {}};
     on_ours.solution.on_reference = true;
     on_ours.solution.sanitizer.clear();  // unavailable with --on-reference
@@ -281,17 +289,20 @@ std::string total(const Results& results, const Palette& palette) {
     return machine_faults(results, palette) +
            "\nno result: this machine could not judge every test; see ./lab doctor\n";
   }
+
   const Tally core = results.core();
   const Tally bonus = results.bonus();
   std::string text = results.only_challenges()
                          ? fmt::format("score: {}/{} bonus", bonus.score, bonus.max)
                          : fmt::format("score: {}/{}", core.score, core.max);
+
   if (!results.only_challenges() && bonus.score > 0)
     text += fmt::format(" + {} bonus", bonus.score);
   if (results.solution.kind == GradedCode::Kind::drill)
     text = fmt::format("passed: {}/{}", core.passed + bonus.passed, core.tests + bonus.tests);
   if (!results.stage->is_graded)
     text = fmt::format("passed: {}/{}; your own tests give no points", core.passed, core.tests);
+
   return "\n" + deductions(results, palette) +
          (results.has_full_marks() ? palette.good(text) : palette.strong(text)) + "\n";
 }
@@ -304,11 +315,13 @@ std::string one_screen(const Results& results, const TestResult& failure, Screen
   const auto others = std::ranges::count_if(results.tests, [&](const TestResult& result) {
     return &result != &failure && (has_failed(results, result) || result.has_finding());
   });
+
   std::string score = total(results, palette).substr(1);  // an event can use the blank row
   if (others > 0) {
     score.insert(score.size() - 1,
                  palette.faint("   " + count_of(others, "more test fails", "more tests fail")));
   }
+
   const std::string end = wrap_text(
       compile_errors(results, palette) + unfinished_tests(results) + score, screen.columns);
   screen.rows -= std::min<std::size_t>(screen.rows, std::ranges::count(end, '\n') + rows_after);
@@ -328,12 +341,14 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
   std::string text = palette.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
                                                 results.stage->name, title_of(results.solution))) +
                      "\n" + parts_table(results, palette) + hidden_points(*results.stage, palette);
+
   if (const TestResult* const failure = first_failure(results); failure && style.screen) {
     const bool has_one_part =
         results.tests.front().registered.part == results.tests.back().registered.part;
     return (has_one_part ? "" : text + "\n") +
            one_screen(results, *failure, *style.screen, palette);
   }
+
   if (const TestResult* const first = first_if_untouched(results);
       first && results.stage->is_graded) {
     text += where_to_begin(results, *first) + earlier_stage_advice(results);
@@ -345,6 +360,7 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
             earlier_stage_advice(results) + compile_errors(results, palette) +
             challenges_hint(results, palette) + unfinished_tests(results) + more_seeds(results);
   }
+
   text += total(results, palette);
   return style.screen ? wrap_text(text, style.screen->columns) : text;
 }
@@ -352,6 +368,7 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
 std::string listing(const std::vector<RegisteredTest>& tests) {
   std::size_t width = 0;
   for (const RegisteredTest& registered : tests) width = std::max(width, registered.name().size());
+
   std::string text;
   for (const RegisteredTest& registered : tests) {
     text += fmt::format("{:3} {:3}  {:{}}  {}{}\n", registered.part->id, registered.test.weight,

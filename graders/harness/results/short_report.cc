@@ -42,6 +42,7 @@ Rows rows_of(const std::string& text, std::string label, std::size_t columns,
 std::string own_frame(const std::string& frame) {
   const std::size_t at = frame.rfind(" at stage");
   if (at == frame.npos || frame.find("/api/", at) != frame.npos) return {};
+
   std::string function;
   int depth = 0;
   for (const char c : frame.substr(0, at)) {
@@ -79,6 +80,7 @@ std::string short_comparison(const std::string& message) {
     return values.size() == 2 ? message.substr(0, at) + found_and_expected(values[0], values[1])
                               : message;
   }
+
   static const std::regex bound(
       R"(\nExpected: \(.{1,300}\) ([<>]=?|!=) \(.{1,300}\), actual: (.{1,300}) vs (.{1,300})$)");
   static const std::map<std::string, std::string> words = {{"<", "less than "},
@@ -89,6 +91,7 @@ std::string short_comparison(const std::string& message) {
   if (std::smatch found; std::regex_search(message, found, bound)) {
     return found.prefix().str() + found_and_expected(found[2], words.at(found[1]) + found.str(3));
   }
+
   const bool is_boolean =
       message.ends_with("false\nExpected: true") || message.ends_with("true\nExpected: false");
   return is_boolean ? message.substr(0, message.find("\nValue of: ")) : message;
@@ -106,9 +109,11 @@ std::string explanation_of(const Outcome& outcome) {
     text += short_comparison(message.substr(0, location));
     if (!text.ends_with('\n')) text += '\n';
   }
+
   const std::string& rule = outcome.violation.rule;
   if (text.find(rule) == text.npos && !text.empty())
     text.insert(text.find('\n'), " (" + rule + ")");
+
   for (const std::string& frame : outcome.trace) {
     if (const std::string own = own_frame(frame); !own.empty()) text += "  in " + own + "\n";
   }
@@ -137,6 +142,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
   for (const std::string& step : outcome.steps) {
     for (const std::string& word : words_of(step)) ++counts[word];
   }
+
   const auto has_digit = [](const std::string& word) {
     return word.find_first_of("0123456789") != word.npos;
   };
@@ -147,6 +153,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
         (rarest.empty() || counts[word] < counts[rarest]))
       rarest = word;
   }
+
   int rank_of_mention = 2;
   std::vector<StoryLine> story(steps_before_failure(outcome));
   std::set<std::string> later;
@@ -156,6 +163,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
       if (word == rarest) rank = std::min(rank, rank_of_mention++);
       if (!has_digit(word) && later.insert(word).second) rank = std::min(rank, 6);
     }
+
     const std::size_t number = i + 1 + (i < Report::first_steps ? 0 : outcome.steps_left_out);
     story[i] = {rank, std::to_string(number), outcome.steps[i]};
   }
@@ -177,9 +185,11 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
   const std::vector<StoryLine> story = story_or_steps(outcome);
   std::size_t width = 0;
   for (const StoryLine& line : story) width = std::max(width, line.when.size());
+
   std::vector<std::size_t> order(story.size());
   std::iota(order.rbegin(), order.rend(), 0);
   std::ranges::stable_sort(order, {}, [&](std::size_t i) { return story[i].rank; });
+
   std::map<std::size_t, Rows> chosen;
   std::size_t height = 1;
   std::size_t shown = 0;
@@ -193,6 +203,7 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
     shown += when.empty() ? 0 : 1;
     chosen[i] = rows;
   }
+
   if (story.empty()) return {};
   const std::size_t all =
       outcome.story.empty() ? outcome.steps.size() + outcome.steps_left_out : outcome.events;
@@ -224,13 +235,16 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
   constexpr std::size_t min_body = 8;
   constexpr std::size_t min_story = 5;
   constexpr std::size_t ample_story = 10;
+
   const std::string part =
       results.stage->is_graded ? "part " + failure.registered.part->id + ", " : "";
   Rows rows =
       rows_of(fmt::format("{}  {}seed {}", palette.bad("FAILED " + failure.registered.name()), part,
                           failure.seed),
               "", room.columns);
+
   const Rows commands = command_rows(results, failure);
+  // The heading and the commands are always shown, and the body gets the remaining rows.
   std::size_t frame = rows.size();
   for (const std::string& row : commands)
     frame += row.empty() ? 1 : 1 + (row.size() - 1) / room.columns;
@@ -247,6 +261,7 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
     explanation.back() = "  ...";
   }
   add(explanation, &Palette::strong);
+
   const Rows claim =
       rows_of("The test checks that " + failure.registered.test.claim + ".", "  ", room.columns);
   const bool needs_claim = failure.outcome.violation.rule.empty() && failure.outcome.trace.empty();
@@ -255,6 +270,7 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
       failure.outcome.can_shrink || failure.outcome.can_be_played ? whole_story : ample_story;
   if (claim.size() + std::min(whole_story, needs_claim ? min_story : wanted) <= left)
     add(claim, &Palette::faint);
+
   for (const Rows& more : {story_rows(failure.outcome, {room.columns, left}, palette), commands}) {
     rows.insert(rows.end(), more.begin(), more.end());
   }

@@ -20,6 +20,7 @@ void add_options(CLI::App& app, GradeOptions& options) {
   app.add_option("--part", options.parts, "Grade only this part; repeatable")->type_name("ID");
   app.add_option("--test", options.tests, "Run only this test; * matches anything; repeatable")
       ->type_name("Suite.Name");
+
   app.add_option("--seed", options.seed, "The first seed")->type_name("S")->capture_default_str();
   app.add_option("--seeds", options.seeds, "Run each test with N seeds, beginning with --seed")
       ->type_name("N")
@@ -28,9 +29,11 @@ void add_options(CLI::App& app, GradeOptions& options) {
                  "Repeat the tests with the next seeds for this time")
       ->type_name("MINUTES")
       ->check(CLI::Range(0.0, 100'000.0));
+
   app.add_flag("--prints", options.run_one.shows_prints,
                "Show what the solution prints, even in tests that pass");
   app.add_flag("--full", options.full, "Show failures in full, even on a terminal");
+
   app.add_option("--jobs", options.jobs, "How many tests run at a time; default: one per core")
       ->type_name("N")
       ->check(CLI::Range(1, 1024));
@@ -39,6 +42,7 @@ void add_options(CLI::App& app, GradeOptions& options) {
                  "points. Default: 60 for each seed")
       ->type_name("MINUTES")
       ->check(CLI::Range(0.0, 100'000.0));
+
   app.add_option("--json", options.json, "Write the results as JSON; repeatable")
       ->type_name("FILE")
       ->allow_extra_args(false);
@@ -79,13 +83,16 @@ void add_map_option(CLI::App& app, const char* name, std::map<std::string, std::
 void add_hidden_options(CLI::App& app, GradeOptions& options) {
   add_map_option(app, "--broken", options.broken);
   add_map_option(app, "--unlisted", options.unlisted);
+
   app.add_option("--safety-cap", options.safety_cap)->check(CLI::Range(0, 100))->group(hidden);
   app.add_option("--step-tests", options.steps)->group(hidden);
   app.add_option("--not-begun", options.not_begun)->group(hidden);
+
   app.add_option("--run-one", options.run_one.test)->group(hidden);
   app.add_option("--report-descriptor", options.run_one.report_descriptor)->group(hidden);
   app.add_option("--recording-descriptor", options.run_one.recording_descriptor)->group(hidden);
   app.add_flag("--explain-audit", options.run_one.explains_audit)->group(hidden);
+
   app.add_option("--traces", options.traces)->group(hidden);
   app.add_flag("--keep-passing", options.keep_passing)->group(hidden);
   app.add_flag("--keep-schedule", options.keeps_schedule)->group(hidden);
@@ -95,9 +102,11 @@ void add_hidden_options(CLI::App& app, GradeOptions& options) {
   app.add_flag("--coverage", options.run_one.checks_coverage)->group(hidden);
   app.add_flag("--together", options.seeds_in_one_process)->group(hidden);
   app.add_option("--worker", options.run_one.worker)->group(hidden)->allow_extra_args(false);
+
   app.add_option("--replay", options.run_one.replay)->group(hidden);
   app.add_option("--stop-at", options.run_one.stop_at)->group(hidden);
   app.add_option("--fatal-handler", options.run_one.fatal_handler)->group(hidden);
+
   app.add_option_function<int>(
          "--cpu-limit",
          [&options](const int& seconds) { options.limits.cpu = std::chrono::seconds(seconds); })
@@ -176,10 +185,12 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   options.jobs = std::max(1u, std::thread::hardware_concurrency());
   if (stage.has_nodes) scale_for_nodes(options.limits);
   scale_for_build(options.limits);
+
   const std::string name = std::filesystem::path(argv[0]).filename();
   options.is_googletest =
       read_program_name(stage, name, options) && is_googletest_command(argc, argv);
   if (options.is_googletest) testing::InitGoogleTest(&argc, argv);  // removes its own flags
+
   CLI::App app(fmt::format("Grades stage {}: {}.", stage.number, stage.name),
                fmt::format("lab grade {}", stage.number));
   app.footer(fmt::format("Example: ./lab grade {} --seeds 20 --json results.json",
@@ -187,6 +198,7 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   add_options(app, options);
   add_solution_options(app, options.solution);
   add_hidden_options(app, options);
+
   try {
     app.parse(argc, argv);
   } catch (const CLI::CallForHelp&) {
@@ -196,12 +208,14 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
     fmt::print(stderr, "grade: {} (see ./lab grade {} --help)\n", error.what(), stage.number);
     return {{}, 2};
   }
+
   options.run_one.seed = options.seed;
   options.run_one.seeds = options.seeds;
   options.run_one.traces = options.traces;
   options.run_one.keep_passing = options.keep_passing;
   options.stage = stage.number;
   options.runner = argv[0];
+
   if (!options.run_one.worker.empty()) {
     scale_for_sealing(options.limits);
     options.solution.is_sealed = true;

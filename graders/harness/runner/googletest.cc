@@ -39,6 +39,7 @@ std::string run_supervised(const Stage& stage, const RegisteredTest& test,
   if (!finished) std::exit(128 + SIGINT);
   const Results results{&stage, options.solution, *finished};
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));
+
   if (!results.machine_fault().empty()) return "no result: " + results.machine_fault();
   const TestResult& result = results.tests.front();
   return result.passed() ? "" : full_report(results, {&result}, Palette{false});
@@ -59,6 +60,7 @@ int run_as_googletest(const Stage& stage, const std::vector<RegisteredTest>& tes
     become_test_process(options.run_one);
     return RUN_ALL_TESTS();
   }
+
   options.shows_progress = false;
   detail::run_elsewhere = [stage = &stage, tests, options](void (*body)()) {
     const auto has_body = [&](const RegisteredTest& each) { return each.test.body == body; };

@@ -75,6 +75,7 @@ std::vector<RegisteredTest> select(const Stage& stage, const std::vector<Registe
     if (std::ranges::count(stage.parts, id, &Part::id) > 0) continue;
     throw std::invalid_argument(fmt::format("there is no part {}", id));
   }
+
   for (const std::string& pattern : options.tests) {
     const auto is_named = [&](const RegisteredTest& registered) {
       return registered.matches(pattern);
@@ -82,6 +83,7 @@ std::vector<RegisteredTest> select(const Stage& stage, const std::vector<Registe
     if (std::ranges::any_of(tests, is_named)) continue;
     throw std::invalid_argument(fmt::format("there is no test {}", pattern));
   }
+
   std::vector<RegisteredTest> selected;
   for (const RegisteredTest& registered : tests) {
     if (is_selected(registered, options)) selected.push_back(registered);
@@ -122,6 +124,7 @@ std::optional<std::vector<TestResult>> soak_tests(const std::vector<RegisteredTe
   const auto begin = SteadyClock::now();
   GradeOptions round = options;
   auto all = run_tests(tests, round, listener);
+
   while (all && SteadyClock::now() < begin + Minutes(options.soak_minutes)) {
     const std::vector<RegisteredTest> open = passing(*all);
     if (open.empty()) break;
@@ -131,6 +134,7 @@ std::optional<std::vector<TestResult>> soak_tests(const std::vector<RegisteredTe
     add(std::move(*results), *all);
     listener(*all);
   }
+
   fmt::print(stderr, "soaked for {:.1f} minutes, with seeds {} to {}\n",
              Minutes(SteadyClock::now() - begin).count(), options.seed,
              round.seed + options.seeds - 1);
@@ -146,11 +150,13 @@ std::optional<TestResult> result_without_run(const RegisteredTest& registered,
                       .outcome = {.messages = {why}},
                       .state = state};
   };
+
   const std::string& part = registered.part->id;
   if (options.broken.contains(part)) return failed(PartState::broken, options.broken.at(part));
   if (std::ranges::count(options.not_begun, part) > 0) {
     return failed(PartState::not_begun, fmt::format("part {} is not begun", part));
   }
+
   const std::string program = options.program_of(*registered.part);
   if (registered.test.body != nullptr || access(program.c_str(), X_OK) == 0) return std::nullopt;
   throw std::runtime_error(fmt::format("the program {} is not built", program));
@@ -164,12 +170,14 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
     const std::optional<TestResult> result = result_without_run(registered, options);
     result ? not_run.push_back(*result) : tests.push_back(registered);
   }
+
   const auto all_results = [&](const std::vector<TestResult>& of_runs) {
     Results all{&stage, options.solution, {}, options.safety_cap};
     const auto part_of = [](const TestResult& result) { return result.registered.part; };
     std::ranges::merge(of_runs, not_run, std::back_inserter(all.tests), {}, part_of, part_of);
     return all;
   };
+
   ResultsFiles files(options);
   const auto run_them = options.soak_minutes > 0 ? soak_tests : run_tests;
   std::optional<std::vector<TestResult>> finished = run_them(
@@ -179,13 +187,16 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
     fmt::print(stderr, "interrupted; results files have the tests that had finished\n");
     return interrupted;
   }
+
   Results results = all_results(*finished);
   if (!options.keeps_schedule) shrink_shown_failure(results, options);
+
   const bool color = isatty(STDOUT_FILENO) != 0 && !std::getenv("NO_COLOR");
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));
   fmt::print("{}", scorecard(results, {color, options.full ? std::nullopt : stdout_screen()}));
   std::fflush(stdout);
   files.write(results, true);
+
   if (!results.machine_fault().empty()) return without_result;
   return results.has_full_marks() ? full_marks : fewer_marks;
 }
@@ -217,6 +228,7 @@ int grade(Stage stage, int argc, char** argv) {
   const CommandLine line = read_command_line(stage, argc, argv);
   if (!line.options) return line.exit_status;
   const GradeOptions& options = *line.options;
+
   if (!options.run_one.worker.empty()) hide_arguments(argc, argv);
   if (!options.run_one.test.empty()) {
     if (sealing != nullptr) isolate_network(options.run_one.worker);
@@ -231,11 +243,13 @@ int grade(Stage stage, int argc, char** argv) {
                stage.number, error);
     return usage_error;
   }
+
   add_weights(stage, graded_tests());
   try {
     std::vector<RegisteredTest> tests =
         select(stage, assign_to_parts(stage, graded_tests()), options);
     sort_by_steps(tests, options.steps);
+
     if (options.list) {
       fmt::print("{}", listing(tests));
       return full_marks;

@@ -16,6 +16,7 @@ std::string find_mistake() {
     const testing::TestSuite& suite = *all.GetTestSuite(i);
     for (int k = 0; k < suite.total_test_count(); ++k) {
       const testing::TestInfo& test = *suite.GetTestInfo(k);
+
       const std::string file = test.file();
       const std::size_t folder = file.rfind("my-tests/");
       const auto count =
@@ -40,6 +41,7 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "grade: {} (see docs/TESTING.md)\n", mistake);
     return 1;
   }
+
   const Part part{
       .id = "my",
       .title = "Your own tests",

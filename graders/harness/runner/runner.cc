@@ -103,6 +103,7 @@ class Runner {
       result.seeds_left = options.seeds;
       result.outcome.messages = {"the grader was stopped before this test had finished"};
     }
+
     remove_traces(options.traces, tests);
     notify_listener();
   }
@@ -140,6 +141,7 @@ class Runner {
         start(next_test_, options_.seed + next_seed_);
         next_seed_ += seeds_per_process_;
       }
+
       if (next_seed_ < options_.seeds) continue;
       next_seed_ = 0;
       ++next_test_;
@@ -154,12 +156,14 @@ class Runner {
     }
     Descriptor read(ends[0]);
     const Descriptor write(ends[1]);
+
     const pid_t runner = getpid();
     const pid_t supervisor = fork();
     if (supervisor < 0) throw std::system_error(errno, std::generic_category(), "fork");
     if (supervisor == 0) {
       supervise(write, runner, invocation_of(results_[test].registered, seed), options_.limits);
     }
+
     if (progress_) progress_->show(results_[test].registered);
     running_.push_back({supervisor, std::move(read), {}, test, seed});
   } catch (const std::system_error& fault) {
@@ -178,6 +182,7 @@ class Runner {
                               .shrinks_schedule = options_.run_one.shrinks_schedule,
                               .schedule = options_.run_one.schedule,
                               .worker = options_.run_one.worker};
+
     if (test.test.body == nullptr) invocation.program = options_.program_of(*test.part);
     for (std::string& word : invocation.worker) {
       if (word.ends_with(".PART")) word.replace(word.size() - 4, 4, test.part->id);
@@ -199,10 +204,12 @@ class Runner {
     std::vector<pollfd> sources{{signals_.descriptor(), POLLIN, 0}};
     for (const Job& each : running_) sources.push_back({each.outcome.number(), POLLIN, 0});
     if (poll(sources.data(), sources.size(), poll_interval.count()) < 0) return errno == EINTR;
+
     if (sources.front().revents != 0) {
       signals_.take();
       return false;
     }
+
     auto each = running_.begin();
     for (std::size_t i = 1; i < sources.size(); ++i) {
       const auto here = each++;
@@ -231,6 +238,7 @@ class Runner {
   void record(TestResult& result, std::uint64_t seed, Outcome outcome) {
     const bool first = result.seeds_run == 0;
     result.seeds_run += seeds_per_process_;
+
     const bool lower_failure = !outcome.passed && (first || result.passed() || seed < result.seed);
     if (lower_failure) result.seed = seed;
     if (first || lower_failure) result.outcome = std::move(outcome);

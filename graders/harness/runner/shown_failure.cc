@@ -44,12 +44,15 @@ bool shrink(TestResult& failure, GradeOptions options) try {
   options.seeds = 1;
   options.shows_progress = options.keep_passing = false;
   options.run_one.shrinks_schedule = true;
+
   const auto rerun = run_tests({failure.registered}, options, [](const auto&) {});
   if (!rerun) return true;
+
   const Outcome& shrunk = rerun->front().outcome;
   const bool is_better = shrunk.can_shrink && shrunk.events < failure.outcome.events &&
                          shrunk.violation.rule == failure.outcome.violation.rule;
   if (!is_better || shrunk.trace_file.empty()) return false;
+
   using enum std::filesystem::copy_options;
   std::filesystem::copy(scratch.path(), traces, recursive | overwrite_existing);
   take_explanation(shrunk, failure.outcome);
@@ -65,6 +68,7 @@ void shrink_shown_failure(Results& results, const GradeOptions& options) {
   constexpr int max_attempts = 4;
   const TestResult* const first = first_failure(results);
   if (first == nullptr || first->has_finding() || results.unfinished() > 0) return;
+
   int attempts = 0;
   for (TestResult* const failure : shrinkable_failures(results, *first)) {
     if (failure != first && first->outcome.events <= short_run) continue;

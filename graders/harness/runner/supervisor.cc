@@ -43,10 +43,12 @@ std::vector<std::string> arguments_of(const TestInvocation& invocation, int desc
                                      std::to_string(invocation.fatal_handler),
                                      "--report-descriptor",
                                      std::to_string(descriptor)};
+
   if (!invocation.traces.empty()) {
     arguments.insert(arguments.end(),
                      {"--traces", invocation.traces, "--replay", invocation.replay});
   }
+
   if (invocation.keep_passing) arguments.emplace_back("--keep-passing");
   if (invocation.shows_prints) arguments.emplace_back("--prints");
   if (invocation.verdict_only) arguments.emplace_back("--verdict-only");
@@ -54,6 +56,7 @@ std::vector<std::string> arguments_of(const TestInvocation& invocation, int desc
   if (invocation.shrinks_schedule) arguments.emplace_back("--shrink-schedule");
   if (!invocation.schedule.empty()) arguments.push_back("--schedule=" + invocation.schedule);
   if (invocation.explains_audit) arguments.emplace_back("--explain-audit");
+
   arguments.push_back(fmt::format("--recording-descriptor={}", invocation.recording_descriptor));
   for (const std::string& word : invocation.worker) arguments.push_back("--worker=" + word);
   return arguments;
@@ -88,9 +91,11 @@ TestRun run_test_process(const TestInvocation& invocation, const Limits& limits)
   Report* const report = make_report(descriptor);
   const Descriptor owner(descriptor);
   report->limits = limits;
+
   const bool replays = invocation.recording_descriptor >= 0;
   std::vector<int> inherited{descriptor};
   if (replays) inherited.push_back(invocation.recording_descriptor);
+
   const long oom_kills_before = oom_kills();
   TestRun run{report, run_in_sandbox(invocation.program, arguments_of(invocation, descriptor),
                                      inherited, *report, limits)};
@@ -103,11 +108,13 @@ TestRun run_test_process(const TestInvocation& invocation, const Limits& limits)
   if (report->machine_fault.length > 0)
     throw std::runtime_error(std::string(report->machine_fault.get()));
   if (run.outcome.passed) return run;
+
   // The solution can't be responsible for this startup failure: a judge contains no student code,
   // and a replay uses a program that has just started successfully.
   if (report->test_process == 0 && (limits.is_sealed || replays)) {
     throw std::runtime_error("a test process did not start: " + run.outcome.messages.front());
   }
+
   if (!run.mentions("SIGKILL") || !has_used_little_memory(limits)) return run;
   if (oom_kills() > oom_kills_before) throw std::runtime_error("the machine ran out of memory");
   if (is_killed_from_outside(run, invocation, limits))
@@ -125,9 +132,11 @@ bool may_be_disturbed(const TestRun& run, const Limits& limits) {
 /// Runs a harmless program in the worker's jail. Throws std::runtime_error if that fails.
 void probe_jail(std::vector<std::string> worker, const Limits& limits) {
   worker.back() = "true";
+
   int descriptor = -1;
   const Report* const unused = make_report(descriptor);
   close(descriptor);
+
   const SandboxResult result = run_in_sandbox(worker.front(), worker, {}, *unused, limits);
   if (result.status == 0) return;
   throw std::runtime_error(
@@ -151,6 +160,7 @@ TestRun run_undisturbed(const TestInvocation& invocation, const Limits& limits) 
       fault = error.what();
     }
   }
+
   if (!fault.empty()) throw std::runtime_error(fault);
   return run;
 }
@@ -177,6 +187,7 @@ void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.trace_file = std::move(rerun.trace_file);
   outcome.events = rerun.events;
   outcome.violation = std::move(rerun.violation);
+
   if (outcome.violation.property != handler_property) return;
   outcome.messages.insert(outcome.messages.begin(), rerun.messages.front());  // names the handler
 }
@@ -185,11 +196,13 @@ void add_counterexample(Outcome rerun, Outcome& outcome) {
 
 Outcome run_test(TestInvocation invocation, const Limits& limits) try {
   TestRun run = run_undisturbed(invocation, limits);
+
   // Rerun audit failures and fatal handlers for better diagnostics. This never changes the verdict.
   invocation.explains_audit = !run.outcome.audit.empty();
   invocation.fatal_handler = invocation.explains_audit ? 0 : fatal_handler(run, limits);
   const bool needs_rerun = invocation.explains_audit || invocation.fatal_handler != 0;
   if (!needs_rerun || invocation.verdict_only || invocation.shrinks_schedule) return run.outcome;
+
   TestRun rerun = run_undisturbed(invocation, limits);
   if (invocation.explains_audit) return rerun.outcome.audit.empty() ? run.outcome : rerun.outcome;
   const bool is_reproduced = fatal_handler(rerun, limits) == 0 && !rerun.outcome.passed;

@@ -13,6 +13,7 @@ void HandlerWatch::sample(bool is_quiet) {
       cpu_time_of(process_) + (worker != 0 ? cpu_time_of(worker) : std::chrono::nanoseconds());
   const std::chrono::nanoseconds used = now - before_;
   before_ = now;
+
   const bool in_handler = progress.in_handler;
   if (const std::uint64_t begun = progress.handlers; begun != begun_) {
     begun_ = begun;
@@ -21,6 +22,7 @@ void HandlerWatch::sample(bool is_quiet) {
   }
   stalled_ = std::max(stalled_, now - began_);  // a dead process reports zero
   cpu_time_ = in_handler ? stalled_ : std::chrono::nanoseconds();
+
   // Check the state as well, since low CPU usage could just mean a busy machine.
   const auto all_sleep = [&] { return is_asleep(process_) && (worker == 0 || is_asleep(worker)); };
   if (in_handler && is_quiet && used < interval / 10 && all_sleep()) asleep_ += interval;

@@ -29,14 +29,17 @@ void limit_process(pid_t process, __rlimit_resource resource, rlimit limit) {
   if (stat(("/proc/" + std::to_string(process)).c_str(), &owned) != 0) {
     throw std::system_error(errno, std::generic_category(), "cannot find the process to limit");
   }
+
   const uid_t user = getuid();
   const gid_t group = getgid();
   become_real_user(owned.st_uid, owned.st_gid);
+
   rlimit now{};
   int error = prlimit(process, resource, nullptr, &now) == 0 ? 0 : errno;
   limit.rlim_max = std::min(limit.rlim_max, now.rlim_max);
   limit.rlim_cur = std::min(limit.rlim_cur, limit.rlim_max);
   if (error == 0 && prlimit(process, resource, &limit, nullptr) != 0) error = errno;
+
   become_real_user(user, group);
   if (error != 0) throw std::system_error(error, std::generic_category(), "prlimit");
 }

@@ -86,20 +86,25 @@ void exec_child(const std::string& program, std::vector<std::string> arguments, 
                 const TemporaryFolder& folder, const Limits& limits) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != supervisor) _exit(127);
+
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
+
   const int dev_null = open("/dev/null", O_RDONLY | O_CLOEXEC);
   if (dev_null < 0) return;  // the program must not inherit the grader's stdin
   dup2(dev_null, 0);
   dup2(out.write.number(), 1);
   dup2(err.write.number(), 2);
   keep_only(keep);
+
   if (sanitized()) set_sanitizer_options(limits);
   setenv("TMPDIR", folder.path().c_str(), 1);
+
   std::vector<char*> pointers;
   for (std::string& argument : arguments) pointers.push_back(argument.data());
   pointers.push_back(nullptr);
+
   // Disable ASLR where the kernel allows it, to make the solution's addresses reproducible.
   if (!limits.is_sealed) personality(ADDR_NO_RANDOMIZE);
   set_limits(limits);
@@ -133,6 +138,7 @@ class ChildMonitor {
       stop_if_over_limits();
       reap();
     }
+
     result_.wall_seconds = std::chrono::duration<double>(SteadyClock::now() - start_).count();
     result_.leaked_processes = living_children(getpid()).size();
     kill_descendants();
@@ -149,10 +155,13 @@ class ChildMonitor {
                                    {err_.read.number(), POLLIN, 0},
                                    {signals_.number(), POLLIN, 0}}};
     if (poll(sources.data(), sources.size(), HandlerWatch::interval.count()) == 0) return false;
+
     signalfd_siginfo signal{};
     if (!(sources[2].revents & POLLIN)) return true;
     if (read(signals_.number(), &signal, sizeof signal) != sizeof signal) return true;
     if (signal.ssi_signo == SIGCHLD) return true;
+
+    // We have been told to terminate.
     kill_descendants();
     folder_.reset();
     _exit(1);
@@ -176,8 +185,10 @@ class ChildMonitor {
       result_.hit_output_limit = true;
       kill(child_, SIGKILL);
     }
+
     if (is_stopping_ && SteadyClock::now() >= deadline_) kill(child_, SIGKILL);
     if (is_stopping_) return;
+
     result_.hit_handler_limit = handlers_.cpu_time() >= limits_.handler;
     result_.was_advancing = handlers_.is_advancing();
     result_.hit_sleep_limit = handlers_.asleep() >= limits_.sleep;
@@ -186,6 +197,7 @@ class ChildMonitor {
         SteadyClock::now() >= deadline_ && SteadyClock::now() - waited_for_cpu(child_) >= deadline_;
     is_stopping_ = result_.hit_handler_limit || result_.hit_sleep_limit || result_.hit_wall_limit;
     if (!is_stopping_) return;
+
     // Send SIGQUIT to record where the process hangs, followed by SIGKILL if necessary.
     kill(report_.is_worker_running ? report_.worker.load() : child_, SIGQUIT);
     deadline_ = SteadyClock::now() + std::chrono::seconds(5);
@@ -205,6 +217,7 @@ class ChildMonitor {
         kill(child_, SIGKILL);
         continue;
       }
+
       dead_ = true;
       result_.status = status;
       const auto seconds = [](const timeval& time) {
@@ -235,6 +248,7 @@ Descriptor open_signalfd() {
   for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&signals, signal);
   sigprocmask(SIG_BLOCK, &signals, nullptr);
   Descriptor descriptor(signalfd(-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK));
+
   if (!descriptor.is_open()) throw_errno("signalfd");
   return descriptor;
 }
@@ -262,20 +276,24 @@ SandboxResult run_in_sandbox(const std::string& program, const std::vector<std::
                              const Limits& limits) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   Descriptor signals = open_signalfd();
+
   Pipe out = make_pipe();
   Pipe err = make_pipe();
   // Carries errno if exec fails. We don't use an exit status, since the program could fake one.
   Pipe exec_error = make_pipe();
   std::optional<TemporaryFolder> folder(std::in_place);
+
   const pid_t supervisor = getpid();
   const pid_t child = fork();
   if (child < 0) throw_errno("fork");
   int error = 0;
+
   if (child == 0) {
     exec_child(program, arguments, out, err, keep, supervisor, *folder, limits);
     error = errno;
     _exit(write(exec_error.write.number(), &error, sizeof error) > 0 ? 1 : 127);
   }
+
   exec_error.write.close();
   if (read(exec_error.read.number(), &error, sizeof error) > 0) {
     waitpid(child, nullptr, 0);

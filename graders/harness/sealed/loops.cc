@@ -92,10 +92,13 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
  private:
   void exchange_or_exit(std::string_view frame) override {
     if (problem_ == nullptr) return WorkerProcess::exchange_or_exit(frame);
+
     if (!std::exchange(is_listening_, true)) server_.command(grading::serve_judge);
+
     send(frame);
     grading::Watchdog watchdog(server_);
     constexpr std::chrono::milliseconds moment{10};
+
     while (!receive(moment)) {
       const auto reason = watchdog.wait(-1, 0);
       if (!reason) continue;
@@ -121,6 +124,7 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
 void interleave_in_worker(int allocation, const std::function<void()>& first,
                           const std::function<void()>& second) {
   call_worker(LoopFunction::release);
+
   std::pair<Bytes, Bytes> replies;
   WorkerProcess::current().interceptor = [&](std::string_view of_second) -> std::string_view {
     WorkerProcess::current().interceptor = [&](std::string_view of_first) -> std::string_view {

@@ -106,6 +106,7 @@ class Worker final : public Judge {
       const std::string request = judge_.receive();
       judge_waits_ = !request.empty();
       if (!judge_waits_) return judge_.send(grading::lost_descriptors());
+
       for (const Bytes& call : std::exchange(deferred_calls_, {})) call_back(call);
       answer(request);
       judge_.send(reply_);
@@ -114,6 +115,7 @@ class Worker final : public Judge {
 
   void call_back(const Bytes& call) override {
     if (!judge_waits_) return deferred_calls_.push_back(call);
+
     Bytes outer_reply = std::move(reply_);
     // Serve the callback's nested requests until an empty frame signals that it has returned.
     std::string request = judge_.round_trip(ReplyStatus::calls_back, call);
@@ -134,6 +136,7 @@ class Worker final : public Judge {
   void answer(std::string_view request) {
     reply_.assign(1, static_cast<char>(ReplyStatus::returned));
     if (is_detached_) return run(request);
+
     try {
       run(request);
     } catch (const NotWritten& error) {
@@ -162,8 +165,10 @@ class Worker final : public Judge {
     const std::size_t known = objects().count();
     codec::Reader arguments(request);
     codec::Writer result(reply_);
+
     const auto number = read_argument<FunctionNumber>(arguments);
     for (const ObjectId id : read_argument<std::vector<ObjectId>>(arguments)) objects().release(id);
+
     if (number < static_cast<FunctionNumber>(NodeFunction::count)) {
       dispatch_node_call(static_cast<NodeFunction>(number), arguments, result);
     } else if (number < first_of_stage) {
@@ -171,6 +176,7 @@ class Worker final : public Judge {
     } else {
       functions()[number - first_of_stage](arguments, result);
     }
+
     // If the call created objects, keep its arguments alive, since the objects can hold views of
     // them.
     if (objects().count() != known) kept_.push_back(std::move(arena));
@@ -225,6 +231,7 @@ class Worker final : public Judge {
     RemoteEnvironment world(judge_, event);
     auto copy = event.is_for_copy ? copy_of(entry) : nullptr;
     WorkerNode& changed = copy ? *copy : entry;
+
     EventReply handled;
     handled.is_decoded = dispatch(event, *changed.node, world, handled.effects);
     handled.observation =
@@ -270,6 +277,7 @@ int main() {
   grading::capture_prints();
   grading::record_allocations_in(grading::report()->allocations);
   std::signal(SIGXFSZ, SIG_IGN);  // oversized writes fail, as on a full disk
+
   sealed::Channel channel(sealed::channel_descriptor, sealed::Channel::Side::worker);
   close(sealed::channel_descriptor);
   {
@@ -277,5 +285,6 @@ int main() {
     sealed::the_worker = &worker;
     worker.serve();
   }
+
   for (;;) pause();  // until the judge kills us
 }

@@ -22,6 +22,7 @@ asio::io_context* server_loop = nullptr;
 [[noreturn]] void become_server(std::size_t memory_limit) {
   grading::HostedState& state = grading::map_hosted_state(server_state_descriptor);
   judge().detach();
+
   const auto serve = [] { judge().serve(); };
   const auto start = [&](asio::io_context& io) {
     server_loop = &io;
@@ -50,6 +51,7 @@ std::pair<Bytes, Bytes> interleave(codec::Reader& arguments) {
   const int allocation = read_argument<int>(arguments);
   const auto first = read_argument<Bytes>(arguments);
   const auto second = read_argument<Bytes>(arguments);
+
   const Bytes returned(1, static_cast<char>(ReplyStatus::returned));
   std::pair<Bytes, Bytes> replies(returned, returned);
   grading::interleave(

@@ -84,6 +84,7 @@ TEST(CommandLine, UnusableArgumentsGetOneLineAndExitWithTwo) {
       {"--json", "/no/such/folder/file"},
       {"--junit", "/"},
   };
+
   for (const auto& line : lines) {
     EvilRun run(line);
     EXPECT_EQ(run.wait(), 2) << line.front();
@@ -96,9 +97,11 @@ TEST(CommandLine, UnusableArgumentsGetOneLineAndExitWithTwo) {
 TEST(CommandLine, ResultsReplaceAnOldFileAndLeaveNothingElse) {
   const TemporaryFolder folder;
   std::ofstream(folder.file("json")) << "old";
+
   EvilRun run({"--part", "9d", "--json", folder.file("json")});
   EXPECT_EQ(run.wait(), 0);
   EXPECT_EQ(nlohmann::json::parse(read_file(folder.file("json")))["bonus"], 5);
+
   const auto names = std::filesystem::directory_iterator(folder.file(""));
   EXPECT_EQ(std::distance(begin(names), end(names)), 1);
 }
@@ -113,6 +116,7 @@ TEST(CommandLine, ResultsAreCompleteBeforeTheScorecardIsPrinted) {
     close(ends[0]);
     std::signal(SIGPIPE, SIG_DFL);
   };
+
   EXPECT_EQ(ChildProcess(launch).wait().signal, SIGPIPE);
   EXPECT_EQ(nlohmann::json::parse(read_file(folder.file("json")))["complete"], true);
 }

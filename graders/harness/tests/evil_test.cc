@@ -34,12 +34,14 @@ WholeRun run_everything() {
   EvilRun run({"--part", "9a", "--part", "9b", "--part", "9d", "--cpu-limit", "2", "--memory-limit",
                "256", "--json", folder.file("json"), "--junit", folder.file("xml"), "--gradescope",
                folder.file("gradescope")});
+
   WholeRun whole;
   whole.status = run.wait();
   whole.left = run.processes().size();
   whole.left_files = run.left_files();
   whole.out = run.out();
   whole.err = run.err();
+
   whole.json_text = read_file(folder.file("json"));
   whole.json = nlohmann::json::parse(whole.json_text);
   whole.gradescope = nlohmann::json::parse(read_file(folder.file("gradescope")));
@@ -110,6 +112,7 @@ TEST(Evil, EachAttackFailsItsTestWithAnExplanation) {
       {"Prints.FakeVerdict", "the solution ended the process: exit(0)", ""},
       {"Prints.InvalidText", "\\xff\\xfe\\x00\\x1b[31m]]>&<\\xc3(\\xed\\xa0\\x80 ", ""},
   };
+
   for (const Case& each : cases) {
     ASSERT_TRUE(whole().tests.count(each.test)) << each.test;
     const nlohmann::json& test = whole().tests.at(each.test);
@@ -163,10 +166,12 @@ TEST(Evil, ResultsFilesAreTextWhateverASolutionPrints) {
 TEST(Evil, GradescopeGetsScoresAndNumbers) {
   EXPECT_EQ(whole().gradescope["score"], 35);
   EXPECT_EQ(whole().gradescope["visibility"], "visible");
+
   const nlohmann::json& part = whole().gradescope["tests"][0];
   EXPECT_EQ(part["number"], "9a");
   EXPECT_EQ(part["score"], 30);
   EXPECT_EQ(part["max_score"], 30);
+
   const nlohmann::json& first = whole().gradescope["tests"][1];
   EXPECT_EQ(first["name"], "Good.Passes");
   EXPECT_EQ(first["number"], "9a.1");
@@ -202,16 +207,20 @@ TEST(Evil, AKilledGraderLeavesWhatHadFinished) {
   const auto results = [&](const std::string& file) {
     return nlohmann::json::parse(try_read_file(folder.file(file)).value_or(""), nullptr, false);
   };
+
   EXPECT_TRUE(eventually([&] {
     const nlohmann::json so_far = results("gradescope");  // the last of the three files written
     return so_far.is_object() && so_far["score"] == 30;
   }));
+
   kill(run.process(), SIGKILL);
   run.wait();
+
   EXPECT_EQ(results("json")["complete"], false);
   EXPECT_EQ(results("json")["score"], 30);
   EXPECT_EQ(results("json")["tests"][3]["messages"][0],
             "the grader was stopped before this test had finished");
+
   const std::string incomplete = "incomplete: 1 of 4 tests has not finished";
   const std::string output = results("gradescope")["output"];
   EXPECT_NE(output.find(incomplete), std::string::npos) << output;

@@ -47,10 +47,12 @@ TEST(AsGoogleTest, RunsTheTestInTheDebuggedProcess) {
     execl(program.path.c_str(), program.path.c_str(), "--gtest_filter=Crashes.Abort", nullptr);
     _exit(127);
   }
+
   int status = 0;
   while (waitpid(child, &status, 0) == child && WIFSTOPPED(status) && WSTOPSIG(status) != SIGABRT) {
     ptrace(PTRACE_CONT, child, nullptr, nullptr);
   }
+
   if (WIFEXITED(status) && WEXITSTATUS(status) == 77) GTEST_SKIP() << "this machine forbids ptrace";
   ASSERT_TRUE(WIFSTOPPED(status)) << "the debugger never saw the test abort";
   kill(child, SIGKILL);

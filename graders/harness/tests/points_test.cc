@@ -54,9 +54,11 @@ class TwoThirds : public testing::Test {
 TEST_F(TwoThirds, EveryFormatShowsTheSumOfTheRoundedParts) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "  6.66/10\n", scorecard(results, {}));
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "score: 13.32/20\n", scorecard(results, {}));
+
   const auto json = nlohmann::json::parse(to_json(results));
   EXPECT_EQ(json["score"], 13.32);
   EXPECT_EQ(json["parts"][1]["score"], 6.66);
+
   const auto gradescope = nlohmann::json::parse(to_gradescope(results));
   Points sum;
   for (const auto& entry : gradescope["tests"]) sum += entry.value("score", Points());
@@ -74,6 +76,7 @@ TEST_F(TwoThirds, HiddenTestsKeepTheirShare) {
   stage.parts[0].hidden_weight = 5;
   results.tests.resize(3);
   results.tests.back().outcome.passed = true;
+
   const std::string text = scorecard(results, {});
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "7a: your tests can earn 3.75 of its 10 points", text);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "score: 3.75/3.75\n", text);

@@ -39,6 +39,7 @@ TEST(Scorecard, ChallengeFailuresAreShownOnlyOnRequest) {
   EXPECT_NE(asked.find("harder claim"), std::string::npos) << asked;
   EXPECT_NE(asked.find("score: 0/5 bonus"), std::string::npos) << asked;
   EXPECT_EQ(asked.find("to see the failed challenge"), std::string::npos) << asked;
+
   const std::string beside = scorecard_of_a_challenge(true);
   EXPECT_EQ(beside.find("harder claim"), std::string::npos) << beside;
   EXPECT_NE(beside.find("score: 40/40"), std::string::npos) << beside;
@@ -112,10 +113,13 @@ TEST(Scorecard, FullMarksWithOneSeedAskForMore) {
   const auto asks = [&](const GradedCode& solution) {
     return scorecard({&stage, solution, {result}}, {}).find("add --seeds 20") != std::string::npos;
   };
+
   EXPECT_FALSE(asks({})) << "more seeds should not be suggested after a failure";
+
   result.outcome.passed = true;
   EXPECT_TRUE(asks({}));
   EXPECT_FALSE(asks({GradedCode::Kind::reference}));
+
   result.seeds_run = 20;
   EXPECT_FALSE(asks({}));
 }
@@ -196,12 +200,14 @@ TEST(Scorecard, ShowsOnlyTheFirstStepThatFails) {
     tests.push_back({{"A", name, 1, "claim"}, &stage.parts[0], 1});
   }
   sort_by_steps(tests, {"A.Passes", "A.CalmAndMore,A.Calm", "A.Faults"});
+
   Results results{&stage, {}, {}};
   for (const RegisteredTest& test : tests) {
     const std::string& name = test.test.name;
     results.tests.push_back({.registered = test, .outcome = {.passed = name == "Passes"}});
     results.tests.back().outcome.events = name == "Calm" ? 900 : 7;
   }
+
   const std::string text = scorecard(results, {});
   EXPECT_NE(text.find("FAILED A.Calm"), std::string::npos) << text;
   EXPECT_EQ(text.find("A.Faults"), std::string::npos) << text;
@@ -240,12 +246,15 @@ NO RESULT for 2 tests
 
 no result: this machine could not judge every test; see ./lab doctor
 )");
+
   const auto json = nlohmann::json::parse(to_json(results));
   EXPECT_FALSE(json.contains("score"));
   EXPECT_EQ(json["complete"], false);
   EXPECT_EQ(json["machine_fault"], "full disk");
+
   EXPECT_EQ(to_gradescope(results).find("score"), std::string::npos);
   EXPECT_NE(to_gradescope(results).find("full disk"), std::string::npos);
+
   EXPECT_NE(to_junit(results).find(R"(tests="3" failures="0" errors="2")"), std::string::npos);
   EXPECT_NE(to_junit(results).find(R"(<error message="full disk">)"), std::string::npos);
 }

@@ -45,9 +45,11 @@ void replay_incarnations(int recording) {
   } catch (const std::system_error& error) {
     return report()->machine_fault.set(error.what());
   }
+
   std::vector<Incarnation> incarnations;
   lseek(recording, 0, SEEK_SET);
   octet::decode(read_to_end(Descriptor(recording)), incarnations);
+
   for (const Incarnation& incarnation : incarnations) {
     std::unique_ptr<AnyNode> node;
     for (const Incarnation::Step& step : incarnation.steps) {
@@ -58,6 +60,7 @@ void replay_incarnations(int recording) {
       if (report()->audit.length > 0) return;
     }
   }
+
   ++report()->events;
 }
 
@@ -69,15 +72,18 @@ void replay_incarnations(int recording) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   const Limits limits = report()->limits;
   if (char request = 0; read(test.number(), &request, 1) != 1) _exit(0);
+
   TestInvocation replay{.test = current_invocation().test,
                         .verdict_only = true,
                         .recording_descriptor = recording,
                         .worker = current_invocation().worker};
+
   setenv(replay_variable, "1", 1);
   if (replay.worker.size() > 1) {  // a jail clears the environment, so pass the variable in
     replay.worker.insert(replay.worker.begin() + 1,
                          fmt::format("--environment={}=1", replay_variable));
   }
+
   // Restore our access to TMPDIR. A stage 6 solution could have removed it, and the resulting error
   // would look like a machine fault.
   if (const char* const folder = std::getenv("TMPDIR")) chmod(folder, S_IRWXU);
@@ -111,16 +117,21 @@ Auditor::~Auditor() {
 std::optional<Auditor::Difference> Auditor::repeat_all(
     const std::vector<Incarnation>& incarnations) {
   if (process_ < 0 || incarnations.empty()) return std::nullopt;
+
   stop_worker();  // even a paused worker could leak state via file locks or sockets
   check_call(recording_.write_all(octet::encode(incarnations)), "write the audit's recording");
   send(connection_.number(), "!", 1, MSG_NOSIGNAL);
+
   const Outcome replay = grading::decode(read_to_end(connection_));
   const std::string_view ending = replay.passed ? "" : first_lines(replay.messages.front(), 1);
   if (replay.no_result) {
     note_machine_fault(ending);
     return std::nullopt;
   }
+
   if (replay.events == 0) fail(fmt::format("the solution did not start for the audit: {}", ending));
+
+  // The replay counts steps across all incarnations, so find the one in which it stopped.
   std::size_t step = replay.events - 1;
   for (std::size_t i = 0; i < incarnations.size(); step -= incarnations[i++].steps.size()) {
     if (step >= incarnations[i].steps.size()) continue;

@@ -28,6 +28,7 @@ std::string shortened_around(std::string_view part, std::string_view text) {
   const std::size_t at = text.find(part);
   const bool is_at_begin = at == std::string_view::npos || at + part.size() <= max_content;
   if (text.size() <= max_content || is_at_begin) return shortened(text, max_content);
+
   std::size_t begin = std::min(at, text.find_first_of("{[,", at - lead));
   if (text[begin] == ',') ++begin;
   return " ... " + shortened(text.substr(begin), max_content);
@@ -55,6 +56,7 @@ std::map<std::uint64_t, std::vector<std::string>> shown_prints(
     const trace::Trace& trace, const std::vector<trace::SummaryEvent>& summary) {
   constexpr std::size_t max_of_one_event = 8;
   std::size_t left = 20;
+
   std::map<std::uint64_t, std::vector<std::string>> shown;
   for (auto each = summary.rbegin(); each != summary.rend() && left > 0; ++each) {
     const std::vector<std::string> lines = lines_printed_in(trace.events[each->number - 1]);
@@ -85,10 +87,12 @@ std::vector<std::string> counterexample_of(const trace::Trace& trace) {
   std::vector<std::string> steps;
   const auto summary = trace::summary_events(trace, trace::LinkChanges::folded);
   auto prints = shown_prints(trace, summary);
+
   const auto has_printed = [](const trace::Event& event) { return !event.printed.empty(); };
   if (std::ranges::count_if(trace.events, has_printed) > std::ssize(prints)) {
     steps.emplace_back("        (some prints are left out here; --prints lists them separately)");
   }
+
   for (const trace::SummaryEvent& each : summary) {
     if (each.left_out > 0) {
       steps.push_back(fmt::format("        ... {} events left out ...", each.left_out));

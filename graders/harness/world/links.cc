@@ -19,6 +19,7 @@ CutLinks cut_links(std::span<const trace::Event> events) {
     if (event.kind == trace::Event::Kind::cut) unreachable[event.node].insert(event.peer);
     if (event.kind == trace::Event::Kind::heal) unreachable[event.node].erase(event.peer);
   }
+
   CutLinks links;
   for (const auto& [sender, receivers] : unreachable) {
     if (!receivers.empty()) links[receivers].insert(sender);
@@ -48,6 +49,7 @@ std::string in_braces(const NodeSet& nodes) {
 std::string describe_links(std::span<const trace::Event> events) {
   const CutLinks links = cut_links(events);
   if (links.empty()) return "all links work again";
+
   std::string groups;
   std::string directions;
   for (const auto& [receivers, senders] : links) {
@@ -55,6 +57,7 @@ std::string describe_links(std::span<const trace::Event> events) {
     directions += directions.empty() ? "from " : ", from ";
     directions += in_braces(senders) + " to " + in_braces(receivers);
   }
+
   return "links are cut " + (is_partition(links) ? "between " + groups : directions);
 }
 

@@ -10,6 +10,7 @@ model_checker::Result model_check(const model_checker::Model& model,
   model_checker::Model watched = model;
   if (report() != nullptr) watched.progress = &report()->progress;
   model_checker::Result result = model_checker::explore(watched, bounds);
+
   if (!result.ok() && on_counterexample) on_counterexample(model, result);
   if (!result.ok()) report_model_check(watched, result);
   return result;

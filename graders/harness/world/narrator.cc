@@ -40,6 +40,7 @@ bool Narrator::has_effect(std::uint64_t step, EventKind kind) const {
 std::uint64_t Narrator::original_of(std::uint64_t step) const {
   const trace::Event& copy = at(step);
   if (copy.kind != EventKind::deliver && copy.kind != EventKind::input) return 0;
+
   const auto key = [](const trace::Event& event) {
     return std::tie(event.kind, event.node, event.peer, event.name, event.json);
   };
@@ -54,9 +55,11 @@ std::string Narrator::narrate(std::uint64_t number, const Emphasis& emphasis) co
   if (event.kind == EventKind::note) return event.text;
   if (trace::continues_link_change(trace_, number))
     return describe_links(std::span(trace_.events).first(number));
+
   const std::string action =
       action_of(event) + (original_of(number) > 0 ? " again" : "") + emphasis.remark;
   std::string text = event.kind == EventKind::lose ? action : with_fields(action, event, emphasis);
+
   if (const std::string details = details_of(number, emphasis.is_detailed); !details.empty())
     text += "\n  " + details;
   const std::vector<std::string> printed = lines_printed_in(event);
@@ -82,6 +85,7 @@ std::string Narrator::with_fields(const std::string& action, const trace::Event&
 std::string Narrator::details_of(std::uint64_t step, bool is_detailed) const {
   std::string changes = changes_of(step);
   if (changes.empty() && skips_usual_write(step)) changes = "writes nothing";
+
   const bool sends_notably =
       has_effect(step, EventKind::send) && (is_detailed || has_effect(step, EventKind::emit));
   if (changes.empty() && !sends_notably && !has_effect(step, EventKind::persist)) return {};
@@ -93,12 +97,14 @@ std::string Narrator::details_of(std::uint64_t step, bool is_detailed) const {
 std::string Narrator::effects_of(std::uint64_t step) const {
   static const std::map<EventKind, std::string> verbs = {
       {EventKind::send, "sends "}, {EventKind::persist, "writes "}, {EventKind::emit, "outputs "}};
+
   std::string text;
   const trace::Event* last = nullptr;
   for (const std::uint64_t number : effects_[step]) {
     const trace::Event& event = at(number);
     if (event.kind == EventKind::lose) text += " (lost)";
     if (!verbs.contains(event.kind) || std::ranges::count(trace_.witnesses, number) > 0) continue;
+
     const bool is_new = last == nullptr || last->kind != event.kind || last->name != event.name;
     if (is_new) text += (last == nullptr ? "" : "; ") + verbs.at(event.kind) + event.name;
     if (event.kind == EventKind::send) text += (is_new ? " to " : ", ") + mention(event.peer);
@@ -111,6 +117,7 @@ std::string Narrator::effects_of(std::uint64_t step) const {
 bool Narrator::skips_usual_write(std::uint64_t step) const {
   const trace::Event& event = at(step);
   if (event.state.empty() || has_effect(step, EventKind::persist)) return false;
+
   int balance = 0;
   for (std::uint64_t number = 1; number < step; ++number) {
     const trace::Event& other = at(number);

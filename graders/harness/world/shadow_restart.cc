@@ -52,15 +52,18 @@ void check_shadow_restarts(sim::World& world, const std::vector<NodeId>& nodes, 
       Shadow& shadow = shadows[id];
       if (world.handled(id) < shadow.due && world.incarnation(id) == shadow.incarnation) continue;
       if (!world.is_up(id) || !world.is_durable(id)) continue;
+
       std::vector<Bytes> records = world.durable_records(id);
       shadow.incarnation = world.incarnation(id);
       shadow.due = world.handled(id) + handlers_between_checks(records);
+
       if (!shadow.node || records != shadow.records) {
         shadow.node = make();
         shadow.records = std::move(records);
         if (const std::string why = start_shadow(world, id, shadow); !why.empty())
           return describe("if node {} crashed now, it could not restart: {}", id, why);
       }
+
       if (Description problem = check(id, *shadow.node); !problem.empty()) return problem;
     }
     return "";

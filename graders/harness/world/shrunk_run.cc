@@ -42,13 +42,16 @@ std::optional<trace::Trace> shrunk_run(const Experiment& experiment, const Minim
   const std::string rule = broken_rule(smallest.property, smallest.failure);
   const sim::PlaybackResult whole =
       sim::play_back(experiment, sim::record_schedule(experiment, smallest.plan));
+
   const auto fails = [&](const sim::PlaybackResult& run) {
     return run.property == smallest.property && broken_rule(run.property, run.failure) == rule;
   };
   if (!fails(whole)) return std::nullopt;
+
   const sim::Schedule steps = sim::shrink_schedule(experiment, whole.steps, fails, step_budget());
   trace::Trace trace = sim::traced_playback(experiment, steps, current_invocation().stop_at);
   if (trace.violation.empty()) return std::nullopt;  // the nodes are not deterministic
+
   std::ofstream(file, std::ios::binary)
       << octet::encode(SavedSchedule{current_scenario, experiment.seed, steps});
   return trace;

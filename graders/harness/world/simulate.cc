@@ -33,6 +33,7 @@ void run_once(const Experiment& experiment, bool is_first) {
   sim::work_so_far() = {.runs = 1};
   experiment.play(world);
   if (report() != nullptr) report()->work += sim::work_so_far();
+
   const bool is_crash_replay = current_invocation().fatal_handler != 0 && !world.failure().empty();
   if (is_crash_replay) report_without_shrinking(experiment, world, handlers, max_trace_events);
   if (is_first) note_fingerprint(world.fingerprint());
@@ -48,9 +49,11 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
     experiment.options.keep_fingerprint = run == 0;
     return experiment;
   };
+
   ++current_scenario;
   if (const std::string& file = current_invocation().schedule; !file.empty())
     return check_schedule(experiment_of(0), file);
+
   for (std::uint64_t run = 0; run < trial.runs; ++run) run_once(experiment_of(run), run == 0);
   keep_passing(experiment_of(0));
 }
@@ -60,9 +63,11 @@ void simulate_untraced(const sim::WorldOptions& options,
   constexpr std::uint64_t traced_events = 60;
   Experiment experiment{.seed = seed(), .options = options, .play = guarded(play)};
   if (report() != nullptr) experiment.options.progress = &report()->progress;
+
   const std::uint64_t handlers = handlers_so_far();
   sim::World world(experiment.seed, experiment.options);
   experiment.play(world);
+
   if (world.failure().empty()) return;
   report_without_shrinking(experiment, world, handlers, traced_events);
 }

@@ -44,6 +44,7 @@ class Story {
          const std::string& value : text.mentions.values) {
       if (!value.empty()) values_.push_back(quote(value));
     }
+
     if (is_timeout) return;
     witness_ = trace.witnesses.empty() ? trace::culprit(trace, 0) : trace.witnesses.back();
     if (witness_ > 0)
@@ -58,12 +59,14 @@ class Story {
       if (!is_timeout || reason != traffic || !is_idle(each.number)) nominate(each.number, reason);
     }
     for (const auto& [number, quoted] : clues) nominate(number, is_idle(number) ? nearby : clue);
+
     nominate_changes();
     nominate_recoveries();
     if (culprit_ > 0) {
       nominate_inputs();
       nominate_culprit();
     }
+
     for (const auto& [number, reason] : reasons_) {
       if (is_implied(number)) continue;
       const bool is_certain = number == witness_ && !trace_.witnesses.empty();
@@ -92,15 +95,18 @@ class Story {
       lines_.emplace(number, StoryLine{decisive + 1, when(at(number).at),
                                        narrator_.narrate(number, {.remark = remark})});
     };
+
     add_event(stall.progress, " (its last progress)");
     if (!stall.lost.empty()) add_event(stall.lost.front(), " (lost, and never sent again)");
     add_event(stall.last_timer, " (its last timer)");
+
     std::string text = "node " + mention(stall.node) + " seems stuck";
     if (stall.received.empty()) text += ", receives nothing";
     if (stall.sent.empty()) text += ", sends nothing";
     if (stall.timers && stall.timers->empty()) text += ", and has no timer";
     const trace::Cycle cycle = find_cycle(trace_, stall);
     if (cycle.count > 0) text += fmt::format("; this cycle repeats {} times:", cycle.count);
+
     lines_.emplace(at_end, StoryLine{decisive, "", text});
     for (const std::uint64_t step : cycle.steps) {
       lines_.erase(step);
@@ -112,6 +118,7 @@ class Story {
   /// Adds the final states of the nodes involved in the violation or the last handler.
   void add_states() {
     constexpr std::size_t max_nodes = 3;
+
     std::vector<NodeId> nodes = trace_.violation.mentions.nodes;
     std::map<NodeId, const trace::Event*> latest;
     const trace::Event* last = nullptr;
@@ -119,14 +126,17 @@ class Story {
       if (!event.state.empty()) last = latest[event.node] = &event;
     }
     if (last != nullptr && nodes.size() < 2) nodes.insert(nodes.end(), {last->node, last->peer});
+
     std::map<NodeId, std::string> states;
     for (const NodeId node : nodes) {
       if (latest.contains(node) && states.size() < max_nodes) states[node] = latest[node]->state;
     }
+
     if (const std::string table = trace::table_of_logs(states); !table.empty()) {
       lines_.emplace(at_end, StoryLine{final_state, "", table});
       return;
     }
+
     for (const auto& [node, state] : states) {
       const std::string fields = trace::fields_of(state, content_room);
       const bool is_involved = std::ranges::count(trace_.violation.mentions.nodes, node) > 0;
@@ -192,6 +202,7 @@ class Story {
     const trace::Event& event = at(number);
     if (event.kind >= EventKind::undecodable || is_restart(number)) return fault;
     if (!event.printed.empty()) return clue;
+
     // A duplicate or an input that has survived shrinking is necessary for the failure.
     if (is_shrunk() && narrator_.original_of(number) > 0) return fault;
     if (event.kind == EventKind::input) return is_shrunk() ? clue : application;
@@ -200,6 +211,7 @@ class Story {
     if (event.kind == EventKind::fire && is_shrunk() && culprit_ > 0 &&
         event.node == at(culprit_).node)
       return clue;
+
     const bool matters = is_shrunk() || !is_idle(number);
     return is_named(event.node) && !is_timeout && matters ? nearby : traffic;
   }
@@ -233,6 +245,7 @@ class Story {
     // A node that merely passes a response on, as a client does, is seldom the one to blame.
     const bool is_relayed = sender > 0 && narrator_.changes_of(culprit_).empty() &&
                             !narrator_.changes_of(sender).empty() && !is_idle(culprit_);
+
     nominate(witness_, decisive);
     nominate(culprit_, is_relayed ? traffic : decisive);
     nominate(narrator_.original_of(culprit_), fault);
@@ -248,6 +261,7 @@ class Story {
     for (std::uint64_t number = 1; number < culprit_; ++number) {
       if (at(number).kind == EventKind::input) inputs.push_back(number);
     }
+
     std::map<std::uint64_t, double, std::greater<>> scores;
     for (const std::string& value : values_) {
       std::vector<std::uint64_t> with = inputs;
@@ -255,6 +269,7 @@ class Story {
       if (with.size() == inputs.size() && inputs.size() > max_inputs) continue;
       for (const std::uint64_t each : with) scores[each] += 1 / static_cast<double>(with.size());
     }
+
     for (int i = 0; i < max_inputs && !scores.empty(); ++i) {
       const auto best = std::ranges::max_element(scores, {}, [](auto each) { return each.second; });
       nominate(scores.extract(best).key(), origin);
@@ -278,15 +293,18 @@ class Story {
     std::map<NodeId, int> notable;
     int compared = 0;
     int losses = 0;
+
     for (std::uint64_t number = trace_.events.size(); number > 0; --number) {
       const trace::Event& event = at(number);
       const std::string* const before = narrator_.state_before(number);
       if (before == nullptr || *before == event.state) continue;
       if (++compared > max_compared) return;
+
       const auto disappears = [&](const std::string& value) {
         return before->find(value) != value.npos && event.state.find(value) == value.npos;
       };
       if (std::ranges::any_of(values_, disappears) && losses++ == 0) nominate(number, fault);
+
       if (!is_named(event.node)) continue;
       if (concerns_failure(narrator_.changes_of(number))) {
         if (number != culprit_ && concerning[event.node]++ < max_of_a_node)

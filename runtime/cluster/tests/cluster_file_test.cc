@@ -55,6 +55,7 @@ TEST(ClusterFile, EachMachineHasItsOwnGateway) {
   auto setup = share_of_node_2();
   setup.gateway = {.program = "gateway", .port = 7400};
   EXPECT_EQ(ids_of(setup), (std::vector{2, Gateway::id}));
+
   EXPECT_EQ(command_of(setup, 2),
             split_at_spaces("node --id 2 --control 8802 --data data/2 --certificates keys --nodes "
                             "1=a:7700 2=[fd00::2]:8800 --clients 111=a:7701 112=[fd00::2]:8801"));
@@ -62,6 +63,7 @@ TEST(ClusterFile, EachMachineHasItsOwnGateway) {
             split_at_spaces(
                 "gateway --id 112 --control 8803 --data data/gateway-2 --certificates keys --serve "
                 "7400 --nodes 1=a:7700 2=[fd00::2]:8800 --clients 112=[fd00::2]:8801"));
+
   setup.gateway_ids = {{2, 200}};
   EXPECT_EQ(node_id_of(setup, Gateway::id), 200);
   EXPECT_EQ(command_of(setup, 1).back(), "200=[fd00::2]:8801");
@@ -73,6 +75,7 @@ TEST(ClusterFile, BrokersShareAControllerAndAdvertiseTheirHosts) {
   setup.serve = 9092;
   setup.serve_host = "*";
   setup.is_open = true;
+
   EXPECT_EQ(ids_of(setup), std::vector{2});
   EXPECT_EQ(command_of(setup, 2),
             split_at_spaces("node --id 2 --control 8802 --data data/2 --certificates keys --serve "

@@ -24,14 +24,17 @@ TEST(Cluster, ExecutesFaultAndViewCommands) {
   ASSERT_TRUE(fixture.wait_for_line("1 | node 1 is ready"));
   fixture.type("  input 1 append  two  words ");
   ASSERT_TRUE(fixture.wait_for_line("1 | output Stored {\"number\":1}"));
+
   fixture.type("kill 2");
   fixture.type("input 1 append second");
   fixture.type("restart 2");
   ASSERT_TRUE(fixture.wait_for_line("1 | output Stored {\"number\":2}"));
+
   fixture.type("cut 1 2");
   fixture.type("heal");
   fixture.type("pause 1");
   fixture.type("resume 1");
+
   fixture.type("view 2");
   EXPECT_TRUE(fixture.wait_for_line(
       R"(2 | {"is_primary":false,"log":[" two  words ","second"],"copied":0})"));
@@ -58,10 +61,12 @@ TEST(Cluster, ReportsInvalidCommands) {
     EXPECT_TRUE(fixture.type(typed));
     EXPECT_TRUE(fixture.wait_for_line(answer)) << typed;
   }
+
   EXPECT_TRUE(fixture.type(""));
   EXPECT_TRUE(fixture.type("kill 1"));
   fixture.type("input 1 append x");
   EXPECT_TRUE(fixture.wait_for_line("node 1 is down"));
+
   EXPECT_FALSE(fixture.type("quit"));
   EXPECT_FALSE(fixture.has_failed()) << "a node that was killed has not failed";
 }
@@ -75,9 +80,11 @@ TEST(Cluster, ANodeThatIsNotReadyIsNotDown) {
 TEST(Cluster, ANodeThatCannotStartSaysWhyAndHasFailed) {
   Fixture fixture(pair());
   ASSERT_TRUE(fixture.wait_for_line("1 | node 1 is ready"));
+
   fixture.type("kill 1");
   std::ofstream(records(fixture, 1)) << "what somebody else keeps here\n";
   fixture.type("restart 1");
+
   EXPECT_TRUE(fixture.wait_for_line(
       "1 | node 1: the data in " + records(fixture, 1).parent_path().string() +
       " belongs to another protocol or version: it begins with \"what somebody else keeps here\""));

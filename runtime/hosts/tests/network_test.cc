@@ -42,9 +42,11 @@ class Peer {
 TEST(Hosts, ACutSilentlyDropsThePacketsOfOnePair) {
   const auto network = network_or_skip();
   if (!network) return;
+
   Peer ann(*network, "ann");
   Peer bob(*network, "bob");
   Peer cem(*network, "cem");
+
   network->cut("bob", "ann");
   ann.send("bob", "dropped");
   bob.send("ann", "dropped");
@@ -52,6 +54,7 @@ TEST(Hosts, ACutSilentlyDropsThePacketsOfOnePair) {
     peer->send("cem", "delivered");
     EXPECT_EQ(cem.receive(), "delivered");
   }
+
   network->heal();
   ann.send("bob", "healed");
   bob.send("ann", "healed");
@@ -64,6 +67,7 @@ TEST(Hosts, ANameFollowsItsHost) {
   if (!network) return;
   Peer ann(*network, "ann");
   Peer bob(*network, "bob");
+
   network->isolate("bob");
   EXPECT_EQ(network->move("bob"), "10.77.0.3");
   ann.send("10.77.0.2", "to the old address");
@@ -74,15 +78,18 @@ TEST(Hosts, ANameFollowsItsHost) {
 TEST(Hosts, APublishedPortForwardsDataAndEof) {
   const auto network = network_or_skip();
   if (!network) return;
+
   network->add("ann");
   asio::io_context io;
   const Tcp::endpoint at(asio::ip::address_v4::loopback(), free_port());
   const PublishedPort port = network->publish(at.port(), "ann");
   Tcp::acceptor acceptor(io);
   network->run_on("ann", [&] { acceptor = Tcp::acceptor(io, at); });
+
   Tcp::socket client(io);
   client.connect(at);
   Tcp::socket server = acceptor.accept();
+
   for (const auto& [from, to] : {std::pair(&client, &server), std::pair(&server, &client)}) {
     asio::write(*from, asio::buffer("hello", 5));
     from->shutdown(Tcp::socket::shutdown_send);
@@ -100,6 +107,7 @@ TEST(Hosts, OtherProcessesSeeNoNameAndNoLink) {
             "trap 'cat /etc/hosts /proc/net/dev; exit' USR1; echo; while sleep 0.05; do :; done"},
        .output = Launch::Output::pipe});
   outside.read_line();
+
   const auto network = network_or_skip();
   if (!network) return;
   network->add("hidden-host");

@@ -26,6 +26,7 @@ std::string to_string(const Head& head) {
   text.append(" ").append(head.target).append(" ").append(std::to_string(head.status));
   text += head.keeps_alive ? " keeps alive" : "";
   text += head.ends_with_connection ? " ends with its connection" : "";
+
   std::size_t size = head.method.size() + head.target.size();
   for (const Header& header : head.headers) {
     text.append("\n").append(header.name).append(":").append(header.value);
@@ -49,12 +50,14 @@ std::pair<std::vector<Message>, bool> read(Kind kind, std::string_view bytes,
       piece.remove_prefix(taken.size());
       if (reader.is_broken()) return;
       require(!taken.empty(), "the reader made no progress");
+
       if (!had_head && reader.has_head()) message.head = to_string(reader.head());
       if (!reader.is_complete()) continue;
       messages.push_back(std::exchange(message, {}));
       reader.next();
     }
   };
+
   if (max_size == 0) {
     take(bytes);
   } else {

@@ -21,6 +21,7 @@ inline bool passes_in_browser(asio::io_context& io, const std::string& browser,
   std::string step = "the page opens";
   std::string failure;
   Clock::time_point deadline = Clock::now() + step_timeout;
+
   const auto answer = [&](const Request& request) -> asio::awaitable<Response> {
     if (request.target == "/failed") failure = ": " + request.body;
     if (request.target != "/next") co_return co_await pages(request);
@@ -29,15 +30,18 @@ inline bool passes_in_browser(asio::io_context& io, const std::string& browser,
     co_return Response();
   };
   const Server server(io, {asio::ip::address_v4::loopback(), 0}, answer);
+
   const std::string profile = std::filesystem::read_symlink("/proc/self/exe") += "-profile";
   ChildProcess process({.command = {browser, "--headless", "--no-sandbox", "--disable-gpu",
                                     "--remote-debugging-port=0", "--window-size=1400,900",
                                     "--user-data-dir=" + profile,
                                     fmt::format("http://127.0.0.1:{}/", server.port())},
                         .errors = Launch::Output::discard});
+
   while (!step.empty() && failure.empty()) {
     if (io.run_one_for(deadline - Clock::now()) == 0) failure = ": the browser does not respond";
   }
+
   if (!failure.empty()) fmt::print("FAIL {}{}\n", step, failure);
   process.signal(SIGTERM);
   process.wait();

@@ -22,6 +22,7 @@ TEST(HttpReader, FindsMessagesHoweverTheyAreCut) {
       "x\r\n\r\n";
   const std::string third = "GET /next HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
   const std::string all = first + second + third;
+
   for (std::size_t piece = 1; piece <= all.size(); ++piece) {
     Reader reader(Kind::requests);
     ASSERT_EQ(feed(reader, all, piece), first.size()) << piece;
@@ -31,10 +32,12 @@ TEST(HttpReader, FindsMessagesHoweverTheyAreCut) {
     EXPECT_EQ(*reader.head().find("host"), "a");
     EXPECT_EQ(*reader.head().find("EMPTY"), "");
     EXPECT_TRUE(reader.head().keeps_alive);
+
     reader.next();
     const std::string_view rest = std::string_view(all).substr(first.size());
     ASSERT_EQ(feed(reader, rest, piece), second.size()) << piece;
     EXPECT_EQ(reader.head().headers.size(), 2u);
+
     reader.next();
     ASSERT_EQ(feed(reader, rest.substr(second.size()), piece), third.size()) << piece;
     EXPECT_FALSE(reader.head().keeps_alive);
@@ -71,12 +74,15 @@ TEST(HttpReader, KnowsResponsesWithoutBodyOrLength) {
   reader.next(true);
   reader.feed("HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\n");
   EXPECT_TRUE(reader.is_complete());
+
   reader.next();
   reader.feed("HTTP/1.1 204 No Content\r\n\r\n");
   EXPECT_TRUE(reader.is_complete());
+
   reader.next();
   reader.feed("HTTP/1.1 304 Not Modified\r\nContent-Length: 100\r\n\r\n");  // no body follows
   EXPECT_TRUE(reader.is_complete());
+
   reader.next();
   reader.feed("HTTP/1.1 200 OK\r\n\r\n");
   EXPECT_FALSE(reader.is_complete());
@@ -155,6 +161,7 @@ TEST(HttpReader, LimitsTheHead) {
     Reader enough(Kind::requests, 100);
     feed(enough, head, piece);
     EXPECT_TRUE(enough.is_complete());
+
     Reader less(Kind::requests, 99);
     feed(less, head, piece);
     EXPECT_TRUE(less.is_broken());

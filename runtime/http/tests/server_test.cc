@@ -28,11 +28,13 @@ TEST(HttpServer, AnswersItsClient) {
   asio::io_context io(1);
   Server server(io, {asio::ip::address_v4::loopback(), 0}, echo);
   Client client(io, {asio::ip::address_v4::loopback(), server.port()});
+
   const std::vector<Request> requests{{},
                                       {.method = "POST", .body = "x"},
                                       {.target = "/broken"},
                                       {.method = "POST", .body = std::string(2 << 20, 'x')},
                                       {.method = "HEAD"}};
+
   std::vector<Response> responses;
   const auto ask_all = [&]() -> asio::awaitable<void> {
     for (const Request& request : requests) {
@@ -43,6 +45,7 @@ TEST(HttpServer, AnswersItsClient) {
   };
   asio::co_spawn(io, ask_all(), asio::detached);
   io.run();
+
   ASSERT_EQ(responses.size(), 5u);
   EXPECT_EQ(responses[0].body, "GET");
   EXPECT_EQ(responses[0].headers.back().second, "echo");
@@ -57,6 +60,7 @@ std::string answer_to(const std::string& bytes) {
   asio::io_context io(1);
   const Server server(io, {asio::ip::address_v4::loopback(), 0}, echo);
   std::string answer;
+
   const auto talk = [&]() -> asio::awaitable<void> {
     asio::ip::tcp::socket socket(io);
     co_await socket.async_connect({asio::ip::address_v4::loopback(), server.port()},
@@ -69,6 +73,7 @@ std::string answer_to(const std::string& bytes) {
     EXPECT_EQ(end, asio::error::eof) << "the client cannot read everything";
     io.stop();
   };
+
   asio::co_spawn(io, talk(), asio::detached);
   io.run();
   return answer;

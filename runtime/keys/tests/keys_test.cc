@@ -39,6 +39,7 @@ TEST_P(Signatures, OfAnImpostorConvinceNoOtherNode) {
   EXPECT_TRUE(byzantine.is_signed(Vote{5}, 3, keys.at(3).sign(Vote{5})));
   EXPECT_FALSE(byzantine.is_signed(Vote{5}, 2, keys.at(2).sign(Vote{5})));
   EXPECT_FALSE(keys.at(3).is_signed(Vote{5}, 2, signature));
+
   const Authenticator codes = byzantine.authenticate(Vote{5}, {1, 2, 3});
   EXPECT_TRUE(byzantine.is_authentic(Vote{5}, 2, codes));
   EXPECT_TRUE(keys.at(2).is_authentic(Vote{5}, 1, codes));

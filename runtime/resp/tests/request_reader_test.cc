@@ -63,6 +63,7 @@ TEST(RequestReader, LimitsTheTotalRequestSize) {
   RequestReader reader;
   reader.feed("*1000\r\n");
   const std::string word = "$1000000\r\n" + std::string(1'000'000, 'x') + "\r\n";
+
   for (int i = 0; i < 5; ++i) {
     EXPECT_FALSE(reader.is_broken()) << "after " << i << " words";
     reader.feed(word);
@@ -76,6 +77,7 @@ TEST(RequestReader, RejectsAnOversizedRequestEarly) {
   reader.feed("*2\r\n$3\r\nSET\r\n$2000000000\r\n");
   const std::string piece(1U << 16, 'x');
   std::size_t fed = 0;
+
   while (!reader.is_broken() && fed < 2 * RequestReader::max_request) {
     reader.feed(piece);
     fed += piece.size();

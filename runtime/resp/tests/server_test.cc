@@ -58,8 +58,10 @@ TEST(RespServer, SilentConnectionsKeepNoClientOut) {
   const CountingServer store;
   RedisClient known(store.port());
   EXPECT_EQ(known.ask("a"), "a1");
+
   std::list<RedisClient> strangers;
   while (strangers.size() < Server::max_connections) strangers.emplace_back(store.port());
+
   EXPECT_EQ(RedisClient(store.port()).ask("b"), "b1");
   EXPECT_EQ(known.ask("a"), "a2");
 }

@@ -157,6 +157,7 @@ TYPED_TEST(Conformance, RecordsSurviveInOrder) {
   world.input(1, {persist("1"), persist("2"), emit("first batch")});
   world.input(1, {persist("3"), emit("second batch")});
   EXPECT_TRUE(world.reaches(1, {"started with", "first batch", "second batch"}));
+
   world.crash(1);
   world.restart(1);
   EXPECT_TRUE(
@@ -171,6 +172,7 @@ TYPED_TEST(Conformance, AcknowledgedRecordsSurviveACrash) {
   });
   world.input(1, {persist("r"), emit("told")});
   EXPECT_TRUE(world.reaches(1, {"started with", "told"}));
+
   world.crash(1);
   world.restart(1);
   EXPECT_TRUE(world.reaches(1, {"started with", "told", "started with r"}));
@@ -182,6 +184,7 @@ TYPED_TEST(Conformance, ACompactReplacesWhatWasBefore) {
                disk_is_none_of({{}, {"1"}, {"1", "2"}, {"sum"}, {"sum", "3"}}));
   world.input(1, {persist("1"), persist("2"), compact("sum"), persist("3"), emit("done")});
   EXPECT_TRUE(world.reaches(1, {"started with", "done"}));
+
   world.crash(1);
   world.restart(1);
   EXPECT_TRUE(world.reaches(1, {"started with", "done", "started with sum 3"}));
@@ -195,9 +198,11 @@ TYPED_TEST(Conformance, ARestartForgetsTimers) {
            std::ranges::count(incarnation, "set old");
   });
   world.input(1, {emit("set old"), set("old", 20ms)});
+
   world.crash(1);
   world.restart(1);
   EXPECT_TRUE(world.reaches(1, {"started with", "set old", "started with"}));
+
   world.input(1, {set("new", 60ms)});
   EXPECT_TRUE(world.reaches(1, {"started with", "set old", "started with", "alarm new"}));
 }

@@ -42,6 +42,7 @@ class ModelCheckerDriver : public Rules {
   testing::AssertionResult reaches(NodeId id, const Strings& outputs) {
     const model_checker::Result everything = explore_from_reached();
     if (!everything.exhausted()) return testing::AssertionFailure() << everything.report();
+
     model_checker::Model model = model_;
     model.prefix = run_;
     model.goal("it is told", [&](const model_checker::Snapshot& at) {

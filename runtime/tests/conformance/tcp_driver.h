@@ -49,6 +49,7 @@ class TcpDriver : public Rules {
         tcp::RunnerOptions{
             .id = id, .protocol = "puppet", .listen = own.mapped(), .peers = std::move(peers)},
         folder_.path() / std::to_string(id.value));
+
     process->runner.on_output = [this, id](const Bytes& output) { record_output(id, output); };
     process->runner.start();
     running_[id] = std::move(process);

@@ -88,6 +88,7 @@ void add_handler(const Model& model, World world, const Event& event, Worlds& af
   auto node = machine.node ? machine.node->clone() : model.make(event.node);
   FakeEnvironment environment(event.node);
   std::vector<AnyEffect> effects;
+
   if (event.kind == Kind::start) node->start(machine.records, environment, effects);
   if (event.kind == Kind::deliver) node->deliver(event.bytes, event.from, environment, effects);
   if (event.kind == Kind::fire) node->fire(event.bytes, environment, effects);
@@ -113,6 +114,7 @@ void add_own_steps(const Model& model, const World& world, NodeId id, Worlds& af
     add_handler(model, world, {.kind = kind, .node = id, .bytes = bytes}, after);
   };
   if (machine.node == nullptr) return add(Event::Kind::start, "");
+
   for (const Bytes& timer : machine.timers) add(Event::Kind::fire, timer);
   std::size_t number = 0;
   for (const GivenInput& given : model.inputs) {
@@ -127,8 +129,10 @@ void add_steps_of(const Envelope& message, const Model& model, const World& worl
                       .from = message.from,
                       .bytes = message.bytes};
   const bool is_up = world.machines.at(message.to).node != nullptr;
+
   World twice = world;
   if (is_up && twice.duplicates-- > 0) add_handler(model, twice, arrival, after);
+
   World without = world;
   without.in_flight.erase(without.in_flight.find(message));
   if (is_up) add_handler(model, without, arrival, after);
@@ -144,6 +148,7 @@ std::vector<std::uint64_t> states_by_depth(const Model& model) {
     add_own_steps(model, first, id, started);
     first = started.back();
   }
+
   std::vector<std::uint64_t> counts;
   std::set<Bytes> known{bytes_of(first)};
   for (Worlds level{first}; !level.empty();) {
@@ -172,10 +177,12 @@ TEST(SearchCount, MessagesTimersAndInputs) {
               .inputs = {{1, encode(Protocol::Input(Ask{2}))}},
               .max_copies = 3};
   expect_the_same_count(model);
+
   model.max_copies = 1;
   // There is one state before the Ask, three while waiting (the ping, the pong or both in flight),
   // and three afterward (an empty network, or a leftover ping or pong).
   EXPECT_EQ(explore(model).states, 1U + 3U + 3U);
+
   model.inputs.push_back({2, encode(Protocol::Input(Ask{1}))});
   expect_the_same_count(model);
 }

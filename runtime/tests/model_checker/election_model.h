@@ -14,6 +14,7 @@ inline model_checker::Model three_voters(std::uint32_t max_crashes, std::uint32_
                              .make = [](NodeId) { return make_node(Voter({1, 2, 3})); },
                              .max_crashes = max_crashes,
                              .max_copies = 1};
+
   model.invariant("no term has two leaders", [](const model_checker::Snapshot& at) -> std::string {
     for (const NodeId a : at.nodes()) {
       for (const NodeId b : at.nodes()) {
@@ -27,10 +28,12 @@ inline model_checker::Model three_voters(std::uint32_t max_crashes, std::uint32_
     }
     return "";
   });
+
   model.goal("a leader exists", [](const model_checker::Snapshot& at) {
     const auto* one = at.view<Voter::View>(1);
     return one != nullptr && one->is_leader;
   });
+
   model.prune("the last term is over", [last_term](const model_checker::Snapshot& at) {
     for (const NodeId id : at.nodes()) {
       const auto* node = at.view<Voter::View>(id);

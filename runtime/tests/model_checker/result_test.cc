@@ -68,6 +68,7 @@ TEST(SearchResult, PrunedStatesAreCheckedButNotExpanded) {
   model.goal("1", [](const Snapshot& at) { return at.view<Toy::View>(1)->received == 1; });
   model.goal("12", [](const Snapshot& at) { return at.view<Toy::View>(1)->received == 12; });
   model.prune("at 1", [](const Snapshot& at) { return at.view<Toy::View>(1)->received == 1; });
+
   const Result result = explore(model);
   EXPECT_EQ(result.end, End::exhausted);
   EXPECT_EQ(result.pruned, 1U);
@@ -79,6 +80,7 @@ TEST(SearchResult, CanStopOnceAllGoalsAreMet) {
   Model model = line_of_four();
   model.goal("12", [](const Snapshot& at) { return at.view<Toy::View>(1)->received == 12; });
   EXPECT_EQ(explore(model).states, 4U);
+
   const Result result = explore(model, {.until_goals = true});
   EXPECT_EQ(result.end, End::goals);
   EXPECT_EQ(result.goals.at(0).depth, 2U);

@@ -66,6 +66,7 @@ TEST(SearchThrow, AHandlerIsNamed) {
       toy::toys({.on_do = [](Toy&, int, toy::Context&) { throw std::out_of_range("x"); }});
   const std::string sentence = R"(Toy of node 1 threw in Do{"number":1}: x)";
   expect_violation(model, sentence);
+
   const trace::Trace trace = trace_of(model, explore(model));
   EXPECT_EQ(trace.events.at(3).kind, trace::Event::Kind::fail);
   EXPECT_EQ(trace.witnesses, std::vector<std::uint64_t>{4});
@@ -103,6 +104,7 @@ TEST(SearchThrow, ACheckOfTheModelIsNamed) {
     if (at.view<Toy::View>(1)->received > 0) throw 7;
     return "";
   };
+
   expect_violation(thrower("none").goal("g", throws), "the goal \"g\" threw: key 7");
   expect_violation(thrower("none").prune("p", throws), "the prune \"p\" threw: key 7");
   expect_violation(thrower("none").invariant("i", throws_a_number),

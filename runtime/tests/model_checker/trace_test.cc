@@ -76,6 +76,7 @@ TEST(SearchTrace, EqualMessagesArriveInTheOrderOfTheirNumbers) {
                                              ctx.send(2, toy::Say{1});
                                            }}),
                             has_received(2, 11));
+
   ASSERT_EQ(trace.events.size(), 5U);
   for (const std::size_t copy : {1U, 2U}) {
     EXPECT_EQ(trace.events[copy].id, copy);
@@ -87,6 +88,7 @@ TEST(SearchTrace, EqualMessagesArriveInTheOrderOfTheirNumbers) {
 TEST(SearchTrace, ADuplicateIsOneMessageThatArrivesTwice) {
   Model model = toy::toys({.on_do = toy::say_to_2});
   model.max_duplicates = 1;
+
   const auto trace = run_to(model, has_received(2, 11));
   EXPECT_EQ(lines_of(trace), (Lines{"node 1 is asked Do{\"number\":1} by its application",
                                     "node 1 sends Say{\"number\":1} to node 2",
@@ -104,18 +106,21 @@ TEST(SearchTrace, LossesSayWhy) {
     ctx.send(2, toy::Say{1});
     ctx.send(9, toy::Say{1});
   }});
+
   model.max_losses = 1;
   model.max_copies = 1;
   const auto trace = run_to(model, [](const Snapshot& at) {
     return at.view<Toy::View>(1)->received == 1 && at.view<Toy::View>(2)->received == 0 &&
            at.messages().empty();
   });
+
   const std::string sends = "node 1 sends Say{\"number\":1} to node ";
   const std::string lost = "node 1 its message to node ";
   EXPECT_EQ(lines_of(trace),
             (Lines{"node 1 is asked Do{\"number\":1} by its application", sends + "2", sends + "2",
                    lost + "2 is lost: the model has no more copies in flight", sends + "9",
                    lost + "9 is lost: no such node", lost + "2 is lost: the network loses it"}));
+
   EXPECT_EQ(trace.events[3].id, trace.events[2].id);
   EXPECT_EQ(trace.events[6].id, trace.events[1].id);
   EXPECT_EQ(trace.plan.size(), 1U) << "only the last of the three losses should count as a fault";
@@ -126,9 +131,11 @@ TEST(SearchTrace, ARestartFindsTheDisk) {
     ctx.persist(toy::Note{1});
     ctx.compact({toy::Note{2}, toy::Note{3}});
   }});
+
   model.max_crashes = 1;
   const auto trace = run_to(
       model, [](const Snapshot& at) { return at.is_up(1) && at.view<Toy::View>(1)->restored; });
+
   EXPECT_EQ(lines_of(trace),
             (Lines{"node 1 is asked Do{\"number\":1} by its application",
                    "node 1 writes Note{\"number\":1} to its disk",

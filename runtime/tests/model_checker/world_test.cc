@@ -28,6 +28,7 @@ Model toys_with_an_application() {
     ctx.emit(toy::Emitted{1});
     ctx.emit(toy::Emitted{2});
   }});
+
   model.applications[1] = [](const Bytes& output) {
     toy::Protocol::Output emitted;
     decode(output, emitted);
@@ -48,8 +49,10 @@ TEST(SearchWorld, ACrashDropsPendingApplicationResponses) {
     return at.outputs<toy::Protocol::Output>(1).size() == 2 && at.is_up(1) &&
            at.view<Toy::View>(2)->received == 0 && at.messages().empty();
   });
+
   const Result result = explore(model);
   EXPECT_TRUE(result.exhausted());
+
   // Replaying a trace must also reproduce the application's responses.
   model.invariant("toy 2 receives nothing", [](const Snapshot& at) {
     const auto* view = at.view<Toy::View>(2);
@@ -57,6 +60,7 @@ TEST(SearchWorld, ACrashDropsPendingApplicationResponses) {
   });
   const Result broken = explore(model);
   ASSERT_FALSE(broken.ok());
+
   model.prefix = broken.trace;
   EXPECT_FALSE(explore(model, {.max_depth = 0}).ok());
   EXPECT_NE(broken.report().find("is asked for Do"), std::string::npos);
@@ -67,9 +71,11 @@ TEST(SearchWorld, TracksCopiesOfIdenticalMessages) {
     for (int i = 0; i < 3; ++i) ctx.send(2, toy::Say{1});
   }});
   EXPECT_EQ(toy::everything_received(model, 2), (std::set<int>{0, 1, 11, 111}));
+
   // Two starts, one input and three deliveries, since the search doesn't branch on which of the
   // identical messages arrives first.
   EXPECT_EQ(explore(model).transitions, 2U + 1U + 3U);
+
   model.max_copies = 2;
   EXPECT_EQ(toy::everything_received(model, 2), (std::set<int>{0, 1, 11}));
 }
@@ -110,9 +116,11 @@ TEST(SearchWorld, ATimerFiresLaterWhenItsHandlerFindsItTooEarly) {
     const auto* view = at.view<Toy::View>(2);
     return view == nullptr || view->received < 111 ? "" : "it received much";
   });
+
   const Result result = explore(model);
   ASSERT_FALSE(result.ok());
   EXPECT_NE(result.report().find("fires 40 ms later"), std::string::npos) << result.report();
+
   // Replay the counterexample.
   model.prefix = result.trace;
   EXPECT_EQ(explore(model, {.max_depth = 0}).violation, result.violation);
@@ -146,6 +154,7 @@ TEST(SearchWorld, ACrashFallsBetweenAnyTwoEffects) {
     ctx.send(2, toy::Say{1});
   }});
   model.max_crashes = 1;
+
   std::set<std::string> seen;
   model.invariant("", [&](const Snapshot& at) {
     if (at.is_up(1)) return std::string();
@@ -154,6 +163,7 @@ TEST(SearchWorld, ACrashFallsBetweenAnyTwoEffects) {
                 (at.messages().empty() ? "" : " sent"));
     return std::string();
   });
+
   const Result result = explore(model);
   EXPECT_TRUE(result.exhausted());
   EXPECT_EQ(seen, (std::set<std::string>{

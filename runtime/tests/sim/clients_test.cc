@@ -49,6 +49,7 @@ void run_clients(sim::World& world) {
       world.end(2, Outcome::failed);
     }
   });
+
   first = world.call(3, 1, ask_2);
   world.run_for(1s).crash(1);
   world.call(3, 1, ask_2);
@@ -99,10 +100,12 @@ TEST(Clients, ACallIsTheCauseOfItsInputAndAnOutputThatOfItsResult) {
   const auto inputs = numbers_of(events, Kind::input);
   const auto emits = numbers_of(events, Kind::emit);
   const auto results = numbers_of(events, Kind::result);
+
   ASSERT_EQ(calls.size(), 3U);
   ASSERT_EQ(inputs.size(), 2U) << "the last call found its node down";
   ASSERT_EQ(emits.size(), 2U);
   ASSERT_EQ(results.size(), 2U);
+
   EXPECT_EQ(events[calls[0] - 1].cause, 0U);
   EXPECT_EQ(events[inputs[0] - 1].cause, calls[0]);
   EXPECT_EQ(events[results[0] - 1].cause, emits[0]);
@@ -122,9 +125,11 @@ TEST(Clients, OperationsUseTheCallersDescription) {
   EXPECT_EQ(first.peer, NodeId(1));
   EXPECT_EQ(first.id, 1U);
   EXPECT_EQ(first.name + first.json, "Ask{\"whom\":2}");
+
   const Event& second = trace.events[calls[1] - 1];
   EXPECT_EQ(second.node, NodeId(4));
   EXPECT_EQ(second.name + second.json, "Reach{\"whom\":\"node 2\"}");
+
   const Event& result = trace.events[results[0] - 1];
   EXPECT_EQ(result.node, NodeId(3));
   EXPECT_EQ(result.id, 1U);
@@ -138,6 +143,7 @@ TEST(Clients, CallsToAPausedNodeWaitForResume) {
   for (const NodeId id : {1, 2}) world.add(id, pinger);
   world.pause(1).call(1, 1, ask_2);
   world.run_for(1s).resume(1);
+
   const auto calls = numbers_of(world.trace(), Kind::call);
   const auto inputs = numbers_of(world.trace(), Kind::input);
   ASSERT_EQ(inputs.size(), 1U);

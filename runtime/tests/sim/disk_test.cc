@@ -29,11 +29,14 @@ std::vector<std::string> log(const World& world, NodeId id) {
 TEST(SimulatedDisk, WritesOfABusyDiskGoInOneBatch) {
   World world(1, {.disk_latency = 100ms});
   add_pair(world);
+
   world.input(primary, append("1")).run_for(50ms);
   world.input(primary, append("2")).input(primary, append("3")).run_for(51ms);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
+
   world.run_for(98ms);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
+
   world.run_for(2ms);
   EXPECT_EQ(world.durable_records(primary).size(), 3U);
 }
@@ -44,6 +47,7 @@ TEST(SimulatedDisk, ACrashPreservesAPrefixOfPendingWrites) {
     World world(seed, {.disk_latency = 100ms});
     add_pair(world);
     for (const char* entry : {"1", "2", "3"}) world.input(primary, append(entry));
+
     world.crash(primary).restart(primary);
     const auto left = log(world, primary);
     kept.insert(left.size());
@@ -58,10 +62,13 @@ TEST(SimulatedDisk, DisksMayLoseWhatTheyPromised) {
   add_pair(world);
   for (const char* entry : {"1", "2", "3"}) world.input(primary, append(entry));
   world.run_for(1s).isolate(primary);
+
   world.crash(backup).restart_without_last(backup, 2);
   EXPECT_EQ(log(world, backup).size(), 1U);
+
   world.crash(backup).restart_with_empty_disk(backup);
   EXPECT_TRUE(log(world, backup).empty());
+
   world.crash(backup).restart(backup);
   EXPECT_TRUE(log(world, backup).empty());
 }
@@ -71,6 +78,7 @@ TEST(SimulatedDisk, ACrashFallsBetweenTwoEffects) {
   for (const std::size_t effects : {0U, 1U, 2U}) {
     World world(1, {.disk_latency = 0ms});
     add_pair(world);
+
     world.crash_after_effects(backup, effects).input(primary, append("x")).run_for(50ms);
     EXPECT_FALSE(world.is_up(backup));
     EXPECT_TRUE(world.outputs<Protocol::Output>(primary).empty())
@@ -78,6 +86,7 @@ TEST(SimulatedDisk, ACrashFallsBetweenTwoEffects) {
     if (effects == 0) {
       EXPECT_TRUE(world.durable_records(backup).empty());
     }
+
     world.restart(backup).run_for(1s);
     EXPECT_EQ(world.outputs<Protocol::Output>(primary).size(), 1U);
   }
@@ -86,9 +95,11 @@ TEST(SimulatedDisk, ACrashFallsBetweenTwoEffects) {
 TEST(SimulatedDisk, APausedNodeSendsNothingWhileItsDiskWorks) {
   World world(1, {.disk_latency = 100ms});
   add_pair(world);
+
   world.input(primary, append("x")).pause(primary).run_for(1s);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
   EXPECT_TRUE(log(world, backup).empty());
+
   world.resume(primary).run_for(1s);
   EXPECT_EQ(log(world, backup).size(), 1U);
 }
@@ -100,9 +111,11 @@ TEST(SimulatedDisk, EffectsKeepTheirOrderOverAPause) {
     ctx.emit(toy::Emitted{number});
   };
   toy::add_toys(world, {.on_do = notify});
+
   world.input_bytes(1, toy::input_of(1)).pause(1);
   world.input_bytes(1, toy::input_of(2)).run_for(1s);  // the disk is done by now
   world.resume(1).run_for(1s);
+
   EXPECT_EQ(codec::to_json(world.outputs<toy::Protocol::Output>(1)),
             R"([{"Emitted":{"number":1}},{"Emitted":{"number":2}}])");
 }
@@ -110,8 +123,10 @@ TEST(SimulatedDisk, EffectsKeepTheirOrderOverAPause) {
 TEST(SimulatedDisk, ASlowDiskIsSlow) {
   World world(1);
   add_pair(world);
+
   world.slow_disk(backup, 5s).input(primary, append("x")).run_for(5s);
   EXPECT_TRUE(world.outputs<Protocol::Output>(primary).empty());
+
   world.run_for(1s);
   EXPECT_EQ(world.outputs<Protocol::Output>(primary).size(), 1U);
 }

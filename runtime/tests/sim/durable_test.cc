@@ -91,6 +91,7 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderDespiteCrashes) {
       world.apply({{sim::faults::CrashInHandler{1 + i % 3, i % 4}, at, at + 600ms},
                    {sim::faults::Crash{1 + (i + 1) % 3}, at + 300ms, at + 400ms}});
     }
+
     add_listeners(world);
     for (int i = 0; i < 40; ++i) {
       world.at(i * 250ms, [&world, i] {
@@ -98,9 +99,11 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderDespiteCrashes) {
         world.input(who, Protocol::Input(Say{3, std::string(1, static_cast<char>('A' + i))}));
       });
     }
+
     world.run_for(60s);
     for (const NodeId id : {1, 2, 3}) world.restart(id);
     world.run_for(10s);
+
     const auto received = world.view<Listener::View>(3).received;
     for (const NodeId id : {1, 2}) {
       const std::string said = world.view<Listener::View>(id).said;
@@ -118,12 +121,14 @@ TEST(Durable, ARestartRestoresStateAndRepeatsOutputs) {
   const auto before = world.view<Listener::View>(3);
   ASSERT_EQ(before.received.at(1), "xxxxx");
   ASSERT_GT(before.beats, 3);
+
   world.crash(3).run_for(1s).restart(3);
   const auto after = world.view<Listener::View>(3);
   EXPECT_EQ(after.received, before.received);
   EXPECT_EQ(after.sum, before.sum)
       << "replay should reuse the original clock readings and random choices";
   EXPECT_EQ(after.beats, before.beats);
+
   world.run_for(1s);
   EXPECT_GT(world.view<Listener::View>(3).beats, before.beats)
       << "the restart should have restored the timer";
@@ -136,6 +141,7 @@ TEST(Durable, NothingIsSentWhenAllIsAcknowledged) {
   world.input(1, Protocol::Input(Say{3, "x"})).run_for(5s);
   const std::uint64_t delivered = world.delivered();
   EXPECT_EQ(delivered, 2U) << "the message and its acknowledgement";
+
   world.run_for(60s);
   EXPECT_EQ(world.delivered(), delivered);
 }

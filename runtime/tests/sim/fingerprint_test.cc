@@ -32,6 +32,7 @@ TEST(Fingerprint, DependsOnEffectsAndViews) {
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{2}, 9s); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{2}, 9s, 10s); }},
       {.on_do = [](toy::Toy& toy, int, toy::Context&) { toy.received = 2; }}};
+
   std::set<std::uint64_t> all;
   for (const toy::Toy::Script& script : scripts) all.insert(fingerprint(script));
   EXPECT_EQ(all.size(), scripts.size());

@@ -61,8 +61,10 @@ TEST(Simulator, ATimerMayTakeYears) {
   constexpr Duration years = 24h * 365 * 100;
   World world(1);
   add_bells(world, 1);
+
   world.input(1, Input(SetAlarm{1, years})).run_for(years - 1s);
   EXPECT_TRUE(rang(world, 1).empty());
+
   world.run_for(2s);
   EXPECT_EQ(rang(world, 1).size(), 1U);
 }
@@ -70,6 +72,7 @@ TEST(Simulator, ATimerMayTakeYears) {
 TEST(Simulator, NoTimerTurnsTimeBack) {
   World world(1);
   add_bells(world, 1);
+
   world.run_for(5s).input(1, Input(SetAlarm{1, -3s})).input(1, Input(SetAlarm{2, Duration::max()}));
   world.run_for(1s);
   ASSERT_EQ(rang(world, 1).size(), 1U);
@@ -79,6 +82,7 @@ TEST(Simulator, NoTimerTurnsTimeBack) {
 TEST(Simulator, ClocksDriftAndJump) {
   World world(1);
   add_bells(world, 3);
+
   world.run_for(10s).skew_clock(1, 100'000).skew_clock(2, -500'000).jump_clock(3, -1h);
   for (const NodeId id : {1, 2, 3}) world.input(id, Input(SetAlarm{1, 1100ms}));
   world.run_for(1s);
@@ -86,6 +90,7 @@ TEST(Simulator, ClocksDriftAndJump) {
       << "node 1's clock runs fast, so its timer should have fired";
   EXPECT_EQ(rang(world, 1)[0].now, 11100ms);
   EXPECT_TRUE(rang(world, 2).empty());
+
   world.run_for(2s);
   ASSERT_EQ(rang(world, 2).size(), 1U);
   EXPECT_EQ(rang(world, 2)[0].now, 11100ms)
@@ -113,8 +118,10 @@ TEST(Simulator, NoTimerFiresEarlyByTheClockOfItsNode) {
 TEST(Simulator, ATimerOfAPausedNodeFiresLater) {
   World world(1);
   add_bells(world, 1);
+
   world.input(1, Input(SetAlarm{1, 1s})).pause(1).run_for(10s);
   EXPECT_TRUE(rang(world, 1).empty());
+
   world.resume(1);
   ASSERT_EQ(rang(world, 1).size(), 1U);
   EXPECT_EQ(rang(world, 1)[0].now, 10s) << "the clock should keep running during a pause";
@@ -125,6 +132,7 @@ TEST(Simulator, AHandlerThatThrowsEndsItsNodeAlone) {
   const auto throws = [](toy::Toy&, int, toy::Context&) { throw std::runtime_error("no toy"); };
   toy::add_toys(world, {.on_do = throws});
   world.add(3, [] { return make_node(Bell()); });
+
   world.input(3, Input(SetAlarm{1, 1s})).input_bytes(1, toy::input_of(1)).run_for(2s);
   EXPECT_EQ(world.failure(), "node 1 (Toy) threw in its handler of Do{\"number\":1}: no toy");
   EXPECT_FALSE(world.is_up(1));
@@ -138,6 +146,7 @@ TEST(Simulator, ANodeThatCannotReadItsDiskIsDead) {
     if (world.incarnation(1) == 0) return make_node(toy::Toy{.script = {.on_do = writes}});
     return make_node(examples::primary_backup::Replica({.primary = 1, .backup = 2}));
   });
+
   world.input_bytes(1, toy::input_of(1)).run_for(1s).crash(1).restart(1);
   EXPECT_EQ(
       world.failure(),
@@ -167,6 +176,7 @@ TEST(Simulator, ChoicesFollowFromTheSeed) {
     }
     return all;
   };
+
   EXPECT_EQ(choices(1), choices(1));
   EXPECT_NE(choices(1), choices(2));
   EXPECT_GT(choices(1).size(), 7U);

@@ -48,10 +48,12 @@ TEST(Inside, TheInnerNodeHasItsOwnEffectsAndRecords) {
     ctx.set_timer(toy::Tick{9}, 500ms);
     ctx.emit(toy::Emitted{number});
   };
+
   World world(1);
   world.add(1, [=] { return make_node(Outer{.inner = {.script = {.on_do = act}}}); });
   const auto view = [&] { return world.view<std::pair<toy::Toy::View, std::size_t>>(1); };
   using OuterInput = Outer::Protocol::Input;
+
   world.input(1, OuterInput(toy::Protocol::Input(toy::Do{3})))
       .input(1, OuterInput(Label{"x"}))
       .run_for(1s);

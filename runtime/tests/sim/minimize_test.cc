@@ -64,6 +64,7 @@ TEST(Minimize, AnEarlyAcknowledgmentFailsAndFewFaultsAreLeft) {
     EXPECT_TRUE(result.is_minimal);
     EXPECT_GT(result.faults_before, 10U);
     EXPECT_LE(result.plan.size(), 10U) << "seed " << seed << "\n" << result.report();
+
     // Verify that the plan reproduces the failure and that every fault is necessary.
     const auto fails = [&](const sim::Plan& plan) {
       sim::World world(seed, result.options);
@@ -72,12 +73,14 @@ TEST(Minimize, AnEarlyAcknowledgmentFailsAndFewFaultsAreLeft) {
       return world.property() == result.property;
     };
     EXPECT_TRUE(fails(result.plan));
+
     for (std::size_t i = 0; i < result.plan.size(); ++i) {
       sim::Plan fewer = result.plan;
       fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
       EXPECT_FALSE(fails(fewer)) << result.report();
     }
   }
+
   ASSERT_GT(sizes.size(), 10U);
   EXPECT_EQ(*std::next(sizes.begin(), static_cast<std::ptrdiff_t>(sizes.size() / 2)), 1U)
       << "at least half of the failures should shrink to a single fault";
@@ -113,6 +116,7 @@ TEST(Minimize, ARunThatDoesNotRepeatIsRecognized) {
       .seed = 1, .options = {.network = {.loss = 50_percent}}, .play = [&runs](sim::World& world) {
         if (runs++ == 0) world.fail("runs are equal", "this one is not");
       }};
+
   const Minimized result = minimize(experiment, {});
   EXPECT_EQ(result.property, "runs are equal");
   EXPECT_FALSE(result.is_repeatable);
@@ -131,6 +135,7 @@ TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
         const auto answered = world.view<ping::Pinger::View>(1).answered;
         if (answered < 30) world.fail("all are answered at once", "one is not");
       }};
+
   const Minimized result = minimize(experiment, {});
   ASSERT_EQ(result.property, "all are answered at once");
   EXPECT_GT(result.faults_before, 5U);

@@ -38,6 +38,7 @@ TEST(Twins, BothReceiveWhatIsSentToTheirId) {
   world.input_bytes(1, toy::input_of(5)).run_for(1s);
   EXPECT_EQ(received(world, 2), 5);
   EXPECT_EQ(received(world, 9), 5);
+
   world.input_bytes(9, toy::input_of(5)).run_for(1s);
   EXPECT_EQ(received(world, 2), 5) << "a node's message to itself should not reach its twin";
   EXPECT_EQ(received(world, 9), 55);
@@ -63,9 +64,11 @@ TEST(ByzantineNodes, ChangeAndMisdirectMessages) {
   World world(1);
   add_twins(world, sends_its_id);
   const auto from_two = [](const Envelope& message) { return message.from == NodeId(2); };
+
   world.redirect(from_two, 9).input_bytes(2, toy::input_of(5)).run_for(1s);
   EXPECT_EQ(received(world, 1), 0);
   EXPECT_EQ(received(world, 9), 2);
+
   world.heal().corrupt(from_two).input_bytes(2, toy::input_of(5)).run_for(1s);
   EXPECT_EQ(world.delivered(), 2U);
   EXPECT_NE(received(world, 1), 2) << "one bit of the message has changed";

@@ -38,10 +38,12 @@ std::vector<Duration> times(const World& world, trace::Event::Kind kind, NodeId 
 TEST(Simulator, AMessageTakesTheNetworksTime) {
   World world(1, {.network = {.min_latency = 3ms, .max_latency = 5ms}, .trace = true});
   add_pingers(world, 2);
+
   world.input(1, ask(2)).run_for(1s);
   EXPECT_EQ(world.outputs<Protocol::Output>(1).size(), 1U);
   EXPECT_EQ(answered(world, 1), 1U);
   EXPECT_EQ(world.delivered(), 2U);
+
   const auto arrived = times(world, trace::Event::Kind::deliver, 2);
   ASSERT_EQ(arrived.size(), 1U);
   EXPECT_GE(arrived[0], 3ms);
@@ -54,6 +56,7 @@ TEST(Simulator, ListenersReceiveOutputsThatItDoesNotKeep) {
   add_pingers(world, 2);
   int received = 0;
   world.listen<Protocol::Output>(1, [&](const Protocol::Output&) { ++received; });
+
   world.input(1, ask(2)).run_for(1s);
   EXPECT_EQ(received, 1);
   EXPECT_TRUE(world.outputs<Protocol::Output>(1).empty());
@@ -65,6 +68,7 @@ TEST(Simulator, ListenersRunBeforeOtherEvents) {
   std::vector<std::string> happened;
   world.listen<Protocol::Output>(1, [&](const auto&) { happened.emplace_back("it hears"); });
   world.input(1, ask(2)).run_for(6ms);  // the reply will arrive at 10 ms
+
   world.at(10ms, [&] {
     EXPECT_EQ(answered(world, 1), 1U);
     happened.emplace_back("something else");
@@ -78,6 +82,7 @@ TEST(Simulator, ASecondCopyMayComeMuchLater) {
   add_pingers(world, 2);
   world.duplicate([](const Envelope& message) { return message.to == NodeId(2); }, 30s);
   world.input(1, ask(2)).run_for(60s);
+
   const auto arrived = times(world, trace::Event::Kind::deliver, 2);
   ASSERT_EQ(arrived.size(), 2U);
   EXPECT_LE(arrived[0], 10ms);
@@ -104,8 +109,10 @@ TEST(Simulator, ALateMessageOutlivesATimer) {
 TEST(Simulator, CutsAreOneWay) {
   World world(1);
   add_pingers(world, 3);
+
   world.cut_one_way(2, 1).input(1, ask(2)).input(1, ask(3)).run_for(10s);
   EXPECT_EQ(answered(world, 1), 1U) << "only node 3's pong should arrive";
+
   world.heal().run_for(1s);
   EXPECT_EQ(answered(world, 1), 2U);
 }
@@ -113,6 +120,7 @@ TEST(Simulator, CutsAreOneWay) {
 TEST(Simulator, ACutDropsMessagesInFlight) {
   World world(1);
   add_pingers(world, 2);
+
   world.input(1, ask(2)).cut_one_way(1, 2).run_for(50ms).heal().run_for(30ms);
   EXPECT_EQ(world.delivered(), 0U);
 }
@@ -120,14 +128,18 @@ TEST(Simulator, ACutDropsMessagesInFlight) {
 TEST(Simulator, PartitionsAndBridges) {
   World world(1);
   add_pingers(world, 5);
+
   world.partition({{1, 2}, {3, 4, 5}});
   world.input(1, ask(2)).input(1, ask(3)).input(3, ask(5)).run_for(5s);
   EXPECT_EQ(answered(world, 1), 1U);
   EXPECT_EQ(answered(world, 3), 1U);
+
   world.heal().bridge(3, {1, 2}, {4, 5}).run_for(5s);
   EXPECT_EQ(answered(world, 1), 2U) << "node 1 should reach the bridge, node 3";
+
   world.input(1, ask(4)).run_for(5s);
   EXPECT_EQ(answered(world, 1), 2U) << "node 1 should not reach node 4 across the bridge";
+
   world.heal().isolate(4).input(1, ask(5)).run_for(5s);
   EXPECT_EQ(answered(world, 1), 3U);
 }
@@ -140,12 +152,16 @@ TEST(Simulator, RulesAffectMatchingMessages) {
     decode(message.bytes, content);
     return std::holds_alternative<Pong>(content);
   };
+
   world.drop(is_pong).input(1, ask(2)).run_for(10s);
   EXPECT_EQ(answered(world, 1), 0U);
+
   world.heal().delay(is_pong, 10s).run_for(9s);
   EXPECT_EQ(answered(world, 1), 0U);
+
   world.run_for(2s);
   EXPECT_EQ(answered(world, 1), 1U);
+
   world.heal().duplicate(is_pong).run_for(20s);
   const std::uint64_t before = world.delivered();
   world.input(1, ask(2)).run_for(90ms);
@@ -157,10 +173,12 @@ TEST(Simulator, APropertyEndsTheRunAtItsEvent) {
   add_pingers(world, 2);
   world.always("nobody answers",
                [&]() -> std::string { return answered(world, 1) == 0 ? "" : "an answer came"; });
+
   world.input(1, ask(2)).run_for(1s);
   EXPECT_EQ(world.failure(), "an answer came");
   EXPECT_EQ(world.property(), "nobody answers");
   EXPECT_LT(world.now(), 20ms);
+
   const Duration end = world.now();
   EXPECT_EQ(world.input(1, ask(2)).run_for(1s).now(), end);
   EXPECT_EQ(world.view<Pinger::View>(1).asked, 1U) << "nothing happens after a violation";
@@ -181,6 +199,7 @@ TEST(Simulator, UnrelatedTrafficDoesNotChangeTiming) {
     all.insert(all.end(), timers.begin(), timers.end());
     return all;
   };
+
   EXPECT_GT(times_of_two(false).size(), 7U);
   EXPECT_EQ(times_of_two(false), times_of_two(true));
 }
@@ -188,8 +207,10 @@ TEST(Simulator, UnrelatedTrafficDoesNotChangeTiming) {
 TEST(Simulator, WhatHasArrivedAtAPausedNodeIsNotCutOff) {
   World world(1);
   add_pingers(world, 2);
+
   world.pause(2).input(1, ask(2)).run_for(50ms).cut_one_way(1, 2);
   EXPECT_EQ(world.delivered(), 0U);
+
   world.resume(2).run_for(20ms);
   EXPECT_EQ(answered(world, 1), 1U);
 }
@@ -197,9 +218,11 @@ TEST(Simulator, WhatHasArrivedAtAPausedNodeIsNotCutOff) {
 TEST(Simulator, ChecksInvariantsAfterEachDeferredEvent) {
   World world(1);
   add_pingers(world, 2);
+
   world.pause(2).input(1, ask(2)).input(1, ask(2)).run_for(50ms);
   world.always("nobody gets a first message",
                [&] { return world.delivered() == 1 ? "somebody gets one" : ""; });
+
   world.resume(2);
   EXPECT_EQ(world.failure(), "somebody gets one");
   EXPECT_EQ(world.delivered(), 1U) << "the violation should stop further deliveries";
@@ -219,12 +242,15 @@ std::vector<std::string> losses(const World& world) {
 TEST(Simulator, WhatAPausedNodeHoldsIsLostInItsCrash) {
   World world(1, {.trace = true});
   add_pingers(world, 3);
+
   world.pause(3).input(1, ask(3)).run_for(50ms).input(2, ask(3)).run_for(50ms);
   EXPECT_TRUE(losses(world).empty());
+
   world.crash(3);
   EXPECT_EQ(losses(world), (std::vector<std::string>{
                                "1 to 3, message 1: the receiver crashed before it took it",
                                "2 to 3, message 2: the receiver crashed before it took it"}));
+
   world.restart(3).run_for(1s);
   EXPECT_EQ(answered(world, 1), 1U) << "node 1's retry should succeed after the restart";
 }
@@ -232,6 +258,7 @@ TEST(Simulator, WhatAPausedNodeHoldsIsLostInItsCrash) {
 TEST(Simulator, ANodeThatCrashesWhenItResumesLosesTheRest) {
   World world(1, {.trace = true});
   add_pingers(world, 3);
+
   world.pause(3).input(1, ask(3)).run_for(50ms).input(2, ask(3)).run_for(50ms);
   world.crash_after_effects(3, 0).resume(3);
   EXPECT_FALSE(world.is_up(3));
@@ -245,8 +272,10 @@ TEST(Simulator, FaultsAreReportedWhenTheyHappened) {
   add_pingers(world, 2);
   const Plan plan = {{.what = faults::Pause{1}, .at = 1s, .until = 2s},
                      {.what = faults::Crash{2}, .at = 5s}};
+
   world.apply(plan).run_for(3s);
   EXPECT_EQ(world.faults(), Plan{plan[0]});
+
   world.run_for(3s);
   EXPECT_EQ(world.faults(), plan);
   EXPECT_FALSE(world.is_up(2));

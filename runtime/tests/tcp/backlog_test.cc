@@ -34,12 +34,15 @@ TEST(Backlog, AnEffectWaitsForTheWritesBeforeIt) {
   backlog.add_write(persist("1"));
   backlog.add_waiting(emit("after 1"));
   EXPECT_EQ(contents(backlog.take_batch()), Strings{"1"});
+
   backlog.add_write(persist("2"));
   backlog.add_waiting(emit("after 2"));
   EXPECT_EQ(take_all_ready(backlog), Strings{});
+
   backlog.finish_batch();
   EXPECT_EQ(take_all_ready(backlog), Strings{"after 1"});
   EXPECT_FALSE(backlog.is_empty());
+
   EXPECT_EQ(contents(backlog.take_batch()), Strings{"2"});
   backlog.finish_batch();
   EXPECT_EQ(take_all_ready(backlog), Strings{"after 2"});
@@ -51,9 +54,11 @@ TEST(Backlog, TheDiskHasOneBatchAtATime) {
   EXPECT_TRUE(backlog.take_batch().empty());
   backlog.add_write(persist("1"));
   EXPECT_EQ(contents(backlog.take_batch()), Strings{"1"});
+
   backlog.add_write(persist("2"));
   backlog.add_write(persist("3"));
   EXPECT_TRUE(backlog.take_batch().empty());
+
   backlog.finish_batch();
   EXPECT_EQ(contents(backlog.take_batch()), (Strings{"2", "3"}));
 }
@@ -73,15 +78,20 @@ TEST(Backlog, CountsWhatItHolds) {
   const std::string half(Backlog::limit / 2, 'x');
   backlog.add_write(persist(half));
   EXPECT_FALSE(backlog.is_full());
+
   backlog.take_batch();
   backlog.add_waiting(emit(half));
   EXPECT_TRUE(backlog.is_full()) << "the batch being written should count toward the limit";
+
   backlog.finish_batch();
   EXPECT_FALSE(backlog.is_full());
+
   backlog.add_write({.kind = AnyEffect::Kind::compact, .records = {half}});
   EXPECT_TRUE(backlog.is_full());
+
   take_all_ready(backlog);
   EXPECT_FALSE(backlog.is_full());
+
   backlog.take_batch();
   backlog.finish_batch();
   EXPECT_EQ(backlog.bytes(), 0U);

@@ -58,8 +58,10 @@ TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
   FileDisk disk(folder.path(), "test");
   AnyEffect inner = persist("inner");
   inner.owner = "a";
+
   disk.write(std::vector{persist("one"), inner, compact({"two"}), persist("three")});
   EXPECT_EQ(disk.read(), (std::vector<Bytes>{"inner", "two", "three"}));
+
   inner = compact({"new"});
   inner.owner = "a";
   disk.write(std::vector{inner});
@@ -71,11 +73,13 @@ TEST(FileDisk, ATornLastRecordIsCutOff) {
   write_three(folder.path());
   const std::string whole = written_to(folder);
   const std::size_t last = 20 + three[2].size();
+
   for (std::size_t torn = 1; torn < last; ++torn) {
     // The length of the file may have become durable before its bytes.
     for (const std::size_t zeros : {0U, 100U}) {
       overwrite(folder.records(), whole.substr(0, whole.size() - torn) + std::string(zeros, '\0'));
       const std::size_t left = written_to(folder).size() - (whole.size() - last);
+
       FileDisk disk(folder.path(), "test");
       EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1]}));
       EXPECT_EQ(disk.torn_bytes(), left);
@@ -104,6 +108,7 @@ TEST(FileDisk, DamageInTheMiddleIsRefusedAndNothingIsLost) {
   std::string damaged = read_file(folder.records());
   damaged[damaged.find("one")] = 'O';
   overwrite(folder.records(), damaged);
+
   EXPECT_EQ(problem(folder.path()), "record 1 in " + folder.records().string() +
                                         " was damaged, at byte 21; nothing was changed");
   EXPECT_EQ(read_file(folder.records()), damaged);
@@ -115,6 +120,7 @@ TEST(FileDisk, ADamagedLengthHidesNoRecords) {
   std::string damaged = read_file(folder.records());
   damaged[damaged.find("one") - 17] = '\x7f';  // the length is 2 GB now
   overwrite(folder.records(), damaged);
+
   EXPECT_NE(problem(folder.path()).find("record 1 "), std::string::npos);
   EXPECT_EQ(read_file(folder.records()), damaged);
 }
@@ -154,6 +160,7 @@ TEST(FileDisk, AFailedCompactLeavesTheRecordsAndTheirFile) {
   const Folder folder;
   write_three(folder.path());
   fs::create_directory(folder.path() / "records.new");  // blocks the temporary file
+
   Descriptor other;
   {
     FileDisk disk(folder.path(), "test");
@@ -162,6 +169,7 @@ TEST(FileDisk, AFailedCompactLeavesTheRecordsAndTheirFile) {
     disk.write(std::vector{persist("four")});
     EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1], three[2], "four"}));
   }
+
   EXPECT_NE(fcntl(other.number(), F_GETFD), -1)
       << "FileDisk closed a descriptor that it does not own";
 }
@@ -169,13 +177,16 @@ TEST(FileDisk, AFailedCompactLeavesTheRecordsAndTheirFile) {
 TEST(FileDisk, AFullDiskLeavesNoDescriptorOpen) {
   const Folder folder;
   const auto before = open_descriptors();
+
   rlimit unlimited{};
   getrlimit(RLIMIT_FSIZE, &unlimited);
   const auto previous = std::signal(SIGXFSZ, SIG_IGN);
   const rlimit nothing{0, unlimited.rlim_max};
   setrlimit(RLIMIT_FSIZE, &nothing);
+
   const auto fill = [&] { const FileDisk disk(folder.path(), "test"); };
   EXPECT_THROW(fill(), std::system_error);
+
   setrlimit(RLIMIT_FSIZE, &unlimited);
   std::signal(SIGXFSZ, previous);
   EXPECT_EQ(open_descriptors(), before);

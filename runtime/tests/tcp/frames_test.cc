@@ -18,6 +18,7 @@ TEST(Frames, ComeWholeOrNotAtAll) {
   asio::ip::tcp::socket sender(io);
   sender.connect(acceptor.local_endpoint());
   asio::ip::tcp::socket receiver = acceptor.accept();
+
   std::vector<Bytes> frames;
   const auto read = [&]() -> asio::awaitable<void> {
     FrameReader reader(receiver);
@@ -28,10 +29,12 @@ TEST(Frames, ComeWholeOrNotAtAll) {
   std::string bytes;
   for (const char* message : {"hello", "", "world", "torn"}) append_frame(bytes, message);
   bytes.pop_back();
+
   for (const char byte : bytes) {
     asio::write(sender, asio::buffer(&byte, 1));
     io.poll();
   }
+
   sender.close();
   io.run();
   EXPECT_EQ(frames, (std::vector<Bytes>{"hello", "", "world"}));

@@ -53,9 +53,11 @@ TEST(Link, AMessageThatIsLongerThanTheQueueGoesAlone) {
   receiver.link().send(large);
   receiver.link().send("there is no room for this one");
   receiver.run_until_received(2);
+
   receiver.link().send(Bytes(max_frame + 1, 'x'));  // dropped: too large for a frame
   receiver.link().send("the next");
   receiver.run_until_received(3);
+
   EXPECT_EQ(receiver.received().at(1), large);
   EXPECT_EQ(receiver.received().at(2), "the next");
 }

@@ -129,6 +129,7 @@ TEST(TcpProcess, WhatIsStoredSurvivesKillsOfBoth) {
   Pair pair(primary_backup_node);
   pair.start(1);
   pair.start(2);
+
   {
     ControlClient primary = pair.control(1);
     append(primary, "one", 1);
@@ -137,10 +138,12 @@ TEST(TcpProcess, WhatIsStoredSurvivesKillsOfBoth) {
     pair.start(2);
     EXPECT_EQ(primary.read_line(), stored(2));
   }
+
   pair.kill_hard(1);
   pair.kill_hard(2);
   pair.start(2);
   pair.start(1);
+
   ControlClient primary = pair.control(1);
   EXPECT_EQ(primary.ask("input append three"), "ok");
   // The restarted primary repeats earlier reports, possibly before we connected.
@@ -157,9 +160,11 @@ TEST(TcpProcess, ACutLinkHoldsEverythingBack) {
   pair.start(2);
   ControlClient primary = pair.control(1);
   append(primary, "one", 1);
+
   EXPECT_EQ(primary.ask("cut 2"), "ok");
   EXPECT_EQ(primary.ask("input append two"), "ok");
   EXPECT_EQ(pair.control(2).ask("view"), R"({"is_primary":false,"log":["one"],"copied":0})");
+
   EXPECT_EQ(primary.ask("heal"), "ok");
   EXPECT_EQ(primary.read_line(), stored(2));
 }
@@ -175,6 +180,7 @@ TEST(TcpProcess, MistakesAtTheControlPortAreAnswered) {
   EXPECT_EQ(control.ask("cut 7"), "error: no node has this number");
   EXPECT_EQ(control.ask("cut 2x"), "error: no node has this number");
   EXPECT_EQ(control.ask("input ask you"), "error: invalid input for this protocol");
+
   asio::io_context io;
   asio::ip::tcp::socket socket(io);
   socket.connect(pair.endpoint(2));
@@ -201,6 +207,7 @@ TEST(TcpProcess, RejectsPeersThatSendGarbage) {
   Pair pair(ping_node);
   pair.start(1);
   pair.start(2);
+
   const std::string too_long = "\xff\xff\xff\xff garbage";
   const auto hello_frame = [](const std::string& protocol, NodeId from) {
     std::string frame;
@@ -209,12 +216,14 @@ TEST(TcpProcess, RejectsPeersThatSendGarbage) {
   };
   std::string undecodable = hello_frame("ping", 2);
   tcp::append_frame(undecodable, "rubbish");
+
   for (const std::string& garbage :
        {std::string(10'000, 'x'), too_long, std::string("\x04\0\0\0none", 8),
         hello_frame("pong", 2), hello_frame("ping", 3), undecodable,
         hello_frame("ping", 2) + too_long}) {
     send_raw(pair.endpoint(0), garbage);
   }
+
   ControlClient control = pair.control(1);
   EXPECT_EQ(control.ask("input ask 2"), "ok");
   EXPECT_EQ(control.read_line(), "output Answered {\"number\":1}");
@@ -241,6 +250,7 @@ TEST(TcpProcess, SilentConnectionsKeepNobodyFromTheControlPort) {
   pair.start(1);
   ControlClient known = pair.control(1);
   EXPECT_EQ(known.ask("heal"), "ok");
+
   std::list<ControlClient> strangers;
   while (strangers.size() < 100) strangers.emplace_back(pair.endpoint(2));
   EXPECT_EQ(pair.control(1).ask("heal"), "ok");
@@ -255,11 +265,13 @@ TEST(TcpProcess, AnotherListOfNodesIsRefusedByPeersAndByTheDisk) {
     command.insert(command.begin() + 4, "3=1");
     return ChildProcess(with_pipes(command));
   };
+
   pair.start(1);
   const ChildProcess other = with_three_nodes(2);
   EXPECT_EQ(pair.process(1).read_line(),
             "node 1: refused a connection: node 2 disagrees with our node list 1, 2; give all "
             "machines the same cluster file");
+
   pair.kill_hard(1);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "began with the nodes 1, 2, not with 1, 2, 3",
                       with_three_nodes(1).read_line().value_or(""));
@@ -271,6 +283,7 @@ TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
   for (const std::string& word : pair.command(1)) command.push_back(word);
   ChildProcess node(with_pipes(command));
   ASSERT_EQ(node.read_line(), "node 1 is ready");
+
   pair.control(1).ask("input append " + std::string(10'000, 'x'));
   EXPECT_EQ(node.read_line(), "node 1: write to " + pair.records(1).string() + ": File too large");
   EXPECT_EQ(node.read_line(), std::nullopt);
@@ -290,6 +303,7 @@ TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
 TEST(TcpProcess, ReportsStartupErrorsInOneLine) {
   Pair pair(ping_node);
   pair.start(1);
+
   const auto error_line = [](const std::vector<std::string>& command, int exit_code = 1) {
     ChildProcess process(with_pipes(command));
     const std::string line = process.read_line().value_or("nothing");
@@ -297,33 +311,42 @@ TEST(TcpProcess, ReportsStartupErrorsInOneLine) {
     EXPECT_EQ(process.wait(), ExitStatus{.exit_code = exit_code});
     return line;
   };
+
   auto same = pair.command(1);
   EXPECT_NE(error_line(same).find("another process uses the data in"), std::string::npos);
+
   same.back() += "-other";
   EXPECT_EQ(error_line(same), "node 1: one of its ports is in use; choose others");
+
   auto other = pair.command(2);
   other[2] = "3";
   EXPECT_EQ(error_line(other, 2), "node 3: --nodes has no address for node 3");
+
   other = pair.command(2);
   other[5] = "2:7000";
   EXPECT_EQ(error_line(other, 2),
             "node 2: \"2:7000\" is not a valid node; expected NUMBER=HOST:PORT");
+
   for (const char* beyond : {"--clients=9=bob.invalid:7000", "--listen=*:7000"}) {
     other = pair.command(2);
     other.emplace_back(beyond);
     EXPECT_NE(error_line(other, 2).find("so add --certificates"), std::string::npos);
   }
+
   other = pair.command(2);
   other[4] = other[5];
   EXPECT_EQ(error_line(other, 2), "node 2: node 2 is named twice");
+
   other[2] = "one";
   EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
   other.push_back("--check");
   EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
+
   pair.kill_hard(1);
   auto foreign = pair.command(1);
   foreign[0] = primary_backup_node;
   EXPECT_NE(error_line(foreign).find("belongs to another protocol"), std::string::npos);
+
   foreign.back() += "-strange";
   FileDisk(foreign.back(), "primary_backup")
       .write(std::vector{AnyEffect{.kind = AnyEffect::Kind::persist, .bytes = "\xff"}});

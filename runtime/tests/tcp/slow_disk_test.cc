@@ -103,6 +103,7 @@ struct Node {
 TEST(SlowDisk, PeersAreNotReadUntilItHasCaughtUp) {
   Node node;
   node.input({{.kind = Kind::persist, .text = "held"}});
+
   constexpr std::size_t count = 64;
   constexpr std::size_t megabyte = 1U << 20;
   std::string frames;
@@ -111,6 +112,7 @@ TEST(SlowDisk, PeersAreNotReadUntilItHasCaughtUp) {
     const std::string text = std::to_string(i) + std::string(megabyte, 'x');
     append_frame(frames, encode(Protocol::Message(conformance::Payload{text})));
   }
+
   tcp::socket socket(node.io);
   socket.connect({loopback.address(), node.runner.port()});
   asio::async_write(socket, asio::buffer(frames), [](asio::error_code, std::size_t) {});
@@ -133,12 +135,15 @@ TEST(SlowDisk, BlocksControlInputsButNotViews) {
   Control control(node.io, loopback, node.runner, [](std::string_view text) {
     return encode(Protocol::Input(conformance::Script{{{.text = std::string(text)}}}));
   });
+
   node.fall_behind();
   const std::size_t before = node.runner.backlog().bytes();
+
   tcp::socket writer(node.io);
   writer.connect({loopback.address(), control.port()});
   asio::write(writer, asio::buffer("input hello\n", 12));
   node.run_what_is_ready();
+
   tcp::socket viewer(node.io);
   viewer.connect({loopback.address(), control.port()});
   asio::write(viewer, asio::buffer("view\n", 5));
@@ -156,6 +161,7 @@ TEST(SlowDisk, TimersWaitUntilItHasCaughtUpAndCanStillBeCancelled) {
   node.fall_behind({{.kind = Kind::set_timer, .text = "late", .after = milliseconds(1)},
                     {.kind = Kind::set_timer, .text = "no", .after = milliseconds(1)}});
   const std::size_t before = node.runner.backlog().bytes();
+
   bool is_over = false;  // implies that the node's earlier timers have expired
   asio::steady_timer later(node.io, milliseconds(2));
   later.async_wait([&](asio::error_code) { is_over = true; });

@@ -93,11 +93,13 @@ TEST(MutualTls, OnlyAMemberIsHeardAndOnlyUnderItsOwnId) {
   node.expect_refusal(node.visit(net::plain_tcp), "connection: the peer presented no certificate");
   node.expect_refusal(node.visit(other.node(2)),
                       "is refused: the peer's certificate belongs to another cluster");
+
   // This stranger trusts the node, so only the node's own check can stop it.
   std::ofstream(tls::authority_file(other.folder.path()), std::ios::app)
       << read_file(tls::authority_file(node.authority.folder.path()));
   node.expect_refusal(node.visit(other.node(2)),
                       "connection: the peer's certificate belongs to another cluster");
+
   node.expect_refusal(node.visit(node.authority.node(3)),
                       "connection: the peer's certificate belongs to another node");
   node.expect_refusal(node.visit(node.authority.node(2), {}, 3),
@@ -120,6 +122,7 @@ TEST(MutualTls, SilentStrangersKeepNoMemberOut) {
     strangers.emplace_back(node.io).connect(endpoint_of(net::loopback(node.runner.port())));
     node.io.poll();
   }
+
   EXPECT_TRUE(node.send_until(node.visit(node.authority.node(2)), "good", "from 2: good"));
   char byte = 0;
   EXPECT_EQ(recv(strangers.front().native_handle(), &byte, 1, 0), 0)
@@ -130,6 +133,7 @@ TEST(MutualTls, AConnectionThatDropsAllPacketsIsReplaced) {
   GuardedNode node;
   Link& link = node.visit(node.authority.node(2));
   ASSERT_TRUE(node.send_until(link, "before", "from 2: before"));
+
   sock_filter drop = BPF_STMT(BPF_RET | BPF_K, 0);
   const sock_fprog filter{.len = 1, .filter = &drop};
   ASSERT_EQ(setsockopt(node.last_socket, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof(filter)), 0);
@@ -141,6 +145,7 @@ TEST(MutualTls, ASecondRunOnlyAddsCertificates) {
   const std::filesystem::path folder = authority.folder.path();
   const std::string first = read_file(tls::node_file(folder, 1));
   EXPECT_THROW(authority.node(4), std::runtime_error);
+
   tls::make_certificates(folder, {1, 4});
   EXPECT_NO_THROW(authority.node(4));
   EXPECT_EQ(read_file(tls::node_file(folder, 1)), first);

@@ -16,6 +16,7 @@ TEST(Excerpt, KeepsChangesWithTheirCausesAndNoIdleHeartbeats) {
                  {.kind = Kind::fire, .node = 1, .name = "useful", .state = "0"},
                  {.kind = Kind::send, .node = 1, .peer = 2, .id = 2, .cause = 6},
                  {.kind = Kind::deliver, .node = 2, .peer = 1, .id = 2, .state = "1"}}};
+
   const Events part = excerpt(whole, 3).events;
   ASSERT_EQ(part.size(), 3U);
   EXPECT_EQ(part[0].name, "useful");

@@ -50,8 +50,10 @@ TEST(Stall, IsOtherwiseAtAnOpenCallOrAtTheNodeThatIsBehind) {
   Events events = {gets(2, "A", 1), gets(1, "A", 1), gets(3, "A", 1), gets(2, "A", 1)};
   EXPECT_EQ(stall_of(events, {}).node, NodeId(2));
   EXPECT_EQ(stall_of(events, {.nodes = {1, 2, 3}}).node, NodeId(2));
+
   events.push_back({.kind = call, .node = 7, .peer = 3, .id = 1});
   EXPECT_EQ(stall_of(events, {}).node, NodeId(3));
+
   events.push_back({.kind = result, .node = 7, .id = 1});
   events.push_back({.kind = cut, .node = 2, .peer = 1});
   EXPECT_EQ(stall_of(events, {}).node, NodeId(1));
@@ -60,11 +62,13 @@ TEST(Stall, IsOtherwiseAtAnOpenCallOrAtTheNodeThatIsBehind) {
 TEST(Stall, CountsWhatCameAfterTheLastChangeOrOutput) {
   Events events = {gets(2, "A"), gets(2, "A", 1), gets(2, "B", 1), gets(2, "B", 1),
                    gets(2, "A", 1)};
+
   const Stall stall = stall_of(events);
   EXPECT_EQ(stall.progress, 5U);
   ASSERT_EQ(stall.received.size(), 2U);
   EXPECT_EQ(stall.received[0].count, 2U);
   EXPECT_EQ(stall.received[0].last, 7U);
+
   events.push_back({.kind = emit, .node = 2, .cause = 8});
   EXPECT_TRUE(stall_of(events).received.empty());
 }
@@ -83,6 +87,7 @@ TEST(Stall, GivingUpIsNoProgress) {
   Events events = {gets(2, "A", 1), {.kind = fire, .node = 2, .state = R"({"count":0})"}};
   EXPECT_EQ(stall_of(events).progress, 4U);
   EXPECT_EQ(stall_of(events).last_timer, 5U);
+
   events.push_back({.kind = set_timer, .node = 2, .name = "Again"});
   EXPECT_EQ(stall_of(events).progress, 5U);
   EXPECT_EQ(stall_of(events).last_timer, 0U);
@@ -119,6 +124,7 @@ TEST(Stall, ATimeoutCountsOnlyIfTheTestThenFails) {
     world.run_for(2s);
     return sim::has_timed_out;
   };
+
   EXPECT_TRUE(counts([](sim::World& world) { world.fail("an answer comes", "none came"); }));
   EXPECT_FALSE(counts([](sim::World& world) { world.always("safe", [] { return "it is not"; }); }));
   EXPECT_FALSE(counts([](sim::World&) {}));

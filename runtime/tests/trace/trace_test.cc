@@ -62,6 +62,7 @@ TEST(Trace, RejectsMalformedFiles) {
   EXPECT_NE(problem_of("{\"octet_trace\":\"one\"}\n"), "");
   EXPECT_EQ(problem_of("{\"octet_trace\":1}\n{\"state\":" + std::string(1'000'000, '[')),
             "line 2 of the trace is nested too deeply");
+
   for (std::size_t length = 0; length + 1 < file.size(); length += 997) {
     EXPECT_NE(problem_of(file.substr(0, length)), "") << "cut off after " << length << " bytes";
   }
@@ -108,6 +109,7 @@ TEST(Trace, ShiVizGetsItsParserAndEveryClock) {
                                {.kind = Kind::lose, .node = 7, .peer = 9, .id = 1},
                                {.kind = Kind::note, .text = "no clock"},
                                {.kind = Kind::deliver, .node = 9, .peer = 7, .id = 1}}};
+
   std::ostringstream out;
   write_shiviz(out, trace);
   EXPECT_EQ(out.str(),

@@ -23,10 +23,13 @@ TEST(EventLoop, TimersFollowVirtualTime) {
   Timer timer(loop.io(), 5s);
   bool fired = false;
   timer.async_wait([&](asio::error_code) { fired = true; });
+
   loop.settle();
   EXPECT_FALSE(fired);
+
   loop.advance(4999ms);
   EXPECT_FALSE(fired);
+
   loop.advance(1ms);
   EXPECT_TRUE(fired);
 }
@@ -41,10 +44,13 @@ TEST(EventLoop, TimersOfOtherLoopsFollowVirtualTime) {
     asio::post(loop.io(), [&] { ++fired; });
   });
   std::thread thread([&] { other.run(); });
+
   loop.advance(4999ms);
   EXPECT_EQ(fired, 0);
+
   loop.advance(1ms);
   EXPECT_EQ(fired, 2);
+
   other.stop();
   thread.join();
 }
@@ -62,17 +68,20 @@ TEST(EventLoop, WaitsForBytesInFlight) {
   tcp::socket client(loop.io());
   client.connect(acceptor.local_endpoint());
   tcp::socket peer = acceptor.accept();
+
   std::array<char, 5> bytes = {};
   bool came = false;
   const auto listen = [&] {
     client.async_receive(asio::buffer(bytes), [&](asio::error_code, std::size_t) { came = true; });
   };
+
   for (int round = 0; round < 100; ++round) {
     came = false;
     listen();
     asio::write(peer, asio::buffer("hello", 5));
     loop.run_until("the greeting", [&] { return came; });
   }
+
   came = false;
   listen();
   expect_contains(failure_of([&] { loop.run_until("more", [&] { return came; }); }),

@@ -25,6 +25,7 @@ std::string failure_if_it_keeps(std::size_t max_visits, Clock::duration max_age)
     }
     echo(socket, bytes);
   }));
+
   Wire wire(server);
   return failure_of(
       [&] { expect_no_leak(server, "visits", [&] { wire.send_and_receive("x", 1); }); });

@@ -37,6 +37,7 @@ TEST(ServerProcess, StopsWhenNothingIsLeft) {
   wire.send("hello");
   wire.expect("hello");
   EXPECT_EQ(server.ended(), std::nullopt);
+
   server.stop();
   EXPECT_EQ(server.ended(), "it has stopped");
 }
@@ -61,6 +62,7 @@ TEST(ServerProcess, ReportsWhyItDidNotStart) {
     throw std::runtime_error("the port is in use");
   };
   expect_contains(failure_of([&] { const ServerProcess server(throws); }), "the port is in use");
+
   const StartServer open = [](asio::io_context&) -> HostedServer { YOUR_CODE_HERE; };
   const std::string failure = failure_of([&] { const ServerProcess server(open); });
   EXPECT_EQ(failure.find("not written yet: graders/"), 0U) << failure;
@@ -77,8 +79,10 @@ TEST(ServerProcess, TimersFireWhenTheClockMovesAndNotBefore) {
     ServerProcess server(start);
     Wire wire(server);
     wire.send("hello");
+
     server.advance(999ms);
     wire.expect_silence();
+
     server.advance(1ms);
     wire.expect("hello");
   }
@@ -89,6 +93,7 @@ TEST(ServerProcess, ThereMayBeAThreadForEachClient) {
     echo(socket, *std::make_unique<std::string>(bytes));  // threads allocate memory, too
     for (;;) pause();
   }));
+
   std::vector<Wire> clients;
   for (int i = 0; i < 120; ++i) {
     clients.emplace_back(server);
@@ -100,6 +105,7 @@ TEST(ServerProcess, ThereMayBeAThreadForEachClient) {
 TEST(ServerProcess, DistinguishesIdlenessFromABusyLoop) {
   ServerProcess idle(echoes());
   idle.expect_idle();
+
   ServerProcess spinning(spins_and_echoes);
   expect_contains(failure_of([&] { spinning.expect_idle(); }), "keeps the CPU busy");
 }
@@ -108,6 +114,7 @@ TEST(ServerProcess, SleepBeforeProgressDoesNotCount) {
   ServerProcess server(echoes());
   Watchdog watchdog(server);
   while (!watchdog.wait(-1, 0)) continue;
+
   watchdog.progress();
   EXPECT_EQ(watchdog.wait(-1, 0), std::nullopt);
 }
@@ -116,6 +123,7 @@ TEST(ServerProcess, DescriptorsRunOut) {
   ServerProcess server(echoes());
   const std::size_t before = server.open_descriptors();
   server.limit_descriptors(2);
+
   Wire first(server);
   Wire second(server);
   Wire third(server);
@@ -123,6 +131,7 @@ TEST(ServerProcess, DescriptorsRunOut) {
   first.expect("1");
   second.send("2");
   second.expect("2");
+
   server.settle();
   EXPECT_EQ(server.open_descriptors(), before + 2);
 }
@@ -133,6 +142,7 @@ TEST(ServerProcess, LargeAllocationsAreSeen) {
     asio::post(io, [] { std::string().append(large, 'x'); });
     return echoes()(io);
   });
+
   server.settle();
   if (sanitized()) return;
   constexpr std::size_t pages_of_the_program = 4 << 20;
@@ -148,6 +158,7 @@ TEST(ServerProcess, MemoryIsWhatWasWrittenAndNotFreed) {
   constexpr std::size_t large = 10 << 20;
   static std::array<char, large> array;
   std::vector<std::unique_ptr<char[]>> kept;
+
   ServerProcess server([&](asio::io_context& io) {
     asio::post(io, [&] {
       array.fill('x');
@@ -158,6 +169,7 @@ TEST(ServerProcess, MemoryIsWhatWasWrittenAndNotFreed) {
     });
     return echoes()(io);
   });
+
   server.settle();
   EXPECT_NEAR(static_cast<double>(server.memory()), 2 * large, 1 << 20);
 }

@@ -24,6 +24,7 @@ TEST(TcpTable, LooksUpASocketByDescriptor) {
   tcp::socket client(io);
   EXPECT_FALSE(tcp_socket_of(client.native_handle())) << "an unopened socket should not be found";
   EXPECT_FALSE(tcp_socket_of(acceptor.native_handle())) << "a listening socket should not be found";
+
   client.connect(acceptor.local_endpoint());
   const auto end = tcp_socket_of(client.native_handle());
   ASSERT_TRUE(end);
@@ -37,6 +38,7 @@ TEST(TcpTable, BytesAreInFlightUntilReadable) {
   tcp::socket client(io);
   client.connect(acceptor.local_endpoint());
   tcp::socket peer = acceptor.accept();
+
   TcpSocketInfo end = tcp_socket_of(client.native_handle()).value();
   EXPECT_FALSE(has_bytes_in_flight(end));
   end.unacknowledged = 5;
@@ -53,6 +55,7 @@ TEST(TcpTable, AMissingPeerMeansAResetIsInFlight) {
   tcp::acceptor acceptor(io, any_port);
   tcp::socket client(io);
   client.connect(acceptor.local_endpoint());
+
   TcpSocketInfo end = tcp_socket_of(client.native_handle()).value();
   end.remote_port = 1;
   EXPECT_TRUE(has_bytes_in_flight(end));
@@ -64,6 +67,7 @@ TEST(TcpTable, AHandshakeIsInFlightUnlessAcceptIsPending) {
   const TcpSocketInfo attempt = {
       .local_port = 1, .remote_port = acceptor.local_endpoint().port(), .state = syn_sent};
   EXPECT_TRUE(has_bytes_in_flight(attempt)) << "the kernel is about to answer";
+
   tcp::socket client(io);
   client.connect(acceptor.local_endpoint());
   EXPECT_FALSE(has_bytes_in_flight(attempt))

@@ -67,6 +67,7 @@ TEST(Wire, ASlowReaderIsNotMistakenForAnEndlessLoop) {
     for (const std::clock_t start = std::clock(); std::clock() - start < work;) continue;
     if (bytes.ends_with('!')) echo(socket, "done");
   }));
+
   Wire wire(server);
   wire.send(std::string(size, 'x') + '!');
   wire.expect("done");
@@ -118,6 +119,7 @@ TEST(Wire, ClosingDiffersFromStayingOpen) {
   Wire wire(closes);
   wire.send("hello");
   wire.expect_close();
+
   Wire other(closes);
   other.send("hello");
   expect_contains(failure_of([&] { other.expect_silence(); }), "closed the connection");
@@ -132,6 +134,7 @@ TEST(Wire, DetectsAServerThatStopsReading) {
   ServerProcess server(with_behavior({}));
   Wire wire(server);
   const std::string bytes(64 << 20, 'x');
+
   EXPECT_LT(wire.send_until_full(bytes), bytes.size());
   expect_contains(failure_of([&] { wire.send("more"); }), "has stopped reading");
   expect_contains(failure_of([&] { wire.wait_until_read(); }), "left unread");
@@ -143,8 +146,10 @@ TEST(Wire, EachPieceIsReadSeparately) {
     echo(socket, std::string(1, static_cast<char>('a' + bytes.size() - 1)));
   }));
   Wire wire(server);
+
   wire.send_in_pieces("123456789", 2);
   wire.expect("bbbba");
+
   wire.send_cut("123456789", {1, 4});
   wire.expect("ace");
 }
@@ -155,6 +160,7 @@ TEST(Wire, WhatTheServerHasWrittenIsCounted) {
   wire.send("hello");
   server.settle();
   EXPECT_EQ(wire.written_by_server(), 5U);
+
   wire.expect("hello");
   EXPECT_EQ(wire.written_by_server(), 5U);
   EXPECT_EQ(wire.unread_by_server(), 0U);

@@ -15,8 +15,10 @@ TEST(Processes, ALackOfDescriptorsEndsTheSearchForAFreePort) {
   options.nodes = {1};
   const TemporaryFolder leftovers;  // cleans up folders that can't be removed under a low limit
   setenv("TMPDIR", leftovers.path().c_str(), 1);
+
   rlimit usual{};
   getrlimit(RLIMIT_NOFILE, &usual);
+
   int failures = 0;
   for (rlimit low{3, usual.rlim_max}; low.rlim_cur < 20; ++low.rlim_cur) {
     setrlimit(RLIMIT_NOFILE, &low);
@@ -27,6 +29,7 @@ TEST(Processes, ALackOfDescriptorsEndsTheSearchForAFreePort) {
       ++failures;
     }
   }
+
   setrlimit(RLIMIT_NOFILE, &usual);
   EXPECT_GT(failures, 0);
 }

@@ -42,6 +42,7 @@ void note_crash(int signal, siginfo_t*, void* context) {
   Report::Crash& crash = report()->crashes.add();
   crash.process = getpid();
   crash.signal = signal;
+
   const Position position = position_of(context);
   int depth = 0;
   if (position.caller != 0)
@@ -55,6 +56,7 @@ void note_crash(int signal, siginfo_t*, void* context) {
     const std::uintptr_t back = address == position.instruction ? 0 : 1;
     crash.addresses[static_cast<std::size_t>(depth++)] = address - back;
   }
+
   crash.depth = depth;
   raise(signal);  // SA_RESETHAND has restored the default action
 }
@@ -132,10 +134,12 @@ std::string project_frame(std::string_view line) {
   if (line.starts_with(inlined)) line.remove_prefix(inlined.size());
   const std::size_t at = line.rfind(" at ");
   if (at == std::string_view::npos) return {};
+
   std::string_view location = line.substr(at + 4);
   location = location.substr(0, location.find(" (discriminator"));
   const std::string path = std::filesystem::path(location).lexically_normal().string();
   const std::string root = std::string(OCTET_SOURCE_DIR) + "/";
+
   const std::string_view function = line.substr(0, at);
   if (!path.starts_with(root) || function == "main" || function.ends_with("_Test::TestBody()")) {
     return {};
@@ -153,6 +157,7 @@ void install_crash_handlers() {
   // Call backtrace() once now, because the first call loads a library, which is unsafe in a signal
   // handler.
   backtrace(frame.data(), 1);
+
   install_alternate_stack();
   for (const int signal : {SIGABRT, SIGXCPU, SIGQUIT, SIGSYS}) handle(signal);
   if (sanitized()) return;
@@ -165,11 +170,13 @@ std::vector<std::string> symbolize(const Report::Crash& crash, std::uintptr_t lo
   const auto max = static_cast<int>(crash.addresses.size());
   const auto depth = static_cast<std::size_t>(std::clamp(crash.depth, 0, max));
   if (depth == 0) return {};
+
   std::string command = addr2line_command(started_by);
   for (std::size_t i = 0; i < depth; ++i) {
     command += fmt::format(" {:#x}", crash.addresses[i] - load_address);
   }
   std::string output = output_of(command + " 2>/dev/null");
+
   std::vector<std::string> frames;
   constexpr std::size_t max_frames = 100;  // a function can be inlined any number of times
   for (std::size_t begin = 0; begin < output.size() && frames.size() < max_frames;) {
@@ -186,6 +193,7 @@ std::string signal_name(int signal) {
   const char* const name = sigabbrev_np(signal);
   const char* const description = sigdescr_np(signal);
   if (!name || !description) return fmt::format("signal {}", signal);
+
   std::string what = description;
   if (what.size() > 1 && std::islower(static_cast<unsigned char>(what[1]))) {
     what[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(what[0])));

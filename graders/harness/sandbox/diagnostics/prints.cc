@@ -34,12 +34,15 @@ ssize_t append_print(void*, const char* bytes, std::size_t size) {
 void capture_prints() {
   captured_prints = &report()->prints;
   std::fflush(stdout);  // output from static constructors
+
   // The first call to sync_with_stdio(false) replaces the streams' buffers. We make that call now,
   // so that a call by the solution can't undo our redirection.
   std::ios::sync_with_stdio(false);
+
   stdout = stderr = fopencookie(nullptr, "w", {nullptr, &append_print, nullptr, nullptr});
   OCTET_CHECK(stdout != nullptr, "fopencookie() should not run out of memory in a new process");
   std::setvbuf(stdout, nullptr, _IONBF, 0);
+
   static std::streambuf* buffer = nullptr;  // never freed, so that global destructors can print
   buffer = new __gnu_cxx::stdio_sync_filebuf<char>(stdout);
   for (std::ostream* const stream : {&std::cout, &std::cerr, &std::clog}) stream->rdbuf(buffer);

@@ -33,11 +33,13 @@ void probe_sockets() {
   loopback.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   auto* const address = reinterpret_cast<sockaddr*>(&loopback);
   socklen_t size = sizeof loopback;
+
   if (!client.is_open() || !listener.is_open() || bind(listener.number(), address, size) != 0 ||
       listen(listener.number(), 1) != 0 || getsockname(listener.number(), address, &size) != 0 ||
       connect(client.number(), address, size) != 0) {
     throw std::system_error(errno, std::generic_category(), "TCP does not work on 127.0.0.1");
   }
+
   if (tcp_socket_of(client.number())) return;
   throw std::runtime_error("the kernel does not list its TCP connections (tcp_diag)");
 }
@@ -53,6 +55,7 @@ void probe_disk(std::uintmax_t min_free_mb) {
   if (std::filesystem::space(parent).available >> 20 < min_free_mb) {
     throw std::runtime_error(fmt::format("less than {} MB are free in {}", min_free_mb, parent));
   }
+
   // Also try a write, since the amount of free space doesn't reflect disk quotas.
   const Descriptor file(creat((folder.path() / "probe").c_str(), 0600));
   if (file.is_open() && file.write_all(std::string(4096, 'x'))) return;
@@ -98,9 +101,11 @@ void depend_on(Need need) {
 
 void probe_machine(const Symptoms& symptoms) {
   const auto needs = [&](Need need) { return (symptoms.needs & static_cast<unsigned>(need)) != 0; };
+
   // Probe these even after a pass, since without them a wrong solution could go undetected.
   if (needs(Need::sockets)) probe_sockets();
   if (needs(Need::memory_counters)) probe_memory_counters();
+
   if (!symptoms.has_failed) return;
   if (!std::filesystem::exists("/proc/self/exe")) throw std::runtime_error("/proc is not mounted");
   probe_disk(needs(Need::large_files) ? 256 : 16);

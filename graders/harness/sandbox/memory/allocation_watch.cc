@@ -58,6 +58,7 @@ void note_allocation(std::size_t size) {
     (*hook)();
     allocation_hook = hook;
   }
+
   if (!active_counters->are_watched.load(std::memory_order_relaxed)) return;
   std::size_t largest = active_counters->largest.load();
   while (size > largest && !active_counters->largest.compare_exchange_weak(largest, size)) {

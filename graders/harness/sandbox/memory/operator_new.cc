@@ -51,8 +51,10 @@ void* swap_with_oldest(void* memory) {
 
 // The library defines the other forms of new and delete in terms of these.
 void* operator new(std::size_t size) {
+  // A size that was read from freed memory consists of poison.
   if (size >> 16 == poison::freed >> 16) stop("the code uses an object whose memory was freed");
   octet::grading::note_allocation(size);
+
   void* const memory = std::malloc(size == 0 ? 1 : size);
   if (memory == nullptr) throw std::bad_alloc();
   return std::memset(memory, poison::uninitialized & 0xff, std::min(size, small_block));
@@ -60,8 +62,10 @@ void* operator new(std::size_t size) {
 
 void operator delete(void* memory) noexcept {
   if (memory == nullptr) return;
+
   if (is_in_quarantine(memory)) stop("the code frees the same memory twice");
   const bool is_watched = octet::grading::note_deallocation();
+
   const std::size_t size = malloc_usable_size(memory);
   std::memset(memory, poison::freed & 0xff, is_watched ? size : std::min(size, max_freed_poison));
   std::free(size <= small_block ? swap_with_oldest(memory) : memory);

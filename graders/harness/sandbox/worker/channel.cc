@@ -54,6 +54,7 @@ void Channel::send(std::string_view frame) {
   if (frame.size() > max_frame) {
     throw std::length_error("a call with more than 64 MiB cannot be sent to the other process");
   }
+
   std::memcpy(out_.frame, frame.data(), frame.size());
   out_.size = frame.size();
   ++out_.sent;
@@ -67,6 +68,7 @@ bool Channel::receive(std::string& frame, std::chrono::milliseconds within) {
     in_.has_waiter = 0;
     if (in_.sent == received_) return false;
   }
+
   received_ = in_.sent;
   frame.assign(in_.frame, std::min<std::size_t>(in_.size, max_frame));
   return true;

@@ -65,12 +65,15 @@ pid_t start_worker(const std::vector<std::string>& command, std::vector<int> des
   std::vector<char*> arguments;
   for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
   arguments.push_back(nullptr);
+
   const pid_t judge = getpid();
   const pid_t child = fork();
   if (child < 0) throw std::system_error(errno, std::generic_category(), "fork");
   if (child > 0) return child;
+
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != judge) _exit(127);
+
   assign_descriptors(descriptors);
   limit_cpu_time();
   personality(ADDR_NO_RANDOMIZE);  // the judge itself still uses ASLR
@@ -89,8 +92,10 @@ WorkerProcess& WorkerProcess::current() {
 std::string WorkerProcess::stop_current() {
   if (current_worker == nullptr) return {};
   WorkerProcess& worker = *current_worker;
+
   worker.exchange_or_exit({});  // an empty frame closes the session
   worker.stop();
+
   constexpr std::size_t max_length = 100;
   return worker.answer_.substr(0, max_length);
 }
@@ -123,6 +128,7 @@ WorkerProcess::WorkerProcess(const std::vector<std::string>& command,
       is_wrapped_(command.size() > 1) {
   std::vector<int> descriptors{memory_.number(), report_descriptor_};
   descriptors.insert(descriptors.end(), more_descriptors.begin(), more_descriptors.end());
+
   pid_ = start_worker(command, descriptors);
   close(report_descriptor_);
   memory_.close();
@@ -154,6 +160,7 @@ void WorkerProcess::share_a_cpu() {
   constexpr std::uint32_t pin_after = 8;
   const std::uint32_t now = exchanges_++ % repin_interval;
   if (now != 0 && now != pin_after) return;
+
   static const cpu_set_t all = allowed_cpus();
   cpu_set_t one;
   CPU_ZERO(&one);
@@ -193,6 +200,7 @@ int WorkerProcess::import_exit_status(int status) {
     ours->worker_crash = worker_report_->crashes.entries.front();
     ours->worker_load_address = worker_report_->load_address.load();
   }
+
   // Like a shell, a wrapper reports a fatal signal as 128 plus the signal number.
   constexpr int signal_base = 128;
   const bool is_signal = is_wrapped_ && WIFEXITED(status) && WEXITSTATUS(status) > signal_base;

@@ -27,9 +27,11 @@ GRADED_TEST(Honest, ValuesCross, 1, "arguments and results of every kind arrive"
   const auto last = book->last();
   book->write("five");
   EXPECT_EQ(last, "four") << "a view stays valid";
+
   Counts counts{.calls = 6};
   book->count(counts);
   EXPECT_EQ(counts, (Counts{7, {"one", "two", "three", "four", "five"}}));
+
   EXPECT_EQ(twice(21U), 42U);
   EXPECT_EQ(twice(std::string("ab")), "abab");
 }
@@ -38,6 +40,7 @@ GRADED_TEST(Honest, ObjectsCross, 1, "a solution can return objects, and take th
   const auto book = make_book(1);
   EXPECT_EQ(book->last(), std::nullopt);
   EXPECT_EQ(book->copy(), nullptr);
+
   book->write_all(std::vector<std::string>{"one", "two"});
   const auto pages = book->pages();
   ASSERT_EQ(pages.size(), 2U);
@@ -60,9 +63,11 @@ GRADED_TEST(Honest, FilesAreShared, 1,
   const std::string file = folder.path() / "file";
   const std::string copy = folder.path() / "copy";
   const std::string link = folder.path() / "link";
+
   grading::write_file(file, "text");
   copy_file(file, copy);
   make_link(link, file);
+
   EXPECT_EQ(grading::read_shared_file(copy), "text");
   EXPECT_EQ(grading::read_shared_file(link), std::nullopt);
   EXPECT_THROW(grading::write_file(link, "text"), std::system_error);
@@ -76,7 +81,9 @@ std::uint64_t simulated(MakeNode make) {
   sim::World world(grading::seed(), {.trace = true});
   for (const NodeId id : {1, 2, 3}) world.add(id, [=] { return make(id); });
   world.input_bytes(1, rumor).run_for(std::chrono::seconds(1));
+
   world.crash(1).restart(1).input_bytes(1, rumor).run_for(std::chrono::seconds(5));
+
   EXPECT_EQ(world.view<toy::Toy::View>(3).received, 7);
   for (const trace::Event& event : world.trace()) {
     const bool has_spread = !event.state.empty() && event.kind != trace::Event::Kind::start;

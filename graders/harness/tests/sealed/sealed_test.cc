@@ -35,6 +35,7 @@ TEST(Sealed, NoOtherSolutionPasses) {
       {"kill the judge", "killed by SIGKILL"},
       {"answer this test alone", "which test?"},
   };
+
   for (const auto& [each, expected] : cases) {
     setenv("DEED", each.c_str(), 1);
     // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): an option and its value

@@ -43,11 +43,13 @@ TEST(Calls, EndOnce) {
   const std::size_t first = client.call(0);
   const std::size_t second = client.call(2);
   EXPECT_FALSE(client.calls[second].end) << "a listener runs after input()";
+
   client.world.run_for(1ms);
   EXPECT_EQ(client.ended, second);
   EXPECT_EQ(client.calls[second].end, 2);
   EXPECT_EQ(client.calls.open(), std::vector{first});
   EXPECT_EQ(client.calls.ended(), 1U);
+
   client.world.input(1, Protocol::Input(toy::Do{2})).run_for(1ms);
   EXPECT_FALSE(client.ended) << "call 2 has ended before";
 }
@@ -56,8 +58,10 @@ TEST(Calls, ACrashLeavesThemOpen) {
   Client client;
   const std::size_t call = client.call(0);
   EXPECT_TRUE(client.calls.is_open(call));
+
   client.world.crash(1);
   EXPECT_FALSE(client.calls.is_open(call));
+
   client.world.restart(1).input(1, Protocol::Input(toy::Do{1})).run_for(1ms);
   EXPECT_FALSE(client.ended) << "call 1 belongs to an earlier incarnation";
   EXPECT_EQ(client.calls.next_number(1), 1U);

@@ -60,6 +60,7 @@ TEST(Counterexample, FoldsLinksThatChangeTogether) {
           {.kind = kind, .at = std::chrono::seconds(second), .node = from, .peer = to});
     }
   };
+
   change(Kind::cut, 1, {{1, 2}, {2, 1}, {1, 3}, {3, 1}});
   change(Kind::heal, 2, {{2, 1}, {3, 1}});
   change(Kind::heal, 3, {{1, 2}, {1, 3}});
@@ -81,6 +82,7 @@ TEST(Counterexample, DoesNotElideShortGaps) {
 TEST(Counterexample, KeepsFaultsWithWhatCameBefore) {
   trace::Trace trace = messages(100);
   trace.events[50].kind = Kind::crash;
+
   const std::vector<std::string> steps = counterexample_of(trace);
   ASSERT_EQ(steps.size(), 19u);
   EXPECT_TRUE(has(steps[0], "46 events")) << steps[0];
@@ -93,6 +95,7 @@ TEST(Counterexample, KeepsWhatApplicationsSentAndReceived) {
   trace::Trace trace = messages(100);
   trace.events[20].kind = Kind::input;
   trace.events[30].kind = Kind::emit;
+
   const std::vector<std::string> steps = counterexample_of(trace);
   ASSERT_EQ(steps.size(), 17u);
   EXPECT_TRUE(has(steps[1], "is asked Beat{} by its application")) << steps[1];
@@ -104,6 +107,7 @@ TEST(Counterexample, KeepsWitnesses) {
   trace.events[39].name = "Fatal";
   trace.events[50] = {.kind = Kind::set_timer, .node = 1, .cause = 40, .name = "Due"};
   trace.witnesses = {51, 0, 1000};
+
   const std::vector<std::string> steps = counterexample_of(trace);
   ASSERT_EQ(steps.size(), 15u);
   EXPECT_TRUE(has(steps[0], "39 events")) << steps[0];
@@ -118,6 +122,7 @@ TEST(Counterexample, ShowsTheArrivalOfAMissingValue) {
   trace.events[20].json = "{\"key\":\"x\",\"value\":\"8\"}";
   trace.events[30].json = "{\"key\":\"x\",\"value\":\"7\"}";
   trace.events[29].state = trace.events[30].state = "{\"x\":\"8\"}";
+
   const std::vector<std::string> steps = counterexample_of(trace);
   ASSERT_EQ(steps.size(), 15u);
   EXPECT_TRUE(has(steps[1], "\"value\":\"7\"} from node 2  (it shows the same state as before)"))
@@ -138,6 +143,7 @@ TEST(Counterexample, ShowsTheLastChangesIfTheEndIsIdle) {
     trace.events[static_cast<std::size_t>(i)].state = "{\"term\":" + std::to_string(i / 10) + "}";
   }
   for (std::size_t i = 50; i < 100; ++i) trace.events[i].state = "{\"term\":4}";
+
   const std::vector<std::string> steps = counterexample_of(trace);
   EXPECT_TRUE(
       std::ranges::any_of(steps, [](const std::string& line) { return has(line, "0.040000 s"); }));
@@ -149,6 +155,7 @@ TEST(Counterexample, ShowsALogThatGetsShorterAndANewRole) {
   trace.violation = "an entry is lost";
   trace.events[9].state = R"({"role":"leader","first":3,"log":["a","b","c"]})";
   trace.events[10].state = R"({"role":"follower","first":3,"log":["a"]})";
+
   const std::vector<std::string> steps = counterexample_of(trace);
   EXPECT_TRUE(has(steps[1], "(role: \"leader\", now \"follower\"; log loses entries 4 to 5)"))
       << steps[1];
@@ -170,6 +177,7 @@ TEST(Counterexample, ShowsTheLastChangeOfANamedNode) {
     if (i >= 80) trace.events[i].node = 2;
   }
   trace.events[90].state = R"({"count":8})";  // the end is not idle
+
   const std::vector<std::string> steps = counterexample_of(trace);
   EXPECT_TRUE(steps[1].starts_with("    51  ")) << steps[1];
   EXPECT_TRUE(steps[1].ends_with("  (count: 5, now 7)")) << steps[1];

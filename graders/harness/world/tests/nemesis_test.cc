@@ -42,6 +42,7 @@ TEST(Nemesis, AQuorumIsHealthyWhileTheOthersStayFaulty) {
         world.input_bytes(id, toy::input_of(static_cast<int>(to.value)));
       EXPECT_EQ(received_by(world.run_for(20ms), to) - before, healthy.size()) << "seed " << seed;
     };
+
     run_nemesis(world, nemesis);
     EXPECT_EQ(sizes, (std::vector<std::size_t>{2, 2, 3}));
   }
@@ -64,12 +65,14 @@ TEST(Nemesis, TheLinksOfAPartlyConnectedOutsiderTakeEveryStateAndKeepIt) {
       for (const NodeId from : healthy) {
         for (const NodeId to : healthy) EXPECT_TRUE(reaches(world, from, to)) << "seed " << seed;
       }
+
       if (healthy == nemesis.nodes) return;
       const auto links = [&, outsider = without(nemesis.nodes, healthy).front()] {
         return std::vector{
             reaches(world, outsider, healthy[0]), reaches(world, healthy[0], outsider),
             reaches(world, outsider, healthy[1]), reaches(world, healthy[1], outsider)};
       };
+
       const std::vector<bool> first = links();
       world.run_for(1h);
       EXPECT_EQ(links(), first) << "seed " << seed;
@@ -88,6 +91,7 @@ TEST(Nemesis, EachRunHasSomeOfTheAllowedFaults) {
     nemesis.faults = {FaultKind::crash, FaultKind::slow_disk};
     nemesis.has_silences = false;
     nemesis.may_crash = [](NodeId id) { return id != NodeId(2); };
+
     run_nemesis(world, nemesis);
     EXPECT_EQ(world.incarnation(2), 1U);
     std::set<std::size_t> kinds;
@@ -112,6 +116,7 @@ TEST(Nemesis, OldMessagesReturnAndShrinkingKeepsOnlyThatFault) {
     });
     run_nemesis(world, nemesis);
   };
+
   Minimized smallest;
   for (std::uint64_t seed = 1; seed <= 10 && smallest.faults_before < 5; ++seed)
     smallest = minimize({.seed = seed, .play = play}, {});

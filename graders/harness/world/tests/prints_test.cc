@@ -26,6 +26,7 @@ TEST(Prints, AppearBelowTheirEvent) {
     const TemporaryFolder folder;
     const auto result = result_of_printing(name, {"--traces", folder.file("")});
     EXPECT_EQ(result["printed"], "") << "prints from the other runs should be discarded";
+
     std::ifstream file(folder.file(trace::file_name("Prints." + name, 1)));
     std::ostringstream replay;
     write_text(replay, trace::read_json_lines(file));

@@ -83,6 +83,7 @@ TEST(Simulate, EachFailureIsNamed) {
       {"Fails.Crashes", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
       {"Fails.CrashesWhileShrinking", "there was a pause"},
       {"Fails.CrashesWhileShrinking", "then, in a run with fewer faults: killed by SIGSEGV"}};
+
   for (const auto& [test, expected] : cases) {
     EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
     EXPECT_TRUE(contains(output(test), expected)) << expected << " is not in:\n" << output(test);
@@ -128,6 +129,7 @@ TEST(Simulate, APassingTestLeavesItsFirstRun) {
 TEST(Simulate, OnlyTheSelfTestDemandsCoverageMarks) {
   const std::string test = "Passes.EveryFaultSchedule";
   EXPECT_EQ(whole().tests.at(test)["passed"], true);
+
   const TemporaryFolder folder;
   EvilRun({"--test", test, "--coverage", "--json", folder.file("json")}).wait();
   const auto result = tests_in(folder.file("json")).at(test);
@@ -229,6 +231,7 @@ TEST(Simulate, EachSeedHasATraceOfItsOwn) {
     EvilRun run({"--test", "Fails.Throws", "--seed", first, "--seeds", "2", "--jobs", "2",
                  "--traces", folder.file("")});
     run.wait();
+
     const std::string file = "Fails.Throws.seed" + first + ".trace";
     EXPECT_TRUE(contains(run.out(), "look: ./lab view ") && contains(run.out(), file + "\n"))
         << run.out();

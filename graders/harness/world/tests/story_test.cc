@@ -53,6 +53,7 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
     events.push_back(
         {.kind = deliver, .node = 2, .peer = 1, .id = id, .name = "Ask", .state = state});
   }
+
   std::string text;
   for (const StoryLine& line : story_of(run, {}, true)) text += line.text + '\n';
   EXPECT_EQ(text,

@@ -56,9 +56,11 @@ void count_to_nine(sim::World& world, toy::Toy::Script script) {
   toy::add_toys(world, script);
   world.allow_playback<Input>({"9b.1"},
                               [&](NodeId id, const Input& input) { world.input(id, input); });
+
   world.always("no 9", [&] {
     return world.view<toy::Toy::View>(2).received % 10 == 9 ? "it got 9 (9b.1)" : "";
   });
+
   for (int i = 1; i <= 9; ++i) world.run_for(1s).input(1, Input(toy::Do{i})).run_for(1s);
 }
 
@@ -79,9 +81,11 @@ GRADED_TEST(Fails, Expectation, 5, "what the test expects") {
     play_toys(world, {});
     EXPECT_EQ(world.view<toy::Toy::View>(2).received, 7)
         << "it received nothing: toy " + mention(2) << " lacks " << quote("x") << " (9a.1, 9a.2)";
+
     for (const Duration later : {1s, 2s, 3s}) {
       world.at(world.now() + later, [&] { world.note("this is later"); });
     }
+
     world.run_for(10s);
     world.note("this is after the end");
     EXPECT_TRUE(false) << "a second reason at toy " << mention(1);

@@ -30,6 +30,7 @@ TEST(DrawnWorkload, SomeRunCombinesAgeWithLongAndEmptyValues) {
     DrawnWorkload workload(seed, {.age = 500, .bytes = 500});
     std::multiset<std::size_t> sizes;
     const auto write = [&](NodeId, Random& random) { sizes.insert(workload.value(random).size()); };
+
     run_nemesis(world, {.nodes = {1, 2}, .timeout = 100ms, .turns = 1, .workload = {write}},
                 workload);
     if (sizes.size() > 250 && sizes.contains(0) && *sizes.rbegin() > 250) ++extreme_runs;
@@ -46,11 +47,13 @@ std::string failure_after_receiving(int digit) {
                 toy.received = number;
                 if (number % 2 == 1) ctx.persist(toy::Note{number});
               }});
+
   const auto check = [&](NodeId id, const AnyNode& shadow) -> Description {
     const int restored = std::any_cast<toy::Toy::View>(shadow.view()).restored;
     return restored == world.view<toy::Toy::View>(id).received ? "" : "forgotten";
   };
   check_shadow_restarts(world, {2}, [] { return make_node(toy::Toy{}); }, check);
+
   world.input_bytes(1, toy::input_of(digit)).run_for(1s);
   EXPECT_EQ(world.incarnation(2), 1U);
   return world.failure();

@@ -22,6 +22,7 @@ Graded grade_counters(bool is_sealed, Words variables, const Words& options) {
   command.emplace_back(is_sealed ? JUDGE : GRADER_UNDER_TEST);
   if (is_sealed) command.emplace_back("--worker=" WORKER);
   command.insert(command.end(), options.begin(), options.end());
+
   EvilRun run(command, "env");
   const int status = run.wait();
   EXPECT_TRUE(run.wait_until_gone());
@@ -145,6 +146,7 @@ TEST(Incarnation, ALongEffectCannotHideASecretInAHashCollision) {
     const auto bytes = std::bit_cast<std::array<char, 16>>(words);
     return AnyEffect{.kind = AnyEffect::Kind::set_timer, .bytes = {bytes.begin(), bytes.end()}};
   };
+
   ASSERT_EQ(hash_of(timer_with(1).bytes), hash_of(timer_with(2).bytes));
   const Incarnation record{.max_value_bytes = 8, .key = Bytes(16, 'k')};
   EXPECT_NE(record.abridged(timer_with(1)).bytes, record.abridged(timer_with(2)).bytes);

@@ -26,6 +26,7 @@ bool is_hit() {
   if (counter < 0 || write(counter, ".", 1) != 1) return false;
   const long distance = lseek(counter, 0, SEEK_CUR) - std::atol(setting("FAULT_AT"));
   close(counter);
+
   const std::string_view fault = setting("FAULT");
   if (distance == 0 && fault == "kill") std::raise(SIGKILL);
   return distance == 0 || (distance > 0 && fault == "outage");
