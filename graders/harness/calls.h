@@ -46,9 +46,8 @@ class Calls {
   std::uint64_t next_number(NodeId node) const {
     const auto last = std::find_if(calls_.rbegin(), calls_.rend(),
                                    [&](const Call& call) { return call.node == node; });
-    return last == calls_.rend() || last->incarnation != nodes_.incarnation(node)
-               ? 1
-               : last->number + 1;
+    const bool is_first = last == calls_.rend() || last->incarnation != nodes_.incarnation(node);
+    return is_first ? 1 : last->number + 1;
   }
 
   /// Records a call that starts now and returns its index.

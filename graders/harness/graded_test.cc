@@ -39,7 +39,10 @@ std::uint64_t seed() {
 }
 
 void log_step(std::string line) {
-  if (log_listener) return log_listener(line);
+  if (log_listener) {
+    log_listener(line);
+    return;
+  }
 
   if (report() == nullptr) return;
   report()->steps.add().set(line);

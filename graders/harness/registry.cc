@@ -8,11 +8,13 @@
 #include <regex>
 #include <set>
 
+#include "runtime/contains.h"
+
 namespace octet::grading {
 namespace {
 
 bool has_test(const Part& part, const GradedTest& test) {
-  return std::ranges::count(part.suites, test.suite) > 0;
+  return contains(part.suites, test.suite);
 }
 
 /// Strips "_test.cc" so that "resp" will sort before "resp_limits".
@@ -76,6 +78,7 @@ std::vector<RegisteredTest> assign_to_parts(const Stage& stage,
 }
 
 void sort_by_steps(std::vector<RegisteredTest>& tests, const std::vector<std::string>& steps) {
+  // A step is a comma-separated list of test names.
   const auto position = [](const std::string& step, const RegisteredTest& test) {
     return ("," + step + ",").find("," + test.name() + ",");
   };

@@ -10,6 +10,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/text/lines.h"
@@ -88,7 +89,10 @@ void Cluster::connect(int id) {
   const auto control = std::make_shared<asio::ip::tcp::socket>(io_);
   asio::error_code error;
   control->connect({asio::ip::address_v4::loopback(), control_port_of(setup_, id)}, error);
-  if (error) return print_from(id, "cannot connect to the control port: " + error.message());
+  if (error) {
+    print_from(id, "cannot connect to the control port: " + error.message());
+    return;
+  }
 
   controls_[id] = control;
   send(id, "");  // an empty line tells the control port that we are a real client
@@ -119,7 +123,7 @@ bool Cluster::send(int id, const std::string& line) {
 }
 
 bool Cluster::is_remote(int id) const {
-  return id != Operator::id && std::ranges::find(ids_, id) == ids_.end();
+  return id != Operator::id && !contains(ids_, id);
 }
 
 /// Describes why a process cannot currently be reached.
@@ -200,7 +204,10 @@ void Cluster::view(const std::vector<int>& which) {
 
 void Cluster::cut(int one, int other) {
   if (one == other) throw CommandError("a node has no link to itself; name two nodes");
-  if (network_ != nullptr) return network_->cut(host_of(one), host_of(other));
+  if (network_ != nullptr) {
+    network_->cut(host_of(one), host_of(other));
+    return;
+  }
 
   for (const auto& [id, peer] : {std::pair(one, other), std::pair(other, one)}) {
     if (send(id, fmt::format("cut {}", node_id_of(setup_, peer)))) continue;
@@ -219,9 +226,10 @@ void Cluster::forward_to_operator(std::string_view line) {
 
 /// Forwards the TEXT of "input N TEXT", preserving whitespace.
 void Cluster::input(int id, std::string_view line) {
-  line.remove_prefix(line.find("input") + 5);
+  constexpr std::string_view command = "input";
+  line.remove_prefix(line.find(command) + command.size());
   line.remove_prefix(line.find(name_of(id)) + name_of(id).size());
-  line.remove_prefix(std::min<std::size_t>(1, line.size()));
+  line.remove_prefix(std::min<std::size_t>(1, line.size()));  // the space before TEXT
 
   if (!send(id, "input " + std::string(line))) {
     throw CommandError(fmt::format("{} is {}", title_of(id), state_of(id)));
@@ -231,7 +239,7 @@ void Cluster::input(int id, std::string_view line) {
 int Cluster::parse_id(const std::string& word) const {
   std::string others;
   for (const int other : {Gateway::id, Controller::id}) {
-    if (std::ranges::find(ids_, other) == ids_.end()) continue;
+    if (!contains(ids_, other)) continue;
     if (word == name_of(other)) return other;
     others = " and " + name_of(other);
   }

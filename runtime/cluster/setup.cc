@@ -188,20 +188,22 @@ bool starts_initially(const Setup& setup, int id) {
 
 std::uint16_t port_of(const Setup& setup, int id) {
   if (!setup.addresses.empty()) {
-    const int offset = id == Operator::id ? ports_per_node - 1 : is_member(id) ? 0 : 1;
-    return static_cast<std::uint16_t>(setup.addresses.at(node_beside(setup, id)).port + offset);
+    const int first = setup.addresses.at(node_beside(setup, id)).port;
+    if (id == Operator::id) return static_cast<std::uint16_t>(first + ports_per_node - 1);
+    return static_cast<std::uint16_t>(is_member(id) ? first : first + 1);
   }
 
+  // On one machine, the nodes' ports and control ports come first, and then all the others.
+  if (is_member(id)) return static_cast<std::uint16_t>(setup.first_port + id - 1);
   const int behind_nodes = setup.first_port + 2 * node_count(setup);
-  const int port = id == Operator::id ? behind_nodes + 2
-                   : is_member(id)    ? setup.first_port + id - 1
-                                      : behind_nodes;
-  return static_cast<std::uint16_t>(port);
+  return static_cast<std::uint16_t>(id == Operator::id ? behind_nodes + 2 : behind_nodes);
 }
 
 std::uint16_t control_port_of(const Setup& setup, int id) {
   if (id == Operator::id) return port_of(setup, id);
-  const int behind = !setup.addresses.empty() ? 2 : is_member(id) ? node_count(setup) : 1;
+
+  int behind = 2;
+  if (setup.addresses.empty()) behind = is_member(id) ? node_count(setup) : 1;
   return static_cast<std::uint16_t>(port_of(setup, id) + behind);
 }
 
@@ -239,11 +241,15 @@ std::optional<std::uint16_t> taken_port(const Setup& setup) {
 
 /// Starting from a position based on the pid makes concurrent callers unlikely to collide.
 void choose_ports(Setup& setup) {
+  constexpr int lowest_port = 4'000;
   constexpr int ports_per_block = 32;
   constexpr int block_count = 800;
+  constexpr int client_ports = 9;  // at the end of each block
+
   for (int position = getpid() % block_count;; position = (position + 1) % block_count) {
-    setup.first_port = static_cast<std::uint16_t>(4'000 + ports_per_block * position);
-    const auto serve = static_cast<std::uint16_t>(setup.first_port + ports_per_block - 9);
+    setup.first_port = static_cast<std::uint16_t>(lowest_port + ports_per_block * position);
+    const auto serve =
+        static_cast<std::uint16_t>(setup.first_port + ports_per_block - client_ports);
     if (setup.serve) setup.serve = serve;
     if (setup.gateway && setup.gateway->port) setup.gateway->port = serve;
     if (!taken_port(setup)) return;

@@ -45,7 +45,10 @@ void write_number(std::string& out, long double number) {
 }
 void write_id(std::string& out, NodeId id) {
   const std::string text = id_text(id);
-  if (text.starts_with("0x")) return write_json_string(out, text);  // JSON lacks hex literals
+  if (text.starts_with("0x")) {
+    write_json_string(out, text);  // JSON lacks hex literals
+    return;
+  }
   out += text;
 }
 

@@ -89,7 +89,8 @@ void write_map(std::string& out, const T& map) {
   out += '{';
   bool first = true;
   for (const auto& [key, value] : map) {
-    if (!std::exchange(first, false)) out += ',';
+    if (!first) out += ',';
+    first = false;
 
     std::string name;
     write_json(name, key);
@@ -119,8 +120,11 @@ void write_json(std::string& out, const T& value) {
     write_number(out, static_cast<Widest>(value));
   } else if constexpr (std::is_enum_v<T>) {
     const std::string_view name = enumerator_name(value);
-    if (name.empty()) return write_number(out, static_cast<std::int64_t>(value));
-    write_json_string(out, name);
+    if (name.empty()) {
+      write_number(out, static_cast<std::int64_t>(value));
+    } else {
+      write_json_string(out, name);
+    }
   } else if constexpr (std::is_same_v<T, NodeId>) {
     write_id(out, value);
   } else if constexpr (PlainStruct<T> && !Range<T>) {

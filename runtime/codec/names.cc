@@ -29,8 +29,10 @@ Names field_names_in(std::string_view spelling) {
 
 // GCC writes "Values = {Role::leader, (Role)1}]", and Clang "Values = <Role::leader, (Role)1>]".
 Names enumerator_names_in(std::string_view spelling) {
+  constexpr std::string_view before = "Values = ";
+  spelling.remove_prefix(spelling.find(before) + before.size());
+
   Names names;
-  spelling.remove_prefix(spelling.find("Values = ") + 10);
   while (!spelling.empty()) {
     const auto end = std::min(spelling.find(", "), spelling.size() - 2);
     const auto word = last_word(spelling.substr(0, end));
@@ -41,7 +43,8 @@ Names enumerator_names_in(std::string_view spelling) {
 }
 
 std::string_view type_name_in(std::string_view spelling) {
-  const auto type = spelling.substr(spelling.find("T = ") + 4);
+  constexpr std::string_view before = "T = ";
+  const auto type = spelling.substr(spelling.find(before) + before.size());
   return last_word(type.substr(0, type.find_first_of(";]<")));
 }
 

@@ -6,6 +6,8 @@
 #include <fstream>
 #include <system_error>
 
+#include "runtime/contains.h"
+
 namespace octet::hosts {
 namespace {
 
@@ -31,7 +33,7 @@ Network::Network() try {
 }
 
 int Network::add(const std::string& host) {
-  if (std::ranges::count(hosts_, host, &Host::name) == 0) plug_in(hosts_.emplace_back(Host{host}));
+  if (!contains(hosts_, host, &Host::name)) plug_in(hosts_.emplace_back(Host{host}));
   return find(host).space.descriptor();
 }
 

@@ -195,7 +195,7 @@ bool Reader::has_valid_head() const {
 
 int Reader::on_complete(parser::State* state) {
   reader_of(state).is_complete_ = true;
-  return parser::pause(*state, false);
+  return parser::pause(*state, /*skips_body=*/false);
 }
 
 }  // namespace octet::http

@@ -171,7 +171,10 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
     const bool closes = refusal != 0 || !reader.head().keeps_alive;
     const std::string text = serialize(response, reader.head(), closes);
     error = co_await send(socket, text);
-    if (closes) co_return co_await lingering_close(socket);
+    if (closes) {
+      co_await lingering_close(socket);
+      co_return;
+    }
     reader.next();
   }
 }

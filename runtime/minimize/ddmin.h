@@ -34,10 +34,10 @@ std::vector<Element> ddmin(std::vector<Element> all,
       return std::vector<Element>();
     };
 
-    if (std::vector<Element> chunk = find_failing(false); !chunk.empty()) {
+    if (std::vector<Element> chunk = find_failing(/*complement=*/false); !chunk.empty()) {
       all = std::move(chunk);
       chunks = 2;
-    } else if (std::vector<Element> rest = find_failing(true); !rest.empty()) {
+    } else if (std::vector<Element> rest = find_failing(/*complement=*/true); !rest.empty()) {
       all = std::move(rest);
       chunks = std::max<std::size_t>(chunks - 1, 2);
     } else if (chunks < all.size()) {

@@ -49,7 +49,9 @@ class Playback final : public Director {
 
   void on_run() override {
     if (std::exchange(has_begun_, true)) throw EndOfScript();  // a listener wants to wait
-    world_.heal().drop([this](const Envelope&) { return lost_.contains(world_.last_message_); });
+
+    world_.heal();
+    world_.drop([this](const Envelope&) { return lost_.contains(world_.last_message_); });
     for (const NodeId id : world_.ids()) world_.resume(id);
     settle();
 
@@ -106,8 +108,9 @@ class Playback final : public Director {
     step.bytes = message->bytes;
     wait_until(message->sent_at + world_.options_.network.min_latency);
     prepare_handler(step, host);
-    if (std::exchange(message->has_arrived, true))
+    if (message->has_arrived)
       world_.trace_.duplicate({step.from, step.node, step.bytes}, message->id);
+    message->has_arrived = true;
     world_.deliver(host, *message);
     return true;
   }
@@ -195,8 +198,10 @@ class Playback final : public Director {
 
   void collect(Pending message) {
     const NodeId to = message.host->address();
-    if (lost_.contains(message.id))  // it was sent before we took over
-      return world_.trace_.loss({message.from, to, {}}, message.id, "the test dropped it");
+    if (lost_.contains(message.id)) {  // it was sent before we took over
+      world_.trace_.loss({message.from, to, {}}, message.id, "the test dropped it");
+      return;
+    }
 
     std::vector<Message>& messages = sent_[{message.from, to}];
     const auto place = std::ranges::lower_bound(messages, message.id, {}, &Message::id);

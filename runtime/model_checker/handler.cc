@@ -29,7 +29,10 @@ void start(const Catalog& catalog, const Host& host, Environment& environment, R
 
 void handle(const Catalog& catalog, const Host& host, const Event& event, Environment& environment,
             Run& run) {
-  if (is_start(event)) return start(catalog, host, environment, run);
+  if (is_start(event)) {
+    start(catalog, host, environment, run);
+    return;
+  }
 
   run.node = catalog.nodes[host.node].clone();
   const sim::InHandler here(catalog.model.progress, event.node.value, -1, 0);
@@ -100,17 +103,23 @@ void emit(const AnyEffect& effect, Host& host, Catalog& catalog) {
 void perform_one(const AnyEffect& effect, Host& host, std::vector<Id>& sent, Catalog& catalog) {
   switch (effect.kind) {
     case AnyEffect::Kind::send:
-      return send(effect, host, sent, catalog);
+      send(effect, host, sent, catalog);
+      return;
     case AnyEffect::Kind::set_timer:
-      return host.set_timer(catalog.bytes.id_of(effect.bytes));
+      host.set_timer(catalog.bytes.id_of(effect.bytes));
+      return;
     case AnyEffect::Kind::cancel_timer:
-      return host.cancel_timer(catalog.bytes.id_of(effect.bytes));
+      host.cancel_timer(catalog.bytes.id_of(effect.bytes));
+      return;
     case AnyEffect::Kind::persist:
-      return persist(catalog.bytes.id_of(effect.owner), effect.bytes, host, catalog);
+      persist(catalog.bytes.id_of(effect.owner), effect.bytes, host, catalog);
+      return;
     case AnyEffect::Kind::compact:
-      return compact(effect, host, catalog);
+      compact(effect, host, catalog);
+      return;
     case AnyEffect::Kind::emit:
-      return emit(effect, host, catalog);
+      emit(effect, host, catalog);
+      return;
   }
 }
 

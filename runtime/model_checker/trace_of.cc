@@ -154,7 +154,10 @@ void Replay::perform(const AnyEffect& effect, NodeId id, std::uint64_t handler) 
   if (entry.kind == Kind::cancel_timer && was_not_set) return;
 
   entry.cause = handler;
-  if (entry.kind == Kind::send) return send(entry, sent.empty() ? none : sent.front());
+  if (entry.kind == Kind::send) {
+    send(entry, sent.empty() ? none : sent.front());
+    return;
+  }
   write(entry);
 
   if (entry.kind != Kind::persist) return;

@@ -25,7 +25,10 @@ void Transitions::list(const State& state, std::vector<Transition>& all) {
   const auto count = static_cast<Id>(state.hosts().size());
   for (Id index = 0; index < count; ++index) {
     const Host& host = catalog_.hosts[state.host(index)];
-    if (host.status == Host::Status::unstarted) return list_local(state, index, all);
+    if (host.status == Host::Status::unstarted) {
+      list_local(state, index, all);
+      return;
+    }
   }
 
   for (Id index = 0; index < count; ++index) list_local(state, index, all);
@@ -123,7 +126,8 @@ void Transitions::add_local(const Host& host) {
   const auto bytes = [&](Id id) { return catalog_.bytes[id]; };
   if (!host.is_up()) {
     const bool is_first = host.status == Host::Status::unstarted;
-    return add_runs(host, {.kind = is_first ? Kind::start : Kind::restart, .node = node});
+    add_runs(host, {.kind = is_first ? Kind::start : Kind::restart, .node = node});
+    return;
   }
 
   for (const Id timer : host.timers) {
@@ -178,7 +182,10 @@ void Transitions::add_runs(const Host& before, Event event) {
 }
 
 void Transitions::add_whole_run(const Host& before, const Event& event, Run& run) {
-  if (!run.failure.empty()) return add_failure(event, Violation(run.failure, handler_property));
+  if (!run.failure.empty()) {
+    add_failure(event, Violation(run.failure, handler_property));
+    return;
+  }
 
   Host host = begin_event(before, event, catalog_);
   std::vector<Id> sent;
@@ -187,7 +194,8 @@ void Transitions::add_whole_run(const Host& before, const Event& event, Run& run
   try {
     host.node = catalog_.nodes.id_of(host.index, std::move(run.node));
   } catch (const Violation& violation) {
-    return add_failure(event, violation);
+    add_failure(event, violation);
+    return;
   }
   add(event, catalog_.hosts.id_of(std::move(host)), sent);
 }

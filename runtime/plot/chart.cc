@@ -91,9 +91,8 @@ class Painter {
       return 7.6 * static_cast<double>(words.size()) + 36;
     };
     text(12, y_, panel.y.label, " font-weight='bold'");
-    double x =
-        // With more than two lines, the legend starts on a new row.
-        panel.lines.size() > 2 ? right : 12 + width_of(panel.y.label);
+    // With more than two lines, the legend starts on a new row.
+    double x = panel.lines.size() > 2 ? right : 12 + width_of(panel.y.label);
 
     for (const Line& line : panel.lines) {
       if (line.name.empty()) continue;

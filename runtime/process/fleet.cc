@@ -105,7 +105,8 @@ asio::awaitable<void> Fleet::listen(std::weak_ptr<Program> program, Descriptor o
   while (!program.expired()) {
     // Don't hold this reference across the wait, since kill() relies on the destructor.
     if (const auto running = program.lock(); !running->process.is_running()) {
-      co_return listener.on_end(running->process.wait());
+      listener.on_end(running->process.wait());
+      co_return;
     }
     pause.expires_after(std::chrono::milliseconds(20));
     co_await pause.async_wait(asio::use_awaitable);

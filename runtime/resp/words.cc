@@ -42,7 +42,11 @@ bool take_quoted(std::string_view& line, char quote, std::string& word) {
     const char byte = take(line);
     if (byte == quote) return line.empty() || is_space(line.front());
     const bool escapes = byte == '\\' && !line.empty() && (quote == '"' || line.front() == quote);
-    word += !escapes ? byte : quote == '"' ? take_escaped(line) : take(line);
+    if (!escapes) {
+      word += byte;
+    } else {
+      word += quote == '"' ? take_escaped(line) : take(line);
+    }
   }
   return false;
 }

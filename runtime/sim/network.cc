@@ -4,6 +4,8 @@
 #include <bit>
 #include <utility>
 
+#include "runtime/contains.h"
+
 namespace octet::sim {
 
 std::uint64_t Envelope::type() const {
@@ -39,7 +41,8 @@ void Network::apply_random_faults(const Envelope& message, std::uint64_t key, Du
   const auto hit = [&] { return faults::Message{message.from, message.to, key, name_(message)}; };
   if (loss_.happens(options_.loss, key)) {
     outcome.lost = "the network lost it";
-    return faults_.push_back({faults::Loss{hit()}, now});
+    faults_.push_back({faults::Loss{hit()}, now});
+    return;
   }
   if (duplication_.happens(options_.duplication, key)) {
     outcome.is_duplicated = true;
@@ -57,10 +60,8 @@ void Network::apply_link_fault(const Fault& fault, const Envelope& message, std:
                                DeliveryOutcome& outcome) const {
   using Effect = faults::FaultyLinks::Effect;
   const auto* const links = std::get_if<faults::FaultyLinks>(&fault.what);
-  if (links == nullptr || std::ranges::count(links->from, message.from) == 0 ||
-      std::ranges::count(links->to, message.to) == 0) {
-    return;
-  }
+  if (links == nullptr) return;
+  if (!contains(links->from, message.from) || !contains(links->to, message.to)) return;
 
   const std::uint64_t salt = mix(fault.number);
   if (loss_.at(salt ^ (links->is_by_type ? message.type() : key)) % 100 >= links->percent) return;

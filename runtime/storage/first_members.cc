@@ -17,13 +17,15 @@ void remember_first_members(const std::filesystem::path& folder,
   FileDisk disk(folder / "first-members", "first members");
   const std::vector<Bytes> known = disk.read();
   const AnyEffect write{.kind = AnyEffect::Kind::persist, .bytes = list_of_members(members)};
-  if (known.empty()) return disk.write({&write, 1});
+  if (known.empty()) {
+    disk.write({&write, 1});
+    return;
+  }
 
   if (known.front() == write.bytes) return;
   throw DiskError(
       fmt::format("the cluster in {} began with the nodes {}, not with {}; name those nodes again, "
-                  "or remove the "
-                  "folders of all nodes to start over",
+                  "or remove the folders of all nodes to start over",
                   folder.string(), known.front(), write.bytes));
 }
 

@@ -52,7 +52,8 @@ Scanned scan(std::string_view file) {
       // A crash can leave an invalid record and then zeros, because the file's length may become
       // durable before its content. Anything else after the record means that the file is damaged.
       const bool is_blank = std::ranges::all_of(left, [](char byte) { return byte == 0; });
-      (is_blank ? scanned.is_torn : scanned.is_damaged) = true;
+      scanned.is_torn = is_blank;
+      scanned.is_damaged = !is_blank;
       break;
     }
 

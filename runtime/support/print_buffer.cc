@@ -13,7 +13,10 @@ namespace octet {
 
 [[gnu::no_sanitize_thread]] void PrintBuffer::append(std::string_view text,
                                                      std::string_view writer) {
-  if (writer.empty()) return write(text);
+  if (writer.empty()) {
+    write(text);
+    return;
+  }
 
   while (!text.empty()) {
     const std::size_t size = size_.load(std::memory_order_relaxed);

@@ -36,10 +36,11 @@ struct Control::Session : std::enable_shared_from_this<Session> {
       return;
     }
     queue.append(line).append("\n");
-    if (!std::exchange(is_writing, true)) {
-      asio::co_spawn(
-          socket.get_executor(), [self = shared_from_this()] { return self->write(); }, rethrow);
-    }
+    if (is_writing) return;
+
+    is_writing = true;
+    asio::co_spawn(
+        socket.get_executor(), [self = shared_from_this()] { return self->write(); }, rethrow);
   }
 
   asio::awaitable<void> write() {

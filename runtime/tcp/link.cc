@@ -79,7 +79,10 @@ asio::awaitable<void> Link::stay_connected() {
 asio::awaitable<void> Link::use_connection() {
   auto socket = co_await net::connect(options_.address, connect_timeout);
   if (!is_open_) co_return;
-  if (!socket) co_return report("is unreachable; still trying");
+  if (!socket) {
+    report("is unreachable; still trying");
+    co_return;
+  }
 
   const auto stream = options_.transport(std::move(*socket));
   stream_ = stream;
@@ -87,10 +90,17 @@ asio::awaitable<void> Link::use_connection() {
 
   const std::string refusal = co_await stream->handshake(net::Stream::Side::client, error);
   if (!is_open_) co_return;
-  if (!refusal.empty()) co_return report("is refused: " + refusal);
-  if (error) co_return report("does not complete the TLS handshake; still trying");
+  if (!refusal.empty()) {
+    report("is refused: " + refusal);
+    co_return;
+  }
+  if (error) {
+    report("does not complete the TLS handshake; still trying");
+    co_return;
+  }
   if (!stream->is_node(options_.peer.value)) {
-    co_return report("is refused: the peer's certificate belongs to another node");
+    report("is refused: the peer's certificate belongs to another node");
+    co_return;
   }
 
   report("is reachable");

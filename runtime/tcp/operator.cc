@@ -53,7 +53,9 @@ asio::awaitable<void> serve_commands(asio::ip::tcp::socket socket, Connections c
     }
     entry.set_idle();
 
-    if (!std::exchange(is_first, false) || !line.empty()) execute(line);
+    const bool is_announcement = is_first && line.empty();
+    is_first = false;
+    if (!is_announcement) execute(line);
   };
   co_await each_line(socket, on_line);
 }

@@ -24,7 +24,8 @@ namespace {
 /// Nodes of different classes, such as a client and a server, are compatible if one's message types
 /// are a prefix of the other's.
 bool have_same_messages(const Hello& one, const Hello& other) {
-  const auto &ours = one.message_types, &theirs = other.message_types;
+  const auto& ours = one.message_types;
+  const auto& theirs = other.message_types;
   if (one.node_class == other.node_class) return ours == theirs;
   const auto difference = std::ranges::mismatch(ours, theirs);
   return difference.in1 == ours.end() || difference.in2 == theirs.end();
@@ -77,12 +78,12 @@ bool Runner::input(const Bytes& input) {
 
 void Runner::cut(NodeId peer) {
   cut_.insert(peer);
-  if (const auto link = links_.find(peer); link != links_.end()) link->second->cut(true);
+  if (const auto link = links_.find(peer); link != links_.end()) link->second->cut(/*is_cut=*/true);
 }
 
 void Runner::heal() {
   cut_.clear();
-  for (const auto& [peer, link] : links_) link->cut(false);
+  for (const auto& [peer, link] : links_) link->cut(/*is_cut=*/false);
 }
 
 Time Runner::now() const {
@@ -189,18 +190,23 @@ bool Runner::handle(Handler handler) {
 void Runner::perform(AnyEffect effect) {
   switch (effect.kind) {
     case AnyEffect::Kind::set_timer:
-      return set_timer(effect);
+      set_timer(effect);
+      return;
     case AnyEffect::Kind::cancel_timer:
       if (const auto timer = timers_.extract(effect.bytes)) timer.mapped()->cancel();
       return;
     case AnyEffect::Kind::persist:
     case AnyEffect::Kind::compact:
-      return backlog_.add_write(std::move(effect));
+      backlog_.add_write(std::move(effect));
+      return;
     case AnyEffect::Kind::send:
     case AnyEffect::Kind::emit:
       break;
   }
-  if (backlog_.is_empty()) return transmit(std::move(effect));
+  if (backlog_.is_empty()) {
+    transmit(std::move(effect));
+    return;
+  }
   backlog_.add_waiting(std::move(effect));
 }
 
@@ -258,12 +264,18 @@ asio::awaitable<void> Runner::wait_for_capacity() {
 
 template <class Event>
 void Runner::when_not_full(Event event) {
-  if (!backlog_.is_full()) return event();
+  if (!backlog_.is_full()) {
+    event();
+    return;
+  }
   not_full_.async_wait([this, event](asio::error_code) { when_not_full(event); });
 }
 
 void Runner::transmit(AnyEffect effect) {
-  if (effect.kind == AnyEffect::Kind::emit) return on_output(effect.bytes);
+  if (effect.kind == AnyEffect::Kind::emit) {
+    on_output(effect.bytes);
+    return;
+  }
 
   if (effect.to == options_.id) {
     const auto arrive = [this, message = std::move(effect.bytes)] {

@@ -35,8 +35,8 @@ std::string aligned(const std::vector<Cells>& rows) {
     columns.resize(std::max(columns.size(), row.size()));
     for (std::size_t i = 0; i < row.size(); ++i) {
       if (row[i].empty()) continue;
-      columns[i] = {std::max(columns[i].width, width_of(row[i])),
-                    row[i][0] >= '0' && row[i][0] <= '9'};
+      columns[i].width = std::max(columns[i].width, width_of(row[i]));
+      columns[i].is_number = row[i][0] >= '0' && row[i][0] <= '9';
     }
   }
 

@@ -38,8 +38,14 @@ class Comparison {
  public:
   void compare(const std::string& name, const Json& before, const Json& after) {
     if (before == after) return;
-    if (before.is_object() && after.is_object()) return compare_objects(name, before, after);
-    if (before.is_array() && after.is_array()) return compare_lists(name, {before}, {after});
+    if (before.is_object() && after.is_object()) {
+      compare_objects(name, before, after);
+      return;
+    }
+    if (before.is_array() && after.is_array()) {
+      compare_lists(name, {before}, {after});
+      return;
+    }
     found_.push_back({name, before.dump(), after.dump()});
   }
 

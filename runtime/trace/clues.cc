@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 
+#include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 
 namespace octet::trace {
@@ -110,7 +111,7 @@ std::uint64_t culprit(const Trace& trace, std::uint64_t detected) {
   const Before before = states_before(trace);
   for (std::uint64_t number = detected > 0 ? detected : trace.events.size(); number > 0; --number) {
     const Event& event = trace.events[number - 1];
-    const bool is_named = named.empty() || std::ranges::count(named, event.node) > 0;
+    const bool is_named = named.empty() || contains(named, event.node);
     const bool is_output = event.kind == Kind::emit;
     if (number == detected && (is_named || is_output)) return number;
 

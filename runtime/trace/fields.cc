@@ -128,6 +128,13 @@ DrawnLog drawn_log(NodeId node, Json state) {
   return log;
 }
 
+/// Returns the term or epoch of a log entry, "#" if it has neither, or "" if there is no entry.
+std::string term_text(const Json& entry) {
+  if (entry.is_null()) return "";
+  const Json term = entry.value("term", entry.value("epoch", Json()));
+  return term.is_null() ? "#" : term.dump();
+}
+
 /// Returns an index just past the first conflict, or else the end of the longest log (0 if all are
 /// empty).
 std::uint64_t last_shown_index(const std::vector<DrawnLog>& logs) {
@@ -202,9 +209,9 @@ std::set<std::string> constant_fields(const Events& events, std::string_view fai
       return !text.empty() && failure.find(quote(text)) != failure.npos;
     };
     const bool is_known = failure.find(quote(name) + ":" + all[0]) != failure.npos;
-    if (is_constant && all.size() >= min_count &&
-        (is_known || std::ranges::none_of(describe_json(all[0]).mentions.values, is_quoted)))
-      names.insert(name);
+    const bool is_irrelevant =
+        is_known || std::ranges::none_of(describe_json(all[0]).mentions.values, is_quoted);
+    if (is_constant && all.size() >= min_count && is_irrelevant) names.insert(name);
   }
   return names;
 }
@@ -233,10 +240,13 @@ std::string changed_fields(std::string_view before, std::string_view after) {
         return std::ranges::count(all, "", side) == std::ssize(all);
       };
       const auto [first, last] = std::ranges::minmax(changes, {}, index);
-      texts.push_back(fmt::format("{}[{}..{}] {}", list, index(first), index(last),
-                                  all_lack(&Change::before)  ? "added"
-                                  : all_lack(&Change::after) ? "removed"
-                                                             : "changed"));
+      const char* verb = "changed";
+      if (all_lack(&Change::before)) {
+        verb = "added";
+      } else if (all_lack(&Change::after)) {
+        verb = "removed";
+      }
+      texts.push_back(fmt::format("{}[{}..{}] {}", list, index(first), index(last), verb));
       continue;
     }
     for (const auto& [field, old, now] : changes) {
@@ -267,13 +277,7 @@ std::string table_of_logs(const std::map<NodeId, std::string>& states) {
   for (const DrawnLog& log : logs) {
     table += fmt::format("\n{:14}", "node " + codec::id_text(log.node));
     for (std::uint64_t back = count; back-- > 0;) {
-      const Json entry = log.at(last - back);
-      const Json term = entry.is_null() ? entry : entry.value("term", entry.value("epoch", Json()));
-      table += fmt::format(" {:>{}}",
-                           entry.is_null()  ? ""
-                           : term.is_null() ? "#"
-                                            : term.dump(),
-                           width - 1);
+      table += fmt::format(" {:>{}}", term_text(log.at(last - back)), width - 1);
     }
     table += (log.entries.upper_bound(last) == log.entries.end() ? "     " : " ... ") + log.remark;
   }

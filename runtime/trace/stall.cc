@@ -91,10 +91,20 @@ NodeId stuck_node(const Trace& trace, const NodesAtEnd& running) {
 
   // Rank partitioned nodes lower, since they aren't expected to make progress, and also nodes with
   // an empty view, whose progress we might not see.
+  struct Rank {  // the lowest is the most likely to be stuck
+    std::size_t cut_links;
+    std::uint64_t oldest_open_call;
+    bool lacks_view;
+    std::uint64_t last_progress;
+
+    auto operator<=>(const Rank&) const = default;
+  };
   const auto rank = [](const NodesAtEnd::value_type& each) {
     const NodeAtEnd& node = each.second;
-    const std::uint64_t call = node.open_calls.empty() ? UINT64_MAX : *node.open_calls.begin();
-    return std::tuple(node.unreachable.size(), call, !node.has_view, node.progress.back());
+    return Rank{.cut_links = node.unreachable.size(),
+                .oldest_open_call = node.open_calls.empty() ? UINT64_MAX : *node.open_calls.begin(),
+                .lacks_view = !node.has_view,
+                .last_progress = node.progress.back()};
   };
   return std::ranges::min_element(running, {}, rank)->first;
 }

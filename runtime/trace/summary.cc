@@ -155,11 +155,11 @@ std::vector<bool> chosen(const Trace& trace, const Numbers& lines, LinkChanges l
   keep_last(is_fault, links == LinkChanges::folded ? max_folded_contexts : max_faults,
             fault_context);
   if (links == LinkChanges::folded) {
-    keep_last(is_fault, max_faults, 0);
-    keep_last(changes_link, max_faults, 0);
+    keep_last(is_fault, max_faults, /*lead=*/0);
+    keep_last(changes_link, max_faults, /*lead=*/0);
   }
-  keep_last(is_application_event, max_application_events, 0);
-  keep_last(is_twin_start, max_twins, 0);
+  keep_last(is_application_event, max_application_events, /*lead=*/0);
+  keep_last(is_twin_start, max_twins, /*lead=*/0);
   return keep;
 }
 

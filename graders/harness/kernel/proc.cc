@@ -129,8 +129,9 @@ std::vector<ThreadState> threads_of(pid_t pid) {
 
 bool is_exiting(pid_t pid) {
   return std::ranges::all_of(numbers_in(fmt::format("/proc/{}/task", pid)), [&](int id) {
-    return (flags(try_read_file(fmt::format("/proc/{}/task/{}/stat", pid, id)).value_or("")) &
-            exiting) != 0;
+    const std::string stat =
+        try_read_file(fmt::format("/proc/{}/task/{}/stat", pid, id)).value_or("");
+    return (flags(stat) & exiting) != 0;
   });
 }
 

@@ -27,10 +27,14 @@ Status status_of(const std::string& process) {
   std::ifstream file("/proc/" + process + "/stat");
   std::string text;
   std::getline(file, text, '\0');
+
+  // The name is followed by ") S 123", where S is the state and 123 is the parent.
   const std::size_t end_of_name = text.rfind(')');
-  if (end_of_name == std::string::npos || end_of_name + 4 > text.size()) return {};
-  return {static_cast<pid_t>(std::strtol(text.c_str() + end_of_name + 4, nullptr, 10)),
-          text[end_of_name + 2]};
+  const std::size_t state_at = end_of_name + 2;
+  const std::size_t parent_at = end_of_name + 4;
+  if (end_of_name == std::string::npos || parent_at > text.size()) return {};
+  return {.parent = static_cast<pid_t>(std::strtol(text.c_str() + parent_at, nullptr, 10)),
+          .state = text[state_at]};
 }
 
 /// Whether a SIGKILL is pending, for example because the parent has exited.

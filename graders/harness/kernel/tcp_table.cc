@@ -47,12 +47,11 @@ std::uint64_t bytes_received(const nlmsghdr& message, const inet_diag_msg& found
   auto left = static_cast<int>(message.nlmsg_len - NLMSG_LENGTH(sizeof found));
   for (; RTA_OK(attribute, left); attribute = RTA_NEXT(attribute, left)) {
     if (attribute->rta_type != INET_DIAG_INFO) continue;
-    if (RTA_PAYLOAD(attribute) < offsetof(tcp_info, tcpi_bytes_received) + 8) return 0;
+
+    constexpr std::size_t offset = offsetof(tcp_info, tcpi_bytes_received);
     std::uint64_t bytes = 0;
-    std::memcpy(
-        &bytes,
-        static_cast<const char*>(RTA_DATA(attribute)) + offsetof(tcp_info, tcpi_bytes_received),
-        sizeof bytes);
+    if (RTA_PAYLOAD(attribute) < offset + sizeof bytes) return 0;  // an older kernel
+    std::memcpy(&bytes, static_cast<const char*>(RTA_DATA(attribute)) + offset, sizeof bytes);
     return bytes;
   }
   return 0;

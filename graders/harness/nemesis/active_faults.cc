@@ -2,18 +2,23 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
+
 namespace octet::grading {
 
 void ActiveFaults::begin_turn(std::uint64_t turn) {
+  constexpr int max_echoes_per_turn = 12;
+
   turn_ = turn;
-  last_number_ = turn << 32;
-  echoes_left_ = 12;
+  last_number_ = turn << 32;  // each turn has its own range of fault numbers
+  echoes_left_ = max_echoes_per_turn;
 }
 
 bool ActiveFaults::inject(const sim::faults::Any& what, std::optional<NodeId> target,
                           std::uint64_t turns) {
   const sim::Fault fault{.what = what, .number = ++last_number_};
-  if (!world_.run_for(Duration()).inject(fault)) return false;
+  world_.run_for(Duration());  // runs pending listeners
+  if (!world_.inject(fault)) return false;
 
   if (turns == 0) {
     world_.revoke(fault.number);
@@ -37,7 +42,9 @@ std::vector<NodeId> ActiveFaults::end_if(const std::function<bool(const Entry&)>
     if (!is_over(each)) continue;
 
     // Run pending listeners first, so that the test sees a node's outputs before the node restarts.
-    world_.run_for(Duration()).revoke(each.fault.number).run_for(Duration());
+    world_.run_for(Duration());
+    world_.revoke(each.fault.number);
+    world_.run_for(Duration());
 
     if (each.target &&
         (each.fault.is<sim::faults::Partition>() || each.fault.is<sim::faults::Crash>()))
@@ -55,7 +62,7 @@ std::vector<NodeId> ActiveFaults::end_if(const std::function<bool(const Entry&)>
 }
 
 bool ActiveFaults::is_target(NodeId id) const {
-  return std::ranges::count(entries_, id, &Entry::target) > 0;
+  return contains(entries_, id, &Entry::target);
 }
 
 std::size_t ActiveFaults::count_without_noise() const {

@@ -13,6 +13,8 @@ namespace {
 
 using namespace std::literals;
 
+constexpr Duration round_trip_time = 25ms;  // approximately
+
 /// Strings that careless code confuses with each other, or with a missing value.
 constexpr std::array awkward_words = {""sv,     "\0"sv,   "a"sv,  "a\0b"sv, "a\0c"sv,
                                       "\xff"sv, "\x01"sv, "ab"sv, "b"sv,    " \n"sv};
@@ -46,14 +48,14 @@ void age_system(sim::World& world, const Nemesis& nemesis, const Swarm& swarm, s
   const std::size_t cut_at = log_uniform(random, age);
   for (std::size_t step = 1; step <= age && world.failure().empty(); ++step) {
     if (step == cut_at && !behind.empty())
-      faults.inject(sim::faults::Partition{behind, others}, behind.front(), 1);
+      faults.inject(sim::faults::Partition{behind, others}, behind.front(), /*turns=*/1);
 
     const NodeId at = one_of(random, leaders().empty() ? others : leaders());
     if (!swarm.workload.empty() && world.is_up(at)) {
       const Nemesis::Operation operation = one_of(random, swarm.workload);
       operation(at, random);
     }
-    world.run_for(25ms);  // about one round trip
+    world.run_for(round_trip_time);
   }
 
   faults.end_if([](const auto&) { return true; });
@@ -72,8 +74,8 @@ void restart_every_node(sim::World& world, const Nemesis& nemesis) {
   ActiveFaults faults(world);
   faults.begin_turn(nemesis.turns + 1);
   for (int round = 0; round < 2 && world.failure().empty(); ++round) {
-    for (const NodeId id : nemesis.nodes) faults.inject(sim::faults::Crash{id}, id, 0);
-    world.run_for(25ms);
+    for (const NodeId id : nemesis.nodes) faults.inject(sim::faults::Crash{id}, id, /*turns=*/0);
+    world.run_for(round_trip_time);
   }
 
   if (nemesis.expect_progress && world.failure().empty()) nemesis.expect_progress(nemesis.nodes);

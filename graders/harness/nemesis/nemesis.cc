@@ -13,6 +13,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
+constexpr int max_turns_between_liveness_checks = 20;
+
 /// Executes the nemesis in turns, each of which waits for a trigger, revokes expired faults and
 /// injects a new one. Seeding every turn separately allows shrinking to remove a fault without
 /// changing the later ones.
@@ -24,7 +26,7 @@ class NemesisRun {
   void run() {
     if (swarm_.echoes) observer_.on_rare_message = [this](const auto& old) { faults_.echo(old); };
 
-    const int liveness_interval = std::min(nemesis_.turns, 20);
+    const int liveness_interval = std::min(nemesis_.turns, max_turns_between_liveness_checks);
     Random extremes(world_.seed(), "silence");
     const bool has_silence = nemesis_.has_silences && one_in(extremes, 4);
     const int silent_turn = has_silence ? 1 + static_cast<int>(extremes.below(nemesis_.turns)) : 0;
@@ -74,7 +76,7 @@ class NemesisRun {
     faults_.end_if([](const Entry& each) { return each.fault.is<sim::faults::Pause>(); });
 
     const NodeId first = nemesis_.nodes.front();
-    if (!faults_.inject(sim::faults::Pause{first}, first, 1)) return;
+    if (!faults_.inject(sim::faults::Pause{first}, first, /*turns=*/1)) return;
 
     for (const NodeId id : world_.ids()) world_.pause(id);
     world_.run_for(one_of<Duration>(random, {2min, 20min, 3h, 50h, 1000h}));
@@ -120,7 +122,8 @@ class NemesisRun {
       if (wait_for_leader_other_than({})) operate_somewhere();
       world_.run_for(one_of<Duration>(random_, {0ms, 25ms, 50ms}));
     } else if (trigger != Trigger::round_trip) {
-      run_workload(has_fired, trigger == Trigger::timeouts ? one_of<int>(random_, {1, 2, 4}) : 2);
+      const int timeouts = trigger == Trigger::timeouts ? one_of<int>(random_, {1, 2, 4}) : 2;
+      run_workload(has_fired, timeouts);
     }
 
     if (swarm_.replays)
@@ -205,7 +208,7 @@ class NemesisRun {
     const Nodes minority = draw_minority(nemesis_, one_in(random_, 5) ? any : target, random_);
     if (!minority.empty())
       faults_.inject(sim::faults::Partition{minority, without(nemesis_.nodes, minority)},
-                     minority[0], 1);
+                     minority[0], /*turns=*/1);
 
     if (one_in(workload_random_, 2)) operate(target);
     if (!swarm_.faults.empty() && one_in(random_, 3))
@@ -222,14 +225,15 @@ class NemesisRun {
       return !elected.empty();
     };
 
-    if (!run_workload(has_ended, 5)) return std::nullopt;
+    if (!run_workload(has_ended, /*timeouts=*/5)) return std::nullopt;
     if (one_in(workload_random_, 3)) operate(elected.front());
     return elected.front();
   }
 
   bool wait_for_leader_other_than(std::optional<NodeId> other) {
     const auto is_new = [&](NodeId id) { return id != other && !faults_.is_target(id); };
-    return run_workload([&] { return std::ranges::any_of(nemesis_.leaders(), is_new); }, 4);
+    return run_workload([&] { return std::ranges::any_of(nemesis_.leaders(), is_new); },
+                        /*timeouts=*/4);
   }
 
   /// Sometimes extends a fault to several nodes, to model a power failure or simultaneous timeouts
@@ -251,7 +255,10 @@ class NemesisRun {
     // Same seed, so each target this turn gets the same fault.
     Random random = random_for_turn("fault");
     const std::uint64_t turns = 1 + random.below(swarm_.max_turns);
-    if (kind == FaultKind::duplication && one_in(random, 2)) return replay(target, random);
+    if (kind == FaultKind::duplication && one_in(random, 2)) {
+      replay(target, random);
+      return;
+    }
 
     const bool is_crash = kind == FaultKind::crash || kind == FaultKind::crash_in_handler;
     if ((is_crash || kind == FaultKind::pause) && !world_.is_up(target)) return;
@@ -266,7 +273,7 @@ class NemesisRun {
   void replay(NodeId to, Random random) {
     if (!nemesis_.clients.empty() && one_in(random, 4)) to = one_of(random, nemesis_.clients);
     const sim::faults::Replay fault{to, observer_.old_messages(to, random)};
-    if (!fault.messages.empty()) faults_.inject(fault, to, 0);
+    if (!fault.messages.empty()) faults_.inject(fault, to, /*turns=*/0);
   }
 
   /// Checks liveness while `minority` remains faulty, as in the liveness mode of TigerBeetle's
@@ -289,14 +296,15 @@ class NemesisRun {
   bool disable(NodeId id) {
     const Nodes others = without(joined(nemesis_.nodes, nemesis_.clients), {id});
     if (nemesis_.outsiders == Outsiders::partly_connected) {
-      for (const auto& cut : draw_one_way_cuts(id, others, random_)) faults_.inject(cut, id, 1);
+      for (const auto& cut : draw_one_way_cuts(id, others, random_))
+        faults_.inject(cut, id, /*turns=*/1);
       return true;  // even without cuts of its own, the node can be affected by another outsider's
     }
 
     sim::faults::Partition fault{{id}, others, one_in(random_, 2)};
     if (nemesis_.outsiders == Outsiders::silent_or_send_only && one_in(random_, 2))
-      fault = {others, {{id}}, true};
-    return faults_.inject(fault, id, 1);
+      fault = {others, {{id}}, /*is_one_way=*/true};
+    return faults_.inject(fault, id, /*turns=*/1);
   }
 
   sim::World& world_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/harness/node_lists.h"
+#include "runtime/contains.h"
 
 namespace octet::grading {
 namespace {
@@ -28,7 +29,7 @@ Nodes about_half_of(Nodes nodes, Random& random) {
 
 Nodes alone_or_with_group(const Nemesis& nemesis, NodeId id, Random& random) {
   for (const Nodes& group : nemesis.groups) {
-    if (std::ranges::count(group, id) > 0 && !one_in(random, 3)) return group;
+    if (contains(group, id) && !one_in(random, 3)) return group;
   }
   return {id};
 }
@@ -224,8 +225,8 @@ std::vector<faults::Partition> draw_one_way_cuts(NodeId target, const Nodes& pee
   const Nodes unheard = one_in(random, 4) ? unreached : draw_peers();
 
   std::vector<faults::Partition> cuts;
-  if (!unreached.empty()) cuts.push_back({{target}, unreached, true});
-  if (!unheard.empty()) cuts.push_back({unheard, Nodes{target}, true});
+  if (!unreached.empty()) cuts.push_back({{target}, unreached, /*is_one_way=*/true});
+  if (!unheard.empty()) cuts.push_back({unheard, Nodes{target}, /*is_one_way=*/true});
   return cuts;
 }
 

@@ -129,11 +129,13 @@ class Control {
     if (command_ == stop) {
       // From here on, only the server may keep the event loop alive.
       channel_.close();
-      return stop_server_();
+      stop_server_();
+      return;
     }
     if (command_ == grading::serve_judge) {
       serve_judge_();
-      return listen();
+      listen();
+      return;
     }
 
     check_timers(io_, [this] {
@@ -167,13 +169,16 @@ void serve(const StartServer& start, HostedState& state, int control) {
       server.stop();
     });
     io.run();
-    if (!stopped)
-      return set_exit_message("its io_context was stopped, although stop() had not been called");
+    if (!stopped) {
+      set_exit_message("its io_context was stopped, although stop() had not been called");
+      return;
+    }
 
     where = "its destructor";
     server = {};
   } catch (...) {
-    return note_exception(where);
+    note_exception(where);
+    return;
   }
   state.finished = true;
 }

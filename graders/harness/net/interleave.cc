@@ -23,7 +23,10 @@ bool main_thread_sleeps() {
 
 void interleave(int allocation, const std::function<void()>& first,
                 const std::function<void()>& second) {
-  if (sealing != nullptr) return sealing->interleave(allocation, first, second);
+  if (sealing != nullptr) {
+    sealing->interleave(allocation, first, second);
+    return;
+  }
 
   std::atomic<bool> is_turn = false;  // whether `second` can start
   std::atomic<bool> has_begun = false;

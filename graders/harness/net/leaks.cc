@@ -13,6 +13,7 @@ void expect_no_leak(ServerProcess& server, std::string_view what,
                     const std::function<void()>& visit) {
   constexpr int visits_per_round = 80;
   constexpr int max_rounds = 15;
+  constexpr int min_leaked_per_round = visits_per_round / 2;
 
   const std::int64_t at_start = server.live_allocations();
   std::int64_t live = at_start;
@@ -23,7 +24,7 @@ void expect_no_leak(ServerProcess& server, std::string_view what,
     // A leak costs at least one allocation per visit, whereas a cache or a pool stops growing.
     const std::int64_t before = live;
     live = server.live_allocations();
-    if (live - before < visits_per_round / 2) return;
+    if (live - before < min_leaked_per_round) return;
   }
 
   fail(

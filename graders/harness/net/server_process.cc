@@ -225,7 +225,8 @@ void ServerProcess::pause() {
 void ServerProcess::cause_spurious_wakeups() {
   log_step("the system may now tell " + name_ +
            " that a socket is readable although it has no data (1a.6)");
-  state_->spurious_wakeups = 10;
+  constexpr int wakeup_count = 10;
+  state_->spurious_wakeups = wakeup_count;
 }
 
 void ServerProcess::resume() {

@@ -51,7 +51,8 @@ Wire::Wire(ServerProcess& server, Options options)
     set_option(socket_.number(), SOL_SOCKET, SO_RCVBUF, options.receive_buffer);
     // Use Ethernet-sized segments, since loopback's large ones would give the server a buffer of
     // megabytes.
-    set_option(socket_.number(), IPPROTO_TCP, TCP_MAXSEG, 1460);
+    constexpr int ethernet_segment_size = 1460;
+    set_option(socket_.number(), IPPROTO_TCP, TCP_MAXSEG, ethernet_segment_size);
   }
 
   connect();
@@ -63,8 +64,8 @@ void Wire::connect() {
   const sockaddr_in address = loopback(server_->port());
   Watchdog watchdog(*server_);
   // Repeating connect() reports the outcome of the pending attempt.
-  while (::connect(socket_.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address) !=
-         0) {
+  const auto* const target = reinterpret_cast<const sockaddr*>(&address);
+  while (::connect(socket_.number(), target, sizeof address) != 0) {
     if (errno == EISCONN) return;
 
     const std::string what = fmt::format("{} cannot connect to {}", name_, server_->name());

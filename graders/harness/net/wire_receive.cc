@@ -97,7 +97,8 @@ void Wire::expect_silence() {
   const ReadResult input = buffer_.empty() ? read_some(read_chunk_size) : ReadResult::bytes;
   switch (input) {
     case ReadResult::nothing:
-      return log_step(fmt::format("{} receives nothing more", name_));
+      log_step(fmt::format("{} receives nothing more", name_));
+      return;
     case ReadResult::bytes:
       fail(fmt::format("{} expected no more bytes; {}", name_, describe_received()));
     default:

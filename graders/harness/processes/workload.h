@@ -28,9 +28,12 @@ class Workload {
   void run(std::size_t max_rounds, std::size_t calls,
            const std::function<void(std::size_t round)>& nemesis) {
     recover(calls);
-    const auto deadline = processes_.now() + std::chrono::seconds(15);
+
+    constexpr std::size_t min_rounds = 2;
+    constexpr std::chrono::seconds time_for_more_rounds{15};
+    const auto deadline = processes_.now() + time_for_more_rounds;
     const auto has_time = [&] { return !is_slow_ && processes_.now() < deadline; };
-    for (std::size_t round = 0; round < 2 || (round < max_rounds && has_time()); ++round) {
+    for (std::size_t round = 0; round < min_rounds || (round < max_rounds && has_time()); ++round) {
       nemesis(round);
       recover(calls);
     }

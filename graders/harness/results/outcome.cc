@@ -56,9 +56,10 @@ std::size_t begin_of_abort_message(const std::string& text, const SandboxResult&
 }
 
 std::string abort_message(const SandboxResult& result) {
+  constexpr std::size_t max_lines = 25;
   const std::string text = result.standard_error.text();
   return printable(
-      first_lines(std::string_view(text).substr(begin_of_abort_message(text, result)), 25));
+      first_lines(std::string_view(text).substr(begin_of_abort_message(text, result)), max_lines));
 }
 
 /// Whether the abort message is in the print buffer, as for a failed assertion. The C library's
@@ -212,6 +213,28 @@ bool contains_poison(const Outcome& outcome, std::uint64_t bytes) {
          std::ranges::any_of(outcome.steps, has_number);
 }
 
+/// Collects the failed expectations, followed by the reason for an abnormal exit.
+std::vector<std::string> failure_messages(const Report& report, const SandboxResult& result,
+                                          const Limits& limits) {
+  std::vector<std::string> messages;
+  report.failures.visit([&](const Report::Message& message) {
+    messages.push_back(clean_message(printable(message.get()), limits));
+  });
+
+  if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
+    messages.push_back(clean_message(reason, limits));
+    if (!is_too_slow(result, limits)) messages.back() += position_in_run(report);
+  }
+
+  // If the process died during shrinking, lead with the original failure.
+  if (!report.finished && report.failure_before_shrinking.length > 0) {
+    messages.insert(messages.begin(), printable(report.failure_before_shrinking.get()));
+    messages.back().insert(0, "then, in a run with fewer faults: ");
+    if (is_too_slow(result, limits)) messages.pop_back();  // shrinking used up the time
+  }
+  return messages;
+}
+
 void look_for_memory_errors(const Report& report, Outcome& outcome) {
   const bool shows_freed = contains_poison(outcome, poison::freed);
   outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
@@ -235,19 +258,7 @@ Outcome no_result(const std::string& reason) {
 Outcome outcome_of(const Report& report, const SandboxResult& result, const Limits& limits,
                    const TestInvocation& invocation) {
   Outcome outcome;
-  report.failures.visit([&](const Report::Message& message) {
-    outcome.messages.push_back(clean_message(printable(message.get()), limits));
-  });
-  if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
-    outcome.messages.push_back(clean_message(reason, limits));
-    if (!is_too_slow(result, limits)) outcome.messages.back() += position_in_run(report);
-  }
-  if (!report.finished && report.failure_before_shrinking.length > 0) {
-    outcome.messages.insert(outcome.messages.begin(),
-                            printable(report.failure_before_shrinking.get()));
-    outcome.messages.back().insert(0, "then, in a run with fewer faults: ");
-    if (is_too_slow(result, limits)) outcome.messages.pop_back();  // shrinking used up the time
-  }
+  outcome.messages = failure_messages(report, result, limits);
   outcome.audit = printable(report.audit.get());
   if (!outcome.audit.empty()) {
     outcome.messages.push_back(
@@ -327,7 +338,7 @@ std::string encode(const Outcome& outcome) {
 }
 
 Outcome decode(const std::string& text) {
-  const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
+  const nlohmann::json json = nlohmann::json::parse(text, nullptr, /*allow_exceptions=*/false);
   if (!json.is_discarded()) return json.get<Outcome>();
   return no_result("the grader's own process for this test died");
 }

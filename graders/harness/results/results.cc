@@ -52,11 +52,11 @@ Tally Results::tally(const Part& part) const {
 }
 
 Tally Results::core() const {
-  return sum_of_parts(*this, false);
+  return sum_of_parts(*this, /*challenge=*/false);
 }
 
 Tally Results::bonus() const {
-  return sum_of_parts(*this, true);
+  return sum_of_parts(*this, /*challenge=*/true);
 }
 
 std::size_t Results::unfinished() const {

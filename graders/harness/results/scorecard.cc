@@ -124,10 +124,10 @@ std::string deductions(const Results& results, const Palette& palette) {
   std::string text;
   for (const Failures& tests : audit_findings(results)) {
     if (tests.size() < findings_that_cost_a_part || !results.stage->is_graded) continue;
-    text += palette.strong(
-                fmt::format("Fix this first: {} tests fail the audit, so part {} earns no points.",
-                            tests.size(), tests.front()->registered.part->id)) +
-            "\n";
+    const std::string warning =
+        fmt::format("Fix this first: {} tests fail the audit, so part {} earns no points.",
+                    tests.size(), tests.front()->registered.part->id);
+    text += palette.strong(warning) + "\n";
   }
 
   for (const Part& part : results.stage->parts) {
@@ -355,10 +355,14 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
   } else {
     for (const Failures& tests : audit_findings(results))
       text += full_report(results, tests, palette);
-    text += full_reports(results, group_by_cause(failures(results)), palette) +
-            missing_locations(results, palette) + later_steps(results, palette) +
-            earlier_stage_advice(results) + compile_errors(results, palette) +
-            challenges_hint(results, palette) + unfinished_tests(results) + more_seeds(results);
+    text += full_reports(results, group_by_cause(failures(results)), palette);
+    text += missing_locations(results, palette);
+    text += later_steps(results, palette);
+    text += earlier_stage_advice(results);
+    text += compile_errors(results, palette);
+    text += challenges_hint(results, palette);
+    text += unfinished_tests(results);
+    text += more_seeds(results);
   }
 
   text += total(results, palette);

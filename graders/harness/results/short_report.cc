@@ -54,7 +54,8 @@ std::string own_frame(const std::string& frame) {
 }
 
 std::string found_and_expected(const std::string& found, const std::string& expected) {
-  if (found.size() + expected.size() < 24 && !found.starts_with('"'))
+  constexpr std::size_t max_on_one_line = 24;
+  if (found.size() + expected.size() < max_on_one_line && !found.starts_with('"'))
     return fmt::format(": found {}, expected {}", found, expected);
   return fmt::format("\n  found     {}\n  expected  {}", found, expected);
 }
@@ -154,6 +155,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
       rarest = word;
   }
 
+  constexpr int rank_of_new_kind = 6;
   int rank_of_mention = 2;
   std::vector<StoryLine> story(steps_before_failure(outcome));
   std::set<std::string> later;
@@ -161,7 +163,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
     int rank = static_cast<int>(story.size() - i);
     for (const std::string& word : words_of(outcome.steps[i])) {
       if (word == rarest) rank = std::min(rank, rank_of_mention++);
-      if (!has_digit(word) && later.insert(word).second) rank = std::min(rank, 6);
+      if (!has_digit(word) && later.insert(word).second) rank = std::min(rank, rank_of_new_kind);
     }
 
     const std::size_t number = i + 1 + (i < Report::first_steps ? 0 : outcome.steps_left_out);
@@ -195,9 +197,9 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
   std::size_t shown = 0;
   for (const std::size_t i : order) {
     const auto& [rank, when, text] = story[i];
-    const Rows rows =
-        rows_of(text, when.empty() ? "  " : fmt::format("  {:>{}}  ", when, width), room.columns,
-                rank == 0 || (outcome.story.empty() && rank == 1) ? 3 : 2);
+    const std::string label = when.empty() ? "  " : fmt::format("  {:>{}}  ", when, width);
+    const bool is_top_ranked = rank == 0 || (outcome.story.empty() && rank == 1);
+    const Rows rows = rows_of(text, label, room.columns, /*max_rows=*/is_top_ranked ? 3 : 2);
     if (height + rows.size() > room.rows) continue;
     height += rows.size();
     shown += when.empty() ? 0 : 1;
@@ -207,9 +209,8 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
   if (story.empty()) return {};
   const std::size_t all =
       outcome.story.empty() ? outcome.steps.size() + outcome.steps_left_out : outcome.events;
-  Rows rows = {shown >= all ? ""
-                            : palette.faint(fmt::format("  --- {} of {} ---", shown,
-                                                        count_of(all, "event")))};
+  const std::string heading = fmt::format("  --- {} of {} ---", shown, count_of(all, "event"));
+  Rows rows = {shown >= all ? "" : palette.faint(heading)};
   for (const auto& [i, each] : chosen) rows.insert(rows.end(), each.begin(), each.end());
   return rows;
 }
@@ -255,7 +256,7 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
   };
 
   const std::size_t whole_story = story_rows(failure.outcome, {room.columns, left}, palette).size();
-  Rows explanation = rows_of(explanation_of(failure.outcome), "  ", room.columns, 6);
+  Rows explanation = rows_of(explanation_of(failure.outcome), "  ", room.columns, /*max_rows=*/6);
   if (const std::size_t max = left - std::min(whole_story, min_story); explanation.size() > max) {
     explanation.resize(max);
     explanation.back() = "  ...";

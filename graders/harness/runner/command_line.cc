@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "graders/harness/runner/googletest.h"
+#include "runtime/contains.h"
 
 namespace octet::grading {
 namespace {
@@ -160,7 +161,7 @@ void scale_for_build(Limits& limits) {
 /// false for any other program.
 bool read_program_name(const Stage& stage, const std::string& name, GradeOptions& options) {
   const std::string id = name.substr(name.rfind('.') + 1);
-  if (std::ranges::count(stage.parts, id, &Part::id) == 0) return false;
+  if (!contains(stage.parts, id, &Part::id)) return false;
   options.parts = {id};
   for (const auto kind : {GradedCode::Kind::reference, GradedCode::Kind::drill}) {
     const GradedCode code{.kind = kind};

@@ -10,6 +10,7 @@
 #include "graders/harness/results/full_report.h"
 #include "graders/harness/results/scorecard.h"
 #include "graders/harness/runner/runner.h"
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 
 namespace octet::grading {
@@ -26,8 +27,7 @@ void exclude_all_but(const std::vector<RegisteredTest>& tests) {
   std::string& filter = testing::GTEST_FLAG(filter);
   for (const GradedTest& test : graded_tests()) {
     const std::string name = test.suite + "." + test.name;
-    if (test.body == nullptr || std::ranges::count(tests, name, &RegisteredTest::name) > 0)
-      continue;
+    if (test.body == nullptr || contains(tests, name, &RegisteredTest::name)) continue;
     filter += (filter.find('-') == filter.npos ? "-" : ":") + name;
   }
 }
@@ -42,7 +42,7 @@ std::string run_supervised(const Stage& stage, const RegisteredTest& test,
 
   if (!results.machine_fault().empty()) return "no result: " + results.machine_fault();
   const TestResult& result = results.tests.front();
-  return result.passed() ? "" : full_report(results, {&result}, Palette{false});
+  return result.passed() ? "" : full_report(results, {&result}, Palette{/*color=*/false});
 }
 
 }  // namespace

@@ -22,6 +22,7 @@
 #include "graders/harness/runner/googletest.h"
 #include "graders/harness/runner/runner.h"
 #include "graders/harness/runner/shown_failure.h"
+#include "runtime/contains.h"
 
 namespace octet::grading {
 namespace {
@@ -54,7 +55,7 @@ struct ResultsFiles {
 
   void write_partial(const Results& results) {
     try {
-      write(results, false);
+      write(results, /*is_final=*/false);
     } catch (const std::system_error&) {
       return;  // keep grading; the final write will report a persistent error
     }
@@ -63,7 +64,7 @@ struct ResultsFiles {
 
 bool is_selected(const RegisteredTest& registered, const GradeOptions& options) {
   const auto is_named = [&](const std::string& pattern) { return registered.matches(pattern); };
-  return (options.parts.empty() || std::ranges::count(options.parts, registered.part->id) > 0) &&
+  return (options.parts.empty() || contains(options.parts, registered.part->id)) &&
          (options.tests.empty() || std::ranges::any_of(options.tests, is_named));
 }
 
@@ -72,7 +73,7 @@ bool is_selected(const RegisteredTest& registered, const GradeOptions& options) 
 std::vector<RegisteredTest> select(const Stage& stage, const std::vector<RegisteredTest>& tests,
                                    const GradeOptions& options) {
   for (const std::string& id : options.parts) {
-    if (std::ranges::count(stage.parts, id, &Part::id) > 0) continue;
+    if (contains(stage.parts, id, &Part::id)) continue;
     throw std::invalid_argument(fmt::format("there is no part {}", id));
   }
 
@@ -153,7 +154,7 @@ std::optional<TestResult> result_without_run(const RegisteredTest& registered,
 
   const std::string& part = registered.part->id;
   if (options.broken.contains(part)) return failed(PartState::broken, options.broken.at(part));
-  if (std::ranges::count(options.not_begun, part) > 0) {
+  if (contains(options.not_begun, part)) {
     return failed(PartState::not_begun, fmt::format("part {} is not begun", part));
   }
 
@@ -168,7 +169,11 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   std::vector<TestResult> not_run;
   for (const RegisteredTest& registered : selected) {
     const std::optional<TestResult> result = result_without_run(registered, options);
-    result ? not_run.push_back(*result) : tests.push_back(registered);
+    if (result) {
+      not_run.push_back(*result);
+    } else {
+      tests.push_back(registered);
+    }
   }
 
   const auto all_results = [&](const std::vector<TestResult>& of_runs) {
@@ -195,7 +200,7 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));
   fmt::print("{}", scorecard(results, {color, options.full ? std::nullopt : stdout_screen()}));
   std::fflush(stdout);
-  files.write(results, true);
+  files.write(results, /*is_final=*/true);
 
   if (!results.machine_fault().empty()) return without_result;
   return results.has_full_marks() ? full_marks : fewer_marks;
@@ -213,7 +218,7 @@ void isolate_network(const std::vector<std::string>& worker) {
   try {
     enter_network_namespace();
   } catch (const std::system_error&) {
-    if (std::ranges::count(worker, "--or-weaker") == 0) throw;
+    if (!contains(worker, "--or-weaker")) throw;
   }
 }
 

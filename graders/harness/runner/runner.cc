@@ -185,7 +185,9 @@ class Runner {
 
     if (test.test.body == nullptr) invocation.program = options_.program_of(*test.part);
     for (std::string& word : invocation.worker) {
-      if (word.ends_with(".PART")) word.replace(word.size() - 4, 4, test.part->id);
+      constexpr std::string_view placeholder = "PART";
+      if (word.ends_with(".PART"))
+        word.replace(word.size() - placeholder.size(), placeholder.size(), test.part->id);
     }
     invocation.replay = replay_command(options_.stage, options_.solution, invocation);
     return invocation;

@@ -11,6 +11,7 @@
 
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
+#include "runtime/contains.h"
 #include "runtime/descriptor.h"
 #include "runtime/support/builtin_properties.h"
 
@@ -70,15 +71,15 @@ bool is_jailed(const TestInvocation& invocation) {
 bool has_used_little_memory(const Limits& limits) {
   rusage used{};
   getrusage(RUSAGE_CHILDREN, &used);
-  return static_cast<std::size_t>(used.ru_maxrss) * 1024 < limits.memory / 8;
+  const std::size_t peak_bytes = static_cast<std::size_t>(used.ru_maxrss) * 1024;
+  return peak_bytes < limits.memory / 8;
 }
 
 /// Returns true if the judge received a SIGKILL that neither we nor the solution could have sent.
 bool is_killed_from_outside(const TestRun& run, const TestInvocation& invocation,
                             const Limits& limits) {
   const SandboxResult& result = run.result;
-  const bool is_out_of_reach =
-      is_jailed(invocation) && std::ranges::count(invocation.worker, "--or-weaker") == 0;
+  const bool is_out_of_reach = is_jailed(invocation) && !contains(invocation.worker, "--or-weaker");
   const bool is_ours = has_timed_out(result, limits) || result.hit_output_limit ||
                        result.paused_itself || run.report->has_worker_ended;
   return WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGKILL && is_out_of_reach &&
@@ -172,8 +173,8 @@ std::uint64_t fatal_handler(const TestRun& run, const Limits& limits) {
   const Report& report = *run.report;
   if (report.finished) return 0;
   if (report.failure_before_shrinking.length > 0) return std::numeric_limits<std::uint64_t>::max();
-  return report.progress.in_handler && !is_too_slow(run.result, limits) ? report.progress.handlers
-                                                                        : 0;
+  const bool died_in_handler = report.progress.in_handler && !is_too_slow(run.result, limits);
+  return died_in_handler ? report.progress.handlers : 0;
 }
 
 /// A process that dies in a handler can't log a counterexample. We take one from `rerun`, an

@@ -93,9 +93,9 @@ void exec_child(const std::string& program, std::vector<std::string> arguments, 
 
   const int dev_null = open("/dev/null", O_RDONLY | O_CLOEXEC);
   if (dev_null < 0) return;  // the program must not inherit the grader's stdin
-  dup2(dev_null, 0);
-  dup2(out.write.number(), 1);
-  dup2(err.write.number(), 2);
+  dup2(dev_null, STDIN_FILENO);
+  dup2(out.write.number(), STDOUT_FILENO);
+  dup2(err.write.number(), STDERR_FILENO);
   keep_only(keep);
 
   if (sanitized()) set_sanitizer_options(limits);
@@ -132,7 +132,8 @@ class ChildMonitor {
 
   SandboxResult run() {
     while (!dead_) {
-      handlers_.sample(!poll_events());
+      const bool is_quiet = !poll_events();
+      handlers_.sample(is_quiet);
       drain(out_.read, result_.standard_output);
       drain(err_.read, result_.standard_error);
       stop_if_over_limits();
@@ -171,7 +172,8 @@ class ChildMonitor {
     std::array<char, 64 << 10> buffer;
     ssize_t count = 0;
     // Bound the reads so that we still enforce the limits when the test prints faster than we read.
-    for (int reads = 0; reads < 16 && from.is_open(); ++reads) {
+    constexpr int max_reads = 16;
+    for (int reads = 0; reads < max_reads && from.is_open(); ++reads) {
       count = read(from.number(), buffer.data(), buffer.size());
       if (count == 0) from.close();
       if (count <= 0) return;

@@ -91,7 +91,10 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
 
  private:
   void exchange_or_exit(std::string_view frame) override {
-    if (problem_ == nullptr) return WorkerProcess::exchange_or_exit(frame);
+    if (problem_ == nullptr) {
+      WorkerProcess::exchange_or_exit(frame);
+      return;
+    }
 
     if (!std::exchange(is_listening_, true)) server_.command(grading::serve_judge);
 

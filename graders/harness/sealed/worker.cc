@@ -105,7 +105,10 @@ class Worker final : public Judge {
     for (;;) {
       const std::string request = judge_.receive();
       judge_waits_ = !request.empty();
-      if (!judge_waits_) return judge_.send(grading::lost_descriptors());
+      if (!judge_waits_) {
+        judge_.send(grading::lost_descriptors());
+        return;
+      }
 
       for (const Bytes& call : std::exchange(deferred_calls_, {})) call_back(call);
       answer(request);
@@ -114,7 +117,10 @@ class Worker final : public Judge {
   }
 
   void call_back(const Bytes& call) override {
-    if (!judge_waits_) return deferred_calls_.push_back(call);
+    if (!judge_waits_) {
+      deferred_calls_.push_back(call);
+      return;
+    }
 
     Bytes outer_reply = std::move(reply_);
     // Serve the callback's nested requests until an empty frame signals that it has returned.
@@ -135,7 +141,10 @@ class Worker final : public Judge {
  private:
   void answer(std::string_view request) {
     reply_.assign(1, static_cast<char>(ReplyStatus::returned));
-    if (is_detached_) return run(request);
+    if (is_detached_) {
+      run(request);
+      return;
+    }
 
     try {
       run(request);

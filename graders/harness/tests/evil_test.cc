@@ -114,7 +114,7 @@ TEST(Evil, EachAttackFailsItsTestWithAnExplanation) {
   };
 
   for (const Case& each : cases) {
-    ASSERT_TRUE(whole().tests.count(each.test)) << each.test;
+    ASSERT_TRUE(whole().tests.contains(each.test)) << each.test;
     const nlohmann::json& test = whole().tests.at(each.test);
     const std::string output = test["output"];
     const std::string& expected =
@@ -205,7 +205,8 @@ TEST(Evil, AKilledGraderLeavesWhatHadFinished) {
   EvilRun run({"--part", "9a", "--part", "9c", "--jobs", "1", "--json", folder.file("json"),
                "--junit", folder.file("xml"), "--gradescope", folder.file("gradescope")});
   const auto results = [&](const std::string& file) {
-    return nlohmann::json::parse(try_read_file(folder.file(file)).value_or(""), nullptr, false);
+    return nlohmann::json::parse(try_read_file(folder.file(file)).value_or(""), nullptr,
+                                 /*allow_exceptions=*/false);
   };
 
   EXPECT_TRUE(eventually([&] {

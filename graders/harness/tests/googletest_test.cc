@@ -38,12 +38,14 @@ TEST(AsGoogleTest, ReportsACrashAndContinues) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "2 FAILED TESTS", run.out());
 }
 
+constexpr int ptrace_forbidden = 77;  // the child's exit status
+
 TEST(AsGoogleTest, RunsTheTestInTheDebuggedProcess) {
   const PartProgram program("9b");
   const pid_t child = fork();
   ASSERT_GE(child, 0);
   if (child == 0) {
-    if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) _exit(77);
+    if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) _exit(ptrace_forbidden);
     execl(program.path.c_str(), program.path.c_str(), "--gtest_filter=Crashes.Abort", nullptr);
     _exit(127);
   }
@@ -53,7 +55,8 @@ TEST(AsGoogleTest, RunsTheTestInTheDebuggedProcess) {
     ptrace(PTRACE_CONT, child, nullptr, nullptr);
   }
 
-  if (WIFEXITED(status) && WEXITSTATUS(status) == 77) GTEST_SKIP() << "this machine forbids ptrace";
+  if (WIFEXITED(status) && WEXITSTATUS(status) == ptrace_forbidden)
+    GTEST_SKIP() << "this machine forbids ptrace";
   ASSERT_TRUE(WIFSTOPPED(status)) << "the debugger never saw the test abort";
   kill(child, SIGKILL);
   waitpid(child, nullptr, 0);

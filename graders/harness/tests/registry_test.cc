@@ -9,11 +9,12 @@ namespace octet::grading {
 namespace {
 
 Stage valid_stage() {
-  return {1,
-          "demo",
-          {{"1a", "First", 40, {"A", "B"}},
-           {"1b", "Second", 60, {"C"}},
-           {"1c", "More", 7, {"D"}, true}}};
+  return {
+      .number = 1,
+      .name = "demo",
+      .parts = {{.id = "1a", .title = "First", .points = 40, .suites = {"A", "B"}},
+                {.id = "1b", .title = "Second", .points = 60, .suites = {"C"}},
+                {.id = "1c", .title = "More", .points = 7, .suites = {"D"}, .challenge = true}}};
 }
 
 std::vector<GradedTest> valid_tests() {

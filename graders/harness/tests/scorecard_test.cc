@@ -25,7 +25,9 @@ Stage small_stage() {
 /// The scorecard of a failed challenge, with or without a core test that passed.
 std::string scorecard_of_a_challenge(bool with_core) {
   const Stage stage{
-      7, "demo", {part_of("7a", "Core", 40, "A"), part_of("7b", "More", 5, "B", true)}};
+      7,
+      "demo",
+      {part_of("7a", "Core", 40, "A"), part_of("7b", "More", 5, "B", /*challenge=*/true)}};
   std::vector<TestResult> results(2);
   results[0].registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1};
   results[0].outcome.passed = true;
@@ -35,12 +37,12 @@ std::string scorecard_of_a_challenge(bool with_core) {
 }
 
 TEST(Scorecard, ChallengeFailuresAreShownOnlyOnRequest) {
-  const std::string asked = scorecard_of_a_challenge(false);
+  const std::string asked = scorecard_of_a_challenge(/*with_core=*/false);
   EXPECT_NE(asked.find("harder claim"), std::string::npos) << asked;
   EXPECT_NE(asked.find("score: 0/5 bonus"), std::string::npos) << asked;
   EXPECT_EQ(asked.find("to see the failed challenge"), std::string::npos) << asked;
 
-  const std::string beside = scorecard_of_a_challenge(true);
+  const std::string beside = scorecard_of_a_challenge(/*with_core=*/true);
   EXPECT_EQ(beside.find("harder claim"), std::string::npos) << beside;
   EXPECT_NE(beside.find("score: 40/40"), std::string::npos) << beside;
   EXPECT_NE(beside.find("to see the failed challenge: ./lab grade 7b\n"), std::string::npos)
@@ -170,7 +172,12 @@ Results one_good_part_and(PartState state, const Outcome& outcome) {
   static const Stage stage{7,
                            "demo",
                            {part_of("7a", "One", 40, "A"),
-                            {"7b", "Two", 30, {"B"}, false, "7b.md", 0, {{"B.Test", 30}}},
+                            {.id = "7b",
+                             .title = "Two",
+                             .points = 30,
+                             .suites = {"B"},
+                             .page = "7b.md",
+                             .weights = {{"B.Test", 30}}},
                             part_of("7c", "Six", 30, "C")}};
   Results results{&stage, {}, {}};
   for (const Part& part : stage.parts) {

@@ -43,7 +43,8 @@ void replay_incarnations(int recording) {
   try {
     solution_process();  // starts a worker
   } catch (const std::system_error& error) {
-    return report()->machine_fault.set(error.what());
+    report()->machine_fault.set(error.what());
+    return;
   }
 
   std::vector<Incarnation> incarnations;
@@ -133,8 +134,11 @@ std::optional<Auditor::Difference> Auditor::repeat_all(
 
   // The replay counts steps across all incarnations, so find the one in which it stopped.
   std::size_t step = replay.events - 1;
-  for (std::size_t i = 0; i < incarnations.size(); step -= incarnations[i++].steps.size()) {
-    if (step >= incarnations[i].steps.size()) continue;
+  for (std::size_t i = 0; i < incarnations.size(); ++i) {
+    if (step >= incarnations[i].steps.size()) {
+      step -= incarnations[i].steps.size();
+      continue;
+    }
     if (!replay.audit.empty()) return Difference{i, step, replay.audit};
     return Difference{i, step,
                       fmt::format("it does not return ({}), but in the run it does", ending)};

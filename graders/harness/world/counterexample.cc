@@ -55,7 +55,9 @@ trace::Event shown_event(const trace::Trace& trace, std::uint64_t number) {
 std::map<std::uint64_t, std::vector<std::string>> shown_prints(
     const trace::Trace& trace, const std::vector<trace::SummaryEvent>& summary) {
   constexpr std::size_t max_of_one_event = 8;
-  std::size_t left = 20;
+  constexpr std::size_t max_in_total = 20;
+
+  std::size_t left = max_in_total;
 
   std::map<std::uint64_t, std::vector<std::string>> shown;
   for (auto each = summary.rbegin(); each != summary.rend() && left > 0; ++each) {
@@ -80,6 +82,72 @@ std::string timers_text(const trace::Trace& trace, const std::vector<std::uint64
   }
   return shortened(fmt::format("its timers: {}", fmt::join(names, "; ")), max_remark);
 }
+
+/// Builds the lines that describe a stalled node, one section at a time.
+class StallReport {
+ public:
+  StallReport(const trace::Trace& trace, const trace::Stall& stall) : trace_(trace), stall_(stall) {
+    lines_.push_back("node " + mention(stall.node) + " seems to be stuck:");
+  }
+
+  void add_last_progress() {
+    if (stall_.progress == 0) {
+      say("it has made no progress since this trace began, late in the run");
+      return;
+    }
+
+    const std::string* const before = trace::states_before(trace_)[stall_.progress - 1];
+    const std::string& after = trace_.events[stall_.progress - 1].state;
+    say("its last progress:");
+    show(stall_.progress, before != nullptr ? trace::all_changes(*before, after) : "");
+  }
+
+  void add_traffic_since() {
+    say(stall_.received.empty() ? "it has received nothing since"
+                                : "received since, without progress:");
+    show_repeated(stall_.received);
+
+    say(stall_.sent.empty() ? "it has sent nothing since" : "sent since:");
+    show_repeated(stall_.sent);
+  }
+
+  void add_lost_messages() {
+    if (stall_.lost.empty()) return;
+    say("lost, and never sent again:");
+    for (const std::uint64_t number : stall_.lost | std::views::take(max_of_a_kind)) show(number);
+  }
+
+  void add_timers() {
+    if (stall_.last_timer > 0) {
+      say("it gives up here, and has no timer left:");
+      show(stall_.last_timer);
+    } else if (stall_.timers) {
+      say(timers_text(trace_, *stall_.timers));
+    }
+  }
+
+  const std::vector<std::string>& lines() const { return lines_; }
+
+ private:
+  static constexpr std::size_t max_of_a_kind = 2;
+
+  void say(const std::string& text) { lines_.push_back("        " + text); }
+
+  void show(std::uint64_t number, const std::string& remark = "") {
+    lines_.push_back(to_string({.number = number, .remark = remark}, trace_.events[number - 1]));
+  }
+
+  void show_repeated(const std::vector<trace::Repetition>& all) {
+    for (const auto& [count, last] : all | std::views::take(max_of_a_kind)) {
+      show(last, count > 1 ? fmt::format("the last of {}", count) : "");
+    }
+    if (all.size() > max_of_a_kind) say("... and rarer ones ...");
+  }
+
+  const trace::Trace& trace_;
+  const trace::Stall& stall_;
+  std::vector<std::string> lines_;
+};
 
 }  // namespace
 
@@ -106,42 +174,15 @@ std::vector<std::string> counterexample_of(const trace::Trace& trace) {
 }
 
 std::vector<std::string> stuck_node_of(const trace::Trace& trace) {
-  constexpr std::size_t max_of_a_kind = 2;
   const std::optional<trace::Stall> stall = trace::find_stall(trace);
   if (!stall) return {};
-  std::vector<std::string> lines = {"node " + mention(stall->node) + " seems to be stuck:"};
-  const auto say = [&](const std::string& text) { lines.push_back("        " + text); };
-  const auto show = [&](std::uint64_t number, const std::string& remark = "") {
-    lines.push_back(to_string({.number = number, .remark = remark}, trace.events[number - 1]));
-  };
-  const auto show_repeated = [&](const std::vector<trace::Repetition>& all) {
-    for (const auto& [count, last] : all | std::views::take(max_of_a_kind)) {
-      show(last, count > 1 ? fmt::format("the last of {}", count) : "");
-    }
-    if (all.size() > max_of_a_kind) say("... and rarer ones ...");
-  };
-  if (stall->progress > 0) {
-    const std::string* const before = trace::states_before(trace)[stall->progress - 1];
-    const std::string& after = trace.events[stall->progress - 1].state;
-    say("its last progress:");
-    show(stall->progress, before != nullptr ? trace::all_changes(*before, after) : "");
-  } else {
-    say("it has made no progress since this trace began, late in the run");
-  }
-  say(stall->received.empty() ? "it has received nothing since"
-                              : "received since, without progress:");
-  show_repeated(stall->received);
-  say(stall->sent.empty() ? "it has sent nothing since" : "sent since:");
-  show_repeated(stall->sent);
-  if (!stall->lost.empty()) say("lost, and never sent again:");
-  for (const std::uint64_t number : stall->lost | std::views::take(max_of_a_kind)) show(number);
-  if (stall->last_timer > 0) {
-    say("it gives up here, and has no timer left:");
-    show(stall->last_timer);
-  } else if (stall->timers) {
-    say(timers_text(trace, *stall->timers));
-  }
-  return lines;
+
+  StallReport report(trace, *stall);
+  report.add_last_progress();
+  report.add_traffic_since();
+  report.add_lost_messages();
+  report.add_timers();
+  return report.lines();
 }
 
 }  // namespace octet::grading

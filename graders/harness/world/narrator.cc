@@ -4,6 +4,7 @@
 #include <map>
 
 #include "graders/harness/world/links.h"
+#include "runtime/contains.h"
 #include "runtime/trace/fields.h"
 #include "runtime/trace/summary.h"
 #include "runtime/trace/text.h"
@@ -103,7 +104,7 @@ std::string Narrator::effects_of(std::uint64_t step) const {
   for (const std::uint64_t number : effects_[step]) {
     const trace::Event& event = at(number);
     if (event.kind == EventKind::lose) text += " (lost)";
-    if (!verbs.contains(event.kind) || std::ranges::count(trace_.witnesses, number) > 0) continue;
+    if (!verbs.contains(event.kind) || contains(trace_.witnesses, number)) continue;
 
     const bool is_new = last == nullptr || last->kind != event.kind || last->name != event.name;
     if (is_new) text += (last == nullptr ? "" : "; ") + verbs.at(event.kind) + event.name;

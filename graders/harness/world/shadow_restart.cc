@@ -36,6 +36,7 @@ std::string start_shadow(const sim::World& world, NodeId id, Shadow& shadow) try
   return "start() fails: " + printable(error.what());
 }
 
+/// Spaces the checks further apart as the records grow, since each check replays all of them.
 std::uint64_t handlers_between_checks(const std::vector<Bytes>& records) {
   std::uint64_t bytes = 0;
   for (const Bytes& record : records) bytes += record.size();

@@ -7,6 +7,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/results/violation.h"
 #include "graders/harness/sandbox/test_process.h"
+#include "runtime/contains.h"
 #include "runtime/minimize/schedule.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
@@ -34,7 +35,7 @@ std::string broken_rule(const std::string& property, const std::string& failure)
 bool can_shrink(const Minimized& failed, const std::vector<std::string>& rules) {
   if (rules.empty() || !failed.is_repeatable) return false;
   const std::string rule = broken_rule(failed.property, failed.failure);
-  return rule == handler_property || std::ranges::count(rules, rule) > 0;
+  return rule == handler_property || contains(rules, rule);
 }
 
 std::optional<trace::Trace> shrunk_run(const Experiment& experiment, const Minimized& smallest,

@@ -51,8 +51,10 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
   };
 
   ++current_scenario;
-  if (const std::string& file = current_invocation().schedule; !file.empty())
-    return check_schedule(experiment_of(0), file);
+  if (const std::string& file = current_invocation().schedule; !file.empty()) {
+    check_schedule(experiment_of(0), file);
+    return;
+  }
 
   for (std::uint64_t run = 0; run < trial.runs; ++run) run_once(experiment_of(run), run == 0);
   keep_passing(experiment_of(0));

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "graders/harness/world/narrator.h"
+#include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/clues.h"
 #include "runtime/trace/fields.h"
@@ -139,7 +140,7 @@ class Story {
 
     for (const auto& [node, state] : states) {
       const std::string fields = trace::fields_of(state, content_room);
-      const bool is_involved = std::ranges::count(trace_.violation.mentions.nodes, node) > 0;
+      const bool is_involved = contains(trace_.violation.mentions.nodes, node);
       if (!fields.empty() && fields.find("...}, ...}") == fields.npos)  // or nothing is left of it
         lines_.emplace(at_end, StoryLine{is_involved ? nearby : traffic - 1, "",
                                          "node " + mention(node) + " ends with " + fields});
@@ -182,7 +183,7 @@ class Story {
 
   bool is_named(NodeId node) const {
     const std::vector<NodeId>& named = trace_.violation.mentions.nodes;
-    return named.empty() || std::ranges::count(named, node) > 0;
+    return named.empty() || contains(named, node);
   }
 
   bool is_idle(std::uint64_t number) const {
@@ -233,9 +234,10 @@ class Story {
     for (std::uint64_t number = step - 1; number > 0 && step - number < max_compared; --number) {
       const trace::Event& event = at(number);
       if (event.node != at(step).node) continue;
-      if (fields.empty() ? event.kind == EventKind::deliver && event.name == at(step).name
-                         : std::ranges::any_of(fields_changed_by(number), is_overwritten))
-        return number;
+      const bool is_predecessor =
+          fields.empty() ? event.kind == EventKind::deliver && event.name == at(step).name
+                         : std::ranges::any_of(fields_changed_by(number), is_overwritten);
+      if (is_predecessor) return number;
     }
     return 0;
   }
@@ -250,7 +252,11 @@ class Story {
     nominate(culprit_, is_relayed ? traffic : decisive);
     nominate(narrator_.original_of(culprit_), fault);
     nominate(predecessor_of(culprit_), is_shrunk() ? origin : clue);
-    if (sender > 0) nominate(sender, is_relayed ? origin : is_idle(sender) ? nearby : clue);
+    if (is_relayed) {
+      nominate(sender, origin);
+    } else if (sender > 0) {
+      nominate(sender, is_idle(sender) ? nearby : clue);
+    }
   }
 
   /// Nominates the inputs that share the most and rarest values with the failure, such as a write
@@ -318,10 +324,12 @@ class Story {
   /// Nominates each node's last restart. If the failure names that node, the records that it wrote
   /// last show whether it persisted the wrong thing or recovered incorrectly.
   void nominate_recoveries() {
-    std::map<NodeId, int> wanted;
+    constexpr int max_records = 2;
+    std::map<NodeId, int> wanted;  // how many more records to show for each restarted node
     for (std::uint64_t number = trace_.events.size(); number > 0; --number) {
       const trace::Event& event = at(number);
-      if (is_restart(number) && wanted.try_emplace(event.node, 2).second) nominate(number, fault);
+      if (is_restart(number) && wanted.try_emplace(event.node, max_records).second)
+        nominate(number, fault);
       if (event.kind == EventKind::persist && is_named(event.node) && wanted.contains(event.node) &&
           wanted[event.node]-- > 0)
         nominate(number, culprit_ > 0 && is_restart(culprit_) ? named_state : nearby);

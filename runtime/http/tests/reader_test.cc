@@ -71,7 +71,7 @@ TEST(HttpReader, PausesAfterTheHead) {
 
 TEST(HttpReader, KnowsResponsesWithoutBodyOrLength) {
   Reader reader(Kind::responses);
-  reader.next(true);
+  reader.next(/*has_no_body=*/true);
   reader.feed("HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\n");
   EXPECT_TRUE(reader.is_complete());
 

@@ -13,7 +13,8 @@ TEST(Chart, AMissingValueLeavesAGap) {
 
 TEST(Chart, LogarithmicAxesSpacePowersOfTenEvenlyAndSkipZero) {
   const Line line = {"", {{1, 0.1}, {10, 1}, {100, 10}, {100, 0}}};
-  const std::string svg = to_svg(Chart{"log", "", {"", true}, {{{"", true}, {line}}}});
+  const Axis logarithmic{.label = "", .is_logarithmic = true};
+  const std::string svg = to_svg(Chart{"log", "", logarithmic, {{logarithmic, {line}}}});
   EXPECT_NE(svg.find("'M52 244h0L248 154L444 64'"), svg.npos) << svg;
 }
 

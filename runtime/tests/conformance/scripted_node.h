@@ -89,19 +89,26 @@ class ScriptedNode {
   static void perform(const Step& step, Context& ctx) {
     switch (step.kind) {
       case Step::Kind::send:
-        return ctx.send(step.to, Payload{step.text});
+        ctx.send(step.to, Payload{step.text});
+        return;
       case Step::Kind::set_timer:
-        return ctx.set_timer(Alarm{step.text}, step.after);
+        ctx.set_timer(Alarm{step.text}, step.after);
+        return;
       case Step::Kind::cancel_timer:
-        return ctx.cancel_timer(Alarm{step.text});
+        ctx.cancel_timer(Alarm{step.text});
+        return;
       case Step::Kind::persist:
-        return ctx.persist(Line{step.text});
+        ctx.persist(Line{step.text});
+        return;
       case Step::Kind::compact:
-        return ctx.compact({Line{step.text}});
+        ctx.compact({Line{step.text}});
+        return;
       case Step::Kind::emit:
-        return ctx.emit(Saw{step.text});
+        ctx.emit(Saw{step.text});
+        return;
       case Step::Kind::choose:
-        return ctx.emit(Saw{ctx.choose(3) < 3 ? "chose one of 3" : "chose something else"});
+        ctx.emit(Saw{ctx.choose(3) < 3 ? "chose one of 3" : "chose something else"});
+        return;
     }
   }
 

@@ -113,7 +113,10 @@ void add_own_steps(const Model& model, const World& world, NodeId id, Worlds& af
   const auto add = [&](Event::Kind kind, const Bytes& bytes) {
     add_handler(model, world, {.kind = kind, .node = id, .bytes = bytes}, after);
   };
-  if (machine.node == nullptr) return add(Event::Kind::start, "");
+  if (machine.node == nullptr) {
+    add(Event::Kind::start, "");
+    return;
+  }
 
   for (const Bytes& timer : machine.timers) add(Event::Kind::fire, timer);
   std::size_t number = 0;
@@ -199,11 +202,12 @@ TEST(SearchCount, TimersThatAreSetTwice) {
 }
 
 TEST(SearchCount, Crashes) {
-  expect_the_same_count(examples::primary_backup_model(false, 2));
+  expect_the_same_count(
+      examples::primary_backup_model(/*acknowledges_early=*/false, /*max_crashes=*/2));
 }
 
 TEST(SearchCount, LossesAndDuplicates) {
-  Model model = examples::primary_backup_model(false, 0);
+  Model model = examples::primary_backup_model(/*acknowledges_early=*/false, /*max_crashes=*/0);
   model.max_losses = 1;
   model.max_duplicates = 1;
   expect_the_same_count(model);

@@ -126,7 +126,10 @@ TEST(SearchResult, ADiskThatCannotBeReadIsAViolation) {
   Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.persist(toy::Note{1}); }});
   model.max_crashes = 1;
   model.make = [made = 0, toy = model.make](NodeId id) mutable {
-    return ++made > 2 ? examples::primary_backup_model(false, 0).make(id) : toy(id);
+    return ++made > 2
+               ? examples::primary_backup_model(/*acknowledges_early=*/false, /*max_crashes=*/0)
+                     .make(id)
+               : toy(id);
   };
   EXPECT_EQ(
       explore(model).violation,
@@ -159,19 +162,21 @@ TEST(SearchResult, RejectsAnImpossiblePrefix) {
 }
 
 TEST(SearchResult, AnElectionThatKeepsItsVotesIsSafe) {
-  const Result result = explore(election::three_voters(1, 1));
+  const Result result = explore(election::three_voters(/*max_crashes=*/1, /*last_term=*/1));
   EXPECT_TRUE(result.exhausted()) << result.report();
   EXPECT_TRUE(result.reached("a leader exists"));
 }
 
 TEST(SearchResult, PersistThenSendIsSafe) {
-  const Result result = explore(examples::primary_backup_model(false, 3));
+  const Result result =
+      explore(examples::primary_backup_model(/*acknowledges_early=*/false, /*max_crashes=*/3));
   EXPECT_TRUE(result.exhausted()) << result.report();
   EXPECT_TRUE(result.reached("all is stored"));
 }
 
 TEST(SearchResult, TheCounterexampleIsThatOfTheShortestRun) {
-  const Result result = explore(examples::primary_backup_model(true, 1));
+  const Result result =
+      explore(examples::primary_backup_model(/*acknowledges_early=*/true, /*max_crashes=*/1));
   EXPECT_EQ(
       result.report(),
       R"("what is counted is stored" does not hold: the primary counts 1, the backup's disk has 0

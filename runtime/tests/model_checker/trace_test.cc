@@ -41,7 +41,8 @@ auto has_received(NodeId node, int what) {
 }
 
 TEST(SearchTrace, AnEarlyAcknowledgmentIsShown) {
-  const Model model = examples::primary_backup_model(true, 1);
+  const Model model =
+      examples::primary_backup_model(/*acknowledges_early=*/true, /*max_crashes=*/1);
   std::ostringstream out;
   write_text(out, trace_of(model, explore(model)));
   EXPECT_EQ(out.str(), R"(a run

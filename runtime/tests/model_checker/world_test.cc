@@ -24,7 +24,10 @@ TEST(SearchWorld, MessagesArriveInEveryOrderOrNever) {
 /// Toy 1 emits 1 and 2, and forwards the application's response to each output to toy 2.
 Model toys_with_an_application() {
   Model model = toy::toys({.on_do = [](Toy&, int number, ToyContext& ctx) {
-    if (number > 10) return ctx.send(2, toy::Say{number - 10});
+    if (number > 10) {
+      ctx.send(2, toy::Say{number - 10});
+      return;
+    }
     ctx.emit(toy::Emitted{1});
     ctx.emit(toy::Emitted{2});
   }});

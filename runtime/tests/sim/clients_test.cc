@@ -51,7 +51,8 @@ void run_clients(sim::World& world) {
   });
 
   first = world.call(3, 1, ask_2);
-  world.run_for(1s).crash(1);
+  world.run_for(1s);
+  world.crash(1);
   world.call(3, 1, ask_2);
   world.run_for(1s);
 }
@@ -141,8 +142,10 @@ TEST(Clients, OperationsUseTheCallersDescription) {
 TEST(Clients, CallsToAPausedNodeWaitForResume) {
   sim::World world(1, {.trace = true});
   for (const NodeId id : {1, 2}) world.add(id, pinger);
-  world.pause(1).call(1, 1, ask_2);
-  world.run_for(1s).resume(1);
+  world.pause(1);
+  world.call(1, 1, ask_2);
+  world.run_for(1s);
+  world.resume(1);
 
   const auto calls = numbers_of(world.trace(), Kind::call);
   const auto inputs = numbers_of(world.trace(), Kind::input);

@@ -31,7 +31,9 @@ TEST(SimulatedDisk, WritesOfABusyDiskGoInOneBatch) {
   add_pair(world);
 
   world.input(primary, append("1")).run_for(50ms);
-  world.input(primary, append("2")).input(primary, append("3")).run_for(51ms);
+  world.input(primary, append("2"));
+  world.input(primary, append("3"));
+  world.run_for(51ms);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
 
   world.run_for(98ms);
@@ -48,7 +50,8 @@ TEST(SimulatedDisk, ACrashPreservesAPrefixOfPendingWrites) {
     add_pair(world);
     for (const char* entry : {"1", "2", "3"}) world.input(primary, append(entry));
 
-    world.crash(primary).restart(primary);
+    world.crash(primary);
+    world.restart(primary);
     const auto left = log(world, primary);
     kept.insert(left.size());
     const std::vector<std::string> all = {"1", "2", "3"};
@@ -79,7 +82,9 @@ TEST(SimulatedDisk, ACrashFallsBetweenTwoEffects) {
     World world(1, {.disk_latency = 0ms});
     add_pair(world);
 
-    world.crash_after_effects(backup, effects).input(primary, append("x")).run_for(50ms);
+    world.crash_after_effects(backup, effects);
+    world.input(primary, append("x"));
+    world.run_for(50ms);
     EXPECT_FALSE(world.is_up(backup));
     EXPECT_TRUE(world.outputs<Protocol::Output>(primary).empty())
         << "the reply waits for the disk, so the crash should have discarded it";
@@ -96,7 +101,9 @@ TEST(SimulatedDisk, APausedNodeSendsNothingWhileItsDiskWorks) {
   World world(1, {.disk_latency = 100ms});
   add_pair(world);
 
-  world.input(primary, append("x")).pause(primary).run_for(1s);
+  world.input(primary, append("x"));
+  world.pause(primary);
+  world.run_for(1s);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
   EXPECT_TRUE(log(world, backup).empty());
 
@@ -112,7 +119,8 @@ TEST(SimulatedDisk, EffectsKeepTheirOrderOverAPause) {
   };
   toy::add_toys(world, {.on_do = notify});
 
-  world.input_bytes(1, toy::input_of(1)).pause(1);
+  world.input_bytes(1, toy::input_of(1));
+  world.pause(1);
   world.input_bytes(1, toy::input_of(2)).run_for(1s);  // the disk is done by now
   world.resume(1).run_for(1s);
 

@@ -122,7 +122,9 @@ TEST(Durable, ARestartRestoresStateAndRepeatsOutputs) {
   ASSERT_EQ(before.received.at(1), "xxxxx");
   ASSERT_GT(before.beats, 3);
 
-  world.crash(3).run_for(1s).restart(3);
+  world.crash(3);
+  world.run_for(1s);
+  world.restart(3);
   const auto after = world.view<Listener::View>(3);
   EXPECT_EQ(after.received, before.received);
   EXPECT_EQ(after.sum, before.sum)

@@ -73,7 +73,9 @@ TEST(Simulator, NoTimerTurnsTimeBack) {
   World world(1);
   add_bells(world, 1);
 
-  world.run_for(5s).input(1, Input(SetAlarm{1, -3s})).input(1, Input(SetAlarm{2, Duration::max()}));
+  world.run_for(5s);
+  world.input(1, Input(SetAlarm{1, -3s}));
+  world.input(1, Input(SetAlarm{2, Duration::max()}));
   world.run_for(1s);
   ASSERT_EQ(rang(world, 1).size(), 1U);
   EXPECT_EQ(rang(world, 1)[0].now, 5s);
@@ -83,7 +85,10 @@ TEST(Simulator, ClocksDriftAndJump) {
   World world(1);
   add_bells(world, 3);
 
-  world.run_for(10s).skew_clock(1, 100'000).skew_clock(2, -500'000).jump_clock(3, -1h);
+  world.run_for(10s);
+  world.skew_clock(1, 100'000);
+  world.skew_clock(2, -500'000);
+  world.jump_clock(3, -1h);
   for (const NodeId id : {1, 2, 3}) world.input(id, Input(SetAlarm{1, 1100ms}));
   world.run_for(1s);
   ASSERT_EQ(rang(world, 1).size(), 1U)
@@ -106,7 +111,9 @@ TEST(Simulator, NoTimerFiresEarlyByTheClockOfItsNode) {
     world.run_for(1s + 1ns).skew_clock(1, fast);
     for (int i = 0; i < 20; ++i) {
       const Duration after = 100ms + i * 1ns;
-      world.input(1, Input(SetAlarm{1, 0s})).run_for(0s).input(1, Input(SetAlarm{2, after}));
+      world.input(1, Input(SetAlarm{1, 0s}));
+      world.run_for(0s);
+      world.input(1, Input(SetAlarm{2, after}));
       if (i % 2 == 1) world.run_for(10ms).skew_clock(1, fast / 2);
       world.run_for(1s).skew_clock(1, fast);
       const auto all = rang(world, 1);
@@ -119,7 +126,9 @@ TEST(Simulator, ATimerOfAPausedNodeFiresLater) {
   World world(1);
   add_bells(world, 1);
 
-  world.input(1, Input(SetAlarm{1, 1s})).pause(1).run_for(10s);
+  world.input(1, Input(SetAlarm{1, 1s}));
+  world.pause(1);
+  world.run_for(10s);
   EXPECT_TRUE(rang(world, 1).empty());
 
   world.resume(1);
@@ -133,7 +142,9 @@ TEST(Simulator, AHandlerThatThrowsEndsItsNodeAlone) {
   toy::add_toys(world, {.on_do = throws});
   world.add(3, [] { return make_node(Bell()); });
 
-  world.input(3, Input(SetAlarm{1, 1s})).input_bytes(1, toy::input_of(1)).run_for(2s);
+  world.input(3, Input(SetAlarm{1, 1s}));
+  world.input_bytes(1, toy::input_of(1));
+  world.run_for(2s);
   EXPECT_EQ(world.failure(), "node 1 (Toy) threw in its handler of Do{\"number\":1}: no toy");
   EXPECT_FALSE(world.is_up(1));
   EXPECT_EQ(rang(world, 3).size(), 1U);
@@ -147,7 +158,10 @@ TEST(Simulator, ANodeThatCannotReadItsDiskIsDead) {
     return make_node(examples::primary_backup::Replica({.primary = 1, .backup = 2}));
   });
 
-  world.input_bytes(1, toy::input_of(1)).run_for(1s).crash(1).restart(1);
+  world.input_bytes(1, toy::input_of(1));
+  world.run_for(1s);
+  world.crash(1);
+  world.restart(1);
   EXPECT_EQ(
       world.failure(),
       "node 1 (Replica) cannot start: record 1 of 1 on its disk cannot be decoded by its protocol");

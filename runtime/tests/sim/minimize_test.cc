@@ -6,6 +6,7 @@
 #include <numeric>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/examples/ping.h"
 #include "runtime/examples/simulations.h"
 #include "runtime/minimize/ddmin.h"
@@ -37,7 +38,7 @@ TEST(Ddmin, FewRunsWhenOneIsToBlame) {
   int runs = 0;
   const auto fails = [&](const std::vector<int>& some) {
     ++runs;
-    return std::ranges::count(some, 777) > 0;
+    return contains(some, 777);
   };
   EXPECT_EQ(ddmin<int>(all, fails), std::vector<int>{777});
   EXPECT_LE(runs, 22);
@@ -46,7 +47,7 @@ TEST(Ddmin, FewRunsWhenOneIsToBlame) {
 TEST(Ddmin, HandlesNonMonotonicFailures) {
   // Non-monotonic failure: 1 causes it, 2 masks it, and 3 undoes the masking.
   const auto fails = [](const std::vector<int>& some) {
-    const auto has = [&](int what) { return std::ranges::count(some, what) > 0; };
+    const auto has = [&](int what) { return contains(some, what); };
     return has(1) && (!has(2) || has(3));
   };
   EXPECT_EQ(ddmin<int>({1, 2, 3}, fails), std::vector<int>{1});
@@ -58,7 +59,8 @@ using examples::primary_backup_experiment;
 TEST(Minimize, AnEarlyAcknowledgmentFailsAndFewFaultsAreLeft) {
   std::multiset<std::size_t> sizes;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    const Minimized result = minimize(primary_backup_experiment(seed, true), fault_schedule());
+    const Minimized result =
+        minimize(primary_backup_experiment(seed, /*acknowledges_early=*/true), fault_schedule());
     if (result.property.empty()) continue;
     sizes.insert(result.plan.size());
     EXPECT_TRUE(result.is_minimal);
@@ -69,7 +71,7 @@ TEST(Minimize, AnEarlyAcknowledgmentFailsAndFewFaultsAreLeft) {
     const auto fails = [&](const sim::Plan& plan) {
       sim::World world(seed, result.options);
       world.apply(plan);
-      primary_backup_experiment(seed, true).play(world);
+      primary_backup_experiment(seed, /*acknowledges_early=*/true).play(world);
       return world.property() == result.property;
     };
     EXPECT_TRUE(fails(result.plan));
@@ -91,7 +93,9 @@ constexpr std::uint64_t failing_seed = 24;
 
 TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
   const auto report = [] {
-    return minimize(primary_backup_experiment(failing_seed, true), fault_schedule()).report();
+    return minimize(primary_backup_experiment(failing_seed, /*acknowledges_early=*/true),
+                    fault_schedule())
+        .report();
   };
   EXPECT_EQ(report(), report());
   EXPECT_EQ(report(),
@@ -101,10 +105,12 @@ TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
 }
 
 TEST(Minimize, TheLimitOfRunsIsKeptAndReported) {
-  const Minimized whole = minimize(primary_backup_experiment(failing_seed, true), fault_schedule());
+  const Minimized whole = minimize(
+      primary_backup_experiment(failing_seed, /*acknowledges_early=*/true), fault_schedule());
   ASSERT_FALSE(whole.property.empty());
   const Minimized result =
-      minimize(primary_backup_experiment(failing_seed, true), fault_schedule(), 5);
+      minimize(primary_backup_experiment(failing_seed, /*acknowledges_early=*/true),
+               fault_schedule(), /*max_runs=*/5);
   EXPECT_EQ(result.runs, 5U);
   EXPECT_FALSE(result.is_minimal);
   EXPECT_GE(result.plan.size(), whole.plan.size());

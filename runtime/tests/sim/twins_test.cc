@@ -65,11 +65,16 @@ TEST(ByzantineNodes, ChangeAndMisdirectMessages) {
   add_twins(world, sends_its_id);
   const auto from_two = [](const Envelope& message) { return message.from == NodeId(2); };
 
-  world.redirect(from_two, 9).input_bytes(2, toy::input_of(5)).run_for(1s);
+  world.redirect(from_two, 9);
+  world.input_bytes(2, toy::input_of(5));
+  world.run_for(1s);
   EXPECT_EQ(received(world, 1), 0);
   EXPECT_EQ(received(world, 9), 2);
 
-  world.heal().corrupt(from_two).input_bytes(2, toy::input_of(5)).run_for(1s);
+  world.heal();
+  world.corrupt(from_two);
+  world.input_bytes(2, toy::input_of(5));
+  world.run_for(1s);
   EXPECT_EQ(world.delivered(), 2U);
   EXPECT_NE(received(world, 1), 2) << "one bit of the message has changed";
 }

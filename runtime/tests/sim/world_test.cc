@@ -110,7 +110,10 @@ TEST(Simulator, CutsAreOneWay) {
   World world(1);
   add_pingers(world, 3);
 
-  world.cut_one_way(2, 1).input(1, ask(2)).input(1, ask(3)).run_for(10s);
+  world.cut_one_way(2, 1);
+  world.input(1, ask(2));
+  world.input(1, ask(3));
+  world.run_for(10s);
   EXPECT_EQ(answered(world, 1), 1U) << "only node 3's pong should arrive";
 
   world.heal().run_for(1s);
@@ -121,7 +124,11 @@ TEST(Simulator, ACutDropsMessagesInFlight) {
   World world(1);
   add_pingers(world, 2);
 
-  world.input(1, ask(2)).cut_one_way(1, 2).run_for(50ms).heal().run_for(30ms);
+  world.input(1, ask(2));
+  world.cut_one_way(1, 2);
+  world.run_for(50ms);
+  world.heal();
+  world.run_for(30ms);
   EXPECT_EQ(world.delivered(), 0U);
 }
 
@@ -130,17 +137,25 @@ TEST(Simulator, PartitionsAndBridges) {
   add_pingers(world, 5);
 
   world.partition({{1, 2}, {3, 4, 5}});
-  world.input(1, ask(2)).input(1, ask(3)).input(3, ask(5)).run_for(5s);
+  world.input(1, ask(2));
+  world.input(1, ask(3));
+  world.input(3, ask(5));
+  world.run_for(5s);
   EXPECT_EQ(answered(world, 1), 1U);
   EXPECT_EQ(answered(world, 3), 1U);
 
-  world.heal().bridge(3, {1, 2}, {4, 5}).run_for(5s);
+  world.heal();
+  world.bridge(3, {1, 2}, {4, 5});
+  world.run_for(5s);
   EXPECT_EQ(answered(world, 1), 2U) << "node 1 should reach the bridge, node 3";
 
   world.input(1, ask(4)).run_for(5s);
   EXPECT_EQ(answered(world, 1), 2U) << "node 1 should not reach node 4 across the bridge";
 
-  world.heal().isolate(4).input(1, ask(5)).run_for(5s);
+  world.heal();
+  world.isolate(4);
+  world.input(1, ask(5));
+  world.run_for(5s);
   EXPECT_EQ(answered(world, 1), 3U);
 }
 
@@ -153,16 +168,22 @@ TEST(Simulator, RulesAffectMatchingMessages) {
     return std::holds_alternative<Pong>(content);
   };
 
-  world.drop(is_pong).input(1, ask(2)).run_for(10s);
+  world.drop(is_pong);
+  world.input(1, ask(2));
+  world.run_for(10s);
   EXPECT_EQ(answered(world, 1), 0U);
 
-  world.heal().delay(is_pong, 10s).run_for(9s);
+  world.heal();
+  world.delay(is_pong, 10s);
+  world.run_for(9s);
   EXPECT_EQ(answered(world, 1), 0U);
 
   world.run_for(2s);
   EXPECT_EQ(answered(world, 1), 1U);
 
-  world.heal().duplicate(is_pong).run_for(20s);
+  world.heal();
+  world.duplicate(is_pong);
+  world.run_for(20s);
   const std::uint64_t before = world.delivered();
   world.input(1, ask(2)).run_for(90ms);
   EXPECT_EQ(world.delivered() - before, 3U);
@@ -200,15 +221,18 @@ TEST(Simulator, UnrelatedTrafficDoesNotChangeTiming) {
     return all;
   };
 
-  EXPECT_GT(times_of_two(false).size(), 7U);
-  EXPECT_EQ(times_of_two(false), times_of_two(true));
+  EXPECT_GT(times_of_two(/*others_talk=*/false).size(), 7U);
+  EXPECT_EQ(times_of_two(/*others_talk=*/false), times_of_two(/*others_talk=*/true));
 }
 
 TEST(Simulator, WhatHasArrivedAtAPausedNodeIsNotCutOff) {
   World world(1);
   add_pingers(world, 2);
 
-  world.pause(2).input(1, ask(2)).run_for(50ms).cut_one_way(1, 2);
+  world.pause(2);
+  world.input(1, ask(2));
+  world.run_for(50ms);
+  world.cut_one_way(1, 2);
   EXPECT_EQ(world.delivered(), 0U);
 
   world.resume(2).run_for(20ms);
@@ -219,7 +243,10 @@ TEST(Simulator, ChecksInvariantsAfterEachDeferredEvent) {
   World world(1);
   add_pingers(world, 2);
 
-  world.pause(2).input(1, ask(2)).input(1, ask(2)).run_for(50ms);
+  world.pause(2);
+  world.input(1, ask(2));
+  world.input(1, ask(2));
+  world.run_for(50ms);
   world.always("nobody gets a first message",
                [&] { return world.delivered() == 1 ? "somebody gets one" : ""; });
 
@@ -243,7 +270,11 @@ TEST(Simulator, WhatAPausedNodeHoldsIsLostInItsCrash) {
   World world(1, {.trace = true});
   add_pingers(world, 3);
 
-  world.pause(3).input(1, ask(3)).run_for(50ms).input(2, ask(3)).run_for(50ms);
+  world.pause(3);
+  world.input(1, ask(3));
+  world.run_for(50ms);
+  world.input(2, ask(3));
+  world.run_for(50ms);
   EXPECT_TRUE(losses(world).empty());
 
   world.crash(3);
@@ -259,8 +290,13 @@ TEST(Simulator, ANodeThatCrashesWhenItResumesLosesTheRest) {
   World world(1, {.trace = true});
   add_pingers(world, 3);
 
-  world.pause(3).input(1, ask(3)).run_for(50ms).input(2, ask(3)).run_for(50ms);
-  world.crash_after_effects(3, 0).resume(3);
+  world.pause(3);
+  world.input(1, ask(3));
+  world.run_for(50ms);
+  world.input(2, ask(3));
+  world.run_for(50ms);
+  world.crash_after_effects(3, 0);
+  world.resume(3);
   EXPECT_FALSE(world.is_up(3));
   EXPECT_EQ(
       losses(world),

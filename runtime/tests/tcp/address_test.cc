@@ -19,11 +19,12 @@ TEST(Address, HasANameOrAnIpAddress) {
 
 TEST(Address, BeyondTheLoopbackAnOpenPortMustBeAllowed) {
   for (const char* text : {"80", "localhost:80", "127.1.2.3:80", "[::1]:80"}) {
-    EXPECT_NO_THROW(check_open_port(parse_address(text), false)) << text;
+    EXPECT_NO_THROW(check_open_port(parse_address(text), /*is_allowed=*/false)) << text;
   }
   for (const char* text :
        {"*:80", "0.0.0.0:80", "[::]:80", "10.0.0.1:80", "127.0.0.1.example:80"}) {
-    EXPECT_THROW(check_open_port(parse_address(text), false), std::invalid_argument) << text;
+    EXPECT_THROW(check_open_port(parse_address(text), /*is_allowed=*/false), std::invalid_argument)
+        << text;
   }
 }
 

@@ -301,6 +301,7 @@ TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
 }
 
 TEST(TcpProcess, ReportsStartupErrorsInOneLine) {
+  constexpr int usage_error = 2;
   Pair pair(ping_node);
   pair.start(1);
 
@@ -320,27 +321,27 @@ TEST(TcpProcess, ReportsStartupErrorsInOneLine) {
 
   auto other = pair.command(2);
   other[2] = "3";
-  EXPECT_EQ(error_line(other, 2), "node 3: --nodes has no address for node 3");
+  EXPECT_EQ(error_line(other, usage_error), "node 3: --nodes has no address for node 3");
 
   other = pair.command(2);
   other[5] = "2:7000";
-  EXPECT_EQ(error_line(other, 2),
+  EXPECT_EQ(error_line(other, usage_error),
             "node 2: \"2:7000\" is not a valid node; expected NUMBER=HOST:PORT");
 
   for (const char* beyond : {"--clients=9=bob.invalid:7000", "--listen=*:7000"}) {
     other = pair.command(2);
     other.emplace_back(beyond);
-    EXPECT_NE(error_line(other, 2).find("so add --certificates"), std::string::npos);
+    EXPECT_NE(error_line(other, usage_error).find("so add --certificates"), std::string::npos);
   }
 
   other = pair.command(2);
   other[4] = other[5];
-  EXPECT_EQ(error_line(other, 2), "node 2: node 2 is named twice");
+  EXPECT_EQ(error_line(other, usage_error), "node 2: node 2 is named twice");
 
   other[2] = "one";
-  EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
+  EXPECT_EQ(error_line(other, usage_error), "ping: Could not convert: --id = one (see --help)");
   other.push_back("--check");
-  EXPECT_EQ(error_line(other, 2), "ping: Could not convert: --id = one (see --help)");
+  EXPECT_EQ(error_line(other, usage_error), "ping: Could not convert: --id = one (see --help)");
 
   pair.kill_hard(1);
   auto foreign = pair.command(1);

@@ -66,7 +66,9 @@ struct Node {
   Node& operator=(const Node&) = delete;
 
   void unblock_disk() {
-    if (std::exchange(is_held, false)) held.count_down();
+    if (!is_held) return;
+    is_held = false;
+    held.count_down();
   }
 
   void input(const std::vector<Step>& steps) {

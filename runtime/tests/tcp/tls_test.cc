@@ -102,7 +102,7 @@ TEST(MutualTls, OnlyAMemberIsHeardAndOnlyUnderItsOwnId) {
 
   node.expect_refusal(node.visit(node.authority.node(3)),
                       "connection: the peer's certificate belongs to another node");
-  node.expect_refusal(node.visit(node.authority.node(2), {}, 3),
+  node.expect_refusal(node.visit(node.authority.node(2), {}, /*expected=*/3),
                       "is refused: the peer's certificate belongs to another node");
   EXPECT_TRUE(node.send_until(node.visit(node.authority.node(2)), "good", "from 2: good"));
 }

@@ -13,8 +13,8 @@ namespace {
 
 /// Returns a trace with many kinds of events and faults.
 Trace faulty_run(std::uint64_t seed) {
-  Trace trace =
-      traced(examples::primary_backup_experiment(seed, false), examples::fault_schedule());
+  Trace trace = traced(examples::primary_backup_experiment(seed, /*acknowledges_early=*/false),
+                       examples::fault_schedule());
   trace.title = "a \"faulty\"\nrun";
   trace.violation = "none, really";
   trace.witnesses = {3, 5};

@@ -110,7 +110,6 @@ bool is_harness(std::string_view location) {
   constexpr std::array<std::string_view, 15> locations{"graders/harness/sandbox/",
                                                        "graders/harness/runner/",
                                                        "graders/harness/graded_test.cc",
-
                                                        "graders/harness/sealed/",
                                                        "graders/harness/world/guard.cc",
                                                        "graders/harness/world/report_",

@@ -108,7 +108,9 @@ void probe_machine(const Symptoms& symptoms) {
 
   if (!symptoms.has_failed) return;
   if (!std::filesystem::exists("/proc/self/exe")) throw std::runtime_error("/proc is not mounted");
-  probe_disk(needs(Need::large_files) ? 256 : 16);
+  constexpr std::uintmax_t usual_free_mb = 16;
+  constexpr std::uintmax_t free_mb_for_large_files = 256;
+  probe_disk(needs(Need::large_files) ? free_mb_for_large_files : usual_free_mb);
   probe_processes();
   if (needs(Need::sockets) || needs(Need::large_files)) probe_descriptors();
   if (symptoms.has_timed_out) probe_system_calls();

@@ -34,7 +34,7 @@ thread_local std::size_t quarantined_count = 0;
 
 bool is_in_quarantine(void* memory) {
   return std::memcmp(memory, &poison::freed, sizeof poison::freed) == 0 &&
-         std::count(quarantine.begin(), quarantine.end(), memory) > 0;
+         std::find(quarantine.begin(), quarantine.end(), memory) != quarantine.end();
 }
 
 /// Quarantines a block and returns the oldest one in exchange.

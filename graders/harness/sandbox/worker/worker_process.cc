@@ -166,8 +166,8 @@ void WorkerProcess::share_a_cpu() {
   CPU_ZERO(&one);
   CPU_SET(sched_getcpu(), &one);
   for (const pid_t process : {getpid(), solution_pid_}) {
-    sched_setaffinity(process, sizeof one,
-                      now == pin_after ? &one : &all);  // a failure just costs speed
+    // Ignore a failure, which just costs speed.
+    sched_setaffinity(process, sizeof one, now == pin_after ? &one : &all);
   }
 }
 

@@ -82,7 +82,10 @@ std::uint64_t simulated(MakeNode make) {
   for (const NodeId id : {1, 2, 3}) world.add(id, [=] { return make(id); });
   world.input_bytes(1, rumor).run_for(std::chrono::seconds(1));
 
-  world.crash(1).restart(1).input_bytes(1, rumor).run_for(std::chrono::seconds(5));
+  world.crash(1);
+  world.restart(1);
+  world.input_bytes(1, rumor);
+  world.run_for(std::chrono::seconds(5));
 
   EXPECT_EQ(world.view<toy::Toy::View>(3).received, 7);
   for (const trace::Event& event : world.trace()) {

@@ -62,7 +62,9 @@ TEST(Calls, ACrashLeavesThemOpen) {
   client.world.crash(1);
   EXPECT_FALSE(client.calls.is_open(call));
 
-  client.world.restart(1).input(1, Protocol::Input(toy::Do{1})).run_for(1ms);
+  client.world.restart(1);
+  client.world.input(1, Protocol::Input(toy::Do{1}));
+  client.world.run_for(1ms);
   EXPECT_FALSE(client.ended) << "call 1 belongs to an earlier incarnation";
   EXPECT_EQ(client.calls.next_number(1), 1U);
 }

@@ -39,11 +39,11 @@ void play(const toy::Toy::Script& script, bool passes) {
 }
 
 GRADED_TEST(Prints, Passes, 40, "prints change no run") {
-  play({.on_do = print_in_every_way}, true);
+  play({.on_do = print_in_every_way}, /*passes=*/true);
 }
 
 GRADED_TEST(Prints, Fails, 10, "prints belong to their event") {
-  play({.on_do = print_in_every_way}, false);
+  play({.on_do = print_in_every_way}, /*passes=*/false);
 }
 
 GRADED_TEST(Prints, ModelCheck, 10, "even in the model checker") {
@@ -59,14 +59,14 @@ GRADED_TEST(Prints, Aborts, 10, "a crash loses nothing") {
     std::cout << "last words\n";
     OCTET_CHECK(number == 0, "the reason");
   };
-  play({.on_do = abort}, true);
+  play({.on_do = abort}, /*passes=*/true);
 }
 
 GRADED_TEST(Prints, Floods, 10, "a report keeps the end") {
   const auto flood = [](toy::Toy&, int, toy::Context&) {
     for (int line = 1; line <= 10'000; ++line) std::printf("line %d\n", line);
   };
-  play({.on_do = flood}, false);
+  play({.on_do = flood}, /*passes=*/false);
 }
 
 GRADED_TEST(Prints, WithoutASimulator, 10, "any amount is allowed") {
@@ -82,7 +82,7 @@ GRADED_TEST(Prints, ForgottenField, 10, "a report names the member") {
 
 GRADED_TEST(My, Prints, 10, "handlers don't erase what the test has printed") {
   std::puts("before");
-  play({.on_do = print_in_every_way}, true);
+  play({.on_do = print_in_every_way}, /*passes=*/true);
   std::puts("after");
 }
 

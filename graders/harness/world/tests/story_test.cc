@@ -18,7 +18,7 @@ std::string best_lines(trace::Events events, const trace::Event& violation) {
                                            .violation = mention(1),
                                            .witnesses = {events.size()},
                                            .events = events},
-                                          {}, false);
+                                          {}, /*is_timeout=*/false);
   std::ranges::stable_sort(story, {}, &StoryLine::rank);
   return story.at(0).text + '\n' + story.at(1).text + '\n' + story.at(2).text;
 }
@@ -55,7 +55,7 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
   }
 
   std::string text;
-  for (const StoryLine& line : story_of(run, {}, true)) text += line.text + '\n';
+  for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true)) text += line.text + '\n';
   EXPECT_EQ(text,
             "node 2 seems stuck, sends nothing, and has no timer; this cycle repeats 50 times:\n"
             "node 1's Retry fires\n"

@@ -43,11 +43,11 @@ void play_faults(bool acks_early) {
 
 GRADED_TEST(Passes, EveryFaultSchedule, 10, "a correct pair passes every fault schedule") {
   expect_marks({"a run ends", "the backup overtakes the primary"});
-  play_faults(false);
+  play_faults(/*acks_early=*/false);
 }
 
 GRADED_TEST(Fails, RandomFaults, 10, "what is counted is stored") {
-  play_faults(true);
+  play_faults(/*acks_early=*/true);
 }
 
 /// Gives toy 1 the inputs 1 to 9, of which the last breaks a rule that allows playback.
@@ -95,7 +95,10 @@ GRADED_TEST(Fails, Expectation, 5, "what the test expects") {
 GRADED_TEST(Fails, Waits, 5, "toy 2 hears something") {
   simulate({}, [](sim::World& world) {
     toy::add_toys(world, {.on_do = toy::say_to_2});
-    world.isolate(2).input(1, toy::Protocol::Input(toy::Do{1})).run_for(1s).heal();
+    world.isolate(2);
+    world.input(1, toy::Protocol::Input(toy::Do{1}));
+    world.run_for(1s);
+    world.heal();
     world.at(5s, [] {});
     EXPECT_TRUE(world.run_until([&] { return world.delivered() > 0; }, 1s))
         << "toy " + mention(2) << " hears nothing";

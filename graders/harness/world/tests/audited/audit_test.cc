@@ -129,13 +129,13 @@ TEST_P(Audit, AnOutageGivesNoResult) {
 }
 
 TEST(SealedAudit, FileLocksCarryNoSecrets) {
-  expect_failure_with(grade_counters(true, {"DESIGN=lock"}, {"--test=Count.Once"}),
+  expect_failure_with(grade_counters(/*is_sealed=*/true, {"DESIGN=lock"}, {"--test=Count.Once"}),
                       {"it emits Emitted{\"number\":50}"});
 }
 
 TEST(SealedAudit, AnEndlessLoopInTheReplayIsAFinding) {
   expect_failure_with(
-      grade_counters(true, {"DESIGN=spin"}, {"--test=Count.Once", "--verdict-only"}),
+      grade_counters(/*is_sealed=*/true, {"DESIGN=spin"}, {"--test=Count.Once", "--verdict-only"}),
       {"it does not return (one call of a handler used 2 seconds"});
 }
 
