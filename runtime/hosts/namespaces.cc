@@ -57,7 +57,6 @@ void enter_mount_namespace() {
 
 Descriptor make_private_hosts_file() {
   enter_mount_namespace();
-
   umount2("/etc/hosts", MNT_DETACH);  // undoes any earlier call
   const TemporaryFolder folder;       // safe to delete, since the mount pins the file
   const std::filesystem::path path = folder.path() / "hosts";

@@ -10,9 +10,9 @@ namespace octet::http {
 /// value could overflow the stack. Throws std::invalid_argument or nlohmann::json::exception.
 inline nlohmann::json parse_untrusted_json(std::string_view text) {
   constexpr int max_depth = 32;
+
   int depth = 0;
   bool is_in_string = false;
-
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (text[i] == '"') is_in_string = !is_in_string;
     if (is_in_string) {

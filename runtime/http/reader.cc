@@ -67,7 +67,6 @@ std::size_t Reader::feed(std::string_view bytes, std::string* content) {
 
   const bool had_head = has_head_;
   if (!had_head) bytes = bytes.substr(0, max_head_ + 1 - head_size_);
-
   std::size_t taken = parse(bytes);
   if (has_head_ && !had_head && !is_broken_) {
     // Resume after the pause at the end of the head, which completes a message without a body.
@@ -181,7 +180,6 @@ bool Reader::has_valid_head() const {
     return std::ranges::count_if(head_.headers,
                                  [&](const Header& header) { return is_same(header.name, name); });
   };
-
   const bool has_spaces = std::ranges::any_of(head_.headers, [](const Header& header) {
     return header.name.find(' ') != header.name.npos;
   });

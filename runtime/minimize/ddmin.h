@@ -25,7 +25,6 @@ std::vector<Element> ddmin(std::vector<Element> all,
       }
       return some;
     };
-
     const auto find_failing = [&](bool complement) {
       for (std::size_t chunk = 0; chunk < chunks; ++chunk) {
         std::vector<Element> some = part(chunk, complement);

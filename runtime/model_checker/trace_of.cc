@@ -128,7 +128,6 @@ void Replay::run(const Event& event) {
   Host& host = this->host(event.node);
   Choices choices(host, event);
   Run run = run_handler(catalog_, host, event, choices);
-
   entries_[handler - 1].printed = std::move(run.printed);
   if (!run.failure.empty()) {
     last_ = write({.kind = Kind::fail, .node = event.node, .cause = handler, .text = run.failure});
@@ -158,8 +157,8 @@ void Replay::perform(const AnyEffect& effect, NodeId id, std::uint64_t handler) 
     send(entry, sent.empty() ? none : sent.front());
     return;
   }
-  write(entry);
 
+  write(entry);
   if (entry.kind != Kind::persist) return;
   entry.kind = Kind::durable;
   entry.cause = 0;  // caused by the disk rather than the handler

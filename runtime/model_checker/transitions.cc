@@ -32,7 +32,6 @@ void Transitions::list(const State& state, std::vector<Transition>& all) {
   }
 
   for (Id index = 0; index < count; ++index) list_local(state, index, all);
-
   Id last = none;
   for (const Id message : state.messages()) {
     if (std::exchange(last, message) != message) list_message(state, message, all);

@@ -91,9 +91,9 @@ class Painter {
       return 7.6 * static_cast<double>(words.size()) + 36;
     };
     text(12, y_, panel.y.label, " font-weight='bold'");
+
     // With more than two lines, the legend starts on a new row.
     double x = panel.lines.size() > 2 ? right : 12 + width_of(panel.y.label);
-
     for (const Line& line : panel.lines) {
       if (line.name.empty()) continue;
       if (x + width_of(line.name) > right + 16) {

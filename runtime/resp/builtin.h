@@ -30,7 +30,6 @@ std::optional<Reply> builtin_reply(Words command) {
   if ((name == "PING" || name == "ECHO") && args.size() == 1) return bulk(args[0]);
   if (name == "QUIT") return Reply::make_simple("OK");
   if (name == "COMMAND") return Reply::make_array({});  // no completion hints for redis-cli
-
   if (name == "INFO") {
     return bulk("redis_version:" + std::string(redis_version) + "\r\nloading:0\r\n");
   }
@@ -48,8 +47,8 @@ std::optional<Reply> builtin_reply(Words command) {
     return Reply::make_array({bulk("server"), bulk("octet"), bulk("version"), bulk(redis_version),
                               bulk("proto"), Reply::make_integer(2)});
   }
-
   if (name == "HELLO") return Reply::make_error("NOPROTO unsupported protocol version");
+
   if (name == "PING" || name == "ECHO") {
     return Reply::make_error(wrong_number_of_arguments(command[0]));
   }

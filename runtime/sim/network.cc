@@ -93,8 +93,8 @@ void Network::apply_rules(const Envelope& message, std::uint64_t key,
                           DeliveryOutcome& outcome) const {
   const auto rule = std::find_if(rules_.rbegin(), rules_.rend(),
                                  [&](const Rule& each) { return each.matches(message); });
-
   if (rule == rules_.rend()) return;
+
   if (rule->action == Rule::Action::lose) outcome.lost = "the test dropped it";
   if (rule->action == Rule::Action::delay) outcome.latency += rule->by;
   if (rule->action == Rule::Action::duplicate) {

@@ -81,8 +81,8 @@ void FileDisk::lock() {
 
 void FileDisk::open_file() {
   if (!fs::exists(path_)) replace({});
-  const std::string content = read_whole(path_);
 
+  const std::string content = read_whole(path_);
   if (!content.starts_with(header_)) {
     throw DiskError(
         fmt::format("the data in {} belongs to another protocol or version: it begins with \"{}\"",

@@ -21,7 +21,6 @@ void remember_first_members(const std::filesystem::path& folder,
     disk.write({&write, 1});
     return;
   }
-
   if (known.front() == write.bytes) return;
   throw DiskError(
       fmt::format("the cluster in {} began with the nodes {}, not with {}; name those nodes again, "

@@ -19,8 +19,8 @@ inline Descriptor open_without_links(const std::filesystem::path& folder,
     if (!directory.is_open()) break;
     directory = Descriptor(openat(directory.number(), name.c_str(), as_folder | O_NOFOLLOW));
   }
-
   if (!directory.is_open()) return directory;
+
   flags |= O_NOFOLLOW | O_CLOEXEC | O_NONBLOCK;
   return Descriptor(openat(directory.number(), file.filename().c_str(), flags, 0666));
 }

@@ -29,7 +29,6 @@ std::optional<Bytes> FrameReader::take(std::uint32_t limit) {
   const std::size_t left = buffer_.size() - consumed_;
   std::uint32_t length = 0;
   if (left < sizeof(length)) return std::nullopt;
-
   std::memcpy(&length, buffer_.data() + consumed_, sizeof(length));
   if (length > limit) throw DecodeError("the frame length exceeds the limit");
   if (left < sizeof(length) + length) return std::nullopt;

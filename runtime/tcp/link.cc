@@ -87,7 +87,6 @@ asio::awaitable<void> Link::use_connection() {
   const auto stream = options_.transport(std::move(*socket));
   stream_ = stream;
   asio::error_code error;
-
   const std::string refusal = co_await stream->handshake(net::Stream::Side::client, error);
   if (!is_open_) co_return;
   if (!refusal.empty()) {

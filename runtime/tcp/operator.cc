@@ -51,8 +51,8 @@ asio::awaitable<void> serve_commands(asio::ip::tcp::socket socket, Connections c
       socket.close(ignored);
       return;
     }
-    entry.set_idle();
 
+    entry.set_idle();
     const bool is_announcement = is_first && line.empty();
     is_first = false;
     if (!is_announcement) execute(line);
@@ -73,7 +73,6 @@ int run_operator(
     const std::function<CommandHandler(asio::io_context&, const OperatorConfig&)>& make) {
   CLI::App app("Run the protocol-specific console of a cluster.");
   OperatorArguments arguments;
-
   app.add_option("--control", arguments.control, "Port for receiving commands")->required();
   app.add_option("--data", arguments.data, "Folder for the operator's files")->required();
   app.add_option("--nodes", arguments.nodes, "Initial members and their control ports: 1=8001")

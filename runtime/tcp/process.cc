@@ -60,7 +60,6 @@ RunnerOptions runner_options(const Arguments& arguments, const Program& program)
                         .listen = {},
                         .peers = parse_endpoints(all_endpoints(arguments)),
                         .first_members = members(arguments)};
-
   const auto own = options.peers.extract(options.id);
   if (!own)
     throw std::invalid_argument("--nodes has no address for node " + std::to_string(arguments.id));
@@ -169,7 +168,6 @@ const char* explain(const std::system_error& error) {
 int run_process(int argc, char** argv, const Program& program) {
   CLI::App app("Run a node of the protocol " + program.protocol + " as a process.");
   Arguments arguments;
-
   app.add_option("--id", arguments.id, "Id of this node")->required();
   app.add_option("--nodes", arguments.nodes,
                  "All nodes and their addresses: 1=7001 2=bob.local:7700")

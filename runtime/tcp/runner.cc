@@ -203,6 +203,7 @@ void Runner::perform(AnyEffect effect) {
     case AnyEffect::Kind::emit:
       break;
   }
+
   if (backlog_.is_empty()) {
     transmit(std::move(effect));
     return;

@@ -29,7 +29,6 @@ std::string aligned(const std::vector<Cells>& rows) {
     std::size_t width = 0;
     bool is_number = false;
   };
-
   std::vector<Column> columns;
   for (const Cells& row : rows) {
     columns.resize(std::max(columns.size(), row.size()));

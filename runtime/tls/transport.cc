@@ -99,8 +99,8 @@ void load_files(asio::ssl::context& context, const std::filesystem::path& folder
     fail(own + " belongs to another node");
   const int result = verify_own(context.native_handle());
   if (result == X509_V_OK) return;
-  const std::string flaw = own + " " + flaw_of(result);
 
+  const std::string flaw = own + " " + flaw_of(result);
   if (result == X509_V_ERR_CERT_NOT_YET_VALID) {
     throw std::runtime_error(flaw + "; correct the date here, or on the machine that has made it");
   }

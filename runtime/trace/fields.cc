@@ -92,8 +92,8 @@ std::string value_text(const Json& value, std::size_t limit, std::string_view cl
     if (value.is_object() && !is_struct && text.size() > limit / 2) return "{" + text + ", ...}";
     text += text.empty() ? "" : ", ";
     text += (value.is_object() ? name + " " : "") + value_text(inner, limit, clue);
-
     if (value.is_object() || text.size() <= limit) continue;
+
     text = count_of(value.size(), "item");
     if (!clue.empty() && value.dump().find(clue) != text.npos) text.append(" with ").append(clue);
     break;
@@ -240,6 +240,7 @@ std::string changed_fields(std::string_view before, std::string_view after) {
         return std::ranges::count(all, "", side) == std::ssize(all);
       };
       const auto [first, last] = std::ranges::minmax(changes, {}, index);
+
       const char* verb = "changed";
       if (all_lack(&Change::before)) {
         verb = "added";
@@ -249,6 +250,7 @@ std::string changed_fields(std::string_view before, std::string_view after) {
       texts.push_back(fmt::format("{}[{}..{}] {}", list, index(first), index(last), verb));
       continue;
     }
+
     for (const auto& [field, old, now] : changes) {
       const std::string from = old.empty() ? "" : value_text(parse_or_null(old), limit, {}) + " ";
       const std::string to = value_text(parse_or_null(now), limit, {});

@@ -122,7 +122,6 @@ std::vector<bool> idle(const Trace& trace, const Numbers& lines) {
 /// Selects the tail of the run or, if the tail is idle, a shorter one plus the last state changes.
 void keep_end(const std::vector<bool>& idle, std::vector<bool>& keep) {
   const std::size_t whole = idle.size() - std::min(idle.size(), tail_length);
-
   const bool is_idle =
       std::find(idle.begin() + static_cast<std::ptrdiff_t>(whole), idle.end(), false) == idle.end();
   std::size_t changes = is_idle ? tail_length - idle_tail_length : 0;

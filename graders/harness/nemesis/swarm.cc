@@ -235,7 +235,6 @@ Nodes draw_minority(const Nemesis& nemesis, NodeId target, Random& random) {
 
   Nodes others = without(nemesis.nodes, {target});
   shuffle(others, random);
-
   Nodes minority;
   for (const NodeId id : joined({target}, others)) {
     minority.push_back(id);

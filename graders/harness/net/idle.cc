@@ -30,7 +30,6 @@ bool IdleWatch::is_still_asleep() {
                                   [](const ThreadState& thread) { return thread.state == 'S'; });
   const bool same = threads == threads_;
   threads_ = std::move(threads);
-
   count(asleep);
   if (!asleep || !same) asleep_since_ = std::chrono::steady_clock::now();
   return asleep && same;

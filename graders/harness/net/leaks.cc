@@ -11,6 +11,8 @@ namespace octet::grading {
 
 void expect_no_leak(ServerProcess& server, std::string_view what,
                     const std::function<void()>& visit) {
+  // A server may keep memory for ten minutes or 1,000 connections (the tolerances of part 1a), so
+  // the rounds add up to more than both.
   constexpr int visits_per_round = 80;
   constexpr int max_rounds = 15;
   constexpr int min_leaked_per_round = visits_per_round / 2;

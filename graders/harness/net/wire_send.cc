@@ -99,7 +99,6 @@ void Wire::send_in_pieces(std::string_view bytes, std::size_t size) {
 std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
   log_step(fmt::format("{} sends {} and receives meanwhile", name_, show(bytes)));
   Watchdog watchdog(*server_);
-
   std::size_t sent = 0;
   while (sent < bytes.size() || buffer_.size() < count) {
     const std::size_t pushed = sent < bytes.size() ? write_some(bytes.substr(sent)) : 0;

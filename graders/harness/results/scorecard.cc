@@ -32,7 +32,6 @@ std::string parts_table(const Results& results, const Palette& palette) {
   if (results.solution.kind == GradedCode::Kind::drill) return {};  // drills have no points
 
   std::string text;
-
   std::size_t width = 0;
   std::size_t score_width = 3;
   for (const Part& part : results.stage->parts) {
@@ -295,7 +294,6 @@ std::string total(const Results& results, const Palette& palette) {
   std::string text = results.only_challenges()
                          ? fmt::format("score: {}/{} bonus", bonus.score, bonus.max)
                          : fmt::format("score: {}/{}", core.score, core.max);
-
   if (!results.only_challenges() && bonus.score > 0)
     text += fmt::format(" + {} bonus", bonus.score);
   if (results.solution.kind == GradedCode::Kind::drill)

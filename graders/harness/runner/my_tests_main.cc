@@ -16,7 +16,6 @@ std::string find_mistake() {
     const testing::TestSuite& suite = *all.GetTestSuite(i);
     for (int k = 0; k < suite.total_test_count(); ++k) {
       const testing::TestInfo& test = *suite.GetTestInfo(k);
-
       const std::string file = test.file();
       const std::size_t folder = file.rfind("my-tests/");
       const auto count =

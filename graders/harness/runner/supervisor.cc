@@ -133,7 +133,6 @@ bool may_be_disturbed(const TestRun& run, const Limits& limits) {
 /// Runs a harmless program in the worker's jail. Throws std::runtime_error if that fails.
 void probe_jail(std::vector<std::string> worker, const Limits& limits) {
   worker.back() = "true";
-
   int descriptor = -1;
   const Report* const unused = make_report(descriptor);
   close(descriptor);

@@ -249,8 +249,8 @@ Descriptor open_signalfd() {
   sigemptyset(&signals);
   for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&signals, signal);
   sigprocmask(SIG_BLOCK, &signals, nullptr);
-  Descriptor descriptor(signalfd(-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK));
 
+  Descriptor descriptor(signalfd(-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK));
   if (!descriptor.is_open()) throw_errno("signalfd");
   return descriptor;
 }
@@ -289,7 +289,6 @@ SandboxResult run_in_sandbox(const std::string& program, const std::vector<std::
   const pid_t child = fork();
   if (child < 0) throw_errno("fork");
   int error = 0;
-
   if (child == 0) {
     exec_child(program, arguments, out, err, keep, supervisor, *folder, limits);
     error = errno;

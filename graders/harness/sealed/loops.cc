@@ -97,11 +97,10 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
     }
 
     if (!std::exchange(is_listening_, true)) server_.command(grading::serve_judge);
-
     send(frame);
+
     grading::Watchdog watchdog(server_);
     constexpr std::chrono::milliseconds moment{10};
-
     while (!receive(moment)) {
       const auto reason = watchdog.wait(-1, 0);
       if (!reason) continue;

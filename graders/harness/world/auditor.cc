@@ -129,7 +129,6 @@ std::optional<Auditor::Difference> Auditor::repeat_all(
     note_machine_fault(ending);
     return std::nullopt;
   }
-
   if (replay.events == 0) fail(fmt::format("the solution did not start for the audit: {}", ending));
 
   // The replay counts steps across all incarnations, so find the one in which it stopped.

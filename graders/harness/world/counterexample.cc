@@ -58,7 +58,6 @@ std::map<std::uint64_t, std::vector<std::string>> shown_prints(
   constexpr std::size_t max_in_total = 20;
 
   std::size_t left = max_in_total;
-
   std::map<std::uint64_t, std::vector<std::string>> shown;
   for (auto each = summary.rbegin(); each != summary.rend() && left > 0; ++each) {
     const std::vector<std::string> lines = lines_printed_in(trace.events[each->number - 1]);

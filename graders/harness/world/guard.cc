@@ -54,7 +54,6 @@ std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) 
   return [play = std::move(play)](sim::World& world) {
     const LogRedirect notes([&world](const std::string& line) { world.note(line); });
     Expectations expectations(world);
-
     try {
       world.always("nothing has failed", [&] {
         expectations.report_failure();

@@ -69,7 +69,6 @@ void simulate_untraced(const sim::WorldOptions& options,
   const std::uint64_t handlers = handlers_so_far();
   sim::World world(experiment.seed, experiment.options);
   experiment.play(world);
-
   if (world.failure().empty()) return;
   report_without_shrinking(experiment, world, handlers, traced_events);
 }

@@ -45,7 +45,6 @@ class Story {
          const std::string& value : text.mentions.values) {
       if (!value.empty()) values_.push_back(quote(value));
     }
-
     if (is_timeout) return;
     witness_ = trace.witnesses.empty() ? trace::culprit(trace, 0) : trace.witnesses.back();
     if (witness_ > 0)

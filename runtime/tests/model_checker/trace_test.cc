@@ -107,9 +107,9 @@ TEST(SearchTrace, LossesSayWhy) {
     ctx.send(2, toy::Say{1});
     ctx.send(9, toy::Say{1});
   }});
-
   model.max_losses = 1;
   model.max_copies = 1;
+
   const auto trace = run_to(model, [](const Snapshot& at) {
     return at.view<Toy::View>(1)->received == 1 && at.view<Toy::View>(2)->received == 0 &&
            at.messages().empty();
@@ -132,7 +132,6 @@ TEST(SearchTrace, ARestartFindsTheDisk) {
     ctx.persist(toy::Note{1});
     ctx.compact({toy::Note{2}, toy::Note{3}});
   }});
-
   model.max_crashes = 1;
   const auto trace = run_to(
       model, [](const Snapshot& at) { return at.is_up(1) && at.view<Toy::View>(1)->restored; });

@@ -129,7 +129,6 @@ TEST(TcpProcess, WhatIsStoredSurvivesKillsOfBoth) {
   Pair pair(primary_backup_node);
   pair.start(1);
   pair.start(2);
-
   {
     ControlClient primary = pair.control(1);
     append(primary, "one", 1);

@@ -137,7 +137,6 @@ TEST(SlowDisk, BlocksControlInputsButNotViews) {
   Control control(node.io, loopback, node.runner, [](std::string_view text) {
     return encode(Protocol::Input(conformance::Script{{{.text = std::string(text)}}}));
   });
-
   node.fall_behind();
   const std::size_t before = node.runner.backlog().bytes();
 

@@ -62,7 +62,6 @@ void* operator new(std::size_t size) {
 
 void operator delete(void* memory) noexcept {
   if (memory == nullptr) return;
-
   if (is_in_quarantine(memory)) stop("the code frees the same memory twice");
   const bool is_watched = octet::grading::note_deallocation();
 

@@ -92,7 +92,6 @@ WorkerProcess& WorkerProcess::current() {
 std::string WorkerProcess::stop_current() {
   if (current_worker == nullptr) return {};
   WorkerProcess& worker = *current_worker;
-
   worker.exchange_or_exit({});  // an empty frame closes the session
   worker.stop();
 
