@@ -48,16 +48,19 @@ void expect_lingering_close(grading::ServerProcess& server, const std::string& r
                             const std::string& replies) {
   server.settle();
   const std::size_t descriptors = server.open_descriptors();
+
   grading::Wire slow(server, {.name = "slow client that keeps sending", .receive_buffer = 4096});
   slow.send(requests);
   server.settle();
   slow.send_until_full(std::string(8 * megabyte, 'x'));
   server.settle();
+
   const std::string received = slow.receive_all().substr(0, replies.size());
   if (received != replies) {
     grading::fail("expected all replies before the server closes (1a.2): " +
                   grading::difference(received, replies));
   }
+
   server.advance(std::chrono::seconds(10));
   EXPECT_LE(server.open_descriptors(), descriptors)
       << "the server must close at most 10 seconds after its last reply (1a.2)";
@@ -73,6 +76,7 @@ void expect_no_connection_leak(const grading::StartServer& start_server, const s
       client->send(request);
       client->expect(reply);
     }
+
     resetting.reset();
     closing.shut_down_sending();
     closing.expect_close();

@@ -17,6 +17,7 @@ void simulate_each(const sim::WorldOptions& options, const std::vector<Case>& ca
     simulate({.options = options}, [&](sim::World& world) { play(world, one); });
   };
   simulate_one(cases.front());
+
   for (const Case& one : cases) {
     sim::World world(seed(), options);
     guarded([&](sim::World& raw) { play(raw, one); })(world);

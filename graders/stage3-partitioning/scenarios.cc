@@ -37,6 +37,7 @@ std::shared_ptr<const Traffic> measure(World& world) {
     Traffic traffic;
     sim::Observation observation;
   };
+
   const auto meter = std::make_shared<Meter>();
   meter->observation = world.observe([&traffic = meter->traffic](const Envelope& message) {
     ++traffic.messages;

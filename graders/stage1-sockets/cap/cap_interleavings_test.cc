@@ -104,13 +104,16 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
   RegisterPair pair(options);
   run_alone(pair, left, Kind::write);
   if (scenario.after_partial_write) run_partial_write(pair, right);
+
   for (const auto& [at, kind] : scenario.concurrent) start(pair, at, kind);
   interleave(pair, choice);
+
   // Leftover messages are dropped (0), delivered before the final reads (1), or delivered during
   // them (2).
   const std::size_t late_delivery = pair.in_flight() == 0 ? 0 : choice.choose(3);
   if (late_delivery == 0) pair.drop_all();
   if (late_delivery == 1) pair.deliver_all();
+
   const Side first = choice.choose(2) == 0 ? left : right;
   for (const Side at : {first, other(first), first}) run_alone(pair, at, Kind::read);
   return pair;
@@ -122,6 +125,7 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
   options.is_logged = true;
   choice.rewind();
   const RegisterPair pair = run(scenario, options, choice);
+
   std::string lines;
   for (const Operation& each : pair.history()) {
     lines += fmt::format("\n  steps {} to {}: {} \"{}\"{}", each.began, each.ended,
@@ -136,6 +140,7 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
 void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair::Options options) {
   log_step(fmt::format("the left replica has {} vote(s) and the right replica has {}",
                        options.left_votes, options.right_votes));
+
   int runs = 0;
   // True once some run rejects no request, apart from the partial write.
   bool all_were_answered = false;
@@ -146,6 +151,7 @@ void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair:
     const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
     all_were_answered |= refused <= (scenario.after_partial_write ? 1 : 0);
   } while (++runs < max_runs && choice.advance());
+
   log_step(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
   EXPECT_TRUE(all_were_answered) << scenario.name
                                  << ": expected all requests to succeed in at least one message "
@@ -162,6 +168,7 @@ GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 3,
        {{right, Kind::write}, {right, Kind::read}},
        true},
   };
+
   for (const Scenario& scenario : scenarios) {
     for (const auto& [left_votes, right_votes] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
       expect_every_run_to_be_linearizable(

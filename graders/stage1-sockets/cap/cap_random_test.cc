@@ -19,6 +19,7 @@ void inject_fault(RegisterPair& pair, Random& random) {
   if (event == 0) {
     return pair.report_timeout(pair.history()[random.below(pair.history().size())].request);
   }
+
   if (pair.in_flight() == 0) return;
   const std::size_t message = random.below(pair.in_flight());
   if (event == 1) return pair.drop(message);
@@ -34,6 +35,7 @@ void make_requests(RegisterPair& pair, Choice choice, Random& random) {
     for (std::uint64_t events = random.below(8); events > 0; --events) inject_fault(pair, random);
     if (choice == Choice::availability && random.below(8) == 0) pair.exchange();
   }
+
   for (const Operation& each : pair.history()) {
     if (!each.answer) pair.report_timeout(each.request);
   }
@@ -46,6 +48,7 @@ void expect_linearizable(RegisterPair& pair, Random& random) {
       fail("expected a value; the replica rejects the read although there is no partition (1e.3)");
     }
   }
+
   if (pair.is_linearizable()) return;
   fail(
       "expected the responses of a single register, but no order of the requests explains them "
@@ -72,6 +75,7 @@ void expect_agreement(RegisterPair& pair, Random& random) {
                     "{} returned \"{}\" (1e.2)",
                     name(each.request.at), each.request.number, each.answer->value));
   }
+
   pair.exchange();
   pair.deliver_shuffled(random);
   const Versioned one = pair.stored(left);
@@ -97,6 +101,7 @@ void expect_random_runs_to_hold(Choice choice) {
                        .right_id = run % 5 == 0 ? 0u : 7,
                        .descending_ids = run % 2 == 1});
     make_requests(pair, choice, random);
+
     for (const Operation& each : pair.history()) {
       const bool is_majority = each.request.at == left ? votes > 2 : votes < 2;
       if (each.has_succeeded() || (choice == Choice::consistency && !is_majority)) continue;
@@ -105,6 +110,7 @@ void expect_random_runs_to_hold(Choice choice) {
                       "request {} (1e.1, 1e.2)",
                       name(each.request.at), each.request.number));
     }
+
     if (choice == Choice::consistency) expect_linearizable(pair, random);
     if (choice == Choice::availability) expect_agreement(pair, random);
   }

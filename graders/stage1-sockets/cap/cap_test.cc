@@ -33,6 +33,7 @@ std::vector<Response> answers_to_script(RegisterPair::Options options, std::uint
   Random random(script, "script");
   options.is_logged = false;
   RegisterPair pair(options);
+
   std::vector<Response> answers;
   std::string last;
   for (int i = 0; i < 60; ++i) {
@@ -71,6 +72,7 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 2,
       RegisterPair pair(options);
       EXPECT_EQ(pair.write(side, "before"), write_ok)
           << "a write must succeed without a partition (1e.3)";
+
       pair.cut();
       const bool stays_available = options.choice == Choice::availability;
       EXPECT_EQ(pair.read(other(side)), stays_available ? read_ok("before") : not_available)
@@ -93,6 +95,7 @@ void expect_all_to_succeed(RegisterPair::Options options, Random& random) {
       pair.deliver(random.below(pair.in_flight()));
     }
   }
+
   pair.deliver_shuffled(random);
   for (const Operation& each : pair.history()) {
     EXPECT_TRUE(each.has_succeeded())
@@ -120,6 +123,7 @@ GRADED_TEST(
     RegisterPair pair(consistent_with_majority(majority));
     EXPECT_EQ(pair.write(minority, "before"), write_ok)
         << "a write must succeed without a partition (1e.3)";
+
     pair.cut();
     for (const std::string value : {"first", "second"}) {
       EXPECT_EQ(pair.write(majority, value), write_ok)
@@ -131,6 +135,7 @@ GRADED_TEST(
       EXPECT_EQ(pair.write(minority, "refused " + value), not_available)
           << "a minority must reject writes (1e.1)";
     }
+
     pair.heal();
     for (const Side side : {minority, majority, minority}) {
       EXPECT_TRUE(pair.read(side).available) << "reads must succeed once the partition has healed";
@@ -142,6 +147,7 @@ GRADED_TEST(
                                            "acknowledged, or a rejected one that took "
                                            "effect later (1e.1)";
   }
+
   RegisterPair tied({.left_votes = 2, .right_votes = 2});
   EXPECT_EQ(tied.write(left, "before"), write_ok)
       << "a write must succeed without a partition (1e.3)";
@@ -170,6 +176,7 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
           << "each write must have a newer version than the one before it";
     }
   }
+
   const Versioned one = pair.stored(left);
   const Versioned another = pair.stored(right);
   EXPECT_NE(one.version, another.version) << "two writes must not have the same version";
@@ -188,6 +195,7 @@ GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 2,
       pair.cut();
       const Versioned newest = write_on_both_sides(pair, random, round);
       if (round % 2 == 0) pair.exchange();  // still partitioned, so these messages are lost
+
       pair.heal();
       pair.exchange();
       pair.deliver_shuffled(random);
@@ -198,6 +206,7 @@ GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 2,
             << "after exchange(), a read must return the newest write (1e.2)";
       }
     }
+
     EXPECT_EQ(pair.write(left, "whole"), write_ok)
         << "a write must succeed without a partition (1e.3)";
     EXPECT_EQ(pair.read(right), read_ok("whole"))
@@ -211,11 +220,13 @@ void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   RegisterPair pair({.choice = Choice::availability, .left_votes = 2});  // votes are irrelevant
   EXPECT_EQ(pair.write(other(side), "old"), write_ok)
       << "a write must succeed without a partition (1e.3)";
+
   const Request write = pair.begin(side, "new");
   for (int i = 0; i < messages && !pair.answer(write); ++i) {
     ASSERT_GT(pair.in_flight(), 0U) << "every message was delivered, so the write must be answered";
     pair.deliver(0);
   }
+
   const bool was_acknowledged = pair.answer(write).has_value();
   pair.drop_all();
   pair.cut();
@@ -225,6 +236,7 @@ void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   } else {
     pair.report_timeout(write);
   }
+
   EXPECT_EQ(pair.answer(write), write_ok) << "with availability a replica accepts every write";
   EXPECT_EQ(pair.read(side), read_ok("new")) << "a replica must return its own last write";
 }
@@ -248,6 +260,7 @@ GRADED_TEST(Cap, ExchangeWhileRequestsWait, 1,
     EXPECT_EQ(pair.write(newer, "new"), write_ok)
         << "with availability, each side accepts writes (1e.2)";
     for (const Side side : {left, right}) pair.begin(side);
+
     pair.heal();
     pair.exchange();
     pair.deliver_all();
@@ -264,6 +277,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   RegisterPair pair(consistent_with_majority(majority));
   EXPECT_EQ(pair.write(minority, "old"), write_ok)
       << "a write must succeed without a partition (1e.3)";
+
   // 1. The minority's read times out while the QueryReply carrying "old" is still in flight.
   const Request slow = pair.begin(minority);
   ASSERT_GT(pair.in_flight(), 0U) << "a minority must ask its peer before it answers";
@@ -279,6 +293,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   EXPECT_EQ(pair.write(majority, "new"), write_ok)
       << "a replica with a majority of the votes must accept writes (1e.1)";
   pair.heal();
+
   // 3. The stale QueryReply arrives during a second read, which must not use it.
   const Request next = pair.begin(minority);
   pair.deliver_duplicate(0);
@@ -292,6 +307,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   log_step("late timeouts are reported, then messages are reordered and duplicated");
   pair.report_timeout(next);
   pair.report_timeout(slow);
+
   Random random(grading::seed(), "doubled");
   for (int i = 0; i < 10; ++i) {
     const Request write = pair.begin(minority, "write " + std::to_string(i));
@@ -317,9 +333,11 @@ void expect_the_newer_write_to_stay(Random& random) {
       pair.deliver(next);
     }
   }
+
   pair.cut();
   EXPECT_EQ(pair.write(left, "newer"), write_ok)
       << "a replica with a majority of the votes must accept writes (1e.1)";
+
   pair.heal();
   pair.deliver_all();
   EXPECT_EQ(pair.read(left), read_ok("newer"))
@@ -342,6 +360,7 @@ GRADED_TEST(Cap, AReplyMatchesOnlyItsQuery, 1,
     RegisterPair pair({.left_votes = 2, .descending_ids = descending_ids});
     pair.begin(right);
     if (pair.in_flight() > 0) pair.deliver(0);
+
     pair.cut();
     EXPECT_EQ(pair.write(left, "new"), write_ok)
         << "a replica with a majority of the votes must accept writes (1e.1)";
@@ -359,6 +378,7 @@ void expect_a_write_to_replace_a_partial_one(Side side, int messages) {
   for (int i = 0; i < messages && pair.in_flight() > 0; ++i) pair.deliver(0);
   pair.drop_all();
   pair.report_timeout(partial);
+
   pair.read(side);
   EXPECT_EQ(pair.write(side, "whole"), write_ok)
       << "a write must succeed without a partition (1e.3)";

@@ -62,6 +62,7 @@ bool has_linearization(const std::vector<const Operation*>& open, const std::str
     };
     const bool fits = next->written || (next->has_succeeded() && next->answer->value == value);
     if (!fits || std::ranges::any_of(open, is_earlier)) continue;
+
     std::vector<const Operation*> rest = open;
     std::erase(rest, next);
     if (has_linearization(rest, next->written.value_or(value))) return true;
@@ -81,6 +82,7 @@ RegisterPair::RegisterPair(Options options)
                                     .choice = options.choice,
                                     .votes = options.right_votes,
                                     .peer_votes = options.left_votes});
+
   if (!is_logged_) return;
   log_step(fmt::format(
       "{}: the left replica has id {} and {} vote(s), the right replica id {} and {} vote(s)",
@@ -93,12 +95,14 @@ Request RegisterPair::begin(Side at, std::optional<std::string> value) {
   const Request request{at, descending_ids_ ? (100 - count) << 32 : count};
   history_.push_back({.request = request, .written = value, .began = ++step_});
   if (is_logged_) log_step(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
+
   RegisterEffects effects;
   if (value) {
     replicas_[at]->write(request.number, *value, effects);
   } else {
     replicas_[at]->read(request.number, effects);
   }
+
   apply_effects(at, effects);
   return request;
 }
@@ -109,9 +113,11 @@ std::optional<Response> RegisterPair::answer(Request request) const {
 
 void RegisterPair::report_timeout(Request request) {
   if (is_logged_) log_step(text(request) + ": the peer is silent");
+
   RegisterEffects effects;
   replicas_[request.at]->on_peer_timeout(request.number, effects);
   apply_effects(request.at, effects);
+
   if (answer(request)) return;
   fail("expected a response to " + text(request) +
        " in on_peer_timeout(); none has arrived (1e.5)");
@@ -121,9 +127,11 @@ void RegisterPair::deliver(std::size_t index) {
   const auto [to, message] = in_flight_[index];
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
   if (is_logged_) log_step(fmt::format("the {} receives {}", name(to), text(message)));
+
   RegisterEffects effects;
   replicas_[to]->receive(message, effects);
   apply_effects(to, effects);
+
   expect_response<Query, QueryReply>(to, message, effects);
   // Updates from exchange() don't require an acknowledgment, since no client is waiting.
   const auto* update = std::get_if<Update>(&message);
@@ -229,6 +237,7 @@ void RegisterPair::record_version(const Versioned& sent) {
 
 void RegisterPair::record(Request request, const Response& answer) {
   if (is_logged_) log_step(text(request) + " is answered: " + testing::PrintToString(answer));
+
   const auto operation = std::ranges::find(history_, request, &Operation::request);
   if (operation == history_.end()) {
     fail("expected responses to clients' requests only; no client has made " + text(request) +
@@ -241,6 +250,7 @@ void RegisterPair::record(Request request, const Response& answer) {
     fail("expected an empty value for a write or a rejected request; " + text(request) +
          " gets \"" + answer.value + "\" (1e.5)");
   }
+
   operation->answer = answer;
   operation->ended = ++step_;
 }

@@ -48,10 +48,12 @@ void expect_every_line(const ChatClient& listener, std::string_view received,
     while (who < senders.size() && !line.starts_with("MSG den " + senders[who]->name() + " ")) {
       ++who;
     }
+
     if (who == senders.size()) {
       fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) +
            "\" (1c.4)");
     }
+
     const auto& lines = sent_lines[who];
     if (next[who] < lines.size() && line + "\n" == lines[next[who]]) {
       ++next[who];
@@ -70,6 +72,7 @@ GRADED_TEST(Chat, LinesStayWholeAndInOrder, 1,
   ChatClients users;
   for (const char* name : {"ann", "bob"}) add_member(users, server, name);
   add_member(users, server, "cat", {.receive_buffer = 4096});
+
   std::vector<std::string> bytes(users.size());
   std::vector<std::vector<std::string>> sent_lines(users.size());
   std::size_t total = 0;
@@ -82,6 +85,7 @@ GRADED_TEST(Chat, LinesStayWholeAndInOrder, 1,
       total += sent_lines[who].back().size();
     }
   }
+
   send_interleaved(users, bytes, random);
   // Reading one user at a time forces the server to queue output for the rest.
   for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, sent_lines);
@@ -113,6 +117,7 @@ GRADED_TEST(Chat, ShortLinesStayWhole, 1,
   ann.join("d");
   ChatClient bob(server, "b", {.receive_buffer = 4096});
   bob.join("d", {&ann});
+
   std::string received;
   int line = 0;
   const auto send_batch = [&] {
@@ -126,9 +131,11 @@ GRADED_TEST(Chat, ShortLinesStayWhole, 1,
     ann.wire().expect(echoes);
     received += echoes;
   };
+
   constexpr std::size_t backlog_bytes = 50'000;  // beyond what the kernel will buffer
   while (received.size() < bob.wire().written_by_server() + backlog_bytes && line < 300'000)
     send_batch();
+
   if (bob.wire().receive(received.size()) == received) return;
   fail("b expected all " + std::to_string(line) +
        " short lines whole and in order; some are lost or damaged (1c.1, 1c.4)");
@@ -144,6 +151,7 @@ void expect_messages_and_leaves(ChatClient& user, std::vector<std::string> sent_
   }
   std::ranges::sort(left);
   std::ranges::sort(leaves);
+
   if (messages != sent_lines) {
     fail(user.name() + " expected the " + std::to_string(sent_lines.size()) +
          " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
@@ -168,6 +176,7 @@ GRADED_TEST(
       add_member(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
       ann.expect("JOINED den m" + std::to_string(i));
     }
+
     std::vector<std::string> sent_lines;
     std::string sent;
     for (int i = 0; i < 12; ++i) {
@@ -175,11 +184,13 @@ GRADED_TEST(
       sent += "SAY den " + text + "\n";
       sent_lines.push_back("MSG den m0-ann " + text);
     }
+
     // Pause the server so that it will see ann's lines and the disconnects simultaneously.
     server.pause();
     std::vector<std::string> leaves;
     std::string staying = "m0-ann";
     ann.wire().send(sent);
+
     for (auto& member : members) {
       const bool ends = &member == &members.front() || random.below(2) == 0;
       if (!ends) {
@@ -194,12 +205,14 @@ GRADED_TEST(
       }
       member.reset();
     }
+
     server.resume();
     server.settle();
     expect_messages_and_leaves(ann, sent_lines, leaves, staying);
     for (auto& member : members) {
       if (member) expect_messages_and_leaves(*member, sent_lines, leaves, staying);
     }
+
     members.clear();
     server.settle();
     ann.receive_pending("den", "m0-ann");

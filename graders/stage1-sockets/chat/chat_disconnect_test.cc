@@ -55,18 +55,21 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 4,
   ChatClient ann(server, "ann");
   ann.join("den");
   ann.join("two");
+
   for (const Disconnect& disconnect : disconnect_kinds()) {
     log_step("bob disconnects by " + disconnect.name);
     ChatClient bob(server, "bob");
     bob.join("den", {&ann});
     bob.join("two", {&ann});
     bob.join("alone");
+
     disconnect.perform(bob);
     std::vector<std::string> received = {ann.receive(), ann.receive()};
     std::ranges::sort(received);
     ASSERT_EQ(received, (std::vector<std::string>{"LEFT den bob", "LEFT two bob"}))
         << "ann must see bob leave both rooms after he disconnects by " << disconnect.name
         << " (1c.5)";
+
     ann.expect_only("den", "ann");
     ann.expect_only("two", "ann");
     ann.expect_only("alone", "");
@@ -80,9 +83,11 @@ GRADED_TEST(Chat, ANameHasOneOwner, 1,
   ChatClient first = ChatClient::without_name(server, "first client");
   ChatClient second = ChatClient::without_name(server, "second client");
   server.settle();  // ensures that both connections are accepted
+
   server.pause();
   for (ChatClient* client : {&first, &second}) client->send_line("NAME dan");
   server.resume();
+
   std::vector<std::string> received = {first.receive(), second.receive()};
   std::ranges::sort(received);
   if (received[0].starts_with("ERROR ") && received[1] == "WELCOME dan") return;
@@ -97,9 +102,11 @@ GRADED_TEST(Chat, ANameStaysWithItsOwner, 1,
   eve.join("attic");
   eve.send_line("LEAVE attic");
   eve.expect("LEFT attic eve");
+
   eve.send_line("NAME fay");
   eve.expect_error("a second NAME");
   ChatClient fay(server, "fay");
+
   for (const char* name : {"first rival", "second rival"}) {
     ChatClient rival = ChatClient::without_name(server, name);
     rival.send_line("NAME eve");
@@ -107,6 +114,7 @@ GRADED_TEST(Chat, ANameStaysWithItsOwner, 1,
     rival.wire().close();
     server.settle();
   }
+
   log_step("eve disconnects while she is in no room");
   eve.wire().shut_down_sending();
   eve.wire().expect_close();
@@ -143,16 +151,19 @@ GRADED_TEST(Chat, ANameIsFreeAfterADisconnect, 2,
     log_step("ann has seen bob leave, so the name bob is free");
     ChatClient next(server, "bob");
     next.join("den", {&ann});
+
     log_step("the old bob closes his side of the connection only now");
     bob.reset();
     server.settle();
     ChatClient third = ChatClient::without_name(server, "third client");
     third.send_line("NAME bob");
     third.expect_error("NAME bob, which is taken");
+
     ann.send_line("SAY den to the new one");
     for (ChatClient* member : {&ann, &next}) member->expect("MSG den ann to the new one");
     ann.expect_only("den", "ann bob");
     next.expect_only("den", "ann bob");
+
     next.send_line("QUIT");
     next.wire().expect_close_after("BYE\n");
     ann.expect("LEFT den bob");
@@ -173,6 +184,7 @@ GRADED_TEST(Chat, NoLeaks, 2,
       users.back()->send_line("SAY " + room + " " + text);
       users.back()->receive();
     }
+
     for (int i = 0; i < count; ++i) {
       if (i % 3 == 0) users[static_cast<std::size_t>(i)]->wire().reset();
       if (i % 3 == 1) users[static_cast<std::size_t>(i)]->wire().close();
@@ -181,6 +193,7 @@ GRADED_TEST(Chat, NoLeaks, 2,
     users.clear();
     server.settle();
   };
+
   churn_clients(20);
   const std::size_t descriptors = server.open_descriptors();
   for (int batch = 0; batch < 3; ++batch) churn_clients(20);
@@ -229,12 +242,14 @@ GRADED_TEST(Chat, LingeringClose, 1,
             "within 10 seconds (1a.2)") {
   ServerProcess server(chat_server(), {.name = "a server whose clients never close"});
   ChatClient first(server, "first");  // lets the server open any lazily created descriptors
+
   std::string commands = "NAME cat\n";
   std::string received = "WELCOME cat\n";
   for (int i = 0; i < 1500; ++i) {
     commands += "WHO none\n";
     received += "MEMBERS none\n";
   }
+
   for (const std::string& last : {std::string("QUIT\n"), std::string(5000, 'x')}) {
     expect_lingering_close(server, commands + last, received);
   }
@@ -245,12 +260,14 @@ GRADED_TEST(Chat, StopWithOperationsPending, 1,
   ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
   log_step("the server is stopped while clients are connected; bob does not read");
+
   ChatClient ann(server, "ann");
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
   ann.send_line("SAY den " + text);
   ann.expect("MSG den ann " + text);
+
   ChatClient silent = ChatClient::without_name(server, "silent");
   server.stop();
 

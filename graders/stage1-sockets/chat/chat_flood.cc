@@ -30,6 +30,7 @@ void Flood::send_round(std::initializer_list<ChatClient*> readers) {
     commands += "SAY den " + text + "\n";
     text_ += "MSG den " + sender_->name() + " " + text + "\n";
   }
+
   sender_->wire().send(commands);
   for (ChatClient* reader : readers) expect_round(*reader, std::string_view(text_).substr(start));
 }
@@ -46,6 +47,7 @@ void Flood::expect_round(ChatClient& reader, std::string_view expected) {
       received.erase(at, end + 1 - at);
     }
   }
+
   if (received == expected) return;
   fail("expected " + reader.name() + ", who reads all the time, to receive the lines of " +
        sender_->name() + " whole and in order; line " + std::to_string(lines_ - lines_per_round) +

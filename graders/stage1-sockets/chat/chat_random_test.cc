@@ -61,6 +61,7 @@ class ChatModel {
         to_receive[member].push_back("LEFT " + room + " " + name);
       }
     }
+
     ChatClient& user = *users_.at(name);
     if (to_receive.empty()) {
       user.send_line("QUIT");
@@ -70,6 +71,7 @@ class ChatModel {
     } else {
       user.wire().close();
     }
+
     users_.erase(name);
     for (const auto& [member, lines] : to_receive) expect_in_any_order(*users_.at(member), lines);
   }
@@ -115,6 +117,7 @@ GRADED_TEST(
   // Some outgoing lines will exceed max_line, which applies only to input.
   ServerProcess server(chat_server({.max_line = 48, .max_rooms = all_rooms.size()}));
   ChatModel model(server);
+
   for (int step = 0; step < 400; ++step) {
     const std::string& name = all_names[random.below(all_names.size())];
     const std::string& room = all_rooms[random.below(all_rooms.size())];
@@ -132,6 +135,7 @@ GRADED_TEST(
     }
     if (step % 50 == 49) model.check();
   }
+
   for (const std::string& name : all_names) {
     if (!model.is_connected(name)) model.connect(name);
     for (const std::string& room : all_rooms) model.join(name, room);

@@ -20,6 +20,7 @@ constexpr std::size_t overflow_bytes = 2 * ChatConfig().max_queued_bytes + (32 <
 std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string& members) {
   server.settle();
   const std::size_t kernel_bytes = slow.wire().unreceived();
+
   // Leave a margin unread, because the kernel can count bytes in flight twice.
   constexpr std::size_t unread_margin = 16 << 10;
   std::string received;
@@ -29,6 +30,7 @@ std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string&
     if (readable <= unread_margin) break;
     received += slow.wire().receive(readable - unread_margin);
   }
+
   for (const std::string& line : slow.receive_pending("den", members)) received += line + '\n';
   EXPECT_LT(received.size(), kernel_bytes + overflow_bytes)
       << "bytes pending for " << slow.name() << "; the system holds " << kernel_bytes
@@ -50,6 +52,7 @@ void expect_prefix(const Flood& flood, ChatClient& user) {
   // graceful close would also deliver the server's send buffer (over 16 KB).
   EXPECT_LT(received.size(), 16u << 10) << "the server must reset the connection of " << user.name()
                                         << "; it closed the connection gracefully instead (1c.3)";
+
   received.erase(received.rfind('\n') + 1);
   flood.numbers_of(user, received);
 }
@@ -59,6 +62,7 @@ void expect_drops_match_policy(const Flood& flood, ChatClient& slow, std::string
   const std::vector<int> numbers = flood.numbers_of(slow, received);
   log_step(slow.name() + " receives " + std::to_string(numbers.size()) + " of " +
            std::to_string(flood.lines()) + " lines");
+
   // The first lines arrive under either drop policy, because the kernel buffers them. We therefore
   // count how many of the last ten arrived. Ten lines fit in half a queue, so drop_oldest keeps
   // them all, whereas drop_newest has no room left for them all.
@@ -82,6 +86,7 @@ void expect_several_to_be_disconnected_at_once() {
   for (const char* name : {"bob", "cat", "dan"}) {
     add_member(users, server, name, {.receive_buffer = 4096});
   }
+
   const std::string text(200'000, 'x');
   std::vector<std::string> leaves;
   for (int line = 0; line < 300 && leaves.size() < 3; ++line) {
@@ -92,6 +97,7 @@ void expect_several_to_be_disconnected_at_once() {
     }
     server.settle();  // lets the server empty ann's queue
   }
+
   std::ranges::sort(leaves);
   EXPECT_EQ(leaves, (std::vector<std::string>{"LEFT den bob", "LEFT den cat", "LEFT den dan"}))
       << "ann must receive one LEFT for each member that does not read (1c.5)";
@@ -108,13 +114,16 @@ void expect_a_chain_of_leaves_to_be_announced() {
   ChatClient cat(server, "cat");
   ann.join("den");
   cat.join("den", {&ann});
+
   for (char letter = 'a'; letter <= 'z'; ++letter) {
     bob.join(std::string(32, letter));
     cat.join(std::string(32, letter), {&bob});
   }
   bob.join("alone");
+
   bob.send_line("SAY alone " + std::string(1000, 'x'));
   server.settle();
+
   ann.send_line("WHO den");
   const std::string received = ann.receive();
   if (received == "LEFT den cat" || received == "MEMBERS den ann cat") return;
@@ -130,6 +139,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ann.join("den");
+
   // 1. The slow members, bob and cat, go between two fast ones in both name and join order.
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
@@ -141,9 +151,11 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
   bob.join("two", {&ann});
 
   Flood flood(ann);
+
   // 2. Overflow both slow members' queues while ann and dan keep reading.
   flood.build_backlog(server, bob, overflow_bytes, {&ann, &dan});
   flood.build_backlog(server, cat, overflow_bytes, {&ann, &dan});
+
   log_step("the queues of bob and cat are full; ann continues to send");
   flood.send_round({&ann, &dan});
   std::vector<std::string> leaves = flood.leaves();
@@ -152,6 +164,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
                                          "LEFT den cat", "LEFT two bob"};
   EXPECT_EQ(leaves, disconnects ? seen : std::vector<std::string>())
       << "ann and dan saw the wrong LEFT lines after the queues of bob and cat overflowed (1c.3)";
+
   // 3. Keep flooding to verify that the server's memory remains bounded.
   constexpr int more_rounds = 170;  // 19 MB per slow member
   for (int round = 0; round < more_rounds; ++round) flood.send_round({&ann, &dan});
@@ -159,6 +172,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
       << "the server must not keep all lines for two members that do not read (1c.3)";
   EXPECT_EQ(flood.leaves().size(), leaves.size()) << "no other member may leave later (1c.3)";
   if (testing::Test::HasFailure()) return;
+
   // 4. Compare what the slow members received with the declared policy.
   if (disconnects) {
     ann.expect_only("den", "ann dan");
@@ -187,10 +201,12 @@ GRADED_TEST(
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
+
   Flood flood(ann);
   flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
       << "bob's backlog is within max_queued_bytes, so he must stay connected (1c.3)";
+
   server.advance(almost_a_minute);
   expect_whole_flood(flood, bob);
   bob.expect_only("den", "ann bob");
@@ -207,6 +223,7 @@ GRADED_TEST(Chat, ALineMayFillTheQueue, 1,
   ann.join("den");
   ChatClient bob(server, "bob");
   bob.join("den", {&ann});
+
   server.settle();  // lets the server empty both queues
   ann.send_line("SAY den " + text);
   for (ChatClient* member : {&ann, &bob}) member->expect(line);
@@ -220,6 +237,7 @@ GRADED_TEST(Chat, ASlowMemberMayDisconnect, 3,
     std::function<void(ChatClient&)> perform;
     std::function<void(ChatClient&)> expect_final_lines;
   };
+
   // This trailing input catches servers that close with unread bytes, causing a reset that loses
   // queued lines (1a.2).
   std::string ignored;
@@ -237,6 +255,7 @@ GRADED_TEST(Chat, ASlowMemberMayDisconnect, 3,
          user.expect_error("a line of 5000 bytes");
          user.wire().expect_close();
        }}};
+
   constexpr std::size_t limit = 1 << 20;
   ServerProcess server(chat_server({.max_queued_bytes = limit}));
   ChatClient ann(server, "ann");
@@ -246,11 +265,14 @@ GRADED_TEST(Chat, ASlowMemberMayDisconnect, 3,
     bob.join("den", {&ann});
     Flood flood(ann);
     flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
+
     bob.send_line("SAY den I do not read");
     ann.expect("MSG den bob I do not read");
+
     log_step("bob disconnects by " + disconnect.name + " before reading his queued lines");
     disconnect.perform(bob);
     ann.expect("LEFT den bob");
+
     server.advance(almost_a_minute);
     ann.expect_only("den", "ann");
     expect_whole_flood(flood, bob);
@@ -268,15 +290,18 @@ GRADED_TEST(Chat, RepliesAreBoundedToo, 2,
     add_member(many_clients, server, std::string(32, letter));
     members += (members.empty() ? "" : " ") + many_clients.back()->name();
   }
+
   std::string requests;
   for (int i = 0; i < 50'000; ++i) requests += "WHO den\n";
   ChatClient non_reader(server, "greedy", {.receive_buffer = 4096});
   const std::size_t sent = non_reader.wire().send_until_full(requests);
+
   server.settle();
   EXPECT_GT(sent, 0u) << "the server must read a new client's requests (1a.6)";
   EXPECT_LT(server.memory(), memory_limit)
       << "the server must not keep the replies, of 660 bytes each, to " << sent / 8
       << " requests (1c.3)";
+
   many_clients.front()->send_line("SAY den and me?");
   for (auto& member : many_clients) {
     member->expect("MSG den " + many_clients.front()->name() + " and me?");
@@ -295,9 +320,11 @@ void expect_the_limit_to_count(const std::string& what,
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
   Flood(ann).build_backlog(server, bob, 0, {&ann});
+
   log_step("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
   cause(server, ann, bob);
   server.settle();
+
   if (chat_slow_consumer_policy() == SlowConsumer::disconnect) {
     ann.receive_pending("den", "ann");
   } else {
@@ -318,6 +345,7 @@ void cause_notices(ServerProcess&, ChatClient& ann, ChatClient& bob) {
   bob.send_line("JOIN " + room);
   bob.send_line("SAY den here");
   ann.expect("MSG den bob here");
+
   std::string joins_and_leaves;
   for (int i = 0; i < 500; ++i) joins_and_leaves += "JOIN " + room + "\nLEAVE " + room + "\n";
   for (int round = 0; round < 20; ++round) {  // 43 KB of notices per round

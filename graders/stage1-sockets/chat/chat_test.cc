@@ -23,6 +23,7 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 1,
   cat.join("den");
   ann.join("den", {&cat});
   bob.join("den", {&cat, &ann});
+
   ann.send_line("SAY den  hello,  world ");
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  hello,  world ");
   ChatClient other_ann(server, "ANN");  // names are case-sensitive
@@ -45,6 +46,7 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 1,
   cat.send_line("SAY den still here");
   for (ChatClient* member : {&cat, &bob}) member->expect("MSG den cat still here");
   ann.expect_only("7", "ann cat");
+
   cat.wire().send("QUIT\nNAME cat\n" + std::string(5000, 'x'));
   cat.wire().expect_close_after("BYE\n");
   bob.expect("LEFT den cat");
@@ -60,6 +62,7 @@ GRADED_TEST(Chat, TextsAreAnyBytes, 1,
   ChatClient bob(server, "bob");
   ann.join("den");
   bob.join("den", {&ann});
+
   log_step("ann sends a text with a zero byte and other bytes that are not letters");
   const std::string odd("\x00\x01\xff \0 end", 9);
   ann.send_line("SAY den " + odd);
@@ -74,6 +77,7 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 1,
   ChatClient ann = ChatClient::without_name(server, "ann");
   ann.wire().send_in_pieces("NAME ann\r\nJOIN den\n", 1);
   ann.expect({"WELCOME ann", "JOINED den ann"});
+
   const std::string three = "SAY den a\rb\r\nSAY den c\nSAY den d\r\r\n";
   for (std::size_t size = 1; size <= three.size(); ++size) {
     ann.wire().send_in_pieces(three, size);
@@ -92,6 +96,7 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 1,
   ann.wire().send("n the rest\n");
   ann.expect("MSG den ann the rest");
   ann.expect_only("den", "ann");
+
   expect_pauses_to_be_allowed(server, "NAME bob\n", "WELCOME bob\n");
 }
 
@@ -100,6 +105,7 @@ GRADED_TEST(Chat, TheLineLimitIsExact, 1,
   ServerProcess server(chat_server({.max_line = 100}));
   ChatClient ann(server, "ann");
   ann.join("den");
+
   log_step("ann sends the longest allowed line, once with each ending");
   const std::string text(100 - std::string("SAY den ").size(), 'x');
   ann.wire().send("SAY den " + text + "\n");
@@ -141,6 +147,7 @@ GRADED_TEST(Chat, InvalidCommandsChangeNothing, 1,
       // Invalid or taken names.
       "NAME", "NAME ", "NAME  bob", "NAME bob bob", "NAME b.b", "NAME bob ",
       "NAME " + longest + "n", "NAME b\xc3\xb6", "NAME ann"};
+
   const std::vector<std::string> as_bob = {
       // Well-formed commands that aren't allowed in bob's state.
       "NAME bob", "NAME eve", "JOIN own", "SAY den x", "SAY nobody x", "LEAVE den", "LEAVE nobody",
@@ -153,6 +160,7 @@ GRADED_TEST(Chat, InvalidCommandsChangeNothing, 1,
       "WHO own ", "JOIN\tother", "SAY own\tx",
       // Invalid rooms.
       "JOIN d.n", "WHO d.n", "JOIN t\xc3\xa9", "JOIN " + longest + "n"};
+
   ChatClient ann(server, "ann");
   ann.join("den");
   ChatClient bob = ChatClient::without_name(server, "bob");
@@ -160,19 +168,23 @@ GRADED_TEST(Chat, InvalidCommandsChangeNothing, 1,
     bob.send_line(line);
     bob.expect_error(line);
   }
+
   bob.send_line("NAME bob");
   bob.expect("WELCOME bob");
   bob.join("own");
+
   for (const std::string& line : as_bob) {
     bob.send_line(line);
     bob.expect_error(line);
     bob.expect_only("own", "bob");
     bob.expect_only("den", "ann");
   }
+
   ann.expect_only("den", "ann");
   bob.join(longest);
   bob.send_line("SAY own fine");
   bob.expect("MSG own bob fine");
+
   expect_other_bytes_to_be_refused(server, bob);
   ChatClient nobody = ChatClient::without_name(server, "nobody");
   nobody.send_line("QUIT");
@@ -187,12 +199,14 @@ GRADED_TEST(Chat, RoomsPerClientAreLimited, 1,
   cat.join("two");
   ChatClient dan(server, "dan");
   dan.join("four");
+
   for (const std::string line : {"JOIN three", "JOIN four"}) {
     cat.send_line(line);
     cat.expect_error(line + ", with a limit of two rooms");
   }
   dan.expect_only("four", "dan");
   cat.expect_only("three", "");
+
   cat.send_line("LEAVE one");
   cat.expect("LEFT one cat");
   cat.join("three");
@@ -204,6 +218,7 @@ GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ann.join("den");
+
   const std::string start = "SAY den ";
   const std::string too_long = start + std::string(4097 - start.size(), 'x');
   for (const std::string& line :
@@ -216,11 +231,13 @@ GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
     bob.wire().expect_close();
     ann.expect("LEFT den bob");
   }
+
   ChatClient flood(server, "flood");
   flood.wire().send_until_full(std::string(64 << 20, 'x'));
   server.settle();
   EXPECT_LT(server.memory(), memory_limit)
       << "the server must not keep a line that is too long (1c.3)";
+
   ann.expect_only("den", "ann");
   ChatClient again(server, "bob");
   again.join("den", {&ann});
@@ -245,14 +262,17 @@ GRADED_TEST(
     const std::string number = std::to_string(round);
     ann.send_line("SAY den before " + number);
     ann.expect("MSG den ann before " + number);
+
     bob.join("den", {&ann});
     expect_nothing_overheard(bob, "ann bob");
     ann.send_line("SAY den between " + number);
     for (ChatClient* member : {&ann, &bob}) member->expect("MSG den ann between " + number);
+
     bob.wire().send("SAY den last " + number + "\nLEAVE den\nSAY den too late\n");
     bob.expect({"MSG den bob last " + number, "LEFT den bob"});
     bob.expect_error("SAY den too late");
     ann.expect({"MSG den bob last " + number, "LEFT den bob"});
+
     ann.send_line("SAY den after " + number);
     ann.expect("MSG den ann after " + number);
     expect_nothing_overheard(bob, "ann");
@@ -272,6 +292,7 @@ void expect_no_gap(ServerProcess& server, ChatClient& ann, ChatClient& bob, bool
     server.resume();
     server.settle();
   };
+
   log_step("ann's lines and bob's JOIN reach the server at the same time");
   while_ann_talks("JOIN den");
   std::vector<std::string> received = ann.receive_pending("den", "ann bob");

@@ -54,12 +54,14 @@ void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint
   for (std::uint64_t attempt = 1; attempt <= attempts; ++attempt) {
     const DelayRange range = backoff.range(attempt);
     expect_valid(range, config, attempt);
+
     const Clock::duration next_max = backoff.range(attempt + 1).max;
     if (next_max != config.cap && next_max / 2 < range.max) {
       grading::fail(
           fmt::format("expected range({}).max to be the cap, or twice {}; it is {} (1d.4)",
                       attempt + 1, in_ms(range.max), in_ms(next_max)));
     }
+
     const Clock::duration delay = backoff.next_delay();
     if (range.min <= delay && delay <= range.max) continue;
     grading::fail(
@@ -85,6 +87,7 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 2,
         << "the first delay must be at most four times the base";
     expect_delays_in_range(*backoff, config, 100);
   }
+
   Random random(grading::seed(), "backoff seeds");
   log_step("40 clients with different seeds fail 200 times each");
   for (int i = 0; i < 40; ++i) expect_delays_in_range(*make_backoff({}, random.next()), {}, 200);
@@ -117,6 +120,7 @@ GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
   for (const BackoffConfig config : configs) {
     log_step("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
     const auto backoff = make_backoff(config, grading::seed());
+
     Clock::duration before = zero;
     for (int bit = 4; bit < 64; ++bit) {
       const std::uint64_t power = std::uint64_t{1} << bit;
@@ -128,6 +132,7 @@ GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
         before = range.max;
       }
     }
+
     expect_valid(backoff->range(UINT64_MAX), config, UINT64_MAX);
     EXPECT_GE(backoff->range(UINT64_MAX).max, config.cap / 2)
         << "the delay must stay near the cap after any number of failures (1d.4)";
@@ -143,17 +148,20 @@ GRADED_TEST(Backoff, JitterSpreadsClients, 2,
   std::vector<std::vector<Clock::duration>> delays;
   for (int i = 0; i < clients; ++i) delays.push_back(first_delays({}, random.next(), attempts));
   const auto backoff = make_backoff({}, 1);
+
   for (const std::uint64_t attempt : {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 255, 256, 257, 258}) {
     std::set<Clock::duration> seen;
     for (const auto& client : delays) seen.insert(client[attempt - 1]);
     const DelayRange range = backoff->range(attempt);
     log_step("attempt " + std::to_string(attempt) + ": " + std::to_string(seen.size()) +
              " different delays in " + text(range));
+
     ASSERT_GE(range.max - range.min, range.max / 10)
         << "the range of delays is too narrow: max - min must be at least max / 10";
     ASSERT_GE(*seen.rbegin() - *seen.begin(), (range.max - range.min) / 4)
         << clients << " clients with different seeds must not all wait for nearly the same time";
   }
+
   const std::uint64_t seed = random.next();
   const auto one = make_backoff({}, seed);
   const auto twin = make_backoff({}, seed);

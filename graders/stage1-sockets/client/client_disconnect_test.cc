@@ -61,16 +61,19 @@ GRADED_TEST(
     fixture.settle();
     const std::set<std::string> sent = received_bodies(fixture);
     ASSERT_FALSE(sent.empty()) << "the client must send requests to a server that listens";
+
     const std::size_t first = fixture.peer.newest();
     disconnect.perform(fixture.peer, first);
     fixture.settle();
     EXPECT_FALSE(fixture.peer.is_open(first))
         << "the client must end the connection when the server " << disconnect.name;
+
     for (std::size_t i = 0; i < request_ids.size(); ++i) {
       if (!sent.contains("body " + std::to_string(i))) continue;
       EXPECT_EQ(fixture.outcome(request_ids[i]), lost)
           << "a sent request must end as lost when the server " << disconnect.name;
     }
+
     fixture.answer_until_ended(request_ids);
     for (std::size_t i = 0; i < request_ids.size(); ++i) {
       if (sent.contains("body " + std::to_string(i))) continue;
@@ -78,6 +81,7 @@ GRADED_TEST(
                   fixture.outcome(request_ids[i])->status == Reply::Status::ok)
           << "this request was not sent, so it must wait for the next connection";
     }
+
     fixture.expect_round_trip("after all");
     if (testing::Test::HasFailure()) return;
   }
@@ -104,6 +108,7 @@ GRADED_TEST(Client, RepliesCountUntilTheDisconnect, 1,
   ClientFixture fixture;
   const std::size_t request_id = fixture.request("the last", hours(1));
   const ScriptedPeer::Request received = fixture.await_request();
+
   fixture.peer.send(received.connection, frame("short"));
   fixture.peer.reply(received, "too late");
   fixture.settle();
@@ -121,11 +126,13 @@ void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
   const std::size_t large = fixture.request_oversized(hours(1));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+
   disconnect.perform(fixture.peer, 0);
   fixture.peer.resume_reading();
   fixture.settle();
   EXPECT_EQ(fixture.outcome(large), lost)
       << "a partly sent request must end as lost when its connection ends";
+
   fixture.expect_round_trip("after half a request");
 }
 
@@ -135,9 +142,11 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 2,
     expect_half_a_request_to_be_lost(disconnect_kinds()[i]);
     if (testing::Test::HasFailure()) return;
   }
+
   // The scripted peer fails the test if it receives a body a second time.
   ClientFixture fixture;
   std::vector<std::size_t> request_ids;
+
   for (int i = 0; i < 12; ++i) {
     request_ids.push_back(fixture.request("add " + std::to_string(i), hours(1)));
     fixture.settle();
@@ -149,8 +158,10 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 2,
     fixture.settle();
     if (i % 3 != 0) fixture.advance(fixture.max_backoff());
   }
+
   fixture.advance(fixture.max_backoff());
   fixture.answer_until_ended(request_ids);
+
   int lost_count = 0;
   for (const std::size_t request_id : request_ids) {
     ASSERT_TRUE(fixture.has_ended(request_id)) << "request " << request_id << " must end";
@@ -170,10 +181,12 @@ void expect_closed(ClientFixture& fixture, std::size_t open_request, End how) {
     EXPECT_EQ(fixture.outcome(after), lost) << "a request after close() must end as lost";
     fixture.end(how);
   }
+
   fixture.settle();
   EXPECT_EQ(fixture.outcome(open_request), lost)
       << "closing must end a sent request as lost (1d.5)";
   EXPECT_EQ(fixture.outcome(unsent), lost) << "closing must end a waiting request as lost (1d.5)";
+
   fixture.expect_no_work_left();
   const std::size_t accepted = fixture.peer.accepted();
   fixture.advance(seconds(60));
@@ -189,6 +202,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       fixture.await_request();
       expect_closed(fixture, open, how);
     }
+
     {
       ClientFixture fixture;
       fixture.peer.stop_listening();
@@ -198,6 +212,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       fixture.peer.resume_listening();
       expect_closed(fixture, open, how);
     }
+
     {
       ClientFixture fixture({}, 0);
       fixture.peer.fill_accept_queue();
@@ -205,16 +220,19 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       fixture.settle();
       expect_closed(fixture, open, how);
     }
+
     {
       ClientFixture fixture;
       expect_closed(fixture, fixture.request("closed before it began", hours(1)), how);
     }
+
     {
       ClientFixture fixture({.max_payload = huge_payload});
       const std::size_t open = fixture.request_oversized(hours(1));
       fixture.settle();
       expect_closed(fixture, open, how);
     }
+
     {
       ClientFixture fixture;
       fixture.expect_round_trip("before a pause without requests");
@@ -223,6 +241,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       fixture.end(how);
       fixture.expect_no_work_left();
     }
+
     ClientFixture idle;
     idle.expect_round_trip("before it is idle");
     idle.end(how);
@@ -256,6 +275,7 @@ GRADED_TEST(Client, HandlersMayReenter, 2,
     EXPECT_EQ(fixture.outcome(chained), ok("three"))
         << "the handler of a lost request may make another request (1d.1)";
   }
+
   for (const End how : {End::close, End::destroy}) {
     for (const Reply::Status why :
          {Reply::Status::ok, Reply::Status::timed_out, Reply::Status::lost}) {
@@ -263,6 +283,7 @@ GRADED_TEST(Client, HandlersMayReenter, 2,
       const std::size_t waiting = fixture.request("waiting", hours(1));
       fixture.await_request();
       const std::size_t last = fixture.request("last", seconds(1), [&] { fixture.end(how); });
+
       fixture.settle();
       const auto received = fixture.peer.take_requests();
       if (why == Reply::Status::timed_out) fixture.advance(seconds(1));
@@ -273,6 +294,7 @@ GRADED_TEST(Client, HandlersMayReenter, 2,
       // If the client doesn't pipeline, "last" is still unsent and can only time out.
       if (received.empty()) fixture.advance(seconds(1));
       fixture.settle();
+
       ASSERT_TRUE(fixture.has_ended(last))
           << "each request must end, whatever its handler does (1d.1)";
       EXPECT_EQ(fixture.outcome(waiting), lost)

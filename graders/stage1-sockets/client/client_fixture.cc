@@ -40,6 +40,7 @@ std::size_t ClientFixture::request(std::string body, Clock::duration timeout,
   log_step(fmt::format("the test makes request {} with a timeout of {} ms", request_id,
                        std::chrono::duration<double, std::milli>(timeout).count()));
   peer.expect(body);
+
   call_client([&] {
     client_->request(std::move(body), timeout,
                      [this, request_id, then = std::move(then)](Reply reply) {
@@ -99,6 +100,7 @@ void ClientFixture::advance(Clock::duration by) {
   for (Clock::duration& left : time_left_) left -= by;
   loop.advance(by);
   if (peer.pump()) settle();
+
   for (std::size_t request_id = 0; request_id < outcomes_.size(); ++request_id) {
     if (has_ended(request_id) || time_left_[request_id] > Clock::duration::zero()) continue;
     fail("expected request " + std::to_string(request_id) +
@@ -124,6 +126,7 @@ void ClientFixture::answer_until_ended(const std::vector<std::size_t>& requests)
     return std::ranges::all_of(requests,
                                [&](std::size_t request_id) { return has_ended(request_id); });
   };
+
   for (int step = 0; step < 100 && !all_ended(); ++step) {
     for (const ScriptedPeer::Request& received : peer.take_requests()) {
       peer.reply(received, "answer to " + received.body.substr(0, max_echoed_bytes));

@@ -18,11 +18,13 @@ GRADED_TEST(Client, RandomRequests, 2,
   const auto time_up_to = [&](nanoseconds max_time) {
     return max_time * (1 + random.below(997)) / 997;
   };
+
   ClientFixture fixture(
       {.backoff = {milliseconds(3), milliseconds(31)}, .max_waiting = max_waiting});
   std::size_t request_count = 0;  // the body of a request is its index
   std::set<std::size_t> open;
   std::vector<ScriptedPeer::Request> unanswered;
+
   for (int step = 0; step < 600; ++step) {
     std::map<std::size_t, std::optional<Reply>> expected;
     const std::uint64_t event = random.below(20);
@@ -40,12 +42,14 @@ GRADED_TEST(Client, RandomRequests, 2,
     } else {
       fixture.advance(time_up_to(milliseconds(30)));
     }
+
     fixture.settle();
     for (const auto& request : fixture.peer.take_requests()) unanswered.push_back(request);
     for (const auto& request : unanswered) {
       if (!fixture.peer.is_open(request.connection))
         expected.emplace(std::stoul(request.body), lost);
     }
+
     // The fixture already checks deadlines. After a timeout, the client is allowed to close the
     // connection, which can lose even requests that the server hasn't received yet.
     const auto is_late = [&](std::size_t request_id) {
@@ -58,8 +62,10 @@ GRADED_TEST(Client, RandomRequests, 2,
           << "wrong outcome for request " << request_id
           << " after the last event (1d.1, 1d.3, 1d.7)";
     }
+
     std::erase_if(open, [&](std::size_t request_id) { return fixture.has_ended(request_id); });
   }
+
   fixture.advance(seconds(1));
   fixture.peer.take_requests();
   fixture.expect_round_trip("after random events");

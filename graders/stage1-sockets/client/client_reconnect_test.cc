@@ -20,6 +20,7 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
     request_ids.push_back(fixture.request("patient " + std::to_string(i), hours(1)));
     fixture.advance(milliseconds(300));
   }
+
   const std::size_t short_deadline = fixture.request("impatient", seconds(1));
   fixture.advance(seconds(20));
   EXPECT_EQ(fixture.outcome(short_deadline), timed_out)
@@ -29,6 +30,7 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
         << "this request must wait: it was not sent, and its deadline has not come; it ended as "
         << *fixture.outcome(request_id);
   }
+
   fixture.peer.resume_listening();
   fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
@@ -59,10 +61,12 @@ GRADED_TEST(Client, DeadlinesAreNeverExtended, 1,
   fixture.peer.stop_listening();
   const std::size_t request_id =
       fixture.request("never answered", fixture.max_backoff() + seconds(2));
+
   fixture.settle();
   fixture.peer.resume_listening();
   fixture.advance(fixture.max_backoff());
   const ScriptedPeer::Request received = fixture.await_request();
+
   fixture.advance(seconds(1));
   fixture.peer.send(received.connection, std::string(2, '\0'));
   fixture.settle();
@@ -79,11 +83,13 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
                            std::size_t size = 0) {
   fixture.peer.close(fixture.peer.newest());
   fixture.settle();
+
   const std::size_t accepted = fixture.peer.accepted();
   std::string body = "something to send " + std::to_string(accepted);
   body.resize(std::max(body.size(), size), '.');
   fixture.request(std::move(body), hours(1000));
   fixture.settle();
+
   Clock::duration passed = Clock::duration::zero();
   if (range.min > passed) {
     passed = range.min - nanoseconds(1);
@@ -94,6 +100,7 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
     grading::fail(after + " the client must wait for range(" + std::to_string(attempt) +
                   ").min; it reconnected sooner (1d.4)");
   }
+
   fixture.advance(range.max - passed);
   if (fixture.peer.accepted() == accepted + 1) return;
   grading::fail(after + " the client must make 1 attempt by the time range(" +
@@ -108,6 +115,7 @@ void refuse_attempts(ClientFixture& fixture, int count) {
   fixture.peer.stop_listening();
   fixture.request("something to send meanwhile", hours(1000));
   for (int i = 0; i < count; ++i) fixture.advance(fixture.max_backoff());
+
   const std::size_t accepted = fixture.peer.accepted();
   fixture.peer.resume_listening();
   fixture.advance(fixture.max_backoff());
@@ -128,20 +136,24 @@ GRADED_TEST(Client, ReconnectsBackOff, 2,
   fixture.request("the first", hours(1000));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+
   for (std::uint64_t attempt = 1; attempt <= 6; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt);
   }
+
   log_step("at least 60 more attempts fail");
   refuse_attempts(fixture, 60);
   for (std::uint64_t attempt = 68; attempt <= 69; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt);
   }
+
   log_step("the server sends one reply and then ends the connection");
   const auto requests = fixture.peer.take_requests();
   ASSERT_FALSE(requests.empty())
       << "the client must send a waiting request on its new connection (1d.7)";
   fixture.peer.reply(requests.back(), "hello");
   fixture.settle();
+
   for (std::uint64_t attempt = 1; attempt <= 3; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt);
   }
@@ -192,6 +204,7 @@ GRADED_TEST(Client, OnlyAReplyResetsTheBackoff, 1,
     fixture.request("the first", hours(1000));
     fixture.await_request();
     for (const std::uint64_t k : {1, 2}) expect_delay_in_range(fixture, backoff->range(k), k);
+
     log_step(event.name);
     event.perform(fixture);
     for (const std::uint64_t k : {event.next_failure, event.next_failure + 1}) {
@@ -212,6 +225,7 @@ GRADED_TEST(Client, ABrokenWriteIsOneFailure, 1,
   fixture.request_oversized(hours(1000));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+
   for (std::uint64_t attempt = 1; attempt <= 4; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt, oversized_body_bytes());
   }
@@ -247,12 +261,14 @@ void expect_refusals_to_count(std::uint64_t failures, std::uint64_t seed) {
   const auto backoff = make_backoff(config.backoff, seed);
   Clock::duration timeout = nanoseconds(1);
   for (std::uint64_t k = 1; k < failures; ++k) timeout += backoff->range(k).max;
+
   ClientFixture fixture(config);
   fixture.peer.stop_listening();
   fixture.request("times out during the last pause", timeout);
   fixture.settle();
   for (std::uint64_t k = 1; k < failures; ++k) fixture.advance(backoff->range(k).max);
   fixture.peer.resume_listening();
+
   const DelayRange range = backoff->range(failures);
   const Clock::duration early = std::max(range.min - nanoseconds(1), nanoseconds(1));
   fixture.advance(early);
@@ -260,6 +276,7 @@ void expect_refusals_to_count(std::uint64_t failures, std::uint64_t seed) {
   fixture.settle();
   EXPECT_EQ(fixture.peer.accepted(), 0u)
       << "the client must wait for range(" << failures << ").min";
+
   fixture.advance(range.max - early);
   EXPECT_EQ(fixture.peer.accepted(), 1u)
       << "range(" << failures << ").max has passed, so the client must have connected exactly once";
@@ -282,10 +299,12 @@ GRADED_TEST(Client, NoThunderingHerd, 1,
   grading::EventLoop loop;
   ScriptedPeer peer;
   peer.stop_reading();  // the requests do not matter here
+
   const auto advance = [&](Clock::duration by) {
     loop.advance(by);
     while (peer.pump()) loop.settle();
   };
+
   std::vector<std::unique_ptr<AnyClient>> many_clients;
   for (; config.seed <= clients; ++config.seed) {
     many_clients.push_back(make_client(loop.io(), peer.endpoint(), config));
@@ -294,18 +313,21 @@ GRADED_TEST(Client, NoThunderingHerd, 1,
   advance(Clock::duration::zero());
   ASSERT_EQ(peer.accepted(), clients)
       << "each client must connect once when a request waits (1d.5)";
+
   for (std::size_t i = 0; i < clients; ++i) peer.reset(i);
   advance(Clock::duration::zero());
   for (const auto& client : many_clients) {
     client->request("another", hours(1000), [](const Reply&) {});
   }
   advance(range.min);
+
   std::size_t peak_per_slice = peer.accepted() - clients;
   for (int slice = 0; slice < slices; ++slice) {
     const std::size_t before = peer.accepted();
     advance((range.max - range.min) / slices + nanoseconds(1));
     peak_per_slice = std::max(peak_per_slice, peer.accepted() - before);
   }
+
   EXPECT_EQ(peer.accepted(), 2 * clients)
       << "range(1).max has passed, so every client must have connected again";
   EXPECT_LT(peak_per_slice, clients) << "the clients must not all connect again at the same time";

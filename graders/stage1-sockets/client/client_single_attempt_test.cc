@@ -19,12 +19,14 @@ GRADED_TEST(Client, OneAttemptAtATime, 1,
   }
   EXPECT_EQ(fixture.peer.attempts_in_flight(), 1u)
       << "requests are waiting, so exactly one connection attempt must be in progress";
+
   for (int i = 1; i <= 10; ++i) {
     fixture.advance(seconds(1));
     EXPECT_LE(fixture.peer.attempts_in_flight(), 1u)
         << "after " << i
         << " s without a response, the client has several connection attempts in progress";
   }
+
   fixture.end(ClientFixture::End::close);
   fixture.expect_no_work_left();
   EXPECT_EQ(fixture.peer.attempts_in_flight(), 0u)
@@ -37,12 +39,14 @@ GRADED_TEST(Client, ConnectsOnlyToSend, 1,
   fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u) << "the client must not connect before the first request";
   fixture.expect_round_trip("the first");
+
   log_step("the connection ends, and the client has nothing to send");
   fixture.peer.close(fixture.peer.newest());
   for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
       << "the client must not reconnect if it has nothing to send";
   fixture.expect_round_trip("the second");
+
   fixture.request("lost", hours(1));
   fixture.await_request();
   const std::size_t accepted = fixture.peer.accepted();
@@ -62,6 +66,7 @@ GRADED_TEST(Client, NoAttemptAfterATimeout, 1,
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(request_id), timed_out)
       << "a request must end as timed_out at its deadline (1d.2)";
+
   fixture.peer.resume_listening();
   for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u)

@@ -39,6 +39,7 @@ GRADED_TEST(Client, EachRequestGetsItsOwnReply, 3,
             "(1d.1, 1d.3)") {
   ClientFixture fixture;
   constexpr std::size_t count = 300;  // enough that request numbers need more than one byte
+
   for (std::size_t i = 0; i < count; ++i) fixture.request(body(i), hours(1));
   answer_in_reverse(fixture);
   for (std::size_t i = 0; i < count; ++i)
@@ -74,6 +75,7 @@ GRADED_TEST(Client, ShortRequestsStayWhole, 1,
     request_ids.push_back(fixture.request(std::to_string(i), hours(1)));
     if (i % 10 == 1) fixture.settle();
   }
+
   fixture.peer.resume_reading();
   fixture.answer_until_ended(request_ids);
   for (std::size_t i = 1; i <= 50; ++i) {
@@ -126,12 +128,14 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 3,
     fixture.peer.resume_listening();
     fixture.expect_round_trip("after refused connections");
   }
+
   {
     log_step("the server ignores connection attempts");
     ClientFixture fixture({}, 0);
     fixture.peer.fill_accept_queue();
     expect_exact_deadlines(fixture);
   }
+
   ClientFixture fixture;
   const std::size_t unanswered = fixture.request("never answered", seconds(2));
   fixture.await_request();
@@ -141,10 +145,12 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 3,
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(unanswered), timed_out)
       << "a request must end as timed_out at its deadline (1d.2)";
+
   const std::size_t no_deadline = fixture.request("no deadline", Clock::duration::max());
   fixture.advance(hours(1));
   EXPECT_FALSE(fixture.has_ended(no_deadline))
       << "this request has no deadline, and it has ended as " << *fixture.outcome(no_deadline);
+
   const std::size_t at_once = fixture.request("no time at all", seconds(0));
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(at_once), timed_out)
@@ -176,6 +182,7 @@ GRADED_TEST(Client, ALateReplyIsIgnored, 2,
     fixture.advance(seconds(1));
     ASSERT_EQ(fixture.outcome(slow), timed_out)
         << "a request must end as timed_out at its deadline (1d.2)";
+
     if (before_next_request) fixture.peer.reply(first, "late");
     fixture.settle();
     const std::size_t next = fixture.request("after " + first_body, hours(1));
@@ -185,6 +192,7 @@ GRADED_TEST(Client, ALateReplyIsIgnored, 2,
     ASSERT_FALSE(fixture.has_ended(next))
         << "the server has not replied to this request, and it has ended as "
         << *fixture.outcome(next) << " (1d.3)";
+
     fixture.peer.reply(second, "in time");
     fixture.settle();
     EXPECT_EQ(fixture.outcome(next), ok("in time"))
@@ -200,10 +208,12 @@ GRADED_TEST(
   for (const std::uint64_t offset : {1ULL, 2ULL, 1000ULL, 1ULL << 32, 1ULL << 63}) {
     const std::size_t request_id = fixture.request("offset " + std::to_string(offset), hours(1));
     const ScriptedPeer::Request received = fixture.await_request();
+
     fixture.peer.reply(received.connection, received.number + offset, "to an unknown number");
     fixture.settle();
     for (const char* text : {"right", "a second reply"}) fixture.peer.reply(received, text);
     fixture.settle();
+
     ASSERT_TRUE(fixture.has_ended(request_id)) << "a request must end when its reply comes (1d.1)";
     EXPECT_TRUE(*fixture.outcome(request_id) == ok("right") || *fixture.outcome(request_id) == lost)
         << "the request must end as ok or lost; it has ended as " << *fixture.outcome(request_id)
@@ -220,11 +230,13 @@ GRADED_TEST(Client, AReplyAtTheDeadlineCountsOnce, 1,
     const ScriptedPeer::Request received = fixture.await_request();
     ASSERT_FALSE(fixture.has_ended(request_id))
         << "a request must not end before its reply or its deadline (1d.2)";
+
     const bool reply_first = i % 2 == 0;
     if (reply_first) fixture.peer.reply(received, "just in time");
     fixture.advance(seconds(1));
     if (!reply_first) fixture.peer.reply(received, "just too late");
     fixture.settle();
+
     ASSERT_TRUE(fixture.has_ended(request_id))
         << "the request must have ended, because its deadline has passed";
     const Reply& outcome = *fixture.outcome(request_id);
@@ -245,10 +257,12 @@ void expect_a_reply_to_keep_the_connection(bool at_the_deadline) {
   const ScriptedPeer::Request received = fixture.await_request();
   const std::size_t slow = fixture.request("slow", hours(1));
   fixture.settle();
+
   fixture.peer.reply(received, "in time");
   if (!at_the_deadline) fixture.settle();
   fixture.advance(seconds(1));
   if (at_the_deadline && fixture.outcome(quick) == timed_out) return;
+
   EXPECT_EQ(fixture.outcome(quick), ok("in time"))
       << "a reply before the deadline must count (1d.1, 1d.2)";
   fixture.answer_until_ended({slow});
@@ -269,6 +283,7 @@ GRADED_TEST(Client, HoldsNoMoreThanItsLimit, 1,
   ClientFixture fixture({.max_payload = 1000, .max_waiting = 5});
   std::vector<std::size_t> held;
   for (std::size_t i = 0; i < 5; ++i) held.push_back(fixture.request(body(i), hours(1)));
+
   const std::size_t excess = fixture.request("one too many", hours(1));
   fixture.settle();
   EXPECT_EQ(fixture.outcome(excess), lost)
@@ -277,11 +292,13 @@ GRADED_TEST(Client, HoldsNoMoreThanItsLimit, 1,
   fixture.settle();
   EXPECT_EQ(fixture.outcome(later), lost)
       << "sent requests count toward max_waiting until they end";
+
   EXPECT_EQ(answer_in_reverse(fixture), 5u)
       << "the server must receive the five accepted requests and none of the rejected ones";
   for (const std::size_t i : held)
     EXPECT_EQ(fixture.outcome(i), ok("answer to " + body(i)))
         << "a rejected request must not affect other requests (1d.1)";
+
   log_step("five requests time out; they no longer count for max_waiting");
   for (std::size_t i = 0; i < 5; ++i) fixture.request("late " + body(i), seconds(1));
   fixture.advance(seconds(1));
@@ -294,15 +311,18 @@ GRADED_TEST(
     "a request or a reply that exceeds `max_payload` makes the request end as lost (1d.1, 1d.7)") {
   ClientFixture fixture({.max_payload = 1000, .max_waiting = 5});
   fixture.expect_round_trip("the first");
+
   const std::size_t too_long = fixture.request(std::string(1000 - 7, 'x'), hours(1));
   fixture.settle();
   EXPECT_EQ(fixture.outcome(too_long), lost) << "the request must end as lost: its number and body "
                                                 "take 1001 bytes, but max_payload is 1000";
+
   const std::size_t longest = fixture.request(std::string(1000 - 8, 'y'), hours(1));
   fixture.peer.reply(fixture.await_request(), "fits");
   fixture.settle();
   EXPECT_EQ(fixture.outcome(longest), ok("fits"))
       << "a payload may be as long as max_payload (1d.1)";
+
   const std::size_t flooded = fixture.request("a short question", hours(1));
   fixture.peer.reply(fixture.await_request(), std::string(1000 - 7, 'z'));
   fixture.settle();

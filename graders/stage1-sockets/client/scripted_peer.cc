@@ -77,6 +77,7 @@ std::string shown(const std::string& body) {
 std::uint32_t oversized_body_bytes() {
   std::uint32_t smallest = 0, usual = 0, largest_send_buffer = 4 << 20;
   std::ifstream("/proc/sys/net/ipv4/tcp_wmem") >> smallest >> usual >> largest_send_buffer;
+
   constexpr std::uint32_t max_send_buffer = 16 << 20;
   const std::uint32_t held =
       3 * std::min(largest_send_buffer, max_send_buffer) + 8 * receive_buffer;
@@ -114,6 +115,7 @@ void ScriptedPeer::fill_accept_queue() {
     if (connect(filler, endpoint().data(), sizeof(sockaddr_in)) != 0 && errno != EINPROGRESS) {
       throw_errno("connect");
     }
+
     pollfd established = {.fd = filler, .events = POLLOUT, .revents = 0};
     constexpr int connect_timeout_ms = 50;
     poll(&established, 1, connect_timeout_ms);
@@ -175,6 +177,7 @@ bool ScriptedPeer::read_all(std::size_t index) {
       connections_[index].received.append(buffer, static_cast<std::size_t>(count));
       continue;
     }
+
     log_step("the client ends connection " + std::to_string(index));
     parse_requests(index);
     connections_[index].socket.close();
@@ -191,6 +194,7 @@ void ScriptedPeer::parse_requests(std::size_t index) {
     const std::uint64_t number = parse_request_number(bytes);
     log_step("the server receives request " + std::to_string(number) + " on connection " +
              std::to_string(index) + ": " + shown(next->body));
+
     if (std::exchange(next->is_received, true)) {
       fail("the client must not send a request twice; the server has received " +
            shown(next->body) + " a second time (1d.6)");
@@ -199,6 +203,7 @@ void ScriptedPeer::parse_requests(std::size_t index) {
       fail(fmt::format("expected a new number for each request; the client has used {} again",
                        number));
     }
+
     requests_.push_back({.connection = index, .number = number, .body = next->body});
     bytes.erase(0, header_bytes + number_bytes + next->body.size());
   }
@@ -209,6 +214,7 @@ ScriptedPeer::Expected* ScriptedPeer::match_request(std::string_view bytes) {
   constexpr std::size_t body_at = header_bytes + number_bytes;
   constexpr std::size_t prefix_bytes = 100;  // enough to tell requests apart
   if (bytes.empty()) return nullptr;
+
   const std::string_view body = bytes.substr(std::min(body_at, bytes.size()));
   const auto matches_prefix = [&](const Expected& request) {
     return is_either_a_prefix(bytes.substr(0, header_bytes), request.header) &&
@@ -219,6 +225,7 @@ ScriptedPeer::Expected* ScriptedPeer::match_request(std::string_view bytes) {
     fail("expected a frame with a number and the body of a request; the client sends " +
          grading::show(bytes));
   }
+
   if (bytes.size() < body_at + request->body.size()) return nullptr;
   if (body.starts_with(request->body)) return &*request;
   fail("the body of a request must arrive unchanged: " +

@@ -40,13 +40,16 @@ GRADED_TEST(Echo, SlowReaders, 2, "large replies reach a slow reader intact and 
   constexpr std::size_t count = 20;  // enough to overflow the kernel's buffers
   ServerProcess server(echo_server());
   expect_served(server, "first client");
+
   Wire left(server, {.name = "left", .receive_buffer = 32 * kilobyte});
   Wire right(server, {.name = "right", .receive_buffer = 32 * kilobyte});
   const std::string to_left = numbered_frames(count, large_payload);
   const std::string to_right = numbered_frames(count, large_payload + 1);
+
   const std::size_t sent_left = left.send_until_full(to_left);
   const std::size_t sent_right = right.send_until_full(to_right);
   server.expect_idle();
+
   expect_same(left.send_and_receive(to_left.substr(sent_left), to_left.size()), to_left);
   expect_same(right.send_and_receive(to_right.substr(sent_right), to_right.size()), to_right);
   left.expect_silence();
@@ -58,10 +61,12 @@ GRADED_TEST(Echo, ShortRepliesStayWhole, 1,
             "thousands of short replies reach a slow reader intact and in order (1a.3)") {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
+
   log_step("a slow reader sends frames of 11 bytes");
   Wire slow(server, {.name = "slow reader", .receive_buffer = 4096});
   std::string frames;
   for (int i = 100'000; i < 140'000; ++i) frames += frame("#" + std::to_string(i));
+
   const std::size_t sent = slow.send_until_full(frames);
   expect_same(slow.send_and_receive(frames.substr(sent), frames.size()), frames);
 }
@@ -73,6 +78,7 @@ std::string send_until_replies_queue(ServerProcess& server, Wire& wire) {
   constexpr std::size_t batch = 4;           // frames between two checks of the server
   constexpr std::size_t max_frames = 4'000;  // more than any socket buffers hold
   std::string sent;
+
   for (std::size_t i = 0; i < max_frames; ++i) {
     const std::string next = numbered_frame(i, payload);
     wire.send(next);
@@ -120,6 +126,7 @@ GRADED_TEST(
     "the timeout for closing a connection starts only after the last reply is written (1a.2)") {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
+
   Wire slow(server, {.name = "slow client with an oversized frame", .receive_buffer = 4096});
   const std::string before = send_until_replies_queue(server, slow);
   slow.send(header(default_max_payload + 1));
@@ -135,6 +142,7 @@ GRADED_TEST(
   expect_served(server, "first client");
   server.settle();
   const std::size_t at_start = server.open_descriptors();
+
   const std::vector<std::string> tails{header(10) + "four", header(10), header(10).substr(0, 2),
                                        header(1),
                                        header(large_payload) + std::string(large_payload - 1, 'x')};
@@ -199,12 +207,14 @@ GRADED_TEST(Echo, PausesEndNoConnection, 1,
             "a client can pause for up to a minute at a time without being disconnected (1a.6)") {
   StalledClients clients;
   auto& [server, stalled, silent, non_reader, ended, frames, sent] = clients;
+
   log_step("59 seconds pass; a server may close an idle connection after a minute");
   server.advance(almost_a_minute);
   stalled.send("and six");
   stalled.expect(header(10) + "fourand si");
   expect_echo(silent, "at last");
   expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
+
   log_step("the idle timeout must restart after each pause");
   const std::size_t sent_again = non_reader.send_until_full(frames);
   server.advance(almost_a_minute);
@@ -218,6 +228,7 @@ GRADED_TEST(Echo, SpuriousWakeups, 1,
             "the connection (1a.6)") {
   StalledClients clients;
   auto& [server, stalled, silent, non_reader, ended, frames, sent] = clients;
+
   // Spurious wakeups affect only sockets on which the server has had to wait for a write.
   expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
   server.cause_spurious_wakeups();
@@ -232,12 +243,14 @@ void expect_reading_to_stop(std::size_t payload) {
   constexpr std::size_t offered = 64 * megabyte;
   ServerProcess server(echo_server());
   expect_served(server, "first client");
+
   Wire non_reader(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
   const std::string frames = numbered_frames(offered / payload, payload);
   const std::size_t sent = non_reader.send_until_full(frames);
   ASSERT_LE(server.memory(), memory_limit)
       << "the server uses over 16 MB for one client that does not read (1a.6)";
   server.expect_idle();
+
   log_step("the client begins to read");
   const std::size_t frame_size = payload + 4;
   const std::size_t rest = (frame_size - sent % frame_size) % frame_size;
@@ -278,6 +291,7 @@ GRADED_TEST(Echo, Resets, 1, "a reset at any moment ends only that connection (1
     server.resume();
     expect_served(server, "newcomer");
   }
+
   expect_echo(bystander, "still here");
   expect_descriptors(server, at_start);
   server.expect_idle();
@@ -296,6 +310,7 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
     ServerProcess fresh(echo_server(), {.name = "a server without clients"});
     fresh.stop();
   }
+
   {
     ServerProcess full(echo_server(), {.name = "a server that waits for a descriptor"});
     full.settle();
@@ -304,6 +319,7 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
     full.settle();
     full.stop();
   }
+
   ServerProcess server(echo_server());
   Wire silent(server, {.name = "client that says nothing"});
   Wire stalled(server, {.name = "client that stalls in a frame"});
@@ -319,6 +335,7 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
   Wire hostile(server, {.name = "client that sends an oversized length and never closes"});
   hostile.send(header(default_max_payload + 1));
   hostile.expect_close();
+
   server.settle();
   server.stop();
 }

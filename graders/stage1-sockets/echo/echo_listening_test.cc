@@ -33,6 +33,7 @@ GRADED_TEST(Echo, DescriptorExhaustion, 1,
   waiting.send(frame("let me in"));
   server.settle();
   expect_echo(early, "meanwhile");
+
   log_step("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
   server.advance(max_accept_backoff);
@@ -60,6 +61,7 @@ GRADED_TEST(
   server.limit_descriptors(0);
   Wire waiting(server, {.name = "waiting client"});
   for (int hour = 0; hour < 24; ++hour) server.advance(1h);
+
   log_step("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
   server.advance(max_accept_backoff);

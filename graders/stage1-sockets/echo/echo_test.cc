@@ -49,6 +49,7 @@ GRADED_TEST(Echo, EveryCut, 2,
     wire.send_cut(bytes, {cut});
     wire.expect(bytes);
   }
+
   log_step("the next frame is incomplete; the server must answer the ones before it");
   wire.send_cut(bytes + header(4).substr(0, 3), {5, bytes.size() - 1});
   wire.expect(bytes);
@@ -70,10 +71,12 @@ GRADED_TEST(Echo, ManyFramesInOneRead, 2,
             "the server echoes every complete frame without waiting for more bytes (1a.1)") {
   ServerProcess server(echo_server());
   Wire wire(server);
+
   server.pause();
   const std::string few = frame("a") + frame("bb") + frame("ccc") + header(9) + "half";
   wire.send(few);
   server.resume();
+
   wire.expect(frame("a") + frame("bb") + frame("ccc"));
   wire.expect_silence();
   wire.send("whole");
@@ -99,6 +102,7 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
     hostile.send(frame("before") + header(length));
     hostile.expect_close_after(frame("before"));
   }
+
   EXPECT_LT(server.peak_memory(), 32 * megabyte)
       << "the server must use less than 32 MB of memory (1a.2)";
   EXPECT_LT(server.largest_allocation(), 16 * megabyte)
@@ -115,10 +119,12 @@ GRADED_TEST(Echo, LingeringClose, 1,
   expect_echo(bystander, "here");
   server.settle();
   const std::size_t descriptors = server.open_descriptors();
+
   Wire flooder(server, {.name = "client that keeps sending after an oversized length"});
   flooder.send(header(default_max_payload + 1));
   flooder.send_until_full(std::string(48 * megabyte, 'x'));
   server.settle();
+
   EXPECT_LT(server.peak_memory(), 32 * megabyte)
       << "the server must discard the bytes after an oversized length, but it used 32 MB or more "
          "(1a.2)";
@@ -134,6 +140,7 @@ GRADED_TEST(Echo, LingeringClose, 1,
   server.settle();
   ASSERT_TRUE(slow.receive(before.size()) == before) << "the replies differ from the frames (1a.2)";
   slow.expect_close();
+
   log_step("neither client closes, and one keeps sending; the server must close within 10 seconds");
   for (int second = 0; second < 10; ++second) {
     flooder.send_until_full("x");
@@ -141,6 +148,7 @@ GRADED_TEST(Echo, LingeringClose, 1,
   }
   EXPECT_LE(server.open_descriptors(), descriptors)
       << "the server still holds connections that it should have closed (1a.2)";
+
   const std::string one = numbered_frame(0, 16 << 10);
   expect_lingering_close(server, one + header(50'000'000), one);
 }

@@ -103,6 +103,7 @@ GRADED_TEST(Framing, LengthIsFourBytesMostSignificantFirst, 1,
     ASSERT_TRUE(std::string_view(encoded).substr(4) == payload)
         << "the encoder has changed the payload (1a.1)";
   }
+
   const std::string binary("\0\r\n\xff\0", 5);
   EXPECT_EQ(show(encode_frame(binary)), show(frame(binary)))
       << "the encoder must keep every byte of the payload (1a.1)";
@@ -140,6 +141,7 @@ GRADED_TEST(Framing, BufferedFramesNeedNoMoreBytes, 1,
   Frames frames;
   for (int i = 0; i < count; ++i) frames.push_back(drawn_payload(6) + std::to_string(i));
   const std::string bytes = encode(frames) + header(10) + "half";
+
   log_step("the decoder is fed 10000 frames and the beginning of another at once");
   const Frames decoded = decode(bytes, {});
   ASSERT_EQ(decoded.size(), frames.size()) << "the decoder must return every complete frame (1a.1)";
@@ -154,6 +156,7 @@ GRADED_TEST(Framing, TwoStreamsDoNotMix, 1,
   Frames from_left;
   Frames from_right;
   const std::string bytes = encode({"", "left", ""});
+
   log_step("two decoders are fed the same 16 bytes, one byte each in turn");
   for (const char byte : bytes) {
     left->feed(std::string_view(&byte, 1));
@@ -161,6 +164,7 @@ GRADED_TEST(Framing, TwoStreamsDoNotMix, 1,
     drain(*right, from_right);
     drain(*left, from_left);
   }
+
   const Frames expected{"", "left", ""};
   EXPECT_EQ(describe(from_left), describe(expected))
       << "each decoder must return the frames of its own stream (1a.1)";
@@ -212,6 +216,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
     const auto decoder = make_frame_decoder(default_max_payload);
     Frames frames;
     const std::string bytes = frame(drawn_payload(4)) + header(length) + std::string(100, 'x');
+
     const AllocationWatch watch;
     decoder->feed(bytes);
     drain(*decoder, frames);
@@ -222,6 +227,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
     ASSERT_LE(watch.largest(), max_allocation)
         << "the decoder must not request more than 1 MB of memory at once (1a.2)";
   }
+
   log_step("the limit is 4294967295, and a frame of that length begins");
   const auto decoder = make_frame_decoder(0xffffffffU);
   const AllocationWatch watch;
@@ -240,6 +246,7 @@ GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
   const std::string payload(1000, 's');
   std::string chunk;
   for (int i = 0; i < 30; ++i) chunk += frame(payload);
+
   const auto decoder = make_frame_decoder(default_max_payload);
   std::size_t frames = 0;
   log_step("the decoder is fed 30 MB of frames in pieces of 30 KB that end inside a frame");
@@ -250,6 +257,7 @@ GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
     decoder->feed(std::string_view(chunk).substr(0, 500));
     while (decoder->next()) ++frames;
   }
+
   EXPECT_EQ(frames, 30U * chunks) << "the decoder must return every complete frame (1a.1)";
   EXPECT_LE(watch.largest(), max_allocation)
       << "the decoder must not request more than 4 MB of memory at once (1a.2)";

@@ -25,25 +25,30 @@ std::vector<std::string> not_integers() {
 GRADED_TEST(Commands, IntegersHave64Bits, 1,
             "INCR, DECR and INCRBY cover all 64-bit integers and reject an overflow (1b.6)") {
   StoreFixture keys;
+
   keys.expect({"SET", "k", "9223372036854775806"}, ok());
   keys.expect("INCR k", integer(9223372036854775807));
   keys.expect_error("INCR k");
   keys.expect_error("INCRBY k 1");
   keys.expect_error({"INCRBY", "k", max_integer});
   keys.expect("GET k", bulk(max_integer));
+
   keys.expect({"INCRBY", "k", min_integer}, integer(-1));
   keys.expect_error({"INCRBY", "k", min_integer});
   keys.expect("GET k", bulk("-1"));
   keys.expect({"INCRBY", "k", "-9223372036854775807"}, integer(-9223372036854775807 - 1));
   keys.expect("GET k", bulk(min_integer));
+
   keys.expect_error("DECR k");
   keys.expect_error("INCRBY k -1");
   keys.expect_error({"INCRBY", "k", min_integer});
   keys.expect("GET k", bulk(min_integer));
+
   keys.expect("INCRBY k 0", integer(-9223372036854775807 - 1));
   keys.expect({"INCRBY", "k", max_integer}, integer(-1));
   keys.expect("INCR k", integer(0));
   keys.expect("GET k", bulk("0"));
+
   keys.expect({"INCRBY", "new", min_integer}, integer(-9223372036854775807 - 1));
   keys.expect("INCRBY k 5000000000", integer(5000000000));
   keys.expect("DECR k", integer(4999999999));
@@ -57,10 +62,12 @@ GRADED_TEST(Commands, CountersAreStrings, 1,
   keys.expect("INCRBY c -5", integer(-5));
   keys.expect("INCRBY d 0", integer(0));
   keys.expect("MGET a b c d", list({bulk("1"), bulk("-1"), bulk("-5"), bulk("0")}));
+
   keys.expect("APPEND a 0", integer(2));
   keys.expect("INCR a", integer(11));
   keys.expect("INCRBY a -12", integer(-1));
   keys.expect("INCR a", integer(0));
+
   keys.expect("APPEND a x", integer(2));
   keys.expect_error("INCR a");
   keys.expect("GET a", bulk("0x"));
@@ -75,6 +82,7 @@ GRADED_TEST(Commands, OnlyIntegersAreCounted, 1,
     keys.expect_error("DECR k");
     keys.expect_error("INCRBY k 1");
     keys.expect("GET k", bulk(text));
+
     keys.expect({"SET", "n", drawn("1")}, ok());
     keys.expect_error({"INCRBY", "n", text});
     keys.expect("GET n", bulk(drawn("1")));

@@ -30,10 +30,12 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 2,
       keys.expect("SET k v", ok());
       keys.run(command);
       keys.expect("PTTL k", integer(2000));
+
       keys.advance(1999ms);
       keys.expect("GET k", bulk("v"));
       keys.expect("EXISTS k", integer(1));
       keys.expect("PTTL k", integer(1));
+
       keys.advance(999us);
       keys.expect("DBSIZE", integer(1));
       keys.advance(wait - 1999ms - 999us);
@@ -53,15 +55,18 @@ void expect_each_command_to_notice_expiry(int others) {
     keys.expect(command, reply);
     return keys;
   };
+
   for (const char* command : {"EXISTS k k", "DBSIZE", "DEL k", "EXPIRE k 10", "EXPIRE k 0",
                               "PEXPIRE k 10", "EXPIRE k -1"}) {
     first_after_expiry(command, integer(0));
   }
+
   first_after_expiry("GET k", null());
   first_after_expiry("MGET k", list({null()}));
   first_after_expiry("TTL k", integer(-2));
   first_after_expiry("PTTL k", integer(-2));
   first_after_expiry("SET k v XX", null()).expect("EXISTS k", integer(0));
+
   const std::vector<std::tuple<const char*, RespValue, const char*>> creating = {
       {"INCR k", integer(1), "1"},     {"DECR k", integer(-1), "-1"},
       {"INCRBY k 5", integer(5), "5"}, {"APPEND k x", integer(1), "x"},
@@ -134,11 +139,13 @@ GRADED_TEST(
     keys.expect("DBSIZE", integer(1));
     keys.expect("GET k", bulk("w"));
   }
+
   StoreFixture keys;
   keys.expect("SET a 1 EX 1", ok());
   keys.expect("SET b 2 EX 2", ok());
   keys.expect({"SET", "c", drawn("3")}, ok());
   keys.expect("DBSIZE", integer(3));
+
   keys.advance(1s);
   keys.expect("DBSIZE", integer(2));
   keys.expect("SET b 4 EX 5", ok());
@@ -151,6 +158,7 @@ GRADED_TEST(
     Commands, ExpireReplacesAnExpiry, 1,
     "EXPIRE replaces the expiry time, and deletes the key if that time has already come (1b.9)") {
   StoreFixture keys;
+
   keys.expect("EXPIRE absent 10", integer(0));
   keys.expect({"SET", "k", drawn("v")}, ok());
   keys.expect("EXPIRE k 100", integer(1));
@@ -160,6 +168,7 @@ GRADED_TEST(
   keys.advance(49999ms);
   keys.expect("DBSIZE", integer(1));
   keys.expect("GET k", bulk(drawn("v")));
+
   for (const char* command : {"EXPIRE k 1000000000", "PEXPIRE k 1000000000000",
                               "SET k v EX 1000000000", "SET k v PX 1000000000000"}) {
     keys.expect("SET k v", ok());
@@ -167,6 +176,7 @@ GRADED_TEST(
     keys.expect("TTL k", integer(1000000000));
     keys.expect("PTTL k", integer(1000000000000));
   }
+
   for (const char* command : {"EXPIRE k 0", "EXPIRE k -1", "EXPIRE k -1000000000", "PEXPIRE k 0",
                               "PEXPIRE k -1000000000000"}) {
     keys.expect("SET k v", ok());
@@ -183,15 +193,18 @@ GRADED_TEST(Commands, TtlRoundsToTheNearestSecond, 1,
   StoreFixture keys;
   keys.expect({"SET", "k", drawn("v"), "PX", "2500"}, ok());
   keys.expect("TTL k", integer(3));
+
   keys.advance(1ms);
   keys.expect("TTL k", integer(2));
   keys.expect("PTTL k", integer(2499));
   keys.advance(999ms);
   keys.expect("TTL k", integer(2));
   keys.expect("PTTL k", integer(1500));
+
   keys.advance(1001ms);
   keys.expect("TTL k", integer(0));
   keys.expect("PTTL k", integer(499));
+
   keys.advance(500us);
   keys.expect("PTTL k", integer(499));
   keys.advance(1us);
@@ -207,17 +220,20 @@ void expect_refused_or_honored(const std::string& command, const std::string& ti
   const Words words = command == "SET EX"   ? Words{"SET", "k", drawn("new"), "EX", time}
                       : command == "SET PX" ? Words{"SET", "k", drawn("new"), "PX", time}
                                             : Words{command, "k", time};
+
   const RespValue reply = keys.run(words);
   if (!is_error(reply) && reply != ok() && reply != integer(1)) {
     fail("expected success or an error that starts with ERR; " + shown(words) + " replies " +
          shown(reply) + " (1b.9)");
   }
+
   const bool replaced = reply == ok();
   const RespValue left = keys.run("TTL k");
   if (left != integer(-1) && left.integer < 1000 * 3600) {
     fail("expected a TTL of at least 1000 hours, or -1 for no expiry, but TTL k returned " +
          shown(left) + " (1b.9)");
   }
+
   keys.advance(1000h);
   keys.expect("GET k", bulk(replaced ? drawn("new") : drawn("old")));
   if (is_error(reply)) keys.expect("TTL k", integer(-1));
@@ -233,6 +249,7 @@ GRADED_TEST(
       expect_refused_or_honored(command, time);
     }
   }
+
   for (const char* command : {"EXPIRE", "PEXPIRE"}) {
     for (const char* time : {"-10000000000", "-9223372036855", "-9223372036854776",
                              "-18446744073709552", "-9223372036854775808"}) {
@@ -242,6 +259,7 @@ GRADED_TEST(
       keys.expect("EXISTS k", integer(is_error(reply) ? 1 : 0));
       keys.expect("TTL k", integer(is_error(reply) ? -1 : -2));
     }
+
     StoreFixture keys;
     keys.expect("SET k v", ok());
     keys.expect_error({command, "k", "9223372036854775808"});

@@ -18,11 +18,13 @@ GRADED_TEST(Commands, StringsAreAnyBytes, 1,
   keys.expect("PING", RespValue::make_simple("PONG"));
   keys.expect({"PING", drawn("a\r\nb")}, bulk(drawn("a\r\nb")));
   keys.expect({"ECHO", ""}, bulk(""));
+
   const std::vector<std::string> texts = {"",  "\0"s, "\0a"s, "\r\n",    " ",
                                           "a", "a ",  "A",    "\xff\xfe"};
   for (const std::string& key : texts) keys.expect({"SET", key, "<" + key + ">"}, ok());
   for (const std::string& key : texts) keys.expect({"GET", key}, bulk("<" + key + ">"));
   keys.expect("DBSIZE", integer(static_cast<std::int64_t>(texts.size())));
+
   keys.expect({"SET", "", ""}, ok());
   keys.expect({"GET", ""}, bulk(""));
   keys.expect({"APPEND", "", "\0\r\n"s}, integer(3));
@@ -38,6 +40,7 @@ GRADED_TEST(Commands, RepliesHaveTheirExactType, 1,
   StoreFixture keys;
   keys.expect("GET a", null());
   keys.expect("MGET a b", list({null(), null()}));
+
   keys.expect("SET a 5", ok());
   keys.expect("GET a", bulk("5"));
   keys.expect("INCR a", integer(6));
@@ -46,22 +49,27 @@ GRADED_TEST(Commands, RepliesHaveTheirExactType, 1,
   keys.expect("INCRBY a 10", integer(15));
   keys.expect("APPEND a xyz", integer(5));
   keys.expect("APPEND new xyz", integer(3));
+
   keys.expect("SET a 1 NX", null());
   keys.expect("SET b 1 XX", null());
   keys.expect("EXISTS a", integer(1));
+
   keys.expect("TTL a", integer(-1));
   keys.expect("PTTL a", integer(-1));
   keys.expect("TTL b", integer(-2));
   keys.expect("PTTL b", integer(-2));
   keys.expect("EXPIRE a 10", integer(1));
   keys.expect("PEXPIRE b 10", integer(0));
+
   keys.expect({"MSET", "c", "1", "d", drawn("2")}, ok());
   keys.expect("MGET c b d", list({bulk("1"), null(), bulk(drawn("2"))}));
   keys.expect("MGET c", list({bulk("1")}));
   keys.expect("DBSIZE", integer(4));
   keys.expect("DEL c", integer(1));
+
   keys.expect("FLUSHALL", ok());
   keys.expect("DBSIZE", integer(0));
+
   for (const Words& command :
        {Words("COMMAND"), Words("COMMAND DOCS"), Words("COMMAND DOCS get")}) {
     const RespValue reply = keys.run(command);
@@ -80,13 +88,16 @@ GRADED_TEST(Commands, CountsAreTrue, 1, "DEL, EXISTS and DBSIZE return the right
   keys.expect("EXISTS a a b x a", integer(4));
   keys.expect("EXISTS x", integer(0));
   keys.expect("MGET a a x b", list({bulk("3"), bulk("3"), null(), bulk(drawn("2"))}));
+
   keys.expect("SET a 4", ok());
   keys.expect("DBSIZE", integer(2));
+
   keys.expect("DEL a x a", integer(1));
   keys.expect("DEL a", integer(0));
   keys.expect("GET a", null());
   keys.expect("DEL b b", integer(1));
   keys.expect("DBSIZE", integer(0));
+
   keys.expect("MSET a 1 b 2 c 3", ok());
   keys.expect("DEL c b a", integer(3));
   keys.expect("APPEND n 1", integer(1));
@@ -100,6 +111,7 @@ GRADED_TEST(Commands, NamesAndOptionsIgnoreCase, 1,
   keys.expect({"set", "k", drawn("v")}, ok());
   keys.expect("Get k", bulk(drawn("v")));
   keys.expect("GeT K", null());
+
   keys.expect("sEt k w nX", null());
   keys.expect("SET k W xx Ex 100", ok());
   keys.expect("get k", bulk("W"));
@@ -107,16 +119,20 @@ GRADED_TEST(Commands, NamesAndOptionsIgnoreCase, 1,
   keys.expect("pttl k", integer(100000));
   keys.expect("Set k V pX 2000 Xx", ok());
   keys.expect("tTl k", integer(2));
+
   keys.expect("expire k 5", integer(1));
   keys.expect("pexpire k 5000", integer(1));
+
   keys.expect("ping", RespValue::make_simple("PONG"));
   keys.expect("echo EX", bulk("EX"));
   keys.expect("mset NX 1 xx 2", ok());
   keys.expect("mget NX xx nx", list({bulk("1"), bulk("2"), null()}));
+
   keys.expect("incr n", integer(1));
   keys.expect("decr n", integer(0));
   keys.expect("incrBy n 7", integer(7));
   keys.expect("append n 1", integer(2));
+
   keys.expect("exists n N", integer(1));
   keys.expect("del n N", integer(1));
   keys.expect("dbsize", integer(3));
@@ -129,6 +145,7 @@ GRADED_TEST(Commands, WrongCommandsChangeNothing, 2,
             "an invalid command returns an error and changes nothing (1b.4)") {
   StoreFixture keys;
   keys.expect({"SET", "k", drawn("7"), "EX", "100"}, ok());
+
   const std::vector<const char*> wrong = {
       // Unknown names.
       "NONSENSE", "GETT k", "GE k",
@@ -148,12 +165,14 @@ GRADED_TEST(Commands, WrongCommandsChangeNothing, 2,
       "APPEND k a b", "EXPIRE", "EXPIRE k", "PEXPIRE", "PEXPIRE k", "TTL", "TTL k k", "PTTL",
       "PTTL k k", "MGET", "MSET", "MSET k", "MSET k 1 new", "MSET new 1 k", "MSET new 1 k 2 x",
       "DBSIZE k"};
+
   for (const char* command : wrong) {
     keys.expect_error(command);
     keys.expect("GET k", bulk(drawn("7")));
     keys.expect("TTL k", integer(100));
     keys.expect("DBSIZE", integer(1));
   }
+
   keys.expect_error(Words{""});
   keys.expect_error(Words({"GET\0"s, "k"}));
   keys.expect_error(Words({"SET", "k", "1", ""}));
@@ -164,26 +183,31 @@ GRADED_TEST(Commands, SetConditions, 1,
   StoreFixture keys;
   keys.expect("SET k a XX", null());
   keys.expect("EXISTS k", integer(0));
+
   keys.expect("SET k a NX EX 10", ok());
   keys.expect("SET k b NX", null());
   keys.expect("SET k b NX PX 1", null());
   keys.expect("GET k", bulk("a"));
   keys.expect("TTL k", integer(10));
+
   keys.expect("SET k c XX EX 20", ok());
   keys.expect("TTL k", integer(20));
   keys.expect("SET k d EX 30 XX", ok());
   keys.expect("TTL k", integer(30));
   keys.expect("SET k e XX", ok());
   keys.expect("TTL k", integer(-1));
+
   keys.expect("SET k f PX 1000", ok());
   keys.advance(1s);
   keys.expect("SET k g XX", null());
   keys.expect("GET k", null());
+
   keys.expect({"SET", "k", drawn("h"), "NX"}, ok());
   keys.expect("GET k", bulk(drawn("h")));
   keys.expect("TTL k", integer(-1));
   keys.advance(24h);
   keys.expect("GET k", bulk(drawn("h")));
+
   keys.expect("SET NX XX", ok());
   keys.expect("SET EX NX EX 5", ok());
   keys.expect("TTL EX", integer(5));
@@ -201,6 +225,7 @@ GRADED_TEST(Commands, RandomCommandsAgreeWithRedis, 4,
       if (!line.empty()) keys.advance(std::chrono::milliseconds(std::stoi(line)));
       continue;
     }
+
     Words command(line.substr(0, end).c_str());
     std::ranges::replace(command, "\"\"", "");
     const std::string expected = line.substr(end + 4);

@@ -11,6 +11,7 @@ std::vector<RespValue> DecoderFixture::feed(std::string_view bytes) {
   std::string read_buffer(bytes);
   fed_ += bytes.size();
   decoder_->feed(read_buffer);
+
   std::vector<RespValue> values;
   while (auto value = decoder_->next()) {
     values.push_back(std::move(*value));
@@ -19,6 +20,7 @@ std::vector<RespValue> DecoderFixture::feed(std::string_view bytes) {
         "next() must return nullopt once the input is used up, but it returned more values than it "
         "was fed bytes (1b.2)");
   }
+
   if (decoder_->next())
     fail("next() returned nothing, and then a value without any new bytes (1b.2)");
   read_buffer.assign(read_buffer.size(), '?');
@@ -44,6 +46,7 @@ void DecoderFixture::expect_refused(std::string_view bytes,
     fail_claim("fed " + escaped(bytes) +
                "\nexpected an error\n     got none: the decoder waits for more bytes");
   }
+
   const std::string error = *decoder_->error();
   const std::vector<RespValue> after = feed("+OK\r\n+OK\r\n+OK\r\n");
   EXPECT_TRUE(after.empty()) << "next() returned " << shown(after) << " after an error (1b.8)";

@@ -25,6 +25,7 @@ GRADED_TEST(
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "bystander"});
   other.expect("SET k 1", "+OK\r\n");
+
   for (const char* malformed :
        {"*abc\r\n", "*1x\r\n", "*\r\n", "*1\r\n$abc\r\n", "*1\r\n$-2\r\n", "*1\r\n$\r\n",
         "*2\r\n$3\r\nGETxx", "*1\r\n@4\r\n", "*1\r\n:x\r\n", "*2147483647\r\n", "*1048577\r\n",
@@ -60,6 +61,7 @@ GRADED_TEST(KeyValue, NonCommandsAreRejected, 1,
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "bystander"});
   other.expect("SET k 1", "+OK\r\n");
+
   for (const char* bytes :
        {"@nonsense\r\n", ":5\r\n", "+PING\r\n", "$4\r\nPING\r\n", "*1\r\n+PING\r\n",
         "*2\r\n$4\r\nECHO\r\n:1\r\n", "*1\r\n$-1\r\n", "*1\r\n:1\r\n", "*1\r\n*0\r\n",
@@ -67,6 +69,7 @@ GRADED_TEST(KeyValue, NonCommandsAreRejected, 1,
     expect_error(server, bytes);
     other.expect("GET k", "$1\r\n1\r\n");
   }
+
   for (const char* bytes : {"*0\r\n", "*-1\r\n"}) expect_error_or_silence(server, bytes);
   Wire typist(server);  // inline commands are optional, but must not crash the server
   typist.send("GET \"k\\x\r\n");
@@ -81,15 +84,19 @@ GRADED_TEST(KeyValue, LimitsAreConfigurable, 1,
           {.limits = {.max_bulk = 10, .max_items = 2000, .max_line = 100, .max_value = 4096}}),
       {.name = "a server with limits of 10 bytes, 2000 items, 100 bytes in a line and 4096 in a "
                "value"});
+
   expect_error_then_close(server, "*2\r\n$4\r\nECHO\r\n$11\r\n");
   expect_error_then_close(server, "*2001\r\n");
   const std::string too_large = "*2000\r\n" + repeated("$10\r\n0123456789\r\n", 1500);
   expect_error_then_close(server, too_large);
+
   KeyValueClient fragmented(server, {.name = "client whose pieces are each within the limits"});
   fragmented.wire().send_in_pieces(too_large.substr(0, 12'000), 500);
   fragmented.receive_error();
+
   expect_error_then_close(server, "*" + std::string(200, '0'));
   expect_error(server, std::string(200, 'x'));
+
   KeyValueClient within_limits(server, {.name = "client with many commands within the limits"});
   for (int i = 0; i < 300; ++i) within_limits.expect("ECHO 0123456789", "$10\r\n0123456789\r\n");
 }
@@ -123,8 +130,10 @@ void expect_the_last_reply_to_queue(ServerProcess& server, const std::string& la
     ++count;
     server.settle();
   } while (count < 600 && slow.wire().written_by_server() >= count * value.size());
+
   slow.wire().send(last);
   server.settle();
+
   for (; count > 0; --count) receive_large(slow, value);
   expect_the_last_reply(slow, last);
 }
@@ -138,8 +147,10 @@ void expect_all_replies_before_the_close(ServerProcess& server, const std::strin
   const std::string ignored(mebibyte / 2, 'x');
   slow.wire().send_until_full(encode_command(Words{"ECHO", value}) + last + ignored);
   server.settle();
+
   receive_large(slow, value);
   expect_the_last_reply(slow, last);
+
   const std::string few(20'000, 'v');
   sockets::grader::expect_lingering_close(server, encode_command(Words{"ECHO", few}) + last,
                                           encode_bulk(few));
@@ -171,6 +182,7 @@ GRADED_TEST(
                       {.name = "client that does not read", .receive_buffer = 32 * kibibyte});
   slow.wire().send(repeated(encode_command("GET k"), 6));
   receive_large(slow, value);
+
   client.expect("PING", "+PONG\r\n");
   client.send("GET k");
   receive_large(client, value);
@@ -185,6 +197,7 @@ GRADED_TEST(KeyValue, DelayedCommandsSeeTheCurrentTime, 1,
   KeyValueClient client(server);
   const std::string value(mebibyte, 'y');
   client.expect({"SET", "k", value}, "+OK\r\n");
+
   // 1. Pipeline an INCR of an expiring key behind 16 MiB of replies that we don't read yet.
   constexpr int count = 16;
   client.expect("SET n 4 EX 1", "+OK\r\n");
@@ -194,9 +207,11 @@ GRADED_TEST(KeyValue, DelayedCommandsSeeTheCurrentTime, 1,
   slow.wire().send(commands + encode_command("INCR n"));
   slow.wire().shut_down_sending();
   server.settle();
+
   // 2. Find out whether the INCR has already run, which depends on how much the server buffers.
   client.send("GET n");
   const bool has_run = client.wire().receive(7) == "$1\r\n5\r\n";
+
   // 3. Let the key expire before reading. If the INCR was held back, it must start over from 0.
   server.advance(sockets::grader::almost_a_minute);
   for (int i = 0; i < count; ++i) receive_large(slow, value);
@@ -210,10 +225,12 @@ GRADED_TEST(
   KeyValueClient client(server);
   client.expect({"SET", "largest", std::string(sockets::RespLimits().max_bulk, 'x')}, "+OK\r\n");
   client.expect({"SET", "k", std::string(mebibyte, 'y')}, "+OK\r\n");
+
   KeyValueClient non_reader(server, {.name = "client that requests 400 MB and does not read",
                                      .receive_buffer = 32 * kibibyte});
   non_reader.wire().send(repeated(encode_command("GET k"), 400));
   server.settle();
+
   ASSERT_LE(server.memory(), 100 * mebibyte)
       << "the server uses over 100 MB for 9 MB of values and one client that does not read (1a.6)";
   client.expect("PING", "+PONG\r\n");
@@ -226,10 +243,12 @@ GRADED_TEST(KeyValue, Backpressure, 1,
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.expect("PING", "+PONG\r\n");
+
   KeyValueClient busy(server, {.name = "client that sends 120 MB of commands and does not read",
                                .receive_buffer = 32 * kibibyte});
   const std::string echoes = repeated(encode_command(Words{"ECHO", std::string(16'000, 'e')}), 256);
   for (int i = 0; i < 30 && busy.wire().send_until_full(echoes) == echoes.size(); ++i) continue;
+
   server.settle();  // lets the server read whatever the kernel still holds
   EXPECT_LE(server.memory(), 100 * mebibyte)
       << "the server uses over 100 MB; it must stop reading from a client that does not read its "

@@ -65,6 +65,7 @@ GRADED_TEST(KeyValue, AWrongCommandHarmsNoOther, 1,
   KeyValueClient client(server);
   client.wire().send(pipeline({"PING", "NONSENSE a b", "ECHO one", "GET", "SET k 1 FOO", "INCR k",
                                "MSET a", Words{""}, "ECHO two", "GETT k", "GET k"}));
+
   client.receive("+PONG\r\n");
   client.receive_error();
   client.receive("$3\r\none\r\n");
@@ -102,12 +103,14 @@ GRADED_TEST(
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.expect("PING", "+PONG\r\n");
+
   Wire inline_client(server, {.name = "client that types its commands"});
   inline_client.send("PING\r\n");
   const std::string reply = inline_client.receive_until("\r\n");
   if (reply.starts_with("-ERR ")) return;
   if (reply != "+PONG\r\n")
     fail("expected PONG or an error; the server sent " + escaped(reply) + " (1b.4)");
+
   inline_client.send_cut("ECHO hello\r\n", {7});
   inline_client.expect("$5\r\nhello\r\n");
 }
@@ -122,6 +125,7 @@ GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 4,
     wire.send_cut(bytes, inside_line_ends(bytes));
     wire.expect(conversation.replies);
   }
+
   ServerProcess server(sockets::grader::kv_server());
   Wire wire(server);
   wire.send_in_pieces(bytes, 1);
@@ -140,6 +144,7 @@ GRADED_TEST(
     commands += encode_command("INCR n");
     replies += ":" + std::to_string(i) + "\r\n";
   }
+
   wire.send(commands + "*2\r\n$3\r\nGET\r\n$1");
   wire.shut_down_sending();
   wire.expect_close_after(replies);
@@ -150,10 +155,12 @@ GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient half(server, {.name = "client with half a command"});
   KeyValueClient other(server, {.name = "other client"});
+
   half.wire().send(pipeline({"PING", "SET k 1"}) + "*2\r\n$3\r\nGET\r\n$1\r");
   half.receive("+PONG\r\n");
   half.receive("+OK\r\n");
   half.wire().expect_silence();
+
   other.expect("GET k", "$1\r\n1\r\n");
   other.expect("SET k 2", "+OK\r\n");
   half.wire().send("\nk\r\n");
@@ -167,17 +174,20 @@ GRADED_TEST(KeyValue, ALengthAloneTakesNoMemory, 1,
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient half(server, {.name = "client with half a command"});
   KeyValueClient other(server, {.name = "other client"});
+
   half.expect("SET k 2", "+OK\r\n");
   half.wire().send("*2\r\n$4\r\nECHO\r\n$8000000\r\nab");
   other.expect("GET k", "$1\r\n2\r\n");
   EXPECT_LT(server.largest_allocation(), 8'000'000u)
       << "two of 8000000 bytes have come, and the server requested memory for all of them (1b.5)";
+
   Wire huge_array(server, {.name = "client that announces a million words"});
   huge_array.send("*1000000\r\n$3\r\nDEL\r\n");
   huge_array.expect_silence();
   EXPECT_LT(server.largest_allocation(), 8'000'000u)
       << "the server allocated memory for a million announced array items, but only one has "
          "arrived (1b.5)";
+
   half.wire().reset();
   other.expect("GET k", "$1\r\n2\r\n");
 }
@@ -188,15 +198,18 @@ GRADED_TEST(KeyValue, ConcurrentIncrements, 1,
   KeyValueClient first(server, {.name = "first"});
   KeyValueClient second(server, {.name = "second"});
   const std::string increments = repeated(encode_command("INCR n"), 1000);
+
   server.pause();
   first.wire().send(increments);
   second.wire().send(increments);
   server.resume();
+
   std::vector<std::string> replies;
   for (int i = 0; i < 1000; ++i) {
     replies.push_back(first.wire().receive_until("\r\n"));
     replies.push_back(second.wire().receive_until("\r\n"));
   }
+
   first.expect("GET n", "$4\r\n2000\r\n");
   std::ranges::sort(replies);
   EXPECT_EQ(std::unique(replies.begin(), replies.end()), replies.end())
@@ -207,16 +220,19 @@ GRADED_TEST(KeyValue, ExpiryNeedsNoTimer, 1,
             "a key is gone at its expiry time, and stop() cancels every timer (1b.9, 1a.7)") {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
+
   client.expect("SET a 1 EX 1", "+OK\r\n");
   client.expect("SET b 2 PX 2500", "+OK\r\n");
   client.expect("SET c 3 EX 1", "+OK\r\n");
   client.expect("SET c 3", "+OK\r\n");
+
   server.advance(999ms);
   client.expect("MGET a b c", "*3\r\n$1\r\n1\r\n$1\r\n2\r\n$1\r\n3\r\n");
   server.advance(1ms);
   client.expect("MGET a b c", "*3\r\n$-1\r\n$1\r\n2\r\n$1\r\n3\r\n");
   client.expect("DBSIZE", ":2\r\n");
   client.expect("PTTL b", ":1500\r\n");
+
   server.advance(24h);  // long enough that the server might close the idle connection
   KeyValueClient later(server, {.name = "later client"});
   later.expect("EXISTS a b c", ":1\r\n");
@@ -230,13 +246,16 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "other client"});
   other.expect("SET k 1", "+OK\r\n");
+
   KeyValueClient client(server);
   client.wire().send(pipeline({"GET k", "quit"}));
   client.wire().expect_close_after("$1\r\n1\r\n+OK\r\n");
+
   KeyValueClient closing(server, {.name = "client that keeps sending after QUIT"});
   closing.wire().send(pipeline({"PING", "QUIT", "SET k 2"}) + "*abc\r\n");
   closing.wire().expect_close_after("+PONG\r\n+OK\r\n");
   other.expect("GET k", "$1\r\n1\r\n");
+
   log_step("QUIT as a key or a value must not close the connection");
   other.expect("SET QUIT QUIT", "+OK\r\n");
   other.expect("ECHO QUIT", "$4\r\nQUIT\r\n");

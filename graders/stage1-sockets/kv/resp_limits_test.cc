@@ -68,10 +68,12 @@ GRADED_TEST(Resp, MalformedBytesAreRefused, 2,
       // Arrays.
       "*abc\r\n", "*\r\n", "*-2\r\n", "*1x\r\n", "*1\r\n@x\r\n", "*2\r\n:1\r\n@x\r\n",
       "*1\r\n*1\r\n$x\r\n", "*1\r\n@4\r\n"};
+
   for (const std::string& bytes : malformed) {
     DecoderFixture().expect_refused(bytes);
     DecoderFixture().expect_refused("+OK\r\n" + encode_bulk(drawn("hi")) + bytes + ":1\r\n",
                                     {ok(), bulk(drawn("hi"))});
+
     DecoderFixture in_pieces;
     for (const char byte : bytes.substr(0, bytes.size() - 1)) {
       ASSERT_TRUE(in_pieces.feed({&byte, 1}).empty())
@@ -88,6 +90,7 @@ GRADED_TEST(Resp, LimitsHold, 1,
   const std::string ten = (drawn("x") + std::string(10, 'x')).substr(0, 10);
   const std::string line(36, 'x');
   const RespValue three = list({ok(), ok(), ok()});
+
   DecoderFixture(small_limits).expect("$10\r\n" + ten + "\r\n+OK\r\n", {bulk(ten), ok()});
   DecoderFixture(small_limits)
       .expect("*3\r\n$10\r\n" + ten + "\r\n$0\r\n\r\n$-1\r\n+OK\r\n",
@@ -100,6 +103,7 @@ GRADED_TEST(Resp, LimitsHold, 1,
       .expect("+" + line + "\r\n+OK\r\n", {RespValue::make_simple(line), ok()});
   DecoderFixture(small_limits)
       .expect(":-9223372036854775808\r\n+OK\r\n", {integer(-9223372036854775807 - 1), ok()});
+
   for (const std::string& header : numbers_too_large('$', small_limits.max_bulk)) {
     DecoderFixture(small_limits).expect_refused("+OK\r\n" + header, {ok()});
     DecoderFixture(small_limits).expect_refused("*2\r\n:1\r\n" + header);
@@ -108,10 +112,12 @@ GRADED_TEST(Resp, LimitsHold, 1,
     DecoderFixture(small_limits).expect_refused("+OK\r\n" + header, {ok()});
     DecoderFixture(small_limits).expect_refused("*2\r\n:1\r\n" + header);
   }
+
   for (const char type : {'+', '-', ':', '$', '*'}) {
     DecoderFixture(small_limits).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
   }
   DecoderFixture(small_limits).expect_refused("+" + std::string(44, 'x') + "\r\n");
+
   DecoderFixture in_pieces(small_limits);
   in_pieces.expect("+" + line, {});
   in_pieces.expect_refused("12345678");
@@ -134,9 +140,11 @@ GRADED_TEST(Resp, ValueSizeIsLimited, 1,
   const std::string item = encode_bulk(std::string(100, 'x'));
   const std::string pair = "*2\r\n" + item + item;
   const RespValue value = list({bulk(std::string(100, 'x')), bulk(std::string(100, 'x'))});
+
   DecoderFixture(limits).expect(repeated(pair, 100), std::vector<RespValue>(100, value));
   DecoderFixture(limits).expect_refused("*1000\r\n" + repeated(item, 50));
   DecoderFixture(limits).expect_refused("*2\r\n*500\r\n" + repeated(item, 50));
+
   // The limit has to catch both a few long strings and many small values.
   DecoderFixture(limits).expect(encode_bulk(drawn(std::string(1500, 'x'))) + pair,
                                 {bulk(drawn(std::string(1500, 'x'))), value});
@@ -145,11 +153,13 @@ GRADED_TEST(Resp, ValueSizeIsLimited, 1,
   DecoderFixture(limits).expect_refused(encode_bulk(std::string(6000, 'x')));
   DecoderFixture(limits).expect_refused("*2\r\n" +
                                         repeated('+' + std::string(3000, 'x') + "\r\n", 2));
+
   DecoderFixture in_pieces(limits);
   in_pieces.expect("*9\r\n", {});
   for (int i = 0; i < 7; ++i) in_pieces.feed(encode_bulk(std::string(1000, 'x')));
   EXPECT_TRUE(in_pieces.in_error()) << "expected an error: max_value is 4096, but 7000 bytes of "
                                        "one array have arrived in 7 pieces (1b.5)";
+
   DecoderFixture(limits).expect_refused("*2\r\n*1\r\n" + half + half);
   DecoderFixture(limits).expect_refused("*1000\r\n" + repeated(":1\r\n", 1000));
   DecoderFixture(limits).expect_refused("*2\r\n*500\r\n" + repeated("$-1\r\n", 500) + "*500\r\n" +
@@ -178,12 +188,14 @@ GRADED_TEST(Resp, DecodedValuesAreFreed, 1,
             "the decoder frees the bytes of values that it has returned (1b.5)") {
   const std::string value = encode_bulk(std::string(8000, 'x'));
   const std::string stream = repeated(value, 2000);
+
   DecoderFixture decoder;
   const AllocationWatch watch;
   std::size_t values = 0;
   for (std::size_t begin = 0; begin < stream.size(); begin += 9000) {
     values += decoder.feed(std::string_view(stream).substr(begin, 9000)).size();
   }
+
   EXPECT_EQ(values, 2000U) << "the decoder must return all 2000 values of 8000 bytes when fed in "
                               "pieces of 9000 bytes (1b.5)";
   EXPECT_LE(watch.largest(), mebibyte)

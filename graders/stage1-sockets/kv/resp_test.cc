@@ -146,6 +146,7 @@ GRADED_TEST(Resp, BulkStringsAreReadByLength, 3,
     DecoderFixture().expect(bytes + "*2\r\n$3\r\nGET\r\n" + bytes + "+OK\r\n",
                             {text, list({bulk("GET"), text}), ok()});
   }
+
   Random random(seed(), "bulk strings");
   for (int i = 0; i < 300; ++i) {
     const Encoded first = random_text(random);
@@ -168,6 +169,7 @@ GRADED_TEST(Resp, ACutAnywhereChangesNothing, 4,
       command.expect_decoded({first, second});
     }
   }
+
   expect_decoded_byte_by_byte(long_stream());
 }
 

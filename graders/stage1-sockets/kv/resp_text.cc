@@ -33,15 +33,19 @@ Words::Words(const char* text) {
 RespValue ok() {
   return RespValue::make_simple("OK");
 }
+
 RespValue bulk(std::string text) {
   return RespValue::make_bulk(std::move(text));
 }
+
 RespValue null() {
   return RespValue::make_null_bulk();
 }
+
 RespValue integer(std::int64_t value) {
   return RespValue::make_integer(value);
 }
+
 RespValue list(std::vector<RespValue> items) {
   return RespValue::make_array(std::move(items));
 }

@@ -43,6 +43,7 @@ GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
       for (const NodeId id : members) {
         world.add(id, [&] { return grading::audited<make_causal_broadcast>({members}); });
       }
+
       std::vector<Output> expected;
       for (const auto& text : texts) {
         world.input(members.back(), Input(Broadcast{text}));
@@ -53,6 +54,7 @@ GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
             << text.size() << " bytes (2e.3)";
         world.run_for(settle_time);
       }
+
       for (const NodeId id : members) {
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
             << "process " << mention(id) << " must deliver " << texts.size()
@@ -70,6 +72,7 @@ void play_chain(World& world, const std::vector<int>& arrival_order) {
   BroadcastGroup group(world, members, kind);
   const auto delay_of = [&](std::size_t i) { return 1s + arrival_order[i] * 100ms; };
   const std::vector<std::string> texts = {"one", "two", "three"};
+
   std::vector<Duration> arrivals;
   for (std::size_t i = 0; i < texts.size(); ++i) {
     // Delay messages from every member, since a solution is allowed to relay broadcasts.
@@ -78,8 +81,10 @@ void play_chain(World& world, const std::vector<int>& arrival_order) {
     arrivals.push_back(delay_of(i) + settle_time);
     world.run_for(settle_time);
   }
+
   EXPECT_EQ(group.delivered(members[3]), 0U)
       << "a member cannot deliver texts that have not arrived (2e.2)";
+
   Duration due{};
   for (std::size_t i = 0; i < texts.size(); ++i) {
     due = std::max(due, arrivals[i]);  // when this text and its dependencies have arrived
@@ -89,6 +94,7 @@ void play_chain(World& world, const std::vector<int>& arrival_order) {
           << " must be delivered by now, since it and its dependencies have arrived (2e.3)";
     });
   }
+
   world.run_for(2s);
   group.expect_all_delivered();
   EXPECT_EQ(group.longest_chain(), 3)
@@ -172,6 +178,7 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
       const NodeId responder = members[(i + 1) % 4];
       const NodeId at = members[(i + 2) % 4];
       const NodeId other = members[(i + 3) % 4];
+
       world.delay([&](const Envelope& m) { return m.from == late && m.to != responder; }, 10min);
       group.broadcast(late, "late");
       world.run_for(settle_time);
@@ -179,9 +186,11 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
       world.run_for(settle_time);
       group.broadcast(other, "unrelated");
       world.run_for(settle_time);
+
       EXPECT_TRUE(group.has_delivered(at, "unrelated"))
           << "\"unrelated\" must be delivered by now, since it has arrived and depends on nothing "
              "(2e.3)";
+
       world.run_for(10min);
       group.expect_all_delivered();
     });
@@ -198,6 +207,7 @@ GRADED_TEST(Causal, HeldBackMessagesAreNoDependency, 1,
       const NodeId late = members[i];
       const NodeId responder = members[(i + 1) % 4];
       const NodeId holds_back = members[(i + 2) % 4];
+
       world.delay([&](const Envelope& m) { return m.from == late && m.to != responder; }, 1s);
       group.broadcast(late, "late");
       world.run_for(settle_time);
@@ -205,11 +215,13 @@ GRADED_TEST(Causal, HeldBackMessagesAreNoDependency, 1,
       world.run_for(settle_time);
       group.broadcast(holds_back, "new");
       world.run_for(settle_time);
+
       for (const NodeId id : members) {
         EXPECT_TRUE(group.has_delivered(id, "new"))
             << "process " << mention(id)
             << " must deliver \"new\" by now, which depends on nothing (2e.3)";
       }
+
       world.run_for(1s);
       group.expect_all_delivered();
     });
@@ -219,16 +231,19 @@ GRADED_TEST(Causal, HeldBackMessagesAreNoDependency, 1,
 /// Returns the total size of all members' states while one broadcast is still missing.
 std::size_t measure_state_bytes(World& world, bool duplicate_all) {
   BroadcastGroup group(world, members_of_size(4), kind);
+
   world.delay(grading::every_message, 1min);
   group.broadcast(group.members().back(), "missing");
   world.heal();
   group.broadcast(group.members().back(), "waits for it");
+
   // The network reorders the next 15 broadcasts, so most of them are still held back when their
   // duplicates arrive.
   if (duplicate_all) world.duplicate(grading::every_message);
   for (int i = 0; i < 15; ++i) {
     group.broadcast(group.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
   }
+
   world.run_for(1s).heal();
   if (duplicate_all) world.duplicate(grading::every_message, 200ms);
   for (int i = 0; i < 30; ++i) {
@@ -236,9 +251,11 @@ std::size_t measure_state_bytes(World& world, bool duplicate_all) {
     group.broadcast(who, fmt::format("text {}", i) + std::string(1'000, '.'));
     world.run_for(i % 2 == 0 ? 2ms : 90ms);
   }
+
   world.run_for(2s);
   std::size_t bytes = 0;
   for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
+
   world.run_for(1min);
   group.expect_all_delivered();
   return bytes;

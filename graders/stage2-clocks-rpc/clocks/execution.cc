@@ -42,6 +42,7 @@ Execution random_execution(Random& random, std::size_t events) {
   const auto add = [&](std::size_t at, Kind kind, int message) {
     execution.push_back({all[at].id, kind, message, now_us + all[at].skew_us});
   };
+
   while (execution.size() < events) {
     now_us += static_cast<std::int64_t>(random.below(4) == 0 ? random.below(300) : 0);
     if (!in_flight.empty() && random.below(5) < 3) {
@@ -51,6 +52,7 @@ Execution random_execution(Random& random, std::size_t events) {
       if (random.below(8) > 0) in_flight.erase(chosen);  // otherwise it is duplicated
       continue;
     }
+
     const std::size_t at = random.below(all.size());
     const bool sends = all.size() > 1 && random.below(4) > 0;
     add(at, sends ? Kind::send : Kind::local, sends ? ++messages : 0);
@@ -77,6 +79,7 @@ Execution without(Execution execution, std::size_t left_out) {
     if (still_fails) execution = std::move(smaller);
     i = still_fails ? 0 : i + 1;
   }
+
   const CheckResult result = checker(execution);
   for (std::size_t i = 0; i < execution.size(); ++i) {
     grading::log_step(fmt::format("{}: {}", text(execution[i]), result.timestamps[i]));
@@ -111,10 +114,12 @@ void expect_sound_in_random_executions(const Checker& checker) {
   constexpr int executions_per_size = 4;
   Random random(grading::seed(), "executions");
   grading::expect_marks({"concurrent events", "a long causal past"});
+
   for (std::size_t events = 2; events <= max_events; ++events) {
     for (int i = 0; i < executions_per_size; ++i) {
       const Execution execution = random_execution(random, events);
       if (!checker(execution).violation.empty()) shrink_and_report(execution, checker);
+
       std::size_t earlier = 0;
       for (const auto& past : causal_pasts(execution)) {
         if (earlier++ > past.size()) grading::mark("concurrent events");

@@ -24,11 +24,13 @@ void expect_limit(std::int64_t max_ahead_us) {
   process.expect_refused({base_time_us() + max_ahead_us + hour_us, 7}, base_time_us());
   process.expect_refused({base_time_us() + two_to_the_32 + 1, 0}, base_time_us());
   process.tick(base_time_us());
+
   log_step(
       "the physical clock steps back; the limit is measured from that clock, not from the last "
       "timestamp");
   process.expect_refused({base_time_us() + max_ahead_us, 0}, base_time_us() - 1);
   process.receive({base_time_us() - 1, 0}, base_time_us() - 1);
+
   log_step("the first event is a receive");
   HybridProcess fresh({.max_ahead_us = max_ahead_us});
   fresh.receive({base_time_us(), 0}, base_time_us());
@@ -42,19 +44,23 @@ void expect_no_trace_of_refused(Random& random) {
   HybridProcess one({.max_ahead_us = limit});
   HybridProcess same({.max_ahead_us = limit});
   same.set_logging(HybridProcess::LogLevel::failures);
+
   const auto near_base_time = [&] {
     return base_time_us() + static_cast<std::int64_t>(random.below(limit));
   };
   const std::vector<std::uint16_t> counters = {0, 1, 2, 3, UINT16_MAX - 1, UINT16_MAX};
   const auto counter = [&] { return counters[random.below(counters.size())]; };
+
   for (int i = 0; i < 6; ++i) {
     const std::int64_t then = near_base_time();
     one.expect_refused({then + limit + 1, counter()}, then);
+
     const std::int64_t now = near_base_time();
     const HybridTimestamp message{near_base_time(), counter()};
     const bool receives = random.below(2) == 0;
     const HybridTimestamp with = receives ? one.receive(message, now) : one.tick(now);
     const HybridTimestamp without = receives ? same.receive(message, now) : same.tick(now);
+
     if (with == without) continue;
     grading::fail(
         "a rejected message must not change later timestamps (2a.9), but with it the timestamp "
@@ -69,9 +75,11 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
   for (const std::int64_t limit : {std::int64_t{500'000}, std::int64_t{0}, second_us * 20}) {
     expect_limit(limit);
   }
+
   log_step("--- without a limit");
   HybridProcess open({.max_ahead_us = INT64_MAX});
   open.receive({base_time_us() + 1000 * hour_us, 0}, base_time_us());
+
   log_step("--- messages of any age");
   HybridProcess process;
   process.tick(base_time_us());
@@ -97,6 +105,7 @@ std::string find_violation(const Execution& execution,
           "\"{}\" happened before \"{}\", so its timestamp must be smaller, but {} is not below {}",
           text(execution[i]), text(execution[j]), text(timestamps[i]), text(timestamps[j]));
     }
+
     const std::int64_t ahead = timestamps[i].time_us - execution[i].clock_us;
     if (ahead < 0) {
       return fmt::format(
@@ -124,6 +133,7 @@ CheckResult check_hybrid(const Execution& execution) {
         refused = refused || !timestamp;
         return timestamp.value_or(HybridTimestamp());
       });
+
   CheckResult result;
   for (std::size_t i = 0; i < timestamps.size(); ++i) {
     result.timestamps.push_back(fmt::format("{}, its clock shows {}", text(timestamps[i]),

@@ -81,12 +81,14 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
   const bool may_be_full = counted + 1 >= min_counter_limit;
   const std::int64_t max_time_us = std::max(now_us, known.time_us) +
                                    (may_be_full ? 1 + (events_ + counted) / min_counter_limit : 0);
+
   const bool sound =
       known < timestamp && now_us <= timestamp.time_us && timestamp.time_us <= max_time_us;
   if (log_level_ == LogLevel::every_event || (log_level_ == LogLevel::failures && !sound)) {
     log_step(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
                          message == nullptr ? "" : " " + text(*message), text(timestamp)));
   }
+
   if (timestamp <= last_)
     fail(fmt::format("the timestamp must be above {}, the previous one, but it is {} (2a.8)",
                      text(last_), text(timestamp)));
@@ -104,6 +106,7 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
   if (!may_be_full && now_us > known.time_us && timestamp != HybridTimestamp{.time_us = now_us})
     fail("the timestamp must be the physical time with counter 0 (2a.7), but it is " +
          text(timestamp));
+
   last_ = timestamp;
 }
 

@@ -29,15 +29,18 @@ GRADED_TEST(Hybrid, TimestampsFollowThePhysicalClock, 1,
             "when the physical time is ahead, the timestamp is that time with counter 0 (2a.7)") {
   HybridProcess process;
   expect_physical(process.tick(base_time_us()), base_time_us());
+
   log_step("--- the physical clock stands still, then continues");
   for (int i = 0; i < 3; ++i) process.tick(base_time_us());
   expect_physical(process.tick(base_time_us() + 1), base_time_us() + 1);
+
   log_step(
       "--- an old message, and one newer than the last timestamp but older than the physical time");
   expect_physical(process.receive({base_time_us() - 5, 3}, base_time_us() + 10),
                   base_time_us() + 10);
   expect_physical(process.receive({base_time_us() + 12, 3}, base_time_us() + 20),
                   base_time_us() + 20);
+
   log_step("--- a message is ahead of the physical time, which then catches up");
   process.receive({base_time_us() + 40, 8}, base_time_us() + 30);
   process.tick(base_time_us() + 40);
@@ -101,6 +104,7 @@ GRADED_TEST(Hybrid, TheCounterResets, 1,
     const bool receives = now % 3 == 0;
     expect_physical(receives ? process.receive({now - 7, 9}, now) : process.tick(now), now);
   }
+
   log_step("three events in each microsecond");
   for (std::int64_t now = base_time_us() + second_us; now < base_time_us() + second_us + 30'000;
        ++now) {
@@ -114,11 +118,13 @@ GRADED_TEST(
     Hybrid, DriftIsBounded, 1,
     "timestamps stay close to the physical time, even after 100,000 events at one instant (2a.6)") {
   constexpr std::int64_t max_drift_us = 200;
+
   log_step("the physical clock shows the same time for 100,000 events");
   HybridProcess process;
   process.set_logging(LogLevel::failures);
   for (int i = 0; i < 100'000; ++i) process.tick(base_time_us());
   expect_physical(process.tick(base_time_us() + max_drift_us), base_time_us() + max_drift_us);
+
   log_step(
       "two processes pass a message back and forth 100,000 times, while their physical clocks "
       "stand still");
@@ -126,6 +132,7 @@ GRADED_TEST(
   HybridProcess right;
   left.set_logging(LogLevel::failures);
   right.set_logging(LogLevel::failures);
+
   HybridTimestamp message = left.tick(base_time_us());
   for (int i = 0; i < 50'000; ++i) {
     message = left.receive(right.receive(message, base_time_us()), base_time_us());
@@ -144,10 +151,12 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
       HybridProcess process;
       process.receive({base_time_us(), counter}, base_time_us() + now);
       for (int i = 0; i < 3; ++i) process.tick(base_time_us() + now);
+
       log_step("--- the receiver's counter is at or near its maximum");
       HybridProcess other;
       other.receive({base_time_us(), counter}, base_time_us() + now);
       for (int i = 0; i < 3; ++i) other.receive({base_time_us() - 100, 7}, base_time_us() + now);
+
       log_step("--- both counters are at or near their maximum");
       HybridProcess both;
       both.receive({base_time_us(), counter}, base_time_us() + now);
@@ -155,6 +164,7 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
       both.receive({base_time_us(), max_counter}, base_time_us() + now);
     }
   }
+
   log_step("--- 140,000 events while the physical time stands still");
   HybridProcess busy;
   busy.set_logging(LogLevel::failures);
@@ -174,6 +184,7 @@ GRADED_TEST(
   process.receive({base_time_us() - hour_us + 9, 3}, base_time_us() - hour_us + 8);
   process.tick(base_time_us() - 1);
   expect_physical(process.tick(base_time_us() + 1), base_time_us() + 1);
+
   log_step("--- the physical clock jumps ahead an hour, and back again");
   expect_physical(process.tick(base_time_us() + hour_us), base_time_us() + hour_us);
   process.tick(base_time_us() + 2);
@@ -192,14 +203,17 @@ GRADED_TEST(
     HybridProcess process = process_at(base_time_us(), 3);
     process.restart();
     process.tick(now);
+
     log_step("--- another restart, then a message arrives");
     process.restart();
     process.receive({now - 10, 1}, now);
     process.tick(now);
   }
+
   log_step("--- the counter was full");
   HybridProcess process({}, {base_time_us(), max_counter});
   process.tick(base_time_us() - 1);
+
   log_step("--- the last timestamp is a day ahead, further than any message is allowed to be");
   HybridProcess late({}, {base_time_us() + 24 * hour_us, 0});
   late.tick(base_time_us());

@@ -50,6 +50,7 @@ class LamportProcess {
  private:
   LamportTimestamp check_stamp(const std::string& what, LamportTimestamp timestamp) {
     log_step(fmt::format("process {} {}: {}", id_.value, what, text(timestamp)));
+
     if (timestamp.process != id_) {
       fail(fmt::format(
           "the timestamp of an event of process {} must name that process, but it names {} (2a.1)",
@@ -85,25 +86,31 @@ GRADED_TEST(
   LamportProcess sender(3);
   LamportProcess idle(9);
   idle.receive(sender.tick());
+
   log_step("--- a message from a process with more events");
   for (int i = 0; i < 10; ++i) sender.tick();
   idle.receive(sender.tick());
   idle.tick();
+
   log_step("--- a message from a process with fewer events");
   for (int i = 0; i < 10; ++i) idle.tick();
   LamportProcess beginner(drawn_id());
   idle.receive(beginner.tick());
+
   log_step("--- equal times");
   LamportProcess left(1);
   LamportProcess right(2);
   const LamportTimestamp from_left = left.tick();
   right.tick();
   right.receive(from_left);
+
   log_step("--- the same message arrives again, much later");
   right.tick();
   right.receive(from_left);
+
   log_step("--- a process sends to itself");
   right.receive(right.tick());
+
   log_step("--- large times");
   for (const int bits : {16, 31, 32, 53, 63}) {
     right.receive({.time = (std::uint64_t{1} << bits) + 5, .process = 1});
@@ -118,8 +125,10 @@ CheckResult check_lamport(const Execution& execution) {
       [](AnyLamportClock& clock, const Event&, const LamportTimestamp* message) {
         return message == nullptr ? clock.tick() : clock.receive(*message);
       });
+
   CheckResult result;
   for (const LamportTimestamp& timestamp : timestamps) result.timestamps.push_back(text(timestamp));
+
   const auto pasts = causal_pasts(execution);
   for (std::size_t i = 0; i < timestamps.size(); ++i) {
     for (std::size_t j = 0; j < timestamps.size(); ++j) {
@@ -154,10 +163,12 @@ void expect_ordered(const LamportTimestamp& left, const LamportTimestamp& right)
   const bool before = lamport_comes_before(left, right);
   const bool after = lamport_comes_before(right, left);
   const std::string pair = text(left) + " and " + text(right);
+
   const std::array<LamportTimestamp, 2> elsewhere = {right, left};
   if (lamport_comes_before(elsewhere[1], elsewhere[0]) != before) {
     fail("the order of two timestamps must not depend on where they are in memory (2a.2): " + pair);
   }
+
   if (before && after)
     fail("comes_before() says that each of these timestamps comes before the other (2a.2): " +
          pair);
@@ -178,6 +189,7 @@ void expect_transitive(const std::vector<LamportTimestamp>& timestamps) {
       before[a][b] = lamport_comes_before(timestamps[a], timestamps[b]);
     }
   }
+
   for (std::size_t a = 0; a < size; ++a) {
     for (std::size_t b = 0; b < size; ++b) {
       for (std::size_t c = 0; c < size; ++c) {

@@ -74,6 +74,7 @@ GRADED_TEST(
   expect_symmetric({{1, 3}, {5, 4}}, {{1, 4}, {5, 5}}, Order::before);
   expect_symmetric({{1, 3}, {5, 4}}, {{1, 4}, {5, 3}}, Order::concurrent);
   expect_symmetric({{1, 1}, {2, 9}, {3, 1}}, {{1, 2}, {2, 1}, {3, 2}}, Order::concurrent);
+
   expect_symmetric({{7, max_count - 1}}, {{7, max_count}}, Order::before);
   for (int bits = 1; bits < 64; ++bits)
     expect_symmetric({{7, 1}}, {{7, (std::uint64_t{1} << bits) + 5}}, Order::before);
@@ -93,6 +94,7 @@ GRADED_TEST(Vector, AMissingEntryIsZero, 1,
   expect_symmetric({{2, 2}}, {{2, 1}, {3, 1}}, Order::concurrent);
   expect_symmetric({{1, 5}, {9, 1}}, {{1, 6}}, Order::concurrent);
   expect_symmetric({{4'000'000'000, 1}}, {{3, 1}, {4'000'000'000, 1}}, Order::before);
+
   log_step("entries of 0");
   expect_symmetric({}, {{1, 0}}, Order::equal);
   expect_symmetric({{1, 0}, {2, 3}}, {{2, 3}, {8, 0}}, Order::equal);
@@ -111,6 +113,7 @@ void put(Entries& entries, NodeId process, std::uint64_t events, Random& random)
 std::pair<Entries, Entries> random_stamps(std::size_t below, std::size_t above, Random& random) {
   std::vector<NodeId> processes = {1, 2, 30, 31, 4'000'000'000};
   grading::shuffle(processes, random);
+
   std::pair<Entries, Entries> timestamps;
   for (std::size_t i = 0; i < processes.size(); ++i) {
     const std::uint64_t smaller = random.below(3);
@@ -174,13 +177,17 @@ GRADED_TEST(
   VectorProcess idle(9);
   const VectorTimestamp message = sender.tick();
   const VectorTimestamp first = idle.receive(message);
+
   log_step("--- two processes receive the same message: two events");
   VectorProcess other(20);
   expect_order(first, other.receive(message), Order::concurrent);
+
   log_step("--- the same message arrives again");
   const VectorTimestamp again = idle.receive(message);
+
   log_step("--- the sender takes a step without having heard from the receiver");
   expect_order(again, sender.tick(), Order::concurrent);
+
   log_step("--- a message that brings nothing new");
   sender.receive(other.tick());
   sender.receive(message);
@@ -198,18 +205,23 @@ GRADED_TEST(
   const VectorTimestamp other = b.tick();
   expect_order(other, late, Order::concurrent);
   c.receive(late);
+
   log_step("--- an older message arrives after a newer one");
   const VectorTimestamp after_early = c.receive(early);
   expect_order(late, after_early, Order::before);
+
   log_step("--- a message without an entry for process 1");
   const VectorTimestamp after_other = c.receive(other);
   expect_order(late, after_other, Order::before);
+
   log_step("--- process 65537 learns what process 4000000000 knows");
   const VectorTimestamp last = b.receive(c.tick());
   expect_order(late, last, Order::before);
   expect_order(after_other, last, Order::before);
+
   log_step("--- a message from a process with more than 2^32 events");
   b.receive({{{7, (std::uint64_t{1} << 40) + 5}}});
+
   log_step("--- a message that knows of 1,100 processes; its receivers must keep every entry");
   VectorTimestamp crowd;
   for (std::uint32_t process = 100; process < 100 + grading::over_a_thousand; ++process)
@@ -223,8 +235,10 @@ CheckResult check_vector(const Execution& execution) {
       [](AnyVectorClock& clock, const Event&, const VectorTimestamp* message) {
         return message == nullptr ? clock.tick() : clock.receive(*message);
       });
+
   CheckResult result;
   for (const VectorTimestamp& timestamp : timestamps) result.timestamps.push_back(text(timestamp));
+
   const auto pasts = causal_pasts(execution);
   for (std::size_t i = 0; i < timestamps.size(); ++i) {
     for (std::size_t j = 0; j < timestamps.size(); ++j) {

@@ -34,6 +34,7 @@ ElectionCluster::ElectionCluster(sim::World& world, NodeFactory make, std::size_
           .max_delay = max_delay},
       ranks_(config_.members) {
   std::ranges::sort(ranks_);
+
   counting_ = world.observe([this](const sim::Envelope&) { ++messages_; });
   for (const NodeId id : config_.members) {
     world.add(id, [make, config = config_] { return make(config); });
@@ -43,6 +44,7 @@ ElectionCluster::ElectionCluster(sim::World& world, NodeFactory make, std::size_
     for (const Output& output : world.outputs<Output>(id)) listen(output);  // outputs of start()
     world.listen<Output>(id, listen);
   }
+
   run_for_an_election();
   expect_agreement("all processes have started (2f.4)");
 }
@@ -153,6 +155,7 @@ void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence
       grading::mark("an Elect while the leader is down");
     cluster.elect(at);
   };
+
   grading::run_nemesis(
       world, {.nodes = world.ids(),
               .timeout = one_of<int>(draws, {3, 12}) * cluster.max_delay(),
@@ -164,10 +167,12 @@ void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence
                   [&] {
                     return cluster.up().empty() ? cluster.up() : std::vector{cluster.highest_up()};
                   }});
+
   cluster.run_for_an_election();
   cluster.expect_agreement("the last restart or Elect");
   if (!expects_silence) return;
   cluster.expect_silence();
+
   cluster.elect(cluster.id(0));
   while (cluster.up().size() > 1 && !grading::one_in(draws, 3)) {
     world.run_for(1ms * draws.below(10 * cluster.size()));

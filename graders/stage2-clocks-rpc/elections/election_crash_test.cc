@@ -68,12 +68,14 @@ void play_crash(World& world, NodeFactory make, const CrashAt& at) {
   const NodeId victim = cluster.id(at.victim);
   const NodeId initiator = cluster.id(at.initiator);
   world.crash(old_leader);
+
   // 1. With the leader down, start an election and arm the victim's crash.
   if (at.events == 0) world.crash_after_effects(victim, at.effects);
   cluster.elect(initiator);
   const std::uint64_t begin = world.events();
   world.run_until([&] { return world.events() >= begin + at.events; }, cluster.election_timeout());
   if (at.events > 0) world.crash_after_effects(victim, at.effects);
+
   // 2. Optionally restart the victim, after which all must follow the highest live process.
   if (at.restarts) {
     world.run_until([&] { return !world.is_up(victim); }, cluster.election_timeout());
@@ -83,9 +85,11 @@ void play_crash(World& world, NodeFactory make, const CrashAt& at) {
   }
   cluster.run_for_an_election();
   if (at.restarts) return cluster.expect_agreement("the restart");
+
   expect_new_leader(world, cluster, initiator, old_leader);
   cluster.expect_one_leader();
   world.crash(victim);
+
   // 3. If the victim stays down, the survivors might have elected it before it crashed. Another
   //    Elect must then replace it.
   detect_leader_failure(world, cluster);
@@ -105,8 +109,10 @@ void crash_during_an_election(World& world, NodeFactory make, Duration max_delay
   const auto stop_highest_or_any = [&](NodeId at, Random& random) {
     stop(one_in(random, 2) ? cluster.highest_up() : at);
   };
+
   const NodeId old_leader = cluster.highest_up();
   const std::uint64_t odds = 2 + draws.below(8);
+
   // 1. Crash the leader and a random subset of the rest, then keep crashing during the election.
   stop(old_leader);
   for (const NodeId id : cluster.up()) {
@@ -115,12 +121,14 @@ void crash_during_an_election(World& world, NodeFactory make, Duration max_delay
   const NodeId initiator =
       one_in(draws, 2) ? grading::one_of(draws, cluster.up()) : cluster.highest_up();
   cluster.elect(initiator);
+
   grading::run_nemesis(world, {.nodes = cluster.up(),
                                .timeout = max_delay * (1 + draws.below(cluster.size())),
                                .turns = 1,
                                .faults = one_in(draws, 4) ? std::set{crash, crash_in_handler}
                                                           : std::set<grading::FaultKind>(),
                                .workload = {stop_highest_or_any}});
+
   cluster.run_for_an_election();
   expect_new_leader(world, cluster, initiator, old_leader);
   cluster.expect_one_leader();
@@ -163,9 +171,11 @@ GRADED_TEST(Ring, ACrashAtAnyStep, 4,
 void play_recovery(World& world, NodeFactory make, Duration after) {
   ElectionCluster cluster(world, make, 5);
   const NodeId highest = cluster.highest_up();
+
   world.crash(highest);
   cluster.elect(cluster.id(1));
   world.run_for(after);
+
   world.restart(highest);
   cluster.run_for_an_election();
   cluster.expect_agreement("the restart of the highest");
@@ -176,12 +186,15 @@ void play_recovery(World& world, NodeFactory make, Duration after) {
 void play_pause(World& world, NodeFactory make, Duration after, std::size_t initiator) {
   ElectionCluster cluster(world, make, 4);
   const NodeId highest = cluster.highest_up();
+
   cluster.elect(cluster.id(initiator));
   world.run_for(after);
   world.pause(highest);
   cluster.run_for_an_election();
+
   world.resume(highest);
   cluster.run_for_an_election();
+
   cluster.elect(cluster.id(initiator));
   cluster.run_for_an_election();
   cluster.expect_agreement("the Elect after a pause of the highest");
@@ -209,10 +222,12 @@ std::vector<SlowLink> all_slow_links() {
 void play_slow_link(World& world, NodeFactory make, const SlowLink& at) {
   ElectionCluster cluster(world, make, 3);
   const NodeId highest = cluster.highest_up();
+
   world.delay(grading::sent_from_to(cluster.id(at.slow_from), cluster.id(at.slow_to)), 8'800us);
   world.crash(highest);
   cluster.elect(cluster.id(1));
   world.run_for(at.after);
+
   world.restart(highest);
   cluster.run_for_an_election();
   cluster.expect_agreement("the restart of the highest, over a slow link");
@@ -229,10 +244,12 @@ std::vector<Duration> fault_times() {
 /// finally restarts both.
 void play_two_recoveries(World& world, NodeFactory make) {
   ElectionCluster cluster(world, make, 5);
+
   world.crash(cluster.id(4));
   cluster.elect(cluster.id(2));
   world.run_for(4 * cluster.max_delay()).crash_after_effects(cluster.id(3), 3);
   cluster.run_for_an_election();
+
   world.crash(cluster.id(3)).restart(cluster.id(3)).restart(cluster.id(4));
   cluster.run_for_an_election();
   cluster.expect_agreement("the restart of the highest");
@@ -270,9 +287,11 @@ void crash_the_winner(World& world, NodeFactory make) {
   Random draws(world.seed(), "configuration");
   ElectionCluster cluster(world, make, 2 + draws.below(6));
   const NodeId winner = cluster.highest_up();
+
   world.crash(winner).restart(winner);
   world.run_until([&] { return cluster.leader(winner).has_value(); }, cluster.election_timeout());
   world.run_for(1ms * draws.below(5)).crash(winner).run_for(1ms * draws.below(5));
+
   cluster.elect(grading::one_of(draws, cluster.up()));
   cluster.run_for_an_election();
   cluster.expect_agreement("the Elect that followed the winner's crash");
@@ -297,9 +316,11 @@ GRADED_TEST(Bully, AnInterruptedTakeover, 1,
   simulate_each({.network = latencies()[1]}, fault_times(), [](World& world, Duration after) {
     ElectionCluster cluster(world, grading::audited<make_bully>, 3);
     const NodeId highest = cluster.highest_up();
+
     world.delay(grading::sent_from_to(cluster.id(1), cluster.id(0)), 8'800us).crash(highest);
     cluster.elect(cluster.id(1));
     world.run_for(after).restart(highest);
+
     // The halting phase lasts two delays, so we arm the crash just before the announcement.
     world.run_for(2 * cluster.max_delay() - 1us).crash_after_effects(highest, 2);
     cluster.run_for_an_election();
@@ -315,15 +336,18 @@ GRADED_TEST(Bully, ARestartBeforeAnOldAnnouncement, 1,
     ElectionCluster cluster(world, grading::audited<make_bully>, 3);
     const NodeId middle = cluster.id(1);
     const NodeId winner = cluster.id(2);
+
     // 1. The winner announces itself while the middle process is down, over a link that takes 9 ms.
     world.delay(grading::sent_from_to(winner, middle), 8ms)
         .crash(middle)
         .crash(winner)
         .restart(winner);
     world.run_until([&] { return cluster.leader(winner).has_value(); }, cluster.election_timeout());
+
     // 2. After 2 ms, the winner crashes and the lowest process queries both, getting no response.
     world.run_for(2ms).crash(winner);
     cluster.elect(cluster.id(0));
+
     // 3. After 5 ms, the middle process restarts with the stale announcement still in flight.
     world.run_for(3ms).restart(middle);
     cluster.run_for_an_election();
@@ -341,13 +365,16 @@ GRADED_TEST(Ring, AnOldLeaderTokenArrivesLast, 1,
     ElectionCluster cluster(world, grading::audited<make_ring>, 4);
     const NodeId highest = cluster.highest_up();
     const NodeId successor = cluster.id(1);
+
     world.crash(highest);
     cluster.elect(cluster.id(2));
     world.run_for(after);
     if (after > cluster.election_timeout()) cluster.expect_agreement("the Elect");
+
     world.restart(highest);
     world.run_until([&] { return cluster.leader(highest).has_value(); },
                     cluster.election_timeout());
+
     // Delay what the successor sends in the next 1.5 ms. This catches the new leader token, which
     // the successor receives and forwards after 1 ms.
     world.delay(grading::sent_by(successor), 8ms).run_for(1'500us).heal();

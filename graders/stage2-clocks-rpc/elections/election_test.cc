@@ -48,6 +48,7 @@ std::vector<Initiators> all_initiators() {
 void run_election(World& world, ElectionCluster& cluster, const Initiators& initiators) {
   for (std::size_t i = 0; i < initiators.down; ++i) world.crash(cluster.highest_up());
   cluster.expect_only_leader(cluster.highest_up());
+
   for (const std::size_t rank : initiators.ranks) cluster.elect(cluster.id(rank));
   if (initiators.again) world.run_for(5 * cluster.max_delay() / 2);
   for (const std::size_t rank : initiators.ranks) {
@@ -67,6 +68,7 @@ void try_every_initiator(NodeFactory make) {
                     cluster.expect_agreement("the Elect");
                   });
   }
+
   // Repeat with a much larger max_delay to catch hard-coded timeouts.
   const sim::NetworkOptions slow{.min_latency = 990ms, .max_latency = 990ms};
   simulate_each({.network = slow}, all_initiators(),
@@ -97,6 +99,7 @@ void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint
     ElectionCluster cluster(world, make, initiators.size);
     const std::uint64_t before = cluster.messages();
     run_election(world, cluster, initiators);
+
     EXPECT_LE(cluster.messages() - before,
               max_messages(initiators.size) * (initiators.again ? 2 : 1))
         << "too many messages for one election (or two, after a second Elect) of "
@@ -104,6 +107,7 @@ void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint
     cluster.expect_agreement("the Elect");
     cluster.expect_silence();
   };
+
   simulate_each({.network = latencies()[0]}, all_initiators(), play);
   grading::simulate({.options = {.network = latencies()[0], .max_events = 100'000}, .runs = 200},
                     elect_with_faults, make, true);

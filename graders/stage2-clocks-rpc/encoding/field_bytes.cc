@@ -34,6 +34,7 @@ std::string text(const Field& field) {
       fmt::format("tag {} {}", field.tag, names[static_cast<std::size_t>(field.kind)]);
   const std::size_t count = field.numbers.size() + field.blocks.size();
   if (count > 20) return fmt::format("{} ({} of them)", shown, count);
+
   for (const std::uint64_t number : field.numbers) shown += fmt::format(" {}", number);
   for (const std::string& block : field.blocks) shown += fmt::format(" \"{}\"", hex(block));
   return shown;

@@ -62,6 +62,7 @@ void expect_malformed_inside(std::string_view bytes, std::string_view why) {
   const std::vector<std::string> inner = {std::string(bytes)};
   const std::string outer =
       write_fields({{1, fields::Kind::bytes, {}, inner}, {2, fields::Kind::blocks, {}, inner}});
+
   Reader reader(outer);
   std::optional<Reader> alone = reader.message(1);
   std::vector<Reader> listed = reader.messages(2);
@@ -71,6 +72,7 @@ void expect_malformed_inside(std::string_view bytes, std::string_view why) {
                     "returns no reader for one of them",
                     hex(outer)));
   }
+
   if (!alone->finish() && !listed[0].finish()) return;
   fail_claim(fmt::format("the inner message {} is malformed, {}, but its finish() returns true",
                          hex(bytes), why));
@@ -80,6 +82,7 @@ void expect_malformed(std::string_view bytes, std::string_view why, const Fields
                       const Fields& next) {
   std::vector<Fields> read_sets = {{}, before};
   for (const Field& field : next) read_sets.emplace_back(before).push_back(field);
+
   for (const Fields& wanted : read_sets) {
     const ReadResult got = read_fields(bytes, wanted);
     if (got.well_formed) {
@@ -92,6 +95,7 @@ void expect_malformed(std::string_view bytes, std::string_view why, const Fields
                              text(field)));
     }
   }
+
   expect_malformed_inside(bytes, why);
 }
 

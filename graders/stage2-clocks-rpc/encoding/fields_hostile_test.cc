@@ -117,6 +117,7 @@ GRADED_TEST(
     const ReadResult own = read_fields(bytes + '\0', {field});
     EXPECT_TRUE(own.well_formed && own.fields == Fields{field})
         << text(field) << " must be returned as well-formed when read as its own kind (2b.1)";
+
     for (const Kind kind : {Kind::number, Kind::bytes, Kind::numbers, Kind::blocks}) {
       if (kind == field.kind) continue;
       const ReadResult got = read_fields(bytes + '\0', {{field.tag, kind}});
@@ -134,6 +135,7 @@ void expect_truncation_detected(const std::string& whole, std::size_t kept) {
   const std::string_view cut = std::string_view(whole).substr(0, kept);
   expect_malformed(cut,
                    fmt::format("since only {1} of its {0} bytes are left", whole.size(), kept));
+
   Reader reader(cut);
   fields::v2::Order order;
   if (decode(reader, order)) {
@@ -153,6 +155,7 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 2,
                                    .items = {{"tea", 2, -50}, {"milk", 1, 0}},
                                    .due_day = 20'000 + seed() % 10'000,
                                    .labels = {"gift", ""}};
+
   const std::string whole = encode<Writer>(order);
   log_step("the order " + hex(whole));
   Reader reader(whole);
@@ -160,6 +163,7 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 2,
   EXPECT_TRUE(decode(reader, back) && back == order)
       << "the complete order must be read as it was written (2b.1)";
   for (std::size_t kept = 0; kept < whole.size(); ++kept) expect_truncation_detected(whole, kept);
+
   std::vector<EncodedField> before;
   for (const EncodedField& next : sample_fields()) {
     for (std::size_t kept = 0; kept < next.bytes.size(); ++kept) {
@@ -182,6 +186,7 @@ void expect_bounded_allocation(const std::string& bytes, const Fields& wanted) {
     fail(fmt::format("{} must cost little memory, but the reader asked for {} bytes (2b.2)",
                      hex(bytes), watch.largest()));
   }
+
   ASSERT_FALSE(got.well_formed)
       << hex(bytes)
       << " declares more data than it contains, but finish() returns true after reading "
@@ -201,6 +206,7 @@ GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 2,
         << bytes
         << " contains exactly as much data as it declares, so it must be well-formed (2b.2)";
   }
+
   // These varints encode counts from 5 to 2^64 - 1, some of which become small if truncated to 32
   // bits.
   for (const char* count :
@@ -215,6 +221,7 @@ GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 2,
       expect_bounded_allocation(bytes, {});
       expect_bounded_allocation(bytes, {{3, kind}});
     }
+
     // If a reader treats 2^64 - 1 as -1, it will step back one byte and find a valid length of 1.
     for (const char* rest : {"01 00 01 00", "61 00"}) {
       const std::string inside = from_hex(fmt::format("0F 02 {} {}", count, rest));
@@ -257,6 +264,7 @@ void expect_limit_of_depth(Kind kind) {
   const std::string deepest = nested(max_depth, kind);
   EXPECT_TRUE(descend(deepest, kind, max_depth).finish())
       << "finish() must accept a message nested exactly max_depth deep (2b.3)";
+
   for (const int depth : {max_depth + 1, 1000}) {
     const std::string too_deep = nested(depth, kind);
     Reader last = descend(too_deep, kind, max_depth);
@@ -293,6 +301,7 @@ GRADED_TEST(Fields, SiblingsAddNoDepth, 1,
   Fields all = {{1, Kind::blocks, {}, std::vector<std::string>(listed, inner)}};
   for (fields::Tag tag = 2; tag <= 51; ++tag) all.push_back({tag, Kind::bytes, {}, {inner}});
   const std::string bytes = write_fields(all);
+
   Reader reader(bytes);
   int opened = 0;
   for (Reader& each : reader.messages(1)) opened += each.message(1) ? 1 : 0;

@@ -54,6 +54,7 @@ void expect_signed(std::int64_t value, const std::string& bytes) {
   writer.signed_number(1, value);
   EXPECT_EQ(hex(writer.finish()), bytes)
       << "the writer must produce these bytes for the signed number " << value << " (2b.1)";
+
   const std::string read = from_hex(bytes);
   Reader reader(read);
   EXPECT_EQ(reader.signed_number(1), value)
@@ -65,11 +66,13 @@ GRADED_TEST(Fields, WireFormat, 2,
             "every kind of field is written as the format defines it, byte for byte (2b.1)") {
   expect_encoding({}, from_hex("00"));
   for (const auto& [field, bytes] : sample_fields()) expect_encoding({field}, bytes + '\0');
+
   Random random(seed(), "messages");
   for (int i = 0; i < 100; ++i) {
     const std::vector<EncodedField> samples = random_samples(random);
     expect_encoding(fields_of(samples), bytes_of(samples) + '\0');
   }
+
   expect_signed(0, "04 00 00");
   expect_signed(-1, "04 01 00");
   expect_signed(1, "04 02 00");
@@ -106,6 +109,7 @@ GRADED_TEST(Fields, RoundTrip, 2, "the reader returns every value that was writt
                           {4, Kind::blocks, {}, {}},
                           {5, Kind::bytes, {}, {std::string(70'000, 'x')}}};
   expect_round_trip(strings, write_fields(strings));
+
   const Fields lists = {{1, Kind::numbers, std::vector<std::uint64_t>(70'000, 7)},
                         {2, Kind::blocks, {}, std::vector<std::string>(over_a_thousand, "")}};
   expect_round_trip(lists, write_fields(lists));
@@ -118,6 +122,7 @@ GRADED_TEST(
   writer.number(2, 0);
   writer.bytes(4, "");
   const std::string bytes = writer.finish();
+
   Reader reader(bytes);
   EXPECT_FALSE(reader.number(1).has_value())
       << "a field that was not written must be missing (2b.1)";
@@ -166,6 +171,7 @@ GRADED_TEST(Fields, TheWriterKeepsTheOrder, 1,
       first(writer, 7);
       for (const Tag tag : {0U, 1U, 6U, 7U, UINT32_MAX}) expect_refused(writer, write, tag, 7);
       write(writer, 8);
+
       Writer without;
       first(without, 7);
       write(without, 8);
@@ -182,6 +188,7 @@ fields::v2::Order random_order(Random& random) {
   const std::array<std::int64_t, 7> amounts = {0, -1, 1, -64, 64, INT64_MIN, INT64_MAX};
   const std::array<std::string, 5> texts = {"", "tea", "\0\0\0"s, "\xff\x80",
                                             std::string(130, 'x')};
+
   fields::v2::Order order;
   order.id = pick(numbers);
   if (random.below(2) == 0) order.note = pick(texts);
@@ -229,6 +236,7 @@ void expect_skipped(const Field& unknown) {
                         {20, Kind::bytes, {}, {"b"}},
                         {30, Kind::numbers, {3}},
                         {40, Kind::blocks, {}, {"d"}}};
+
   for (std::size_t place = 0; place <= known.size(); ++place) {
     Fields all = known;
     all.insert(all.begin() + static_cast<std::ptrdiff_t>(place), unknown);
@@ -256,6 +264,7 @@ GRADED_TEST(
                                      {0, Kind::blocks, {}, {"", "\0\0"s, std::string(200, 'x')}}}) {
     expect_skipped(unknown);
   }
+
   log_step("random orders travel between versions 1 and 2");
   Random random(seed(), "orders");
   for (int i = 0; i < 250; ++i) {

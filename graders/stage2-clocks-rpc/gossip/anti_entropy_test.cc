@@ -41,11 +41,13 @@ GRADED_TEST(
     }
     replicas.put(replicas.id(0), "", "");
     replicas.put(replicas.id(1), std::string("\0\xff", 2), std::string(40'000, 'x'));
+
     replicas.expect_convergence("the last Put");
     for (std::size_t i = 0; i < size; ++i) replicas.expect_value("key " + std::to_string(i), "new");
     replicas.expect_value("", "");
     replicas.expect_value(std::string("\0\xff", 2), std::string(40'000, 'x'));
   });
+
   simulate({}, [](World& world) {
     Replicas alone(world, 1);
     alone.put(alone.id(0), "key", "value");
@@ -79,6 +81,7 @@ void play_random_puts(World& world, std::size_t size) {
         replicas.put(writer, key, newest[key]);
       }
     }
+
     world.run_for(replicas.intervals() * interval);
     for (const auto& [key, value] : newest) replicas.expect_value(key, value);
   }
@@ -91,8 +94,10 @@ GRADED_TEST(
     Replicas replicas(world, size);
     world.jump_clock(replicas.id(0), 1h);
     world.jump_clock(replicas.id(1), -1h);
+
     for (int i = 0; i < 5; ++i) replicas.put(replicas.id(0), "key", "first " + std::to_string(i));
     replicas.expect_convergence("the first Puts");
+
     for (int i = 0; i < 6; ++i) {
       const NodeId writer = replicas.id(size - 1 - static_cast<std::size_t>(i) % size);
       const std::string value = "round " + std::to_string(i);
@@ -119,8 +124,11 @@ void put_with_faults(World& world) {
   Random draws(world.seed(), "configuration");
   const auto interval = grading::one_of<Duration>(draws, {40ms, 1s});
   Replicas replicas(world, 2 + draws.below(4), interval);
+
   std::map<std::string, Values> replaces;
   std::map<NodeId, std::vector<std::string>> shown;
+
+  // A process must never return to a value that one of its earlier values had replaced.
   const auto check = [&]() -> Description {
     for (const NodeId id : world.ids()) {
       const auto values = replicas.values(id);
@@ -138,12 +146,14 @@ void put_with_faults(World& world) {
     return "";
   };
   world.always("a process never shows an older value again (2g.4)", check);
+
   const auto put = [&](NodeId at, Random&) {
     const std::string value = replaces.size() == 5 ? "" : std::to_string(replaces.size());
     replaces[value] = Values(shown[at].begin(), shown[at].end());
     replicas.put(at, "key", value);
     if (const Description wrong = check(); !wrong.empty()) grading::fail(wrong);
   };
+
   grading::run_nemesis(world, {.nodes = world.ids(),
                                .timeout = 2 * interval,
                                .turns = 10,
@@ -179,6 +189,7 @@ void put_drawn_values(World& world) {
   grading::DrawnWorkload drawn(world.seed(),
                                {.age = 511, .burst = 31, .keys = 255, .bytes = 2'000});
   Replicas replicas(world, 2 + world.seed() % 3, 200ms);
+
   std::map<std::string, NodeId> writers;
   std::map<std::string, std::string> newest;
   const auto put = [&](NodeId at, Random& random) {
@@ -186,6 +197,7 @@ void put_drawn_values(World& world) {
     newest[key] = drawn.value(random);
     replicas.put(writers.try_emplace(key, at).first->second, key, newest[key]);
   };
+
   run_nemesis(world,
               {.nodes = world.ids(),
                .timeout = 400ms,
@@ -194,6 +206,7 @@ void put_drawn_values(World& world) {
                .workload = {put},
                .is_quorum = grading::at_least(replicas.size() - 1)},
               drawn);
+
   world.run_for(replicas.intervals() * 200ms);
   for (const auto& [key, value] : newest) replicas.expect_value(key, value);
 }
@@ -210,25 +223,30 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
   simulate_each<std::size_t>(unreliable, {2, 3, 7, 12}, [](World& world, std::size_t size) {
     Replicas replicas(world, size);
     const NodeId alone = replicas.id(size / 2);
+
     world.isolate(alone);
     log_step("process " + std::to_string(alone.value) + " is isolated for 20 s");
     replicas.put(replicas.id(0), "old", "yes");
     replicas.put(alone, "mine", "yes");
     for (int i = 0; i < 5; ++i) replicas.put(replicas.id(0), "key", "value " + std::to_string(i));
     world.run_for(20s);
+
     world.heal();
     replicas.expect_convergence("the network has healed");
     replicas.expect_value("old", "yes");
     replicas.expect_value("mine", "yes");
     replicas.expect_value("key", "value 4");
   });
+
   simulate({}, [](World& world) {
     Replicas replicas(world, 2);
+
     world.isolate(replicas.id(0));
     log_step("two processes are partitioned for half an hour");
     replicas.put(replicas.id(0), "mine", "yes");
     replicas.put(replicas.id(1), "yours", "yes");
     world.run_for(30min);
+
     world.heal();
     replicas.expect_convergence("the network has healed");
     replicas.expect_value("mine", "yes");
@@ -249,8 +267,10 @@ GRADED_TEST(
           world.cut_one_way(replicas.id(i), replicas.id(j));
       }
     }
+
     for (std::size_t i = 0; i < replicas.size(); ++i)
       replicas.put(replicas.id(i), std::to_string(i), "yes");
+
     // Each of the 4 spokes picks the hub with probability 1/4 per interval. The chance that any of
     // the 8 transfers to and from the hub doesn't happen is at most 8 * 0.75^130 < 1e-15.
     world.run_for(200 * Replicas::interval);

@@ -69,6 +69,7 @@ GRADED_TEST(AntiEntropy, OneRandomPartnerPerInterval, 1,
         << "too many pairs of processes communicate per interval; each of " << group_size
         << " processes should pick one partner (2g.5)";
   });
+
   EXPECT_TRUE(
       do_recipients_vary(2 * group_size, [](World& world) { exchange_for(world, 100ms, 100); }))
       << "a process must pick its partners with ctx.choose(), but they are the same for every seed "

@@ -39,6 +39,7 @@ void Replicas::put(NodeId id, const std::string& key, const std::string& value) 
   const std::uint64_t handled = world_.handled(id);
   world_.input(id, Input(Put{key, value}));
   if (world_.handled(id) == handled) return;  // the process is paused
+
   const auto now = values(id);
   if (now.contains(key) && now.at(key) == value) return;
   world_.fail("a process shows a new value at once",
@@ -65,6 +66,7 @@ void Replicas::expect_convergence(const std::string& what) {
                             intervals(), what));
     return;
   }
+
   const auto before = values(id(0));
   world_.run_for(20 * config_.interval);  // let late duplicates arrive
   if (is_converged() && values(id(0)) == before) return;

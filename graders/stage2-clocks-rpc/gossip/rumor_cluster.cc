@@ -29,6 +29,7 @@ RumorCluster::RumorCluster(sim::World& world, const Options& options) : world_(w
   for (std::size_t i = 0; i < options.size; ++i) {
     config_.members.push_back(static_cast<std::uint32_t>(7 * i * (options.size + 1) % 997 + 2));
   }
+
   observation_ = world.observe([this](const sim::Envelope& message) {
     sent_.push_back({message.from, message.to, world_.now()});
   });
@@ -72,6 +73,7 @@ void RumorCluster::expect_delivered_by_all(const std::string& rumor) {
 void RumorCluster::expect_a_full_round(NodeId id) {
   const Duration latest = world_.now() + config_.round_interval;
   world_.run_for(2 * config_.round_interval);
+
   std::optional<Duration> begin;
   std::set<NodeId> reached;
   for (std::size_t i = sent_before_; i < sent_.size(); ++i) {
@@ -81,6 +83,7 @@ void RumorCluster::expect_a_full_round(NodeId id) {
     if (*begin <= latest && message.at < *begin + config_.round_interval)
       reached.insert(message.to);
   }
+
   const std::size_t expected = std::min(config_.fanout, size() - 1);
   if (reached.size() >= expected) return;
   world_.fail("a round reaches `fanout` members",
@@ -99,6 +102,7 @@ void RumorCluster::expect_a_round_in_time(NodeId id) {
                          "{}, but it sends nothing (2g.3)",
                          id, shown(rumor)));
   };
+
   // Allow 10% extra, because messages can be held up by disk writes.
   world_.at(world_.now() + config_.round_interval * 11 / 10, check);
 }
@@ -135,6 +139,7 @@ void RumorCluster::expect_silence() {
   if (before == 0 && size() > 1)
     world_.fail("processes send messages",
                 "a rumor must spread by messages, but no process has sent one (2g.3)");
+
   world_.run_for(20 * config_.round_interval);
   if (sent_.size() == before) return;
   world_.fail("messages stop",
@@ -160,9 +165,11 @@ void RumorCluster::expect_fanout(NodeId id) const {
     if (message.from == id) sends.push_back(message.at);
     if (message.to == id) arrivals.push_back(message.at);
   }
+
   const auto count = [](const std::vector<Duration>& times, Duration after, Duration until) {
     return std::ranges::upper_bound(times, until) - std::ranges::upper_bound(times, after);
   };
+
   for (const Duration now : sends) {
     const auto sent = count(sends, now - config_.round_interval, now);
     const auto received = count(arrivals, now - 2 * config_.round_interval, now);

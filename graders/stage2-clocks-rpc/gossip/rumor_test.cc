@@ -50,6 +50,7 @@ GRADED_TEST(Rumor, ReachesEveryProcess, 3,
                                       {5, 2},  {7, 3},  {7, 2},  {20, 2},  {20, 3},
                                       {60, 2}, {20, 1}, {60, 1}, {200, 1}, {200, 2}};
   simulate_each(lossy, cases, play_one_rumor);
+
   // With only one peer, a large fanout can't substitute for more rounds. We drop the first two
   // messages, as 20% loss would in one run out of 25.
   simulate({}, [](World& world) {
@@ -83,6 +84,7 @@ GRADED_TEST(
                            for (const char* rumor : {"one", "two", "three", "four"})
                              cluster.broadcast(cluster.id(0), rumor);
                            cluster.broadcast(cluster.id(1), "five");
+
                            cluster.expect_delivered_by_all("one");
                            cluster.expect_delivered_by_all("five");
                            world.run_for(10 * RumorCluster::round);
@@ -138,6 +140,7 @@ void spread_with_faults(World& world, bool expects_silence) {
                         .fanout = 1 + draws.below(4),
                         .round_interval = grading::one_of<Duration>(draws, {37ms, 7s})};
   RumorCluster cluster(world, options);
+
   std::vector<std::string> told;
   const auto tell = [&](NodeId at, Random& random) {
     cluster.broadcast(at, told.emplace_back(random.below(20), '\0'));
@@ -147,6 +150,7 @@ void spread_with_faults(World& world, bool expects_silence) {
                                .turns = 8,
                                .faults = {pause, delay, duplication},
                                .workload = {tell}});
+
   for (const std::string& rumor : told) cluster.expect_delivered_by_all(rumor);
   world.run_for(RumorCluster::rounds_to_silence * options.round_interval);
   cluster.expect_delivered_once();
@@ -158,11 +162,13 @@ GRADED_TEST(
     "traffic stops once every process has heard a rumor, even if late duplicates arrive (2g.2)") {
   simulate_each<Options>({.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}, {5, 100}},
                          play_late_duplicates);
+
   // This fanout is so large that a solution that divides by it to get the number of rounds can end
   // up with zero.
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
     play_late_duplicates(world, {.size = 33, .fanout = 32});
   });
+
   simulate({.runs = 15}, spread_with_faults, true);
 }
 
@@ -172,6 +178,7 @@ void play_second_rumor(World& world, std::int64_t rounds_later) {
   RumorCluster cluster(world, {.size = 2, .fanout = 1});
   cluster.broadcast(cluster.id(0), "first");
   world.run_for(rounds_later * RumorCluster::round);
+
   int sent = 0;
   world.drop([&sent, from = cluster.id(0)](const sim::Envelope& message) {
     return message.from == from && ++sent <= 2;
@@ -217,10 +224,12 @@ GRADED_TEST(Rumor, ManyRumors, 2,
     RumorCluster cluster(world, {.size = 10, .fanout = 3});
     const std::vector<std::string> rumors = {"", std::string("\0\xff\n", 3), "tea",
                                              std::string(300, 'x'), "tea at four"};
+
     for (std::size_t i = 0; i < rumors.size(); ++i) cluster.broadcast(cluster.id(2 * i), rumors[i]);
     cluster.broadcast(cluster.id(3), "tea");  // the same rumor from a second process
     for (const std::string& rumor : rumors) cluster.expect_delivered_by_all(rumor);
     expect_rules_hold(world, cluster);
+
     cluster.broadcast(cluster.id(4), "late");
     world.run_for(150ms);
     cluster.broadcast(cluster.id(4), "later");
@@ -228,7 +237,9 @@ GRADED_TEST(Rumor, ManyRumors, 2,
     cluster.expect_delivered_by_all("later");
     expect_rules_hold(world, cluster);
   });
+
   simulate({}, play_300_rumors);
+
   simulate({.options = options}, [](World& world) {
     RumorCluster cluster(world, {.size = 3, .fanout = 2});
     const std::string large(50'000, 'x');

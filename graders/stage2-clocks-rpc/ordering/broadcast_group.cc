@@ -22,6 +22,7 @@ BroadcastGroup::BroadcastGroup(sim::World& world, const std::vector<NodeId>& mem
     world_.listen_to_bytes(id,
                            [this, id](const Bytes& bytes) { deliver(id, kind_.output(bytes)); });
   }
+
   const char* property = kind_.is_total_order
                              ? "all members deliver in one order, and dependencies first"
                              : "all members deliver each text once, and dependencies first";
@@ -32,6 +33,7 @@ void BroadcastGroup::broadcast(NodeId who, const std::string& text) {
   auto& past = causal_past_[who];
   std::size_t chain = 1;
   for (const std::size_t each : past) chain = std::max(chain, messages_[each].chain + 1);
+
   index_[text].push_back(messages_.size());
   messages_.push_back({.from = who, .text = text, .past = past.size(), .chain = chain});
   past.push_back(messages_.size() - 1);
@@ -47,6 +49,7 @@ void BroadcastGroup::broadcast_late(NodeId who, const std::string& text,
     world_.at(world_.now() + by + 30ms,
               [this, at, index = messages_.size()] { expect_no_waiting(at, index); });
   }
+
   broadcast(who, text);
   world_.heal();
 }
@@ -58,6 +61,7 @@ void BroadcastGroup::on_delivery(std::function<void(NodeId, const Delivery&)> li
 void BroadcastGroup::deliver(NodeId at, const Delivery& delivery) {
   if (violation_.empty()) violation_ = check_delivery(at, delivery);
   if (!violation_.empty()) return;
+
   const std::size_t text = next_undelivered(at, delivery).value();
   causal_past_[at].push_back(text);
   delivered_[at].insert(text);
@@ -81,6 +85,7 @@ Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) 
                     quote(delivery.text), rule("2d.2", "2e.2"));
   }
   if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
+
   const auto sender = [this](std::size_t text) { return messages_[text].from; };
   if (std::ranges::count(found->second, delivery.from, sender) == 0) {
     return describe("process {} delivers {} as from process {}, but process {} sent it ({})", at,
@@ -112,6 +117,7 @@ Description BroadcastGroup::check_order(NodeId at, std::size_t index) const {
         "first ({})",
         at, quote(before.text), quote(text.text), quote(text.text), rule("2d.3", "2e.1"));
   }
+
   const std::size_t place = delivered(at);
   if (!kind_.is_total_order || place >= order_.size() || order_[place] == index) return "";
   return describe(
@@ -149,6 +155,7 @@ void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, D
   Random draws(world.seed(), "conversation");
   const auto members = members_of_size(one_of<std::size_t>(draws, {2, 2, 3, 3, 3, 4, 4, 5, 7, 12}));
   BroadcastGroup group(world, members, kind);
+
   // In half of the runs, the test rather than the nemesis chooses the delays, which lets us predict
   // when each broadcast arrives.
   const bool delays_texts = one_in(draws, 2);
@@ -162,18 +169,21 @@ void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, D
       return 1ms * (one_in(random, 4) ? random.below(900) : 0);
     });
   };
+
   group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
     if (at == delivery.from || !one_in(draws, 2 * members.size())) return;
     // Defer the reply until we have recorded all of this handler's deliveries, since it depends on
     // them.
     world.at(world.now(), [&, at] { say(at, draws); });
   });
+
   run_nemesis(world,
               {.nodes = members,
                .timeout = one_of<Duration>(draws, {20ms, 300ms}),
                .turns = members.size() > 7 ? 2 : one_of<int>(draws, {3, 12}),
                .faults = delays_texts ? std::set{duplication} : std::set{pause, delay, duplication},
                .workload = {say}});
+
   group.on_delivery({});
   world.run_for(delays_texts ? lag + within : within);
   group.expect_all_delivered();
@@ -186,6 +196,7 @@ void broadcast_drawn_texts(sim::World& world, const BroadcastGroup::Kind& kind) 
   DrawnWorkload workload(world.seed(), {.age = 100, .burst = 30, .bytes = 2'000});
   BroadcastGroup group(world, members_of_size(log_uniform(draws, 5)), kind);
   const auto say = [&](NodeId at, Random& random) { group.broadcast(at, workload.value(random)); };
+
   run_nemesis(world,
               {.nodes = group.members(),
                .timeout = one_of<Duration>(draws, {20ms, 300ms, 20s}),
@@ -193,6 +204,7 @@ void broadcast_drawn_texts(sim::World& world, const BroadcastGroup::Kind& kind) 
                .faults = {delay, duplication},
                .workload = {say}},
               workload);
+
   world.run_for(1min);
   group.expect_all_delivered();
 }
@@ -204,6 +216,7 @@ void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {
     group.broadcast(group.members().front(), std::to_string(i));
     world.heal().run_for(1ms);
   }
+
   world.run_for(2min);
   group.expect_all_delivered();
 }

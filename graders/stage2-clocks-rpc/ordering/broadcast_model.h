@@ -23,6 +23,7 @@ model_checker::Model broadcast_model(const std::vector<NodeId>& members, Make ma
   for (const auto& [from, text] : texts) {
     model.inputs.push_back({from, encode(Input(std::variant_alternative_t<0, Input>{text}))});
   }
+
   return model.invariant("exactly once", [=](const model_checker::Snapshot& at) -> Description {
     for (const NodeId id : members) {
       std::set undelivered(texts.begin(), texts.end());

@@ -50,6 +50,7 @@ void LockClients::on_entered(NodeId who) {
         "only a process with a request may enter, but process {} enters without one (2d.5)", who);
   }
   if (!violation_.empty()) return;
+
   inside_ = who;
   waiting_.erase(who);
   entries_.push_back(who);

@@ -121,6 +121,7 @@ class LockModel final : public AnyNode {
         std::ranges::count(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind) > 0;
     const auto entries = std::ranges::count(effects, AnyEffect::Kind::emit, &AnyEffect::kind);
     if (entries == 0) return handled;
+
     view_.entered_unasked |= !view_.waits || entries > 1;
     view_.waits = false;
     view_.is_inside = true;
@@ -201,6 +202,7 @@ model_checker::Model lock_model(const std::vector<NodeId>& members, std::uint32_
     return std::make_unique<LockModel>(make_mutual_exclusion({members}),
                                        id == members.front() ? times : 1, LockModel::View{});
   };
+
   model.invariant("at most one process is inside (2d.5)", check_exclusion);
   model.invariant("every request is granted (2d.7)", check_deadlock);
   for (const NodeId id : members) {

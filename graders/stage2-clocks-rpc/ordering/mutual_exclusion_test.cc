@@ -42,6 +42,7 @@ GRADED_TEST(
         EXPECT_EQ(clients.inside(), who)
             << "process " << mention(who) << " of " << size
             << " must get the lock within 50 ms, since no other process wants it (2d.7)";
+
         clients.release(who);
         world.run_for(i % 2 == 0 ? 1ms : settle_time);
       }
@@ -96,6 +97,7 @@ void request_in_order(World& world, std::size_t size) {
       clients.release(queue.front());
       queue.erase(queue.begin());
     }
+
     world.run_for(settle_time);
     if (queue.empty() || clients.inside() == queue.front()) continue;
     grading::fail(
@@ -125,11 +127,13 @@ void in_every_order(const std::function<void(World&, NodeId, NodeId, NodeId)>& p
 void overtake(World& world, NodeId early, NodeId late, NodeId) {
   LockClients clients(world, members_of_size(3));
   clients.run_workload(3s);
+
   bool is_slow = true;
   world.delay([&](const Envelope& m) { return is_slow && m.from == early && m.to == late; }, 10min);
   clients.request(early);
   is_slow = false;
   world.run_for(50ms);
+
   clients.request(late);
   world.run_for(11min);
   EXPECT_EQ(clients.entries().size(), 2)
@@ -148,12 +152,14 @@ void release_late(World& world, NodeId first, NodeId second, NodeId third) {
   LockClients clients(world, members_of_size(3));
   clients.enter(first);
   clients.run_workload(1s);
+
   bool is_release = true;
   const auto on_slow_link = [&](const Envelope& m) { return m.from == first && m.to == third; };
   world.delay(on_slow_link, 5s);
   world.delay([&](const Envelope& m) { return is_release && on_slow_link(m); }, 10s);
   clients.release(first);
   is_release = false;
+
   clients.enter(second);
   clients.request(third);
   world.run_for(60s);
@@ -190,6 +196,7 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
     clients.run_workload(400ms, 2, 5ms);
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), 0) << "processes sent messages before the first request (2d.8)";
+
     for (const NodeId id : clients.members()) {
       clients.request(id);
       if (id.value % 2 == 0) world.run_for(5s);
@@ -197,10 +204,12 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
     world.run_for(60s);
     EXPECT_EQ(clients.entries().size(), 2 * size)
         << "wrong number of entries: each process must enter twice (2d.7)";
+
     const std::uint64_t max_messages_per_entry = 3 * 3 * (size - 1);
     EXPECT_LE(world.delivered(), max_messages_per_entry * clients.entries().size())
         << "too many messages for " << clients.entries().size() << " lock acquisitions among "
         << size << " processes (2d.8)";
+
     const std::uint64_t before = world.delivered();
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), before)
@@ -224,6 +233,7 @@ grading::Nemesis nemesis_of(LockClients& clients, int turns) {
 
 void expect_all_granted(World& world, LockClients& clients) {
   if (clients.waiting().size() > 1) grading::mark("several processes wait when the faults end");
+
   clients.run_workload(50ms);
   if (clients.inside()) clients.release(*clients.inside());
   world.run_for(10min);
@@ -243,6 +253,7 @@ GRADED_TEST(MutualExclusion, RandomFaults, 1,
             "delays and pauses (2d.5, 2d.7)") {
   grading::expect_marks({"several processes wait when the faults end"});
   simulate({.runs = 200}, lock_with_faults, 5U, 30);
+
   // We also need short runs, in which later messages can't mask a bug.
   const sim::NetworkOptions heavy_delays = {.long_delay = 60_percent, .max_delay = 5s};
   simulate({.options = {.network = heavy_delays, .max_events = 100'000}, .runs = 2'000},
@@ -257,6 +268,7 @@ void lock_in_a_drawn_group(World& world) {
   run_nemesis(world, nemesis_of(clients, size < 16 ? 15 : 3),
               grading::DrawnWorkload(world.seed(), {.age = 600 / size}));
   expect_all_granted(world, clients);
+
   const std::uint64_t before = world.delivered();
   const NodeId who = grading::one_of(random, clients.members());
   clients.request(who);

@@ -39,9 +39,11 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
       const auto members = members_of_size(size);
       for (const NodeId id : members)
         world.add(id, [&] { return grading::audited<make_total_order>({members}); });
+
       for (const auto& text : texts) {
         world.input(members.back(), Input(Multicast{text})).run_for(settle_time);
       }
+
       std::vector<Output> expected;
       for (const auto& text : texts) expected.emplace_back(Delivered{members.back(), text});
       for (const NodeId id : members) {
@@ -90,15 +92,18 @@ GRADED_TEST(
 /// Delays the multicast from `early` so that the same member's later acknowledgments overtake it.
 void overtake(World& world, NodeId early, NodeId late, Duration by) {
   BroadcastGroup group(world, members_of_size(3), kind);
+
   bool is_slow = true;
   world.delay([&](const Envelope& message) { return is_slow && message.from == early; }, by);
   group.broadcast(early, "early");
   is_slow = false;
   world.run_for(20ms);
+
   for (int i = 1; i <= 3; ++i) {
     group.broadcast(late, fmt::format("late {}", i));
     world.run_for(50ms);
   }
+
   world.run_for(by + settle_time);
   group.expect_all_delivered();
 }
@@ -143,11 +148,13 @@ GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
     BroadcastGroup group(world, members_of_size(3), kind);
     const NodeId speaker = group.members()[1];
     const NodeId answerer = group.members()[2];
+
     group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
       if (at == answerer && delivery.from == speaker) group.broadcast(at, "re: " + delivery.text);
     });
     for (int i = 1; i <= 12; ++i) group.broadcast(speaker, fmt::format("text {}", i));
     world.run_for(60s);
+
     group.expect_all_delivered();
     EXPECT_EQ(group.broadcast_count(), 24)
         << "each of 12 texts must be delivered and answered (2d.4)";

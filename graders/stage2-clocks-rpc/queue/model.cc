@@ -68,12 +68,14 @@ model_checker::Model two_messages() {
                              .make = [](NodeId) { return make_queue(model_config); },
                              .applications = {{model_queue, acknowledgement_of}},
                              .max_crashes = 1};
+
   for (const auto& [tag, body] : model_bodies) {
     model.inputs.push_back({model_queue, encode(Input(Enqueue{tag, body}))});
   }
   for (std::uint64_t tag = first_receive_tag; tag <= last_receive_tag; ++tag) {
     model.inputs.push_back({model_queue, encode(Input(Receive{tag}))});
   }
+
   return model.invariant("deliveries", check_deliveries)
       .invariant("nothing is lost", check_accepted);
 }

@@ -20,6 +20,7 @@ GRADED_TEST(Queue, DeadLetters, 3,
     Consumers queue(world, 3);
     queue.enqueue("bad");
     queue.enqueue("good");
+
     for (int i = 0; i < 3; ++i) {
       queue.expect_delivery("bad", "the message has not used up max_deliveries");
       queue.expect_dead({}, "the message has not used up max_deliveries");
@@ -27,17 +28,20 @@ GRADED_TEST(Queue, DeadLetters, 3,
       if (crashes) queue.restart();
       world.run_for(max_redelivery_delay);
     }
+
     queue.expect_dead({"bad"}, "its third delivery was not acknowledged");
     if (crashes) queue.restart();
     world.run_for(max_redelivery_delay);
     queue.expect_nothing("the last message has become a dead letter");
     queue.expect_dead({"bad"}, "a dead message is reported once (2h.5)");
+
     log_step("the last delivery is acknowledged");
     queue.enqueue("late");
     for (int i = 0; i < 2; ++i) {
       queue.expect_delivery("late", "the message has not used up max_deliveries");
       world.run_for(max_redelivery_delay);
     }
+
     const auto last = queue.expect_delivery("late", "the message has not used up max_deliveries");
     if (crashes) queue.restart();
     world.run_for(visibility_timeout / 2);
@@ -46,12 +50,14 @@ GRADED_TEST(Queue, DeadLetters, 3,
     queue.expect_nothing("it was acknowledged");
     queue.expect_dead({"bad"}, "the last delivery was acknowledged in time");
   });
+
   simulate({}, [](World& world) {
     Consumers queue(world, 1);
     queue.enqueue("once");
     queue.enqueue("done");
     queue.expect_delivery("once", "it is visible");
     queue.acknowledge(queue.expect_delivery("done", "it is visible").receipt);
+
     for (Duration passed{}; passed < max_redelivery_delay; passed += 500ms) {
       world.run_for(500ms);
       queue.expect_nothing("\"once\" has had its only delivery (2h.5)");
@@ -88,6 +94,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
                            bool draws_workload) {
   constexpr Duration timeout = 61'700ms;
   Consumers queue(world, max_deliveries, timeout);
+
   std::vector<ModelMessage> model;
   std::vector<std::string> dead;
   std::uint64_t incarnation = world.incarnation(Consumers::id);  // as of the last call to wait()
@@ -96,6 +103,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
   const std::size_t backlog = draws_workload ? drawn.magnitudes().age : 0;
   for (Random random(world.seed(), "backlog"); model.size() < backlog;)
     queue.enqueue(model.emplace_back(ModelMessage{drawn.value(random)}).body);
+
   const auto wait = [&] {
     world.run_for(2 * timeout + 10ms);
     std::erase_if(model, [&](const ModelMessage& each) {
@@ -106,12 +114,14 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
     queue.expect_dead(dead, "these have had all their deliveries (2h.5)");
     incarnation = world.incarnation(Consumers::id);
   };
+
   const auto step = [&](NodeId, Random& random) {
     // After a restart, previously delivered messages might be hidden again.
     const bool has_restarted = incarnation != world.incarnation(Consumers::id);
     const std::uint64_t action = random.below(10);
     const auto oldest = std::ranges::find(model, false, &ModelMessage::is_hidden);
     const auto any = model.begin() + static_cast<std::ptrdiff_t>(random.below(model.size() + 1));
+
     if (action < 3 && model.size() < backlog + 4) {
       const int i = count++;
       const std::string body = i % 5 == 0 ? "" : std::to_string(i) + (i % 5 == 1 ? "\0 \n"s : "");
@@ -134,6 +144,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
       if (any->is_hidden && receipt == any->receipts.back()) model.erase(any);
     }
   };
+
   grading::run_nemesis(world, {.nodes = {Consumers::id},
                                .timeout = 1ms,
                                .turns = turns,
@@ -153,15 +164,18 @@ GRADED_TEST(
     Consumers queue(world, 3, 1min);  // long enough that "first" remains hidden
     queue.enqueue("first");
     queue.expect_delivery("first", "it is visible");
+
     process_messages(queue, 300);
     EXPECT_EQ(queue.answers(), 301U) << "each Receive must have one answer (2h.2)";
     expect_bounded_state(world);
+
     log_step("the queue crashes after each acknowledgment, including right after a compaction");
     for (int i = 0; i < 300; ++i) {
       process_messages(queue, 1);
       queue.restart();
     }
     expect_bounded_state(world);
+
     queue.enqueue("last");
     world.run_for(3min);
     queue.acknowledge(queue.expect_delivery("first", "it was not acknowledged").receipt);
@@ -176,8 +190,10 @@ GRADED_TEST(Queue, CompactionKeepsDeliveryCounts, 1,
     Consumers queue(world, 2);
     queue.enqueue("bad");
     queue.expect_delivery("bad", "it is visible");
+
     world.run_for(max_redelivery_delay);
     queue.expect_delivery("bad", "the message has not used up max_deliveries");
+
     process_messages(queue, 300);
     queue.restart();
     world.run_for(max_redelivery_delay);
@@ -196,6 +212,7 @@ GRADED_TEST(Queue, DeadLettersAreForgotten, 1,
       for (int i = 0; i < 10; ++i) queue.expect_delivery("poison", "it is visible");
       world.run_for(max_redelivery_delay);
     }
+
     EXPECT_EQ(queue.dead().size(), 300U)
         << "wrong number of dead letters; max_deliveries is 1 (2h.5)";
     queue.enqueue("last");
@@ -213,10 +230,12 @@ GRADED_TEST(Queue, ALongBacklogDrains, 1,
     for (int i = 0; i <= grading::over_a_thousand; ++i) queue.enqueue("old");
     for (int i = 0; i <= grading::over_a_thousand; ++i)
       queue.expect_delivery("old", "1,101 were accepted");
+
     world.run_for(max_redelivery_delay);
     for (int i = 0; i < grading::over_a_thousand; ++i)
       queue.acknowledge(queue.expect_delivery("old", "it is visible again").receipt);
     expect_bounded_state(world);
+
     queue.restart();
     world.run_for(max_redelivery_delay);
     queue.expect_delivery("old", "the message has not used up max_deliveries");

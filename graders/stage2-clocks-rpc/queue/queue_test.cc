@@ -64,6 +64,7 @@ void drain_queue(World& world, Workload& workload) {
     }
     world.run_for(max_redelivery_delay);
   }
+
   for (const std::string& body : workload.unacknowledged) {
     const auto& dead = workload.queue.dead();
     if (std::ranges::count(received, body) + std::ranges::count(dead, body) > 0) continue;
@@ -77,6 +78,7 @@ void drain_queue(World& world, Workload& workload) {
 void play_workload(World& world, const CrashAt& at) {
   Workload workload{Consumers(world, 2)};
   for (std::size_t i = 0; i < at.prior_crashes; ++i) workload.queue.restart();
+
   const std::vector<Step> steps = workload_steps();
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (i == at.step && at.mid_handler) world.crash_after_effects(Consumers::id, at.effects);
@@ -92,12 +94,14 @@ void consume_with_faults(World& world) {
   const bool is_endless = world.seed() % 2 == 0;  // no message is ever dead-lettered
   const auto max_deliveries = static_cast<std::uint32_t>(is_endless ? 900 : 1 + world.seed() % 3);
   Workload workload{Consumers(world, max_deliveries)};
+
   std::map<std::string, std::vector<Duration>> deliveries;
   int count = 0;
   const auto step = [&](NodeId, Random& random) {
     if (grading::one_in(random, 3)) return workload.enqueue(std::to_string(++count));
     workload.receive();
     if (!workload.current_delivery) return;
+
     std::vector<Duration>& times = deliveries[workload.current_delivery->body];
     EXPECT_LT(times.size(), max_deliveries)
         << "a message was delivered more than max_deliveries times (2h.5)";
@@ -106,12 +110,14 @@ void consume_with_faults(World& world) {
     if (!times.empty()) grading::mark("a message is delivered again");
     times.push_back(world.now());
   };
+
   grading::run_nemesis(world,
                        {.nodes = {Consumers::id},
                         .timeout = visibility_timeout / 3,
                         .faults = {crash, crash_in_handler, clock_jump},
                         .has_silences = true,
                         .workload = {step, [&](NodeId, Random&) { workload.acknowledge(); }}});
+
   // We check for lost messages only in runs without dead letters, because a crash can lose a
   // DeadLetter output (2h.5).
   if (is_endless) drain_queue(world, workload);
@@ -145,10 +151,12 @@ GRADED_TEST(Queue, ARestartKeepsBodiesAndAcknowledgments, 1,
     const std::string large(300'000, 'x');
     const std::vector<std::string> bodies = {"", binary, large, binary, ""};
     for (const std::string& body : bodies) queue.enqueue(body);
+
     queue.restart();
     for (const std::string& body : bodies) {
       queue.acknowledge(queue.expect_delivery(body, "it was accepted before the crash").receipt);
     }
+
     queue.restart();
     world.run_for(max_redelivery_delay);
     queue.expect_nothing("all messages were acknowledged 100 ms before the crash (2h.1)");
@@ -169,27 +177,33 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers queue(world, 5);
     queue.expect_nothing("nothing was enqueued");
+
     queue.enqueue("a");
     queue.expect_delivery("a", "it is visible");
     queue.expect_nothing("the only message is hidden");
+
     world.run_for(visibility_timeout / 2);
     if (crashes) world.jump_clock(Consumers::id, 1h);
     if (crashes) queue.restart();
     world.run_for(visibility_timeout / 2 - 1s);
     queue.expect_nothing("the only message is hidden for another second");
+
     world.run_for(max_redelivery_delay - visibility_timeout +
                   (crashes ? visibility_timeout / 2 : 0s));
     queue.expect_delivery("a", "it was not acknowledged in time (2h.2)");
+
     queue.enqueue("b");
     queue.expect_delivery("b", "it was never delivered");
     if (crashes) queue.restart();
     queue.enqueue("c");
     queue.expect_delivery("c", "it was never delivered, and a restart hides nothing new");
+
     world.run_for(max_redelivery_delay);
     queue.expect_delivery("a", "it is visible again");
     queue.expect_delivery("b", "it is visible again");
     queue.expect_delivery("c", "it is visible again");
   });
+
   simulate({}, [](World& world) {
     log_step("visibility_timeout is an hour");
     Consumers queue(world, 5, 1h);
@@ -208,6 +222,7 @@ GRADED_TEST(Queue, RedeliveryOnABusyQueue, 1,
     Consumers queue(world, 5);
     queue.enqueue("a");
     queue.expect_delivery("a", "it is visible");
+
     bool redelivered = false;
     for (Duration passed{}; passed < max_redelivery_delay; passed += visibility_timeout / 4) {
       world.run_for(visibility_timeout / 4);
@@ -228,6 +243,7 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
     queue.enqueue("a");
     queue.enqueue("b");
     const auto first = queue.expect_delivery("a", "it is visible");
+
     // 1. Receipts that were never issued, or have expired, must not remove "a".
     queue.acknowledge(first.receipt + 1'000);
     for (int bit = 0; bit < 64; ++bit) queue.acknowledge(first.receipt ^ (std::uint64_t{1} << bit));
@@ -239,6 +255,7 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
       queue.acknowledge(first.receipt);
       log_step("that acknowledgement was too late");
     }
+
     // 2. The first receipt must not acknowledge the second delivery, even after a restart.
     const auto second =
         queue.expect_delivery("a", "its first delivery was not acknowledged (2h.3)");
@@ -248,6 +265,7 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
     world.run_for(max_redelivery_delay);
     const auto third =
         queue.expect_delivery("a", "its second delivery was not acknowledged (2h.3)");
+
     // 3. The current receipt does remove "a".
     queue.acknowledge(second.receipt);
     queue.acknowledge(third.receipt);
@@ -256,6 +274,7 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
     const auto other = queue.expect_delivery("b", "it was never delivered");
     queue.acknowledge(third.receipt);
     world.run_for(max_redelivery_delay);
+
     // 4. Reusing a spent receipt must not have removed "b".
     queue.acknowledge(queue.expect_delivery("b", "it was not acknowledged").receipt);
     queue.acknowledge(other.receipt);
@@ -272,13 +291,16 @@ GRADED_TEST(Queue, FifoOrder, 2,
     for (const char* body : {"a", "b", "c", "d"}) queue.enqueue(body);
     queue.expect_delivery("a", "it was accepted first");
     const auto second = queue.expect_delivery("b", "it was accepted next");
+
     if (crashes) queue.restart();
     queue.acknowledge(second.receipt);
     world.run_for(max_redelivery_delay);
+
     queue.enqueue("e");
     queue.expect_delivery("a", "a message keeps its place when it is visible again (2h.4)");
     world.run_for(visibility_timeout / 2);
     queue.expect_delivery("c", "a is hidden and b was acknowledged");
+
     world.run_for(max_redelivery_delay);
     if (crashes) queue.restart();
     if (crashes) world.run_for(max_redelivery_delay);
@@ -286,6 +308,7 @@ GRADED_TEST(Queue, FifoOrder, 2,
       queue.acknowledge(
           queue.expect_delivery(body, "messages come in the order of acceptance (2h.4)").receipt);
     }
+
     for (int i = 0; i < 12; ++i) queue.enqueue(std::to_string(i));
     for (int i = 0; i < 12; ++i)
       queue.expect_delivery(std::to_string(i), "messages come in the order of acceptance (2h.4)");
@@ -317,12 +340,14 @@ GRADED_TEST(
     queue.expect_delivery("a", "it was accepted first");
     const auto second = queue.expect_delivery("b", "it was accepted next");
     queue.expect_delivery("c", "it was accepted next");
+
     for (int i = 0; i < 200; ++i) {
       queue.enqueue(std::to_string(i + 5));
       queue.acknowledge(
           queue.expect_delivery(std::to_string(i), "it is the oldest visible one (2h.4)").receipt);
       if (i % 3 == 2) queue.restart();
     }
+
     queue.acknowledge(second.receipt);
     world.run_for(3min);
     for (const char* body : {"a", "c", "200"})

@@ -69,6 +69,7 @@ class DistinctDraws final : public grading::NodeWrapper {
     incarnation_ = records.size() - own.size() + 1;
     effects.push_back(
         {.kind = AnyEffect::Kind::persist, .bytes = restart_marker, .owner = "lives"});
+
     DistinctEnvironment distinct(environment, incarnation_, drawn_);
     return node_->start(own, distinct, effects);
   }
@@ -135,6 +136,7 @@ Description find_violation(const model_checker::Snapshot& at) {
       return fmt::format("call {} must be executed at most once, but it was executed twice (2c.2)",
                          tag);
   }
+
   const auto& outputs = at.outputs<ClientOutput>(caller);
   if (outputs.size() > 2)
     return "two calls must have one output each, but there are more than two outputs (2c.8)";

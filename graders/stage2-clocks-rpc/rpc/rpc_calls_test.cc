@@ -43,6 +43,7 @@ void call_with_any_bytes(sim::World& world, std::size_t count) {
     }
     run.call(client, "");
   }
+
   run.await_calls(2s);
   run.expect_all_returned();
   EXPECT_EQ(run.executions(), 4 * count) << "the handler must execute each call once (2c.1, 2c.2)";
@@ -73,6 +74,7 @@ GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,
     RpcRun run(world, {});
     for (int i = 0; i < 3; ++i) run.call(7, "add 1");
     run.await_calls(2s);
+
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("call {}", i), 1);
       run.await_calls(2s);
@@ -109,6 +111,7 @@ GRADED_TEST(Rpc, ALateResultIsDiscarded, 1,
       return execution == 1 ? 2500ms : 1000ms;
     };
     RpcRun run(world, {.call_timeout = 2s, .service_time = service_time});
+
     run.call(caller, "too slow");
     run.await_calls(3s);
     run.call(caller, "in time");

@@ -35,6 +35,7 @@ void call_with_faults(sim::World& world) {
       .service_time = [&](auto, auto) { return retry * one_of<int>(draws, {0, 0, 0, 1, 8}) / 2; },
       .checks_deadline = one_in(draws, 3)};
   RpcRun run(world, options);
+
   const auto call = [&](NodeId at, Random&) {
     if (at != server)
       run.call(at, fmt::format("call {}", run.calls().size()), run.calls().next_number(at));
@@ -42,6 +43,7 @@ void call_with_faults(sim::World& world) {
   const auto call_the_same = [&](NodeId at, Random&) {
     if (at != server) run.call(at, "", run.calls().next_number(at));
   };
+
   const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
     if (!is_patient) return;
     call(healthy.back(), draws);
@@ -52,6 +54,7 @@ void call_with_faults(sim::World& world) {
           "client {} can reach the server, so its call must return a result, but it did not (2c.1)",
           last.node));
   };
+
   const bool has_backlog = one_in(draws, 40);
   for (int i = 0; has_backlog && i < 300; ++i) call(caller, draws);
   grading::run_nemesis(
@@ -68,6 +71,7 @@ void call_with_faults(sim::World& world) {
        .is_quorum = [](const auto& nodes) { return nodes.size() > 1 && nodes.front() == server; },
        .outsiders = grading::Outsiders::partly_connected,
        .expect_progress = expect_progress});
+
   run.await_calls(options.call_timeout + 5 * retry);
   for (const CallRecord& each : run.calls().all()) {
     if (!each.end) grading::mark("a client crashes during a call");

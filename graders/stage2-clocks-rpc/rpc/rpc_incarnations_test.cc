@@ -46,6 +46,7 @@ GRADED_TEST(Rpc, ARestartedClientIsNew, 2,
     };
     RpcRun run(world, {.clients = {caller, 8}, .service_time = service_time});
     duplicate_everything(world);
+
     for (int incarnation = 1; incarnation <= 6; ++incarnation) {
       for (std::uint64_t tag = 1; tag <= 3; ++tag) {
         run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
@@ -58,6 +59,7 @@ GRADED_TEST(Rpc, ARestartedClientIsNew, 2,
     }
     world.run_for(70s);
   });
+
   simulate({.runs = 2}, replay_old_messages);
 }
 
@@ -69,6 +71,7 @@ GRADED_TEST(Rpc, AThousandRestarts, 1,
       return body == "slow" ? 500ms : 0ms;
     };
     RpcRun run(world, {.clients = {caller, 8}, .service_time = service_time});
+
     Random random(world.seed(), "lives");
     for (int incarnation = 1; incarnation <= grading::over_a_thousand; ++incarnation) {
       if (incarnation % 100 == 1) run.call(8, "slow");
@@ -79,6 +82,7 @@ GRADED_TEST(Rpc, AThousandRestarts, 1,
       world.run_for(5ms);
       run.crash(caller);
     }
+
     run.await_calls(11s);
     run.expect_all_returned();
   });
@@ -97,6 +101,7 @@ void answers_come_late(sim::World& world) {
     world.run_for(100ms);
     restart_client(run, world, incarnation);
   }
+
   run.await_calls(10s);
   EXPECT_EQ(run.returned(), calls)
       << "exactly the calls of the last incarnation must return (2c.7)";
@@ -116,12 +121,14 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
   simulate({.runs = 10}, [](sim::World& world) {
     RpcRun run(world, {});
     duplicate_everything(world);
+
     for (int incarnation = 1; incarnation <= 12; ++incarnation) {
       run.call(caller, fmt::format("call of life {}", incarnation), 1);
       world.run_for(100us * incarnation);
       if (incarnation % 3 == 0) world.run_for(20ms);
       restart_client(run, world, incarnation);
     }
+
     run.call(caller, "the last call", 1);
     run.await_calls(10s);
     world.run_for(70s);

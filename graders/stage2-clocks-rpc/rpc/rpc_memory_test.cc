@@ -32,12 +32,14 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   RpcRun run(world,
              {.service_time = [=](auto, auto body) { return body == "large" ? handler_time : 0s; },
               .result = [](auto, auto) { return std::string(2'000, 'x'); }});
+
   for (int i = 0; i < 60; ++i) run.call(7, "large");
   for (int i = 0; i < 4; ++i) {
     run.call(7, "later");
     run.await_calls(11s);
   }
   world.run_for(1min);
+
   EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
   for (const NodeId node : {server, caller}) {
     EXPECT_LT(world.node(node).state().size(), 26'000U)
@@ -54,9 +56,11 @@ GRADED_TEST(Rpc, MemoryIsBounded, 2,
     std::size_t messages = 0;
     world.drop([&messages](const sim::Envelope&) { return ++messages % 17 == 0; });
     const auto state_bytes = [&](NodeId node) { return world.node(node).state().size(); };
+
     call_in_rounds(world, run, 10);
     const std::size_t server_bytes = state_bytes(server);
     const std::size_t client_bytes = state_bytes(7);
+
     call_in_rounds(world, run, 120);
     EXPECT_LT(state_bytes(server), server_bytes + 1000)
         << "too many bytes of server state after 1560 calls (2c.5); after 120 calls it had "
@@ -81,6 +85,7 @@ GRADED_TEST(Rpc, TheDiskIsBounded, 1,
       peak =
           std::max({peak, world.durable_records(7).size(), world.durable_records(server).size()});
     }
+
     EXPECT_LE(peak, 1'000U) << "too many records on the client's or the server's disk during "
                             << calls << " calls (2c.5)";
     run.expect_all_returned();
@@ -96,6 +101,7 @@ GRADED_TEST(Rpc, TimedOutCallsAreForgotten, 1,
     const auto state_bytes = [&] {
       return world.node(server).state().size() + world.node(7).state().size();
     };
+
     call_in_rounds(world, run, 5);
     const std::size_t before = state_bytes();
     call_in_rounds(world, run, 60);
@@ -122,14 +128,17 @@ GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
     };
     RpcRun run(world, {.call_timeout = 60s, .service_time = slow_first});
     world.duplicate(grading::every_message, 2s);
+
     std::size_t peak = 0;
     for (int i = 0; i < 500; ++i) {
       run.call(7, fmt::format("{} ", i) + std::string(1000, 'x'));
       world.run_for(10ms);
       if (i % 50 == 49) peak = std::max(peak, world.node(server).state().size());
     }
+
     EXPECT_LT(peak, 150'000U) << "too many bytes of server state; one slow call must not keep the "
                                  "replies to finished calls (1000 bytes each) in memory (2c.5)";
+
     run.await_calls(60s);
     run.expect_all_returned();
     world.run_for(5s);

@@ -28,12 +28,14 @@ GRADED_TEST(Rpc, DuplicateDuringExecution, 4,
     };
     RpcRun run(world, {.clients = {7, 8}, .call_timeout = 60s, .service_time = slow});
     duplicate_everything(world);
+
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("{} of 7", i));
       run.call(8, fmt::format("{} of 8", i));
     }
     world.run_for(4s);
     if (world.delivered() > 8) grading::mark("a request arrives again");
+
     run.await_calls(70s);
     run.expect_all_returned();
   });
@@ -43,11 +45,13 @@ void lose_replies(sim::World& world, RpcOptions options, Duration lost) {
   RpcRun run(world, std::move(options));
   run.call(7, "the first");
   run.await_calls(2s);
+
   const std::uint64_t delivered = world.delivered();
   world.drop(sent_by(server));
   for (int i = 0; i < 3; ++i) run.call(7, fmt::format("call {}", i));
   world.run_for(lost);
   if (world.delivered() > delivered + 3) grading::mark("a request arrives again");
+
   world.heal();
   run.await_calls(8s);
   run.expect_all_returned();
@@ -60,8 +64,10 @@ void lose_the_reply_of_a_slow_call(sim::World& world) {
   RpcRun run(world, {.service_time = slow});
   run.call(7, "slow");
   world.run_for(500ms);
+
   world.drop(sent_by(server));
   world.run_for(1s);
+
   world.heal();
   run.await_calls(8s);
   run.expect_all_returned();
@@ -91,12 +97,14 @@ GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 4,
     RpcRun run(world,
                {.clients = {7, 8, 200}, .call_timeout = 20s, .service_time = occasionally_slow});
     duplicate_everything(world);
+
     for (int i = 0; i < 100; ++i) {
       for (const NodeId client : {7, 8, 200}) {
         run.call(client, fmt::format("{} of {}", i, client.value));
       }
       world.run_for(25ms);
     }
+
     run.await_calls(70s);
     run.expect_all_returned();
     world.run_for(70s);
@@ -110,6 +118,7 @@ GRADED_TEST(Rpc, ADuplicateAfterManyClients, 1,
     std::vector<NodeId> many_clients;
     for (std::uint32_t id = 100; id < 400; ++id) many_clients.emplace_back(id);
     RpcRun run(world, {.clients = many_clients});
+
     world.duplicate(sent_to(server), 5s);
     for (const NodeId client : many_clients)
       run.call(client, fmt::format("call of {}", client.value));
@@ -131,6 +140,7 @@ GRADED_TEST(Rpc, AnOvertakenRequestDoesNothing, 1,
       run.call(7, fmt::format("call {}", i));
       world.run_for(i % 3 == 0 ? 20ms : 300ms);
     }
+
     run.await_calls(20s);
     run.expect_all_returned();
     world.run_for(20s);
@@ -155,6 +165,7 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
     run.call(8, "the second");
     run.await_calls(3s);
     run.expect_all_returned();
+
     break_network(world);
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("{} of 7", i));
@@ -163,6 +174,7 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
     run.await_calls(3s);
     EXPECT_EQ(run.returned(), 2U)
         << "only the first two calls may return, since no reply could arrive for the others (2c.3)";
+
     world.heal().run_for(60s);
     if (run.executions() > 2) grading::mark("an executed call times out");
     run.call(7, "after the faults");
@@ -189,6 +201,7 @@ void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration ti
     run.call(7, fmt::format("call {}", i));
     world.run_for(300ms);
   }
+
   EXPECT_TRUE(run.calls()[0].end)
       << "the first call must have ended, but it has no output after 6 s (2c.8)";
   run.await_calls(timeout + 2 * retry_interval);

@@ -41,6 +41,7 @@ void play_one_call(World& world, Duration retry_interval) {
   const Duration call_timeout = 100 * retry_interval;
   grading::log_step(fmt::format("retry_interval is {}", codec::duration_text(retry_interval)));
   RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = call_timeout});
+
   std::vector<Duration> sent;
   world.drop([&](const sim::Envelope& message) {
     const bool is_new = sent.empty() || sent.back() != world.now();
@@ -49,6 +50,7 @@ void play_one_call(World& world, Duration retry_interval) {
   });
   run.call(7, "in vain");
   run.await_calls(2 * call_timeout);
+
   EXPECT_GE(sent.size(), 9U)
       << "the client sent fewer than 9 requests during 100 retry intervals without a reply (2c.1)";
   for (std::size_t i = 1; i < sent.size(); ++i) {
@@ -69,6 +71,7 @@ void play_ten_calls(World& world) {
     return message.to == server;
   });
   for (std::size_t i = 0; i < calls; ++i) run.call(7, fmt::format("call {}", i));
+
   for (int second = 1; second < 10; ++second) {
     const std::size_t before = requests;
     world.run_for(1100ms);
@@ -100,10 +103,12 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
       return message.to == server && std::exchange(is_first, false);
     });
     run.call(7, "the lost one");
+
     for (int i = 0; i < 40; ++i) {
       world.run_for(50ms);
       run.call(7, fmt::format("call {}", i));
     }
+
     sim::has_timed_out = world.failure().empty();
     EXPECT_EQ(run.executions_of("the lost one"), 1U)
         << "the call whose first request was lost 2 s ago was not executed exactly once; the retry "
@@ -122,11 +127,13 @@ GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
     RpcRun run(world, {});
     run.call(7, "the first one");
     run.await_calls(10s);
+
     world.drop(sent_by(server));
     for (int i = 0; i < 200; ++i) run.call(7, fmt::format("call {}", i));
     world.run_for(300ms).heal();
     const std::size_t executed = run.executions();
     EXPECT_GT(executed, 0U) << "the requests must reach the handler (2c.1)";
+
     world.run_for(1100ms);
     sim::has_timed_out = world.failure().empty();
     EXPECT_GE(run.returned(), executed) << "too few calls have returned 1.1 s after their replies "
@@ -146,6 +153,7 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
     EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
     EXPECT_LT(world.delivered(), 3U * 5 * 100 * 4)
         << "too many messages for 5 calls in 10 s (2c.1)";
+
     const std::uint64_t delivered = world.delivered();
     world.run_for(400ms);
     EXPECT_LT(world.delivered(), delivered + 200)
@@ -165,6 +173,7 @@ GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
     std::size_t requests = 0;
     const auto observation = world.observe(
         [&requests](const sim::Envelope& message) { requests += message.to == server ? 1 : 0; });
+
     for (int i = 0; i < 10; ++i) run.call(7, fmt::format("slow {}", i));
     for (int i = 0; i < 80; ++i) {
       run.call(7, fmt::format("quick {}", i));
@@ -186,6 +195,7 @@ void expect_quiet(sim::World& world, const char* when) {
                describe("client {} sends another request for a call that has ended {} (2c.8)",
                         sent.from, when));
   });
+
   world.run_for(30s);
   const std::uint64_t events = world.events();
   world.run_for(5min);
@@ -204,15 +214,18 @@ GRADED_TEST(Rpc, NothingIsLeftRunning, 1,
     run.await_calls(5s);
     run.expect_all_returned();
     expect_quiet(world, "with a reply");
+
     world.drop(sent_by(server));
     for (int i = 5; i < 10; ++i) run.call(7, fmt::format("call {}", i));
     run.await_calls(60s);
     EXPECT_EQ(run.returned(), 5U) << "only the five calls whose replies arrive may return (2c.3)";
     expect_quiet(world, "without a reply");
+
     world.heal().drop(sent_to(server));
     for (int i = 10; i < 15; ++i) run.call(7, fmt::format("call {}", i));
     run.await_calls(60s);
     expect_quiet(world, "while the server cannot be reached");
+
     run.call(8, "call 20");
     run.crash(8, 1s);
     expect_quiet(world, "by a crash of their client");

@@ -46,6 +46,7 @@ RpcRun::RpcRun(sim::World& world, RpcOptions options)
   world_.add(server, [] { return grading::audited<make_server>({}); });
   world_.listen<ServerOutput>(
       server, [this](const ServerOutput& output) { execute(std::get<Execute>(output)); });
+
   const ClientConfig config{.server = server,
                             .retry_interval = options_.retry_interval,
                             .call_timeout = options_.call_timeout};
@@ -54,6 +55,7 @@ RpcRun::RpcRun(sim::World& world, RpcOptions options)
     world_.listen<ClientOutput>(
         client, [this, client](const ClientOutput& output) { on_output(client, output); });
   }
+
   world_.always("what api/rpc.h promises", [this] { return violation_; });
   world_.allow_playback<ClientInput>({"2c.2", "2c.3", "2c.6", "2c.7"},
                                      [this](NodeId at, const ClientInput& input) {
@@ -112,6 +114,7 @@ void RpcRun::execute(const Execute& execute) {
         "every execution needs a new ticket, but the server used ticket {} twice (2c.2)",
         execute.ticket));
   record_violation(check_executions(execute.body));
+
   std::string result = options_.result ? options_.result(executions_, execute.body)
                                        : fmt::format("{}: {}", executions_, execute.body);
   const Duration service_time =
@@ -129,6 +132,7 @@ void RpcRun::answer(const Execute& execute, std::string result) {
 void RpcRun::on_output(NodeId client, const ClientOutput& output) {
   const auto ended = calls_.end(client, tag_of(output), output);
   if (!ended) return record_violation(check_stray_output(client, tag_of(output)));
+
   const CallRecord& call = calls_[*ended];
   end_in_trace(call);
   record_violation(find_violation(call));
@@ -183,6 +187,7 @@ Description RpcRun::find_violation(const CallRecord& call) const {
                        name_of(call), in_ms(options_.call_timeout + options_.retry_interval),
                        in_ms(waited));
   }
+
   const auto* returned = std::get_if<Returned>(&*call.end);
   return returned != nullptr ? check_result(call, returned->result) : "";
 }

@@ -55,6 +55,7 @@ class RetryChecker {
     Requests& requests = requests_.try_emplace(index, Requests{now, now}).first->second;
     const Duration pause = now - std::exchange(requests.last, now);
     if (pause > 0s) ++requests.retries;
+
     const auto expect = [&](bool holds, const char* instead) {
       if (holds) return;
       world_.fail(
@@ -64,6 +65,7 @@ class RetryChecker {
     expect(!call.end || now <= call.ended_at, "after that call has ended (2c.8)");
     expect(requests.retries <= 2 + 5 * (now - requests.first) / (4 * retry_interval_),
            "more often than once per retry_interval (2c.1)");
+
     // Once the server has the body, a client could ask for the reply without repeating it.
     expect(pause <= 10 * retry_interval_ + disk_latency || run_.executions_of(call.what) > 0,
            "again only after more than 10 times retry_interval (2c.1)");
@@ -99,6 +101,7 @@ std::size_t state_after_quick_calls(sim::World& world, RpcRun& run, const RpcOpt
                 call.ended_at - call.at < options.retry_interval)
         << "without faults, a call must not wait for a retry (2c.1)";
   }
+
   if (!world.run_for(1min).failure().empty()) return 0;
   std::size_t bytes = 0;
   for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
@@ -122,6 +125,7 @@ void call_with_drawn_workload(sim::World& world) {
   const std::uint64_t slowness = log_uniform(draws, 15);  // of the handler
   grading::DrawnWorkload workload(
       world.seed(), {.age = slowness == 1 ? 2'000U : 500U, .burst = 60, .bytes = 1'000});
+
   const Duration retry = 100ms * static_cast<int>(log_uniform(draws, 31));
   const bool is_patient = one_in(draws, 2);  // the call timeout outlasts all faults
   const bool has_crashes = one_in(draws, 2);
@@ -139,6 +143,7 @@ void call_with_drawn_workload(sim::World& world) {
           [&](auto, std::string_view body) {
             return body == "quick" ? "" : workload.value(draws);
           }};
+
   RpcRun run(world, options);
   const RetryChecker retries(world, run, retry);
   const std::size_t state_before = state_after_quick_calls(world, run, options);
@@ -150,6 +155,7 @@ void call_with_drawn_workload(sim::World& world) {
         one_in(random, 3) ? "" : fmt::format("{}{} ", label, run.calls().size());
     run.call(client, start + workload.value(random), free_tag(run, client));
   };
+
   run_nemesis(world,
               {.nodes = grading::joined({server}, options.clients),
                .timeout = retry * one_of<int>(draws, {1, 1, 4}),
@@ -158,6 +164,7 @@ void call_with_drawn_workload(sim::World& world) {
                .may_crash = [=](NodeId id) { return has_crashes && id != server; },
                .workload = {call}},
               workload);
+
   run.await_calls(options.call_timeout + 2 * retry);
   for (const CallRecord& each : run.calls().all()) {
     if (is_patient && each.end && !std::holds_alternative<Returned>(*each.end))

@@ -39,6 +39,7 @@ std::size_t CausalSessions::put(Id session, NodeId node, const std::string& key,
   const std::size_t made = write(session, {.key = key, .value = value});
   const bool is_new = by_value_.try_emplace({key, value}, made).second;
   OCTET_CHECK(is_new, "each write to a key needs a unique value");
+
   Session& writer = sessions_[session];
   const std::string context = writer.shown[key].context;
   writer.request = store_.put(node, key, value, context, Level::causal, writer.text);
@@ -74,10 +75,12 @@ bool CausalSessions::is_idle(Id session) const {
 Description CausalSessions::end(std::size_t request) {
   const auto found = std::ranges::find(sessions_, std::optional(request), &Session::request);
   if (found == sessions_.end()) return "";
+
   Session& session = *found;
   session.request.reset();
   const ClientCall& asked = store_.call_record(request);
   const auto write = std::exchange(session.write, {});
+
   if (const auto* stored = std::get_if<Stored>(&*asked.end)) {
     session.text = stored->session;
     session.dependencies.insert(*write);
@@ -98,9 +101,11 @@ Description CausalSessions::check_read(Id id, const std::string& key, const GetR
       return describe("{} was never written to {}", quote(value), quote(key));
     shown.insert(write->second);
   }
+
   if (const Description missing = check_dependencies(session, key, shown); !missing.empty()) {
     return describe("session {} reads {} and gets {}, but {}", id, quote(key), got.values, missing);
   }
+
   observe_deletions(session, key, shown);
   Session::Shown& last = session.shown[key] = {.context = got.context, .writes = shown};
   for (const std::size_t write : shown) {
@@ -109,6 +114,8 @@ Description CausalSessions::check_read(Id id, const std::string& key, const GetR
                                 writes_[write].dependencies.end());
     last.writes.insert(writes_[write].replaces.begin(), writes_[write].replaces.end());
   }
+
+  // The client passes this session with its next request.
   session.text = got.session;
   return "";
 }
@@ -138,6 +145,7 @@ void CausalSessions::observe_deletions(Session& session, const std::string& key,
   for (const std::size_t write : dependencies) {
     if (writes_[write].key != key || !writes_[write].value || shown.contains(write)) continue;
     const Writes later = replacements_of(write);
+
     if (later.size() != 1 || writes_[*later.begin()].value) continue;
     session.dependencies.insert(*later.begin());
     const Writes& earlier = writes_[*later.begin()].dependencies;

@@ -71,12 +71,14 @@ void many_other_keys(TwoSides& sides) {
   const Id reader = sides.sessions.open();
   sides.read(reader, sides.near_node, "y");
   sides.write(reader, sides.near_node, "zz", "own zz");
+
   const Id other = sides.sessions.open();
   for (int i = 0; i < 150; ++i) {
     sides.write(other, sides.far_node, fmt::format("z {}", i), "some value");
     sides.read(reader, sides.far_node, fmt::format("z {}", i));
     sides.write(reader, sides.far_node, fmt::format("z own {}", i), "some value");
   }
+
   grading::log_step(fmt::format("session {} has seen 300 other keys since x, y and zz", reader));
   for (const char* key : {"x", "y", "zz"}) sides.try_to_read(reader, sides.far_node, key);
 }
@@ -89,12 +91,15 @@ GRADED_TEST(Causal, SessionsRememberManyKeys, 1,
 
 void build_dependency_chain(TwoSides& sides) {
   write_x(sides);
+
   const Id second = sides.sessions.open();
   sides.read(second, sides.near_node, "x");
   sides.write(second, sides.near_node, "y", "y, after x");
+
   const Id third = sides.sessions.open();
   sides.read(third, sides.near_node, "y");
   sides.write(third, sides.far_node, "z", "z, after y");
+
   const Id fourth = sides.sessions.open();
   sides.read(fourth, sides.far_node, "z");
   sides.try_to_read(sides.sessions.copy_of(fourth), sides.far_node, "y");
@@ -110,12 +115,14 @@ GRADED_TEST(Causal, DependenciesAreTransitive, 2,
 void a_deletion(TwoSides& sides) {
   const Id watcher = sides.sessions.open();
   sides.read(watcher, sides.far_node, "x");
+
   const Id writer = sides.sessions.open();
   sides.read(writer, sides.near_node, "x");
   sides.remove(writer, sides.near_node, "x");
   sides.write(writer, sides.far_node, "y", "y, after x is gone");
   sides.try_to_read(writer, sides.far_node, "x");
   read_y_and_then_x(sides, sides.far_node);
+
   EXPECT_EQ(sides.read(watcher, sides.near_node, "x").values, Values())
       << "a causal read must return no value once the replicas it reads have the deletion (3g.2)";
   sides.try_to_read(watcher, sides.far_node, "x");
@@ -132,11 +139,13 @@ GRADED_TEST(
 void delete_with_dependency(TwoSides& sides) {
   const Id reader = sides.sessions.open();
   sides.read(reader, sides.far_node, "x");
+
   const Id writer = sides.sessions.open();
   sides.read(writer, sides.near_node, "z");
   sides.write(writer, sides.near_node, "z", "new z");
   sides.read(writer, sides.far_node, "x");
   sides.remove(writer, sides.far_node, "x");
+
   sides.world.run_for(sides.store.repair_bound());
   sides.try_to_read(reader, sides.far_node, "x");
   sides.try_to_read(reader, sides.far_node, "z");
@@ -152,6 +161,7 @@ void repair_by_anti_entropy(TwoSides& sides) {
   const NodeId away = sides.far.at(1);
   sides.world.crash(away);
   sides.write(write_x(sides), sides.far_node, "y", "y, after x");
+
   sides.world.restart(away).run_for(sides.store.repair_bound());
   sides.world.crash(sides.far.at(0));
   read_y_and_then_x(sides, sides.far_node);
@@ -168,6 +178,7 @@ void repair_by_a_read(TwoSides& sides) {
   const NodeId away = sides.far.at(1);
   sides.world.crash(away);
   sides.write(write_x(sides), sides.far_node, "y", "y, after x");
+
   sides.world.restart(away);
   sides.store.read(sides.far_node, "y");
   sides.world.run_for(sides.store.request_bound()).crash(sides.far.at(0));
@@ -182,6 +193,7 @@ GRADED_TEST(Causal, ReadRepairKeepsDependencies, 1,
 
 void restart_the_far_side(TwoSides& sides) {
   sides.write(write_x(sides), sides.far_node, "y", "y, after x");
+
   sides.world.run_for(sides.store.repair_bound());
   for (const NodeId node : sides.far) sides.world.crash(node).restart(node);
   sides.world.run_for(sides.store.repair_bound());
@@ -209,18 +221,23 @@ void fallbacks(World& world) {
   const NodeId near_node = store.others("x").front();
   const NodeId far_node = store.others("x").back();
   const std::string y = key_with_same_owners(store, "x");
+
   const Id writer = sessions.open();
   store.expect_stored(sessions.put(writer, near_node, "x", "old x"));
   world.run_for(store.repair_bound());
+
   cut(world, {owners[0], near_node}, {owners[1], owners[2], far_node});
   store.expect_got(sessions.get(writer, near_node, "x"));
   store.expect_stored(sessions.put(writer, near_node, "x", "new x"));
+
   for (const NodeId away : {owners[1], owners[2]}) world.crash(away);
   store.expect_stored(sessions.put(writer, far_node, y, "y, after x"));
   const Id reader = sessions.open();
   store.expect_got(sessions.get(reader, far_node, y));
+
   for (const NodeId back : {owners[1], owners[2]}) world.restart(back);
   world.run_for(store.repair_bound());
+
   const Id second = sessions.open();
   store.expect_got(sessions.get(second, far_node, y));
   for (const Id session : {reader, second}) store.wait(sessions.get(session, far_node, "x"));
@@ -237,6 +254,7 @@ GRADED_TEST(Causal, SessionGuarantees, 4,
     RandomStore store(world, setup);
     CausalSessions sessions(store);
     std::vector<Id> ids = {sessions.open(), sessions.open(), sessions.open()};
+
     store.play_rounds(56, [&](int round) {
       const std::string& key = workload_keys[store.below(3)];
       Id& id = ids[store.below(3)];
@@ -244,6 +262,7 @@ GRADED_TEST(Causal, SessionGuarantees, 4,
       const NodeId node = store.next_component(key, what < 2 ? setup.replicas : 1, setup.sloppy);
       if (what == 2) id = sessions.open();
       if (what == 10 || what == 11) sessions.forget_context(id, key);
+
       const std::size_t request = what < 10   ? sessions.get(id, node, key)
                                   : what < 15 ? sessions.put(id, node, key, std::to_string(round))
                                               : sessions.del(id, node, key);

@@ -11,6 +11,7 @@ Id write_new(TwoSides& sides) {
   sides.write(writer, sides.near_node, "x", "old");
   sides.write(writer, sides.near_node, "y", "y");
   sides.world.run_for(sides.store.repair_bound());
+
   sides.read(writer, sides.near_node, "x");
   sides.partition();
   sides.write(writer, sides.near_node, "x", "new");
@@ -23,6 +24,7 @@ GRADED_TEST(Causal, ReadsWaitForASlowReplica, 3,
   simulate({}, [](World& world) {
     TwoSides sides(world);
     const Id session = write_new(sides);
+
     world.heal();
     const NodeId slow = sides.near.front();
     world.delay(sent_by(slow), 50ms);
@@ -53,11 +55,13 @@ GRADED_TEST(Causal, AStuckReadBlocksNothingElse, 2,
     TwoSides sides(world);
     const Id session = write_new(sides);
     const std::size_t read = sides.sessions.get(session, sides.far_node, "x");
+
     const Id other = sides.sessions.open();
     EXPECT_EQ(sides.read(other, sides.far_node, "x").values, Values{"old"})
         << "a new session must not wait for a value that only another session has seen (3g.4)";
     EXPECT_EQ(sides.store.read(sides.far_node, "x").values, Values{"old"})
         << "an eventual read must not wait for a value that a causal session has seen (3g.4)";
+
     sides.store.wait(read);
     const GetResult y = sides.read(session, sides.far_node, "y");
     EXPECT_EQ(y.values, Values{"y"})
@@ -65,8 +69,10 @@ GRADED_TEST(Causal, AStuckReadBlocksNothingElse, 2,
     for (const Level ignores_it : {Level::eventual, Level::strong}) {
       sides.store.expect_got(sides.store.get(sides.far_node, "x", ignores_it, y.session));
     }
+
     sides.write(session, sides.far_node, "x", "newest");
     sides.try_to_read(session, sides.far_node, "x");
+
     world.heal();
     EXPECT_EQ(sides.read(session, sides.far_node, "x").values, (Values{"new", "newest"}))
         << "a causal read must return both concurrent writes of its session (3g.2)";
@@ -84,12 +90,15 @@ GRADED_TEST(Causal, ReadsRetryStaleReplicas, 1,
     const std::vector<NodeId> owners = store.owners("x");
     const NodeId near_node = store.others("x").front();
     const NodeId far_node = store.others("x").back();
+
     const Id session = sessions.open();
     store.expect_stored(sessions.put(session, near_node, "x", "old"));
     world.run_for(store.repair_bound());
     store.expect_got(sessions.get(session, near_node, "x"));
+
     cut(world, {owners[0], near_node}, {owners[1], owners[2], far_node});
     store.expect_stored(sessions.put(session, near_node, "x", "new"));
+
     const std::size_t read = sessions.get(session, far_node, "x");
     world.run_for(1s).heal();
     cut(world, {owners[0]}, {far_node});
@@ -117,11 +126,14 @@ GRADED_TEST(Causal, ReadsRetryStaleFallbacks, 1,
     CausalSessions sessions(store);
     const NodeId owner = store.owners("x").front();
     const NodeId coordinator = store.nodes().back();
+
     const Id session = sessions.open();
     store.expect_stored(sessions.put(session, owner, "x", "old"));
     store.expect_got(sessions.get(session, owner, "x"));
+
     world.crash(owner);
     const std::size_t read = sessions.get(sessions.copy_of(session), coordinator, "x");
+
     world.run_for(1s);
     store.expect_stored(sessions.put(session, coordinator, "x", "new"));
     EXPECT_TRUE(is_success(store.wait(read)))
@@ -144,9 +156,11 @@ GRADED_TEST(Causal, ReadsWaitForAHint, 1,
                                .request_timeout = 30s});
     CausalSessions sessions(store);
     const NodeId fallback = store.others("x").front();
+
     const Id session = sessions.open();
     world.isolate(fallback);
     store.expect_stored(sessions.put(session, fallback, "x", "new"));
+
     const std::size_t read = sessions.get(session, store.owners("x").front(), "x");
     world.run_for(1s).heal();
     EXPECT_EQ(store.expect_got(read).values, Values{"new"})
@@ -164,10 +178,12 @@ GRADED_TEST(Causal, ReadsCombineReplicas, 1,
     CausalSessions sessions(store);
     const std::vector<NodeId> owners = store.owners("x");
     const std::vector<NodeId> others = store.others("x");
+
     const Id session = sessions.open();
     world.partition({{owners[0], others[0]}, {owners[1], others[1]}});
     store.expect_stored(sessions.put(session, others[0], "x", "one"));
     store.expect_stored(sessions.put(session, others[1], "x", "other"));
+
     world.heal().isolate(owners[2]);
     EXPECT_EQ(store.expect_got(sessions.get(session, others[0], "x")).values,
               (Values{"one", "other"}))
@@ -183,6 +199,7 @@ GRADED_TEST(Causal, SessionsHandleAnyKey, 1,
     const std::vector<std::string> keys = {
         "",       "x",    std::string("\0a", 2), std::string("\0b", 2),
         "\xff\n", ",=;:", std::string(2000, 'k')};
+
     const Id session = sides.sessions.open();
     for (const std::string& key : keys)
       sides.write(session, sides.near_node, key, "value of " + key);
@@ -206,6 +223,7 @@ GRADED_TEST(Causal, InvalidSessionsFail, 1,
       EXPECT_TRUE(std::holds_alternative<Failed>(store.wait(request)))
           << "a causal request must end as Failed if its session string is invalid (3g.4)";
     }
+
     store.expect_stored(store.put(node, "x", "2", {}, Level::eventual, session));
     EXPECT_EQ(store.expect_got(store.get(node, "x", Level::strong, session)).values, Values{"2"})
         << "the other levels must ignore the session (3g.4)";

@@ -39,6 +39,7 @@ void expect_equal_reads(RandomStore& store, CausalSessions& sessions) {
       if (shown.empty() && store.config().sloppy) continue;
       EXPECT_EQ(shown, held) << "a causal read must return what all replicas hold (3g.3)";
     }
+
     store.read(owner, key, Level::strong);  // must return at most one sibling
   }
 }
@@ -47,6 +48,7 @@ void mix_levels_with_faults(World& world, bool draws_workload) {
   const grading::DrawnWorkload drawn(world.seed(), {.age = 127, .burst = 7, .keys = 31});
   Setup setup = random_setup(world, world.seed() % 2 == 0, 5s);
   if (world.seed() % 5 > 0) setup.reads = setup.writes = 1;
+
   RandomStore store(world, setup);
   const StrongHistory history(store);
   CausalSessions sessions(store);
@@ -69,6 +71,7 @@ void mix_levels_with_faults(World& world, bool draws_workload) {
     store.get(at, one_of(random, keys));
   };
   nemesis.workload = {strong, causal, causal, weak_read, nemesis.workload.front()};
+
   nemesis.is_quorum = [&](const std::vector<NodeId>& healthy) {
     return moves ? healthy == store.nodes()
                  : 2 * without(store.owners("s0"), healthy).size() < setup.replicas;
@@ -78,7 +81,9 @@ void mix_levels_with_faults(World& world, bool draws_workload) {
     store.read(healthy.front(), "s0", Level::strong);
     store.expect_stored(store.random_write(healthy.back(), "s0", Level::strong));
   };
+
   draws_workload ? run_nemesis(world, nemesis, drawn) : run_nemesis(world, nemesis);
+
   wait_for_handoff(store);
   wait_until_equal(store);
   expect_equal_reads(store, sessions);

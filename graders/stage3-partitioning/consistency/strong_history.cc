@@ -30,6 +30,7 @@ void StrongHistory::record_invocations() {
       history_.fail(request);
       if (kind == Kind::put) weakly_written_.insert(input.key);
     };
+
     const Input& what = store_.call_record(request).what;
     if (const auto* get = std::get_if<Get>(&what)) invoke(*get, Kind::get, "");
     if (const auto* put = std::get_if<Put>(&what)) invoke(*put, Kind::put, tagged(put->value));
@@ -43,6 +44,7 @@ Description StrongHistory::end(std::size_t request) {
   const Output& end = *store_.call_record(request).end;
   if (std::holds_alternative<Failed>(end)) history_.fail(request);
   if (!is_success(end) || history_.has_failed(request)) return "";
+
   const std::string& key = history_.key(request);
   std::string value;
   if (const auto* got = std::get_if<GetResult>(&end)) {
@@ -53,6 +55,7 @@ Description StrongHistory::end(std::size_t request) {
     }
     if (!got->values.empty()) value = tagged(got->values.front());
   }
+
   history_.ok(request, value);
   if (weakly_written_.contains(key)) return "";
   return history_.why_not_linearizable(key, relevant_operations(key));
@@ -66,6 +69,7 @@ checker::Operations StrongHistory::relevant_operations(const std::string& key) c
   for (const checker::Operation& each : operations) {
     if (each.is_known()) read.insert(each.result);
   }
+
   std::erase_if(operations, [&](const checker::Operation& each) {
     return !each.is_known() && !(each.kind == Kind::put && read.contains(each.argument));
   });

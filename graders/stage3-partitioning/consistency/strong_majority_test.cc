@@ -15,6 +15,7 @@ void write_with_a_majority(StoreCluster& store, NodeId node) {
         store.put(node, "x", fmt::format("newer, {}", attempt), {}, Level::strong);
     if (std::holds_alternative<Stored>(store.wait(write))) return;
   }
+
   fail(
       "a strong write must succeed when a majority of replicas is reachable; 20 attempts have "
       "failed (3g.4)");
@@ -25,6 +26,7 @@ void expect_no_success(StoreCluster& store, NodeId node) {
   EXPECT_TRUE(std::holds_alternative<Failed>(read))
       << "a strong read at node " << mention(node)
       << " must fail, since a majority of the replicas is unreachable (3g.4)";
+
   for (const std::size_t write : {store.put(node, "x", "by a few", {}, Level::strong),
                                   store.del(node, "x", {}, Level::strong)}) {
     EXPECT_FALSE(std::holds_alternative<Stored>(store.wait(write)))
@@ -59,10 +61,12 @@ void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t replicas)
   const NodeId outside = store.others("x").front();
   const NodeId other_side = store.others("x").back();
   store.write(outside, "x", "old", {}, Level::strong);
+
   std::vector<NodeId> minority = first_of(store.owners("x"), (replicas - 1) / 2);
   const NodeId owner = minority.front();
   minority.push_back(outside);
   world.cut_off(minority);
+
   write_with_a_majority(store, other_side);
   for (const NodeId node : minority) {
     expect_no_success(store, node);
@@ -73,6 +77,7 @@ void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t replicas)
         << "a read returned a value that was not written on its side of the network partition: "
         << value << " (3g.4)";
   }
+
   world.heal().run_for(store.request_bound());
   write_with_a_majority(store, owner);
   store.read(outside, "x", Level::strong);
@@ -97,12 +102,15 @@ void two_of_five(World& world, std::size_t messages) {
   const NodeId writer = store.others("x").front();
   const NodeId reader = store.others("x").back();
   store.write(writer, "x", "old", {}, Level::strong);
+
   cut(world.run_for(store.request_bound()), {owners[0], owners[1]}, three);
   drop_after_first(world, writer, three, 1);
   store.wait(store.put(writer, "x", "new", {}, Level::strong));
+
   world.heal().partition({{reader, owners[0], owners[1], owners[2]}});
   drop_after_first(world, reader, three, messages);
   store.wait(store.get(reader, "x", Level::strong));
+
   world.heal().cut_off({reader, owners[0], owners[1]});
   store.read(writer, "x", Level::strong);
 }
@@ -124,6 +132,7 @@ GRADED_TEST(Strong, AMajorityIsEnough, 1,
     world.isolate(store.owners("x").back());
     write_with_a_majority(store, node);
     store.read(node, "x", Level::strong);
+
     // By now, any solution has had time to learn which replicas are reachable.
     const std::size_t read = store.get(node, "x", Level::strong);
     store.expect_got(read);
@@ -143,16 +152,19 @@ GRADED_TEST(Strong, AnyMajorityWillDo, 2,
     RandomStore store(world, random_setup(world, world.seed() % 2 == 0));
     const StrongHistory history(store);
     const std::size_t too_few = store.map().replicas / 2;
+
     store.play_rounds(38, [&](int round) {
       const std::string key = std::to_string(round / 20);
       const bool is_enough = store.below(8) > 0;
       const bool is_cut_short = is_enough && store.below(3) == 0;
+
       const NodeId node = store.next_component(key, too_few + (is_enough ? 1 : 0));
       if (is_cut_short)
         drop_after_first(world, node, first_of(store.reachable_owners(key), too_few), 1);
       const std::size_t request = store.below(2) == 0
                                       ? store.get(node, key, Level::strong)
                                       : store.random_write(node, key, Level::strong);
+
       if (!is_enough) store.expect_failure(request);
       if (is_enough && !is_cut_short) store.expect_success(request);
       store.wait(request);

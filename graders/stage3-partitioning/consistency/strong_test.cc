@@ -40,6 +40,7 @@ void heal_and_verify(StrongFixture& fixture) {
   fixture.store.expect_got(fixture.read(fixture.reader));
   fixture.write("the next");
   fixture.store.expect_got(fixture.read(fixture.reader));
+
   fixture.world.run_for(fixture.store.repair_bound());
   fixture.write("the last");
   EXPECT_EQ(fixture.store.expect_got(fixture.read(fixture.reader)).values, Values{"the last"})
@@ -55,9 +56,11 @@ void read_from_two_quorums(StrongFixture& fixture, NodeId one, NodeId other, std
   cut(world, {fixture.c}, {one});
   drop_after_first(world, one, {fixture.b}, messages);
   fixture.store.wait(fixture.read(one));
+
   world.heal().isolate(one);  // prevent a belated write-back
   cut(world, {fixture.a}, {fixture.b, fixture.c, other});
   fixture.store.wait(fixture.read(other));
+
   heal_and_verify(fixture);
 }
 
@@ -66,10 +69,12 @@ void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::si
   StrongFixture fixture(world);
   auto& [_, store, history, a, b, c, writer, reader] = fixture;
   fixture.write("old");
+
   cut(world, {a}, {b, c});
   drop_after_first(world, writer, {b, c}, write_messages);
   store.wait(deletes ? store.del(writer, "x", {}, Level::strong)
                      : store.put(writer, "x", "new", {}, Level::strong));
+
   if (writer_reads) return read_from_two_quorums(fixture, writer, reader, read_messages);
   read_from_two_quorums(fixture, reader, writer, read_messages);
 }
@@ -104,14 +109,18 @@ void an_answer_is_late(World& world, Duration by) {
   StrongFixture fixture(world);
   auto& [_, store, history, a, b, c, writer, reader] = fixture;
   fixture.write("old");
+
   write_to_one(fixture, b, "new");
   write_to_one(fixture, a, "newer");
+
   cut(world, {a}, {b, c});
   world.delay(sent_by(a), by);
   store.wait(fixture.read(reader));
+
   world.heal().isolate(reader);
   cut(world, {a}, store.nodes());
   store.wait(fixture.read(writer));
+
   heal_and_verify(fixture);
 }
 
@@ -123,15 +132,19 @@ GRADED_TEST(
     StrongFixture fixture(world);
     auto& [_, store, history, a, b, c, writer, reader] = fixture;
     fixture.write("same");
+
     cut(world, {c}, store.nodes());
     fixture.write("other");
     world.heal();
     write_to_one(fixture, a, "same");
+
     cut(world, {reader}, {b});
     store.wait(fixture.read(reader));
+
     world.heal().isolate(reader);
     cut(world, {a}, store.nodes());
     store.wait(fixture.read(writer));
+
     heal_and_verify(fixture);
   });
 }
@@ -146,8 +159,10 @@ GRADED_TEST(Strong, FreshVersionsAfterARestart, 1,
     auto& [_, store, history, a, b, c, writer, reader] = fixture;
     fixture.write("old");
     write_to_one(fixture, a, "new");
+
     world.crash(writer).restart(writer).isolate(a);
     fixture.write("next");
+
     for (const NodeId late : {b, a}) {
       for (const NodeId away : {a, c, a}) {
         world.heal().isolate(away);
@@ -155,6 +170,7 @@ GRADED_TEST(Strong, FreshVersionsAfterARestart, 1,
         store.expect_got(fixture.read(reader));
       }
     }
+
     heal_and_verify(fixture);
   });
 }
@@ -171,10 +187,12 @@ void messages_are_lost(World& world, bool writes, std::size_t messages) {
   StrongFixture fixture(world);
   auto& [_, store, history, a, b, c, writer, reader] = fixture;
   fixture.write("old");
+
   drop_after_first(world, writer, {a, b, c}, messages);
   const std::size_t request =
       writes ? store.put(writer, "x", "new", {}, Level::strong) : fixture.read(writer);
   world.run_for(250ms).heal();
+
   if (writes) store.expect_stored(request);
   if (!writes) store.expect_got(request);
   heal_and_verify(fixture);

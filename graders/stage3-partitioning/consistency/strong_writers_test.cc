@@ -58,6 +58,7 @@ void three_writers(World& world, bool deletes) {
       std::array{others[0], others[1], others[2], others[3]};
   const std::size_t key_count = many_keys().size();
   const NodeId straggler = others[4];
+
   // 1. Stall the straggler's write after its read phase, and complete three newer writes.
   drop_after_first(world, straggler, owners, key_count);
   for (const std::string& key : many_keys()) store.put(straggler, key, "0", {}, Level::strong);
@@ -69,6 +70,7 @@ void three_writers(World& world, bool deletes) {
     }
     wait_for_all(store, requests);
   }
+
   // 2. The first write reaches only a.
   cut(world, {a}, {b, c});
   cut(world, {b}, {c});
@@ -78,23 +80,28 @@ void three_writers(World& world, bool deletes) {
             : store.put(first, key, value(key, 0), {}, Level::strong);
   }
   world.run_for(50ms);
+
   // 3. The second write reaches only c. A retry then delivers the straggler's old write to b.
   cut(world, {second}, {a});
   drop_after_first(world, second, {b}, key_count);
   write_all(store, second, 1);
   world.run_for(50ms);
   world.delay(sent_from_to(straggler, b), 0ms).run_for(150ms);  // overrides the drop
+
   // 4. The third writer reads a and b, and stalls.
   cut(world, {third}, {c});
   drop_after_first(world, third, {a, b}, key_count);
   const Requests last = write_all(store, third, 2);
   world.run_for(50ms);
+
   // 5. Read from b and c, then from a and b, and once more after letting the third write finish.
   cut(world, {reader}, {a});
   wait_for_all(store, read_all(store, reader));
+
   world.heal_one_way(reader, a).heal_one_way(a, reader);
   cut(world, {reader}, {c});
   wait_for_all(store, read_all(store, reader));
+
   world.heal();
   wait_for_all(store, last);
   for (const std::size_t read : read_all(store, reader)) store.expect_got(read);
@@ -109,10 +116,12 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
     StoreCluster store(world, {.nodes = 4, .reads = 1, .writes = 1});
     const StrongHistory history(store);
     world.jump_clock(store.nodes().front(), 1h).jump_clock(store.nodes().back(), -1h);
+
     int values = 0;
     const auto put = [&](NodeId node) {
       return store.put(node, "x", fmt::format("{}", ++values), {}, Level::strong);
     };
+
     for (const NodeId node : store.nodes()) {
       for (const NodeId other : store.nodes()) {
         for (int i = 0; i < 3; ++i) store.expect_stored(put(node));
@@ -120,8 +129,10 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
         store.expect_stored(put(other));
         EXPECT_EQ(store.read(node, "x", Level::strong).values, Values{fmt::format("{}", values)})
             << "a strong read must return the last strong write (3g.1)";
+
         wait_for_all(store, {put(node), put(other), store.get(node, "x", Level::strong)});
         store.read(node, "x", Level::strong);
+
         for (int i = 0; i < 3; ++i) store.expect_stored(put(node));
         store.remove(other, "x", {}, Level::strong);
         EXPECT_EQ(store.read(node, "x", Level::strong).values, Values())
@@ -146,8 +157,10 @@ void write_after_an_old_answer(World& world, bool deletes, bool at_the_replica) 
   const std::vector<NodeId> owners = store.owners("x");
   const NodeId first = store.others("x").front();
   const NodeId next = at_the_replica ? owners[2] : store.others("x").back();
+
   world.isolate(owners[2]);
   for (const char* value : {"1", "2", "3"}) store.write(first, "x", value, {}, Level::strong);
+
   world.run_for(store.request_bound())
       .heal()
       .delay(sent_by(owners[0]), 40ms)
@@ -169,6 +182,7 @@ GRADED_TEST(Strong, WritesReplaceAllSiblings, 2,
       store.write(first, key, "a");
       const std::string old = node == first ? store.read(first, key).context : "";
       store.write(last, key, "b");
+
       for (const char* value : {"c", "", "d"}) {
         store.write(node, key, value, old, Level::strong);
         EXPECT_EQ(store.read(last, key).values, Values{value})
@@ -177,11 +191,13 @@ GRADED_TEST(Strong, WritesReplaceAllSiblings, 2,
         EXPECT_EQ(store.read(last, key, Level::strong).values, Values{value})
             << "a strong read must return the last strong write (3g.1)";
       }
+
       const GetResult got = store.read(node, key, Level::strong);
       store.write(first, key, "e", got.context);
       EXPECT_EQ(store.read(last, key).values, Values{"e"})
           << "a write with the context of a strong read must replace the values that the read saw "
              "(3e.4)";
+
       store.write(last, key, "f");
       store.remove(node, key, {}, Level::strong);
       EXPECT_EQ(store.read(last, key).values, Values())

@@ -27,6 +27,7 @@ void write_causal_chain(World& world, Group& group, int round, bool crash, Durat
   const NodeId last = group.leaders().back();
   const NodeId writer = group[group.size() - 2];
   const std::size_t causes = round % 2 == 0 ? 1 : group.size() - 1;
+
   receive_only(world, group, last, {});
   for (std::size_t place = 0; place < causes; ++place) {
     const std::string name = "cause " + std::to_string(place) + " of " + std::to_string(round);
@@ -36,15 +37,18 @@ void write_causal_chain(World& world, Group& group, int round, bool crash, Durat
     }
   }
   world.run_for(20ms);  // let messages to the last leader be dropped
+
   receive_only(world, group, last, {writer});
   write(group, writer, "effect of " + std::to_string(round), (round >> 2) % 2 == 0);
   world.run_for(15ms);
+
   if (crash) {
     world.crash(last).restart(last);
     world.run_for(15ms);
   }
   if (alone > Duration()) receive_only(world, group, last, {});
   world.run_for(alone);
+
   group.heal();
   group.expect_agreement();
 }

@@ -28,6 +28,7 @@ Description InvariantChecker::check_all() {
   if (world_.now() - std::exchange(last_check_, world_.now()) > std::chrono::minutes(1)) {
     for (auto& [id, leader] : leaders_) leader.arrived.clear();
   }
+
   for (auto& [id, leader] : leaders_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != leader.handled) {
@@ -43,6 +44,7 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
   View view = world_.view<View>(id);
   const bool has_restarted = leader.incarnation != world_.incarnation(id);
   if (!has_restarted && view == leader.view) return "";
+
   const auto [shown, violation] = writes_.shown_in(view);
   if (!violation.empty())
     return describe("leaders must show only what clients wrote, but leader {} shows {} (3d.2)", id,
@@ -51,12 +53,14 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
   if (config_.causal) {
     if (Description early = check_causality(id, shown); !early.empty()) return early;
   }
+
   if (has_restarted) {
     if (view != leader.view) grading::mark("a crash undoes a write");
     leader.incarnation = world_.incarnation(id);
     leader.shown.reset();
     leader.arrived.clear();
   }
+
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (!shown[each] || leader.shown[each]) continue;
     if (writes_.at(each) != id) must_survive_.set(each);
@@ -88,6 +92,7 @@ Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& 
     if (shown[each]) causes |= writes_.causes(each);
   }
   if (writes_.missing(causes, shown).empty()) return "";
+
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (!shown[each]) continue;
     const Description missing = writes_.missing(writes_.causes(each), shown);
@@ -104,6 +109,7 @@ void InvariantChecker::mark_durable(NodeId id, Leader& leader) {
   const auto is_lasting_pause = [](const sim::Fault& fault) {
     return fault.is<sim::faults::Pause>() && fault.until < fault.at;
   };
+
   std::erase_if(leader.arrived, [&](const auto& entry) {
     if (world_.now() < entry.second + 2 * config_.sync_interval) return false;
     // A paused leader can't persist the update, so we stop expecting it on disk.

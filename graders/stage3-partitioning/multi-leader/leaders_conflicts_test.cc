@@ -15,6 +15,7 @@ void write_concurrently(World& world, Group& group) {
     for (std::size_t i = 0; i < place; ++i) group.set(group[place], "mine");
     for (std::size_t i = place; i < group.size(); ++i) group.set(group[place], "yours");
   }
+
   world.run_for(5ms);
   group.heal();
 }
@@ -39,6 +40,7 @@ GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 3,
         agreed.push_back(converged_view(other, topology, late));
       }
       agreed.push_back(converged_view(world, topology, 0));
+
       for (const View& each : agreed) {
         EXPECT_EQ(each, agreed.back())
             << "the same writes must lead to the same values in whatever order they arrive (3d.3)";
@@ -57,11 +59,13 @@ GRADED_TEST(MultiLeader, ThreeWritesHaveOneWinner, 1,
       const NodeId first = group[turn % 3];
       const NodeId second = group[(turn + 1 + turn / 3) % 3];
       const NodeId third = group[(turn + 2 - turn / 3) % 3];
+
       world.isolate(third);
       group.set(first, "x");
       group.wait_until_converged(first, second);
       group.set(second, "x");
       group.set(third, "x");
+
       group.heal();
       group.expect_agreement();
     }
@@ -93,6 +97,7 @@ GRADED_TEST(MultiLeader, CausallyLaterWriteWins, 3,
     simulate(once, [&](World& world) {
       Group group(world, topology);
       set_clocks(world, group);
+
       int round = 0;
       for (int i = 0; i < 2; ++i) {
         for (const NodeId id : group.leaders()) write_last(world, group, id, ++round);
@@ -100,10 +105,12 @@ GRADED_TEST(MultiLeader, CausallyLaterWriteWins, 3,
           write_last(world, group, group[place], ++round);
         }
       }
+
       // The later write must win even though the other leader has written 300 times before it.
       for (int i = 0; i < 300; ++i) group.set(group[0], i % 2 == 0 ? "x" : "z");
       world.run_for(1s);
       write_last(world, group, group[1], ++round);
+
       world.crash(group[1]).restart(group[1]);
       write_last(world, group, group[1], ++round);
       write_last(world, group, group[0], ++round);
@@ -122,6 +129,7 @@ GRADED_TEST(MultiLeader, LaterWriteWinsDespiteGaps, 1,
       world.isolate(group[2]);
       for (int i = 0; i < 5; ++i) group.set(group[0], "missing " + std::to_string(i));
       group.wait_until_converged(group[0], group[1]);
+
       group.heal();
       group.set(group[1], "x");
       world.run_for(12ms);

@@ -35,6 +35,7 @@ Description difference(NodeId one, const Map& first, NodeId other, const Map& se
                ? describe("leader {} shows no {}", id, shown(key))
                : describe("leader {} shows {} = {}", id, shown(key), shown(found->second));
   };
+
   for (const Map* const values : {&first, &second}) {
     for (const auto& [key, value] : *values) {
       const auto there = [&](const Map& map) { return map.contains(key) && map.at(key) == value; };
@@ -102,6 +103,7 @@ void Group::write(Writes::Number number) {
   world_.input(at, checker_.writes().input(number));
   checker_.check_now();
   if (!is_available(at) || checker_.shown(at)[number]) return;
+
   fail(
       describe("a write must take effect immediately and beat every write that its leader has "
                "seen, but after {} leader {} shows {} (3d.1, 3d.3)",
@@ -118,6 +120,7 @@ View Group::expect_agreement(Duration within) {
   const bool is_reached = grading::run_in_steps(world_, [&] { return agree(); }, within, step);
   if (is_reached) world_.run_for(3 * config_.sync_interval);
   if (agree()) return view(leaders().front());
+
   fail(describe("all leaders must agree {} in a {}, but {}",
                 is_reached ? "permanently" : fmt::format("within {}", codec::duration_text(within)),
                 topology_.name, disagreement()));
@@ -148,6 +151,7 @@ Description Group::disagreement() const {
     const Description missing = missing_at(id);
     if (!missing.empty()) return describe("leader {} lacks {} (3d.1)", id, missing);
   }
+
   const NodeId first = leaders().front();
   const auto differs = [&](NodeId id) { return view(id) != view(first); };
   const auto other = std::ranges::find_if(leaders(), differs);

@@ -52,6 +52,7 @@ GRADED_TEST(MultiLeader, DuplicatesCountOnce, 3,
       group.duplicate([](const Envelope& each) { return each.bytes.size() % 2 == 1; }, 0ms);
       write_identical_adds(world, group, 12);
       group.heal();
+
       const std::int64_t likes = 12 * 2 * static_cast<std::int64_t>(group.size());
       expect_likes(group, likes);
       world.run_for(1s);  // wait for the duplicates delayed by 700 ms
@@ -77,10 +78,12 @@ GRADED_TEST(MultiLeader, IdleLeadersSendLittle, 1,
 void crash_while_writing(World& world, Group& group, NodeId id, std::size_t effects) {
   group.add(id, "hits");
   world.run_for(50ms);
+
   world.crash_after_effects(id, effects);
   group.add(id, "hits");
   group.set(id, "x");
   world.run_for(20ms);
+
   world.crash(id);
   world.run_for(20ms);
   world.restart(id);
@@ -107,16 +110,19 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   const std::int64_t in_a_round = 2 * static_cast<std::int64_t>(group.size());
   write_identical_adds(world, group, rounds);
   const View before = group.expect_agreement();
+
   world.drop(every_message);
   lose_power(world, group.leaders());
   for (const NodeId id : group.leaders()) {
     EXPECT_EQ(group.view(id), before)
         << "leader " << mention(id) << " must show the same data after a restart (3d.5)";
   }
+
   for (const NodeId id : group.leaders()) group.set(id, "of " + std::to_string(id.value));
   group.set(group[0], "x", "after");
   group.heal();
   expect_likes(group, likes + rounds * in_a_round);
+
   write_identical_adds(world, group, 1);
   expect_likes(group, likes + (rounds + 1) * in_a_round);
 }
@@ -146,6 +152,7 @@ GRADED_TEST(MultiLeader, StateSurvivesCompaction, 1,
     for (int i = 0; i < 12; ++i)
       group.set(group[0], "large", std::to_string(i) + std::string(100'000, 'l'));
     group.set(group[1], "x");
+
     restart_alone(world, group, 1'000);
   });
 }
@@ -161,6 +168,7 @@ void write_the_same_again(World& world, bool causal) {
     const View before = group.view(group[0]);
     world.drop(every_message);
     if (random.below(2) == 0) lose_power(world, group.leaders());
+
     std::set<std::string> last_values;
     for (const NodeId id : group.leaders()) {
       ASSERT_EQ(group.view(id), before)
@@ -174,6 +182,7 @@ void write_the_same_again(World& world, bool causal) {
         if (left == 1) last_values.insert(value);
       }
     }
+
     world.run_for(5ms);
     group.heal();
     world.run_for(group.bound());

@@ -15,10 +15,12 @@ void write_with_faults(World& world) {
   Group group(
       world, topology,
       {.causal = one_in(draws, 2), .sync_interval = one_of<Duration>(draws, {30ms, 100ms})});
+
   const std::vector<std::string> keys = {"", "x", std::string("\0\xff", 2)};
   int adds = 0;
   const auto set = [&](NodeId at, Random& random) { group.set(at, one_of(random, keys)); };
   const auto add = [&](NodeId at, Random&) { group.add(at, std::to_string(++adds / 50)); };
+
   const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
     if (healthy.size() == size) return;  // a new write could mask a failure to converge
     const std::string key = fmt::format("at {}", world.now().count());
@@ -33,6 +35,7 @@ void write_with_faults(World& world) {
           id));
     }
   };
+
   // We don't pause individual leaders, because a paused leader can't show a write immediately. The
   // nemesis can still pause all leaders at once (a silence), since no client writes during that
   // time.
@@ -53,6 +56,7 @@ void write_drawn_values(World& world) {
   grading::DrawnWorkload drawn(world.seed(), {.age = 400, .burst = 31, .keys = 63, .bytes = 2'000});
   const Topology topology = random_graph(2 + draws.below(3), world.seed());
   Group group(world, topology, {.causal = one_in(draws, 2)});
+
   int writes = 0;
   const auto write = [&](NodeId at, Random& random) {
     if (++writes > 900) return;  // the limit of 3d.7
@@ -62,6 +66,7 @@ void write_drawn_values(World& world) {
     const std::string key = drawn.key(random);
     group.set(at, key, drawn.unique_value(random));
   };
+
   run_nemesis(world,
               {.nodes = group.leaders(),
                .timeout = group.config().sync_interval,
@@ -70,6 +75,7 @@ void write_drawn_values(World& world) {
                .workload = {write},
                .is_quorum = grading::at_least(group.size() - 1)},
               drawn);
+
   group.expect_agreement(10 * group.bound());  // other tests judge the speed of catching up
 }
 

@@ -51,8 +51,10 @@ GRADED_TEST(MultiLeader, AnyTopology, 3,
       write_everywhere(world, group);
       EXPECT_EQ(group.expect_agreement().values.size(), group.size() + 3)
           << "all leaders must show every key that was written (3d.1)";
+
       group.set(group[0], "shared", std::string(which == 3 ? 1'500'000 : 5'000, 'l'));
       group.expect_agreement();
+
       group.set(group.leaders().back(), "shared", "");
       EXPECT_EQ(group.expect_agreement().values.at("shared"), "")
           << "writing an empty value must replace the value that the leader had seen (3d.3)";
@@ -74,6 +76,7 @@ void diverge_and_reconnect(World& world, Group& group) {
     world.run_for(2ms);
   }
   world.run_for(2s);
+
   world.crash(first);
   group.heal();
   group.wait_until_converged(group[1], last);
@@ -90,6 +93,7 @@ GRADED_TEST(MultiLeader, IsolatedLeadersCatchUp, 3,
         const View shown = group.view(group.leaders().back());
         EXPECT_TRUE(shown.values.contains("x") && shown.values.contains("y"))
             << "a leader must get the writes that it has missed (3d.1)";
+
         world.restart(group.leaders().front());
         group.expect_agreement();
       });
@@ -104,10 +108,12 @@ GRADED_TEST(MultiLeader, BusyLeadersRecoverLostUpdates, 1,
   simulate(once, [](World& world) {
     Group group(world, line(2));
     world.run_for(330ms);
+
     world.drop(every_message);
     group.set(group[0], "early");
     world.run_for(1ms);
     group.heal();
+
     for (int i = 0; i < 40; ++i) {
       for (const NodeId id : group.leaders()) group.set(id, "x");
       world.run_for(30ms);
@@ -124,13 +130,16 @@ GRADED_TEST(MultiLeader, BusyLeadersRecoverLostUpdates, 1,
 void miss_many_updates(World& world, bool is_silent) {
   world.add(4, [] { return grading::audited<make_leader, View>({.neighbors = {23}}); });
   world.add(23, [] { return grading::audited<make_leader, View>({.neighbors = {4}}); }).isolate(4);
+
   View all;
   for (int i = 0; i < 900; ++i) {
     const Set set{std::to_string(i), std::string(is_silent && i == 898 ? 1'500'000 : 1, 'v')};
     world.input(i % 9 == 0 && !is_silent ? 23 : 4, Input(set));
     all.values[set.key] = set.value;
   }
+
   world.run_for(1s).heal().run_for(2 * (3 * Config().sync_interval + 100ms));
+
   for (const NodeId id : world.ids()) {
     const View view = world.view<View>(id);
     EXPECT_TRUE(view.values == all.values)
@@ -152,6 +161,7 @@ GRADED_TEST(MultiLeader, LongCausalChainsCatchUp, 1,
       group.set(group[i % 2], "line " + std::to_string(i % 8));
       group.wait_until_converged(group[0], group[1]);
     }
+
     group.heal();
     group.expect_agreement();
   });

@@ -67,6 +67,8 @@ Topology mesh(std::size_t size) {
 Topology random_graph(std::size_t size, std::uint64_t seed) {
   Topology topology = unconnected("random graph", size);
   grading::Random random(seed, "topology");
+
+  // A spanning tree keeps the graph connected, and the extra links add cycles.
   for (std::size_t i = 1; i < size; ++i) connect(topology, random.below(i), i);
   for (std::size_t i = 0; i < size / 2; ++i) {
     const auto to = random.below(size);

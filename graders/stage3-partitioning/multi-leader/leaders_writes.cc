@@ -42,9 +42,11 @@ Writes::Number Writes::add(const std::string& counter, NodeId at, const Numbers&
 Writes::Number Writes::append(Write write, const Numbers& shown) {
   const Number number = size();
   OCTET_CHECK(number < max_writes, "too many writes for one run; raise max_writes");
+
   const auto* set = std::get_if<Set>(&write.input);
   write.causes = shown;
   if (set != nullptr) keys_[set->key].sets.set(number);
+
   for (Number each = 0; each < number; ++each) {
     if (!shown[each]) continue;
     write.causes |= causes(each);
@@ -53,6 +55,7 @@ Writes::Number Writes::append(Write write, const Numbers& shown) {
     write.overwrites |= writes_[each].overwrites;
     write.overwrites.set(each);
   }
+
   writes_.push_back(std::move(write));
   return number;
 }
@@ -69,6 +72,7 @@ Writes::Shown Writes::shown_in(const View& view) const {
           describe("{} = {}, which no client wrote", in_quotes(key), in_quotes(value));
     }
   }
+
   for (const auto& [counter, sum] : view.counters) {
     if (!ignored_.contains(counter)) decode(counter, sum, shown);
   }
@@ -88,6 +92,7 @@ void Writes::decode(const std::string& counter, std::int64_t sum, Shown& shown) 
           sum, in_quotes(counter));
       return;
     }
+
     if (bit != 0) shown.writes.set(adds->second[digit]);
     rest = (rest - bit) / -2;
   }
@@ -98,6 +103,7 @@ Description Writes::missing(const Numbers& these, const Numbers& shown) const {
     if (!these[each] || shown[each]) continue;
     const Numbers instead = shown_instead_of(each, shown);
     if (instead.none()) return to_string(each);
+
     const Numbers earlier = instead & writes_[each].overwrites;
     for (Number other = 0; earlier.any() && other < size(); ++other) {
       if (!earlier[other]) continue;

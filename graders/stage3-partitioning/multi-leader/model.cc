@@ -70,12 +70,14 @@ model_checker::Model three_causal_leaders() {
   };
   model_checker::Model model{
       .nodes = topology.leaders, .make = make, .max_crashes = 1, .max_duplicates = 1};
+
   std::int64_t amount = 1;
   for (const NodeId id : model.nodes) {
     model.inputs.push_back({id, encode(Input(Set{"x", written_by(id)}))});
     model.inputs.push_back({id, encode(Input(Add{"sum", amount}))});
     amount *= 10;
   }
+
   model.invariant("each Add counts once", add_counts_twice);
   model.invariant("the same write wins everywhere", winners_differ);
   model.goal("each of the three writes has beaten another one", writes_form_a_circle);

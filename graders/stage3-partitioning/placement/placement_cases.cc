@@ -24,11 +24,13 @@ std::vector<std::string> edge_case_keys(Random& random) {
   std::vector<std::string> keys = {
       "",  std::string(1, '\0'),   std::string(3, '\0'),    "\xff", "\x7f", "\x80",
       "a", std::string("a\0b", 3), std::string(1'000, 'x'), "ключ"};
+
   for (int i = 0; i < 6; ++i) {
     std::string bytes;
     for (int byte = 0; byte < 12; ++byte) bytes += static_cast<char>(random.below(256));
     keys.push_back(bytes);
   }
+
   for (const std::string& key : user_keys(random, 16)) keys.push_back(key);
   return keys;
 }
@@ -52,6 +54,7 @@ std::vector<NodeId> random_ids(Random& random, std::size_t count) {
     ids.insert(static_cast<std::uint32_t>(is_large ? UINT32_MAX - 1 - random.below(1'000)
                                                    : 1 + random.below(8 * count)));
   }
+
   std::vector<NodeId> shuffled(ids.begin(), ids.end());
   shuffle(shuffled, random);
   shuffled.resize(count);
@@ -76,6 +79,7 @@ std::string to_text(const std::vector<NodeId>& ids) {
   for (std::size_t i = 0; i < std::min(ids.size(), max_listed); ++i) {
     all += (all.empty() ? "" : ", ") + to_text(ids[i]);
   }
+
   if (ids.size() > max_listed) all += fmt::format(" and {} more", ids.size() - max_listed);
   return ids.empty() ? "nobody" : all;
 }

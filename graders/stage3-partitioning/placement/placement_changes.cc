@@ -48,15 +48,19 @@ void expect_no_other_moves(const Kind& kind) {
       members.pop_back();
       const auto placement = make_placement(kind, hash, members);
       const Owners before = owners_of(*placement, keys);
+
       placement->add(added);
       const Owners with = owners_of(*placement, keys);
       expect_moves(before, with, added.id, {}, to_text(added.id) + " is added");
+
       placement->add({added.id, added.weight + 3});
       const Owners heavier = owners_of(*placement, keys);
       expect_moves(with, heavier, added.id, {}, to_text(added.id) + " gets more weight");
+
       placement->add(added);
       const Owners lighter = owners_of(*placement, keys);
       expect_moves(heavier, lighter, {}, added.id, to_text(added.id) + " gets less weight");
+
       const NodeId removed = members[random.below(size)].id;
       placement->remove(removed);
       expect_moves(lighter, owners_of(*placement, keys), {}, removed,
@@ -72,6 +76,7 @@ void expect_stable_list_order(const Kind& kind) {
       const std::vector<Member> members = random_members(random, size + 1);
       const auto placement = make_placement(kind, hash, members);
       const Lists before = lists_of(*placement, keys);
+
       const NodeId removed = members[random.below(members.size())].id;
       placement->remove(removed);
       for (const auto& [key, list] : lists_of(*placement, keys)) {
@@ -94,6 +99,7 @@ void expect_collisions_harmless(const Kind& kind) {
     const auto placement = make_placement(kind, hash, members);
     const Lists all = lists_of(*placement, keys);
     if (hash == HashKind::always_0 || hash == HashKind::always_greatest) expect_one_list(all);
+
     for (std::size_t gone = 1; gone < members.size(); ++gone) {
       placement->remove(members[gone - 1].id);
       const std::span left = std::span(members).subspan(gone);
@@ -107,6 +113,7 @@ void expect_collisions_harmless(const Kind& kind) {
                         quote_key(key), left.size(), to_text(list)));
       }
     }
+
     for (const Member& member : std::views::reverse(members)) placement->add(member);
     expect_same(all, lists_of(*placement, keys), "all removed, added");
   });

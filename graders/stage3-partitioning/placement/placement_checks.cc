@@ -51,14 +51,17 @@ void expect_list(const AnyPlacement& placement, const std::string& key, std::siz
   const std::string got = fmt::format(
       "with {} members, asking for a preference list of {} nodes for the key {} returns {}",
       members.size(), nodes, quote_key(key), to_text(list));
+
   if (std::set(list.begin(), list.end()).size() != list.size()) {
     fail("a list must not contain a node twice, but " + got + " (3a.5)");
   }
+
   const std::size_t expected = std::min(nodes, members.size());
   if (list.size() != expected) {
     fail(fmt::format("{}, but the list must have length {}; the greatest weight is {} (3a.5)", got,
                      expected, std::ranges::max(members, {}, &Member::weight).weight));
   }
+
   const bool is_prefix =
       list.size() <= all.size() && std::equal(list.begin(), list.end(), all.begin());
   if (is_prefix) return;
@@ -72,6 +75,7 @@ void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
   const std::vector<NodeId> ids = random_ids(random, 5);
   std::vector<Member> members = {{ids[0]}};
   const auto placement = make_placement(kind, hash, members);
+
   for (int round = 0; round < 60; ++round) {
     const std::string& key = keys[random.below(keys.size())];
     lists_of(*placement, {key});
@@ -84,6 +88,7 @@ void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
         placement->add(members.emplace_back(next));
       }
     }
+
     const Lists changed = lists_of(*placement, {key});
     expect_same(lists_of(*make_placement(kind, hash, members), {key}), changed,
                 "after other changes");
@@ -98,9 +103,11 @@ void expect_one_owner(const Kind& kind) {
     for (const std::size_t size : sizes) {
       const auto placement = kind.make(hash);
       expect_empty(*placement, "at first");
+
       const std::vector<NodeId> ids = random_ids(random, size);
       for (const NodeId id : ids) placement->add({id});
       expect_members(*placement, ids, keys);
+
       for (const NodeId id : ids) placement->remove(id);
       expect_empty(*placement, "after all were removed");
     }
@@ -132,12 +139,14 @@ void expect_lists_of_different_nodes(const Kind& kind) {
       std::vector<Member> members = random_members(random, size);
       if (size == 2 && hash == HashKind::usual)
         members = {{members[0].id, 1'000}, {members[1].id, 1}};
+
       const auto placement = make_placement(kind, hash, members);
       for (const auto& [key, all] : lists_of(*placement, keys)) {
         for (const std::size_t nodes : {size, size - 1, std::size_t{0}, std::size_t{1},
                                         std::size_t{2}, size + 1, 10 * size, SIZE_MAX}) {
           expect_list(*placement, key, nodes, members, all);
         }
+
         for (const Member& member : members) {
           if (contains(all, member.id)) continue;
           fail(
@@ -163,6 +172,7 @@ Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& ke
           "every key must have a preference list, but the list of the key {} is empty (3a.5)",
           quote_key(key)));
     }
+
     if (const NodeId owner = owner_of(placement, key); owner != lists[key][0]) {
       fail(
           fmt::format("a list must begin with the owner, but the key {} belongs to {} and its list "
@@ -206,6 +216,7 @@ void with_every_hash(const std::function<void(HashKind, Random&)>& check) {
       {first_bytes, "the first eight bytes as a hash"},
       {users_behind_all, "a hash that puts users' keys behind all else"},
       {users_before_all, "a hash that puts users' keys before all else"}};
+
   for (const auto& [hash, name] : hashes) {
     Random random(seed(), "members and keys for " + name);
     try {

@@ -68,6 +68,7 @@ GRADED_TEST(Jump, BucketsAreEven, 2,
     EXPECT_EQ(jump_bucket(hash, 1), 0)
         << "with a single bucket, every hash must map to bucket 0 (3a.8)";
   }
+
   // Chance of a false alarm per bucket (placement_shares.h defines B): B(20000, 0.1, 0.085) = 5e-12
   // and B(20000, 0.1, 0.115) = 4e-11 for the 44 checks with up to ten buckets;
   // B(20000, 0.01, 0.005) = 4e-14 and B(20000, 0.01, 0.016) = 5e-14 for the 200 with a hundred.
@@ -97,6 +98,7 @@ GRADED_TEST(Jump, MinimalMovement, 5,
     expect_bucket_to_stay_or_be_new(hash, 1'000, 1'001);
     expect_bucket_to_stay_or_be_new(hash, 10, 1'000'000);
   }
+
   std::vector<double> from(10);
   const std::vector<std::uint64_t> hashes = random_hashes("shares", 40'000, UINT64_MAX);
   const std::vector<std::uint32_t> before = buckets_of(hashes, 10);
@@ -104,6 +106,7 @@ GRADED_TEST(Jump, MinimalMovement, 5,
   for (std::size_t i = 0; i < hashes.size(); ++i) {
     if (after[i] != before[i]) from[before[i]] += 110.0 / 40'000;
   }
+
   // We expect 1/110 of all hashes to leave each old bucket. The chance of a false alarm is
   // B(40000, 1 / 110, 0.6 / 110) = 2e-15 at the lower limit and
   // B(40000, 1 / 110, 1.5 / 110) = 8e-18 at the upper.
@@ -133,6 +136,7 @@ GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
     in_upper_half += bucket >= half ? 1 : 0;
     odd += bucket % 2 == 1 ? 1 : 0;
   }
+
   // Chance of a false alarm (placement_shares.h): B(4000, 0.5, 0.4) = 1e-35.
   const auto is_half = [](int count) { return count >= 1'600 && count <= 2'400; };
   if (!is_half(in_upper_half) || !is_half(odd)) {
@@ -141,6 +145,7 @@ GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
                     "upper half and about 2000 in odd buckets, but the counts are {} and {} (3a.3)",
                     in_upper_half, odd));
   }
+
   for (const std::uint64_t hash : {std::uint64_t{0}, std::uint64_t{1}, UINT64_MAX}) {
     expect_bucket_to_stay_or_be_new(hash, 1, UINT32_MAX);
   }
@@ -175,6 +180,7 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
   EXPECT_EQ(placement.owner("a"), std::nullopt)
       << "a key has no owner before a node is added (3a.2)";
   EXPECT_FALSE(placement.remove(ids[0])) << "remove() must return false if there is no node (3a.8)";
+
   std::vector<Owners> with;  // with[n]: owners with the first n nodes
   with.emplace_back();
   for (const NodeId id : ids) {
@@ -188,6 +194,7 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
           to_text(id), quote_key(key), to_text(owner)));
     }
   }
+
   for (std::size_t i = 0; i < ids.size(); ++i) {
     placement.add(ids[i]);
     expect_no_moves(with.back(), owners_of(placement, keys),
@@ -196,15 +203,18 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
     expect_refused(placement, ids[i], keys, "it is not the last node");
   }
   expect_refused(placement, 7'777'777, keys, "there is no such node");
+
   for (std::size_t left = ids.size() - 1; left > 0; --left) {
     if (!placement.remove(ids[left]))
       fail("remove() must return true for the last node, but it returns false (3a.8)");
     expect_no_moves(with[left], owners_of(placement, keys), "the last node was added and removed");
   }
+
   EXPECT_TRUE(placement.remove(ids[0]))
       << "remove() must return true for the only node, which is the last one (3a.8)";
   EXPECT_EQ(placement.owner("a"), std::nullopt)
       << "a key has no owner after all nodes were removed (3a.2)";
+
   for (const NodeId id : ids) placement.add(id);
   expect_no_moves(with.back(), owners_of(placement, keys),
                   "all nodes were removed and added in the same order");
@@ -237,6 +247,7 @@ GRADED_TEST(Jump, UsesTheGivenHash, 1,
   const std::vector<NodeId> ids = random_ids(random, 10);
   const auto constant = placement::make_jump(HashKind::always_0);
   for (const NodeId id : ids) constant->add(id);
+
   for (const auto& [key, owner] : owners_of(*constant, edge_case_keys(random))) {
     if (owner == constant->owner("")) continue;
     fail(

@@ -49,6 +49,7 @@ GRADED_TEST(Modulo, TheRemainderDecides, 2,
     const auto placement = placement::make_modulo(HashKind::first_bytes);
     for (const NodeId id : members) placement->add({id});
     expect_remainders(*placement, members);
+
     placement->add({members[size / 2], 3});
     placement->remove(members.back());
     placement->remove(members.back());
@@ -77,9 +78,11 @@ GRADED_TEST(Modulo, SharesAreEvenAndNearlyAllMoves, 1,
   const std::vector<Member> ten = with_equal_weights({members.begin(), members.begin() + 10});
   const auto placement = make_placement(modulo(), HashKind::usual, ten);
   const Owners before = owners_of(*placement, keys);
+
   // Each node's key count is binomial with mean 2,000. By the Chernoff bound, it is off by 20% with
   // probability below 2 exp(-2000 * 0.2^2 / 3) = 6e-12, or below 1e-10 for all ten together.
   expect_shares(before, ten, 0.2);
+
   // Since the new member sorts last, a key remains in place when hash % 110 < 10. We expect 1,818
   // such keys out of 20,000, and the chance of being off by 30% is below 2 exp(-1818 * 0.3^2 / 3) =
   // 5e-24.

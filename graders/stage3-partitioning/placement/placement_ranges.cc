@@ -143,13 +143,16 @@ void CheckedRanges::make(const Change& change) {
   const bool result = change.make(key);
   std::ranges::fill(key, '?');
   log_step(change.call);
+
   if (result != change.is_possible) {
     fail(fmt::format("{} must return {}, but it returns {} (3a.11)", change.call,
                      change.is_possible, result));
   }
+
   const std::vector<Range> after = ranges();
   expect_all_keys(after, "after " + change.call);
   if (epochs_ == Epochs::checked) expect_later_epochs(before, after, change.call);
+
   const std::vector<Range> old = without(after, before);
   const std::vector<Range> now = without(before, after);
   if (change.is_possible ? change.holds(old, now) : old.empty() && now.empty()) return;

@@ -19,12 +19,14 @@ GRADED_TEST(
     "every key is in exactly one range, which includes its start but not its end (3a.2, 3a.7)") {
   CheckedRanges map(7);
   map.look_up(words);
+
   map.split("m", 3);
   map.look_up(words);
   map.split("d", 5);
   map.look_up(words);
   map.split("t", 3);
   map.look_up(words);
+
   map.merge("m");
   map.look_up(words);
   map.merge("d");
@@ -36,12 +38,14 @@ GRADED_TEST(Ranges, SplitMergeAndMove, 2,
             "split, merge and move assign the right owners, or else return false and change "
             "nothing (3a.11)") {
   CheckedRanges map(7);
+
   log_step("calling split, merge and move where they cannot apply");
   map.split("", 9);
   map.merge("");
   map.merge("m");
   map.move("m", 9);
   map.look_up(words);
+
   log_step("changing a range that lies between other ranges");
   map.split("m", 3);
   map.split("d", 5);
@@ -53,6 +57,7 @@ GRADED_TEST(Ranges, SplitMergeAndMove, 2,
   map.move("da", 9);
   map.move("c", 9);
   map.look_up(words);
+
   log_step("changing the first range, a middle range and the last range");
   map.move("", 11);
   map.move("m", 12);
@@ -97,6 +102,7 @@ GRADED_TEST(Ranges, BytewiseOrder, 2,
                                              "\xff\0"s,
                                              "\xff\xff",
                                              std::string(300, '\xff')};
+
   CheckedRanges upwards(1);
   for (std::uint32_t i = 1; i < in_order.size(); ++i) upwards.split(in_order[i], i + 1);
   upwards.look_up(in_order);
@@ -123,12 +129,14 @@ GRADED_TEST(Ranges, EpochsRise, 2,
   map.split("t", 2);  // this time, the range below "m" is older
   map.merge("m");
   map.merge("d");
+
   log_step("a range that is often moved is merged with one that is not");
   for (std::uint32_t owner = 10; owner < 20; ++owner) map.move("t", owner);
   map.merge("t");
   map.split("t", 30);
   for (std::uint32_t owner = 10; owner < 20; ++owner) map.move("", owner);
   map.merge("t");
+
   log_step("the same ranges appear again and again");
   for (int i = 0; i < 100; ++i) {
     map.split("k", 1);
@@ -136,6 +144,7 @@ GRADED_TEST(Ranges, EpochsRise, 2,
     map.merge("k");
     map.merge("x");
   }
+
   log_step("rejected calls change nothing");
   map.split("", 5);
   map.merge("q");
@@ -145,11 +154,13 @@ GRADED_TEST(Ranges, EpochsRise, 2,
 void change_at_random(Random& random) {
   std::vector<std::string> keys = edge_case_keys(random);
   for (const char* word : {"a", "aa", "ab", "b", "ba", "x"}) keys.emplace_back(word);
+
   CheckedRanges map(1, CheckedRanges::Epochs::checked);
   for (std::uint32_t i = 0; i < 60; ++i) {
     const std::string& key = keys[random.below(keys.size())];
     const std::vector<Range> before = map.ranges();
     const Range& range = before[random.below(before.size())];
+
     switch (random.below(3)) {
       case 0:
         map.split(key, 1 + i % 3);  // with three owners, neighbors often share one
@@ -160,6 +171,7 @@ void change_at_random(Random& random) {
       default:
         map.move(range.begin, 1 + range.owner.value % 3);
     }
+
     map.look_up({key, keys[random.below(keys.size())]});
   }
   map.look_up(keys);

@@ -24,6 +24,7 @@ GRADED_TEST(
     Rendezvous, MinimalMovement, 5,
     "adding or removing a node moves that node's share of the keys and nothing else (3a.4)") {
   expect_no_other_moves(rendezvous());
+
   // Chance of a false alarm for each of the two changes: B(4000, 1 / 11, 0.65 / 11) = 1e-12 plus
   // B(4000, 1 / 11, 1.4 / 11) = 4e-13.
   expect_one_share_to_move(rendezvous(), 4'000, 0.65, 1.4);

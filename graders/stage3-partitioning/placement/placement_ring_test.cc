@@ -18,6 +18,7 @@ GRADED_TEST(HashRing, EveryKeyHasOneOwner, 2,
             "every key has exactly one owner, even a key after the last token (3a.2)") {
   expect_one_owner(hash_ring(few_tokens));
   expect_one_owner(hash_ring(1));
+
   Random random(seed(), "keys");
   const auto placement = placement::make_hash_ring(HashKind::usual, 1);
   const std::vector<NodeId> alone = random_ids(random, 1);
@@ -63,6 +64,7 @@ GRADED_TEST(
     HashRing, MinimalMovement, 5,
     "adding or removing a node moves that node's share of the keys and nothing else (3a.4)") {
   expect_no_other_moves(hash_ring(few_tokens));
+
   // Chance of a false alarm: with eleven nodes, a node's part of the ring is outside 0.6 to 1.5
   // times a fair share with probability B(2199, 0.6 / 11, 1 / 11) = 6e-11 plus B(2199, 1.5 / 11, 1
   // / 11) = 5e-10. If it is inside, the node's key count is outside 0.4 to 2 times a fair share
@@ -83,11 +85,14 @@ GRADED_TEST(HashRing, SharesFollowWeights, 2,
             "shares are nearly proportional to weights, even after weights change (3a.6)") {
   Random random(seed(), "weights");
   const std::vector<NodeId> ids = random_ids(random, 4);
+
   // Because the weights sum to 10, the bounds in VirtualNodesBalanceLoad apply to the lightest
   // node, and heavier nodes are even less likely to exceed the tolerance by chance.
   expect_weighted_shares(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
+
   // Large weights give every node at least 1,000 tokens here as well.
   expect_weighted_shares(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
+
   expect_shares_with_skewed_weights(hash_ring(2'000),
                                     random);  // lightest node: 2,000 of 128,000 tokens
 }

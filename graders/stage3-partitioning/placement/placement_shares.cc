@@ -10,6 +10,7 @@ void expect_shares(const Owners& owners, const std::vector<Member>& members, dou
   for (const auto& [key, owner] : owners) ++counts[owner];
   double all_weights = 0;
   for (const Member& member : members) all_weights += member.weight;
+
   for (const auto& [id, weight] : members) {
     const double fair = static_cast<double>(owners.size()) * weight / all_weights;
     const double low = (1 - tolerance) * fair;
@@ -74,9 +75,11 @@ void expect_one_share_to_move(const Kind& kind, std::size_t key_count, double lo
   const auto placement =
       make_placement(kind, HashKind::usual, with_equal_weights({ids.begin(), ids.end() - 1}));
   const Owners of_ten = owners_of(*placement, keys);
+
   placement->add({ids.back()});
   const Owners of_eleven = owners_of(*placement, keys);
   expect_moved(of_ten, of_eleven, low / 11, high / 11, "an eleventh node is added");
+
   placement->remove(ids.front());
   expect_moved(of_eleven, owners_of(*placement, keys), low / 11, high / 11,
                "one node of eleven is removed");

@@ -37,6 +37,7 @@ Description missed_item(const model_checker::Snapshot& at) {
     for (const GetResult& got : reads_at(at, id)) {
       if (!reads_an_item(got.number)) continue;  // check_request_numbers() reports it
       const auto shows = [&](const char* item) { return std::ranges::count(got.values, item) > 0; };
+
       const char* const item = packing_list.at(got.number / 2 - 1);
       if (shows(item) || shows(packing_list.back())) continue;
       return describe(
@@ -53,6 +54,7 @@ model_checker::Model hikers(std::size_t reads) {
   add_client(model, 9, {put_of_item(0), put_of_item(1)}, read_after_write);
   add_client(model, 21, {put_of_item(2)}, read_after_write);
   check_request_numbers(model, reads_an_item, writes_an_item);
+
   if (reads > 1) return model.invariant("Stored values stay", missed_item);
   return model.goal("a read misses a write that was Stored before it began",
                     [](const model_checker::Snapshot& at) { return !missed_item(at).empty(); });
@@ -80,6 +82,7 @@ model_checker::Model four_nodes(const Setup& setup) {
     const slots::Partition other{1 - slots::number(slots::partition_of(map, "x"))};
     map.owners.at(slots::number(slots::slot_of(map, other, 0))) = nodes.back();
   }
+
   return {.nodes = nodes,
           .make = [config](NodeId) { return make_store_node(config); },
           .max_crashes = 1,
@@ -89,6 +92,7 @@ model_checker::Model four_nodes(const Setup& setup) {
 void add_client(model_checker::Model& model, NodeId node, const std::vector<Input>& first,
                 NextRequests next) {
   for (const Input& input : first) model.inputs.push_back({node, encode(input)});
+
   model.applications[node] = [next](const Bytes& bytes) {
     Output output;
     decode(bytes, output);
@@ -106,6 +110,7 @@ void check_request_numbers(model_checker::Model& model, IsRequest is_read, IsReq
             const std::uint64_t number = number_of(output);
             const bool has_read = std::holds_alternative<GetResult>(output);
             if (!is_success(output) || (has_read ? is_read : is_write)(number)) continue;
+
             return describe(
                 "node {} responds with {} to request {}, but no {} has that number (3e.6)", id,
                 has_read ? "GetResult" : "Stored", number, has_read ? "Get" : "Put or Delete");

@@ -16,6 +16,7 @@ void write_and_crash(World& world, StoreCluster& store, NodeId node) {
     store.replace(node, "k", value);
     lose_power(world, store.nodes());
   }
+
   store.replace(node, "gone", "a");
   store.replace(node, "gone", std::nullopt);
   lose_power(world, store.nodes());
@@ -27,6 +28,7 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 3,
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3, .reads = 1, .writes = 3});
     write_and_crash(world, store, store.others("k").front());
+
     for (const NodeId owner : store.owners("k")) {
       world.partition({{owner}});
       EXPECT_EQ(store.read(owner, "k").values, Values{"b"})
@@ -36,12 +38,16 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 3,
       world.heal();
     }
   });
+
+  // With W = 2, both of the replicas that could respond must have the write.
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 3});
     const std::vector<NodeId> owners = store.owners("k");
     for (const char* key : {"k", "gone"}) store.write(owners[0], key, "in all copies");
     world.run_for(50ms).partition({{owners[0], owners[1]}});
+
     write_and_crash(world, store, owners[0]);
+
     for (const std::size_t one : {0U, 1U}) {
       world.heal().partition({{owners[one], owners[2]}});
       EXPECT_EQ(store.read(owners[2], "k").values, Values{"b"})
@@ -59,6 +65,7 @@ void write_and_read(StoreCluster& store, NodeId node, bool reaches_enough) {
     store.read(node, "k");
     return;
   }
+
   const std::size_t put = store.put(node, "k", fmt::format("in vain {}", store.requests()));
   for (const std::size_t request : {put, store.get(node, "k")}) store.expect_failure(request);
 }
@@ -69,10 +76,12 @@ GRADED_TEST(Quorums, DuplicateRepliesCountOnce, 2,
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId outside = store.others("k").front();
     const NodeId owner = store.owners("k").front();
+
     world.duplicate(every_message, 30ms);
     world.partition({{outside, owner}});
     write_and_read(store, outside, false);
     write_and_read(store, owner, false);
+
     world.heal();
     write_and_read(store, outside, true);
   });
@@ -99,6 +108,7 @@ std::size_t holders(const StoreCluster& store, const std::vector<NodeId>& nodes,
       return place != slot.second.end() && std::ranges::count(place->second, value) > 0;
     });
   };
+
   return static_cast<std::size_t>(std::ranges::count_if(nodes, [&](NodeId node) {
     const View view = store.view(node);
     return holds(view.slots) || holds(view.hints);
@@ -127,12 +137,15 @@ GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 3,
       std::vector<NodeId> reached = first_of(store.owners("k"), test_case.owners);
       const std::vector<NodeId> others = first_of(store.others("k"), test_case.others);
       reached.insert(reached.end(), others.begin(), others.end());
+
       world.partition({reached});
       if (reached.size() >= test_case.quorum) store.read(reached.front(), "k");
       for (const NodeId node : {reached.front(), reached.back()}) {
         write_and_read(store, node, reached.size() >= test_case.quorum);
       }
+
       if (reached.size() < test_case.quorum) return;
+
       for (const NodeId node : reached) world.slow_disk(node, 50ms);
       store.write(reached.front(), "k", "the last");
       lose_power(world, reached);
@@ -163,15 +176,19 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .partitions = 5, .writes = 1, .sloppy = true});
     const std::vector<NodeId> two = store.others("k");
+
     world.partition({});
     store.write(two[0], "k", "a");
     store.write(two[1], "k", "b");
+
     world.heal().partition({two});
     const GetResult both = store.read(two[0], "k");
     EXPECT_EQ(both.values, (Values{"a", "b"}))
         << "a read must merge the hints of both fallbacks (3e.7)";
+
     world.partition({});
     store.remove(two[0], "k", both.context);
+
     world.heal().partition({two});
     EXPECT_EQ(store.read(two[1], "k").values, Values())
         << "the read must return no value, since one fallback holds the deletion as a hint (3e.7)";

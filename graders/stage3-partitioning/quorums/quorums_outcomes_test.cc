@@ -14,22 +14,28 @@ GRADED_TEST(Quorums, RequestsTimeOut, 3,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 400ms});
     const NodeId node = store.others("k").front();
+
     // Requests reach the owners, but their responses are lost.
     for (const NodeId owner : store.owners("k")) world.cut_one_way(owner, node);
     const std::size_t put = store.put(node, "k", "a");
     const std::size_t get = store.get(node, "k");
     const std::size_t del = store.del(node, "k");
     for (const std::size_t request : {put, get, del}) store.expect_failure(request);
+
     world.heal().run_for(2 * store.request_bound());
     store.read(store.owners("k").front(), "k");
   });
+
+  // This time, the requests themselves are lost.
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
     const NodeId node = store.others("k").front();
+
     cut(world, {node}, store.owners("k"));
     const std::size_t put = store.put(node, "k", "a");
     const std::size_t get = store.get(node, "k");
     for (const std::size_t request : {put, get}) store.expect_failure(request);
+
     world.heal().run_for(2 * store.request_bound());
     store.write(node, "k", "b");
     store.read(node, "k");
@@ -42,6 +48,7 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 10s});
     world.isolate(store.owners("k").back());
+
     for (const NodeId node : {store.owners("k").front(), store.others("k").front()}) {
       for (const Level level : {Level::eventual, Level::causal}) {
         const std::size_t put =
@@ -49,6 +56,7 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
         store.expect_stored(put);
         const std::size_t get = store.get(node, "k", level);
         store.expect_got(get);
+
         for (const std::size_t request : {put, get}) {
           const ClientCall& asked = store.call_record(request);
           EXPECT_LT(asked.ended_at - asked.at, store.config().request_timeout / 2)
@@ -58,6 +66,7 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
       }
     }
   });
+
   simulate({}, [](World& world) {
     StoreCluster store(world, {.request_timeout = 1min, .retry_interval = 10s});
     store.replace(store.nodes().front(), "k", "a");
@@ -72,11 +81,13 @@ GRADED_TEST(Quorums, RetriesFollowTheInterval, 1,
     StoreCluster store(world,
                        {.nodes = 4, .members = 3, .request_timeout = 20s, .retry_interval = 1s});
     const NodeId node = store.others("k").front();
+
     std::vector<Duration> sent;
     world.drop([&](const Envelope& message) {
       if (message.from == node) sent.push_back(world.now());
       return true;
     });
+
     store.expect_failure(store.put(node, "k", "a"));
     EXPECT_LE(sent.size(), 20U * 10U) << "the coordinator sends too many messages for one write to "
                                          "three replicas in 20 retry intervals (3e.6)";
@@ -93,12 +104,14 @@ GRADED_TEST(Quorums, EachRequestHasItsOwnTimeout, 1,
     StoreCluster store(world, {.nodes = 4, .members = 3});
     const NodeId node = store.others("k").front();
     world.drop(every_message);
+
     const std::size_t first = store.get(node, "k");
     world.run_for(400ms);
     const std::size_t second = store.put(node, "k", "a");
     world.run_for(550ms);
     const std::size_t get = store.get(node, "k");
     const std::size_t put = store.put(node, "k", "b");
+
     store.expect_failure(first);
     world.heal();
     store.wait(second);
@@ -122,10 +135,13 @@ void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<b
     return writes ? store.put(node, "k", fmt::format("value {}", store.requests()))
                   : store.get(node, "k");
   };
+
   world.delay(sent_to(node), 200ms);
   for (const bool writes : former) ask(writes);
+
   world.run_for(50ms).crash(node).jump_clock(node, -world.now()).restart(node).heal();
   for (const NodeId owner : store.owners("k")) world.cut_one_way(node, owner);
+
   std::vector<std::size_t> requests;
   for (const bool writes : next) requests.push_back(ask(writes));
   for (const std::size_t request : requests) {
@@ -152,10 +168,12 @@ GRADED_TEST(Quorums, TakesEffectOnce, 2,
   simulate({}, [](World& world) {  // the responses are dropped
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
+
     world.drop(sent_to(node));
     const std::size_t put = store.put(node, "k", "a");
     world.run_for(350ms).heal();
     store.expect_stored(put);
+
     EXPECT_EQ(store.read(node, "k").values, Values{"a"})
         << "a retried write must leave exactly one value, not a sibling per attempt (3e.5)";
   });
@@ -167,11 +185,13 @@ GRADED_TEST(
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
+
     world.duplicate(every_message, 700ms);
     store.write(node, "k", "a");
     store.replace(node, "k", "b");
     store.write(node, "d", "a");
     store.replace(node, "d", std::nullopt);
+
     world.heal().run_for(2s);
     for (const NodeId any : store.nodes()) {
       EXPECT_EQ(store.read(any, "k").values, Values{"b"})

@@ -38,6 +38,7 @@ void expect_merged(const RandomStore& store, const std::string& key, const Copie
 
 void expect_durable(RandomStore& store, const Put& put) {
   lose_power(store.world(), store.component());
+
   const Copies copies = reachable_copies(store, put.key);
   const auto holders = std::ranges::count(copies, put.value, &Copies::value_type::second);
   if (std::cmp_greater_equal(holders, store.config().writes)) return;
@@ -51,6 +52,7 @@ void expect_durable(RandomStore& store, const Put& put) {
 void run_under_partitions(World& world, bool sloppy) {
   RandomStore store(world, random_setup(world, sloppy));
   world.slow_disk(store.nodes()[store.below(store.nodes().size())], 20ms);
+
   store.play_rounds(26, [&](int) {
     const std::string& key = workload_keys[store.below(2)];
     const bool reads = store.below(2) == 0;
@@ -58,13 +60,16 @@ void run_under_partitions(World& world, bool sloppy) {
     const bool is_enough = store.below(4) > 0 || (sloppy && needed == 1);
     const NodeId node = store.next_component(key, is_enough ? needed : needed - 1, sloppy);
     if (store.below(4) == 0) store.interrupt(node, 1 + store.below(4));
+
     const Copies before = reachable_copies(store, key);
     const std::size_t request = reads ? store.get(node, key) : store.random_write(node, key);
     if (!is_enough) store.expect_failure(request);
+
     // With a mix of owners and fallbacks we can't require success, since a fallback might have
     // taken a reachable owner's slot in the quorum.
     const std::size_t owners = store.reachable_owners(key).size();
     if (is_enough && (owners == 0 || owners == needed)) store.expect_success(request);
+
     const Output& output = store.wait(request);
     if (const auto* got = std::get_if<GetResult>(&output)) expect_merged(store, key, before, *got);
     const auto* put = std::get_if<Put>(&store.call_record(request).what);

@@ -26,6 +26,7 @@ GRADED_TEST(Quorums, ReadAfterWrite, 3,
                                  .writes = quorum});
       const Values keys = {"", "x", std::string("\0\xff\n", 3), std::string(2000, 'k')};
       const Values suffixes = {"", "'s value", std::string("\0\0", 2), "\xff"};
+
       std::vector<std::size_t> puts = {
           store.put(store.nodes().back(), "large", std::string(5000, 'v'))};
       for (const std::string& key : keys) {
@@ -36,11 +37,13 @@ GRADED_TEST(Quorums, ReadAfterWrite, 3,
         }
       }
       for (const std::size_t put : puts) store.expect_stored(put);
+
       std::vector<std::size_t> gets;
       for (const std::string& key : keys) gets.push_back(store.get(store.nodes().back(), key));
       for (const std::size_t get : gets)
         EXPECT_EQ(store.expect_got(get).values.size(), suffixes.size())
             << "a read must return every concurrent value of its key (3e.2)";
+
       world.run_for(2 * store.request_bound());  // catch a second response to any request
     });
   }
@@ -76,15 +79,18 @@ void put_and_get_reaching(World& world, StoreCluster& store, bool is_owner, std:
   for (const NodeId owner : store.owners(key)) {
     if (reached.size() < store.others(key).size() + replicas) reached.push_back(owner);
   }
+
   grading::log_step(
       describe("node {} can reach {}", node, count_of(replicas, "replica", "replicas")));
   world.partition({reached});
   const std::size_t put = store.put(node, key, "a");
   const std::size_t get = store.get(node, key);
+
   if (replicas >= store.config().writes) store.expect_stored(put);
   if (replicas < store.config().writes) store.expect_failure(put);
   if (replicas >= store.config().reads) store.expect_got(get);
   if (replicas < store.config().reads) store.expect_failure(get);
+
   world.heal();
   store.read(node, key);
 }
@@ -114,12 +120,15 @@ void read_late_and_early(World& world, bool stale_is_last) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
   const std::vector<NodeId> owners = store.owners("k");
   const NodeId node = store.others("k").front();
+
   store.write(node, "k", "a");
   world.run_for(50ms);
   const GetResult old = store.read(node, "k");
+
   world.partition({{node, owners[0], owners[1]}});
   store.write(node, "k", "b", old.context);
   store.write(node, "k", "c", old.context);
+
   world.run_for(50ms).heal().partition({{node, owners[1], owners[2]}});
   const NodeId late = stale_is_last ? owners[2] : owners[1];
   world.delay(sent_by(late), 30ms);

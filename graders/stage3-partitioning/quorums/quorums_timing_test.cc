@@ -32,15 +32,18 @@ class Outages {
     const std::vector phases = {&Outages::connect, &Outages::delay_replies, &Outages::lose_replies,
                                 &Outages::lose_requests};
     const std::uint64_t phases_per_reboot = log_uniform(random_, 31);
+
     for (int left = 16; left > 0 && world_.failure().empty(); --left) {
       world_.heal();
       if (one_in(random_, 8)) move_slots();
       if (one_in(random_, phases_per_reboot)) reboot();
       std::erase_if(open_, [&](std::size_t request) { return !is_open(request); });
+
       const auto phase = one_of(random_, phases);
       (this->*phase)(draw_time());
       expect_no_overdue_request();
     }
+
     store_.wait_for_all();
   }
 
@@ -72,6 +75,7 @@ class Outages {
     Duration limit = open_.empty() ? std::min<Duration>(10 * retry_, 5s) : 10 * retry_;
     if (store_.view(node_).epoch != map_.epoch) limit = timeout_;
     const Duration deadline = world_.now() + limit;
+
     request_and_run(time);
     for (const std::size_t request : open_) {
       const ClientCall& call = store_.call_record(request);
@@ -96,6 +100,7 @@ class Outages {
       if (sent.from == node_) attempts.insert(world_.now());
     });
     request_and_run(time);
+
     const bool is_waiting = !open_.empty() && is_open(open_.back());
     const auto intervals = static_cast<std::size_t>(time / retry_);
     // Until the timeout, a coordinator may keep sending a completed write to the other replicas.
@@ -116,6 +121,7 @@ class Outages {
     for (const NodeId peer : peers_) world_.cut_one_way(node_, peer);
     const std::size_t first_new = store_.requests();
     request_and_run(time);
+
     for (std::size_t request = first_new; request < store_.requests(); ++request) {
       const ClientCall& call = store_.call_record(request);
       if (!call.end || !is_success(*call.end)) continue;
@@ -134,18 +140,22 @@ class Outages {
   /// Gives a new map to just the nodes that lose a slot, leaving the others one map behind.
   void move_slots() {
     store_.announce(map_, store_.nodes());
+
     grading::shuffle(peers_, random_);
     const SlotMap old = std::exchange(map_, next_map(map_, first_of(peers_, map_.replicas)));
     std::set<NodeId> givers;
     for (std::size_t slot = 0; slot < old.owners.size(); ++slot) {
       if (old.owners[slot] != map_.owners[slot]) givers.insert(old.owners[slot]);
     }
+
     store_.announce(map_, {givers.begin(), givers.end()});
     world_.run_for(100 * retry_);
+
     for (const NodeId peer : peers_) {
       const View view = store_.view(peer);
       if (givers.contains(peer) && view.epoch != map_.epoch)
         fail(describe("node {} must show the epoch of its newest map (3e.8)", peer));
+
       const auto owned = std::ranges::count(map_.owners, peer);
       if (std::ssize(view.slots) == owned) continue;
       fail(

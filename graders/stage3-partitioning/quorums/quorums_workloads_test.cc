@@ -23,11 +23,13 @@ class SequentialClient {
     const GetResult got = store_.expect_got(wait_in_time(store_.get(node, key)));
     Key& known = keys_[key];
     known.reads.emplace_back(got.context, known.siblings);
+
     std::set<std::string> expected;
     for (const auto& [request, value] : known.siblings) expected.insert(value);
     Values shown = got.values;
     shown.erase(std::ranges::unique(shown).begin(), shown.end());  // equal siblings may repeat
     if (std::ranges::equal(shown, expected)) return;
+
     fail(
         describe("a read must return the values that no write has replaced, in byte order (3e.2, "
                  "3e.3, 3e.9)\nnode {} returns {} instead of {}",
@@ -42,9 +44,11 @@ class SequentialClient {
         known.reads[known.reads.size() - log_uniform(random_, known.reads.size())];
     const NodeId node = connect_a_quorum(key, store_.config().writes);
     if (context.size() > 1 && one_in(random_, 20)) return write_with_damaged(context, node, key);
+
     for (const auto& [request, value] : seen) known.siblings.erase(request);
     if (one_in(random_, 5))
       return store_.expect_success(wait_in_time(store_.del(node, key, context)));
+
     const std::string& value = known.siblings[store_.requests()] = workload_.value(random_);
     store_.expect_success(wait_in_time(store_.put(node, key, value, context)));
   }
@@ -55,6 +59,7 @@ class SequentialClient {
     const std::uint64_t writes_per_read = log_uniform(random_, 127);
     const std::uint64_t writes = one_in(random_, 8) ? 300 : log_uniform(random_, 30);
     Siblings& siblings = keys_[key].siblings;
+
     for (std::uint64_t i = 1; i <= writes; ++i) {
       std::string context;
       if (one_in(random_, writes_per_read)) {
@@ -64,6 +69,7 @@ class SequentialClient {
       const std::string& value = siblings[store_.requests()] = std::to_string(i);
       store_.write(node, key, value, context);
     }
+
     read(key);
   }
 
@@ -117,11 +123,13 @@ void request_drawn_data(World& world) {
   Random random(world.seed(), "requests");
   grading::DrawnWorkload workload(world.seed(),
                                   {.age = 15, .burst = 30, .keys = 15, .bytes = 1'000});
+
   Setup setup = random_setup(world, false);
   setup.reads = setup.replicas + 1 - setup.writes;
   setup.request_timeout = 40 * setup.retry_interval + 10ms;
   RandomStore store(world, setup);
   SequentialClient client(store, workload, random);
+
   client.age(workload.key(random));
   store.play_rounds(8 + static_cast<int>(workload.magnitudes().age), [&](int) {
     const std::string key = workload.key(random);

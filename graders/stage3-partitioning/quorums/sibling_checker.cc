@@ -31,6 +31,7 @@ void SiblingChecker::begin(std::size_t request, const Input& asked) {
     requests_[request] = {.key = what.key, .stored_before = key.stored.size()};
     return key;
   };
+
   std::optional<WriteIndex> write;
   if (const auto* get = std::get_if<Get>(&asked)) begin_one(*get);
   if (const auto* put = std::get_if<Put>(&asked)) {
@@ -48,6 +49,7 @@ SiblingChecker::WriteIndex SiblingChecker::begin_write(Key& key, std::optional<s
   if (value && !key.by_value.emplace(*value, place).second) key.is_checkable = false;
   Write& write = key.writes.emplace_back(Write{std::move(value), std::vector<bool>(place)});
   if (context.empty()) return place;
+
   for (const WriteIndex seen : key.shown_with[context]) {
     key.writes[seen].replaced_by.push_back(place);
     write.had_seen[seen] = true;
@@ -67,7 +69,9 @@ Description SiblingChecker::end(std::size_t number, const Output& how) {
            "ended as " +
            codec::shown(how).name + " (3e.6)";
   }
+
   if (!request.write) return has_failed ? "" : end_read(request, std::get<GetResult>(how));
+
   Key& key = keys_.at(request.key);
   if (std::holds_alternative<Stored>(how)) key.stored.push_back(*request.write);
   Write& write = key.writes[*request.write];
@@ -80,6 +84,7 @@ Description SiblingChecker::end_read(const Request& request, const GetResult& go
   Key& key = keys_.at(request.key);
   if (!key.is_checkable) return "";
   if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes (3e.9)";
+
   std::set<WriteIndex> shown;
   for (const std::string& value : got.values) {
     const auto place = key.by_value.find(value);
@@ -92,6 +97,7 @@ Description SiblingChecker::end_read(const Request& request, const GetResult& go
              " twice, although that value was written only once (3e.5)";
     }
   }
+
   key.shown_with[got.context].insert(shown.begin(), shown.end());
   return check(key, shown, quorums_overlap_ ? request.stored_before : 0);
 }
@@ -103,6 +109,7 @@ Description SiblingChecker::check_final_values(const std::string& name,
     return values.empty() ? "" : "it shows a key that was never written (3e.2)";
   const Key& key = place->second;
   if (!key.is_checkable) return "";
+
   std::set<WriteIndex> shown;
   for (const std::string& value : values) {
     const auto write = key.by_value.find(value);
@@ -128,6 +135,7 @@ Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& sh
     }
     return nullptr;
   };
+
   for (const WriteIndex place : shown) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
@@ -135,6 +143,7 @@ Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& sh
                       name_of(old->value), name_of(write.value));
     }
   }
+
   const std::vector<bool> is_explained = explained(key, shown);
   for (const WriteIndex place : std::span(key.stored).first(stored)) {
     const Write& write = key.writes[place];

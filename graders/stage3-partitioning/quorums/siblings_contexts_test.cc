@@ -36,16 +36,19 @@ void expect_value(const Values& values, const std::string& value, const char* wh
 void write_with_partial_context(World& world, bool restarts) {
   StoreCluster store(world, {.nodes = 5, .members = 3, .writes = 1});
   const Roles roles(store);
+
   connect_only(world, {roles.writer, roles.replicas[0]});
   store.write(roles.writer, "k", "a");
   if (restarts) world.crash(roles.writer).restart(roles.writer);
   connect_only(world, {roles.writer, roles.replicas[1]});
   store.write(roles.writer, "k", "b");
+
   connect_only(world, {roles.reader, roles.replicas[1], roles.replicas[2]});
   const GetResult seen = store.read(roles.reader, "k");
   expect_value(seen.values, "b", "a replica that responded has it (3e.1)");
   store.write(roles.reader, "k", "c", seen.context);
   world.run_for(50ms);
+
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
   const GetResult all = store.read(roles.reader, "k");
   expect_value(all.values, "c", "the second replica has it (3e.1)");
@@ -54,6 +57,7 @@ void write_with_partial_context(World& world, bool restarts) {
         all.values, "a",
         "the client that wrote \"c\" had not read this value, so \"c\" must not replace it (3e.2)");
   }
+
   connect_only(world, {roles.writer, roles.replicas[0]});
   store.write(roles.writer, "k", "d", all.context);
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
@@ -77,13 +81,16 @@ GRADED_TEST(Siblings, FreshVersionsAfterARestart, 3,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const Roles roles(store);
+
     world.drop([&](const Envelope& sent) {
       return sent.to != roles.replicas[0] && sent.bytes.find("HALF") != std::string_view::npos;
     });
     store.put(roles.writer, "k", "HALF");
+
     world.run_for(50ms).crash(roles.writer).restart(roles.writer);
     connect_only(world, {roles.writer, roles.replicas[1], roles.replicas[2]});
     store.write(roles.writer, "k", "b");
+
     for (const NodeId late : {roles.replicas[0], roles.replicas[1]}) {
       connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
       world.delay(sent_by(late), 30ms);
@@ -101,9 +108,11 @@ GRADED_TEST(
     StoreCluster store(world, one_node);
     const NodeId node = store.nodes().front();
     const Duration begin = world.now();
+
     store.write(node, "k", "a");
     world.crash(node).jump_clock(node, begin - world.now());
     world.restart(node);
+
     store.write(node, "k", "b");
     EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}))
         << "a read must return both concurrent values (3e.2, 3e.3)";
@@ -117,9 +126,11 @@ GRADED_TEST(Siblings, FreshVersionsAmongManyKeys, 1,
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
     StoreCluster store(world, one_node);
     const NodeId node = store.nodes().front();
+
     store.write(node, "k", "a");
     for (int i = 0; i < 1500; ++i) store.put(node, fmt::format("key {}", i), "");
     store.wait_for_all();
+
     store.write(node, "k", "b");
     EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}))
         << "a read must return both concurrent values (3e.2, 3e.3)";
@@ -133,10 +144,12 @@ GRADED_TEST(Siblings, HundredsOfSiblings, 1,
             "(3e.2, 3e.3)") {
   grading::simulate_untraced(limited, [](World& world) {
     StoreCluster store(world, {.nodes = 4});
+
     for (std::size_t i = 0; i < 300; ++i) {
       store.write(store.nodes()[i < 70 ? i % 4 : 0], "k", fmt::format("sibling {} of 300", i + 1));
       if (i < 70) lose_power(world, {store.nodes()[i % 4]});
     }
+
     store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));
     lose_power(world, store.nodes());
     EXPECT_EQ(store.read(store.nodes().front(), "k").values.size(), 1U)
@@ -155,14 +168,17 @@ GRADED_TEST(Siblings, Deletions, 3,
       const GetResult one = store.read(node, key);
       EXPECT_EQ(one.values, Values{"a"})
           << "the deletion had an empty context, so it replaces nothing (3e.2)";
+
       store.write(store.nodes().front(), key, "b");
       store.remove(node, key);
       EXPECT_EQ(store.read(node, key).values, (Values{"a", "b"}))
           << "the deletion had an empty context, so it removes nothing (3e.2)";
+
       store.remove(node, key, one.context);
       const GetResult other = store.read(node, key);
       EXPECT_EQ(other.values, Values{"b"})
           << "a deletion must remove exactly what its context has seen (3e.2)";
+
       store.remove(store.nodes().back(), key, other.context);
       EXPECT_EQ(store.read(node, key).values, Values())
           << "a read must not show a value whose deletion was Stored (3e.3)";
@@ -179,12 +195,15 @@ GRADED_TEST(Siblings, ContextsCoverDeletedValues, 1,
     store.write(roles.writer, "k", "a");
     world.run_for(50ms);
     const GetResult shown = store.read(roles.writer, "k");
+
     connect_only(world, {roles.writer, roles.replicas[0]});
     store.expect_failure(store.del(roles.writer, "k", shown.context));
+
     connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
     const GetResult seen = store.read(roles.reader, "k");
     EXPECT_TRUE(seen.values.empty() || seen.values == Values{"a"})
         << "the deletion was not Stored, so a read must return \"a\" or nothing (3e.3)";
+
     connect_only(world, {roles.writer, roles.replicas[1], roles.replicas[2]});
     store.write(roles.replicas[1], "k", "b", seen.context);
     EXPECT_EQ(store.read(roles.replicas[2], "k").values, Values{"b"})

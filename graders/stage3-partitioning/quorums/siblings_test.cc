@@ -27,10 +27,12 @@ GRADED_TEST(
           const std::string name = fmt::format("{} {}", one.value, other.value);
           const GetResult before = store.read(other, "k");
           const Values values = {name + " b", name + " a"};
+
           write_two(store, one, other, together, values, before.context);
           const GetResult both = store.read(one, "k");
           EXPECT_EQ(both.values, (Values{name + " a", name + " b"}))
               << "a read must return both concurrent values (3e.2, 3e.3)";
+
           // A write with the old context replaces only what that context has seen.
           store.write(other, "k", name + " c", before.context);
           write_two(store, one, other, together, {name + " e", name + " d"}, "");
@@ -56,6 +58,7 @@ GRADED_TEST(
         store.write(node, key, "other", one.context);
         EXPECT_EQ(store.read(node, key).values, (Values{"other", "same"}))
             << "a write must not replace an equal value that its context has not seen (3e.2)";
+
         // Replacing a value with an equal one also creates a new version.
         store.replace(node, key, "same");
         const GetResult old = store.read(node, key);
@@ -79,6 +82,7 @@ GRADED_TEST(Siblings, AWriteResolvesSiblings, 3,
         puts.push_back(store.put(node, "k", fmt::format("{} at {}", round, node.value)));
       }
       for (const std::size_t put : puts) store.expect_stored(put);
+
       for (std::size_t step = 0; step < store.nodes().size(); ++step) {
         const NodeId reads = store.nodes()[step];
         const NodeId writes = store.nodes()[(step + static_cast<std::size_t>(round)) % 5];
@@ -98,6 +102,7 @@ GRADED_TEST(Siblings, InvalidContextsFail, 2,
     grading::Random random(world.seed(), "contexts");
     store.write(store.nodes().front(), "k", "a");
     store.write(store.nodes().back(), "k", "b");
+
     const std::string context = store.read(store.nodes().back(), "k").context;
     Values invalid_contexts = {context + "x", context.substr(0, context.size() - 1),
                                context + context};
@@ -105,6 +110,7 @@ GRADED_TEST(Siblings, InvalidContextsFail, 2,
       std::string& bytes = invalid_contexts.emplace_back();
       while (bytes.size() < size) bytes += static_cast<char>(random.below(256));
     }
+
     for (const std::string& bytes : invalid_contexts) {
       for (const NodeId node : {store.nodes().front(), store.nodes().back()}) {
         const std::size_t put =
@@ -116,6 +122,7 @@ GRADED_TEST(Siblings, InvalidContextsFail, 2,
         }
       }
     }
+
     EXPECT_EQ(store.read(store.nodes().front(), "k").values, (Values{"a", "b"}))
         << "a write with an invalid context must change nothing (3e.2)";
   });

@@ -16,6 +16,7 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
   const Duration bound = 100 * store.config().retry_interval;
   if (store.world().run_until([&] { return std::ranges::none_of(nodes, serves); }, bound)) return;
   const NodeId left = *std::ranges::find_if(nodes, serves);
+
   fail(
       describe("node {} has left the map and must give its slots away, but it still serves one "
                "after {} (3e.8)",
@@ -30,15 +31,18 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 3,
     Values keys;
     for (int i = 0; i < 12; ++i) keys.push_back(fmt::format("key {}", i));
     for (const std::string& key : keys) store.write(store.nodes().back(), key, "a");
+
     const std::vector<NodeId> leave = {store.nodes()[0], store.nodes()[1]};
     SlotMap map = next_map(store.map(), {store.nodes()[2], store.nodes()[3], store.nodes()[4]});
     map.epoch = Epoch{(std::uint64_t{1} << 32) + 1};  // epochs needn't be consecutive
     store.announce(map, leave);
     store.announce(map, {store.nodes()[2]});
+
     for (const std::string& key : keys) {
       const GetResult got = store.read(store.nodes()[5], key);
       store.write(store.nodes()[6], key, "b", got.context);
     }
+
     wait_until_empty(store, leave);
     store.announce(changed(store.map(), {}), leave);
     for (const NodeId node : leave) {
@@ -46,6 +50,7 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 3,
           << "node " << mention(node) << " must show the epoch of its newest map, but shows "
           << static_cast<std::uint64_t>(store.view(node).epoch) << " (3e.8)";
     }
+
     for (const NodeId node : leave) world.crash(node);
     for (const std::string& key : keys) {
       for (const NodeId node : {store.nodes()[3], store.nodes()[5], store.nodes()[6]}) {
@@ -62,9 +67,11 @@ struct UnconfirmedMove {
   UnconfirmedMove(World& in, bool writer_knows) : world(in) {
     store.write(writer, "k", "old");
     world.run_for(store.request_bound());
+
     const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(2), new_owner}});
     store.announce(map, {owners[2], new_owner});
     if (writer_knows) store.announce(map, {writer});
+
     world.run_until([&] { return !store.view(new_owner).slots.empty(); },
                     40 * store.config().retry_interval);
     world.isolate(owners[1]).cut_one_way(new_owner, owners[2]);
@@ -86,8 +93,10 @@ GRADED_TEST(
   simulate({}, [](World& world) {
     UnconfirmedMove moved(world, true);
     auto& [_, store, owners, new_owner, writer, reader] = moved;
+
     const std::string context = store.read(writer, "k").context;
     store.write(writer, "k", "new", context);
+
     world.heal().isolate(owners[0]).cut_one_way(new_owner, owners[2]);
     EXPECT_EQ(store.read(reader, "k").values, Values{"new"})
         << "an old owner must not serve reads of a slot that it has promised to another node "
@@ -116,10 +125,12 @@ GRADED_TEST(SlotsMove, BothOwnersCountOnce, 1,
     const std::vector<NodeId> owners = store.owners("k");
     const NodeId new_owner = store.others("k").at(0);
     const NodeId writer = store.others("k").at(1);
+
     world.isolate(owners[1]).isolate(owners[2]);
     world.delay(sent_from_to(owners[0], writer), store.config().request_timeout / 2);
     const std::size_t put = store.put(writer, "k", "a");
     world.run_for(store.config().retry_interval / 2);
+
     const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(0), new_owner}});
     store.announce(map, {owners[0], new_owner, writer});
     store.expect_failure(put);
@@ -134,13 +145,16 @@ GRADED_TEST(SlotsMove, DeletionsMoveWithTheSlot, 1,
     StoreCluster store(world, {.nodes = 4, .members = 3, .repair_interval = 1h});
     const std::vector<NodeId> owners = store.owners("k");
     const NodeId new_owner = store.others("k").front();
+
     store.write(owners[0], "k", "old");
     world.run_for(store.request_bound()).isolate(owners[2]);
     store.replace(owners[0], "k", std::nullopt);
     world.run_for(store.request_bound());
+
     const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(1), new_owner}});
     store.announce(map, {owners[1], new_owner});
     wait_until_empty(store, {owners[1]});
+
     world.heal().isolate(owners[0]);
     EXPECT_EQ(store.read(new_owner, "k").values, Values())
         << "a deletion must move with its slot (3e.3, 3e.8)";
@@ -154,8 +168,10 @@ GRADED_TEST(SlotsMove, TheNewOwnerLearnsTheMap, 1,
     StoreCluster store(world, {.nodes = 4, .members = 3, .repair_interval = 1h});
     const NodeId old = store.owners("k").front();
     const Slot slot = slots_of(store.map(), "k").front();
+
     store.announce(changed(store.map(), {{slot, store.others("k").front()}}), {old});
     wait_until_empty(store, {old});
+
     EXPECT_FALSE(
         world.run_until([&] { return !store.view(old).slots.empty(); }, store.request_bound()))
         << "the new owner must learn of the new map, but it gives the slot back (3e.8)";

@@ -52,6 +52,7 @@ Config config_of(const Setup& setup) {
       map.owners.push_back(members[(partition + replica) % members.size()]);
     }
   }
+
   return {map,
           setup.reads,
           setup.writes,
@@ -87,10 +88,12 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
     if (violation.empty()) return Description();
     return describe("node {} responded to {}: {}", asked.node, to_string(asked.what), violation);
   });
+
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return grading::audited<make_store_node, View>(config); });
     world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
+
   world.allow_playback<Input>({"3e.2", "3e.3", "3e.5", "3e.6"},
                               std::bind_front(&StoreCluster::play_back, this));
 }
@@ -150,6 +153,7 @@ std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
   const auto lane = trace::ClientId(static_cast<std::uint32_t>(1000 + calls_.size()));
   const std::uint64_t operation_id =
       std::visit([&](const auto& what) { return world_.call(lane, node, input, what); }, input);
+
   const std::size_t request = calls_.begin(node, calls_.next_number(node), input, operation_id);
   checker_.begin(request, input);
   return request;
@@ -163,10 +167,12 @@ void StoreCluster::on_output(NodeId node, const Output& output) {
                          to_string(output)));
     return;
   }
+
   if (std::holds_alternative<Unknown>(output)) mark("a write ends as Unknown");
   std::visit(
       [&](const auto& end) { world_.end(calls_[*request].operation_id, outcome_of(output), end); },
       output);
+
   for (const auto& [property, check] : checks_) {
     if (const Description violation = check(*request); !violation.empty())
       world_.fail(property, violation);

@@ -28,15 +28,18 @@ void answer_late(World& world, Level level, bool moved) {
   StoreCluster store(
       world, {.nodes = 7, .members = 3, .request_timeout = timeout, .retry_interval = 300ms});
   const NodeId node = store.nodes().back();
+
   SlotMap map = store.map();
   if (moved) map = next_map(map, first_of(store.others("k"), 3));
   store.announce(map, without(store.nodes(), {node}));
+
   world.run_for(12s).delay(sent_to(node), timeout * 6 / 10);
   const std::size_t put = store.put(node, "k", "a", {}, level);
   world.run_for(130ms);
   const std::size_t get = store.get(node, "k", level);
   world.run_for(timeout * 7 / 10).isolate(node);
   store.announce(changed(map, {}), {node});
+
   for (const std::size_t request : {put, get}) {
     store.wait(request);
     const Duration took = store.call_record(request).ended_at - store.call_record(request).at;
@@ -79,15 +82,18 @@ Nemesis RandomStore::nemesis(bool moves) {
     const std::string key = one_of(random, workload_keys);
     one_in(random, 2) ? get(at, key) : random_write(at, key);
   };
+
   const auto is_quorum = [=, this](const std::vector<NodeId>& healthy) {
     const std::size_t replicas = map().replicas - without(owners("x"), healthy).size();
     return moves ? healthy == nodes() : replicas >= std::max(config().reads, config().writes);
   };
+
   const auto expect_progress = [this](const std::vector<NodeId>& healthy) {
     if (healthy == nodes()) settle();
     if (!without(owners("x"), healthy).empty()) mark("a bare quorum must serve requests");
     replace(healthy.back(), "x", fmt::format("value {}", requests()));
   };
+
   return {.nodes = nodes(),
           .timeout = config().request_timeout / 6,
           .turns = one_of<int>(random_, {10, 28}),
@@ -101,6 +107,7 @@ void RandomStore::move_slots(Random& random) {
   std::vector<NodeId> members = nodes();
   grading::shuffle(members, random);
   latest_ = next_map(latest_, first_of(members, latest_.replicas + random.below(3)));
+
   for (const NodeId node : nodes()) {
     if (!world().is_up(node)) mark("a node is down when slots move");
     if (!one_in(random, 4)) announce(latest_, {node});
@@ -114,6 +121,7 @@ void RandomStore::settle() {
     const auto owns = [&](const auto& slot) { return owner_of(latest_, slot.first) == node; };
     return std::ranges::count_if(now.slots, owns) == std::ranges::count(latest_.owners, node);
   };
+
   const auto have_moved = [&] { return std::ranges::all_of(nodes(), has_its_slots); };
   if (!grading::run_in_steps(world(), have_moved, 100 * config().retry_interval, 100ms))
     fail(
@@ -133,12 +141,14 @@ void RandomStore::play_rounds(int rounds, const std::function<void(int round)>& 
     }
     play(round++);
   };
+
   const Nemesis nemesis{.nodes = nodes(),
                         .timeout = config().retry_interval,
                         .turns = rounds,
                         .faults = {FaultKind::crash, FaultKind::duplication, FaultKind::clock_jump},
                         .has_silences = true,
                         .workload = {next_round}};
+
   grading::Swarm swarm = draw_swarm(nemesis, random_);
   swarm.triggers = {grading::Trigger::round_trip};  // about one round per turn
   swarm.relapses.clear();
@@ -147,6 +157,7 @@ void RandomStore::play_rounds(int rounds, const std::function<void(int round)>& 
 
 NodeId RandomStore::next_component(const std::string& key, std::size_t replicas, bool sloppy) {
   world().run_for(50ms).heal();
+
   std::vector<NodeId> shuffled = nodes();
   grading::shuffle(shuffled, random_);
   const std::vector<NodeId> counted = sloppy ? latest_.owners : owners_of(latest_, key);
@@ -154,6 +165,7 @@ NodeId RandomStore::next_component(const std::string& key, std::size_t replicas,
   shuffled = without(shuffled, component_);
   if (sloppy) component_.clear();
   for (const NodeId node : first_of(shuffled, replicas)) component_.push_back(node);
+
   world().partition({component_});
   return component_[below(component_.size())];
 }
@@ -186,12 +198,15 @@ void request_with_faults(World& world, bool sloppy, bool moves) {
   Setup setup = random_setup(world, sloppy, world.seed() % 4 == 0 ? 1s : 1h);
   if (!sloppy) setup.reads = setup.replicas + 1 - setup.writes;
   RandomStore store(world, setup);
+
   // Large values force a chunked transfer to use several messages per slot.
   const int large_keys = moves && world.seed() % 10 == 0 ? 24 : 0;
   for (int i = 0; i < large_keys; ++i)
     store.write(store.nodes().front(), std::to_string(i), std::string(20'000, '.'));
+
   run_nemesis(world, store.nemesis(moves));
   for (int i = 0; i < large_keys; ++i) store.read(store.nodes().back(), std::to_string(i));
+
   for (const NodeId node : store.nodes()) {
     for (const std::string& key : workload_keys) store.read(node, key);
     const bool has_left = std::ranges::count(store.latest_map().owners, node) == 0;

@@ -55,11 +55,13 @@ void change_members(StoreWorkload& store, grading::Random& random) {
 void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& random) {
   const std::vector<NodeId>& nodes = store.servers();
   if (round % 4 == 0) return store.lose_power_after_a_write();
+
   if (round % 4 == 2) {
     change_members(store, random);
     store.processes().run_for(std::chrono::milliseconds(random.below(30)));
     return store.processes().kill(nodes);
   }
+
   const std::vector<NodeId> chosen = sample_nodes(nodes, 2 + random.below(2), random);
   if (round % 6 == 1) {
     store.processes().cut(chosen, without(nodes, chosen));

@@ -80,10 +80,12 @@ void StoreWorkload::lose_power_after_a_write() {
   is_draining_ = true;
   wait_until_idle();
   processes().run_for(50ms);  // let the disks go idle, so that they don't delay the response
+
   const std::string key = any_key();
   const std::vector<NodeId> others = without(servers(), owners_of(map_, key));
   write(others.at(random_.below(others.size())), key, "");
   wait_until_idle();
+
   processes().kill(servers());
   is_draining_ = false;
 }

@@ -31,6 +31,7 @@ std::string check_no_lost_append(const Snapshot& at) {
       const auto* const done = std::get_if<Done>(&output);
       const auto* const result = done == nullptr ? nullptr : std::get_if<Written>(&done->result);
       if (result == nullptr) continue;
+
       const auto [other, is_new] = written.emplace(result->version, done->id);
       if (is_new || other->second == done->id) continue;
       return fmt::format(
@@ -91,11 +92,13 @@ model_checker::Model one_slot(const std::vector<NodeId>& servers,
                              .make = [config](NodeId) { return make_shard_server(config); },
                              .max_crashes = 1,
                              .max_copies = 1};
+
   model.inputs.push_back(append(servers.front(), 1));
   for (const NodeId id : servers) {
     for (const SlotMap& map : maps.at(id)) model.inputs.push_back({id, encode(Input(NewMap{map}))});
     model.inputs.push_back(append(id, 2));
   }
+
   model.invariant("a slot has one server at most (3b.2)", check_single_owner);
   model.invariant("nothing acknowledged is lost (3b.1)", check_no_lost_append);
   model.invariant("somebody has the content (3b.4)", check_slot_is_held);

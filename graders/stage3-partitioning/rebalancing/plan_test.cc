@@ -53,6 +53,7 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
   EXPECT_LE(most, least + 1) << "shares must differ by at most one slot, but members "
                              << to_string(members) << " own " << grader::to_string(map)
                              << " (3b.6)";
+
   for (std::size_t first = 0, partition = 0; first < map.owners.size();
        first += map.replicas, ++partition) {
     std::map<NodeId, std::size_t> replicas;
@@ -62,6 +63,7 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
           << "slot " << i << " must belong to one of " << to_string(members) << " (3b.6)";
       ++replicas[map.owners[i]];
     }
+
     const auto [fewest, many] = std::ranges::minmax(std::views::values(replicas));
     EXPECT_LE(many, fewest + 1) << "the replicas of partition " << partition
                                 << " must be spread evenly over " << to_string(members)
@@ -90,10 +92,12 @@ GRADED_TEST(Plan, SharesAreEqual, 3,
       ASSERT_EQ(next.replicas, map.replicas) << "a plan must keep the number of replicas (3b.6)";
       ASSERT_EQ(next.owners.size(), map.owners.size())
           << "a plan must keep the number of slots (3b.6)";
+
       expect_equal_shares(next, members);
       expect_same_plan(map, members, next);
       map = next;
     }
+
     EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is (3b.6)";
   }
   for (const SlotMap& map : {of_one_owner(2, 1, 3), of_one_owner(100, 3, 3)}) {
@@ -111,6 +115,7 @@ std::size_t fewest_moves(const SlotMap& now, const std::vector<NodeId>& members)
     moves -= owned.back();
   }
   std::ranges::sort(owned, std::greater());
+
   const std::size_t share = now.owners.size() / members.size();
   std::size_t larger = now.owners.size() % members.size();
   for (const std::size_t count : owned) {
@@ -131,12 +136,14 @@ GRADED_TEST(
     for (int round = 0; round < 12; ++round) {
       EXPECT_EQ(moved(map, plan(map, members)), 0U)
           << "no slot may move if the members stay the same (3b.6)";
+
       const std::vector<NodeId> before = members;
       if (members.size() > 4 && random.below(2) == 0) {
         members.erase(members.begin() + static_cast<std::ptrdiff_t>(random.below(5)));
       } else if (members.size() < 10) {
         members.push_back(NodeId(static_cast<std::uint32_t>(100 + 7 * round)));
       }
+
       const SlotMap next = plan(map, members);
       expect_equal_shares(next, members);
       const std::size_t fewest = fewest_moves(map, members);
@@ -156,8 +163,10 @@ GRADED_TEST(Plan, ManyMembersChangeAtOnce, 1,
   const std::vector<NodeId> members = random_members(random, 6);
   SlotMap uneven = of_one_owner(50, 1, members.front());
   for (NodeId& owner : uneven.owners) owner = random.below(3) == 0 ? members[2] : NodeId(999);
+
   EXPECT_EQ(moved(uneven, plan(uneven, members)), fewest_moves(uneven, members))
       << "plan() may move a slot only if its owner has left or has more than its share (3b.6)";
+
   for (int round = 0; round < 40; ++round) {
     const std::vector<NodeId> next_members = random_members(random, 1 + random.below(12));
     const SlotMap next = plan(uneven, next_members);
@@ -174,6 +183,7 @@ void plan_from_any_map(Random& random) {
   const auto up_to = [&](std::uint32_t most) {
     return static_cast<std::uint32_t>(1 + random.below(most));
   };
+
   const std::vector<NodeId> members = random_members(random, up_to(6));
   const std::vector<NodeId> owners = up_to(2) == 1 ? members : random_members(random, up_to(12));
   const std::uint32_t replicas = up_to(4);
@@ -181,6 +191,7 @@ void plan_from_any_map(Random& random) {
   map.epoch = Epoch{grading::draw_counter(random)};
   for (std::size_t i = 0; i < map.owners.size(); ++i) map.owners[i] = owners[i % owners.size()];
   grading::shuffle(map.owners, random);
+
   const SlotMap next = plan(map, members);
   ASSERT_EQ(next.owners.size(), map.owners.size()) << "a plan must keep the number of slots (3b.6)";
   EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is (3b.6)";

@@ -43,6 +43,7 @@ ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
     world.add(id, [config] { return grading::audited<make_shard_server, View>(config); });
     world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
+
   world.always("a slot has one server at most (3b.2)", [this] { return check_single_owner(); });
   world.always("a server keeps its latest map (3b.5)", [this] { return check_map_epochs(); });
   world.allow_playback<Input>({"3b.1", "3b.2", "3b.3", "3b.5"},
@@ -51,10 +52,12 @@ ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
 
 void ShardCluster::play_back(NodeId server, const Input& input) {
   if (const auto* update = std::get_if<NewMap>(&input)) return announce(update->map, {server});
+
   const auto& [id, operation] = std::get<Request>(input);
   // The history knows neither about expiry nor about what ask() has written.
   const auto* put = std::get_if<Put>(&operation);
   if ((put != nullptr && put->expires) || !direct_replies_.empty()) return;
+
   // The script may have made this call before the playback took over.
   for (std::size_t i = 0; i < calls_.size() && played_calls_.size() < calls_.size(); ++i)
     played_calls_.emplace(calls_[i].id, i);
@@ -65,12 +68,14 @@ void ShardCluster::play_back(NodeId server, const Input& input) {
 ShardCluster::Observed& ShardCluster::observe(NodeId server) {
   Observed& known = known_[server];
   if (known.handled == world_.handled(server)) return known;
+
   const View now = view(server);
   const bool has_restarted = known.incarnation != world_.incarnation(server);
   known = {.handled = world_.handled(server),
            .incarnation = world_.incarnation(server),
            .epoch = now.epoch,
            .durable = known.durable};
+
   for (const auto& [slot, held] : now.held) {
     if (held.serves) known.serves.insert(slot);
     if (!held.serves && has_restarted) mark("a server restarts while it gives a slot away");
@@ -170,11 +175,13 @@ std::size_t ShardCluster::call(std::uint64_t client, const Operation& operation,
   state.call = number;
   state.unanswered = 0;
   ++state.asked;
+
   const NodeId server = first_server.value_or(owner(client, operation));
   if (world_.is_up(server)) ++unanswered_[{server, id}];
   const auto lane = trace::ClientId(static_cast<std::uint32_t>(client));
   const std::uint64_t operation_id =
       world_.call(lane, server, Input(Request{id, operation}), operation);
+
   calls_.push_back(
       {.client = client, .id = id, .operation = operation, .operation_id = operation_id});
   schedule_retry(client, reply_timeout);
@@ -216,13 +223,16 @@ void ShardCluster::on_output(NodeId server, const Output& output) {
                          name(server), id.number, client_name(id.client)));
     return;
   }
+
   const auto asked = direct_replies_.find({server, id});
   if (asked != direct_replies_.end()) asked->second = output;
+
   const auto known = applications_.find(id.client);
   if (known == applications_.end()) return;
   Application& state = known->second;
   if (!state.call || calls_[*state.call].id != id) return;  // stale response
   state.unanswered = 0;
+
   if (const auto* done = std::get_if<Done>(&output)) return end(*state.call, done->result);
   const SlotMap& map = std::get<NotOwner>(output).map;
   if (map.epoch > state.map.epoch) state.map = map;
@@ -235,6 +245,7 @@ void ShardCluster::end(std::size_t call, const Result& result) {
   called.result = result;
   std::visit([&](const auto& got) { world_.end(called.operation_id, trace::Outcome::ok, got); },
              result);
+
   if (!result_matches(called.operation, result)) {
     world_.fail(
         "a result is what its operation gives",
@@ -243,6 +254,7 @@ void ShardCluster::end(std::size_t call, const Result& result) {
                     to_string(called.operation)));
     return;
   }
+
   history_.done(call, result);
   if (Description problem = history_.problem(call); !problem.empty()) {
     world_.fail("nothing is lost or done twice (3b.1, 3b.3)", std::move(problem));
@@ -258,6 +270,7 @@ Result ShardCluster::wait_until_done(std::size_t call) {
   const CallRecord& called = calls_.at(call);
   if (!is_done(call) && std::exchange(application(called.client).unanswered, 0) > max_unanswered)
     retry_request(called.client);
+
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
   fail(fmt::format("{} must complete within {} of retries, but {} still has no result (3b.7)",
                    to_string(called.operation), codec::duration_text(bound()),
@@ -268,6 +281,7 @@ Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation
   std::optional<Output>& answer = direct_replies_[{server, id}];
   answer.reset();
   send_request(server, {id, operation});
+
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
     fail(describe("{} must respond to {}, but it does not within {} (3b.5)", name(server),
                   to_string(operation), codec::duration_text(bound())));

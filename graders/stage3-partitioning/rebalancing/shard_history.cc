@@ -62,6 +62,7 @@ Description ShardHistory::problem(std::size_t call) const {
 std::string ShardHistory::check_versions(std::size_t index) const {
   const CallRecord& call = calls_[index];
   const std::uint64_t version = version_of(*call.result);
+
   std::uint64_t writes = 0;
   for (const CallRecord& other : calls_) {
     if (key_of(other.what) != history_.key(index) || is_get(other.what)) continue;
@@ -72,11 +73,13 @@ std::string ShardHistory::check_versions(std::size_t index) const {
         "each write must get its own version, but {} and {} both got version {} (3b.3)",
         to_string(other.what), to_string(call.what), version);
   }
+
   if (version > writes || (version == 0 && !is_get(call.what))) {
     return fmt::format(
         "a version must count the writes to its key, but {} got version {} after {} (3b.3)",
         to_string(call.what), version, count_of(writes, "write of that key", "writes of that key"));
   }
+
   for (std::size_t i = 0; i < index; ++i) {
     const CallRecord& other = calls_[i];
     if (key_of(other.what) != history_.key(index) || !history_.precedes(i, index)) continue;
@@ -95,6 +98,7 @@ Description ShardHistory::check_value(std::size_t index) const {
   const CallRecord& call = calls_[index];
   if (!is_get(call.what)) return "";
   const auto& found = std::get<Found>(*call.result);
+
   for (const CallRecord& other : calls_) {
     if (key_of(other.what) != history_.key(index) || is_get(other.what) || !other.result) continue;
     if (version_of(*other.result) != found.version) continue;
@@ -106,6 +110,7 @@ Description ShardHistory::check_value(std::size_t index) const {
         "{} must return the value left by {}, since both report version {}, but it found {} (3b.3)",
         to_string(call.what), to_string(other.what), found.version, shown(found.value));
   }
+
   if (found.version == 0 && found.value) {
     return describe("{} found {}, but no client has written that key (3b.1)", to_string(call.what),
                     shown(found.value));

@@ -53,6 +53,7 @@ GRADED_TEST(Shards, TrafficIsBounded, 2,
     const std::size_t content = fill(cluster, Slot{0}, 10);
     fill(cluster, Slot{1}, 10);
     fill(cluster, Slot{2}, 10);
+
     const TrafficMeter sent(world);
     // The slow server needs five seconds to store the slot.
     const SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 9}});
@@ -74,12 +75,14 @@ GRADED_TEST(Shards, MessagesAreRarelyRepeated, 1,
       ++(*times)[std::string(message.bytes)];
       return true;
     });
+
     SlotMap map = cluster.initial_map();
     for (int i = 0; i < 100; ++i) {
       cluster.announce(map = changed(map, {{Slot{0}, 4}}));
       cluster.call(1 + i, Get{key_in(map, Slot{0}, i)});
       world.run_for(10ms);
     }
+
     for (const auto& [message, count] : *times) {
       EXPECT_LE(count, 10) << "server 21 repeats a message too often in one retry interval (3b.8)";
     }
@@ -92,15 +95,18 @@ GRADED_TEST(Shards, NewMapsCauseNoResends, 1,
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 4), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
+
     const TrafficMeter sent(world);
     SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 4}});
     announce_around_a_slow_disk(world, cluster, map, 4, 2s);
+
     // Announce 100 maps that move a different slot back and forth.
     for (int i = 0; i < 100; ++i) {
       cluster.announce(map, {21, 9});
       world.run_for(4ms);
       map = changed(map, {{Slot{1}, i % 2 == 0 ? 9U : 21U}});
     }
+
     cluster.announce_and_settle(map);
     sent.expect_at_most(content, retry);
     EXPECT_EQ(cluster.found(1, key_in(map, Slot{0})).version, 1U)
@@ -129,6 +135,7 @@ GRADED_TEST(Shards, RequestsCauseNoResends, 1,
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
+
     const TrafficMeter sent(world);
     const SlotMap map = reassigned(cluster.initial_map(), {4});
     announce_around_a_slow_disk(world, cluster, map, 4, 2s);
@@ -137,6 +144,7 @@ GRADED_TEST(Shards, RequestsCauseNoResends, 1,
       for (const NodeId id : cluster.servers()) cluster.ask(id, {901, 2 * i}, Get{key});
       world.run_for(2ms);
     }
+
     cluster.wait_until_settled(map);
     sent.expect_at_most(content, retry);
   });
@@ -150,21 +158,25 @@ GRADED_TEST(
     const SlotMap& initial_map = cluster.initial_map();
     for (std::uint32_t i = 0; i < 8; ++i)
       cluster.written(1, Put{key_in(initial_map, Slot{i}), "a"});
+
     // Slot 0 goes to a server that is down, slots 2 and 3 to one that is up.
     world.crash(9);
     const SlotMap map = changed(initial_map, {{Slot{0}, 9}, {Slot{2}, 37}, {Slot{3}, 37}});
     cluster.announce(map);
     world.run_for(1s);
+
     const std::size_t call =
         cluster.call(3, Append{key_in(map, Slot{0}), "b"});  // allowed to block
     for (std::uint32_t i = 1; i < 8; ++i) {
       cluster.expect(2, Append{key_in(map, Slot{i}), "b"}, Written{2});
     }
+
     const auto moved = [&] { return cluster.serves(37, Slot{2}) && cluster.serves(37, Slot{3}); };
     EXPECT_TRUE(world.run_until(moved, cluster.bound()))
         << "server 37 must get slots 2 and 3 although server 9 is down (3b.7)";
     EXPECT_TRUE(world.run_until([&] { return !cluster.holds(21, Slot{2}); }, cluster.bound()))
         << "server 21 must delete slot 2, which has moved (3b.4)";
+
     world.run_for(20s).restart(9);
     cluster.announce(map);
     cluster.wait_until_settled(map);
@@ -180,6 +192,7 @@ GRADED_TEST(Shards, ASlowServerBlocksNoOther, 1,
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 13));
     const SlotMap map = changed(reassigned(cluster.initial_map(), {4, 9}), {{Slot{12}, 21}});
     announce_around_a_slow_disk(world, cluster, map, 4, 10s);
+
     const auto moved = [&] {
       for (std::uint32_t i = 1; i < 12; i += 2) {
         if (!cluster.serves(9, Slot{i}) || cluster.holds(21, Slot{i})) return false;
@@ -188,6 +201,7 @@ GRADED_TEST(Shards, ASlowServerBlocksNoOther, 1,
     };
     EXPECT_TRUE(world.run_until(moved, cluster.bound()))
         << "server 9 must get its slots although server 4 is slow (3b.7)";
+
     cluster.expect(1, Put{key_in(map, Slot{1}), "a"}, Written{1});
     EXPECT_EQ(cluster.written(1, Put{key_in(map, Slot{12}), "a"}), 1U)
         << "slot 12 does not move and must be served (3b.7)";

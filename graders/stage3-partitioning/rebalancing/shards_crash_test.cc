@@ -28,10 +28,12 @@ class SlotMover {
     const std::string key = key_in(map_, Slot{0}, ++moves_);
     cluster_.expect(1, Put{key, "a"}, Written{1});
     const std::size_t call = cluster_.call(1, Append{key, "b"});
+
     const SlotMap next = changed(map_, {{Slot{0}, to()}});
     crash_at(victim, crash_point, next);
     world_.crash(victim).run_for(down).restart(victim);
     cluster_.announce(next);
+
     cluster_.wait_until_done(call);
     cluster_.wait_until_settled(next);
     map_ = next;
@@ -63,10 +65,12 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
   ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21}, 1));
   const std::string key = key_in(cluster.initial_map(), Slot{0});
   cluster.written(1, Put{key, "a"});
+
   SlotMap map = reassigned(cluster.initial_map(), {4});
   cluster.announce(map);
   cluster.wait_until_serving(4);
   world.isolate(21);
+
   for (const NodeId next : later_owners) {
     const NodeId owner = owner_of(map, Slot{0});
     cluster.announce(map = reassigned(map, {next}));
@@ -75,6 +79,7 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
     mark("a server passes a slot on and stops");
     world.crash(owner);
   }
+
   world.heal();
   cluster.wait_until_settled(map);
   cluster.expect_at(owner_of(map, Slot{0}), {901, 1}, Get{key}, Found{"a", 1},
@@ -111,6 +116,7 @@ GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
     const std::string key = key_in(cluster.initial_map(), Slot{0});
     cluster.expect(1, Put{key, "a"}, Written{1});
+
     const SlotMap next = reassigned(cluster.initial_map(), {4});
     world.slow_disk(4, 2s);
     cluster.announce(next);
@@ -118,9 +124,11 @@ GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
       world.run_for(time).crash(4).run_for(300ms).crash(21).restart(21).restart(4);
       cluster.announce(next);
     }
+
     world.slow_disk(4, 1ms);
     cluster.wait_until_settled(next);
     cluster.expect(2, Get{key}, Found{"a", 1}, "an acknowledged write must survive a move (3b.1)");
+
     // Once a server holds no slots, it has to be safe to shut down.
     world.crash(21);
     cluster.expect(2, Append{key, "b"}, Written{2});

@@ -14,14 +14,17 @@ void write_and_read(ShardCluster& cluster, const std::string& key) {
   cluster.expect(1, Get{key}, Found{std::nullopt, 0}, "no client has written it");
   cluster.expect(1, Put{key, ""}, Written{1});
   cluster.expect(2, Get{key}, Found{"", 1}, "an empty value is not the same as a missing one");
+
   cluster.expect(2, Append{key, binary}, Written{2});
   cluster.expect(1, Append{key, "b"}, Written{3});
   cluster.expect(1, Get{key}, Found{binary + "b", 3});
+
   cluster.expect(1, Delete{key}, Written{4});
   cluster.expect(2, Get{key}, Found{std::nullopt, 4}, "a deletion is a write");
   cluster.expect(2, Delete{key}, Written{5}, "deleting an absent key is also a write");
   cluster.expect(2, Append{key, "c"}, Written{6});
   cluster.expect(1, Get{key}, Found{"c", 6});
+
   cluster.expect(1, Put{key, "c"}, Written{7},
                  "a write increments the version even if the value stays the same");
   cluster.expect(1, Append{key, ""}, Written{8},
@@ -37,6 +40,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 3,
       for (const std::string& key : {std::string(), std::string("\0k", 2), std::string(300, 'k')}) {
         write_and_read(cluster, key);
       }
+
       cluster.written(1, Put{"large", std::string(200'000, 'x')});
       EXPECT_EQ(cluster.found(1, "large").value->size(), 200'000U)
           << "a large value must be read as it was written (3b.1)";
@@ -102,16 +106,19 @@ GRADED_TEST(Shards, ValuesExpire, 2,
     ask(904, 1, Put{"due", "a", WallTime(due)});
     ask.expect(904, 2, Append{"due", "b"}, Written{2});
     ask.expect(903, 2, Get{"due"}, Found{"ab", 2}, "it has not expired yet");
+
     world.run_for(due - world.now());
     ask.expect(903, 3, Get{"due"}, Found{std::nullopt, 2},
                "it expires exactly at that time, and its version stays");
     ask.expect(904, 3, Append{"due", "c"}, Written{3});
     world.run_for(1h);
     ask.expect(903, 4, Get{"due"}, Found{"c", 3}, "the new value does not expire");
+
     ask(904, 4, Put{"due", "d", WallTime(world.now() + 1h)});
     ask(904, 5, Put{"due", "e"});
     world.run_for(2h);
     ask.expect(903, 5, Get{"due"}, Found{"e", 5}, "the last Put has no expiry");
+
     ask(904, 6, Put{"due", "f", WallTime(world.now() + 1h)});
     ask(904, 7, Delete{"due"});
     ask(904, 8, Append{"due", "g"});
@@ -134,14 +141,17 @@ GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
     ask(901, 2, Put{"longer", "a", begin + 3h});
     ask(901, 3, Put{"shorter", "a", begin + 3h});
     ask(901, 4, Put{"shorter", "a", begin + 1h});
+
     world.run_for(2h).crash(6).restart(6);
     ask.expect(901, 5, Get{"longer"}, Found{"a", 2},
                "the latest Put determines when the value expires");
     ask(901, 6, Append{"shorter", ""});
     ask.expect(901, 7, Get{"shorter"}, Found{"", 3}, "it had expired before the Append");
+
     ask(901, 8, Put{"longer", "b", begin});
     ask.expect(901, 9, Get{"longer"}, Found{std::nullopt, 3},
                "a Put replaces the value, even if its expiry time has passed");
+
     ask(901, 10, Put{"zero", "a", WallTime()});
     ask.expect(901, 11, Get{"zero"}, Found{std::nullopt, 1},
                "an expiry time of 0 is in the past and does not mean \"never\"");
@@ -157,6 +167,7 @@ GRADED_TEST(Shards, RetriesAfterTheValueIsGone, 1,
     ask.expect(902, 1, Delete{"gone"}, Written{2});
     ask.expect(901, 1, Append{"gone", "a"}, Written{1},
                "a retry after the deletion must get its first response");
+
     ask.expect(903, 1, Put{"gone", "b"}, Written{3});
     ask.expect(901, 1, Append{"gone", "a"}, Written{1},
                "a retry after the Put must get its first response");
@@ -186,6 +197,7 @@ GRADED_TEST(Shards, UnusualRequestIds, 1,
                "client ids that differ only in their upper bits are different clients");
     ask.expect(901, 3 + far, Append{"wide", "c"}, Written{3}, "this is a new request");
     ask.expect(902, 1, Get{"wide"}, Found{"abc", 3});
+
     for (int time = 0; time < 2; ++time) {
       ask.expect(901, UINT64_MAX, Append{"wide", "d"}, Written{4},
                  "request numbers use all their 64 bits (3b.9)");
@@ -204,6 +216,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
     ShardCluster cluster(world, {from, to}, assigned_to({from}, 2));
     const SlotMap& initial_map = cluster.initial_map();
     const auto key = [&](int number) { return key_in(initial_map, Slot{1}, number); };
+
     std::uint64_t asked = 0;
     const auto ask = [&](NodeId server, const Operation& operation) {
       return cluster.ask_until_done(server, {901, ++asked}, operation);
@@ -212,6 +225,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
                             const std::string& why = "a key must move with its value and version") {
       cluster.expect_at(server, {901, ++asked}, operation, expected, why);
     };
+
     for (const char* value : {"a", "b", "c"}) ask(from, Put{key(0), value});
     ask(from, Put{key(1), "a"});
     ask(from, Delete{key(1)});
@@ -219,6 +233,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
     ask(from, Put{key(3), "a", WallTime(world.now() + 1h)});
     ask(from, Put{key(4), "a", WallTime(world.now())});
     ask(from, Put{key(5), std::string("\0", 1)});
+
     // Stall the move for 5 s, which must not postpone the expiry of key 2 at 8 s.
     world.crash(to);
     const SlotMap next = reassigned(initial_map, {to});
@@ -238,9 +253,11 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
            "an expired key must keep its version when it moves");
     expect(to, Get{key(4)}, Found{"b", 2}, "the new value does not expire");
     expect(to, Get{key(5)}, Found{std::string("\0", 1), 1});
+
     world.run_for(4s);
     expect(to, Get{key(2)}, Found{std::nullopt, 1}, "it has expired by now");
     expect(to, Get{key(3)}, Found{"ab", 2}, "it has not expired yet");
+
     world.jump_clock(to, 1h);
     expect(to, Get{key(3)}, Found{std::nullopt, 2},
            "it has expired by the wall clock of the new owner");
@@ -254,8 +271,10 @@ GRADED_TEST(Shards, EveryKeyMoves, 2,
     constexpr int many = 300;
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
     const auto key = [](int number) { return "key " + std::to_string(number); };
+
     for (int i = 0; i < many; ++i) cluster.written(1, Put{key(i), std::to_string(i)});
     cluster.announce_and_settle(reassigned(cluster.initial_map(), {4}));
+
     for (int i = 0; i < many; ++i) {
       cluster.expect(2, Get{key(i)}, Found{std::to_string(i), 1}, "a move must lose no key (3b.1)");
     }
@@ -276,11 +295,13 @@ GRADED_TEST(
                             const Result& expected, const std::string& why = one_version_each) {
       cluster.expect_at(owner_of(map, Slot{1}), {client, number}, operation, expected, why);
     };
+
     expect(901, 1, Put{other, "x"}, Written{1});
     expect(901, 2, Append{key, "a"}, Written{1});
     expect(902, 2, Append{key, "b"}, Written{2});
     expect(903, 7, Delete{other}, Written{2});
     cluster.expect_at(servers[0], {904, 9}, Append{elsewhere, "z"}, Written{1});
+
     // Move the slot through all servers, retrying the same requests at each.
     for (const std::size_t to : {1U, 2U, 0U, 1U}) {
       map = changed(map, {{Slot{1}, servers[to]}});
@@ -293,6 +314,7 @@ GRADED_TEST(
       expect(903, 7, Delete{other}, Written{2},
              "a retry must get the response that the original owner gave");
     }
+
     expect(905, 1, Get{key}, Found{"ab", 2});
     expect(904, 10, Append{key, "c"}, Written{3}, "this is a new request, not a retry");
     expect(901, 3, Append{key, "d"}, Written{4}, "this is a new request, not a retry");
@@ -305,6 +327,7 @@ GRADED_TEST(Shards, ASlotMovesManyTimes, 1, "a slot can move back and forth 300 
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
     SlotMap map = cluster.initial_map();
     cluster.written(1, Append{key_in(map, Slot{0}), "a"});
+
     for (int move = 0; move < 300; ++move) {
       map = reassigned(map, {owner_of(map, Slot{0}) == NodeId(21) ? 4U : 21U});
       cluster.announce_and_settle(map);

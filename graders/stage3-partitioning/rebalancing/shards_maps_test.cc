@@ -35,6 +35,7 @@ GRADED_TEST(Shards, MapsInAnyOrder, 3,
       const auto servers = ids_of_size(size);
       ShardCluster cluster(world, servers, assigned_to({servers[0]}, slot_count));
       append_to_all(cluster, "a");
+
       // 1. Add all servers, and prepare maps in which all but two leave and then rejoin in a
       //    different order.
       const SlotMap all = reassigned(cluster.initial_map(), servers);
@@ -44,26 +45,31 @@ GRADED_TEST(Shards, MapsInAnyOrder, 3,
       SlotMap back = reassigned(few, servers);
       std::ranges::reverse(back.owners);
       const SlotMap last = changed(back, {{Slot{2}, servers[0]}, {Slot{3}, servers[size - 1]}});
+
       // 2. While clients write, deliver those maps so that some servers miss them or see them in
       //    reverse.
       for (std::size_t i = 0; i < size; ++i) {
         if (i % 3 == 0) cluster.announce(few, {servers[i]});
         if (i % 3 == 1) cluster.announce(back, {servers[i]});
       }
+
       std::vector<std::size_t> calls;
       for (const std::string& key : keys_of(all)) {
         calls.push_back(cluster.call(10 + calls.size(), Append{key, "c"}));
       }
       world.run_for(300ms);
+
       for (std::size_t i = 0; i < size; ++i) {
         if (i % 3 != 2) cluster.announce(last, {servers[i]});
         cluster.announce(i % 2 == 0 ? back : few, {servers[i]});
       }
       cluster.announce(last);
       cluster.announce(last);
+
       for (const std::size_t call : calls) cluster.wait_until_done(call);
       cluster.wait_until_settled(last);
       expect_all(cluster, "abc");
+
       // 3. Check that stale maps and restarts have no effect.
       for (const SlotMap& old : {few, cluster.initial_map(), all}) cluster.announce(old);
       lose_power(world, servers);
@@ -96,21 +102,25 @@ GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, 2));
     const std::string key = key_in(cluster.initial_map(), Slot{0});
     cluster.expect_at(21, {901, 1}, Put{key, "a"}, Written{1});
+
     SlotMap next = changed(cluster.initial_map(), {{Slot{0}, 9}});
     next.epoch = Epoch{(std::uint64_t{1} << 32) + 1};  // epochs needn't be consecutive
     expect_not_owner(cluster, 4, cluster.initial_map(), 1, Put{key, "b"});
     expect_not_owner(cluster, 9, cluster.initial_map(), 2, Append{key, "b"});
+
     cluster.announce_and_settle(next);
     expect_not_owner(cluster, 21, next, 3, Put{key, "b"});
     expect_not_owner(cluster, 21, next, 4, Get{key});
     expect_not_owner(cluster, 4, next, 5, Put{key, "b"});
     EXPECT_EQ(cluster.ask(9, {903, 1}, Get{key}), Output(Done{{903, 1}, Found{"a", 1}}))
         << "a request that got NotOwner must never take effect (3b.5)";
+
     // Compacting the log and restarting must not resurrect a slot that has moved away.
     const std::string other = key_in(next, Slot{1});
     cluster.force_compaction(4, other);
     cluster.announce_and_settle(changed(next, {{Slot{1}, 21}}));
     const Found much = cluster.force_compaction(21, other);
+
     for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
     expect_not_owner(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
     cluster.expect_at(21, {903, 2}, Get{other}, much,
@@ -127,13 +137,16 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
   const SlotMap second{Epoch{2}, 1, {4, 4, 4, 4, 4, 4, 21, 21, 21, 4}};
   const SlotMap third{Epoch{UINT64_MAX - 9}, 1, {4, 4, 21, 21, 9, 9, 21, 21, 21, 4}};
   const SlotMap last = changed(third, {});
+
   ShardCluster cluster(world, {21, 4, 9}, first);
   const std::vector<std::string> keys = keys_of(first);
   for (std::size_t i = 0; i < 8; i += 2) cluster.written(1, Append{keys[i], "a"});
+
   // 1. Start the moves by telling only server 21, and then cut all links.
   cluster.announce(second, {21});
   world.run_for(time).partition({}).run_for(20ms);
   if (what == Interruption::restart) lose_power(world, cluster.servers());
+
   // 2. Announce maps that confirm some moves, revert others and redirect two to server 9.
   for (const SlotMap& map : {third, last}) cluster.announce(map);
   if (what == Interruption::compaction) {
@@ -141,6 +154,7 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
       cluster.force_compaction(last.owners[stays], keys[stays], 0);
   }
   if (what != Interruption::nothing) lose_power(world.run_for(20ms), cluster.servers());
+
   // 3. Heal the network. The moves have to finish although requests arrive twice per retry
   //    interval.
   cluster.announce(second);
@@ -150,11 +164,13 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
     world.run_for(cluster.bound() / 80);
   }
   ASSERT_EQ(cluster.pending_move(last), "") << "all moves must end in 40 retry intervals (3b.7)";
+
   // 4. The servers have to become idle and still be able to move the slots later.
   const std::uint64_t events = world.run_for(10 * cluster.bound()).events();
   EXPECT_EQ(world.run_for(1min).events(), events)
       << "servers with no slots left to hand off must stop setting timers, but they are still "
          "handling events (3b.8)";
+
   cluster.announce_and_settle(reassigned(last, {4, 4, 21, 21, 21}));
   for (std::size_t i = 0; i < 8; ++i) cluster.found(2, keys[i]);
 }
@@ -180,14 +196,18 @@ GRADED_TEST(
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
     SlotMap map = cluster.initial_map();
+
     world.delay(sent_by(9), 700ms);
     cluster.announce(map = reassigned(map, {9}));
     world.run_for(50ms).heal();
+
     for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = reassigned(map, {to}));
+
     world.isolate(9);
     cluster.announce(map = reassigned(map, {9}));
     world.run_for(50ms).heal();
     cluster.wait_until_serving(9);
+
     cluster.written(1, Append{key_in(map, Slot{0}), "a"});
     cluster.wait_until_settled(map);
     cluster.expect(2, Get{key_in(map, Slot{0})}, Found{"a", 1},
@@ -206,6 +226,7 @@ GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
     world.duplicate(sent_to(4), 20s);
     for (const NodeId to : {4, 21})
       cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
+
     cluster.force_compaction(4, key_in(map, Slot{1}));
     world.crash(4).restart(4).run_for(21s);
     EXPECT_EQ(cluster.pending_move(map), "")
@@ -219,11 +240,14 @@ void move_without_an_answer(World& world, bool arrives) {
   ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), 1min);
   const std::string key = key_in(cluster.initial_map(), Slot{0});
   cluster.written(1, Append{key, "a"});
+
   const SlotMap next = reassigned(cluster.initial_map(), {4});
   cluster.announce(next);
   cluster.wait_until_serving(21, false);
+
   arrives ? world.cut_one_way(4, 21) : world.cut_one_way(21, 4);
   world.run_for(5h).heal();
+
   cluster.wait_until_settled(next);
   cluster.expect(2, Get{key}, Found{"a", 1}, "an acknowledged write must survive a move (3b.1)");
 }
@@ -238,6 +262,7 @@ GRADED_TEST(
       world.duplicate(every_message, late);
       std::string value;
       SlotMap map = cluster.initial_map();
+
       // Owners recur, so that duplicates from one move can be mistaken for a later one.
       for (const NodeId to : {4, 21, 4, 9, 21, 9, 4, 21}) {
         value += static_cast<char>('a' + value.size());
@@ -249,6 +274,7 @@ GRADED_TEST(
         }
         if (value.size() % 3 == 1) world.run_for(late / 2);
       }
+
       for (const NodeId id : servers) world.crash(id).restart(id);
       world.run_for(2 * late);
       EXPECT_EQ(cluster.pending_move(map), "")

@@ -18,10 +18,12 @@ void move_with_faults(World& world) {
   const auto servers = ids_of_size(one_of<std::size_t>(draws, {2, 2, 3, 3, 4, 7}));
   const auto retry = one_of<Duration>(draws, {50ms, 130ms});
   const std::vector<std::string> keys = {"", "x", "y", std::string("\0k", 2)};
+
   // Some runs use a single 200 kB slot to exercise chunked transfers.
   const int large_keys = one_in(draws, 15) ? one_of<int>(draws, {5, 40}) : 0;
   const std::string large(200'000 / std::max(large_keys, 1), '.');
   const std::uint32_t slot_count = large_keys > 0 ? 1 : one_of<std::uint32_t>(draws, {1, 2, 5});
+
   std::vector<SlotMap> maps = {assigned_to(servers, slot_count)};
   ShardCluster cluster(world, servers, maps.front(), retry);
   for (int i = 0; i < large_keys; ++i) cluster.written(9, Put{std::to_string(i), large});
@@ -35,6 +37,7 @@ void move_with_faults(World& world) {
   };
   const auto call_or_move = [&](NodeId at, Random& random) {
     if (one_in(random, 2)) return call(at, random);
+
     SlotMap& map = maps.emplace_back(changed(maps.back(), {}));
     for (NodeId& owner : map.owners) {
       if (one_in(random, 2)) owner = one_of(random, servers);
@@ -55,6 +58,7 @@ void move_with_faults(World& world) {
       hash = mix(hash + slots::number(slot)) + (held.serves ? 1 : 0);
     return hash;
   };
+
   grading::run_nemesis(world, {.nodes = servers,
                                .timeout = retry,
                                .turns = large_keys > 0 ? 10 : one_of<int>(draws, {10, 40}),

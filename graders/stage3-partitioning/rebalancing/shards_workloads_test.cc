@@ -49,6 +49,7 @@ class SequentialClients {
     const auto operation =
         one_of<Operation>(random, {Get{key}, Get{key}, Put{key, value}, Put{key, value, expires},
                                    Put{key, value, expired}, Append{key, value}, Delete{key}});
+
     execute(clients_[log_uniform(random, clients_.size()) - 1], operation);
     // A duplicate of any earlier write can still be in flight.
     if (!writes_.empty() && one_in(random, 16)) ask(one_of(random, writes_), /*is_stale=*/true);
@@ -60,6 +61,7 @@ class SequentialClients {
     const NodeId owner = owner_of(map, slot_of_key(key));
     if (id == owner || !cluster_.serves(owner, slot_of_key(key))) return;
     if (!world_.is_up(id) || cluster_.view(id).epoch != map.epoch) return;
+
     const Output output = cluster_.ask(id, {++last_stray_client_, 1}, Append{key, "rejected"});
     if (!std::holds_alternative<NotOwner>(output))
       fail(name(id) + " must respond with NotOwner for a slot that it doesn't serve (3b.5)");
@@ -92,13 +94,16 @@ class SequentialClients {
     // A value that expired during the request would allow two results.
     if (key.expires && now() < *key.expires && *key.expires < now() + 100ms)
       world_.run_for(*key.expires - now());
+
     const WallTime begin = now();
     const Request request{client.next, operation};
     ++client.next.number;
     client.write.reset();
+
     const std::optional<Result> result = ask(request);
     if (!result) return;
     compare(operation, *result, key.apply(operation, begin), "");
+
     if (std::holds_alternative<Get>(operation)) return;
     client.write = {request, *result};
     writes_.push_back(request);
@@ -155,6 +160,7 @@ Description check_recovered_slots(const World& world, const ShardCluster& cluste
                       name(id), slots::number(slot), name(other));
     }
   }
+
   for (const auto& each : running.held) {
     const auto may_hold = [&](NodeId other) {
       return !world.is_up(other) || cluster.holds(other, each.first);
@@ -176,6 +182,7 @@ void move_drawn_data(World& world) {
   const Config config{map, one_of<Duration>(draws, {50ms, 130ms, 10min})};
   map.epoch = Epoch{1 + draw_counter(draws)};
   ShardCluster cluster(world, servers, config.initial_map, config.retry_interval);
+
   grading::check_shadow_restarts(
       world, servers, [&] { return make_shard_server(config); },
       [&](NodeId id, const AnyNode& shadow) {
@@ -188,6 +195,7 @@ void move_drawn_data(World& world) {
     clients.misroute(at, map, random);
     for (auto left = log_uniform(random, max_requests); left > 0; --left) clients.request(random);
     if (one_in(random, 2)) return;
+
     map = changed(map, {});
     const NodeId owner = one_of(random, servers);
     map.owners[random.below(map.owners.size())] = owner;
@@ -195,11 +203,13 @@ void move_drawn_data(World& world) {
       if (!one_in(random, 4)) cluster.announce(map, {id});
     }
   };
+
   const auto expect_progress = [&](const auto&) {
     cluster.announce_and_settle(map);
     clients.retry_writes();
     clients.read_all_keys();
   };
+
   run_nemesis(world,
               {.nodes = servers,
                .timeout = config.retry_interval,
@@ -209,10 +219,12 @@ void move_drawn_data(World& world) {
                .workload = {request_and_move},
                .expect_progress = expect_progress},
               workload);
+
   world.run_for(cluster.bound());
   const auto traffic = measure(world);
   const std::uint64_t handled = world.handled(servers.front());
   world.run_for(cluster.bound());
+
   EXPECT_EQ(traffic->messages, 0U) << "servers still send messages long after the last move (3b.8)";
   EXPECT_LE(world.handled(servers.front()) - handled, 20U)
       << name(servers.front()) << " keeps setting timers long after the last move (3b.8)";

@@ -14,11 +14,15 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   store.write(owners[0], "x", "1");
   store.write(owners[0], "y", "1");
   wait_until_equal(store);
+
+  // The last owner misses the deletion.
   if (how == Recovery::cut_off || how == Recovery::crashed_later) world.isolate(owners[2]);
   if (how == Recovery::crashed || how == Recovery::to_one) world.crash(owners[2]);
   store.replace(owners[0], "x", std::nullopt);
   world.run_for(store.request_bound());
   expect_to_stay(store, {owners[0], owners[1]}, "x", {});
+
+  // Much later, the other owners restart, which tempts them to forget the deleted key.
   if (how == Recovery::without_last) world.crash(owners[2]);
   if (how == Recovery::to_one) world.crash(owners[1]);
   world.run_for(60 * store.config().repair_interval);
@@ -26,10 +30,13 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   world.crash(owners[0]).restart(owners[0]);
   if (how != Recovery::to_one) world.crash(owners[1]).restart(owners[1]);
   world.run_for(60 * store.config().repair_interval).heal();
+
+  // The last owner returns with the old value.
   if (how == Recovery::without_last) world.restart_without_last(owners[2], 1);
   if (!world.is_up(owners[2])) world.restart(owners[2]);
   world.run_for(store.repair_bound());
   if (how == Recovery::to_one) world.restart(owners[1]);
+
   wait_until_equal(store);
   EXPECT_EQ(local_values(store, owners[2], "y"), Values{"1"})
       << "\"y\" was never deleted, so the replica must have it (3f.1)";
@@ -53,6 +60,7 @@ GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
     const auto owners = store.owners("x");
     store.write(owners[0], "x", "1");
     wait_until_equal(store);
+
     world.isolate(owners[2]);
     for (int incarnation = 0; incarnation < 100; ++incarnation) {
       store.replace(owners[0], "x", "of life " + std::to_string(incarnation));
@@ -60,6 +68,7 @@ GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
     }
     store.replace(owners[0], "x", std::nullopt);
     expect_to_stay(store, {owners[0]}, "x", {});
+
     world.heal().run_for(store.repair_bound());
     wait_until_equal(store);
   });
@@ -72,11 +81,13 @@ GRADED_TEST(AntiEntropy, LateMessagesChangeNothing, 2,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.reads = 1, .writes = 1});
     const auto nodes = store.nodes();
+
     world.isolate(nodes[2]);
     for (const std::string key : {"replaced", "deleted", "both"}) {
       store.write(nodes[0], key, "OLD");
       store.write(nodes[2], key, "OLD too");
     }
+
     world.run_for(store.request_bound()).heal();
     world.delay(containing("OLD"), 20s);
     world.run_for(3 * store.config().repair_interval).heal();  // repairs are now in flight
@@ -88,6 +99,7 @@ GRADED_TEST(AntiEntropy, LateMessagesChangeNothing, 2,
     wait_until_equal(store);
     expect_to_stay(store, nodes, "deleted", {});
     expect_to_stay(store, nodes, "replaced", {"new"});
+
     world.run_for(20s);
     wait_until_equal(store);
     EXPECT_EQ(local_values(store, nodes[0], "both"), (Values{"OLD", "OLD too", "mine"}))

@@ -11,11 +11,13 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
   StoreCluster store(
       world, {.nodes = 5, .partitions = partitions, .replicas = 5, .reads = 1, .writes = 1});
   const std::vector<NodeId> two = {store.nodes()[one], store.nodes()[other]};
+
   world.isolate(two[0]).isolate(two[1]);
   for (std::uint32_t i = 0; i < partitions; ++i) {
     store.write(two[0], fmt::format("x{}", i), "1");
     store.write(two[1], fmt::format("y{}", i), "1");
   }
+
   for (const NodeId node : store.nodes()) {
     if (node != two[0] && node != two[1]) world.crash(node);
   }
@@ -48,16 +50,19 @@ GRADED_TEST(
     const Slot slot = slots_of(store.map(), "x").front();
     store.write(owners[0], "x", "1");
     wait_until_equal(store);
+
     SlotMap map = store.map();
     const auto move_to = [&](NodeId node) {
       map = changed(map, {{slot, node}});
       store.announce(map, store.nodes());
       world.run_for(store.repair_bound());
     };
+
     move_to(new_owner);
     world.isolate(owners[1]);
     store.replace(new_owner, "x", "2");
     move_to(owners[0]);
+
     world.heal();
     wait_until_equal(store);
     wait_until_held(store, owners[1], "x", {"2"}, "the other replica has that value (3f.4)");
@@ -71,13 +76,16 @@ void share_nodes(World& world, std::size_t nodes, std::uint32_t replicas,
       world,
       {.nodes = nodes, .partitions = partitions, .replicas = replicas, .reads = 1, .writes = 1});
   const NodeId away = store.nodes().back();
+
   world.isolate(away);
   for (int i = 0; i < 20; ++i) {
     store.write(store.nodes().front(), "early" + std::to_string(i), "v");
   }
+
   world.run_for(store.request_bound()).crash(away).heal();
   world.run_for(1s).restart(away);
   wait_until_equal(store);
+
   for (int i = 0; i < 20; ++i) {
     const std::string key = "early" + std::to_string(i);
     for (const NodeId owner : store.owners(key)) {

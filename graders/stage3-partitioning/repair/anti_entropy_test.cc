@@ -56,9 +56,11 @@ void expect_complete_context(World& world, StoreCluster& store, NodeId here, Nod
   for (const Changes& changes : {difference.here, difference.there}) {
     for (const Change& change : changes) contexts[change.key];
   }
+
   world.isolate(here);
   for (auto& [key, context] : contexts) context = store.read(here, key).context;
   world.heal();
+
   for (const auto& [key, context] : contexts) {
     store.write(there, key, "in the end", context);
     wait_until_held(store, there, key, {"in the end"},
@@ -80,10 +82,12 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 3,
         const NodeId there = store.owners("x").front();
         apply_changes(store, there, difference.before);
         wait_until_equal(store);
+
         world.isolate(here);
         apply_changes(store, here, difference.here);
         apply_changes(store, there, difference.there);
         world.run_for(store.request_bound()).heal();
+
         grading::log_step("the replicas differ in " + difference.what);
         world.run_for(store.repair_bound());  // the difference might be invisible in views
         wait_until_equal(store);
@@ -100,6 +104,7 @@ GRADED_TEST(AntiEntropy, ComparesInEveryInterval, 1,
     StoreCluster store(world, {.nodes = 2, .replicas = 2, .repair_interval = 100ms});
     store.write(store.nodes().front(), "x", "1");
     wait_until_equal(store);
+
     const auto traffic = measure(world);
     world.run_for(intervals * store.config().repair_interval);
     EXPECT_GE(traffic->messages, std::uint64_t{intervals} / 2)
@@ -115,10 +120,12 @@ GRADED_TEST(AntiEntropy, RepairsLargeValues, 1,
   grading::simulate_untraced({}, [](World& world) {
     StoreCluster store(world, {.nodes = 3, .reads = 1, .writes = 1});
     const auto owners = store.owners("x");
+
     world.isolate(owners.back());
     for (const std::string key : {"x", "y", "z"}) {
       store.replace(owners.front(), key, std::string(key == "y" ? 1'500'000 : 1, 'v'));
     }
+
     world.run_for(store.request_bound()).heal();
     wait_until_equal(store);
     EXPECT_EQ(local_values(store, owners.back(), "y").size(), 1U)

@@ -63,6 +63,7 @@ inline void ask_one_replica(World& world, bool sloppy, Level level) {
   const std::string key = store.key("x");
   store.write(owners[0], key, "old", {}, level);
   world.run_for(store.request_bound());
+
   world.isolate(owners[1]).isolate(owners[2]);
   for (const NodeId node : {owners[0], store.non_owners[0]}) {
     for (const std::size_t asked : {store.put(node, key, "new", {}, level),
@@ -75,6 +76,7 @@ inline void ask_one_replica(World& world, bool sloppy, Level level) {
     }
   }
   if (sloppy) store.write(owners[0], "", "by a sloppy quorum");
+
   world.heal();
   store.write(owners[0], key, "in the end", {}, level);
   store.read(owners[1], key, level);

@@ -32,15 +32,18 @@ void reassign_the_slot(World& world, bool to_the_fallback) {
 
   const std::vector<NodeId> here = {store.away, others[0], others[1]};
   const std::vector<NodeId> there = {store.writer, store.replicas[1]};
+
   // Keep the up-to-date replicas away, so that the value can arrive only via the hint.
   const auto keep_apart = [&] {
     cut(world, there, here);
     if (!to_the_fallback) cut(world, {store.away}, {fallback});
   };
+
   world.heal();
   keep_apart();
   cut(world, {store.away}, {new_owner});  // stall the move for three intervals
   store.announce(map, here);
+
   world.run_for(3 * store.config().repair_interval).heal();
   keep_apart();
   wait_until_held(
@@ -68,17 +71,21 @@ GRADED_TEST(Hints, TheOldOwnerRejectsThem, 1,
     store.miss_write("hinted");
     const NodeId fallback = holder_of_the_hint(store);
     const NodeId new_owner = store.non_owners[store.non_owners[0] == fallback ? 1 : 0];
+
     world.heal();
     cut(world, {store.writer, store.replicas[1], fallback}, {old, new_owner});
     const SlotMap map = changed(store.map(), {{store.slot, new_owner}});
     store.announce(map, {old, new_owner});
+
     world.run_until([&] { return store.view(new_owner).slots.contains(store.slot); },
                     40 * store.config().retry_interval);
+
     world.cut_one_way(new_owner, old).heal_one_way(fallback, old).heal_one_way(old, fallback);
     world.run_for(3 * store.config().repair_interval);
     world.heal_one_way(fallback, new_owner)
         .heal_one_way(new_owner, fallback)
         .heal_one_way(new_owner, old);
+
     wait_until_held(store, new_owner, "", {"hinted"},
                     "it owns the slot, and the old owner must not acknowledge a hint (3f.2)");
     store.drain_hints();
@@ -89,11 +96,13 @@ GRADED_TEST(Hints, TheOldOwnerRejectsThem, 1,
 void let_the_fallback_leave(World& world, bool restarts) {
   OwnerAway store(world);
   store.miss_write("hinted");
+
   SlotMap map = changed(store.map(), {});
   std::ranges::replace(map.owners, store.fallback, store.writer);
   store.announce(map, store.nodes());
   world.run_for(100 * store.config().retry_interval);
   if (restarts) lose_power(world, {store.fallback});
+
   store.reconnect_owner();
   wait_until_held(store, store.away, "", {"hinted"},
                   "its fallback has left the map and must still hand off the hint (3f.2)");
@@ -114,17 +123,21 @@ GRADED_TEST(Hints, OldHintsChangeNothing, 2,
     const std::string replaced = store.key("replaced");
     const std::string deleted = store.key("deleted");
     const std::string both = store.key("both");
+
     world.isolate(owner);
     for (const std::string& key : {replaced, deleted, both}) {
       store.write(store.writer, key, "hinted");
     }
+
     world.heal();
     cut(world, store.non_owners, {owner});
     wait_until_equal(store);
+
     store.replace(store.writer, replaced, "new");
     store.replace(store.writer, deleted, std::nullopt);
     store.write(owner, both, "mine");
     wait_until_equal(store);
+
     expect_to_stay(store, {owner}, replaced, {"new"});
     expect_to_stay(store, {owner}, deleted, {});
     store.drain_hints();

@@ -25,6 +25,7 @@ void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t other
       {store.key(std::string("\0\xff", 2)), ""},
       {store.key(std::string(3000, 'k')), std::string(9000, 'v')},
       {two, "a"}};
+
   store.write(writer, deleted, "old");
   world.run_for(store.request_bound());
   const std::string context = store.read(store.away, deleted).context;
@@ -69,8 +70,10 @@ void reconnect_owners_in_turn(World& world, std::size_t first) {
     while (store.owners(key).front() != owner) key += '+';
     return key;
   };
+
   world.isolate(away[0]).isolate(away[1]);
   for (const NodeId owner : away) store.write(nodes[0], key_of(owner), "v");
+
   world.heal().isolate(away[1]);
   for (Duration at = 0ms; at < store.repair_bound(); at += 300ms) {
     world.at(world.now() + at, [&] {
@@ -80,6 +83,7 @@ void reconnect_owners_in_turn(World& world, std::size_t first) {
   }
   wait_until_held(store, away[0], key_of(away[0]), {"v"},
                   "it is back and must not wait for another owner that is still away (3f.2)");
+
   world.heal();
   wait_until_held(store, away[1], key_of(away[1]), {"v"},
                   "this owner is reachable again and must receive its hints (3f.2)");
@@ -100,11 +104,13 @@ GRADED_TEST(Hints, SpreadByAntiEntropy, 1,
     OwnerAway store(
         world,
         {.nodes = 3, .partitions = 3, .replicas = 2, .reads = 1, .writes = 1, .sloppy = true});
+
     for (const NodeId owner : store.replicas) world.isolate(owner);
     store.write(store.fallback, "", "hinted");
     const bool is_first = !hint_holders(store, slots_of(store.map(), "").front(), "").empty();
     const NodeId gets_it = store.replicas[is_first ? 0 : 1];
     const NodeId other = store.replicas[is_first ? 1 : 0];
+
     world.heal();
     cut(world, {store.fallback}, {other});
     wait_until_held(store, gets_it, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
@@ -120,9 +126,11 @@ GRADED_TEST(Hints, LargeValuesAreHandedOff, 1,
     const std::string large(1'500'000, 'v');
     OwnerAway store(world, write_all(1, 2));
     const std::string behind = store.key("behind");
+
     world.isolate(store.away);
     store.write(store.fallback, "", large);
     store.write(store.fallback, behind, "short");
+
     world.heal();
     wait_until_held(store, store.away, behind, {"short"}, "a fallback has a hint for it (3f.2)");
     wait_for_handoff(store);
@@ -153,11 +161,13 @@ void restart_the_fallback(World& world, std::size_t after_effects) {
   write_many(store, "late", 5);
   world.crash(store.fallback).restart(store.fallback);
   store.reconnect_owner();
+
   for (int crash = 0; crash < 4; ++crash) {
     world.crash_after_effects(store.fallback, after_effects);
     world.run_for(2 * store.config().repair_interval);
     world.restart(store.fallback);
   }
+
   for (const std::string begin : {"early7", "late0", "late4"}) {
     wait_until_held(store, store.away, store.key(begin), {"v"},
                     "its fallback was restarted and must still have the hint (3f.2)");
@@ -185,6 +195,7 @@ void fill_the_log(World& world, bool with_hints) {
     while (std::ranges::count(store.owners(key), store.away) > 0) key += '+';
     return key;
   };
+
   // We spread the writes over several keys, because in some designs a key's version metadata grows
   // with every write.
   std::vector<std::string> keys;
@@ -194,26 +205,31 @@ void fill_the_log(World& world, bool with_hints) {
   }
   const NodeId writer = with_hints ? store.writer : store.fallback;
   const std::string own = with_hints ? own_key("own") : keys[0];
+
   store.replace(store.fallback, own, "first");
   const std::string gone = store.key("gone");
   store.write(store.writer, gone, "old");
   world.run_for(store.request_bound());
   // Read now, since a later read could be served by a fallback without the key (3e.7).
   const std::string context = store.read(store.writer, gone).context;
+
   if (with_hints) hint_for_the_second_owner(world, store);
   world.isolate(store.away);
   store.write(store.writer, "", "for the third");
   store.remove(store.writer, gone, context);
   const Values early = {store.key("a"), store.key("z")};
   for (const std::string& key : early) store.write(store.writer, key, "once");
+
   for (int i = 0; i < beyond_usual_caps; ++i)
     store.replace(writer, keys[i % 20], std::to_string(i));
   for (int i = 0; i < 12; ++i) store.replace(writer, keys[i], std::string(100'000, 'v'));
   for (const std::string& key : keys) store.replace(writer, key, "last");
+
   const std::string last = with_hints ? "first" : "last";
   const View before = world.run_for(store.request_bound()).view<View>(store.fallback);
   world.isolate(store.fallback);
   for (int i = 0; i < 2; ++i) lose_power(world.run_for(20ms), {store.fallback});
+
   View after = store.view(store.fallback);
   for (const auto& [slot, hinted] : before.hints) {
     EXPECT_TRUE(std::ranges::includes(after.hints[slot], hinted))
@@ -222,6 +238,7 @@ void fill_the_log(World& world, bool with_hints) {
   }
   EXPECT_EQ(local_values(store, store.fallback, own), Values{last})
       << "the fallback must keep its own replicas when it compacts its log (3e.3)";
+
   store.reconnect_owner();
   for (const std::string& key : early) {
     wait_until_held(store, store.away, key, {"once"},
@@ -245,10 +262,12 @@ void drop_handoff_acks(World& world, Duration repair_interval) {
   setup.repair_interval = repair_interval;
   OwnerAway store(world, setup);
   store.miss_write("hinted");
+
   store.reconnect_owner();
   world.cut_one_way(store.away, store.fallback);
   world.run_for(store.repair_bound());
   expect_hinted(store, "", "the owner has not acknowledged it");
+
   world.heal_one_way(store.away, store.fallback);
   wait_until_held(store, store.away, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
   store.drain_hints();
@@ -265,17 +284,20 @@ GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 3,
 void crash_the_owner(World& world) {
   OwnerAway store(world);
   store.miss_write("hinted");
+
   world.slow_disk(store.away, 300ms);
   store.reconnect_owner();
   const auto has_it = [&] { return local_values(store, store.away, "") == Values{"hinted"}; };
   if (!world.run_until(has_it, store.repair_bound())) fail("no hint reaches the owner (3f.2)");
   if (world.is_durable(store.away)) return;  // this solution exposes only durable state
   mark("an owner crashes before a hint is on its disk");
+
   const std::size_t on_disk = world.durable_records(store.away).size();
   world.run_for(50ms).crash(store.away);  // long enough for a premature acknowledgment
   // Pending disk writes sometimes survive a simulated crash, so discard them explicitly.
   world.restart_without_last(store.away, world.durable_records(store.away).size() - on_disk);
   world.slow_disk(store.away, 1ms);
+
   wait_until_held(
       store, store.away, "", {"hinted"},
       "it crashed before the value was on its disk, so the hint must still be there (3f.2)");
@@ -293,13 +315,16 @@ GRADED_TEST(Hints, AcknowledgedIsDurable, 1,
 void update_hint_during_handoff(World& world, const std::string& second) {
   OwnerAway store(world);
   store.miss_write("first");
+
   store.reconnect_owner();
   world.delay(sent_by(store.away), 5s);
   wait_until_held(store, store.away, "", {"first"}, "a fallback has a hint for it (3f.2)");
+
   world.cut_one_way(store.fallback, store.away);
   store.replace(store.writer, "", second);
   world.run_for(6s);
   expect_hinted(store, "", "the owner has acknowledged only an earlier version");
+
   store.reconnect_owner();
   wait_until_held(store, store.away, "", {second},
                   "the owner acknowledged only an older version, so the fallback must still hand "
@@ -318,12 +343,14 @@ GRADED_TEST(
 void confirm_one_of_two(World& world, bool same_write) {
   OwnerAway store(world,
                   {.nodes = 4, .partitions = 4, .writes = same_write ? 2U : 3U, .sloppy = true});
+
   if (same_write) world.isolate(store.replicas[1]);
   if (!same_write) hint_for_the_second_owner(world, store);
   store.miss_write("for the third");
   world.run_for(store.request_bound());
   if (same_write && hint_holders(store, store.slot, "").empty()) return;
   expect_hinted(store, "", "the write was Stored while the slot's owner was away");
+
   world.heal().isolate(store.away).run_for(store.repair_bound());
   expect_hinted(store, "", "only the owner of another slot has acknowledged that key");
   store.drain_hints();

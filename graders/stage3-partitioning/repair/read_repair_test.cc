@@ -19,6 +19,7 @@ void expect_repaired(StoreCluster& store, NodeId reader, Level level,
     EXPECT_EQ(store.read(reader, key, level).values, values)
         << "a read must merge all replicas of " << in_quotes(key) << " (3e.1)";
   }
+
   for (const auto& [key, values] : all) {
     for (const NodeId owner : store.owners(key)) {
       wait_until_held(
@@ -37,9 +38,11 @@ void miss_some(World& world, StoreCluster& store) {
   store.write(first, "deleted", "old");
   store.write(first, "both", "old");
   world.run_for(store.request_bound());
+
   const std::string replaced = store.read(first, "replaced").context;
   const std::string deleted = store.read(first, "deleted").context;
   const std::string both = store.read(first, "both").context;
+
   world.isolate(last);
   store.write(first, "replaced", "new", replaced);
   store.remove(first, "deleted", deleted);
@@ -47,6 +50,7 @@ void miss_some(World& world, StoreCluster& store) {
   store.write(first, "both", "one", both);
   store.write(last, "both", "other", both);
   store.write(last, "there", "new");
+
   world.run_for(store.request_bound());
   world.heal();
 }
@@ -86,16 +90,20 @@ void repair_what_looks_equal(World& world, bool deletes) {
     world.run_for(store.request_bound()).heal().partition({{node, other}});
     return store.read(node, "x");
   };
+
   if (deletes) world.isolate(owners[1]);
   store.write(owners[0], "x", "same");
   const std::string context = read_at(owners[0], owners[2]).context;
+
   world.run_for(store.request_bound()).isolate(owners[0]);
   store.expect_stored(deletes ? store.del(owners[0], "x", context)
                               : store.put(owners[0], "x", "same", context));
+
   read_at(owners[0], owners[1]);
   const GetResult repaired = read_at(owners[1], owners[2]);
   EXPECT_EQ(repaired.values.empty(), deletes)
       << "a read must have repaired " << name(owners[1]) << " (3f.6)";
+
   store.write(owners[0], "x", "new", repaired.context);
   wait_until_held(store, owners[0], "x", {"new"},
                   "the context is from a repaired replica, which must know all versions (3f.6)",
@@ -123,9 +131,11 @@ GRADED_TEST(ReadRepair, AHintHidesNoStaleOwner, 1,
                                .repair_interval = 1h});
     const std::vector<NodeId> owners = store.owners("x");
     const NodeId fallback = store.others("x").front();
+
     world.isolate(owners[2]);
     store.write(owners[0], "x", "new");
     cut(world.run_for(store.request_bound()).heal(), {fallback}, {owners[2]});
+
     world.delay(sent_by(owners[2]), 150ms)
         .delay(sent_by(fallback), 200ms)
         .delay(sent_by(owners[1]), 500ms);
@@ -141,9 +151,11 @@ void read_under_partitions(World& world, bool sloppy) {
     for (int i = 0; i < 2; ++i) {
       store.wait(store.random_write(store.next_component("x", store.config().writes, sloppy), "x"));
     }
+
     const NodeId node = store.next_component("x", store.config().reads, sloppy);
     const auto* got = std::get_if<GetResult>(&store.wait(store.get(node, "x")));
     world.run_for(store.request_bound());
+
     for (const NodeId owner : store.reachable_owners("x")) {
       const Values values = local_values(store, owner, "x");
       if (got == nullptr || values == got->values) continue;
@@ -151,6 +163,7 @@ void read_under_partitions(World& world, bool sloppy) {
       // might have made its response look up to date.
       const auto has_it = [](const auto& slot) { return slot.second.contains("x"); };
       if (std::ranges::any_of(store.view(owner).hints, has_it)) continue;
+
       // The replica might have received a newer value since the read, which a second read would
       // reveal.
       const auto* next = std::get_if<GetResult>(&store.wait(store.get(node, "x")));
@@ -180,28 +193,33 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 2,
     const NodeId last = store.owners("x").back();
     const NodeId reader = store.nodes().back();
     const std::vector<std::string> keys = {"replaced", "deleted", "both"};
+
     world.isolate(last);
     std::map<std::string, std::string> contexts;
     for (const std::string& key : keys) {
       store.write(first, key, "OLD");
       contexts[key] = store.read(reader, key).context;
     }
+
     world.run_for(store.request_bound());
     world.heal().delay(
         [=](const Envelope& sent) {
           return sent.to == last && sent.bytes.find("OLD") != std::string_view::npos;
         },
         10s);
+
     // Force the stale replica into the quorum. We ignore the results, since a read is allowed to
     // wait for its repair.
     world.isolate(second);
     for (const std::string& key : keys) store.get(reader, key);
     world.run_for(store.request_bound());
+
     store.write(last, "replaced", "new", contexts["replaced"]);
     store.remove(last, "deleted", contexts["deleted"]);
     store.write(last, "both", "mine");
     expect_to_stay(store, {last}, "replaced", {"new"});
     expect_to_stay(store, {last}, "deleted", {});
+
     world.run_for(12s).heal();
     wait_until_held(store, last, "both", {"OLD", "mine"},
                     "neither writer had seen the other value (3f.1)", store.request_bound());

@@ -22,6 +22,7 @@ Description check_replicas(const StoreCluster& store, NodeId node, ReplicaHistor
   if (!world.is_up(node) || history.handled == world.handled(node)) return "";
   if (history.incarnation != world.incarnation(node)) history = {world.incarnation(node)};
   history.handled = world.handled(node);
+
   // Views are expensive, so we look only when a pending disk write signals a change.
   if (world.is_durable(node)) return "";
   for (const auto& [slot, keys] : store.view(node).slots) {
@@ -45,6 +46,7 @@ void repair_after_faults(World& world) {
                    return check_replicas(store, node, history);
                  });
   }
+
   Nemesis nemesis = store.nemesis(world.seed() % 2 == 0);
   nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
     if (healthy == store.nodes()) return store.settle();
@@ -52,9 +54,11 @@ void repair_after_faults(World& world) {
     wait_until_equal(store, without(store.nodes(), healthy));
   };
   run_nemesis(world, nemesis);
+
   store.write(store.nodes().front(), "x", "the last");
   wait_for_handoff(store);
   wait_until_equal(store);
+
   for (const std::string& key : workload_keys) {
     const Values values = local_values(store, owners_of(store.latest_map(), key).front(), key);
     const Description violation = store.checker().check_final_values(key, values);
@@ -83,6 +87,7 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
                              .sloppy = true});
   const std::vector<NodeId> up = first_of(store.nodes(), 3);
   world.crash(store.nodes().back());
+
   const std::size_t each = 2UL * partitions;
   for (std::size_t away = 0; away < 3; ++away) {
     world.heal().isolate(up[away]);
@@ -91,12 +96,14 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
     }
     for (std::size_t i = 0; i < each; ++i) store.expect_stored(away * each + i);
   }
+
   std::string unwritten;
   while (store.owners(unwritten).front() != store.nodes().back()) unwritten += '+';
   for (Duration at = 0ms; replicas == 1 && at < store.repair_bound(); at += 80ms) {
     for (const NodeId node : up)
       world.at(world.now() + at, [&, node] { store.get(node, unwritten); });
   }
+
   // Allow extra time, since picking peers randomly could be unlucky for one partition.
   world.heal().run_for((replicas == 1 ? 1 : 3) * store.repair_bound());
   for (const NodeId node : up) {

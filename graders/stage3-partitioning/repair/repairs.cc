@@ -138,6 +138,7 @@ void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
       if (!store.world().is_up(node)) continue;
       const Values now = local_values(store, node, key);
       if (now == values) continue;
+
       if (values.empty()) {
         return describe(
             "{} must not bring deleted keys back, but it has {} again for key {} (3f.1)",

@@ -27,10 +27,12 @@ void lose_messages_while_busy(World& world, std::size_t silent, Duration after, 
   Replicas replicas(world, 3);
   const NodeId old = replicas.bootstrap();
   const NodeId behind = replicas.others({old}).front();
+
   world.isolate(behind);
   replicas.put_acknowledged(old);
   if (old_crashes) world.crash(old);
   const auto up = old_crashes ? replicas.others({old}) : replicas.ids();
+
   for (Duration at = 0ms; at < 4 * replicas.bound(); at += 45ms) {
     world.at(world.now() + at, [&] {
       for (const NodeId id : up) {
@@ -40,6 +42,7 @@ void lose_messages_while_busy(World& world, std::size_t silent, Duration after, 
       }
     });
   }
+
   world.heal();
   const Epoch epoch = replicas.fail_over(behind);
   world.run_for(after).drop(sent_by(replicas.ids()[silent])).run_for(150ms).heal();
@@ -56,6 +59,7 @@ GRADED_TEST(FailOver, LeaderCompleteness, 4,
       NodeId leader = replicas.elect(replicas.ids().front());
       for (std::size_t round = 0; round < size; ++round) {
         replicas.put_everywhere(leader);
+
         // Rotate which followers receive the write.
         auto followers = replicas.others({leader});
         std::ranges::rotate(
@@ -65,10 +69,13 @@ GRADED_TEST(FailOver, LeaderCompleteness, 4,
         informed.push_back(leader);
         const auto lagging = replicas.others(informed);
         cut(world, lagging, informed);
+
         const Token token = replicas.put_acknowledged(leader);
+
         world.crash(leader).heal();
         const NodeId old = leader;
         leader = replicas.elect(round % 2 == 0 ? lagging.back() : with.front());
+
         replicas.value(replicas.read(leader, "x", token));
         replicas.wait_until_applied(token, replicas.others({old}));
         world.restart(old);
@@ -94,17 +101,21 @@ GRADED_TEST(
 void let_the_newer_log_be_shorter(World& world, std::size_t size, bool ask_the_longer) {
   Replicas replicas(world, size, {.min_replicas = size / 2 + 1});
   const NodeId first = replicas.bootstrap();
+
   world.isolate(first);
   for (int i = 0; i < 8; ++i) replicas.put(first);
   world.run_for(500ms);
+
   const auto others = replicas.others({first});
   const NodeId second = replicas.elect(others.front());
   const Token token = replicas.put_acknowledged(second);
+
   world.run_for(1s).crash(second).heal();
   const auto rest = replicas.others({first, second});
   const NodeId third = replicas.elect(ask_the_longer ? first : rest.back());
   replicas.wait_until_applied(token, replicas.others({second}));
   EXPECT_NE(third, second) << "a replica that is down cannot lead (3c.10)";
+
   world.restart(second);
   replicas.expect_agreement();
 }
@@ -127,17 +138,21 @@ GRADED_TEST(FailOver, EntriesCountNotEpochs, 1,
     Replicas replicas(world, 3, {.min_replicas = 2, .max_entries = 1});
     const NodeId first = replicas.elect(replicas.ids().front());
     const auto followers = replicas.others({first});
+
     cut(world, {followers.back()}, {first, followers.front()});
     Token token;
     for (int i = 0; i < 3; ++i) token = replicas.put_acknowledged(first);
+
     world.crash(first).heal();
     const NodeId second = replicas.elect(followers.back());
     const NodeId behind = second == followers.back() ? followers.front() : followers.back();
+
     auto messages = std::make_shared<int>(0);
     world.drop([=](const Envelope& message) {
       return message.from == second && (message.to != behind || (*messages)++ > 0);
     });
     world.run_for(500ms).crash(second).heal().restart(first);
+
     replicas.elect(behind);
     replicas.wait_until_applied(token, {first, behind});
     world.restart(second);
@@ -150,16 +165,19 @@ void partition_the_up_to_date_replicas(World& world, const Size& size, Duration 
   Replicas replicas(world, size.replicas,
                     {.min_replicas = size.min_replicas, .retry_interval = retry});
   const NodeId leader = replicas.bootstrap();
+
   auto informed = first_of(replicas.others({leader}), size.min_replicas - 1);
   informed.push_back(leader);
   const auto lagging = replicas.others(informed);
   cut(world, lagging, informed);
   const Token token = replicas.put_acknowledged(leader);
+
   world.duplicate(every_message, 30ms);
   const Epoch epoch = replicas.fail_over(lagging.front());
   expect_no_leader(world, replicas, epoch,
                    ": too few replicas can be reached, and none of them has a write that was "
                    "acknowledged");
+
   world.heal();
   replicas.wait_for_leader(epoch, lagging.front());
   replicas.wait_until_applied(token, replicas.ids());
@@ -184,10 +202,12 @@ GRADED_TEST(FailOver, AKnownEpochCanBePromised, 1,
     const NodeId old = replicas.bootstrap();
     const auto followers = replicas.others({old});
     const NodeId initiator = followers.front();
+
     world.isolate(followers.back()).cut_one_way(initiator, old);
     const Epoch epoch = replicas.fail_over(initiator);
     world.run_until([&] { return replicas.view(old).epoch == epoch; }, 1s);
     if (replicas.view(old).epoch == epoch) replicas.fail_over(old, epoch);  // must be ignored
+
     world.heal_one_way(initiator, old);
     replicas.put_acknowledged(replicas.wait_for_leader(epoch, initiator));
     world.heal();
@@ -205,10 +225,12 @@ GRADED_TEST(
     const NodeId old = replicas.bootstrap();
     const NodeId initiator = replicas.others({old}).front();
     const NodeId third = replicas.others({old}).back();
+
     world.run_for(50ms).isolate(third).drop(sent_by(initiator));
     const Epoch epoch = replicas.fail_over(initiator);
     world.run_for(20ms).heal().isolate(third);
     replicas.wait_for_leader(epoch, initiator);
+
     world.crash(old).heal().isolate(initiator).restart(old);
     replicas.fail_over(third, epoch);
     world.run_for(1s).heal();
@@ -224,15 +246,18 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 3,
     Replicas replicas(world, 3, {.min_replicas = 2, .max_entries = 1});
     const NodeId first = replicas.bootstrap();
     world.isolate(first);
+
     // 1. As in Figure 8 of the Raft paper, an isolated leader appends an entry and crashes.
     const std::size_t old = replicas.put(first);
     world.run_for(100ms).crash(first);
+
     // 2. The next leader appends a conflicting entry, also in isolation, and crashes.
     const NodeId second = replicas.elect(replicas.others({first}).front());
     world.isolate(second);
     replicas.put(second);
     world.run_for(100ms).crash(second).heal().restart(first);
     const NodeId other = replicas.others({first, second}).front();
+
     // 3. The first leader returns and replicates its old entry to a majority.
     if (replicas.elect(first) == first) {
       mark("a leader replicates an entry of an earlier epoch");
@@ -243,6 +268,7 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 3,
       replicas.elect(other);
       world.run_for(1s).restart(first);
     }
+
     world.restart(second);
     replicas.expect_agreement();
   });

@@ -10,6 +10,7 @@ void ask_both_halves(World& world, std::size_t size, std::size_t min_replicas) {
   replicas.bootstrap();
   const std::vector<NodeId> one = first_of(replicas.ids(), size / 2);
   const std::vector<NodeId> other = replicas.others(one);
+
   world.partition({one, other});
   replicas.fail_over(other.back(), replicas.fail_over(one.front()));
   world.run_for(2s).heal().run_for(2s);
@@ -37,6 +38,7 @@ GRADED_TEST(FailOver, PromisesSurviveRestarts, 2,
       world.isolate(ids[2]);
       const NodeId leader = replicas.elect(ids[0]);
       const Epoch epoch = replicas.view(leader).epoch;
+
       world.crash(ids[1]).heal().isolate(ids[0]).restart(ids[1]);
       replicas.fail_over(ids[2], epoch);
       world.run_for(150ms).heal().run_for(150ms);  // let the logs converge
@@ -51,13 +53,16 @@ void let_the_old_leader_send(World& world, bool crash) {
   Replicas replicas(world, 3, {.min_replicas = 2});
   const NodeId old = replicas.bootstrap();
   const auto others = replicas.others({old});
+
   cut(world, {old}, others);
   const NodeId leader = replicas.elect(others.front());
   const NodeId follower = leader == others.front() ? others.back() : others.front();
+
   if (crash) {
     cut(world, {leader}, {follower});
     world.crash(follower).restart(follower);
   }
+
   world.heal_one_way(old, follower).heal_one_way(follower, old);
   const std::size_t put = replicas.put(old);
   world.run_for(1s);
@@ -65,6 +70,7 @@ void let_the_old_leader_send(World& world, bool crash) {
       << name(follower)
       << " must reject the old leader, because it has promised a later epoch, but " << name(old)
       << " acknowledges a write (3c.5)";
+
   // The old leader might have learned the new epoch from a rejection.
   if (crash) world.crash(old).restart(old).run_for(150ms);
   world.heal().run_for(1s);
@@ -87,17 +93,20 @@ void reelect_with_stale_acks(World& world, bool are_late) {
   const NodeId leader = replicas.bootstrap();
   const auto others = replicas.others({leader});
   const NodeId responder = others.front();
+
   // 1. Replicate nine entries to `responder` alone.
   world.partition({{leader, responder}, replicas.others({leader, responder})});
   if (are_late) world.delay(sent_from_to(responder, leader), 3s);
   for (int i = 0; i < 9; ++i) replicas.put(leader);
   world.run_for(120ms).heal().cut_off({leader, responder});
+
   // 2. Have another leader overwrite those entries, and reelect the first.
   const NodeId second = replicas.elect(others.back());
   world.heal();
   replicas.put_everywhere(second);
   if (replicas.elect(leader) != leader) return;
   mark("a replica leads for the second time");
+
   // 3. Replicate new entries to one other follower. Only the stale acknowledgments could make up a
   //    quorum of three.
   cut(world, {leader, others[1]}, {others[0], others[2], others[3]});
@@ -105,9 +114,11 @@ void reelect_with_stale_acks(World& world, bool are_late) {
   std::size_t put = 0;
   for (int i = 0; i < 9; ++i) put = replicas.put(leader);
   world.run_for(4s);
+
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
       << "min_replicas is 3, but " << name(leader)
       << " acknowledges a write that only two replicas have (3c.1, 3c.5)";
+
   world.heal();
   replicas.acknowledged(put);
 }
@@ -132,30 +143,36 @@ void rejoin_old_leader(World& world, const RejoinCase& absence) {
   const auto [min_replicas, restart, newer, again, alone] = absence;
   Replicas replicas(world, 3, {.min_replicas = min_replicas, .max_entries = 2});
   const NodeId old = replicas.bootstrap();
+
   world.isolate(old);
   for (int i = 0; i < alone; ++i) replicas.submit(old, Add{"alone", replicas.next_amount()});
   world.run_for(300ms);
+
   NodeId leader = replicas.elect(replicas.others({old}).front());
   Token token{};
   for (int i = 0; i < newer; ++i) token = replicas.put_acknowledged(leader);
   if (again) leader = replicas.elect(leader);
+
   if (restart) world.crash(old).restart(old);
   const std::size_t early = replicas.read(old, "alone", token);
   world.run_for(300ms);
   const bool is_early = newer > 0 && replicas.answer<Value>(early) != nullptr;
   EXPECT_FALSE(is_early) << "a read must wait until its token is applied, but isolated "
                          << name(old) << " responds to it (3c.7)";
+
   world.heal();
   if (newer > 0) {
     EXPECT_EQ(replicas.value(early).value, std::nullopt)
         << name(old) << " must have removed the writes that only it had (3c.6)";
   }
+
   replicas.put_everywhere(leader);
   for (const NodeId id : replicas.ids()) {
     EXPECT_EQ(replicas.view(id).values.count("alone"), 0U)
         << "writes that only the old leader had must be gone, but " << name(id)
         << " shows them (3c.6)";
   }
+
   if (restart) world.crash(old).restart(old).run_for(100ms);
   replicas.put_acknowledged(replicas.elect(old));  // expose state left over from its first epoch
   replicas.expect_agreement();

@@ -32,6 +32,7 @@ NodeId start_with_a_leader(model_checker::Model& model) {
     }
     return leader.has_value();
   });
+
   const model_checker::Result result =
       model_checker::explore(election, {.max_states = 50'000, .until_goals = true});
   if (result.end != model_checker::Result::End::goals) {
@@ -40,6 +41,7 @@ NodeId start_with_a_leader(model_checker::Model& model) {
         "(3c.10, 3c.12): " +
         result.summary());
   }
+
   model.prefix = result.trace;
   return *leader;
 }
@@ -63,6 +65,7 @@ void check_two_epochs() {
   model_checker::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
   const NodeId leader = start_with_a_leader(model);
   const NodeId next = leader == ids[2] ? ids[1] : ids[2];
+
   model.inputs.push_back(given(leader, Submit{1, Put{"x", "1"}}));
   model.inputs.push_back(given(next, FailOver{Epoch{2}}));
   model.max_crashes = 1;

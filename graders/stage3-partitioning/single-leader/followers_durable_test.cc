@@ -19,6 +19,7 @@ struct Setup {
 void expect_that_it_waits(World& world, const Replicas& replicas, std::size_t put) {
   const Write& write = std::get<Submit>(replicas.request(put).what).write;
   world.run_for(50 * replicas.config().retry_interval);
+
   if (replicas.answer<NotLeader>(put) != nullptr) {
     fail(
         describe("[{}] must wait for more replicas, no matter how many writes are already waiting, "
@@ -28,6 +29,7 @@ void expect_that_it_waits(World& world, const Replicas& replicas, std::size_t pu
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
       << "[" << to_string(write)
       << "] must wait for more replicas, but the leader acknowledges it (3c.1, 3c.8)";
+
   for (const NodeId id : replicas.ids()) {
     if (!world.is_up(id)) continue;
     EXPECT_NE(value_of(replicas.view(id).values, "x"), std::get<Put>(write).value)
@@ -43,21 +45,25 @@ void write_without_quorum(World& world, const Setup& size) {
                     {.min_replicas = size.min_replicas, .retry_interval = size.retry_interval});
   const NodeId leader = replicas.elect(replicas.ids().front());
   replicas.put_acknowledged(leader);
+
   const auto followers = replicas.others({leader});
   const std::size_t reached = size.min_replicas > 1 ? size.min_replicas - 2 : 0;
   for (std::size_t i = reached; i < followers.size(); ++i) {
     world.isolate(followers[i]);  // also from other followers, which could relay entries
   }
+
   // We duplicate messages only without a backlog, since duplicates could multiply over the many
   // round trips that a backlog takes.
   if (size.backlog == 0) world.duplicate(every_message, 50ms);
   for (int i = 0; i < size.backlog; ++i) replicas.add(leader);
   const std::size_t put = replicas.put(leader);
+
   if (size.min_replicas > 1) {
     expect_that_it_waits(world, replicas, put);
     const NodeId next = followers[size.min_replicas - 2];
     world.heal_one_way(leader, next).heal_one_way(next, leader);
   }
+
   for (std::size_t write = 0; write <= put; ++write) replicas.acknowledged(write);
   world.heal();
   replicas.expect_agreement();
@@ -85,10 +91,12 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
   Replicas replicas(world, 3, {.min_replicas = 2});
   const NodeId leader = replicas.elect(replicas.ids().front());
   replicas.put_acknowledged(leader);
+
   const auto followers = replicas.others({leader});
   cut(world, {followers.back()}, {leader, followers.front()});
   world.run_for(500ms);
   world.slow_disk(leader_is_slow ? leader : followers.front(), 1s);
+
   const Duration begin = world.now();
   const std::size_t put = replicas.put(leader);
   world.run_until([&] { return replicas.answer<Acknowledged>(put) != nullptr; }, replicas.bound());
@@ -100,14 +108,17 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
                     leader_is_slow ? "the leader" : "the only reachable follower",
                     codec::duration_text(world.now() - begin)));
   }
+
   for (const NodeId id : replicas.ids()) world.crash(id).slow_disk(id, 1ms).restart(id);
   world.heal();
+
   // Isolate the replica whose disk was fast, so that the write has to come from the slow one.
   const NodeId gone = leader_is_slow ? followers.front() : leader;
   world.isolate(gone);
   const NodeId next = replicas.elect(followers.back());
   replicas.wait_until_applied(token, replicas.others({gone}));
   EXPECT_NE(next, gone) << "an isolated replica must not become leader (3c.10)";
+
   world.heal();
   replicas.expect_agreement();
 }
@@ -127,6 +138,7 @@ void crash_after_compaction(World& world, bool many_entries) {
   const NodeId old = replicas.bootstrap();  // with equal logs, any replica can lead
   if (!many_entries) world.isolate(old);
   const NodeId leader = replicas.elect(replicas.others({old}).front());
+
   for (int i = 0; many_entries && i < beyond_usual_caps; ++i) {
     replicas.add(leader);
     if (i % 20 == 0) world.run_for(5ms);
@@ -136,6 +148,7 @@ void crash_after_compaction(World& world, bool many_entries) {
   }
   const Token token = replicas.put_acknowledged(leader);
   replicas.wait_until_applied(token, replicas.others({old}));
+
   const Epoch epoch = replicas.view(leader).epoch;
   for (const NodeId id : replicas.others({old})) world.crash(id).restart(id);
   for (const NodeId id : replicas.others({old})) {
@@ -143,6 +156,7 @@ void crash_after_compaction(World& world, bool many_entries) {
         << "a restarted replica must remember the latest epoch, but " << name(id)
         << " does not (3c.5)";
   }
+
   world.heal();
   replicas.submit(old, Put{"x", "of an old leader"});
   world.run_for(replicas.bound());

@@ -18,10 +18,12 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
   const std::string zeros("\0a\0", 3);
   Replicas replicas(world, size, {.min_replicas = (size + 1) / 2, .retry_interval = retry});
   const NodeId leader = replicas.elect(replicas.ids().back());
+
   for (int i = 0; i < 2; ++i) replicas.acknowledged(replicas.submit(leader, Add{"twice", 21}));
   replicas.submit(leader, Put{"", zeros});
   replicas.submit(leader, Put{zeros, ""});
   replicas.submit(leader, Put{"\xff", "\r\n"});
+
   replicas.submit(leader, Add{"new", 5});
   replicas.submit(leader, Add{"new", -12});
   replicas.submit(leader, Add{"new", 3});
@@ -30,19 +32,23 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
   replicas.submit(leader, Add{"debt", 12});
   replicas.submit(leader, Put{"old", "30"});
   replicas.submit(leader, Add{"old", 12});
+
   replicas.submit(leader, Put{"words", "no number"});
   replicas.submit(leader, Put{"apples", "12 apples"});
   replicas.submit(leader, Add{"apples", 7});
   replicas.submit(leader, Put{"a zero byte", std::string("5\0", 2)});
   replicas.submit(leader, Add{"a zero byte", 7});
+
   replicas.submit(leader, Add{"large", std::numeric_limits<std::int64_t>::max()});
   replicas.submit(leader, Add{"large", 2});
   replicas.submit(leader, Add{"small", std::numeric_limits<std::int64_t>::min()});
   replicas.submit(leader, Add{"small", 1});
   const std::size_t last = replicas.submit(leader, Add{"words", 7});
+
   const Token token = replicas.acknowledged(last);
   for (std::size_t earlier = 0; earlier < last; ++earlier) replicas.acknowledged(earlier);
   replicas.wait_until_applied(token, replicas.ids());
+
   const Values values = {{"", zeros},
                          {zeros, ""},
                          {"\xff", "\r\n"},
@@ -59,14 +65,17 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
   for (const NodeId id : replicas.ids())
     EXPECT_EQ(replicas.view(id).values, values)
         << "each replica must show the values that result from applying its log (3c.3)";
+
   EXPECT_EQ(replicas.value(replicas.read(replicas.ids().front(), zeros)).value, "")
       << "a read must return an empty value, rather than report that the key is missing (3c.13)";
   EXPECT_EQ(replicas.value(replicas.read(leader, "nobody's")).value, std::nullopt)
       << "a key that was never written has no value (3c.3)";
+
   const std::uint64_t before = world.delivered();
   world.run_for(20 * replicas.config().retry_interval);
   EXPECT_LE(world.delivered() - before, 20 * (10 * size + 2 * size * size))
       << "the replicas send too many messages in 20 retry intervals without a write (3c.9)";
+
   for (const NodeId id : replicas.others({leader})) world.crash(id).restart(id);
   replicas.wait_until_applied(token, replicas.ids());  // without a new write
 }
@@ -88,8 +97,10 @@ GRADED_TEST(Followers, LargeValuesAndSlowLinks, 1,
     Replicas replicas(world, 3, {.min_replicas = 2});
     const Epoch epoch = replicas.fail_over(replicas.ids().front(), Epoch{std::uint64_t{1} << 63});
     const NodeId leader = replicas.wait_for_leader(epoch, replicas.ids().front());
+
     const std::size_t put = replicas.submit(leader, Put{"x", std::string(1'500'000, 'v')});
     replicas.wait_until_applied(replicas.acknowledged(put), replicas.ids());
+
     world.delay(every_message, 120ms);
     replicas.put_everywhere(replicas.elect(leader));
   });
@@ -119,18 +130,21 @@ void ask_all_to_write(World& world, std::size_t size) {
     EXPECT_EQ(replicas.value(replicas.read(id, "x")).value, std::nullopt)
         << "a rejected write must not take effect (3c.11)";
   }
+
   const NodeId first = replicas.elect(replicas.ids().back());
   replicas.put_everywhere(first);
   for (const NodeId id : replicas.others({first})) {
     EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id)).leader, first)
         << name(id) << " must name the leader that it follows (3c.11)";
   }
+
   world.crash(first).restart(first).run_for(1s);
   const NodeId second = replicas.elect(first);
   for (const NodeId id : replicas.ids()) replicas.fail_over(id, Epoch{1});  // too old
   for (const NodeId id : replicas.others({second})) {
     replicas.expect<NotLeader>(replicas.put(id));
   }
+
   if (size > 1) expect_next_leader_to_be_named(world, replicas, second);
   replicas.expect_agreement();
 }
@@ -149,16 +163,20 @@ GRADED_TEST(
     Replicas replicas(world, 3);
     const NodeId old = replicas.bootstrap();
     const NodeId behind = replicas.others({old}).back();
+
     world.isolate(behind);
     replicas.put_acknowledged(old);
+
     world.run_for(20ms).heal().drop(sent_by(behind)).delay(sent_to(behind), 1050ms);
     const NodeId leader = replicas.elect(old);
     world.heal().drop(sent_by(behind)).run_for(500ms);
+
     for (int i = 0; i < 200; ++i) {
       ASSERT_EQ(replicas.expect<NotLeader>(replicas.put(behind)).leader, leader)
           << name(behind) << " must name the leader, from which it has received messages (3c.11)";
       world.run_for(4ms);
     }
+
     world.isolate(leader);
     replicas.fail_over(leader);
     EXPECT_NE(replicas.expect<NotLeader>(replicas.put(leader)).leader, leader)
@@ -190,10 +208,12 @@ sim::Observation limit_messages(World& world, NodeId behind, std::size_t max_ent
   const std::size_t max_bytes = 500 + max_entries * (value_bytes + 100);
   return world.observe([=, &world](const sim::SentMessage& message) {
     if (message.is_lost || message.from == behind) return;
+
     std::size_t entries = 0;
     for (auto at = message.bytes.find(value); at != std::string_view::npos; ++entries) {
       at = message.bytes.find(value, at + value.size());
     }
+
     if (entries > max_entries) {
       world.fail("messages are small",
                  describe("a message may carry at most {} entries, but {} sends {} (3c.9)",
@@ -215,6 +235,7 @@ void catch_up(World& world, std::size_t max_entries) {
                     {.min_replicas = 2, .retry_interval = 200ms, .max_entries = max_entries});
   const NodeId leader = replicas.elect(replicas.ids().back());
   const NodeId away = replicas.others({leader}).front();
+
   world.isolate(away);
   sim::Observation limits = limit_messages(world, away, max_entries, value_bytes);
   for (std::size_t i = 0; i < 150; ++i) {
@@ -223,12 +244,15 @@ void catch_up(World& world, std::size_t max_entries) {
     replicas.submit(leader, Put{"x", value});
     if (i % 10 == 0) world.run_for(50ms);
   }
+
   replicas.put_acknowledged(leader);
   const NodeId next = replicas.elect(replicas.others({leader, away}).front());
   const Token token = replicas.put_acknowledged(next);
+
   world.reconnect({away}).duplicate(sent_by(away), replicas.bound());
   replicas.put_acknowledged(next);
   replicas.wait_until_applied(token, {away});
+
   limits.reset();
   world.heal().run_for(replicas.bound());
   replicas.put_everywhere(next);

@@ -69,6 +69,7 @@ Description ReplicaChecker::check_all() {
       if (Description violation = check_node(id); !violation.empty()) return violation;
     }
     if (world_.is_durable(id)) known.durable_epoch = known.epoch;
+
     // Wait for pending disk writes, since a crash could still undo them.
     if (config_.min_replicas == 1 || known.committed >= known.applied || !world_.is_durable(id)) {
       continue;
@@ -88,12 +89,14 @@ Description ReplicaChecker::check_node(NodeId id) {
     known.is_new = true;
     known.committed = {};
   }
+
   const View now = world_.view<View>(id);
   const std::size_t common_prefix = common_length(known.log, now.log);
   Description violation = check_epoch(id, known, now);
   if (violation.empty()) violation = check_applied(id, known, now);
   if (violation.empty()) violation = check_log_change(id, known, now, common_prefix);
   if (!violation.empty()) return violation;
+
   remember(known, now, common_prefix);
   violation = check_writes(id, known, common_prefix);
   if (violation.empty()) violation = check_values(id, known, now);
@@ -110,11 +113,13 @@ void ReplicaChecker::remember(Observed& known, const View& view, std::size_t com
       apply(view.log[at], known.values);
     }
   }
+
   known.is_new = false;
   known.role = view.role;
   known.epoch = view.epoch;
   known.applied = view.applied;
   known.committed = std::min(known.committed, known.applied);
+
   for (const Entry& entry : std::span(known.log).subspan(common_prefix)) {
     if (entry.write) known.writes.extract(key_of(*entry.write));
   }
@@ -131,22 +136,26 @@ Description ReplicaChecker::check_epoch(NodeId id, const Observed& known, const 
     return describe("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
                     name(id), number(known.epoch), number(now.epoch));
   }
+
   if (now.epoch < known.durable_epoch) {
     return describe("a restarted replica must remember epoch {}, but {} is in epoch {} (3c.5)",
                     number(known.durable_epoch), name(id), number(now.epoch));
   }
+
   const bool steps_down = !known.is_new && known.role == Role::leader && now.role != Role::leader;
   if (steps_down && now.epoch == known.epoch) {
     return describe(
         "a leader must lead until it hears of a later epoch, but {} steps down in epoch {} (3c.5)",
         name(id), number(now.epoch));
   }
+
   if (!now.log.empty() && now.log.back().epoch > now.epoch) {
     return describe(
         "a replica's log must not contain entries from a future epoch, but {} is in epoch {} and "
         "its last entry is from epoch {} (3c.2)",
         name(id), number(now.epoch), number(now.log.back().epoch));
   }
+
   if (now.role == Role::leader && now.epoch == Epoch{}) {
     return "no replica may lead in epoch 0, before the first failover, but " + name(id) +
            " does (3c.11)";
@@ -161,6 +170,7 @@ Description ReplicaChecker::check_applied(NodeId id, const Observed& known, cons
         "log ends at index {} (3c.3)",
         name(id), number(now.applied), now.log.size());
   }
+
   if (known.is_new || now.applied >= known.applied || config_.min_replicas == 1) return "";
   return describe(
       "with min_replicas above 1, View::applied must never decrease, but at {} it went from index "
@@ -176,6 +186,7 @@ Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, c
         "epochs must never decrease along a log, but {} has {} after an entry of epoch {} (3c.2)",
         name(id), to_string(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
   }
+
   if (known.is_new || common_prefix == known.log.size()) return "";
   grading::mark("a replica removes entries");
   const Description entry = to_string(known.log[common_prefix], Index{common_prefix + 1});
@@ -185,6 +196,7 @@ Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, c
         "(3c.3)",
         name(id), entry);
   }
+
   if (known.role == Role::leader && now.role == Role::leader && known.epoch == now.epoch) {
     return describe(
         "a leader must not remove entries from its log, but {} leads in epoch {} and has removed "
@@ -200,6 +212,7 @@ Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t
     if (!entry.write) continue;
     const std::string key = key_of(*entry.write);
     known.writes.insert(key);
+
     const auto submitted = submitted_.find(key);
     if (submitted == submitted_.end() || submitted->second == 0) {
       return describe(
@@ -208,6 +221,7 @@ Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t
           submitted == submitted_.end() ? "which no client submitted"
                                         : "which was answered with NotLeader");
     }
+
     if (known.writes.count(key) <= submitted->second) continue;
     return describe("a write must be in a log at most once, but {} has it twice: {} (3c.3)",
                     name(id), to_string(entry, Index{at + 1}));
@@ -240,6 +254,7 @@ Description ReplicaChecker::check_log_matching(NodeId id) const {
     std::size_t at = std::min(one.log.size(), other.log.size());
     while (at > 0 && one.log[at - 1].epoch != other.log[at - 1].epoch) --at;
     if (at == 0 || one.digests[at - 1] == other.digests[at - 1]) continue;
+
     const std::size_t common_prefix = common_length(one.log, other.log);
     const Index place{common_prefix + 1};
     return describe(
@@ -259,6 +274,7 @@ Description ReplicaChecker::check_leader(NodeId id, const Observed& known) {
         "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
         name(leader->second), name(id), number(known.epoch));
   }
+
   if (!is_new) return "";
   std::vector<Epoch>& beginning = initial_logs_[known.epoch];
   for (const Entry& entry : known.log) beginning.push_back(entry.epoch);
@@ -290,8 +306,10 @@ Description ReplicaChecker::mark_committed(NodeId id, Index index) {
           name(id), to_string(known.log[at], Index{at + 1}), name(committed_[at].by),
           to_string(committed_[at].entry, Index{at + 1}));
     }
+
     if (Description violation = check_replication(id, at); !violation.empty()) return violation;
     committed_.push_back({known.digests[at], known.log[at], id, known.epoch});
+
     for (const auto& [epoch, leader] : leaders_) {
       const Observed& other = known_.at(leader);
       if (epoch <= known.epoch || other.epoch != epoch || other.role != Role::leader) continue;

@@ -52,6 +52,7 @@ struct Users {
   void write(NodeId at, Random& random) {
     if (replicas.view(at).log.size() >= max_log_size) return;
     if (drawn == nullptr) return requests.push_back(replicas.add(at));
+
     const std::string key = drawn->key(random);
     const Write write = one_in(random, 3) ? Write(Add{key, one_of<int>(random, {-1, 0, 1})})
                                           : Put{key, drawn->value(random)};
@@ -104,6 +105,7 @@ void replicate_at_random(World& world, RandomRun run) {
   config.max_entries += log_size / 10;  // a failover may copy the whole log
   Replicas replicas(world, size, config);
   if (run.expects_prompt_reads) replicas.expect_prompt_reads();
+
   Users users{world, replicas, Epoch{one_of<std::uint64_t>(draws, {0, UINT32_MAX - 3})}};
   const auto any = [&](Random& random) { return one_of(random, replicas.ids()); };
   const auto odds = one_of<std::uint64_t>(draws, {2, 4, 12});
@@ -111,6 +113,7 @@ void replicate_at_random(World& world, RandomRun run) {
     if (!one_in(random, odds)) return users.write(at, random);
     users.begin_epoch(any(random));
   };
+
   const auto phase = [&](NodeId id) {
     const View view = replicas.view(id);
     return 2 * number(view.epoch) + (view.role == Role::leader ? 1 : 0);
@@ -121,6 +124,7 @@ void replicate_at_random(World& world, RandomRun run) {
                   [&](NodeId id) { return !world.is_up(id) || !replicas.checker().leads(id); });
     return ids;
   };
+
   users.begin_epoch(any(draws));
   const Nemesis nemesis{
       .nodes = replicas.ids(),
@@ -136,6 +140,7 @@ void replicate_at_random(World& world, RandomRun run) {
       // of them although it reaches too few followers (3c.12).
       .outsiders = grading::Outsiders::silent,
       .expect_progress = [&](const auto& healthy) { users.expect_progress(healthy); }};
+
   grading::DrawnWorkload drawn(world.seed(), {.age = 31, .burst = 15, .keys = 63, .bytes = 500});
   if (run.draws_workload) {
     users.drawn = &drawn;
@@ -144,6 +149,7 @@ void replicate_at_random(World& world, RandomRun run) {
   } else {
     run_nemesis(world, nemesis);
   }
+
   replicas.expect_agreement();
 }
 

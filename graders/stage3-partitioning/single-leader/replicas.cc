@@ -105,6 +105,7 @@ std::size_t Replicas::read(NodeId at, const std::string& key, Token seen) {
   const std::uint64_t number = requests_.next_number(at);
   const bool is_due =
       expects_prompt_reads_ && world_.is_up(at) && world_.is_durable(at) && has_applied(at, seen);
+
   const std::uint64_t handled = world_.handled(at);
   const std::size_t read = ask(at, number, Read{number, key, seen});
   const bool is_paused = world_.handled(at) == handled;
@@ -141,6 +142,7 @@ void Replicas::on_output(NodeId id, const Output& output) {
                  "which is not waiting for a response (3c.11)",
                  name(id), kind_of(output), number_of(output)));
   }
+
   const Request& request = requests_[*answered];
   Description problem = checker_.check_all();
   if (problem.empty()) problem = unexpected_answer(request, output);
@@ -153,6 +155,7 @@ void Replicas::on_output(NodeId id, const Output& output) {
 Description Replicas::check_answer(const Request& request, const Acknowledged& answer) {
   const auto& submit = std::get<Submit>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
+
   const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
@@ -188,6 +191,7 @@ Description Replicas::check_answer(const Request& request, const NotLeader&) {
 Description Replicas::check_answer(const Request& request, const Value& answer) {
   const auto& read = std::get<Read>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
+
   const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
   if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
@@ -196,6 +200,7 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
         "which covers less (3c.7)",
         describe_request(request), to_string(answer.token));
   }
+
   Values values = replay(std::span(*log).first(number(read.seen.index)));
   for (std::uint64_t at = number(read.seen.index);; ++at) {
     if (value_of(values, read.key) == answer.value) return check_durable(request, answer.token);
@@ -210,6 +215,7 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
 Description Replicas::check_answer(const Request& request, const Lost&) {
   mark("a read gets Lost");
   const auto& read = std::get<Read>(request.what);
+
   // If the replica has crashed since responding, we can't tell which epochs it knew.
   const bool is_up = world_.is_up(request.node);
   const Epoch heard_of = is_up ? view(request.node).epoch : Epoch{UINT64_MAX};
@@ -270,6 +276,7 @@ void Replicas::expect_agreement() {
                  "differ (3c.12, 3c.2, 3c.6)",
                  name(leader), name(id)));
   }
+
   for (std::size_t number = 0; number < requests_.size(); ++number) {
     const bool is_read = std::holds_alternative<Read>(request(number).what);
     if (is_read && requests_.is_open(number)) wait_for_answer(number, "Value or Lost");

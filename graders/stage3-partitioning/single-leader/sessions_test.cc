@@ -23,6 +23,7 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   replicas.expect_prompt_reads();
   const NodeId leader = replicas.bootstrap();
   const NodeId behind = replicas.others({leader}).back();
+
   world.isolate(behind);
   const std::string value = replicas.next_value();
   const Token token = replicas.acknowledged(replicas.submit(leader, Put{"x", value}));
@@ -30,6 +31,7 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
       << "a read must return the write that its token covers (3c.7)";
   EXPECT_EQ(replicas.value(replicas.read(behind, "x")).value, "value 1")
       << "a read with the empty token must return the value that " << name(behind) << " has (3c.7)";
+
   const std::size_t read = read_without_answer(world, replicas, behind, token);
   world.heal();
   EXPECT_EQ(replicas.value(read).value, value)
@@ -61,9 +63,11 @@ void lose_acknowledged_writes(World& world, int newer) {
   const NodeId old = replicas.elect(replicas.ids().front());
   const Token kept = replicas.put_acknowledged(old);
   replicas.wait_until_applied(kept, replicas.ids());
+
   world.isolate(old);
   replicas.put_acknowledged(old);
   const Token gone = replicas.put_acknowledged(old);
+
   const auto others = replicas.others({old});
   const NodeId leader = replicas.elect(others.front());
   for (int i = 0; i < newer; ++i) replicas.put_acknowledged(leader);
@@ -71,9 +75,11 @@ void lose_acknowledged_writes(World& world, int newer) {
     replicas.value(replicas.read(id, "x", kept));
     replicas.expect<Lost>(replicas.read(id, "x", gone));
   }
+
   world.heal();
   replicas.put_everywhere(leader);
   replicas.expect<Lost>(replicas.read(old, "x", gone));
+
   world.isolate(old);
   const std::size_t alone = replicas.read(old, "x", gone);
   replicas.read(old, "x", replicas.put_acknowledged(leader));
@@ -94,11 +100,14 @@ GRADED_TEST(Sessions, LostToAnOlderEntry, 1,
   simulate(once, [](World& world) {
     Replicas replicas(world, 3, {.min_replicas = 1});
     const NodeId first = replicas.bootstrap();
+
     world.isolate(first);
     for (int i = 0; i < 5; ++i) replicas.put_acknowledged(first);
+
     const NodeId second = replicas.elect(replicas.others({first}).front());
     world.heal().isolate(second);
     const Token gone = replicas.put_acknowledged(second);
+
     std::vector<std::size_t> reads;
     for (const NodeId id : replicas.others({second})) reads.push_back(replicas.read(id, "x", gone));
     replicas.put_acknowledged(replicas.elect(first));
@@ -119,17 +128,22 @@ GRADED_TEST(Sessions, LaggingIsNotLost, 1,
     Replicas replicas(world, 5, {.min_replicas = 3, .max_entries = 1});
     const NodeId first = replicas.bootstrap();
     const Index shared = replicas.view(first).applied;
+
     world.isolate(first);
     replicas.put(first);
     replicas.submit(first, Put{"y", "LATE"});
+
     const NodeId second = replicas.elect(replicas.others({first}).front());
     const NodeId behind = replicas.others({first, second}).back();
     world.heal().isolate(second).isolate(behind);
     replicas.put(second);
+
     replicas.put_acknowledged(replicas.elect(first));
+
     world.heal().isolate(second).drop(containing("LATE"));
     world.run_until([&] { return replicas.view(behind).applied > shared; }, replicas.bound());
     const Token seen = replicas.value(replicas.read(behind, "x")).token;
+
     const std::size_t read = replicas.read(second, "x", seen);
     world.heal();
     replicas.value(read);
@@ -145,14 +159,17 @@ GRADED_TEST(Sessions, WaitingReadsAreIndependent, 1,
     Replicas replicas(world, 3, {.max_entries = 1});
     const NodeId leader = replicas.bootstrap();
     const NodeId behind = replicas.others({leader}).back();
+
     world.isolate(behind);
     const Token early = replicas.put_acknowledged(leader);
     const Token late = replicas.acknowledged(replicas.submit(leader, Put{"y", "LATE"}));
     const std::size_t first = replicas.read(behind, "x", late);
     const std::size_t second = replicas.read(behind, "x", early);
+
     world.heal().drop(containing("LATE"));
     const auto has_applied = [&] { return replicas.view(behind).applied >= early.index; };
     if (world.run_until(has_applied, replicas.bound())) replicas.value(second);
+
     world.heal().isolate(behind);
     replicas.elect(leader);
     world.heal();
@@ -174,15 +191,18 @@ GRADED_TEST(Sessions, TooManyReadsGetBusy, 1,
     for (int round = 0; round < 2; ++round) {
       world.isolate(behind);
       const Token token = replicas.put_acknowledged(leader);
+
       std::vector<std::size_t> reads;
       for (std::size_t i = 0; i < 3 * max_waiting; ++i)
         reads.push_back(replicas.read(behind, "x", token));
       world.run_for(1s);
+
       const auto busy = std::ranges::count_if(
           reads, [&](std::size_t read) { return replicas.answer<Busy>(read) != nullptr; });
       EXPECT_EQ(static_cast<std::size_t>(busy), 2 * max_waiting)
           << "the wrong number of reads got Busy: the test sent " << reads.size()
           << " reads to a lagging replica, where only " << max_waiting << " may wait (3c.7)";
+
       replicas.value(replicas.read(behind, "x", first));
       world.heal();
       for (const std::size_t read : reads) {
