@@ -61,7 +61,8 @@ void expect_lingering_close(grading::ServerProcess& server, const std::string& r
                   grading::difference(received, replies));
   }
 
-  server.advance(std::chrono::seconds(10));
+  constexpr std::chrono::seconds max_linger{10};  // as 1a.2 states
+  server.advance(max_linger);
   EXPECT_LE(server.open_descriptors(), descriptors)
       << "the server must close at most 10 seconds after its last reply (1a.2)";
 }

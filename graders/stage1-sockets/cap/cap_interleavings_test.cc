@@ -108,11 +108,10 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
   for (const auto& [at, kind] : scenario.concurrent) start(pair, at, kind);
   interleave(pair, choice);
 
-  // Leftover messages are dropped (0), delivered before the final reads (1), or delivered during
-  // them (2).
-  const std::size_t late_delivery = pair.in_flight() == 0 ? 0 : choice.choose(3);
-  if (late_delivery == 0) pair.drop_all();
-  if (late_delivery == 1) pair.deliver_all();
+  enum class Leftovers { dropped, delivered_before_the_reads, delivered_during_the_reads };
+  const auto leftovers = static_cast<Leftovers>(pair.in_flight() == 0 ? 0 : choice.choose(3));
+  if (leftovers == Leftovers::dropped) pair.drop_all();
+  if (leftovers == Leftovers::delivered_before_the_reads) pair.deliver_all();
 
   const Side first = choice.choose(2) == 0 ? left : right;
   for (const Side at : {first, other(first), first}) run_alone(pair, at, Kind::read);
@@ -148,7 +147,8 @@ void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair:
   do {
     const RegisterPair pair = run(scenario, options, choice);
     if (!pair.is_linearizable()) report_counterexample(scenario, options, choice);
-    const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
+    const auto refused =
+        std::ranges::count_if(pair.history(), std::not_fn(&Operation::has_succeeded));
     all_were_answered |= refused <= (scenario.after_partial_write ? 1 : 0);
   } while (++runs < max_runs && choice.advance());
 
@@ -164,9 +164,9 @@ GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 3,
       {"a write on each side", {{left, Kind::write}, {right, Kind::write}}},
       {"two writes on one side", {{right, Kind::write}, {right, Kind::write}}},
       {"a write on the left and a read on the right", {{left, Kind::write}, {right, Kind::read}}},
-      {"a partial write, then a write and a read on the right",
-       {{right, Kind::write}, {right, Kind::read}},
-       true},
+      {.name = "a partial write, then a write and a read on the right",
+       .concurrent = {{right, Kind::write}, {right, Kind::read}},
+       .after_partial_write = true},
   };
 
   for (const Scenario& scenario : scenarios) {

@@ -17,14 +17,19 @@ Side any_side(Random& random) {
 void inject_fault(RegisterPair& pair, Random& random) {
   const std::uint64_t event = random.below(12);
   if (event == 0) {
-    return pair.report_timeout(pair.history()[random.below(pair.history().size())].request);
+    pair.report_timeout(pair.history()[random.below(pair.history().size())].request);
+    return;
   }
 
   if (pair.in_flight() == 0) return;
   const std::size_t message = random.below(pair.in_flight());
-  if (event == 1) return pair.drop(message);
-  if (event < 5) return pair.deliver_duplicate(message);
-  pair.deliver(message);
+  if (event == 1) {
+    pair.drop(message);
+  } else if (event < 5) {
+    pair.deliver_duplicate(message);
+  } else {
+    pair.deliver(message);
+  }
 }
 
 /// Runs six requests to completion under random faults, possibly leaving messages in flight.

@@ -46,7 +46,8 @@ void ChatClient::expect(std::initializer_list<std::string_view> lines) {
 
 void ChatClient::expect_error(std::string_view about) {
   const std::string received = receive();
-  if (received.size() > 6 && received.starts_with("ERROR ")) return;
+  constexpr std::string_view prefix = "ERROR ";
+  if (received.size() > prefix.size() && received.starts_with(prefix)) return;
   grading::fail_claim(name_ + " expected \"ERROR <reason>\" for " + show(about) + " and received " +
                       show(received));
 }

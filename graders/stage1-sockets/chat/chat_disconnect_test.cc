@@ -199,7 +199,9 @@ GRADED_TEST(Chat, NoLeaks, 2,
   for (int batch = 0; batch < 3; ++batch) churn_clients(20);
   EXPECT_EQ(server.open_descriptors(), descriptors)
       << "the server must close connections that have ended (1a.7)";
-  EXPECT_LT(server.memory(), memory_limit / 2)
+
+  constexpr std::size_t limit_after_churn = memory_limit / 2;  // the 8 MB that the lesson allows
+  EXPECT_LT(server.memory(), limit_after_churn)
       << "the server must free the lines of the 80 clients that have disconnected (1a.7)";
   server.expect_idle();
 }

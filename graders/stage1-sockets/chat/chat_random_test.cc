@@ -91,7 +91,10 @@ class ChatModel {
   void act(const std::string& name, const std::string& room, const std::string& line,
            const std::string& broadcast) {
     users_.at(name)->send_line(line);
-    if (broadcast.empty()) return users_.at(name)->expect_error(line);
+    if (broadcast.empty()) {
+      users_.at(name)->expect_error(line);
+      return;
+    }
     for (const std::string& member : rooms_[room]) users_.at(member)->expect(broadcast);
   }
 
@@ -131,7 +134,7 @@ GRADED_TEST(
     } else if (choice < 18) {
       model.leave(name, room);
     } else {
-      model.disconnect(name, choice == 18);
+      model.disconnect(name, /*reset=*/choice == 18);
     }
     if (step % 50 == 49) model.check();
   }

@@ -50,8 +50,10 @@ void expect_prefix(const Flood& flood, ChatClient& user) {
   std::string received = user.wire().receive_all();
   // After a reset, the client can read only its own receive buffer (at most 8 KB), whereas a
   // graceful close would also deliver the server's send buffer (over 16 KB).
-  EXPECT_LT(received.size(), 16u << 10) << "the server must reset the connection of " << user.name()
-                                        << "; it closed the connection gracefully instead (1c.3)";
+  constexpr std::size_t min_send_buffer = 16 << 10;
+  EXPECT_LT(received.size(), min_send_buffer)
+      << "the server must reset the connection of " << user.name()
+      << "; it closed the connection gracefully instead (1c.3)";
 
   received.erase(received.rfind('\n') + 1);
   flood.numbers_of(user, received);

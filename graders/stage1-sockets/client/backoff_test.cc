@@ -83,7 +83,8 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 2,
     log_step("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
     const auto backoff = make_backoff(config, 1);
     EXPECT_GE(backoff->range(1).max, config.base) << "range(1).max must be at least the base";
-    EXPECT_LE(backoff->range(1).max, 4 * config.base)
+    const Clock::duration max_first_delay = 4 * config.base;  // as 1d.4 states
+    EXPECT_LE(backoff->range(1).max, max_first_delay)
         << "the first delay must be at most four times the base";
     expect_delays_in_range(*backoff, config, 100);
   }
@@ -158,7 +159,11 @@ GRADED_TEST(Backoff, JitterSpreadsClients, 2,
 
     ASSERT_GE(range.max - range.min, range.max / 10)
         << "the range of delays is too narrow: max - min must be at least max / 10";
-    ASSERT_GE(*seen.rbegin() - *seen.begin(), (range.max - range.min) / 4)
+
+    // Random delays of a hundred clients cover nearly all of the range, so a quarter is safe
+    // (1d.4).
+    const Clock::duration min_spread = (range.max - range.min) / 4;
+    ASSERT_GE(*seen.rbegin() - *seen.begin(), min_spread)
         << clients << " clients with different seeds must not all wait for nearly the same time";
   }
 

@@ -153,8 +153,11 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 2,
     fixture.peer.take_requests();
     log_step("the server executes the request and ends the connection before it replies");
     if (fixture.peer.accepted() == 0) continue;
-    if (i % 2 == 0) fixture.peer.close(fixture.peer.newest());
-    if (i % 2 == 1) fixture.peer.reset(fixture.peer.newest());
+    if (i % 2 == 0) {
+      fixture.peer.close(fixture.peer.newest());
+    } else {
+      fixture.peer.reset(fixture.peer.newest());
+    }
     fixture.settle();
     if (i % 3 != 0) fixture.advance(fixture.max_backoff());
   }
@@ -167,7 +170,10 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 2,
     ASSERT_TRUE(fixture.has_ended(request_id)) << "request " << request_id << " must end";
     if (fixture.outcome(request_id) == lost) ++lost_count;
   }
-  EXPECT_GT(lost_count, 3)
+  // Some requests are still unsent when their connection ends, but the client reconnects for at
+  // least a third of the twelve (1d.7).
+  constexpr int too_few = 3;
+  EXPECT_GT(lost_count, too_few)
       << "the server received these requests and never replied, so they must end as lost";
   fixture.expect_round_trip("after all");
 }
@@ -214,7 +220,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
     }
 
     {
-      ClientFixture fixture({}, 0);
+      ClientFixture fixture({}, /*backlog=*/0);
       fixture.peer.fill_accept_queue();
       const std::size_t open = fixture.request("while connecting", hours(1));
       fixture.settle();

@@ -167,32 +167,35 @@ struct InterveningEvent {
 };
 
 std::vector<InterveningEvent> intervening_events() {
-  return {{"the server sends an empty frame, which is not a reply",
-           [](ClientFixture& fixture) {
-             fixture.peer.send(fixture.peer.newest(), std::string(4, '\0'));
-           }},
-          {"the connection lasts for a while",
-           [](ClientFixture& fixture) { fixture.advance(seconds(50)); }},
-          {"two requests time out",
-           [](ClientFixture& fixture) {
-             for (const char* body : {"hasty", "hasty, too"}) fixture.request(body, seconds(1));
-             fixture.settle();
-             fixture.advance(seconds(1));
-           }},
-          {"the client rejects a request that is too long",
-           [](ClientFixture& fixture) {
-             fixture.request(std::string(default_max_payload - 7, 'x'), hours(1));
-           }},
-          {"the connection ends, and the client has no request for an hour",
-           [](ClientFixture& fixture) {
-             fixture.peer.close(fixture.peer.newest());
-             fixture.settle();
-             fixture.advance(hours(1));
-             fixture.request("after an hour", hours(1));
-             fixture.settle();
-             fixture.advance(fixture.max_backoff());
-           },
-           4}};
+  const auto send_an_empty_frame = [](ClientFixture& fixture) {
+    fixture.peer.send(fixture.peer.newest(), std::string(4, '\0'));
+  };
+  const auto stay_connected = [](ClientFixture& fixture) { fixture.advance(seconds(50)); };
+  const auto time_out_twice = [](ClientFixture& fixture) {
+    for (const char* body : {"hasty", "hasty, too"}) fixture.request(body, seconds(1));
+    fixture.settle();
+    fixture.advance(seconds(1));
+  };
+
+  const auto request_too_much = [](ClientFixture& fixture) {
+    fixture.request(std::string(default_max_payload - 7, 'x'), hours(1));
+  };
+  const auto disconnect_and_idle = [](ClientFixture& fixture) {
+    fixture.peer.close(fixture.peer.newest());
+    fixture.settle();
+    fixture.advance(hours(1));
+    fixture.request("after an hour", hours(1));
+    fixture.settle();
+    fixture.advance(fixture.max_backoff());
+  };
+
+  return {{"the server sends an empty frame, which is not a reply", send_an_empty_frame},
+          {"the connection lasts for a while", stay_connected},
+          {"two requests time out", time_out_twice},
+          {"the client rejects a request that is too long", request_too_much},
+          {.name = "the connection ends, and the client has no request for an hour",
+           .perform = disconnect_and_idle,
+           .next_failure = 4}};
 }
 
 GRADED_TEST(Client, OnlyAReplyResetsTheBackoff, 1,

@@ -9,7 +9,7 @@ namespace {
 
 GRADED_TEST(Client, OneAttemptAtATime, 1,
             "the client makes one connection attempt at a time (1d.5)") {
-  ClientFixture fixture({}, 0);
+  ClientFixture fixture({}, /*backlog=*/0);
   fixture.peer.fill_accept_queue();
   for (int i = 1; i <= 10; ++i) {
     fixture.request("waits " + std::to_string(i), seconds(i));

@@ -131,7 +131,7 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 3,
 
   {
     log_step("the server ignores connection attempts");
-    ClientFixture fixture({}, 0);
+    ClientFixture fixture({}, /*backlog=*/0);
     fixture.peer.fill_accept_queue();
     expect_exact_deadlines(fixture);
   }

@@ -75,7 +75,9 @@ std::string shown(const std::string& body) {
 }  // namespace
 
 std::uint32_t oversized_body_bytes() {
-  std::uint32_t smallest = 0, usual = 0, largest_send_buffer = 4 << 20;
+  std::uint32_t smallest = 0;
+  std::uint32_t usual = 0;
+  std::uint32_t largest_send_buffer = 4 << 20;
   std::ifstream("/proc/sys/net/ipv4/tcp_wmem") >> smallest >> usual >> largest_send_buffer;
 
   constexpr std::uint32_t max_send_buffer = 16 << 20;
@@ -267,7 +269,10 @@ void ScriptedPeer::reply(std::size_t connection, std::uint64_t number, std::stri
 }
 
 void ScriptedPeer::send(std::size_t connection, std::string bytes) {
-  if (!is_open(connection)) return log_step("... which the client has ended already");
+  if (!is_open(connection)) {
+    log_step("... which the client has ended already");
+    return;
+  }
   connections_[connection].unsent += bytes;
   write_all(connections_[connection]);
 }

@@ -21,6 +21,11 @@ using grading::ServerProcess;
 using grading::Wire;
 using namespace std::chrono_literals;
 
+// However hostile its clients are, the lesson allows a server less than this much memory in total,
+// and in a single allocation (1a.2).
+constexpr std::size_t max_peak_memory = 32 * megabyte;
+constexpr std::size_t max_single_allocation = 16 * megabyte;
+
 GRADED_TEST(Echo, EveryFrameComesBack, 2,
             "the server returns every frame unchanged and in order, even empty ones (1a.1, 1a.3)") {
   ServerProcess server(echo_server());
@@ -103,9 +108,9 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
     hostile.expect_close_after(frame("before"));
   }
 
-  EXPECT_LT(server.peak_memory(), 32 * megabyte)
+  EXPECT_LT(server.peak_memory(), max_peak_memory)
       << "the server must use less than 32 MB of memory (1a.2)";
-  EXPECT_LT(server.largest_allocation(), 16 * megabyte)
+  EXPECT_LT(server.largest_allocation(), max_single_allocation)
       << "the server must not request 16 MB of memory at once (1a.2)";
   expect_echo(bystander, "still here");
   expect_served(server, "newcomer");
@@ -125,7 +130,7 @@ GRADED_TEST(Echo, LingeringClose, 1,
   flooder.send_until_full(std::string(48 * megabyte, 'x'));
   server.settle();
 
-  EXPECT_LT(server.peak_memory(), 32 * megabyte)
+  EXPECT_LT(server.peak_memory(), max_peak_memory)
       << "the server must discard the bytes after an oversized length, but it used 32 MB or more "
          "(1a.2)";
   expect_echo(bystander, "still here");

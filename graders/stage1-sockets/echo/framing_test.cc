@@ -208,7 +208,7 @@ GRADED_TEST(Framing, LimitIsExact, 1,
 
 GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
             "the decoder rejects an oversized length before allocating memory for it (1a.2)") {
-  constexpr std::size_t max_allocation = 1 << 20;
+  constexpr std::size_t max_allocation = 1 << 20;  // as the lesson states for 1a.2
   for (const std::uint32_t length :
        {default_max_payload + 1, 0x7fffffffU, 0x80000000U, 0x80000001U, 0xfffffffcU, 0xffffffffU}) {
     log_step("the decoder is fed a good frame, a length of " + std::to_string(length) +
@@ -241,7 +241,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
 
 GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
             "the decoder frees the bytes of frames that it has returned (1a.2)") {
-  constexpr std::size_t max_allocation = 4 << 20;
+  constexpr std::size_t max_allocation = 4 << 20;  // as the lesson states for 1a.2
   constexpr int chunks = 1024;
   const std::string payload(1000, 's');
   std::string chunk;

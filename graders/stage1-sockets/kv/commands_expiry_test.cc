@@ -67,7 +67,12 @@ void expect_each_command_to_notice_expiry(int others) {
   first_after_expiry("PTTL k", integer(-2));
   first_after_expiry("SET k v XX", null()).expect("EXISTS k", integer(0));
 
-  const std::vector<std::tuple<const char*, RespValue, const char*>> creating = {
+  struct Creation {
+    const char* command;
+    RespValue reply;
+    const char* value;  // of the key afterward
+  };
+  const std::vector<Creation> creating = {
       {"INCR k", integer(1), "1"},     {"DECR k", integer(-1), "-1"},
       {"INCRBY k 5", integer(5), "5"}, {"APPEND k x", integer(1), "x"},
       {"SET k v NX", ok(), "v"},       {"SET k v", ok(), "v"},
@@ -229,7 +234,8 @@ void expect_refused_or_honored(const std::string& command, const std::string& ti
 
   const bool replaced = reply == ok();
   const RespValue left = keys.run("TTL k");
-  if (left != integer(-1) && left.integer < 1000 * 3600) {
+  constexpr std::int64_t min_seconds = std::int64_t{1000} * 3600;  // any clock can hold this (1b.9)
+  if (left != integer(-1) && left.integer < min_seconds) {
     fail("expected a TTL of at least 1000 hours, or -1 for no expiry, but TTL k returned " +
          shown(left) + " (1b.9)");
   }

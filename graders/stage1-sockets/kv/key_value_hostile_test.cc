@@ -10,6 +10,10 @@
 namespace octet::grading {
 namespace {
 
+/// The memory that a server may use in total while a client isn't reading (1a.6, and the tolerances
+/// of part 1b).
+constexpr std::size_t max_memory_with_backlog = 100 * mebibyte;
+
 /// Checks that the server replies to the command preceding `malformed`, sends an error and closes.
 void expect_error_then_close(ServerProcess& server, const std::string& malformed) {
   KeyValueClient client(server, {.name = "client that sends " + escaped(malformed)});
@@ -231,7 +235,7 @@ GRADED_TEST(
   non_reader.wire().send(repeated(encode_command("GET k"), 400));
   server.settle();
 
-  ASSERT_LE(server.memory(), 100 * mebibyte)
+  ASSERT_LE(server.memory(), max_memory_with_backlog)
       << "the server uses over 100 MB for 9 MB of values and one client that does not read (1a.6)";
   client.expect("PING", "+PONG\r\n");
 }
@@ -250,7 +254,7 @@ GRADED_TEST(KeyValue, Backpressure, 1,
   for (int i = 0; i < 30 && busy.wire().send_until_full(echoes) == echoes.size(); ++i) continue;
 
   server.settle();  // lets the server read whatever the kernel still holds
-  EXPECT_LE(server.memory(), 100 * mebibyte)
+  EXPECT_LE(server.memory(), max_memory_with_backlog)
       << "the server uses over 100 MB; it must stop reading from a client that does not read its "
          "replies (1a.6)";
 }

@@ -176,15 +176,16 @@ GRADED_TEST(KeyValue, ALengthAloneTakesNoMemory, 1,
   KeyValueClient other(server, {.name = "other client"});
 
   half.expect("SET k 2", "+OK\r\n");
+  constexpr std::size_t announced_bytes = 8'000'000;
   half.wire().send("*2\r\n$4\r\nECHO\r\n$8000000\r\nab");
   other.expect("GET k", "$1\r\n2\r\n");
-  EXPECT_LT(server.largest_allocation(), 8'000'000u)
+  EXPECT_LT(server.largest_allocation(), announced_bytes)
       << "two of 8000000 bytes have come, and the server requested memory for all of them (1b.5)";
 
   Wire huge_array(server, {.name = "client that announces a million words"});
   huge_array.send("*1000000\r\n$3\r\nDEL\r\n");
   huge_array.expect_silence();
-  EXPECT_LT(server.largest_allocation(), 8'000'000u)
+  EXPECT_LT(server.largest_allocation(), announced_bytes)
       << "the server allocated memory for a million announced array items, but only one has "
          "arrived (1b.5)";
 

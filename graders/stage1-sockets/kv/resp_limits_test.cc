@@ -172,15 +172,23 @@ GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
   const std::size_t items = RespLimits().max_items;
   DecoderFixture().expect(encode_command({"GET", drawn("key")}),
                           {list({bulk("GET"), bulk(drawn("key"))})});
+
+  // The largest allocations that the lesson allows for 1b.5.
+  constexpr std::size_t if_within_limits = mebibyte;
+  constexpr std::size_t if_beyond_limits = 64 * kibibyte;
+
   const std::size_t bulk_size = RespLimits().max_bulk;
-  expect_bounded_allocation(fmt::format("${}\r\nx", bulk_size), mebibyte);
-  expect_bounded_allocation(fmt::format("*2\r\n$3\r\nGET\r\n${}\r\nx", bulk_size), mebibyte);
-  expect_bounded_allocation("*2147483647\r\n", 64 * kibibyte);
-  expect_bounded_allocation("$2147483647\r\n", 64 * kibibyte);
-  expect_bounded_allocation("*1\r\n$9223372036854775807\r\n", 64 * kibibyte);
-  expect_bounded_allocation(fmt::format("*{}\r\n$1\r\nx\r\n", items), mebibyte);
+  expect_bounded_allocation(fmt::format("${}\r\nx", bulk_size), if_within_limits);
+  expect_bounded_allocation(fmt::format("*2\r\n$3\r\nGET\r\n${}\r\nx", bulk_size),
+                            if_within_limits);
+  expect_bounded_allocation("*2147483647\r\n", if_beyond_limits);
+  expect_bounded_allocation("$2147483647\r\n", if_beyond_limits);
+  expect_bounded_allocation("*1\r\n$9223372036854775807\r\n", if_beyond_limits);
+  expect_bounded_allocation(fmt::format("*{}\r\n$1\r\nx\r\n", items), if_within_limits);
   expect_bounded_allocation(repeated(fmt::format("*{}\r\n", items), RespLimits().max_depth),
-                            mebibyte);
+                            if_within_limits);
+
+  // These bytes really do arrive, and a growing buffer may need a multiple of their size.
   expect_bounded_allocation("+" + std::string(mebibyte, 'x'), 4 * mebibyte);
 }
 

@@ -244,7 +244,8 @@ std::size_t measure_state_bytes(World& world, bool duplicate_all) {
     group.broadcast(group.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
   }
 
-  world.run_for(1s).heal();
+  world.run_for(1s);
+  world.heal();
   if (duplicate_all) world.duplicate(grading::every_message, 200ms);
   for (int i = 0; i < 30; ++i) {
     const NodeId who = group.members()[static_cast<std::size_t>(i % 3)];
@@ -266,11 +267,15 @@ GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
   const sim::WorldOptions options = {.network = {.max_latency = 100ms}, .max_events = 100'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
     sim::World without(world.seed(), {.network = {.max_latency = 100ms}});
-    const std::size_t once = measure_state_bytes(without, false);
-    const std::size_t twice = measure_state_bytes(world, true);
-    EXPECT_LE(twice, once + 3'000) << "duplicates must not take up memory, but the members' total "
-                                      "state grew; its size in bytes without duplicates is "
-                                   << once << " (2e.2)";
+    const std::size_t once = measure_state_bytes(without, /*duplicate_all=*/false);
+    const std::size_t twice = measure_state_bytes(world, /*duplicate_all=*/true);
+
+    // Retaining the duplicates of just four texts of 1 kB would exceed this (2e.2).
+    constexpr std::size_t max_extra_bytes = 3'000;
+    EXPECT_LE(twice, once + max_extra_bytes)
+        << "duplicates must not take up memory, but the members' total "
+           "state grew; its size in bytes without duplicates is "
+        << once << " (2e.2)";
   });
 }
 

@@ -3,6 +3,7 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_model.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -22,7 +23,7 @@ std::span<const Output> delivered_before(const Snapshot& at, NodeId id, const Ou
 /// sender's earlier deliveries.
 std::span<const Output> dependencies_of(const Snapshot& at, const Output& text) {
   const NodeId sender = std::get<Delivered>(text).from;
-  if (std::ranges::count(at.nodes(), sender) == 0) return {};  // caught by "exactly once" (2e.2)
+  if (!contains(at.nodes(), sender)) return {};  // caught by "exactly once" (2e.2)
   return delivered_before(at, sender, text);
 }
 
@@ -30,7 +31,7 @@ Description check_dependencies(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& text : at.outputs<Output>(id)) {
       for (const Output& cause : dependencies_of(at, text)) {
-        if (std::ranges::count(delivered_before(at, id, text), cause) > 0) continue;
+        if (contains(delivered_before(at, id, text), cause)) continue;
         return describe("member {} delivers {} before {}, on which it depends (2e.1)", id,
                         quote(std::get<Delivered>(text).text),
                         quote(std::get<Delivered>(cause).text));
@@ -43,7 +44,7 @@ Description check_dependencies(const Snapshot& at) {
 bool has_chain_backwards(const Snapshot& at) {
   const auto& texts = at.outputs<Output>(4);
   const auto depends_on_next = [&](std::size_t i) {
-    return std::ranges::count(dependencies_of(at, texts[i]), texts[i + 1]) > 0;
+    return contains(dependencies_of(at, texts[i]), texts[i + 1]);
   };
   return texts.size() == 3 && depends_on_next(0) && depends_on_next(1);
 }

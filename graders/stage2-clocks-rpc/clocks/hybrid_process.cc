@@ -79,8 +79,10 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
   const HybridTimestamp known = message == nullptr ? last_ : std::max(last_, *message);
   const int counted = last_.counter + (message == nullptr ? 0 : message->counter);
   const bool may_be_full = counted + 1 >= min_counter_limit;
-  const std::int64_t max_time_us = std::max(now_us, known.time_us) +
-                                   (may_be_full ? 1 + (events_ + counted) / min_counter_limit : 0);
+
+  // A clock with a full counter may add one microsecond per thousand events (2a.8).
+  const std::int64_t max_drift_us = may_be_full ? 1 + (events_ + counted) / min_counter_limit : 0;
+  const std::int64_t max_time_us = std::max(now_us, known.time_us) + max_drift_us;
 
   const bool sound =
       known < timestamp && now_us <= timestamp.time_us && timestamp.time_us <= max_time_us;

@@ -87,8 +87,9 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
     for (const std::int64_t message_at : {-1000, -1, 0, 1, 1000}) {
       for (const std::uint16_t counter : counters) {
         for (const std::int64_t now : {-2000, -1000, -1, 0, 1, 999, 1000, 1001, 5000}) {
-          expect_sound_receive(
-              {own_counter, {base_time_us() + message_at, counter}, base_time_us() + now});
+          expect_sound_receive({.own_counter = own_counter,
+                                .message = {base_time_us() + message_at, counter},
+                                .now_us = base_time_us() + now});
         }
       }
     }
@@ -117,6 +118,7 @@ GRADED_TEST(Hybrid, TheCounterResets, 1,
 GRADED_TEST(
     Hybrid, DriftIsBounded, 1,
     "timestamps stay close to the physical time, even after 100,000 events at one instant (2a.6)") {
+  // At one microsecond per thousand events (2a.8), these events cause half as much drift.
   constexpr std::int64_t max_drift_us = 200;
 
   log_step("the physical clock shows the same time for 100,000 events");

@@ -135,10 +135,10 @@ GRADED_TEST(Vector, RandomComparisons, 1,
       const auto [left, right] = random_stamps(below, above, random);
       expect_order({left}, {right}, expected);
     };
-    expect_random(0, 0, Order::equal);
-    expect_random(some(), 0, Order::before);
-    expect_random(0, some(), Order::after);
-    expect_random(some(), some(), Order::concurrent);
+    expect_random(/*below=*/0, /*above=*/0, Order::equal);
+    expect_random(/*below=*/some(), /*above=*/0, Order::before);
+    expect_random(/*below=*/0, /*above=*/some(), Order::after);
+    expect_random(/*below=*/some(), /*above=*/some(), Order::concurrent);
   }
 }
 

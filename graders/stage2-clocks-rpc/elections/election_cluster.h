@@ -60,7 +60,12 @@ class ElectionCluster {
   std::uint64_t messages() const { return messages_; }
 
   Duration max_delay() const { return config_.max_delay; }
-  Duration election_timeout() const { return 40 * static_cast<std::int64_t>(size()) * max_delay(); }
+
+  /// The time that 2f.5 allows for an election.
+  Duration election_timeout() const {
+    constexpr std::int64_t delays_per_process = 40;
+    return delays_per_process * static_cast<std::int64_t>(size()) * max_delay();
+  }
 
  private:
   void on_output(NodeId id, const Elected& elected);

@@ -36,7 +36,11 @@ std::vector<CrashAt> all_crashes() {
     for (const std::size_t victim : {0U, 1U, 2U}) {
       for (std::uint64_t events = 0; events < 24; ++events) {
         for (const std::size_t effects : {0U, 1U, 2U, 3U}) {
-          all.push_back({initiator, victim, events, effects, (events + effects) % 2 == 1});
+          all.push_back({.initiator = initiator,
+                         .victim = victim,
+                         .events = events,
+                         .effects = effects,
+                         .restarts = (events + effects) % 2 == 1});
         }
       }
     }
@@ -58,7 +62,10 @@ void expect_new_leader(World& world, const ElectionCluster& cluster, NodeId init
 void detect_leader_failure(World& world, ElectionCluster& cluster) {
   for (const NodeId id : cluster.up()) {
     const auto leader = cluster.leader(id);
-    if (!leader || !world.is_up(*leader)) return cluster.elect(id);
+    if (!leader || !world.is_up(*leader)) {
+      cluster.elect(id);
+      return;
+    }
   }
 }
 
@@ -84,7 +91,10 @@ void play_crash(World& world, NodeFactory make, const CrashAt& at) {
     world.restart(victim);
   }
   cluster.run_for_an_election();
-  if (at.restarts) return cluster.expect_agreement("the restart");
+  if (at.restarts) {
+    cluster.expect_agreement("the restart");
+    return;
+  }
 
   expect_new_leader(world, cluster, initiator, old_leader);
   cluster.expect_one_leader();
@@ -247,10 +257,13 @@ void play_two_recoveries(World& world, NodeFactory make) {
 
   world.crash(cluster.id(4));
   cluster.elect(cluster.id(2));
-  world.run_for(4 * cluster.max_delay()).crash_after_effects(cluster.id(3), 3);
+  world.run_for(4 * cluster.max_delay());
+  world.crash_after_effects(cluster.id(3), 3);
   cluster.run_for_an_election();
 
-  world.crash(cluster.id(3)).restart(cluster.id(3)).restart(cluster.id(4));
+  world.crash(cluster.id(3));
+  world.restart(cluster.id(3));
+  world.restart(cluster.id(4));
   cluster.run_for_an_election();
   cluster.expect_agreement("the restart of the highest");
 }
@@ -290,7 +303,9 @@ void crash_the_winner(World& world, NodeFactory make) {
 
   world.crash(winner).restart(winner);
   world.run_until([&] { return cluster.leader(winner).has_value(); }, cluster.election_timeout());
-  world.run_for(1ms * draws.below(5)).crash(winner).run_for(1ms * draws.below(5));
+  world.run_for(1ms * draws.below(5));
+  world.crash(winner);
+  world.run_for(1ms * draws.below(5));
 
   cluster.elect(grading::one_of(draws, cluster.up()));
   cluster.run_for_an_election();
@@ -319,10 +334,12 @@ GRADED_TEST(Bully, AnInterruptedTakeover, 1,
 
     world.delay(grading::sent_from_to(cluster.id(1), cluster.id(0)), 8'800us).crash(highest);
     cluster.elect(cluster.id(1));
-    world.run_for(after).restart(highest);
+    world.run_for(after);
+    world.restart(highest);
 
     // The halting phase lasts two delays, so we arm the crash just before the announcement.
-    world.run_for(2 * cluster.max_delay() - 1us).crash_after_effects(highest, 2);
+    world.run_for(2 * cluster.max_delay() - 1us);
+    world.crash_after_effects(highest, 2);
     cluster.run_for_an_election();
     cluster.expect_one_leader();
   });
@@ -338,18 +355,20 @@ GRADED_TEST(Bully, ARestartBeforeAnOldAnnouncement, 1,
     const NodeId winner = cluster.id(2);
 
     // 1. The winner announces itself while the middle process is down, over a link that takes 9 ms.
-    world.delay(grading::sent_from_to(winner, middle), 8ms)
-        .crash(middle)
-        .crash(winner)
-        .restart(winner);
+    world.delay(grading::sent_from_to(winner, middle), 8ms);
+    world.crash(middle);
+    world.crash(winner);
+    world.restart(winner);
     world.run_until([&] { return cluster.leader(winner).has_value(); }, cluster.election_timeout());
 
     // 2. After 2 ms, the winner crashes and the lowest process queries both, getting no response.
-    world.run_for(2ms).crash(winner);
+    world.run_for(2ms);
+    world.crash(winner);
     cluster.elect(cluster.id(0));
 
     // 3. After 5 ms, the middle process restarts with the stale announcement still in flight.
-    world.run_for(3ms).restart(middle);
+    world.run_for(3ms);
+    world.restart(middle);
     cluster.run_for_an_election();
     cluster.expect_agreement("the last restart");
   });
@@ -377,7 +396,9 @@ GRADED_TEST(Ring, AnOldLeaderTokenArrivesLast, 1,
 
     // Delay what the successor sends in the next 1.5 ms. This catches the new leader token, which
     // the successor receives and forwards after 1 ms.
-    world.delay(grading::sent_by(successor), 8ms).run_for(1'500us).heal();
+    world.delay(grading::sent_by(successor), 8ms);
+    world.run_for(1'500us);
+    world.heal();
     cluster.elect(successor);
     cluster.run_for_an_election();
     cluster.expect_agreement("the last Elect");
@@ -406,15 +427,17 @@ GRADED_TEST(Ring, APausedProcessTakesOver, 1,
 GRADED_TEST(Bully, RandomFaults, 1,
             "after random crashes, restarts and elections, all processes follow the highest one "
             "(2f.1 to 2f.5)") {
-  simulate({.options = mixed_latencies(), .runs = 200}, elect_with_faults,
-           grading::audited<make_bully>, false);
+  simulate({.options = mixed_latencies(), .runs = 200}, [](World& world) {
+    elect_with_faults(world, grading::audited<make_bully>, /*expects_silence=*/false);
+  });
 }
 
 GRADED_TEST(Ring, RandomFaults, 1,
             "after random crashes, restarts and elections, all processes follow the highest one "
             "(2f.1 to 2f.5)") {
-  simulate({.options = mixed_latencies(), .runs = 200}, elect_with_faults,
-           grading::audited<make_ring>, false);
+  simulate({.options = mixed_latencies(), .runs = 200}, [](World& world) {
+    elect_with_faults(world, grading::audited<make_ring>, /*expects_silence=*/false);
+  });
 }
 
 }  // namespace

@@ -35,11 +35,11 @@ std::vector<Initiators> all_initiators() {
       if (down >= size) continue;
       std::vector<std::size_t> everybody;
       for (std::size_t rank = 0; rank < size - down; ++rank) {
-        all.push_back({size, down, {rank}, false});
+        all.push_back({.size = size, .down = down, .ranks = {rank}, .again = false});
         everybody.push_back(rank);
       }
-      all.push_back({size, down, everybody, false});
-      all.push_back({size, down, everybody, true});
+      all.push_back({.size = size, .down = down, .ranks = everybody, .again = false});
+      all.push_back({.size = size, .down = down, .ranks = everybody, .again = true});
     }
   }
   return all;
@@ -50,9 +50,9 @@ void run_election(World& world, ElectionCluster& cluster, const Initiators& init
   cluster.expect_only_leader(cluster.highest_up());
 
   for (const std::size_t rank : initiators.ranks) cluster.elect(cluster.id(rank));
-  if (initiators.again) world.run_for(5 * cluster.max_delay() / 2);
-  for (const std::size_t rank : initiators.ranks) {
-    if (initiators.again) cluster.elect(cluster.id(rank));
+  if (initiators.again) {
+    world.run_for(5 * cluster.max_delay() / 2);
+    for (const std::size_t rank : initiators.ranks) cluster.elect(cluster.id(rank));
   }
   cluster.run_for_an_election();
 }
@@ -109,22 +109,27 @@ void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint
   };
 
   simulate_each({.network = latencies()[0]}, all_initiators(), play);
-  grading::simulate({.options = {.network = latencies()[0], .max_events = 100'000}, .runs = 200},
-                    elect_with_faults, make, true);
+  grading::simulate(
+      {.options = {.network = latencies()[0], .max_events = 100'000}, .runs = 200},
+      [=](World& world) { elect_with_faults(world, make, /*expects_silence=*/true); });
 }
+
+/// 2f.6 allows this many times the number of messages in an algorithm's worst case.
+constexpr std::uint64_t worst_case_factor = 3;
 
 GRADED_TEST(Bully, MessagesStop, 1,
             "an election takes at most three times the worst-case number of messages, and then all "
             "traffic stops (2f.6)") {
   try_message_count(grading::audited<make_bully>,
-                    [](std::uint64_t members) { return 3 * members * members; });
+                    [](std::uint64_t members) { return worst_case_factor * members * members; });
 }
 
 GRADED_TEST(Ring, MessagesStop, 1,
             "an election takes at most three times the worst-case number of messages, and then all "
             "traffic stops (2f.6)") {
-  try_message_count(grading::audited<make_ring>,
-                    [](std::uint64_t members) { return 3 * members * (members + 3); });
+  try_message_count(grading::audited<make_ring>, [](std::uint64_t members) {
+    return worst_case_factor * members * (members + 3);
+  });
 }
 
 GRADED_TEST(Ring, MessagesFollowTheRing, 1,
@@ -144,7 +149,8 @@ GRADED_TEST(Ring, MessagesFollowTheRing, 1,
 void expect_leaders(NodeFactory make, const Config& config) {
   grading::simulate({.options = {.network = latencies()[0]}}, [&](World& world) {
     for (const NodeId id : config.members) world.add(id, [&] { return make(config); });
-    world.run_for(40 * 3 * config.max_delay);
+    constexpr int delays_per_process = 40;  // the time that 2f.5 allows
+    world.run_for(delays_per_process * std::ssize(config.members) * config.max_delay);
     for (const NodeId id : config.members) {
       EXPECT_FALSE(world.outputs<Output>(id).empty())
           << "process " << mention(id) << " must report a leader after all have started (2f.4)";

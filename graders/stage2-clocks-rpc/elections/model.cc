@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/harness/world/models.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -15,7 +16,7 @@ Description check_leader(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const NodeId leader = std::get<Elected>(output).leader;
-      if (leader >= id && std::ranges::count(at.nodes(), leader) > 0) continue;
+      if (leader >= id && contains(at.nodes(), leader)) continue;
       return describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
                       id, leader);
     }

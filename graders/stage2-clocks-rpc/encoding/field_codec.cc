@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/harness/claim.h"
+#include "runtime/contains.h"
 
 namespace octet::grading {
 namespace {
@@ -90,7 +91,7 @@ void expect_malformed(std::string_view bytes, std::string_view why, const Fields
                              hex(bytes), why, text(wanted)));
     }
     for (const Field& field : got.fields) {
-      if (std::ranges::find(before, field) != before.end()) continue;
+      if (contains(before, field)) continue;
       fail_claim(fmt::format("{} is malformed, {}, but the reader returns {}", hex(bytes), why,
                              text(field)));
     }

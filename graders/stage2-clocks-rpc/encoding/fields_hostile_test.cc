@@ -177,7 +177,7 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 2,
 
 /// Checks that the reader rejects `bytes` without making a large allocation.
 void expect_bounded_allocation(const std::string& bytes, const Fields& wanted) {
-  constexpr std::size_t max_allocation = 4096;
+  constexpr std::size_t max_allocation = 4096;  // ample for a message of a few bytes (2b.2)
   const AllocationWatch watch;
   ReadResult got;
   try {

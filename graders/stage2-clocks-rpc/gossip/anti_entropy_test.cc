@@ -273,7 +273,8 @@ GRADED_TEST(
 
     // Each of the 4 spokes picks the hub with probability 1/4 per interval. The chance that any of
     // the 8 transfers to and from the hub doesn't happen is at most 8 * 0.75^130 < 1e-15.
-    world.run_for(200 * Replicas::interval);
+    constexpr int extra_intervals = 200;  // what 2g.5 allows for broken links
+    world.run_for(extra_intervals * Replicas::interval);
     replicas.expect_convergence("200 intervals");
     for (std::size_t i = 0; i < replicas.size(); ++i)
       replicas.expect_value(std::to_string(i), "yes");

@@ -65,7 +65,9 @@ GRADED_TEST(AntiEntropy, OneRandomPartnerPerInterval, 1,
       exchanges.insert({world.now() / interval, {sent.from, sent.to}});
     });
     exchange_for(world, interval, intervals);
-    EXPECT_LE(exchanges.size() / intervals, 2 * group_size)
+
+    const std::size_t max_pairs = 2 * group_size;  // per interval, as 2g.5 states
+    EXPECT_LE(exchanges.size() / intervals, max_pairs)
         << "too many pairs of processes communicate per interval; each of " << group_size
         << " processes should pick one partner (2g.5)";
   });

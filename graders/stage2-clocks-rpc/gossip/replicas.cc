@@ -49,7 +49,9 @@ void Replicas::put(NodeId id, const std::string& key, const std::string& value) 
 }
 
 std::int64_t Replicas::intervals() const {
-  return 20 * static_cast<std::int64_t>(std::bit_width(size()));
+  // 2g.5 allows 20 (1 + log2 n) intervals.
+  constexpr std::int64_t per_doubling = 20;
+  return per_doubling * static_cast<std::int64_t>(std::bit_width(size()));
 }
 
 bool Replicas::is_converged() const {

@@ -9,6 +9,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/untrusted_text.h"
 #include "stage2-clocks-rpc/api/solution.h"
@@ -48,7 +49,9 @@ void RumorCluster::broadcast(NodeId id, const std::string& rumor) {
 }
 
 std::int64_t RumorCluster::max_spread_rounds() const {
-  return 10 * static_cast<std::int64_t>(std::bit_width(size()) + 1);
+  // 2g.1 allows 10 (2 + log2 n) rounds.
+  constexpr std::int64_t per_doubling = 10;
+  return per_doubling * static_cast<std::int64_t>(std::bit_width(size()) + 1);
 }
 
 bool RumorCluster::has_delivered(NodeId id, const std::string& rumor) const {
@@ -119,7 +122,7 @@ void RumorCluster::expect_spreading(const std::string& rumor, std::size_t others
 void RumorCluster::expect_delivered_once() const {
   for (const auto& [id, rumors] : deliveries_) {
     for (const auto& [rumor, times] : rumors) {
-      if (std::ranges::count(broadcasts_, rumor) == 0) {
+      if (!contains(broadcasts_, rumor)) {
         world_.fail("only broadcast rumors are delivered",
                     describe("process {} reports {}, but no application broadcast it (2g.1)", id,
                              shown(rumor)));
@@ -173,7 +176,8 @@ void RumorCluster::expect_fanout(NodeId id) const {
   for (const Duration now : sends) {
     const auto sent = count(sends, now - config_.round_interval, now);
     const auto received = count(arrivals, now - 2 * config_.round_interval, now);
-    const auto limit = 2 * static_cast<std::int64_t>(config_.fanout) + received;
+    constexpr std::int64_t rounds_per_window = 2;
+    const auto limit = rounds_per_window * static_cast<std::int64_t>(config_.fanout) + received;
     if (sent <= limit) continue;
     world_.fail(
         "no more than the fanout",

@@ -46,9 +46,13 @@ GRADED_TEST(Rumor, ReachesEveryProcess, 3,
             "with 20% of the messages lost, each process hears a rumor once, within "
             "10 (2 + log2 n) rounds (2g.1)") {
   const sim::WorldOptions lossy{.network = {.loss = 20_percent}, .max_events = 200'000};
-  const std::vector<Options> cases = {{1, 2},  {2, 1},  {2, 2},  {3, 1},   {3, 2},
-                                      {5, 2},  {7, 3},  {7, 2},  {20, 2},  {20, 3},
-                                      {60, 2}, {20, 1}, {60, 1}, {200, 1}, {200, 2}};
+  const std::vector<Options> cases = {
+      {.size = 1, .fanout = 2},  {.size = 2, .fanout = 1},   {.size = 2, .fanout = 2},
+      {.size = 3, .fanout = 1},  {.size = 3, .fanout = 2},   {.size = 5, .fanout = 2},
+      {.size = 7, .fanout = 3},  {.size = 7, .fanout = 2},   {.size = 20, .fanout = 2},
+      {.size = 20, .fanout = 3}, {.size = 60, .fanout = 2},  {.size = 20, .fanout = 1},
+      {.size = 60, .fanout = 1}, {.size = 200, .fanout = 1}, {.size = 200, .fanout = 2},
+  };
   simulate_each(lossy, cases, play_one_rumor);
 
   // With only one peer, a large fanout can't substitute for more rounds. We drop the first two
@@ -78,18 +82,23 @@ void play_stream(World& world) {
 GRADED_TEST(
     Rumor, TheFanoutIsKept, 1,
     "in each round, a process sends to at most `fanout` members, and never to itself (2g.3)") {
-  simulate_each<Options>({}, {{3, 1}, {12, 2}, {12, 3}, {20, 1}},
-                         [](World& world, const Options& options) {
-                           RumorCluster cluster(world, options);
-                           for (const char* rumor : {"one", "two", "three", "four"})
-                             cluster.broadcast(cluster.id(0), rumor);
-                           cluster.broadcast(cluster.id(1), "five");
+  const std::vector<Options> cases = {
+      {.size = 3, .fanout = 1},
+      {.size = 12, .fanout = 2},
+      {.size = 12, .fanout = 3},
+      {.size = 20, .fanout = 1},
+  };
+  simulate_each({}, cases, [](World& world, const Options& options) {
+    RumorCluster cluster(world, options);
+    for (const char* rumor : {"one", "two", "three", "four"})
+      cluster.broadcast(cluster.id(0), rumor);
+    cluster.broadcast(cluster.id(1), "five");
 
-                           cluster.expect_delivered_by_all("one");
-                           cluster.expect_delivered_by_all("five");
-                           world.run_for(10 * RumorCluster::round);
-                           cluster.expect_fanout();
-                         });
+    cluster.expect_delivered_by_all("one");
+    cluster.expect_delivered_by_all("five");
+    world.run_for(10 * RumorCluster::round);
+    cluster.expect_fanout();
+  });
 }
 
 GRADED_TEST(
@@ -97,16 +106,19 @@ GRADED_TEST(
     "the first round begins within round_interval and reaches `fanout` different members (2g.3)") {
   // With a fanout of at least half the group, sampling with replacement would soon pick a peer
   // twice.
-  simulate_each<Options>({}, {{4, 3}, {5, 4}, {6, 9}, {7, 6}, {20, 12}},
-                         [](World& world, const Options& options) {
-                           RumorCluster cluster(world, options);
-                           for (const char* rumor : {"one", "two", "three"}) {
-                             cluster.broadcast(cluster.id(options.size - 1), rumor);
-                             cluster.expect_a_full_round(cluster.id(options.size - 1));
-                             world.run_for(RumorCluster::rounds_to_silence * RumorCluster::round);
-                           }
-                           cluster.expect_fanout();
-                         });
+  const std::vector<Options> cases = {
+      {.size = 4, .fanout = 3}, {.size = 5, .fanout = 4},   {.size = 6, .fanout = 9},
+      {.size = 7, .fanout = 6}, {.size = 20, .fanout = 12},
+  };
+  simulate_each({}, cases, [](World& world, const Options& options) {
+    RumorCluster cluster(world, options);
+    for (const char* rumor : {"one", "two", "three"}) {
+      cluster.broadcast(cluster.id(options.size - 1), rumor);
+      cluster.expect_a_full_round(cluster.id(options.size - 1));
+      world.run_for(RumorCluster::rounds_to_silence * RumorCluster::round);
+    }
+    cluster.expect_fanout();
+  });
 }
 
 GRADED_TEST(Rumor, RoundsKeepTheirInterval, 1,
@@ -160,8 +172,13 @@ void spread_with_faults(World& world, bool expects_silence) {
 GRADED_TEST(
     Rumor, TrafficStops, 2,
     "traffic stops once every process has heard a rumor, even if late duplicates arrive (2g.2)") {
-  simulate_each<Options>({.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}, {5, 100}},
-                         play_late_duplicates);
+  const std::vector<Options> cases = {
+      {.size = 2, .fanout = 1},
+      {.size = 5, .fanout = 2},
+      {.size = 20, .fanout = 3},
+      {.size = 5, .fanout = 100},
+  };
+  simulate_each({.max_events = 100'000}, cases, play_late_duplicates);
 
   // This fanout is so large that a solution that divides by it to get the number of rounds can end
   // up with zero.
@@ -169,7 +186,7 @@ GRADED_TEST(
     play_late_duplicates(world, {.size = 33, .fanout = 32});
   });
 
-  simulate({.runs = 15}, spread_with_faults, true);
+  simulate({.runs = 15}, [](World& world) { spread_with_faults(world, /*expects_silence=*/true); });
 }
 
 /// Starts a second rumor `rounds_later` rounds after the first and drops the originator's next two
@@ -273,9 +290,16 @@ GRADED_TEST(Rumor, ALaterRumorGetsAllItsRounds, 1,
 GRADED_TEST(Rumor, RandomRumors, 1,
             "new and repeated rumors are delivered exactly once, despite pauses, delays and late "
             "duplicates (2g.1)") {
-  simulate({.runs = 30}, spread_with_faults, false);
-  simulate_each<Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
-                         {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumors);
+  simulate({.runs = 30},
+           [](World& world) { spread_with_faults(world, /*expects_silence=*/false); });
+
+  const std::vector<Options> cases = {
+      {.size = 2, .fanout = 1, .round_interval = 1'900us},
+      {.size = 3, .fanout = 2, .round_interval = 7s},
+      {.size = 4, .fanout = 3},
+  };
+  simulate_each({.network = {.min_latency = 10us, .max_latency = 100us}}, cases,
+                play_random_rumors);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/filters.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::grading {
@@ -46,7 +47,8 @@ void BroadcastGroup::broadcast_late(NodeId who, const std::string& text,
     const Duration by = delay(at);
     world_.delay(sent_to(at), by);
     if (kind_.is_total_order) continue;
-    world_.at(world_.now() + by + 30ms,
+    constexpr Duration time_to_arrive = 30ms;  // three times the maximum latency
+    world_.at(world_.now() + by + time_to_arrive,
               [this, at, index = messages_.size()] { expect_no_waiting(at, index); });
   }
 
@@ -87,7 +89,7 @@ Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) 
   if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
 
   const auto sender = [this](std::size_t text) { return messages_[text].from; };
-  if (std::ranges::count(found->second, delivery.from, sender) == 0) {
+  if (!contains(found->second, delivery.from, sender)) {
     return describe("process {} delivers {} as from process {}, but process {} sent it ({})", at,
                     quote(delivery.text), delivery.from, sender(found->second[0]),
                     rule("2d.2", "2e.2"));
@@ -163,7 +165,10 @@ void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, D
   const auto say = [&](NodeId at, Random& random) {
     const std::size_t count = group.broadcast_count();
     const auto text = one_of<std::string>(random, {"", "ok", fmt::format("text {}", count)});
-    if (!delays_texts) return group.broadcast(at, text);
+    if (!delays_texts) {
+      group.broadcast(at, text);
+      return;
+    }
     group.broadcast_late(at, text, [&](NodeId to) -> Duration {
       if (one_lags) return count < 2 && to == members.back() ? lag : 0s;
       return 1ms * (one_in(random, 4) ? random.below(900) : 0);
@@ -214,7 +219,8 @@ void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {
   world.delay(grading::every_message, 10s);
   for (int i = 1; i <= over_a_thousand; ++i) {
     group.broadcast(group.members().front(), std::to_string(i));
-    world.heal().run_for(1ms);
+    world.heal();
+    world.run_for(1ms);
   }
 
   world.run_for(2min);
@@ -225,8 +231,10 @@ std::vector<NodeId> members_of_size(std::size_t size) {
   std::vector<NodeId> members;
   for (std::uint32_t i = 1; i <= size; ++i) members.emplace_back(i % 2 == 0 ? 3 * i : 1000 - 7 * i);
   if (size >= 5) members[4] = members[0].value + (1U << 31);  // differs only in the top bit
-  if (size >= 7) members[5] = 1;
-  if (size >= 7) members[6] = UINT32_MAX;
+  if (size >= 7) {
+    members[5] = 1;
+    members[6] = UINT32_MAX;
+  }
   return members;
 }
 

@@ -36,7 +36,7 @@ void LockClients::enter(NodeId who) {
 }
 
 void LockClients::run_workload(Duration hold_time, std::size_t times, Duration pause) {
-  workload_ = {hold_time, times, pause};
+  workload_ = {.hold_time = hold_time, .times = times, .pause = pause};
 }
 
 void LockClients::on_entered(NodeId who) {

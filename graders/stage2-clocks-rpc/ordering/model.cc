@@ -9,6 +9,7 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_model.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -117,8 +118,7 @@ class LockModel final : public AnyNode {
 
   /// Hands the outputs of a handler to the application, and returns the handler's result.
   bool observe(bool handled, AnyEffects& effects) {
-    view_.uses_timers |=
-        std::ranges::count(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind) > 0;
+    view_.uses_timers |= contains(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind);
     const auto entries = std::ranges::count(effects, AnyEffect::Kind::emit, &AnyEffect::kind);
     if (entries == 0) return handled;
 
@@ -179,7 +179,7 @@ std::string check_deadlock(const Snapshot& at) {
 /// Interactive model, which checks only rule 2d.5 because the player can block progress by dropping
 /// messages.
 model_checker::Model shared_printer() {
-  model_checker::Model model = lock_model({1, 2, 3}, 2);
+  model_checker::Model model = lock_model({1, 2, 3}, /*times=*/2);
   model.max_duplicates = 1;
   model.invariants.clear();
   return model.invariant("one at a time", [](const Snapshot& at) {

@@ -17,9 +17,9 @@ void check_exhaustively(const model_checker::Model& model) {
 GRADED_TEST(MutualExclusion, ModelCheck, 1,
             "one process at a time is inside, and none waits forever, in every order of events "
             "(2d.5, 2d.7)") {
-  check_exhaustively(lock_model({7, 4}, 2));
-  check_exhaustively(lock_model({4, 9}, 2));
-  check_exhaustively(lock_model({30, 4, 9}, 1));
+  check_exhaustively(lock_model({7, 4}, /*times=*/2));
+  check_exhaustively(lock_model({4, 9}, /*times=*/2));
+  check_exhaustively(lock_model({30, 4, 9}, /*times=*/1));
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/sim/timeout.h"
 
@@ -27,6 +28,12 @@ using sim::World;
 /// Much longer than any algorithm needs to grant a free lock, since messages take at most 10 ms.
 constexpr Duration settle_time = 2s;
 
+/// The time within which a process must get a lock that no other process wants (2d.7).
+constexpr Duration max_entry_latency = 50ms;
+
+/// Each entry may cost this many messages per peer, three times Lamport's algorithm (2d.8).
+constexpr std::uint64_t max_messages_per_peer = 9;
+
 GRADED_TEST(
     MutualExclusion, OneAndTwoProcesses, 1,
     "without contention, a process enters every time it asks, even in a group of one (2d.7)") {
@@ -37,7 +44,7 @@ GRADED_TEST(
       for (int i = 0; i < 6; ++i) {
         const NodeId who = clients.members()[i % 3 == 0 ? 0 : size - 1];
         clients.request(who);
-        world.run_for(50ms);
+        world.run_for(max_entry_latency);
         sim::has_timed_out = world.failure().empty() && clients.inside() != who;
         EXPECT_EQ(clients.inside(), who)
             << "process " << mention(who) << " of " << size
@@ -56,7 +63,7 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
     simulate({.runs = 5}, [&](World& world) {
       LockClients clients(world, members_of_size(size));
-      clients.run_workload(100ms, 2, 50ms);
+      clients.run_workload(/*hold_time=*/100ms, /*times=*/2, /*pause=*/50ms);
       for (const NodeId id : clients.members()) clients.request(id);
       world.run_for(static_cast<int>(2 * size) * settle_time);
       EXPECT_EQ(clients.entries().size(), 2 * size)
@@ -90,7 +97,7 @@ void request_in_order(World& world, std::size_t size) {
   std::vector<NodeId> queue;
   for (int i = 0; i < 60; ++i) {
     const NodeId who = clients.members()[random.below(size)];
-    if (std::ranges::count(queue, who) == 0) {
+    if (!contains(queue, who)) {
       queue.push_back(who);
       clients.request(who);
     } else {
@@ -177,7 +184,7 @@ GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
   for (const Duration later : {Duration(0ms), Duration(60ms), Duration(400ms), Duration(3s)}) {
     simulate({.runs = 5}, [&](World& world) {
       LockClients clients(world, members_of_size(3));
-      clients.run_workload(50ms, 10, 30ms);
+      clients.run_workload(/*hold_time=*/50ms, /*times=*/10, /*pause=*/30ms);
       world.duplicate([](const Envelope&) { return true; }, later);
       for (const NodeId id : clients.members()) clients.request(id);
       world.run_for(30 * settle_time);
@@ -193,7 +200,7 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
   simulate({.options = {.max_events = 100'000}, .runs = 2}, [](World& world) {
     constexpr std::uint64_t size = 12;
     LockClients clients(world, members_of_size(size));
-    clients.run_workload(400ms, 2, 5ms);
+    clients.run_workload(/*hold_time=*/400ms, /*times=*/2, /*pause=*/5ms);
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), 0) << "processes sent messages before the first request (2d.8)";
 
@@ -205,7 +212,7 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
     EXPECT_EQ(clients.entries().size(), 2 * size)
         << "wrong number of entries: each process must enter twice (2d.7)";
 
-    const std::uint64_t max_messages_per_entry = 3 * 3 * (size - 1);
+    const std::uint64_t max_messages_per_entry = max_messages_per_peer * (size - 1);
     EXPECT_LE(world.delivered(), max_messages_per_entry * clients.entries().size())
         << "too many messages for " << clients.entries().size() << " lock acquisitions among "
         << size << " processes (2d.8)";
@@ -221,7 +228,10 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
 grading::Nemesis nemesis_of(LockClients& clients, int turns) {
   using enum grading::FaultKind;
   const auto step = [&](NodeId at, Random&) {
-    if (clients.inside() != at && !clients.waiting().contains(at)) return clients.request(at);
+    if (clients.inside() != at && !clients.waiting().contains(at)) {
+      clients.request(at);
+      return;
+    }
     if (clients.inside()) clients.release(*clients.inside());
   };
   return {.nodes = clients.members(),
@@ -252,12 +262,13 @@ GRADED_TEST(MutualExclusion, RandomFaults, 1,
             "one process at a time is inside and all requests are granted, despite duplicates, "
             "delays and pauses (2d.5, 2d.7)") {
   grading::expect_marks({"several processes wait when the faults end"});
-  simulate({.runs = 200}, lock_with_faults, 5U, 30);
+  simulate({.runs = 200},
+           [](World& world) { lock_with_faults(world, /*max_size=*/5, /*turns=*/30); });
 
   // We also need short runs, in which later messages can't mask a bug.
   const sim::NetworkOptions heavy_delays = {.long_delay = 60_percent, .max_delay = 5s};
   simulate({.options = {.network = heavy_delays, .max_events = 100'000}, .runs = 2'000},
-           lock_with_faults, 3U, 4);
+           [](World& world) { lock_with_faults(world, /*max_size=*/3, /*turns=*/4); });
 }
 
 /// Ends with one more entry, whose latency and cost no fault can excuse.
@@ -272,9 +283,11 @@ void lock_in_a_drawn_group(World& world) {
   const std::uint64_t before = world.delivered();
   const NodeId who = grading::one_of(random, clients.members());
   clients.request(who);
-  EXPECT_TRUE(world.run_until([&] { return clients.inside() == who; }, 50ms))
+  EXPECT_TRUE(world.run_until([&] { return clients.inside() == who; }, max_entry_latency))
       << "process " << mention(who) << " must get the free lock within 50 ms (2d.7)";
-  EXPECT_LE(world.run_for(1min).delivered() - before, 9 * size)
+
+  world.run_for(1min);
+  EXPECT_LE(world.delivered() - before, max_messages_per_peer * size)
       << "too many messages for one entry among " << size << " processes (2d.8)";
 }
 

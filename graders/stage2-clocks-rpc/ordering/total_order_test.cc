@@ -41,7 +41,8 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
         world.add(id, [&] { return grading::audited<make_total_order>({members}); });
 
       for (const auto& text : texts) {
-        world.input(members.back(), Input(Multicast{text})).run_for(settle_time);
+        world.input(members.back(), Input(Multicast{text}));
+        world.run_for(settle_time);
       }
 
       std::vector<Output> expected;

@@ -17,7 +17,7 @@ GRADED_TEST(Queue, DeadLetters, 3,
             "after max_deliveries unacknowledged deliveries, a message is reported once as a dead "
             "letter (2h.5)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers queue(world, 3);
+    Consumers queue(world, /*max_deliveries=*/3);
     queue.enqueue("bad");
     queue.enqueue("good");
 
@@ -52,7 +52,7 @@ GRADED_TEST(Queue, DeadLetters, 3,
   });
 
   simulate({}, [](World& world) {
-    Consumers queue(world, 1);
+    Consumers queue(world, /*max_deliveries=*/1);
     queue.enqueue("once");
     queue.enqueue("done");
     queue.expect_delivery("once", "it is visible");
@@ -75,9 +75,13 @@ void process_messages(Consumers& queue, int times) {
 }
 
 void expect_bounded_state(const World& world) {
-  EXPECT_LT(world.durable_records(Consumers::id).size(), 250U)
+  // These are the limits that 2h.6 states.
+  constexpr std::size_t record_limit = 250;
+  constexpr std::size_t byte_limit = 2'000;
+
+  EXPECT_LT(world.durable_records(Consumers::id).size(), record_limit)
       << "too many records on disk: the queue holds only 1 message after removing hundreds (2h.6)";
-  EXPECT_LT(world.node(Consumers::id).state().size(), 2'000U)
+  EXPECT_LT(world.node(Consumers::id).state().size(), byte_limit)
       << "too many bytes of state: the queue holds only 1 message after removing hundreds (2h.6)";
 }
 
@@ -119,9 +123,10 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
     // After a restart, previously delivered messages might be hidden again.
     const bool has_restarted = incarnation != world.incarnation(Consumers::id);
     const std::uint64_t action = random.below(10);
-    const auto oldest = std::ranges::find(model, false, &ModelMessage::is_hidden);
+    const auto oldest = std::ranges::find_if_not(model, &ModelMessage::is_hidden);
     const auto any = model.begin() + static_cast<std::ptrdiff_t>(random.below(model.size() + 1));
 
+    // Enqueue, receive, wait or acknowledge. If the drawn action is impossible, a later one runs.
     if (action < 3 && model.size() < backlog + 4) {
       const int i = count++;
       const std::string body = i % 5 == 0 ? "" : std::to_string(i) + (i % 5 == 1 ? "\0 \n"s : "");
@@ -161,7 +166,7 @@ GRADED_TEST(
     Queue, MemoryAndDiskAreBounded, 2,
     "memory and disk usage depend on the messages in the queue, not on its history (2h.6)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 3, 1min);  // long enough that "first" remains hidden
+    Consumers queue(world, /*max_deliveries=*/3, 1min);  // long enough that "first" remains hidden
     queue.enqueue("first");
     queue.expect_delivery("first", "it is visible");
 
@@ -187,7 +192,7 @@ GRADED_TEST(
 GRADED_TEST(Queue, CompactionKeepsDeliveryCounts, 1,
             "a compacted log still records how often each message was delivered (2h.5)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 2);
+    Consumers queue(world, /*max_deliveries=*/2);
     queue.enqueue("bad");
     queue.expect_delivery("bad", "it is visible");
 
@@ -206,7 +211,7 @@ GRADED_TEST(Queue, CompactionKeepsDeliveryCounts, 1,
 GRADED_TEST(Queue, DeadLettersAreForgotten, 1,
             "dead letters take up no memory or disk space (2h.5, 2h.6)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 1);
+    Consumers queue(world, /*max_deliveries=*/1);
     for (int round = 0; round < 30; ++round) {
       for (int i = 0; i < 10; ++i) queue.enqueue("poison");
       for (int i = 0; i < 10; ++i) queue.expect_delivery("poison", "it is visible");
@@ -226,7 +231,7 @@ GRADED_TEST(Queue, ALongBacklogDrains, 1,
             "a queue holds more than a thousand messages, and its log shrinks as they are "
             "acknowledged (2h.1, 2h.6)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 2);
+    Consumers queue(world, /*max_deliveries=*/2);
     for (int i = 0; i <= grading::over_a_thousand; ++i) queue.enqueue("old");
     for (int i = 0; i <= grading::over_a_thousand; ++i)
       queue.expect_delivery("old", "1,101 were accepted");
@@ -247,10 +252,16 @@ GRADED_TEST(Queue, ALongBacklogDrains, 1,
 GRADED_TEST(Queue, RandomOperations, 1,
             "random operations and crashes give the same results as an in-memory queue, whenever "
             "the log is compacted (2h.1 to 2h.5)") {
-  simulate({.runs = 60}, check_against_a_model, 3U, 30, false);
+  simulate({.runs = 60}, [](World& world) {
+    check_against_a_model(world, /*max_deliveries=*/3, /*turns=*/30, /*draws_workload=*/false);
+  });
   for (const std::uint32_t max_deliveries : {2U, 4U})
-    simulate({.runs = 4}, check_against_a_model, max_deliveries, 600, false);
-  simulate({.runs = 20}, check_against_a_model, 3U, 40, true);
+    simulate({.runs = 4}, [=](World& world) {
+      check_against_a_model(world, max_deliveries, /*turns=*/600, /*draws_workload=*/false);
+    });
+  simulate({.runs = 20}, [](World& world) {
+    check_against_a_model(world, /*max_deliveries=*/3, /*turns=*/40, /*draws_workload=*/true);
+  });
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::queue::grader {
@@ -67,7 +68,7 @@ void drain_queue(World& world, Workload& workload) {
 
   for (const std::string& body : workload.unacknowledged) {
     const auto& dead = workload.queue.dead();
-    if (std::ranges::count(received, body) + std::ranges::count(dead, body) > 0) continue;
+    if (contains(received, body) || contains(dead, body)) continue;
     world.fail("no accepted message is lost",
                describe("{} must be delivered, since it was accepted and never "
                         "acknowledged, but it is lost (2h.1)",
@@ -76,14 +77,18 @@ void drain_queue(World& world, Workload& workload) {
 }
 
 void play_workload(World& world, const CrashAt& at) {
-  Workload workload{Consumers(world, 2)};
+  Workload workload{Consumers(world, /*max_deliveries=*/2)};
   for (std::size_t i = 0; i < at.prior_crashes; ++i) workload.queue.restart();
 
   const std::vector<Step> steps = workload_steps();
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (i == at.step && at.mid_handler) world.crash_after_effects(Consumers::id, at.effects);
     steps[i](world, workload);
-    if (i == at.step) world.crash(Consumers::id).run_for(1s).restart(Consumers::id);
+    if (i == at.step) {
+      world.crash(Consumers::id);
+      world.run_for(1s);
+      world.restart(Consumers::id);
+    }
   }
   drain_queue(world, workload);
 }
@@ -98,7 +103,10 @@ void consume_with_faults(World& world) {
   std::map<std::string, std::vector<Duration>> deliveries;
   int count = 0;
   const auto step = [&](NodeId, Random& random) {
-    if (grading::one_in(random, 3)) return workload.enqueue(std::to_string(++count));
+    if (grading::one_in(random, 3)) {
+      workload.enqueue(std::to_string(++count));
+      return;
+    }
     workload.receive();
     if (!workload.current_delivery) return;
 
@@ -124,12 +132,17 @@ void consume_with_faults(World& world) {
 }
 
 std::vector<CrashAt> all_crashes() {
-  std::vector<CrashAt> all = {{0, 99, 0, false}};  // no crash
+  constexpr std::size_t never = 99;  // beyond the last step
+  std::vector<CrashAt> all = {
+      {.prior_crashes = 0, .step = never, .effects = 0, .mid_handler = false}};
   for (std::size_t step = 0; step < workload_steps().size(); ++step) {
-    all.push_back({0, step, 0, false});
+    all.push_back({.prior_crashes = 0, .step = step, .effects = 0, .mid_handler = false});
     for (std::size_t prior_crashes = 0; prior_crashes < 12; ++prior_crashes) {
       for (const std::size_t effects : {0U, 1U, 2U, 3U}) {
-        all.push_back({prior_crashes, step, effects, true});
+        all.push_back({.prior_crashes = prior_crashes,
+                       .step = step,
+                       .effects = effects,
+                       .mid_handler = true});
       }
     }
   }
@@ -146,7 +159,7 @@ GRADED_TEST(Queue, ARestartKeepsBodiesAndAcknowledgments, 1,
             "a restart preserves the exact body of every message, and brings back no acknowledged "
             "one (2h.1)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 3);
+    Consumers queue(world, /*max_deliveries=*/3);
     const std::string binary("\0\r\n\xff", 4);
     const std::string large(300'000, 'x');
     const std::vector<std::string> bodies = {"", binary, large, binary, ""};
@@ -175,7 +188,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
             "an unacknowledged message stays hidden for visibility_timeout, and is visible again "
             "within twice that time (2h.2)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers queue(world, 5);
+    Consumers queue(world, /*max_deliveries=*/5);
     queue.expect_nothing("nothing was enqueued");
 
     queue.enqueue("a");
@@ -183,8 +196,10 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
     queue.expect_nothing("the only message is hidden");
 
     world.run_for(visibility_timeout / 2);
-    if (crashes) world.jump_clock(Consumers::id, 1h);
-    if (crashes) queue.restart();
+    if (crashes) {
+      world.jump_clock(Consumers::id, 1h);
+      queue.restart();
+    }
     world.run_for(visibility_timeout / 2 - 1s);
     queue.expect_nothing("the only message is hidden for another second");
 
@@ -206,7 +221,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
 
   simulate({}, [](World& world) {
     log_step("visibility_timeout is an hour");
-    Consumers queue(world, 5, 1h);
+    Consumers queue(world, /*max_deliveries=*/5, 1h);
     queue.enqueue("a");
     queue.expect_delivery("a", "it is visible");
     world.run_for(59min);
@@ -219,7 +234,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
 GRADED_TEST(Queue, RedeliveryOnABusyQueue, 1,
             "other deliveries do not postpone the redelivery of an unacknowledged message (2h.2)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 5);
+    Consumers queue(world, /*max_deliveries=*/5);
     queue.enqueue("a");
     queue.expect_delivery("a", "it is visible");
 
@@ -239,7 +254,7 @@ GRADED_TEST(Queue, RedeliveryOnABusyQueue, 1,
 GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
             "an acknowledgment ends only the delivery that its receipt identifies (2h.3)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers queue(world, 9);
+    Consumers queue(world, /*max_deliveries=*/9);
     queue.enqueue("a");
     queue.enqueue("b");
     const auto first = queue.expect_delivery("a", "it is visible");
@@ -287,7 +302,7 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
 GRADED_TEST(Queue, FifoOrder, 2,
             "the oldest visible message is delivered first, even if it was hidden before (2h.4)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers queue(world, 9);
+    Consumers queue(world, /*max_deliveries=*/9);
     for (const char* body : {"a", "b", "c", "d"}) queue.enqueue(body);
     queue.expect_delivery("a", "it was accepted first");
     const auto second = queue.expect_delivery("b", "it was accepted next");
@@ -302,8 +317,10 @@ GRADED_TEST(Queue, FifoOrder, 2,
     queue.expect_delivery("c", "a is hidden and b was acknowledged");
 
     world.run_for(max_redelivery_delay);
-    if (crashes) queue.restart();
-    if (crashes) world.run_for(max_redelivery_delay);
+    if (crashes) {
+      queue.restart();
+      world.run_for(max_redelivery_delay);
+    }
     for (const char* body : {"a", "c", "d", "e"}) {
       queue.acknowledge(
           queue.expect_delivery(body, "messages come in the order of acceptance (2h.4)").receipt);
@@ -319,7 +336,7 @@ GRADED_TEST(Queue, TagsDoNotAffectTheOrder, 1,
             "messages are delivered in the order of acceptance, regardless of their tags (2h.4)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     log_step("the application counts its tags down");
-    Consumers queue(world, 9);
+    Consumers queue(world, /*max_deliveries=*/9);
     for (std::uint64_t tag = 1'000; tag > 990; --tag) queue.enqueue(std::to_string(tag), tag);
     if (crashes) queue.restart();
     for (std::uint64_t tag = 1'000; tag > 990; --tag) {
@@ -335,7 +352,7 @@ GRADED_TEST(
     Queue, ABacklogKeepsItsOrder, 1,
     "hidden and waiting messages keep their order across restarts and compactions (2h.3, 2h.4)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, 9, 1min);
+    Consumers queue(world, /*max_deliveries=*/9, 1min);
     for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) queue.enqueue(body);
     queue.expect_delivery("a", "it was accepted first");
     const auto second = queue.expect_delivery("b", "it was accepted next");

@@ -148,7 +148,7 @@ Description find_violation(const model_checker::Snapshot& at) {
 
 /// Omits the DistinctDraws wrapper, which is unnecessary without restarts.
 model_checker::Model calls_without_crashes() {
-  model_checker::Model model = two_calls(0);
+  model_checker::Model model = two_calls(/*crashes=*/0);
   model.make = [](NodeId id) {
     return id == server ? make_server({}) : make_client({.server = server});
   };
@@ -157,7 +157,7 @@ model_checker::Model calls_without_crashes() {
 
 /// Since the rules assume that the server never crashes, we stop checking if the player crashes it.
 model_checker::Model calls_with_crashes() {
-  model_checker::Model model = two_calls(1);
+  model_checker::Model model = two_calls(/*crashes=*/1);
   model.invariants.front().broken = [](const model_checker::Snapshot& at) {
     const auto* incarnation = at.view<std::uint64_t>(server);
     return incarnation != nullptr && *incarnation == 1 ? find_violation(at) : Description();
@@ -184,26 +184,26 @@ std::string body_of(std::uint64_t tag) {
 }
 
 model_checker::Model two_calls(std::uint32_t crashes) {
-  model_checker::Model model{
-      .nodes = {caller, server},
-      .make =
-          [](NodeId id) {
-            return std::make_unique<DistinctDraws>(id == server ? make_server({})
-                                                                : make_client({.server = server}));
-          },
-      .inputs = {{caller, encode(ClientInput(Call{1, body_of(1)}))},
-                 {caller, encode(ClientInput(Call{2, body_of(2)}))}},
-      .applications = {{server,
-                        [](const Bytes& bytes) {
-                          ServerOutput output;
-                          decode(bytes, output);
-                          const auto& execute = std::get<Execute>(output);
-                          const Executed executed{execute.ticket, "done: " + execute.body};
-                          return std::vector<Bytes>{encode(ServerInput(executed))};
-                        }}},
-      .max_crashes = crashes,
-      .max_duplicates = 1,
-      .max_copies = 2};
+  const auto make = [](NodeId id) {
+    return std::make_unique<DistinctDraws>(id == server ? make_server({})
+                                                        : make_client({.server = server}));
+  };
+  const auto handler = [](const Bytes& bytes) {
+    ServerOutput output;
+    decode(bytes, output);
+    const auto& execute = std::get<Execute>(output);
+    const Executed executed{execute.ticket, "done: " + execute.body};
+    return std::vector<Bytes>{encode(ServerInput(executed))};
+  };
+
+  model_checker::Model model{.nodes = {caller, server},
+                             .make = make,
+                             .inputs = {{caller, encode(ClientInput(Call{1, body_of(1)}))},
+                                        {caller, encode(ClientInput(Call{2, body_of(2)}))}},
+                             .applications = {{server, handler}},
+                             .max_crashes = crashes,
+                             .max_duplicates = 1,
+                             .max_copies = 2};
   model.invariant("calls are executed at most once, and their outputs are true",
                   [](const model_checker::Snapshot& at) { return find_violation(at); });
   return model.prune("a server does not crash",

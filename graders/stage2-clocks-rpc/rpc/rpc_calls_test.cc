@@ -72,11 +72,11 @@ GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,
             "calls with equal bodies or a reused tag are different calls (2c.2)") {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {});
-    for (int i = 0; i < 3; ++i) run.call(7, "add 1");
+    for (int i = 0; i < 3; ++i) run.call(caller, "add 1");
     run.await_calls(2s);
 
     for (int i = 0; i < 3; ++i) {
-      run.call(7, fmt::format("call {}", i), 1);
+      run.call(caller, fmt::format("call {}", i), /*tag=*/1);
       run.await_calls(2s);
     }
     run.expect_all_returned();

@@ -29,7 +29,7 @@ void replay_old_messages(sim::World& world) {
   RpcRun run(world, {});
   world.duplicate(sent_to(caller), 1s);
   for (int incarnation = 1; incarnation <= 20; ++incarnation) {
-    run.call(caller, fmt::format("call of life {}", incarnation), 1);
+    run.call(caller, fmt::format("call of life {}", incarnation), /*tag=*/1);
     world.run_for(990ms);
     run.crash(caller, 10ms);
   }
@@ -123,13 +123,13 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
     duplicate_everything(world);
 
     for (int incarnation = 1; incarnation <= 12; ++incarnation) {
-      run.call(caller, fmt::format("call of life {}", incarnation), 1);
+      run.call(caller, fmt::format("call of life {}", incarnation), /*tag=*/1);
       world.run_for(100us * incarnation);
       if (incarnation % 3 == 0) world.run_for(20ms);
       restart_client(run, world, incarnation);
     }
 
-    run.call(caller, "the last call", 1);
+    run.call(caller, "the last call", /*tag=*/1);
     run.await_calls(10s);
     world.run_for(70s);
     EXPECT_EQ(run.executions_of("the last call"), 1U)

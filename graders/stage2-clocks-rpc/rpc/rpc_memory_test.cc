@@ -15,6 +15,11 @@ namespace {
 using grading::simulate;
 using namespace std::chrono_literals;
 
+// How many bytes a state may grow over hundreds of calls (2c.5). That leaves room for larger
+// counters and a few more replies, but not for something that remains of every call.
+constexpr std::size_t max_server_growth = 1'000;
+constexpr std::size_t max_client_growth = 400;
+
 /// Each client makes four calls at a time.
 void call_in_rounds(sim::World& world, RpcRun& run, int rounds) {
   for (int round = 0; round < rounds; ++round) {
@@ -41,8 +46,12 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   world.run_for(1min);
 
   EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
+
+  // 2c.5 allows the last ten replies "and a few more bytes".
+  constexpr std::size_t for_replies = std::size_t{10} * 2'000;
+  constexpr std::size_t for_bookkeeping = 6'000;  // about 100 bytes for each of the calls
   for (const NodeId node : {server, caller}) {
-    EXPECT_LT(world.node(node).state().size(), 26'000U)
+    EXPECT_LT(world.node(node).state().size(), for_replies + for_bookkeeping)
         << "too many bytes of state in node " << mention(node)
         << "; it may keep ten replies of 2000 bytes (2c.5)";
   }
@@ -62,13 +71,16 @@ GRADED_TEST(Rpc, MemoryIsBounded, 2,
     const std::size_t client_bytes = state_bytes(7);
 
     call_in_rounds(world, run, 120);
-    EXPECT_LT(state_bytes(server), server_bytes + 1000)
+    EXPECT_LT(state_bytes(server), server_bytes + max_server_growth)
         << "too many bytes of server state after 1560 calls (2c.5); after 120 calls it had "
         << server_bytes;
-    EXPECT_LT(state_bytes(7), client_bytes + 400)
+    EXPECT_LT(state_bytes(7), client_bytes + max_client_growth)
         << "too many bytes of client state after 520 calls (2c.5); after 40 calls it had "
         << client_bytes;
-    EXPECT_GT(run.returned(), 1500U) << "too few of 1560 calls have returned (2c.1)";
+
+    // Only one message in 17 is lost, so nearly every call returns in time (2c.1).
+    constexpr std::size_t min_returned = 1'500;
+    EXPECT_GT(run.returned(), min_returned) << "too few of 1560 calls have returned (2c.1)";
   });
 }
 
@@ -86,8 +98,9 @@ GRADED_TEST(Rpc, TheDiskIsBounded, 1,
           std::max({peak, world.durable_records(7).size(), world.durable_records(server).size()});
     }
 
-    EXPECT_LE(peak, 1'000U) << "too many records on the client's or the server's disk during "
-                            << calls << " calls (2c.5)";
+    EXPECT_LE(peak, max_durable_records)
+        << "too many records on the client's or the server's disk during " << calls
+        << " calls (2c.5)";
     run.expect_all_returned();
   });
 }
@@ -105,9 +118,10 @@ GRADED_TEST(Rpc, TimedOutCallsAreForgotten, 1,
     call_in_rounds(world, run, 5);
     const std::size_t before = state_bytes();
     call_in_rounds(world, run, 60);
-    EXPECT_LT(state_bytes(), before + 1000) << "too many bytes of server and client state after "
-                                               "780 calls that timed out (2c.5); after 60 calls "
-                                            << "they had " << before;
+    EXPECT_LT(state_bytes(), before + max_server_growth)
+        << "too many bytes of server and client state after "
+           "780 calls that timed out (2c.5); after 60 calls "
+        << "they had " << before;
     EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
   });
 }
@@ -136,8 +150,10 @@ GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
       if (i % 50 == 49) peak = std::max(peak, world.node(server).state().size());
     }
 
-    EXPECT_LT(peak, 150'000U) << "too many bytes of server state; one slow call must not keep the "
-                                 "replies to finished calls (1000 bytes each) in memory (2c.5)";
+    // Keeping all 500 replies would take 500 kB, whereas 2c.5 allows only the last few.
+    constexpr std::size_t max_bytes = 150'000;
+    EXPECT_LT(peak, max_bytes) << "too many bytes of server state; one slow call must not keep the "
+                                  "replies to finished calls (1000 bytes each) in memory (2c.5)";
 
     run.await_calls(60s);
     run.expect_all_returned();

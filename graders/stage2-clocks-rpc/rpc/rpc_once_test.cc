@@ -175,7 +175,8 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
     EXPECT_EQ(run.returned(), 2U)
         << "only the first two calls may return, since no reply could arrive for the others (2c.3)";
 
-    world.heal().run_for(60s);
+    world.heal();
+    world.run_for(60s);
     if (run.executions() > 2) grading::mark("an executed call times out");
     run.call(7, "after the faults");
     run.await_calls(3s);

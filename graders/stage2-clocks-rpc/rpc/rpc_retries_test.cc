@@ -51,12 +51,14 @@ void play_one_call(World& world, Duration retry_interval) {
   run.call(7, "in vain");
   run.await_calls(2 * call_timeout);
 
-  EXPECT_GE(sent.size(), 9U)
+  // The slowest client that 2c.1 allows sends ten requests, the last of which may come too late.
+  constexpr std::size_t min_requests = 100 / max_retry_backoff - 1;
+  EXPECT_GE(sent.size(), min_requests)
       << "the client sent fewer than 9 requests during 100 retry intervals without a reply (2c.1)";
   for (std::size_t i = 1; i < sent.size(); ++i) {
     EXPECT_GE(sent[i], sent[i - 1] + retry_interval - disk_latency)
         << "pause " << i << " between retries is shorter than retry_interval (2c.1)";
-    EXPECT_LE(sent[i], sent[i - 1] + 10 * retry_interval + disk_latency)
+    EXPECT_LE(sent[i], sent[i - 1] + max_retry_backoff * retry_interval + disk_latency)
         << "pause " << i << " between retries is longer than 10 times retry_interval (2c.1)";
   }
 }
@@ -78,7 +80,10 @@ void play_ten_calls(World& world) {
     if (second == 9) break;  // the calls are about to time out
     EXPECT_GT(requests, before)
         << "the client sent no request for 1.1 s while calls were in flight (2c.1)";
-    EXPECT_LE(requests - before, 3 * calls * 12)
+    // Each call is due at most 12 times in 1.1 s (2c.1), and we allow three messages each time.
+    constexpr std::size_t max_retries = 12;
+    constexpr std::size_t messages_per_retry = 3;
+    EXPECT_LE(requests - before, messages_per_retry * calls * max_retries)
         << "the client sent too many requests in 1.1 s for " << calls
         << " calls, with a retry_interval of 100 ms (2c.1)";
   }
@@ -112,8 +117,7 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
     sim::has_timed_out = world.failure().empty();
     EXPECT_EQ(run.executions_of("the lost one"), 1U)
         << "the call whose first request was lost 2 s ago was not executed exactly once; the retry "
-           "is due within 1 "
-           "s, even if the client makes other calls (2c.1)";
+           "is due within 1 s, even if the client makes other calls (2c.1)";
     run.await_calls(10s);
     run.expect_all_returned();
   });
@@ -130,7 +134,8 @@ GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
 
     world.drop(sent_by(server));
     for (int i = 0; i < 200; ++i) run.call(7, fmt::format("call {}", i));
-    world.run_for(300ms).heal();
+    world.run_for(300ms);
+    world.heal();
     const std::size_t executed = run.executions();
     EXPECT_GT(executed, 0U) << "the requests must reach the handler (2c.1)";
 
@@ -151,12 +156,19 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
     for (int i = 0; i < 5; ++i) run.call(7, fmt::format("call {}", i));
     run.await_calls(60s);
     EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
-    EXPECT_LT(world.delivered(), 3U * 5 * 100 * 4)
+
+    // Each of 5 calls is retried at most 100 times in 10 s (2c.1). A retry and its reply both
+    // arrive twice, and we allow three times the total.
+    constexpr std::uint64_t max_retries = 500;
+    constexpr std::uint64_t deliveries_per_retry = 4;
+    constexpr std::uint64_t slack = 3;
+    EXPECT_LT(world.delivered(), slack * max_retries * deliveries_per_retry)
         << "too many messages for 5 calls in 10 s (2c.1)";
 
     const std::uint64_t delivered = world.delivered();
     world.run_for(400ms);
-    EXPECT_LT(world.delivered(), delivered + 200)
+    constexpr std::uint64_t max_stragglers = 200;  // duplicates and acknowledgments (2c.8)
+    EXPECT_LT(world.delivered(), delivered + max_stragglers)
         << "too many messages after the last of 5 calls has ended (2c.1)";
   });
 }
@@ -179,7 +191,11 @@ GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
       run.call(7, fmt::format("quick {}", i));
       world.run_for(25ms);
     }
-    EXPECT_LT(requests, 600U)
+
+    // A correct client sends about 80 + 10 * 20 requests (2c.1). Resending the slow calls on every
+    // reply would add 800.
+    constexpr std::size_t max_requests = 600;
+    EXPECT_LT(requests, max_requests)
         << "too many messages to the server in 2 s, for 10 slow calls and 80 quick ones, with a "
            "retry_interval of 100 ms (2c.1)";
     EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
@@ -196,7 +212,9 @@ void expect_quiet(sim::World& world, const char* when) {
                         sent.from, when));
   });
 
-  world.run_for(30s);
+  constexpr Duration grace_period = 30s;  // as 2c.8 states
+  world.run_for(grace_period);
+
   const std::uint64_t events = world.events();
   world.run_for(5min);
   if (world.events() == events) return;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "graders/harness/world/audit.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
 #include "runtime/sim/timeout.h"
@@ -73,7 +74,9 @@ void RpcRun::call(NodeId client, std::string body, std::uint64_t tag) {
 }
 
 void RpcRun::crash(NodeId client, Duration down) {
-  world_.crash(client).run_for(down).restart(client);
+  world_.crash(client);
+  world_.run_for(down);
+  world_.restart(client);
 }
 
 void RpcRun::await_calls(Duration within) {
@@ -119,7 +122,10 @@ void RpcRun::execute(const Execute& execute) {
                                        : fmt::format("{}: {}", executions_, execute.body);
   const Duration service_time =
       options_.service_time ? options_.service_time(executions_, execute.body) : 0s;
-  if (service_time == 0s) return answer(execute, std::move(result));
+  if (service_time == 0s) {
+    answer(execute, std::move(result));
+    return;
+  }
   world_.at(world_.now() + service_time,
             [this, execute, result = std::move(result)] { answer(execute, result); });
 }
@@ -131,7 +137,10 @@ void RpcRun::answer(const Execute& execute, std::string result) {
 
 void RpcRun::on_output(NodeId client, const ClientOutput& output) {
   const auto ended = calls_.end(client, tag_of(output), output);
-  if (!ended) return record_violation(check_stray_output(client, tag_of(output)));
+  if (!ended) {
+    record_violation(check_stray_output(client, tag_of(output)));
+    return;
+  }
 
   const CallRecord& call = calls_[*ended];
   end_in_trace(call);
@@ -199,7 +208,7 @@ Description RpcRun::check_result(const CallRecord& call, const std::string& resu
     return describe("{} returned {}, but the handler has not answered it ({})", name_of(call),
                     shown(result), rules);
   }
-  if (std::ranges::find(results, result) != results.end()) return {};
+  if (contains(results, result)) return {};
   return describe("{} must return {}, the handler's answer, but it returned {} ({})", name_of(call),
                   shown(results.front()), shown(result), rules);
 }

@@ -20,6 +20,12 @@ namespace octet::rpc::grader {
 inline constexpr NodeId server = 40;
 inline constexpr NodeId caller = 7;
 
+/// The number of records that a node may have on its disk (2c.5).
+inline constexpr std::size_t max_durable_records = 1'000;
+
+/// A client may wait up to this many times retry_interval between two requests (2c.1).
+inline constexpr int max_retry_backoff = 10;
+
 /// Configures a test's clients and the behavior of the handler.
 struct RpcOptions {
   std::vector<NodeId> clients = {caller};

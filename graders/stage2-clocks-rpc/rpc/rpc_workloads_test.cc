@@ -63,11 +63,17 @@ class RetryChecker {
           describe("client {} sends the request for {}{} {}", call.node, label, index, instead));
     };
     expect(!call.end || now <= call.ended_at, "after that call has ended (2c.8)");
-    expect(requests.retries <= 2 + 5 * (now - requests.first) / (4 * retry_interval_),
-           "more often than once per retry_interval (2c.1)");
+
+    // On average, retries may be a quarter more frequent than 2c.1 says. Two more are free, since a
+    // disk write may hold back the first request.
+    constexpr std::int64_t free_retries = 2;
+    const std::int64_t max_retries =
+        free_retries + 5 * (now - requests.first) / (4 * retry_interval_);
+    expect(requests.retries <= max_retries, "more often than once per retry_interval (2c.1)");
 
     // Once the server has the body, a client could ask for the reply without repeating it.
-    expect(pause <= 10 * retry_interval_ + disk_latency || run_.executions_of(call.what) > 0,
+    expect(pause <= max_retry_backoff * retry_interval_ + disk_latency ||
+               run_.executions_of(call.what) > 0,
            "again only after more than 10 times retry_interval (2c.1)");
   }
 
@@ -102,7 +108,9 @@ std::size_t state_after_quick_calls(sim::World& world, RpcRun& run, const RpcOpt
         << "without faults, a call must not wait for a retry (2c.1)";
   }
 
-  if (!world.run_for(1min).failure().empty()) return 0;
+  world.run_for(1min);
+  if (!world.failure().empty()) return 0;
+
   std::size_t bytes = 0;
   for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
   return bytes;
@@ -111,10 +119,11 @@ std::size_t state_after_quick_calls(sim::World& world, RpcRun& run, const RpcOpt
 void expect_idle_nodes_with_small_disks(sim::World& world) {
   for (const NodeId id : world.ids()) {
     const std::uint64_t before = world.handled(id);
-    EXPECT_TRUE(world.run_for(5min).handled(id) == before)
+    world.run_for(5min);
+    EXPECT_TRUE(world.handled(id) == before)
         << "node " << mention(id)
         << " still gets messages or timers minutes after all calls have ended (2c.8)";
-    EXPECT_LE(world.durable_records(id).size(), 1'000U)
+    EXPECT_LE(world.durable_records(id).size(), max_durable_records)
         << "too many records on the disk of node " << mention(id) << " (2c.5)";
   }
 }
@@ -174,8 +183,9 @@ void call_with_drawn_workload(sim::World& world) {
   }
 
   const std::size_t state_after = state_after_quick_calls(world, run, options);
+  constexpr std::size_t max_growth_per_node = 1'000;  // the "few more bytes" of 2c.5
   // The server may keep the last replies to each incarnation that has crashed.
-  EXPECT_TRUE(has_crashes || state_after <= state_before + 1'000 * world.ids().size())
+  EXPECT_TRUE(has_crashes || state_after <= state_before + max_growth_per_node * world.ids().size())
       << "all " << run.calls().size() << " calls have ended, but the nodes' states have grown from "
       << state_before << " to " << state_after << " bytes (2c.5)";
   expect_idle_nodes_with_small_disks(world);

@@ -17,7 +17,8 @@ void write_old(TwoSides& sides) {
 
 /// Heals the partition and checks that every session can read every key at every node.
 void heal_and_verify(TwoSides& sides) {
-  sides.world.heal().run_for(sides.store.repair_bound());
+  sides.world.heal();
+  sides.world.run_for(sides.store.repair_bound());
   for (Id session = 0; session < sides.sessions.sessions(); ++session) {
     for (const NodeId node : sides.store.nodes()) {
       for (const char* key : {"x", "y", "z"}) sides.read(session, node, key);
@@ -162,7 +163,8 @@ void repair_by_anti_entropy(TwoSides& sides) {
   sides.world.crash(away);
   sides.write(write_x(sides), sides.far_node, "y", "y, after x");
 
-  sides.world.restart(away).run_for(sides.store.repair_bound());
+  sides.world.restart(away);
+  sides.world.run_for(sides.store.repair_bound());
   sides.world.crash(sides.far.at(0));
   read_y_and_then_x(sides, sides.far_node);
   sides.world.restart(sides.far.at(0));
@@ -181,7 +183,8 @@ void repair_by_a_read(TwoSides& sides) {
 
   sides.world.restart(away);
   sides.store.read(sides.far_node, "y");
-  sides.world.run_for(sides.store.request_bound()).crash(sides.far.at(0));
+  sides.world.run_for(sides.store.request_bound());
+  sides.world.crash(sides.far.at(0));
   read_y_and_then_x(sides, sides.far_node);
   sides.world.restart(sides.far.at(0));
 }
@@ -250,7 +253,8 @@ GRADED_TEST(Causal, SessionGuarantees, 4,
             "session has seen or depends on (3g.2)") {
   simulate({.runs = 30}, [](World& world) {
     Setup setup = random_setup(world, world.seed() % 3 == 0);
-    setup.reads = setup.writes = 1;
+    setup.reads = 1;
+    setup.writes = 1;
     RandomStore store(world, setup);
     CausalSessions sessions(store);
     std::vector<Id> ids = {sessions.open(), sessions.open(), sessions.open()};
@@ -258,15 +262,25 @@ GRADED_TEST(Causal, SessionGuarantees, 4,
     store.play_rounds(56, [&](int round) {
       const std::string& key = workload_keys[store.below(3)];
       Id& id = ids[store.below(3)];
-      const std::uint64_t what = store.below(16);
-      const NodeId node = store.next_component(key, what < 2 ? setup.replicas : 1, setup.sloppy);
-      if (what == 2) id = sessions.open();
-      if (what == 10 || what == 11) sessions.forget_context(id, key);
 
-      const std::size_t request = what < 10   ? sessions.get(id, node, key)
-                                  : what < 15 ? sessions.put(id, node, key, std::to_string(round))
-                                              : sessions.del(id, node, key);
-      if (what < 2 && !setup.sloppy) store.expect_got(request);
+      // Of 16 requests, ten are reads, five are writes and one is a deletion.
+      const std::uint64_t what = store.below(16);
+      const bool is_read = what < 10;
+      const bool is_deletion = what == 15;
+      const bool reaches_all_owners = what < 2;
+      const bool starts_a_session = what == 2;
+      const bool is_blind_write = what == 10 || what == 11;
+
+      const NodeId node =
+          store.next_component(key, reaches_all_owners ? setup.replicas : 1, setup.sloppy);
+      if (starts_a_session) id = sessions.open();
+      if (is_blind_write) sessions.forget_context(id, key);
+
+      const std::size_t request = is_read ? sessions.get(id, node, key)
+                                  : is_deletion
+                                      ? sessions.del(id, node, key)
+                                      : sessions.put(id, node, key, std::to_string(round));
+      if (reaches_all_owners && !setup.sloppy) store.expect_got(request);
       store.wait(request);
     });
   });

@@ -41,7 +41,8 @@ GRADED_TEST(Causal, ReadsOutlastAPartition, 1,
     TwoSides sides(world);
     const Id session = write_new(sides);
     const std::size_t read = sides.sessions.get(session, sides.far_node, "x");
-    world.run_for(sides.store.config().request_timeout / 3).heal();
+    world.run_for(sides.store.config().request_timeout / 3);
+    world.heal();
     EXPECT_EQ(sides.store.expect_got(read).values, Values{"new"})
         << "a causal read must wait for a replica with the value that its session wrote (3g.2, "
            "3g.4)";
@@ -100,7 +101,8 @@ GRADED_TEST(Causal, ReadsRetryStaleReplicas, 1,
     store.expect_stored(sessions.put(session, near_node, "x", "new"));
 
     const std::size_t read = sessions.get(session, far_node, "x");
-    world.run_for(1s).heal();
+    world.run_for(1s);
+    world.heal();
     cut(world, {owners[0]}, {far_node});
     EXPECT_EQ(store.expect_got(read).values, Values{"new"})
         << "a causal read must wait for a replica with the value that its session wrote (3g.2, "
@@ -162,7 +164,8 @@ GRADED_TEST(Causal, ReadsWaitForAHint, 1,
     store.expect_stored(sessions.put(session, fallback, "x", "new"));
 
     const std::size_t read = sessions.get(session, store.owners("x").front(), "x");
-    world.run_for(1s).heal();
+    world.run_for(1s);
+    world.heal();
     EXPECT_EQ(store.expect_got(read).values, Values{"new"})
         << "a causal read must wait for a replica with the value that its session wrote (3g.2, "
            "3g.4)";

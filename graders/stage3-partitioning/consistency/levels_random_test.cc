@@ -17,13 +17,24 @@ constexpr std::size_t active_sessions = 4;
 
 /// Issues a random causal request, occasionally from a new or cloned session.
 void causal_request(CausalSessions& sessions, NodeId at, const std::string& key, Random& random) {
+  // Of 16 requests, ten are reads, five are writes and one is a deletion.
   const std::uint64_t kind = random.below(16);
+  const bool is_write = kind >= 8 && kind < 13;
+  const bool is_deletion = kind == 13;
+  const bool opens_a_session = kind == 14;
+  const bool clones_a_session = kind == 15;
+
   CausalSessions::Id session = sessions.sessions() - 1 - random.below(active_sessions);
-  if (kind == 14) session = sessions.open();
-  if (kind == 15 || !sessions.is_idle(session)) session = sessions.copy_of(session);
-  if (kind < 8 || kind >= 14) sessions.get(session, at, key);
-  if (kind >= 8 && kind < 13) sessions.put(session, at, key, std::to_string(random.next()));
-  if (kind == 13) sessions.del(session, at, key);
+  if (opens_a_session) session = sessions.open();
+  if (clones_a_session || !sessions.is_idle(session)) session = sessions.copy_of(session);
+
+  if (is_write) {
+    sessions.put(session, at, key, std::to_string(random.next()));
+  } else if (is_deletion) {
+    sessions.del(session, at, key);
+  } else {
+    sessions.get(session, at, key);
+  }
 }
 
 /// Checks that reads match the converged replicas. Sloppy reads are allowed to be empty, because a
@@ -56,11 +67,16 @@ void mix_levels_with_faults(World& world, bool draws_workload) {
 
   const bool moves = world.seed() % 3 == 0;
   Nemesis nemesis = store.nemesis(moves);
+
   const auto strong = [&](NodeId at, Random& random) {
     const std::string key = one_of(random, strong_keys);
-    one_in(random, 2) ? store.get(at, key, Level::strong)
-                      : store.random_write(at, key, Level::strong);
+    if (one_in(random, 2)) {
+      store.get(at, key, Level::strong);
+    } else {
+      store.random_write(at, key, Level::strong);
+    }
   };
+
   const auto causal = [&](NodeId at, Random& random) {
     const bool is_drawn = draws_workload && !one_in(random, 4);
     const std::string key = is_drawn ? "c" + drawn.key(random) : one_of(random, causal_keys);
@@ -77,12 +93,20 @@ void mix_levels_with_faults(World& world, bool draws_workload) {
                  : 2 * without(store.owners("s0"), healthy).size() < setup.replicas;
   };
   nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
-    healthy == store.nodes() ? store.settle() : mark("a bare majority must serve strong requests");
+    if (healthy == store.nodes()) {
+      store.settle();
+    } else {
+      mark("a bare majority must serve strong requests");
+    }
     store.read(healthy.front(), "s0", Level::strong);
     store.expect_stored(store.random_write(healthy.back(), "s0", Level::strong));
   };
 
-  draws_workload ? run_nemesis(world, nemesis, drawn) : run_nemesis(world, nemesis);
+  if (draws_workload) {
+    run_nemesis(world, nemesis, drawn);
+  } else {
+    run_nemesis(world, nemesis);
+  }
 
   wait_for_handoff(store);
   wait_until_equal(store);
@@ -93,8 +117,10 @@ GRADED_TEST(Levels, RandomFaults, 5,
             "under random faults, strong requests stay linearizable and sessions stay causal, and "
             "afterward all replicas converge (3g.1 to 3g.3)") {
   grading::expect_marks({"a bare majority must serve strong requests", "a write ends as Unknown"});
-  simulate({.runs = 90}, mix_levels_with_faults, false);
-  simulate({.runs = 15}, mix_levels_with_faults, true);
+  simulate({.runs = 90},
+           [](World& world) { mix_levels_with_faults(world, /*draws_workload=*/false); });
+  simulate({.runs = 15},
+           [](World& world) { mix_levels_with_faults(world, /*draws_workload=*/true); });
 }
 
 }  // namespace

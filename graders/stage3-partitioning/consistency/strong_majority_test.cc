@@ -10,7 +10,8 @@ namespace {
 
 /// Retries a write until it succeeds, in case the solution has to wait for a lease to expire.
 void write_with_a_majority(StoreCluster& store, NodeId node) {
-  for (int attempt = 0; attempt < 20; ++attempt) {
+  constexpr int max_attempts = 20;  // each may take a whole request_timeout
+  for (int attempt = 0; attempt < max_attempts; ++attempt) {
     const std::size_t write =
         store.put(node, "x", fmt::format("newer, {}", attempt), {}, Level::strong);
     if (std::holds_alternative<Stored>(store.wait(write))) return;
@@ -48,12 +49,17 @@ void expect_weaker_levels(StoreCluster& store, NodeId node) {
   }
 }
 
+struct ClusterSize {
+  std::size_t nodes;
+  std::uint32_t replicas;
+};
+
 /// Isolates a minority of the owners together with one other node, using sloppy quorums with
 /// R = W = 1.
-void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t replicas) {
-  StoreCluster store(world, {.nodes = nodes,
-                             .partitions = static_cast<std::uint32_t>(nodes),
-                             .replicas = replicas,
+void isolate_a_minority(World& world, ClusterSize size) {
+  StoreCluster store(world, {.nodes = size.nodes,
+                             .partitions = static_cast<std::uint32_t>(size.nodes),
+                             .replicas = size.replicas,
                              .reads = 1,
                              .writes = 1,
                              .sloppy = true});
@@ -62,7 +68,7 @@ void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t replicas)
   const NodeId other_side = store.others("x").back();
   store.write(outside, "x", "old", {}, Level::strong);
 
-  std::vector<NodeId> minority = first_of(store.owners("x"), (replicas - 1) / 2);
+  std::vector<NodeId> minority = first_of(store.owners("x"), (size.replicas - 1) / 2);
   const NodeId owner = minority.front();
   minority.push_back(outside);
   world.cut_off(minority);
@@ -78,7 +84,8 @@ void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t replicas)
         << value << " (3g.4)";
   }
 
-  world.heal().run_for(store.request_bound());
+  world.heal();
+  world.run_for(store.request_bound());
   write_with_a_majority(store, owner);
   store.read(outside, "x", Level::strong);
 }
@@ -86,9 +93,9 @@ void isolate_a_minority(World& world, std::size_t nodes, std::uint32_t replicas)
 GRADED_TEST(Strong, AMajorityOrNothing, 3,
             "a strong request never succeeds on the minority side of a network partition, where "
             "weaker levels keep working (3g.4)") {
-  simulate({}, isolate_a_minority, 5U, 3U);
-  simulate({}, isolate_a_minority, 7U, 5U);
-  simulate({}, isolate_a_minority, 7U, 4U);
+  simulate({}, isolate_a_minority, ClusterSize{.nodes = 5, .replicas = 3});
+  simulate({}, isolate_a_minority, ClusterSize{.nodes = 7, .replicas = 5});
+  simulate({}, isolate_a_minority, ClusterSize{.nodes = 7, .replicas = 4});
 }
 
 /// A write reaches two of five replicas. The first read queries those two and a third, which
@@ -103,7 +110,8 @@ void two_of_five(World& world, std::size_t messages) {
   const NodeId reader = store.others("x").back();
   store.write(writer, "x", "old", {}, Level::strong);
 
-  cut(world.run_for(store.request_bound()), {owners[0], owners[1]}, three);
+  world.run_for(store.request_bound());
+  cut(world, {owners[0], owners[1]}, three);
   drop_after_first(world, writer, three, 1);
   store.wait(store.put(writer, "x", "new", {}, Level::strong));
 
@@ -136,8 +144,9 @@ GRADED_TEST(Strong, AMajorityIsEnough, 1,
     // By now, any solution has had time to learn which replicas are reachable.
     const std::size_t read = store.get(node, "x", Level::strong);
     store.expect_got(read);
-    EXPECT_LT(store.call_record(read).ended_at - store.call_record(read).at,
-              store.config().request_timeout / 2)
+    const Duration took = store.call_record(read).ended_at - store.call_record(read).at;
+    const Duration well_before_the_timeout = store.config().request_timeout / 2;
+    EXPECT_LT(took, well_before_the_timeout)
         << "two replicas are enough and respond immediately, so a strong read must not wait for "
            "the third (3e.6)";
   });

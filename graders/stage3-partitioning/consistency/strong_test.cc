@@ -75,8 +75,11 @@ void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::si
   store.wait(deletes ? store.del(writer, "x", {}, Level::strong)
                      : store.put(writer, "x", "new", {}, Level::strong));
 
-  if (writer_reads) return read_from_two_quorums(fixture, writer, reader, read_messages);
-  read_from_two_quorums(fixture, reader, writer, read_messages);
+  if (writer_reads) {
+    read_from_two_quorums(fixture, writer, reader, read_messages);
+  } else {
+    read_from_two_quorums(fixture, reader, writer, read_messages);
+  }
 }
 
 GRADED_TEST(Strong, NoNewOldInversion, 4,
@@ -160,7 +163,9 @@ GRADED_TEST(Strong, FreshVersionsAfterARestart, 1,
     fixture.write("old");
     write_to_one(fixture, a, "new");
 
-    world.crash(writer).restart(writer).isolate(a);
+    world.crash(writer);
+    world.restart(writer);
+    world.isolate(a);
     fixture.write("next");
 
     for (const NodeId late : {b, a}) {
@@ -191,10 +196,14 @@ void messages_are_lost(World& world, bool writes, std::size_t messages) {
   drop_after_first(world, writer, {a, b, c}, messages);
   const std::size_t request =
       writes ? store.put(writer, "x", "new", {}, Level::strong) : fixture.read(writer);
-  world.run_for(250ms).heal();
+  world.run_for(250ms);
+  world.heal();
 
-  if (writes) store.expect_stored(request);
-  if (!writes) store.expect_got(request);
+  if (writes) {
+    store.expect_stored(request);
+  } else {
+    store.expect_got(request);
+  }
   heal_and_verify(fixture);
 }
 

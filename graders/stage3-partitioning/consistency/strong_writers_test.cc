@@ -76,8 +76,11 @@ void three_writers(World& world, bool deletes) {
   cut(world, {b}, {c});
   drop_after_first(world, first, {b, c}, key_count);
   for (const std::string& key : many_keys()) {
-    deletes ? store.del(first, key, {}, Level::strong)
-            : store.put(first, key, value(key, 0), {}, Level::strong);
+    if (deletes) {
+      store.del(first, key, {}, Level::strong);
+    } else {
+      store.put(first, key, value(key, 0), {}, Level::strong);
+    }
   }
   world.run_for(50ms);
 
@@ -86,7 +89,8 @@ void three_writers(World& world, bool deletes) {
   drop_after_first(world, second, {b}, key_count);
   write_all(store, second, 1);
   world.run_for(50ms);
-  world.delay(sent_from_to(straggler, b), 0ms).run_for(150ms);  // overrides the drop
+  world.delay(sent_from_to(straggler, b), 0ms);  // overrides the drop
+  world.run_for(150ms);
 
   // 4. The third writer reads a and b, and stalls.
   cut(world, {third}, {c});
@@ -145,8 +149,8 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
 GRADED_TEST(Strong, IncompleteWritesAreOrdered, 1,
             "strong reads agree on the order of three overlapping writes that reached different "
             "replicas (3g.1)") {
-  simulate({.runs = 4}, three_writers, false);
-  simulate({.runs = 2}, three_writers, true);
+  simulate({.runs = 4}, [](World& world) { three_writers(world, /*deletes=*/false); });
+  simulate({.runs = 2}, [](World& world) { three_writers(world, /*deletes=*/true); });
 }
 
 /// A replica that has missed three writes is the first to respond to the next writer, which can be
@@ -161,10 +165,10 @@ void write_after_an_old_answer(World& world, bool deletes, bool at_the_replica) 
   world.isolate(owners[2]);
   for (const char* value : {"1", "2", "3"}) store.write(first, "x", value, {}, Level::strong);
 
-  world.run_for(store.request_bound())
-      .heal()
-      .delay(sent_by(owners[0]), 40ms)
-      .delay(sent_by(owners[1]), 40ms);
+  world.run_for(store.request_bound());
+  world.heal();
+  world.delay(sent_by(owners[0]), 40ms);
+  world.delay(sent_by(owners[1]), 40ms);
   store.expect_stored(deletes ? store.del(next, "x", {}, Level::strong)
                               : store.put(next, "x", "4", {}, Level::strong));
   store.read(first, "x", Level::strong);

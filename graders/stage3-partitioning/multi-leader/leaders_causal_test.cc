@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
+#include "runtime/contains.h"
 
 /// Reorders messages to tempt a leader into exposing a write before its dependencies (3d.4), which
 /// leaders_checker.h checks after every event.
@@ -9,15 +10,18 @@ namespace {
 
 /// Issues a Set or an Add to `name`, which should be unique.
 void write(Group& group, NodeId at, const std::string& name, bool is_set) {
-  return is_set ? group.set(at, name) : group.add(at, name);
+  if (is_set) {
+    group.set(at, name);
+  } else {
+    group.add(at, name);
+  }
 }
 
 /// Drops messages to leader `id` unless they come from `these`.
 void receive_only(World& world, Group& group, NodeId id, const std::vector<NodeId>& these) {
   group.heal();
-  world.drop([=](const Envelope& message) {
-    return message.to == id && std::ranges::find(these, message.from) == these.end();
-  });
+  world.drop(
+      [=](const Envelope& message) { return message.to == id && !contains(these, message.from); });
 }
 
 /// Builds a chain of dependent writes that the last leader misses, and then opens a link for 15 ms
@@ -70,7 +74,8 @@ GRADED_TEST(MultiLeader, AnEffectWaitsIndefinitely, 1,
             "a write stays hidden until its causes arrive, even if that takes hours (3d.4)") {
   simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true, .sync_interval = 1min});
-    for (int round = 0; round < 4; ++round) write_causal_chain(world, group, round, false, 2h);
+    for (int round = 0; round < 4; ++round)
+      write_causal_chain(world, group, round, /*crash=*/false, 2h);
   });
 }
 

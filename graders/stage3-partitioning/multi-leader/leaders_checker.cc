@@ -25,7 +25,8 @@ void InvariantChecker::check_now() {
 Description InvariantChecker::check_all() {
   // A gap this long means that the nemesis paused all leaders. They couldn't persist anything
   // meanwhile, so we stop expecting their recent updates to be on disk.
-  if (world_.now() - std::exchange(last_check_, world_.now()) > std::chrono::minutes(1)) {
+  constexpr Duration longest_gap_without_a_pause = std::chrono::minutes(1);
+  if (world_.now() - std::exchange(last_check_, world_.now()) > longest_gap_without_a_pause) {
     for (auto& [id, leader] : leaders_) leader.arrived.clear();
   }
 
@@ -111,7 +112,9 @@ void InvariantChecker::mark_durable(NodeId id, Leader& leader) {
   };
 
   std::erase_if(leader.arrived, [&](const auto& entry) {
-    if (world_.now() < entry.second + 2 * config_.sync_interval) return false;
+    constexpr int max_intervals_to_persist = 2;
+    if (world_.now() < entry.second + max_intervals_to_persist * config_.sync_interval)
+      return false;
     // A paused leader can't persist the update, so we stop expecting it on disk.
     if (std::ranges::any_of(world_.faults(), is_lasting_pause)) return true;
     leader.on_disk.set(entry.first);

@@ -26,7 +26,9 @@ View converged_view(World& world, const Topology& topology, std::size_t late) {
   world.run_for(300ms);
   write_concurrently(world, group);
   group.delay(sent_by(group[late]), 600ms);
-  return group.expect_agreement(5s);
+  // Besides the time that 3d.1 allows, this covers the delayed messages.
+  constexpr Duration time_to_agree = 5s;
+  return group.expect_agreement(time_to_agree);
 }
 
 GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 3,

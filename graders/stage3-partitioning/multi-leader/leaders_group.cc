@@ -118,7 +118,8 @@ void Group::wait_until_converged(NodeId one, NodeId other) {
 
 View Group::expect_agreement(Duration within) {
   const bool is_reached = grading::run_in_steps(world_, [&] { return agree(); }, within, step);
-  if (is_reached) world_.run_for(3 * config_.sync_interval);
+  constexpr int intervals_to_watch = 3;  // long enough for another sync to undo the agreement
+  if (is_reached) world_.run_for(intervals_to_watch * config_.sync_interval);
   if (agree()) return view(leaders().front());
 
   fail(describe("all leaders must agree {} in a {}, but {}",
@@ -127,10 +128,11 @@ View Group::expect_agreement(Duration within) {
 }
 
 /// Updates might have to pass through every leader in turn, and for each hop we allow three sync
-/// intervals plus 100 ms for the messages.
+/// intervals plus 100 ms for the messages (3d.1).
 Duration Group::bound() const {
   constexpr Duration messages = std::chrono::milliseconds(100);
-  return static_cast<std::int64_t>(size()) * (3 * config_.sync_interval + messages);
+  constexpr int intervals_per_hop = 3;
+  return static_cast<std::int64_t>(size()) * (intervals_per_hop * config_.sync_interval + messages);
 }
 
 bool Group::agree() const {

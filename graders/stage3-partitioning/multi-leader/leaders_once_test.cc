@@ -31,12 +31,16 @@ void expect_quiescence(World& world, const Group& group) {
   const auto traffic = measure(world);
   world.run_for(intervals * group.config().sync_interval);
   const std::uint64_t messages = traffic->messages;
-  // Allow 8 messages per interval in each direction of each link.
-  const std::uint64_t max_messages = intervals * 2 * group.links() * 8;
+
+  // These are the limits that 3d.6 states.
+  constexpr std::uint64_t max_per_interval_and_direction = 8;
+  const std::uint64_t max_messages = intervals * 2 * group.links() * max_per_interval_and_direction;
+  const std::uint64_t max_average_bytes = 50 + 20 * group.size();
+
   EXPECT_LE(messages, max_messages)
       << "too many messages in " << intervals << " intervals without a write, over "
       << group.links() << " links (3d.6)";
-  EXPECT_LE(traffic->bytes, messages * (50 + 20 * group.size()))
+  EXPECT_LE(traffic->bytes, messages * max_average_bytes)
       << "too many bytes in " << messages
       << " messages between leaders that have no new writes to exchange (3d.6)";
 }
@@ -153,7 +157,7 @@ GRADED_TEST(MultiLeader, StateSurvivesCompaction, 1,
       group.set(group[0], "large", std::to_string(i) + std::string(100'000, 'l'));
     group.set(group[1], "x");
 
-    restart_alone(world, group, 1'000);
+    restart_alone(world, group, /*likes=*/1'000);
   });
 }
 
@@ -176,8 +180,10 @@ void write_the_same_again(World& world, bool causal) {
       for (std::uint64_t left = random.below(4); left > 0; --left) {
         const std::string& value = values[random.below(values.size())];
         const std::int64_t amount = static_cast<std::int64_t>(random.below(3)) - 1;
-        if (left % 2 == 0) group.write_unchecked(id, Add{"likes", amount});
-        if (left % 2 == 0) likes += amount;
+        if (left % 2 == 0) {
+          group.write_unchecked(id, Add{"likes", amount});
+          likes += amount;
+        }
         group.write_unchecked(id, Set{"same", value});
         if (left == 1) last_values.insert(value);
       }

@@ -1,6 +1,7 @@
 
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests multi-leader replication under random faults.
@@ -26,7 +27,7 @@ void write_with_faults(World& world) {
     const std::string key = fmt::format("at {}", world.now().count());
     group.set(healthy.front(), key);
     for (const NodeId id : topology.neighbors(healthy.front())) {
-      if (std::ranges::count(healthy, id) == 0) continue;
+      if (!contains(healthy, id)) continue;
       mark("a write must spread while a leader is away");
       if (world.run_until([&] { return group.view(id).values.contains(key); }, group.bound()))
         continue;
@@ -59,10 +60,18 @@ void write_drawn_values(World& world) {
 
   int writes = 0;
   const auto write = [&](NodeId at, Random& random) {
-    if (++writes > 900) return;  // the limit of 3d.7
+    constexpr int max_writes = 900;  // the limit of 3d.7
+    if (++writes > max_writes) return;
+
     // For repeated values, we check only that the leaders converge.
-    if (one_in(random, 4)) return group.write_unchecked(at, Set{"repeated", drawn.value(random)});
-    if (one_in(random, 4)) return group.add(at, std::to_string(writes / 50));
+    if (one_in(random, 4)) {
+      group.write_unchecked(at, Set{"repeated", drawn.value(random)});
+      return;
+    }
+    if (one_in(random, 4)) {
+      group.add(at, std::to_string(writes / 50));
+      return;
+    }
     const std::string key = drawn.key(random);
     group.set(at, key, drawn.unique_value(random));
   };
@@ -76,7 +85,8 @@ void write_drawn_values(World& world) {
                .is_quorum = grading::at_least(group.size() - 1)},
               drawn);
 
-  group.expect_agreement(10 * group.bound());  // other tests judge the speed of catching up
+  constexpr int slack = 10;  // other tests judge the speed of catching up
+  group.expect_agreement(slack * group.bound());
 }
 
 GRADED_TEST(MultiLeader, RandomFaults, 3,

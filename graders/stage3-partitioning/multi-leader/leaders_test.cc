@@ -71,8 +71,10 @@ void diverge_and_reconnect(World& world, Group& group) {
   for (int i = 0; i < 120; ++i) {
     group.set(first, "x");
     group.set(last, "y");
-    if (i % 6 == 0) group.add(first, "hits");
-    if (i % 6 == 0) group.add(last, "hits");
+    if (i % 6 == 0) {
+      group.add(first, "hits");
+      group.add(last, "hits");
+    }
     world.run_for(2ms);
   }
   world.run_for(2s);
@@ -129,7 +131,8 @@ GRADED_TEST(MultiLeader, BusyLeadersRecoverLostUpdates, 1,
 /// with this many keys.
 void miss_many_updates(World& world, bool is_silent) {
   world.add(4, [] { return grading::audited<make_leader, View>({.neighbors = {23}}); });
-  world.add(23, [] { return grading::audited<make_leader, View>({.neighbors = {4}}); }).isolate(4);
+  world.add(23, [] { return grading::audited<make_leader, View>({.neighbors = {4}}); });
+  world.isolate(4);
 
   View all;
   for (int i = 0; i < 900; ++i) {
@@ -138,7 +141,10 @@ void miss_many_updates(World& world, bool is_silent) {
     all.values[set.key] = set.value;
   }
 
-  world.run_for(1s).heal().run_for(2 * (3 * Config().sync_interval + 100ms));
+  const Duration bound = 2 * (3 * Config().sync_interval + 100ms);  // for two leaders (3d.1)
+  world.run_for(1s);
+  world.heal();
+  world.run_for(bound);
 
   for (const NodeId id : world.ids()) {
     const View view = world.view<View>(id);

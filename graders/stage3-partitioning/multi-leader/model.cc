@@ -12,6 +12,8 @@ namespace {
 
 using model_checker::Snapshot;
 
+constexpr std::int64_t sum_of_all_adds = 1 + 10 + 100;
+
 /// Since the leaders add 1, 10 and 100, each digit of the sum tells us how often one Add was
 /// applied.
 std::int64_t sum_at(const Snapshot& at, NodeId id) {
@@ -31,7 +33,8 @@ std::string written_by(NodeId id) {
 Description add_counts_twice(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     const std::int64_t sum = sum_at(at, id);
-    if (sum <= 111 && std::to_string(sum).find_first_not_of("01") == std::string::npos) continue;
+    if (sum <= sum_of_all_adds && std::to_string(sum).find_first_not_of("01") == std::string::npos)
+      continue;
     return describe("1, 10 and 100 must each count once, but leader {} shows the sum {} (3d.2)", id,
                     sum);
   }
@@ -43,7 +46,7 @@ Description add_counts_twice(const Snapshot& at) {
 Description winners_differ(const Snapshot& at) {
   for (const NodeId one : at.nodes()) {
     for (const NodeId other : at.nodes()) {
-      if (sum_at(at, one) != 111 || sum_at(at, other) != 111) continue;
+      if (sum_at(at, one) != sum_of_all_adds || sum_at(at, other) != sum_of_all_adds) continue;
       if (x_at(at, one) == x_at(at, other)) continue;
       return describe(
           "leaders {} and {} show the last write of every leader, so they must agree on x, but "

@@ -85,12 +85,13 @@ std::string to_text(const std::vector<NodeId>& ids) {
 }
 
 std::string quote_key(std::string_view key) {
+  constexpr std::size_t max_shown = 20;
   std::string text;
-  for (const char byte : key.substr(0, 20)) {
+  for (const char byte : key.substr(0, max_shown)) {
     const auto value = static_cast<unsigned char>(byte);
     text += std::isprint(value) != 0 ? std::string(1, byte) : fmt::format("\\x{:02x}", value);
   }
-  return fmt::format("\"{}\"{}", text, key.size() > 20 ? "..." : "");
+  return fmt::format("\"{}\"{}", text, key.size() > max_shown ? "..." : "");
 }
 
 }  // namespace octet::grading::placing

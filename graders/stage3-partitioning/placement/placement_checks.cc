@@ -7,6 +7,7 @@
 #include <set>
 
 #include "graders/harness/graded_test.h"
+#include "runtime/contains.h"
 
 namespace octet::grading::placing {
 namespace {
@@ -160,13 +161,14 @@ void expect_lists_of_different_nodes(const Kind& kind) {
 }
 
 bool contains(const std::vector<NodeId>& ids, NodeId id) {
-  return std::ranges::find(ids, id) != ids.end();
+  return octet::contains(ids, id);
 }
 
 Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& keys) {
   Lists lists;
   for (const std::string& key : keys) {
-    lists[key] = placement.preference_list(key, 100);
+    constexpr std::size_t more_than_any_cluster = 100;
+    lists[key] = placement.preference_list(key, more_than_any_cluster);
     if (lists[key].empty()) {
       fail(fmt::format(
           "every key must have a preference list, but the list of the key {} is empty (3a.5)",

@@ -73,8 +73,11 @@ GRADED_TEST(Jump, BucketsAreEven, 2,
   // and B(20000, 0.1, 0.115) = 4e-11 for the 44 checks with up to ten buckets;
   // B(20000, 0.01, 0.005) = 4e-14 and B(20000, 0.01, 0.016) = 5e-14 for the 200 with a hundred.
   for (const std::uint32_t buckets : {2, 3, 7, 10, 100}) {
+    // The limits for up to ten buckets are those of 3a.3. With a hundred, each bucket gets so few
+    // hashes that chance alone causes larger deviations.
     const double low = buckets <= 10 ? 0.85 : 0.5;
     const double high = buckets <= 10 ? 1.15 : 1.6;
+
     for (const std::uint64_t bits : {UINT64_MAX, 0xffff'ffff'0000'0000}) {
       for (const double share : shares_of_buckets(buckets, 20'000, bits)) {
         if (share > low && share < high) continue;
@@ -110,8 +113,10 @@ GRADED_TEST(Jump, MinimalMovement, 5,
   // We expect 1/110 of all hashes to leave each old bucket. The chance of a false alarm is
   // B(40000, 1 / 110, 0.6 / 110) = 2e-15 at the lower limit and
   // B(40000, 1 / 110, 1.5 / 110) = 8e-18 at the upper.
+  constexpr double min_share = 0.6;
+  constexpr double max_share = 1.5;
   for (std::size_t bucket = 0; bucket < from.size(); ++bucket) {
-    if (from[bucket] > 0.6 && from[bucket] < 1.5) continue;
+    if (from[bucket] > min_share && from[bucket] < max_share) continue;
     fail(
         fmt::format("each of 10 buckets must give 1/11 of its hashes to a new one, "
                     "but bucket {} gives {:.2f} times that (3a.8)",
@@ -138,7 +143,11 @@ GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
   }
 
   // Chance of a false alarm (placement_shares.h): B(4000, 0.5, 0.4) = 1e-35.
-  const auto is_half = [](int count) { return count >= 1'600 && count <= 2'400; };
+  constexpr int expected = 2'000;
+  constexpr int max_deviation = 400;
+  const auto is_half = [](int count) {
+    return count >= expected - max_deviation && count <= expected + max_deviation;
+  };
   if (!is_half(in_upper_half) || !is_half(odd)) {
     fail(
         fmt::format("with 2^32 - 1 buckets, about 2000 of 4000 random hashes must land in the "
@@ -238,7 +247,8 @@ GRADED_TEST(Jump, NodesGetEvenShares, 1, "ten nodes get nearly equal shares of t
   for (const NodeId id : ids) placement->add(id);
   // Each node's share is too low by chance with probability B(20000, 0.1, 0.085) = 5e-12, and too
   // high with B(20000, 0.1, 0.115) = 4e-11 (placement_shares.h defines B).
-  expect_shares(owners_of(*placement, user_keys(random, 20'000)), with_equal_weights(ids), 0.15);
+  expect_shares(owners_of(*placement, user_keys(random, 20'000)), with_equal_weights(ids),
+                score_tolerance);
 }
 
 GRADED_TEST(Jump, UsesTheGivenHash, 1,

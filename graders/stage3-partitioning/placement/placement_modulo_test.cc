@@ -81,13 +81,14 @@ GRADED_TEST(Modulo, SharesAreEvenAndNearlyAllMoves, 1,
 
   // Each node's key count is binomial with mean 2,000. By the Chernoff bound, it is off by 20% with
   // probability below 2 exp(-2000 * 0.2^2 / 3) = 6e-12, or below 1e-10 for all ten together.
-  expect_shares(before, ten, 0.2);
+  expect_shares(before, ten, modulo_tolerance);
 
   // Since the new member sorts last, a key remains in place when hash % 110 < 10. We expect 1,818
   // such keys out of 20,000, and the chance of being off by 30% is below 2 exp(-1818 * 0.3^2 / 3) =
   // 5e-24.
   placement->add({UINT32_MAX});
-  expect_moved(before, owners_of(*placement, keys), 1 - 1.3 / 11, 1 - 0.7 / 11,
+  constexpr double staying = 0.3;  // tolerance for the keys that remain in place
+  expect_moved(before, owners_of(*placement, keys), 1 - (1 + staying) / 11, 1 - (1 - staying) / 11,
                "an eleventh member with the greatest id is added");
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 
 #include "graders/harness/graded_test.h"
+#include "runtime/contains.h"
 
 namespace octet::grading::placing {
 namespace {
@@ -163,14 +164,14 @@ void CheckedRanges::make(const Change& change) {
 }
 
 bool CheckedRanges::has_begin(std::string_view key) const {
-  return std::ranges::count(ranges(), key, &Range::begin) > 0;
+  return octet::contains(ranges(), key, &Range::begin);
 }
 
 void CheckedRanges::look_up(const std::vector<std::string>& keys) const {
   const std::vector<Range> all = ranges();
   for (const std::string& key : keys) {
     const Range got = map_->range_of(key);
-    if (is_in(key, got) && std::ranges::count(all, got) > 0) continue;
+    if (is_in(key, got) && octet::contains(all, got)) continue;
     fail(
         fmt::format("range_of({}) must return the range that contains this key, but it returns {}; "
                     "the ranges are{} (3a.7)",

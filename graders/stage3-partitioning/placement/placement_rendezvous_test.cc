@@ -17,7 +17,7 @@ GRADED_TEST(Rendezvous, SharesAreEven, 2, "ten nodes get nearly equal shares of 
   Random random(seed(), "shares");
   // For each of the twenty nodes, the chance of a false alarm is B(20000, 0.1, 0.085) = 5e-12 plus
   // B(20000, 0.1, 0.115) = 4e-11 (placement_shares.h defines B).
-  for (int round = 0; round < 2; ++round) expect_even_shares(rendezvous(), random, 0.15);
+  for (int round = 0; round < 2; ++round) expect_even_shares(rendezvous(), random, score_tolerance);
 }
 
 GRADED_TEST(
@@ -27,7 +27,7 @@ GRADED_TEST(
 
   // Chance of a false alarm for each of the two changes: B(4000, 1 / 11, 0.65 / 11) = 1e-12 plus
   // B(4000, 1 / 11, 1.4 / 11) = 4e-13.
-  expect_one_share_to_move(rendezvous(), 4'000, 0.65, 1.4);
+  expect_one_share_to_move(rendezvous(), /*key_count=*/4'000, /*low=*/0.65, /*high=*/1.4);
 }
 
 GRADED_TEST(Rendezvous, ListsHaveDifferentNodes, 2,
@@ -44,7 +44,7 @@ GRADED_TEST(Rendezvous, SharesFollowWeights, 2,
   // The lightest node's share is a tenth, as in SharesAreEven, and heavier nodes are even less
   // likely to exceed the tolerance by chance.
   expect_weighted_shares(rendezvous(), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}, {200, 400, 400, 1'000}},
-                         random, 0.15);
+                         random, score_tolerance);
   expect_shares_with_skewed_weights(rendezvous(), random);
 }
 

@@ -56,7 +56,7 @@ GRADED_TEST(HashRing, VirtualNodesBalanceLoad, 2,
   // 0.1) = 3e-9. If it is inside, the node's key count is outside 0.65 to 1.35 times a fair share
   // with probability B(20000, 0.08, 0.065) = 8e-15 plus B(20000, 0.12, 0.135) = 2e-9. That totals
   // 5e-9 for each of the 30 nodes.
-  for (int ring = 0; ring < 3; ++ring) expect_even_shares(hash_ring(1'000), random, 0.35);
+  for (int ring = 0; ring < 3; ++ring) expect_even_shares(hash_ring(1'000), random, ring_tolerance);
   log_largest_share(random);
 }
 
@@ -69,7 +69,7 @@ GRADED_TEST(
   // times a fair share with probability B(2199, 0.6 / 11, 1 / 11) = 6e-11 plus B(2199, 1.5 / 11, 1
   // / 11) = 5e-10. If it is inside, the node's key count is outside 0.4 to 2 times a fair share
   // with probability B(8000, 0.6 / 11, 0.4 / 11) = 3e-13 plus B(8000, 1.5 / 11, 2 / 11) = 1e-28.
-  expect_one_share_to_move(hash_ring(200), 8'000, 0.4, 2);
+  expect_one_share_to_move(hash_ring(200), /*key_count=*/8'000, /*low=*/0.4, /*high=*/2);
 }
 
 GRADED_TEST(HashRing, ListsHaveDifferentNodes, 2,
@@ -88,13 +88,14 @@ GRADED_TEST(HashRing, SharesFollowWeights, 2,
 
   // Because the weights sum to 10, the bounds in VirtualNodesBalanceLoad apply to the lightest
   // node, and heavier nodes are even less likely to exceed the tolerance by chance.
-  expect_weighted_shares(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
+  expect_weighted_shares(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random,
+                         ring_tolerance);
 
   // Large weights give every node at least 1,000 tokens here as well.
-  expect_weighted_shares(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
+  expect_weighted_shares(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, ring_tolerance);
 
-  expect_shares_with_skewed_weights(hash_ring(2'000),
-                                    random);  // lightest node: 2,000 of 128,000 tokens
+  // The lightest node has 2,000 of 128,000 tokens.
+  expect_shares_with_skewed_weights(hash_ring(2'000), random);
 }
 
 GRADED_TEST(HashRing, TokenCollisions, 2,

@@ -55,7 +55,7 @@ void expect_shares_with_skewed_weights(const Kind& kind, Random& random) {
   // B(50000, 1 / 64, 0.75 / 64) = 2e-12.
   const std::vector<Member> members = {{11, 1}, {111, 3}, {1, 60}};
   const auto placement = make_placement(kind, HashKind::usual, members);
-  expect_shares(owners_of(*placement, user_keys(random, 50'000)), members, 0.35);
+  expect_shares(owners_of(*placement, user_keys(random, 50'000)), members, ring_tolerance);
 }
 
 void expect_moved(const Owners& before, const Owners& after, double low, double high,

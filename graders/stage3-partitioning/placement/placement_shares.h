@@ -19,6 +19,11 @@
 /// symmetric.
 namespace octet::grading::placing {
 
+// How far a node's share may deviate from a fair one, as a fraction of it (3a.3).
+inline constexpr double ring_tolerance = 0.35;   // with at least 1,000 tokens per node
+inline constexpr double score_tolerance = 0.15;  // rendezvous and jump hashing
+inline constexpr double modulo_tolerance = 0.2;
+
 /// Checks that shares are proportional to weights. For example, a `tolerance` of 0.2 allows 0.8 to
 /// 1.2 times the fair share.
 void expect_shares(const Owners& owners, const std::vector<Member>& members, double tolerance);

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "graders/harness/world/models.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::store::grader {
@@ -36,8 +37,7 @@ Description missed_item(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const GetResult& got : reads_at(at, id)) {
       if (!reads_an_item(got.number)) continue;  // check_request_numbers() reports it
-      const auto shows = [&](const char* item) { return std::ranges::count(got.values, item) > 0; };
-
+      const auto shows = [&](const char* item) { return contains(got.values, item); };
       const char* const item = packing_list.at(got.number / 2 - 1);
       if (shows(item) || shows(packing_list.back())) continue;
       return describe(
@@ -64,12 +64,12 @@ const grading::NamedModel overlapping_quorums(
     "3e", "overlap",
     "N = 3 and R = W = 2. Nodes 9 and 21 write x, and can read it after each Stored. Make siblings "
     "and replace them, or crash node 9 between two writes.",
-    [] { return hikers(2); });
+    [] { return hikers(/*reads=*/2); });
 
 const grading::NamedModel disjoint_quorums("3e", "no-overlap",
                                            "N = 3, W = 2 and R = 1. Even correct nodes can return "
                                            "a stale value here, so that is not an error.",
-                                           [] { return hikers(1); });
+                                           [] { return hikers(/*reads=*/1); });
 
 }  // namespace
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/contains.h"
 
 /// Tests that only durable replicas on distinct nodes count toward R and W (3e.1).
 namespace octet::store::grader {
@@ -44,7 +45,8 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 3,
     StoreCluster store(world, {.nodes = 3});
     const std::vector<NodeId> owners = store.owners("k");
     for (const char* key : {"k", "gone"}) store.write(owners[0], key, "in all copies");
-    world.run_for(50ms).partition({{owners[0], owners[1]}});
+    world.run_for(50ms);
+    world.partition({{owners[0], owners[1]}});
 
     write_and_crash(world, store, owners[0]);
 
@@ -79,11 +81,11 @@ GRADED_TEST(Quorums, DuplicateRepliesCountOnce, 2,
 
     world.duplicate(every_message, 30ms);
     world.partition({{outside, owner}});
-    write_and_read(store, outside, false);
-    write_and_read(store, owner, false);
+    write_and_read(store, outside, /*reaches_enough=*/false);
+    write_and_read(store, owner, /*reaches_enough=*/false);
 
     world.heal();
-    write_and_read(store, outside, true);
+    write_and_read(store, outside, /*reaches_enough=*/true);
   });
 }
 
@@ -105,7 +107,7 @@ std::size_t holders(const StoreCluster& store, const std::vector<NodeId>& nodes,
   const auto holds = [&](const std::map<Slot, View::Keys>& slots) {
     return std::ranges::any_of(slots, [&](const auto& slot) {
       const auto place = slot.second.find("k");
-      return place != slot.second.end() && std::ranges::count(place->second, value) > 0;
+      return place != slot.second.end() && contains(place->second, value);
     });
   };
 
@@ -124,10 +126,14 @@ struct SloppyCase {
 GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 3,
             "in a sloppy quorum, other nodes stand in for unreachable owners; each counts once and "
             "keeps its hint on disk (3e.7)") {
-  for (const SloppyCase& test_case :
-       {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1}, SloppyCase{2, 1, 0},
-        SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2}, SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1},
-        SloppyCase{3, 0, 3}}) {
+  const std::vector<SloppyCase> cases = {
+      {.quorum = 2, .owners = 1, .others = 1}, {.quorum = 2, .owners = 0, .others = 2},
+      {.quorum = 2, .owners = 0, .others = 1}, {.quorum = 2, .owners = 1, .others = 0},
+      {.quorum = 1, .owners = 0, .others = 1}, {.quorum = 3, .owners = 1, .others = 2},
+      {.quorum = 3, .owners = 1, .others = 1}, {.quorum = 3, .owners = 2, .others = 1},
+      {.quorum = 3, .owners = 0, .others = 3},
+  };
+  for (const SloppyCase& test_case : cases) {
     simulate({.runs = 2}, [&](World& world) {
       StoreCluster store(world, {.nodes = 6,
                                  .partitions = 6,
@@ -164,7 +170,9 @@ GRADED_TEST(Quorums, NewNodesBecomeFallbacks, 1,
                        {.nodes = 4, .members = 3, .partitions = 2, .writes = 3, .sloppy = true});
     const Slot other{(slots::number(slots_of(store.map(), "k").front()) + 3) % 6};
     store.announce(changed(store.map(), {{other, store.nodes().back()}}), store.nodes());
-    world.run_for(100 * store.config().retry_interval).isolate(store.owners("k").back());
+    world.run_for(store.move_bound());
+
+    world.isolate(store.owners("k").back());
     store.write(store.owners("k").front(), "k", "a");
   });
 }

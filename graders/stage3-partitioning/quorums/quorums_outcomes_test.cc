@@ -22,7 +22,8 @@ GRADED_TEST(Quorums, RequestsTimeOut, 3,
     const std::size_t del = store.del(node, "k");
     for (const std::size_t request : {put, get, del}) store.expect_failure(request);
 
-    world.heal().run_for(2 * store.request_bound());
+    world.heal();
+    world.run_for(2 * store.request_bound());
     store.read(store.owners("k").front(), "k");
   });
 
@@ -36,7 +37,8 @@ GRADED_TEST(Quorums, RequestsTimeOut, 3,
     const std::size_t get = store.get(node, "k");
     for (const std::size_t request : {put, get}) store.expect_failure(request);
 
-    world.heal().run_for(2 * store.request_bound());
+    world.heal();
+    world.run_for(2 * store.request_bound());
     store.write(node, "k", "b");
     store.read(node, "k");
   });
@@ -48,6 +50,7 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 10s});
     world.isolate(store.owners("k").back());
+    const Duration well_before_the_timeout = store.config().request_timeout / 2;
 
     for (const NodeId node : {store.owners("k").front(), store.others("k").front()}) {
       for (const Level level : {Level::eventual, Level::causal}) {
@@ -59,7 +62,7 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
 
         for (const std::size_t request : {put, get}) {
           const ClientCall& asked = store.call_record(request);
-          EXPECT_LT(asked.ended_at - asked.at, store.config().request_timeout / 2)
+          EXPECT_LT(asked.ended_at - asked.at, well_before_the_timeout)
               << "two replicas are enough and respond immediately, so the request must not wait "
                  "for the third (3e.6)";
         }
@@ -69,14 +72,22 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
 
   simulate({}, [](World& world) {
     StoreCluster store(world, {.request_timeout = 1min, .retry_interval = 10s});
+    const Duration well_before_a_retry = store.config().retry_interval / 2;
     store.replace(store.nodes().front(), "k", "a");
-    EXPECT_LT(world.now(), 5s) << "without faults, a request must not wait for a retry (3e.6)";
+    EXPECT_LT(world.now(), well_before_a_retry)
+        << "without faults, a request must not wait for a retry (3e.6)";
   });
 }
 
 /// Drops and counts all messages for twenty retry intervals.
 GRADED_TEST(Quorums, RetriesFollowTheInterval, 1,
             "a coordinator retransmits about once per retry_interval (3e.6)") {
+  // One attempt per interval takes three messages (3e.6). We allow about three times as many
+  // messages, or an attempt in only about every other interval.
+  static constexpr std::size_t intervals = 20;
+  static constexpr std::size_t max_messages = 10 * intervals;
+  static constexpr std::size_t min_attempts = intervals / 2 - 1;
+
   simulate({}, [](World& world) {
     StoreCluster store(world,
                        {.nodes = 4, .members = 3, .request_timeout = 20s, .retry_interval = 1s});
@@ -89,9 +100,10 @@ GRADED_TEST(Quorums, RetriesFollowTheInterval, 1,
     });
 
     store.expect_failure(store.put(node, "k", "a"));
-    EXPECT_LE(sent.size(), 20U * 10U) << "the coordinator sends too many messages for one write to "
-                                         "three replicas in 20 retry intervals (3e.6)";
-    EXPECT_GE(std::set(sent.begin(), sent.end()).size(), 9U)
+    EXPECT_LE(sent.size(), max_messages)
+        << "the coordinator sends too many messages for one write to "
+           "three replicas in 20 retry intervals (3e.6)";
+    EXPECT_GE(std::set(sent.begin(), sent.end()).size(), min_attempts)
         << "the coordinator makes too few attempts in 20 retry intervals (3e.6)";
   });
 }
@@ -125,25 +137,31 @@ GRADED_TEST(Quorums, NothingExtendsTheTimeout, 1,
   for (const bool moved : {false, true}) simulate({}, answer_late, Level::eventual, moved);
 }
 
+enum class RequestKind { put, get };
+
 /// Restarts a coordinator with requests in flight, so that the responses (delayed by 200 ms) reach
 /// the next incarnation. We also rewind its wall clock to defeat ids based on time. `former` and
-/// `next` list each incarnation's requests, with true for a Put and false for a Get.
-void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<bool>& former,
-                          const std::vector<bool>& next) {
+/// `next` list each incarnation's requests.
+void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<RequestKind>& former,
+                          const std::vector<RequestKind>& next) {
   const NodeId node = store.others("k").front();
-  const auto ask = [&](bool writes) {
-    return writes ? store.put(node, "k", fmt::format("value {}", store.requests()))
-                  : store.get(node, "k");
+  const auto ask = [&](RequestKind kind) {
+    if (kind == RequestKind::get) return store.get(node, "k");
+    return store.put(node, "k", fmt::format("value {}", store.requests()));
   };
 
   world.delay(sent_to(node), 200ms);
-  for (const bool writes : former) ask(writes);
+  for (const RequestKind kind : former) ask(kind);
 
-  world.run_for(50ms).crash(node).jump_clock(node, -world.now()).restart(node).heal();
+  world.run_for(50ms);
+  world.crash(node);
+  world.jump_clock(node, -world.now());
+  world.restart(node);
+  world.heal();
   for (const NodeId owner : store.owners("k")) world.cut_one_way(node, owner);
 
   std::vector<std::size_t> requests;
-  for (const bool writes : next) requests.push_back(ask(writes));
+  for (const RequestKind kind : next) requests.push_back(ask(kind));
   for (const std::size_t request : requests) {
     if (is_success(store.wait(request)))
       fail(
@@ -157,7 +175,10 @@ GRADED_TEST(Quorums, RepliesToAnOldIncarnation, 2,
             "toward its new requests (3e.1)") {
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
-    ask_across_a_restart(world, store, {true, true, false, false}, {true, false, true, false});
+    constexpr RequestKind put = RequestKind::put;
+    constexpr RequestKind get = RequestKind::get;
+    ask_across_a_restart(world, store, {put, put, get, get}, {put, get, put, get});
+
     world.heal();
     store.write(store.others("k").front(), "k", "last");
   });
@@ -171,7 +192,8 @@ GRADED_TEST(Quorums, TakesEffectOnce, 2,
 
     world.drop(sent_to(node));
     const std::size_t put = store.put(node, "k", "a");
-    world.run_for(350ms).heal();
+    world.run_for(350ms);
+    world.heal();
     store.expect_stored(put);
 
     EXPECT_EQ(store.read(node, "k").values, Values{"a"})
@@ -192,7 +214,8 @@ GRADED_TEST(
     store.write(node, "d", "a");
     store.replace(node, "d", std::nullopt);
 
-    world.heal().run_for(2s);
+    world.heal();
+    world.run_for(2s);
     for (const NodeId any : store.nodes()) {
       EXPECT_EQ(store.read(any, "k").values, Values{"b"})
           << "a late duplicate must not undo a write (3e.3)";

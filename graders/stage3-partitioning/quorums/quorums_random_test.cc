@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_load.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests quorum reads and writes under random faults.
@@ -14,7 +15,7 @@ using Copies = std::set<std::pair<NodeId, std::string>>;
 Copies reachable_copies(const RandomStore& store, const std::string& key) {
   Copies copies;
   for (const NodeId node : store.component()) {
-    const bool is_owner = std::ranges::count(store.reachable_owners(key), node) > 0;
+    const bool is_owner = contains(store.reachable_owners(key), node);
     View view = store.view(node);
     for (auto& [slot, keys] : is_owner ? view.slots : view.hints) {
       for (const std::string& value : keys[key]) copies.emplace(node, value);
@@ -27,7 +28,7 @@ Copies reachable_copies(const RandomStore& store, const std::string& key) {
 void expect_merged(const RandomStore& store, const std::string& key, const Copies& before,
                    const GetResult& got) {
   for (const auto& [node, value] : reachable_copies(store, key)) {
-    if (!before.contains({node, value}) || std::ranges::count(got.values, value) > 0) continue;
+    if (!before.contains({node, value}) || contains(got.values, value)) continue;
     if (store.checker().may_be_replaced(key, value)) continue;
     fail(
         describe("node {} counted toward a read and holds {}, which no write has replaced, but the "
@@ -82,13 +83,14 @@ GRADED_TEST(Quorums, StrictRandomFaults, 3,
             "despite crashes and message loss (3e.1 to 3e.4)") {
   grading::expect_marks(
       {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
-  simulate({.runs = 80}, request_with_faults, false, false);
+  simulate({.runs = 80},
+           [](World& world) { request_with_faults(world, /*sloppy=*/false, /*moves=*/false); });
 }
 
 GRADED_TEST(Quorums, StrictRandomPartitions, 2,
             "under random network partitions, a strict request succeeds if and only if it reaches "
             "a quorum (3e.1 to 3e.4)") {
-  simulate({.runs = 30}, run_under_partitions, false);
+  simulate({.runs = 30}, [](World& world) { run_under_partitions(world, /*sloppy=*/false); });
 }
 
 GRADED_TEST(Quorums, SloppyRandomFaults, 3,
@@ -96,13 +98,14 @@ GRADED_TEST(Quorums, SloppyRandomFaults, 3,
             "alongside its replacement (3e.2, 3e.4)") {
   grading::expect_marks(
       {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
-  simulate({.runs = 80}, request_with_faults, true, false);
+  simulate({.runs = 80},
+           [](World& world) { request_with_faults(world, /*sloppy=*/true, /*moves=*/false); });
 }
 
 GRADED_TEST(Quorums, SloppyRandomPartitions, 2,
             "under random network partitions, a sloppy request needs a quorum of owners and "
             "fallbacks (3e.2, 3e.4, 3e.7)") {
-  simulate({.runs = 80}, run_under_partitions, true);
+  simulate({.runs = 80}, [](World& world) { run_under_partitions(world, /*sloppy=*/true); });
 }
 
 }  // namespace

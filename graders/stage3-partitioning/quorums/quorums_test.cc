@@ -86,10 +86,16 @@ void put_and_get_reaching(World& world, StoreCluster& store, bool is_owner, std:
   const std::size_t put = store.put(node, key, "a");
   const std::size_t get = store.get(node, key);
 
-  if (replicas >= store.config().writes) store.expect_stored(put);
-  if (replicas < store.config().writes) store.expect_failure(put);
-  if (replicas >= store.config().reads) store.expect_got(get);
-  if (replicas < store.config().reads) store.expect_failure(get);
+  if (replicas >= store.config().writes) {
+    store.expect_stored(put);
+  } else {
+    store.expect_failure(put);
+  }
+  if (replicas >= store.config().reads) {
+    store.expect_got(get);
+  } else {
+    store.expect_failure(get);
+  }
 
   world.heal();
   store.read(node, key);
@@ -98,8 +104,13 @@ void put_and_get_reaching(World& world, StoreCluster& store, bool is_owner, std:
 GRADED_TEST(Quorums, QuorumSizes, 3,
             "a strict write needs W replicas and a strict read needs R; with fewer, the request "
             "does not succeed (3e.1, 3e.6)") {
-  for (const Case& test_case : {Case{3, 1, 1}, Case{3, 1, 3}, Case{3, 3, 1}, Case{3, 2, 2},
-                                Case{3, 3, 3}, Case{5, 3, 3}, Case{5, 2, 4}}) {
+  const std::vector<Case> cases = {
+      {.replicas = 3, .reads = 1, .writes = 1}, {.replicas = 3, .reads = 1, .writes = 3},
+      {.replicas = 3, .reads = 3, .writes = 1}, {.replicas = 3, .reads = 2, .writes = 2},
+      {.replicas = 3, .reads = 3, .writes = 3}, {.replicas = 5, .reads = 3, .writes = 3},
+      {.replicas = 5, .reads = 2, .writes = 4},
+  };
+  for (const Case& test_case : cases) {
     simulate({}, [&](World& world) {
       StoreCluster store(world, {.nodes = test_case.replicas + 2U,
                                  .partitions = test_case.replicas + 2U,
@@ -107,8 +118,8 @@ GRADED_TEST(Quorums, QuorumSizes, 3,
                                  .reads = test_case.reads,
                                  .writes = test_case.writes});
       for (std::size_t replicas = 0; replicas <= test_case.replicas; ++replicas) {
-        put_and_get_reaching(world, store, false, replicas);
-        if (replicas > 0) put_and_get_reaching(world, store, true, replicas);
+        put_and_get_reaching(world, store, /*is_owner=*/false, replicas);
+        if (replicas > 0) put_and_get_reaching(world, store, /*is_owner=*/true, replicas);
       }
     });
   }
@@ -129,7 +140,9 @@ void read_late_and_early(World& world, bool stale_is_last) {
   store.write(node, "k", "b", old.context);
   store.write(node, "k", "c", old.context);
 
-  world.run_for(50ms).heal().partition({{node, owners[1], owners[2]}});
+  world.run_for(50ms);
+  world.heal();
+  world.partition({{node, owners[1], owners[2]}});
   const NodeId late = stale_is_last ? owners[2] : owners[1];
   world.delay(sent_by(late), 30ms);
   EXPECT_EQ(store.read(node, "k").values, (Values{"b", "c"}))

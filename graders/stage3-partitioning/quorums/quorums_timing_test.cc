@@ -14,8 +14,17 @@ namespace {
 using codec::duration_text;
 using grading::log_uniform;
 
+// A coordinator retransmits about once per retry_interval (3e.6). We accept anything from a third
+// of that rate to ten times as much, which leaves room for both backoff and a quick first retry.
+constexpr std::size_t max_retry_slowdown = 3;
+constexpr std::size_t max_retry_speedup = 10;
+
+/// Retry intervals within which a request must succeed once it can reach all replicas (3e.6). Even
+/// at the slowest accepted rate, that is time for three attempts.
+constexpr int max_intervals_to_succeed = 10;
+
 Setup draw_timeouts(const World& world, Random& random) {
-  Setup setup = random_setup(world, false);
+  Setup setup = random_setup(world, /*sloppy=*/false);
   ++setup.nodes;  // for the coordinator
   setup.reads = setup.replicas + 1 - setup.writes;
   setup.retry_interval = one_of<Duration>(random, {100ms, 300ms, 10s});
@@ -64,16 +73,27 @@ class Outages {
     for (const std::size_t request : open_) {
       const ClientCall& call = store_.call_record(request);
       const Duration took = (call.end ? call.ended_at : world_.now()) - call.at;
-      if (took <= timeout_ + 20ms) continue;  // 20 ms for the disk
+      if (took <= timeout_ + StoreCluster::disk_allowance) continue;
       fail(describe("node {} keeps request {} open for {}, although request_timeout is {} (3e.6)",
                     node_, call.number, duration_text(took), duration_text(timeout_)));
     }
   }
 
-  void connect(Duration time) {
+  /// Returns how long requests may take from now on, given that all replicas are reachable.
+  Duration time_to_succeed() const {
+    // A coordinator may need until the timeout to learn of a new map (3e.8).
+    if (store_.view(node_).epoch != map_.epoch) return timeout_;
+
+    const Duration with_retries = max_intervals_to_succeed * retry_;
+    if (!open_.empty()) return with_retries;
+
     // If retry_interval is long, we can tell whether a new request waits for a retry.
-    Duration limit = open_.empty() ? std::min<Duration>(10 * retry_, 5s) : 10 * retry_;
-    if (store_.view(node_).epoch != map_.epoch) limit = timeout_;
+    constexpr Duration half_the_longest_interval = 5s;
+    return std::min(with_retries, half_the_longest_interval);
+  }
+
+  void connect(Duration time) {
+    const Duration limit = time_to_succeed();
     const Duration deadline = world_.now() + limit;
 
     request_and_run(time);
@@ -101,20 +121,42 @@ class Outages {
     });
     request_and_run(time);
 
-    const bool is_waiting = !open_.empty() && is_open(open_.back());
+    expect_retry_rate(attempts.size(), time);
+  }
+
+  /// Checks the number of `attempts` that the coordinator made during the last `time`, in which it
+  /// received no replies. An attempt is an instant at which it sent at least one message.
+  void expect_retry_rate(std::size_t attempts, Duration time) const {
     const auto intervals = static_cast<std::size_t>(time / retry_);
-    // Until the timeout, a coordinator may keep sending a completed write to the other replicas.
-    std::size_t recent = 0;
-    for (std::size_t request = 0; request < store_.requests(); ++request) {
-      if (store_.call_record(request).at + timeout_ + time >= world_.now()) ++recent;
-    }
-    const bool is_eager = attempts.size() > (intervals + 1) * (10 * recent + store_.requests() + 1);
-    const bool is_slow = is_waiting && attempts.size() + 1 < intervals / 3;
+
+    // The phase doesn't line up with the retry timer, so either bound may be off by one interval.
+    const bool is_eager = attempts > (intervals + 1) * max_attempts_per_interval(time);
+    const bool is_waiting = !open_.empty() && is_open(open_.back());
+    const bool is_slow = is_waiting && attempts + 1 < intervals / max_retry_slowdown;
     if (!is_eager && !is_slow) return;
+
     fail(
         describe("node {} must retransmit about once per retry_interval, but it makes {} attempts "
                  "in {} intervals (3e.6)",
-                 node_, attempts.size(), intervals));
+                 node_, attempts, intervals));
+  }
+
+  /// Returns how many attempts per retry interval we accept during the last `time`.
+  std::size_t max_attempts_per_interval(Duration time) const {
+    // Each request may have its own timer. Until the timeout, a coordinator may even keep sending a
+    // completed write to the other replicas.
+    std::size_t unexpired = 0;
+    for (std::size_t request = 0; request < store_.requests(); ++request) {
+      const Duration expires_at = store_.call_record(request).at + timeout_;
+      if (expires_at + time >= world_.now()) ++unexpired;
+    }
+    const std::size_t for_retries = max_retry_speedup * unexpired;
+
+    // We don't count it against a node if a request leaves work behind, such as a repair, or if the
+    // node has a periodic timer of its own.
+    const std::size_t for_leftover_work = store_.requests();
+    const std::size_t for_periodic_work = 1;
+    return for_retries + for_leftover_work + for_periodic_work;
   }
 
   void lose_requests(Duration time) {
@@ -132,7 +174,9 @@ class Outages {
 
   /// Restarts the node and resets its wall clock, so that IDs derived from the time will repeat.
   void reboot() {
-    world_.crash(node_).jump_clock(node_, booted_at_ - world_.now()).restart(node_);
+    world_.crash(node_);
+    world_.jump_clock(node_, booted_at_ - world_.now());
+    world_.restart(node_);
     booted_at_ = world_.now();
     open_.clear();
   }
@@ -149,7 +193,7 @@ class Outages {
     }
 
     store_.announce(map_, {givers.begin(), givers.end()});
-    world_.run_for(100 * retry_);
+    world_.run_for(store_.move_bound());
 
     for (const NodeId peer : peers_) {
       const View view = store_.view(peer);

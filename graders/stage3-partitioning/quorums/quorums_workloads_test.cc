@@ -43,11 +43,16 @@ class SequentialClient {
     const auto& [context, seen] =
         known.reads[known.reads.size() - log_uniform(random_, known.reads.size())];
     const NodeId node = connect_a_quorum(key, store_.config().writes);
-    if (context.size() > 1 && one_in(random_, 20)) return write_with_damaged(context, node, key);
+    if (context.size() > 1 && one_in(random_, 20)) {
+      write_with_damaged(context, node, key);
+      return;
+    }
 
     for (const auto& [request, value] : seen) known.siblings.erase(request);
-    if (one_in(random_, 5))
-      return store_.expect_success(wait_in_time(store_.del(node, key, context)));
+    if (one_in(random_, 5)) {
+      store_.expect_success(wait_in_time(store_.del(node, key, context)));
+      return;
+    }
 
     const std::string& value = known.siblings[store_.requests()] = workload_.value(random_);
     store_.expect_success(wait_in_time(store_.put(node, key, value, context)));
@@ -75,7 +80,8 @@ class SequentialClient {
 
   void read_without_a_quorum(const std::string& key) {
     const NodeId node = store_.next_component(key, store_.config().reads - 1);
-    deadline_ = store_.world().now() + store_.config().request_timeout + 20ms;  // for the disk
+    deadline_ =
+        store_.world().now() + store_.config().request_timeout + StoreCluster::disk_allowance;
     store_.expect_failure(wait_in_time(store_.get(node, key)));
   }
 
@@ -83,8 +89,8 @@ class SequentialClient {
   using Siblings = std::map<std::size_t, std::string>;  // by the request that wrote each
   struct Key {
     Siblings siblings;
-    std::vector<std::pair<std::string, Siblings>> reads = {
-        {}};  // contexts, and what they have seen
+    /// The context of each read, and the siblings that it has seen. The first context is empty.
+    std::vector<std::pair<std::string, Siblings>> reads = {{}};
   };
 
   /// Returns a coordinator, which sometimes loses its requests or replies for a while.
@@ -92,7 +98,12 @@ class SequentialClient {
     const NodeId node = store_.next_component(key, size);
     const std::uint64_t intervals = one_in(random_, 6) ? log_uniform(random_, 15) : 0;
     store_.interrupt(node, intervals);
-    deadline_ = store_.world().now() + store_.config().retry_interval * (intervals + 20);
+
+    // Once the interruption is over, a request has half of its request_timeout to succeed. That is
+    // ample for retries, but fails a coordinator that waits for more than a quorum (3e.6).
+    constexpr std::uint64_t spare_intervals = 20;
+    deadline_ =
+        store_.world().now() + store_.config().retry_interval * (intervals + spare_intervals);
     return node;
   }
 
@@ -107,7 +118,11 @@ class SequentialClient {
   }
 
   void write_with_damaged(std::string context, NodeId node, const std::string& key) {
-    one_in(random_, 2) ? context.pop_back() : context.push_back('x');
+    if (one_in(random_, 2)) {
+      context.pop_back();
+    } else {
+      context.push_back('x');
+    }
     EXPECT_TRUE(std::holds_alternative<Failed>(store_.wait(store_.del(node, key, context))))
         << "a write with an invalid context must end as Failed (3e.2)";
   }
@@ -124,7 +139,7 @@ void request_drawn_data(World& world) {
   grading::DrawnWorkload workload(world.seed(),
                                   {.age = 15, .burst = 30, .keys = 15, .bytes = 1'000});
 
-  Setup setup = random_setup(world, false);
+  Setup setup = random_setup(world, /*sloppy=*/false);
   setup.reads = setup.replicas + 1 - setup.writes;
   setup.request_timeout = 40 * setup.retry_interval + 10ms;
   RandomStore store(world, setup);

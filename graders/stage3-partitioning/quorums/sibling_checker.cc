@@ -65,8 +65,7 @@ Description SiblingChecker::end(std::size_t number, const Output& how) {
   const bool has_failed = std::holds_alternative<Failed>(how);
   if (!has_failed && request.write.has_value() == std::holds_alternative<GetResult>(how)) {
     return "a Get must end as GetResult or Failed, and a write as Stored, Failed or Unknown, but "
-           "it "
-           "ended as " +
+           "it ended as " +
            codec::shown(how).name + " (3e.6)";
   }
 

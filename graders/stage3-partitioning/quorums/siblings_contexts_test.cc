@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests that a context covers exactly the versions that the read observed (3e.2 to 3e.4).
@@ -20,12 +21,8 @@ void connect_only(World& world, const std::vector<NodeId>& group) {
   world.heal().partition({group});
 }
 
-bool has(const Values& values, const std::string& value) {
-  return std::ranges::find(values, value) != values.end();
-}
-
 void expect_value(const Values& values, const std::string& value, const char* why) {
-  if (!has(values, value)) fail(describe("{} is missing: {}", quote(value), why));
+  if (!contains(values, value)) fail(describe("{} is missing: {}", quote(value), why));
 }
 
 /// Catches contexts that claim more than the reader saw:
@@ -52,7 +49,7 @@ void write_with_partial_context(World& world, bool restarts) {
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
   const GetResult all = store.read(roles.reader, "k");
   expect_value(all.values, "c", "the second replica has it (3e.1)");
-  if (!has(seen.values, "a")) {
+  if (!contains(seen.values, "a")) {
     expect_value(
         all.values, "a",
         "the client that wrote \"c\" had not read this value, so \"c\" must not replace it (3e.2)");
@@ -68,8 +65,9 @@ void write_with_partial_context(World& world, bool restarts) {
 GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 3,
             "a context covers only what its reader was shown, not the same node's earlier versions "
             "on other replicas (3e.2, 3e.3)") {
-  simulate({.runs = 2}, write_with_partial_context, false);
-  simulate({.runs = 2}, write_with_partial_context, true);
+  simulate({.runs = 2},
+           [](World& world) { write_with_partial_context(world, /*restarts=*/false); });
+  simulate({.runs = 2}, [](World& world) { write_with_partial_context(world, /*restarts=*/true); });
 }
 
 /// After a write reaches only the first replica, the coordinator restarts and writes to the other
@@ -87,7 +85,9 @@ GRADED_TEST(Siblings, FreshVersionsAfterARestart, 3,
     });
     store.put(roles.writer, "k", "HALF");
 
-    world.run_for(50ms).crash(roles.writer).restart(roles.writer);
+    world.run_for(50ms);
+    world.crash(roles.writer);
+    world.restart(roles.writer);
     connect_only(world, {roles.writer, roles.replicas[1], roles.replicas[2]});
     store.write(roles.writer, "k", "b");
 
@@ -145,9 +145,11 @@ GRADED_TEST(Siblings, HundredsOfSiblings, 1,
   grading::simulate_untraced(limited, [](World& world) {
     StoreCluster store(world, {.nodes = 4});
 
+    constexpr std::size_t with_restarts = 70;
     for (std::size_t i = 0; i < 300; ++i) {
-      store.write(store.nodes()[i < 70 ? i % 4 : 0], "k", fmt::format("sibling {} of 300", i + 1));
-      if (i < 70) lose_power(world, {store.nodes()[i % 4]});
+      const NodeId node = store.nodes()[i < with_restarts ? i % 4 : 0];
+      store.write(node, "k", fmt::format("sibling {} of 300", i + 1));
+      if (i < with_restarts) lose_power(world, {node});
     }
 
     store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));

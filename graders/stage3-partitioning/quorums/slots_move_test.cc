@@ -13,7 +13,7 @@ namespace {
 /// Runs until these nodes serve no slots, failing the test after 100 retry intervals.
 void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& nodes) {
   const auto serves = [&](NodeId node) { return !store.view(node).slots.empty(); };
-  const Duration bound = 100 * store.config().retry_interval;
+  const Duration bound = store.move_bound();
   if (store.world().run_until([&] { return std::ranges::none_of(nodes, serves); }, bound)) return;
   const NodeId left = *std::ranges::find_if(nodes, serves);
 
@@ -72,8 +72,9 @@ struct UnconfirmedMove {
     store.announce(map, {owners[2], new_owner});
     if (writer_knows) store.announce(map, {writer});
 
+    constexpr int max_transfer_intervals = 40;  // the time that 3b.7 allows for a move
     world.run_until([&] { return !store.view(new_owner).slots.empty(); },
-                    40 * store.config().retry_interval);
+                    max_transfer_intervals * store.config().retry_interval);
     world.isolate(owners[1]).cut_one_way(new_owner, owners[2]);
   }
 
@@ -91,13 +92,15 @@ GRADED_TEST(
     SlotsMove, TheOldOwnerRejectsReads, 1,
     "a node does not respond to reads for a slot that it has promised to another node (3e.8)") {
   simulate({}, [](World& world) {
-    UnconfirmedMove moved(world, true);
+    UnconfirmedMove moved(world, /*writer_knows=*/true);
     auto& [_, store, owners, new_owner, writer, reader] = moved;
 
     const std::string context = store.read(writer, "k").context;
     store.write(writer, "k", "new", context);
 
-    world.heal().isolate(owners[0]).cut_one_way(new_owner, owners[2]);
+    world.heal();
+    world.isolate(owners[0]);
+    world.cut_one_way(new_owner, owners[2]);
     EXPECT_EQ(store.read(reader, "k").values, Values{"new"})
         << "an old owner must not serve reads of a slot that it has promised to another node "
            "(3e.8)";
@@ -110,7 +113,7 @@ GRADED_TEST(
     SlotsMove, TheOldOwnerRejectsWrites, 1,
     "a node does not store writes for a slot that it has promised to another node (3e.1, 3e.8)") {
   simulate({}, [](World& world) {
-    UnconfirmedMove moved(world, false);
+    UnconfirmedMove moved(world, /*writer_knows=*/false);
     world.isolate(moved.new_owner);
     moved.store.expect_failure(moved.store.put(moved.writer, "k", "in vain"));
   });
@@ -147,7 +150,8 @@ GRADED_TEST(SlotsMove, DeletionsMoveWithTheSlot, 1,
     const NodeId new_owner = store.others("k").front();
 
     store.write(owners[0], "k", "old");
-    world.run_for(store.request_bound()).isolate(owners[2]);
+    world.run_for(store.request_bound());
+    world.isolate(owners[2]);
     store.replace(owners[0], "k", std::nullopt);
     world.run_for(store.request_bound());
 
@@ -182,7 +186,8 @@ GRADED_TEST(SlotsMove, RandomFaults, 3,
             "reads return every Stored value that has not been replaced while nodes join, leave "
             "and crash, and departed nodes hold nothing (3e.3, 3e.8)") {
   grading::expect_marks({"a node is down when slots move", "a read shows siblings"});
-  simulate({.runs = 55}, request_with_faults, false, true);
+  simulate({.runs = 55},
+           [](World& world) { request_with_faults(world, /*sloppy=*/false, /*moves=*/true); });
 }
 
 }  // namespace

@@ -53,14 +53,14 @@ Config config_of(const Setup& setup) {
     }
   }
 
-  return {map,
-          setup.reads,
-          setup.writes,
-          setup.sloppy,
-          setup.request_timeout,
-          setup.retry_interval,
-          setup.repair_interval,
-          setup.max_batch_bytes};
+  return {.initial_map = map,
+          .reads = setup.reads,
+          .writes = setup.writes,
+          .sloppy = setup.sloppy,
+          .request_timeout = setup.request_timeout,
+          .retry_interval = setup.retry_interval,
+          .repair_interval = setup.repair_interval,
+          .max_batch_bytes = setup.max_batch_bytes};
 }
 
 std::vector<Slot> slots_of(const SlotMap& map, const std::string& key) {
@@ -150,7 +150,9 @@ void StoreCluster::replace(NodeId node, const std::string& key,
 }
 
 std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
-  const auto lane = trace::ClientId(static_cast<std::uint32_t>(1000 + calls_.size()));
+  // Requests may overlap, so each one gets its own lane in the trace.
+  constexpr std::size_t first_lane = 1000;
+  const auto lane = trace::ClientId(static_cast<std::uint32_t>(first_lane + calls_.size()));
   const std::uint64_t operation_id =
       std::visit([&](const auto& what) { return world_.call(lane, node, input, what); }, input);
 

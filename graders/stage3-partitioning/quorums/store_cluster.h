@@ -75,10 +75,25 @@ class StoreCluster {
 
   /// Returns the time allowed for replicas to converge once faults stop (3f.4).
   Duration repair_bound() const {
-    return 6 * map().replicas * config_.repair_interval + request_bound();
+    constexpr int intervals_per_replica = 6;
+    return intervals_per_replica * map().replicas * config_.repair_interval + request_bound();
   }
-  /// Returns the time allowed for a request, which is the timeout plus some slack.
-  Duration request_bound() const { return config_.request_timeout + 2 * config_.retry_interval; }
+
+  /// Returns the time allowed for a request, which is the timeout plus some slack (3e.6).
+  Duration request_bound() const {
+    constexpr int spare_intervals = 2;
+    return config_.request_timeout + spare_intervals * config_.retry_interval;
+  }
+
+  /// Returns the time allowed for slots to move once their old owners have a new map (3e.8).
+  Duration move_bound() const {
+    constexpr int max_intervals = 100;
+    return max_intervals * config_.retry_interval;
+  }
+
+  /// How late a response may be in tests that check request_timeout exactly, because a disk write
+  /// may precede it (3e.6).
+  static constexpr Duration disk_allowance = 20ms;
 
   // These functions start a request and return an index for call_record() and wait().
 

@@ -5,6 +5,7 @@
 #include "graders/harness/nemesis/swarm.h"
 #include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::store::grader {
@@ -33,17 +34,19 @@ void answer_late(World& world, Level level, bool moved) {
   if (moved) map = next_map(map, first_of(store.others("k"), 3));
   store.announce(map, without(store.nodes(), {node}));
 
-  world.run_for(12s).delay(sent_to(node), timeout * 6 / 10);
+  world.run_for(12s);
+  world.delay(sent_to(node), timeout * 6 / 10);
   const std::size_t put = store.put(node, "k", "a", {}, level);
   world.run_for(130ms);
   const std::size_t get = store.get(node, "k", level);
-  world.run_for(timeout * 7 / 10).isolate(node);
+  world.run_for(timeout * 7 / 10);
+  world.isolate(node);
   store.announce(changed(map, {}), {node});
 
   for (const std::size_t request : {put, get}) {
     store.wait(request);
     const Duration took = store.call_record(request).ended_at - store.call_record(request).at;
-    if (took <= timeout + 20ms) continue;  // allow for a disk write before the response
+    if (took <= timeout + StoreCluster::disk_allowance) continue;
     fail(fmt::format("a request must end within its request_timeout of {}, but takes {} (3e.6)",
                      codec::duration_text(timeout), codec::duration_text(took)));
   }
@@ -78,9 +81,16 @@ RandomStore::RandomStore(World& world, const Setup& setup)
 
 Nemesis RandomStore::nemesis(bool moves) {
   const auto request = [=, this](NodeId at, Random& random) {
-    if (moves && one_in(random, 12)) return move_slots(random);
+    if (moves && one_in(random, 12)) {
+      move_slots(random);
+      return;
+    }
     const std::string key = one_of(random, workload_keys);
-    one_in(random, 2) ? get(at, key) : random_write(at, key);
+    if (one_in(random, 2)) {
+      get(at, key);
+    } else {
+      random_write(at, key);
+    }
   };
 
   const auto is_quorum = [=, this](const std::vector<NodeId>& healthy) {
@@ -123,7 +133,7 @@ void RandomStore::settle() {
   };
 
   const auto have_moved = [&] { return std::ranges::all_of(nodes(), has_its_slots); };
-  if (!grading::run_in_steps(world(), have_moved, 100 * config().retry_interval, 100ms))
+  if (!grading::run_in_steps(world(), have_moved, move_bound(), 100ms))
     fail(
         "each node must serve its slots within 100 retry intervals of the last map, but some slots "
         "have still not moved (3e.8)");
@@ -137,7 +147,8 @@ void RandomStore::play_rounds(int rounds, const std::function<void(int round)>& 
     if (one_in(random, 16)) {
       move_slots(random);
       announce(latest_, nodes());
-      world().heal().run_for(100 * config().retry_interval);
+      world().heal();
+      world().run_for(move_bound());
     }
     play(round++);
   };
@@ -156,7 +167,8 @@ void RandomStore::play_rounds(int rounds, const std::function<void(int round)>& 
 }
 
 NodeId RandomStore::next_component(const std::string& key, std::size_t replicas, bool sloppy) {
-  world().run_for(50ms).heal();
+  world().run_for(50ms);
+  world().heal();
 
   std::vector<NodeId> shuffled = nodes();
   grading::shuffle(shuffled, random_);
@@ -190,8 +202,11 @@ std::size_t RandomStore::random_write(NodeId node, const std::string& key, Level
 }
 
 void RandomStore::expect_success(std::size_t request) {
-  if (std::holds_alternative<Get>(call_record(request).what)) return (void)expect_got(request);
-  expect_stored(request);
+  if (std::holds_alternative<Get>(call_record(request).what)) {
+    expect_got(request);
+  } else {
+    expect_stored(request);
+  }
 }
 
 void request_with_faults(World& world, bool sloppy, bool moves) {
@@ -209,7 +224,7 @@ void request_with_faults(World& world, bool sloppy, bool moves) {
 
   for (const NodeId node : store.nodes()) {
     for (const std::string& key : workload_keys) store.read(node, key);
-    const bool has_left = std::ranges::count(store.latest_map().owners, node) == 0;
+    const bool has_left = !contains(store.latest_map().owners, node);
     if (has_left && !store.view(node).slots.empty())
       fail(describe("node {} has left the map, but it still serves a slot (3e.8)", node));
   }

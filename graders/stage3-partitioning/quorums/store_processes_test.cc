@@ -45,21 +45,28 @@ SlotMap after_joining(const SlotMap& map, NodeId node, grading::Random& random) 
 /// Alternates between removing a random node and adding it back.
 void change_members(StoreWorkload& store, grading::Random& random) {
   const std::vector<NodeId> outside = without(store.servers(), store.map().owners);
-  if (!outside.empty()) return store.announce(after_joining(store.map(), outside.front(), random));
-  store.announce(
-      after_leaving(store.map(), sample_nodes(store.servers(), 1, random).front(), random));
+  if (outside.empty()) {
+    const NodeId leaving = sample_nodes(store.servers(), 1, random).front();
+    store.announce(after_leaving(store.map(), leaving, random));
+  } else {
+    store.announce(after_joining(store.map(), outside.front(), random));
+  }
 }
 
 /// Injects this round's fault. Killing all nodes tests durability, whereas pauses and partitions
 /// leave some replicas stale.
 void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& random) {
   const std::vector<NodeId>& nodes = store.servers();
-  if (round % 4 == 0) return store.lose_power_after_a_write();
+  if (round % 4 == 0) {
+    store.lose_power_after_a_write();
+    return;
+  }
 
   if (round % 4 == 2) {
     change_members(store, random);
     store.processes().run_for(std::chrono::milliseconds(random.below(30)));
-    return store.processes().kill(nodes);
+    store.processes().kill(nodes);
+    return;
   }
 
   const std::vector<NodeId> chosen = sample_nodes(nodes, 2 + random.below(2), random);
@@ -78,7 +85,8 @@ GRADED_TEST(StoreProcesses, KillsPausesAndMoves, 6,
             "six processes that talk over TCP keep every acknowledged write through kill -9, "
             "pauses, network partitions and slot moves (3e.1 to 3e.3, 3e.8)") {
   grading::Random random(grading::seed(), "processes");
-  StoreWorkload store(6, grading::Random(grading::seed(), "applications"));
+  constexpr std::size_t nodes = 6;
+  StoreWorkload store(nodes, grading::Random(grading::seed(), "applications"));
   store.run(6, 4, [&](std::size_t round) {
     store.processes().run_for(std::chrono::milliseconds(random.below(10)));
     inject_fault(store, round, random);

@@ -23,7 +23,10 @@ StoreWorkload::StoreWorkload(std::size_t nodes, grading::Random random)
 
 void StoreWorkload::on_start(NodeId id) {
   processes().input(id, encode(Input(NewMap{map_})));
-  if (is_draining_) return read_all_keys(id);
+  if (is_draining_) {
+    read_all_keys(id);
+    return;
+  }
   for (std::size_t i = 0; i < applications; ++i) read(id, any_key());
 }
 

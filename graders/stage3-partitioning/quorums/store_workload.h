@@ -45,7 +45,7 @@ class StoreWorkload : public grading::Workload<Input, Output> {
   SlotMap map_;
   bool is_draining_ = false;  // clients issue no new requests
   grading::Random random_;
-  SiblingChecker checker_{true};
+  SiblingChecker checker_{/*quorums_overlap=*/true};
 };
 
 }  // namespace octet::store::grader

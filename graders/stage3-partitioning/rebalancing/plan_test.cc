@@ -147,8 +147,9 @@ GRADED_TEST(
       const SlotMap next = plan(map, members);
       expect_equal_shares(next, members);
       const std::size_t fewest = fewest_moves(map, members);
-      // With several replicas, one slot might have to move to make room for another.
-      EXPECT_LE(moved(map, next), replicas == 1 ? fewest : 2 * fewest)
+      // With several replicas, one slot might have to move to make room for another (3b.6).
+      const std::size_t max_moves = replicas == 1 ? fewest : 2 * fewest;
+      EXPECT_LE(moved(map, next), max_moves)
           << "too many slots move when members " << to_string(before) << " become "
           << to_string(members) << " (3b.6)";
       map = next;

@@ -51,7 +51,10 @@ ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
 }
 
 void ShardCluster::play_back(NodeId server, const Input& input) {
-  if (const auto* update = std::get_if<NewMap>(&input)) return announce(update->map, {server});
+  if (const auto* update = std::get_if<NewMap>(&input)) {
+    announce(update->map, {server});
+    return;
+  }
 
   const auto& [id, operation] = std::get<Request>(input);
   // The history knows neither about expiry nor about what ask() has written.
@@ -61,7 +64,10 @@ void ShardCluster::play_back(NodeId server, const Input& input) {
   // The script may have made this call before the playback took over.
   for (std::size_t i = 0; i < calls_.size() && played_calls_.size() < calls_.size(); ++i)
     played_calls_.emplace(calls_[i].id, i);
-  if (played_calls_.contains(id)) return resend(played_calls_.at(id), server);
+  if (played_calls_.contains(id)) {
+    resend(played_calls_.at(id), server);
+    return;
+  }
   if (is_idle(id.client)) played_calls_[id] = call(id.client, operation, server);
 }
 
@@ -233,7 +239,10 @@ void ShardCluster::on_output(NodeId server, const Output& output) {
   if (!state.call || calls_[*state.call].id != id) return;  // stale response
   state.unanswered = 0;
 
-  if (const auto* done = std::get_if<Done>(&output)) return end(*state.call, done->result);
+  if (const auto* done = std::get_if<Done>(&output)) {
+    end(*state.call, done->result);
+    return;
+  }
   const SlotMap& map = std::get<NotOwner>(output).map;
   if (map.epoch > state.map.epoch) state.map = map;
   schedule_retry(id.client, redirect_delay);

@@ -36,7 +36,10 @@ class ShardCluster {
   bool holds(NodeId server, Slot slot) const;
 
   /// Returns the time allowed for requests and moves to finish once faults stop (3b.7).
-  Duration bound() const { return 40 * retry_; }
+  Duration bound() const {
+    constexpr int max_intervals = 40;
+    return max_intervals * retry_;
+  }
 
   /// Delivers a map to the given servers (by default, all), except for any that are down.
   void announce(const SlotMap& map, const std::vector<NodeId>& to = {});

@@ -6,17 +6,25 @@
 namespace octet::rebalancing::grader {
 namespace {
 
+/// We accept up to ten messages where 3b.8 asks for about one per retry interval.
+constexpr int max_sends_per_interval = 10;
+
 /// Counts the bytes that servers send each other from now on.
 class TrafficMeter {
  public:
   explicit TrafficMeter(World& world)
       : world_(world), begin_(world.now()), traffic_(measure(world)) {}
 
-  /// Checks the traffic for moving `content` bytes. Since a server is allowed to resend them once
-  /// per retry interval, we allow twice that plus 5 kB per interval for other messages.
+  /// Checks the traffic for moving `content` bytes, which a server may resend about once per retry
+  /// interval (3b.8).
   void expect_at_most(std::size_t content, Duration retry) const {
     const auto retries = static_cast<std::size_t>((world_.now() - begin_) / retry);
-    EXPECT_LE(traffic_->bytes, 2 * content * (1 + retries) + 5'000 * (1 + retries))
+
+    // Twice the content leaves room for encoding and for an early retry.
+    constexpr std::size_t max_copies = 2;
+    constexpr std::size_t other_messages = 5'000;  // bytes of maps, offers and acknowledgments
+    const std::size_t max_per_interval = max_copies * content + other_messages;
+    EXPECT_LE(traffic_->bytes, max_per_interval * (1 + retries))
         << "servers sent too many bytes to move " << content << " bytes in "
         << fmt::format("{} retry intervals (3b.8)", retries);
   }
@@ -40,7 +48,8 @@ std::size_t fill(ShardCluster& cluster, Slot slot, int values) {
 void announce_around_a_slow_disk(World& world, ShardCluster& cluster, const SlotMap& map,
                                  NodeId one, Duration disk) {
   cluster.announce(map, {one});
-  world.run_for(20ms).slow_disk(one, disk);
+  world.run_for(20ms);
+  world.slow_disk(one, disk);
   cluster.announce(map);
 }
 
@@ -78,13 +87,15 @@ GRADED_TEST(Shards, MessagesAreRarelyRepeated, 1,
 
     SlotMap map = cluster.initial_map();
     for (int i = 0; i < 100; ++i) {
-      cluster.announce(map = changed(map, {{Slot{0}, 4}}));
+      map = changed(map, {{Slot{0}, 4}});
+      cluster.announce(map);
       cluster.call(1 + i, Get{key_in(map, Slot{0}, i)});
       world.run_for(10ms);
     }
 
     for (const auto& [message, count] : *times) {
-      EXPECT_LE(count, 10) << "server 21 repeats a message too often in one retry interval (3b.8)";
+      EXPECT_LE(count, max_sends_per_interval)
+          << "server 21 repeats a message too often in one retry interval (3b.8)";
     }
   });
 }
@@ -121,10 +132,12 @@ GRADED_TEST(
     constexpr Duration long_retry = 5s;
     constexpr std::size_t retries = 20;
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), long_retry);
-    const auto traffic = measure(world.crash(4));
+
+    world.crash(4);
+    const auto traffic = measure(world);
     cluster.announce(reassigned(cluster.initial_map(), {4}));
     world.run_for(retries * long_retry);
-    EXPECT_LE(traffic->messages, 10 * retries)
+    EXPECT_LE(traffic->messages, max_sends_per_interval * retries)
         << "too many messages in " << retries << " retry intervals to a server that is down (3b.8)";
   });
 }
@@ -165,8 +178,7 @@ GRADED_TEST(
     cluster.announce(map);
     world.run_for(1s);
 
-    const std::size_t call =
-        cluster.call(3, Append{key_in(map, Slot{0}), "b"});  // allowed to block
+    const std::size_t call = cluster.call(3, Append{key_in(map, Slot{0}), "b"});  // may block
     for (std::uint32_t i = 1; i < 8; ++i) {
       cluster.expect(2, Append{key_in(map, Slot{i}), "b"}, Written{2});
     }
@@ -177,7 +189,8 @@ GRADED_TEST(
     EXPECT_TRUE(world.run_until([&] { return !cluster.holds(21, Slot{2}); }, cluster.bound()))
         << "server 21 must delete slot 2, which has moved (3b.4)";
 
-    world.run_for(20s).restart(9);
+    world.run_for(20s);
+    world.restart(9);
     cluster.announce(map);
     cluster.wait_until_settled(map);
     cluster.wait_until_done(call);

@@ -31,7 +31,9 @@ class SlotMover {
 
     const SlotMap next = changed(map_, {{Slot{0}, to()}});
     crash_at(victim, crash_point, next);
-    world_.crash(victim).run_for(down).restart(victim);
+    world_.crash(victim);
+    world_.run_for(down);
+    world_.restart(victim);
     cluster_.announce(next);
 
     cluster_.wait_until_done(call);
@@ -73,7 +75,8 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
 
   for (const NodeId next : later_owners) {
     const NodeId owner = owner_of(map, Slot{0});
-    cluster.announce(map = reassigned(map, {next}));
+    map = reassigned(map, {next});
+    cluster.announce(map);
     // Solutions are allowed to hold the slot until server 21 has received the acknowledgment.
     if (!world.run_until([&] { return !cluster.holds(owner, Slot{0}); }, cluster.bound())) break;
     mark("a server passes a slot on and stops");
@@ -94,8 +97,8 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 4,
     SlotMover slot(world);
     for (std::uint64_t handler = 0; handler < 6; ++handler) {
       for (std::size_t effects = 0; effects < 4; ++effects) {
-        slot.move(slot.from(), {handler, effects}, 50ms);
-        slot.move(slot.to(), {handler, effects}, 50ms);
+        slot.move(slot.from(), {.handler = handler, .effects = effects}, 50ms);
+        slot.move(slot.to(), {.handler = handler, .effects = effects}, 50ms);
       }
     }
   });
@@ -121,7 +124,12 @@ GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
     world.slow_disk(4, 2s);
     cluster.announce(next);
     for (const Duration time : {300ms, 900ms, 1500ms}) {
-      world.run_for(time).crash(4).run_for(300ms).crash(21).restart(21).restart(4);
+      world.run_for(time);
+      world.crash(4);
+      world.run_for(300ms);
+      world.crash(21);
+      world.restart(21);
+      world.restart(4);
       cluster.announce(next);
     }
 

@@ -142,7 +142,9 @@ GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
     ask(901, 3, Put{"shorter", "a", begin + 3h});
     ask(901, 4, Put{"shorter", "a", begin + 1h});
 
-    world.run_for(2h).crash(6).restart(6);
+    world.run_for(2h);
+    world.crash(6);
+    world.restart(6);
     ask.expect(901, 5, Get{"longer"}, Found{"a", 2},
                "the latest Put determines when the value expires");
     ask(901, 6, Append{"shorter", ""});
@@ -238,7 +240,8 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
     world.crash(to);
     const SlotMap next = reassigned(initial_map, {to});
     cluster.announce(next);
-    world.run_for(5s).restart(to);
+    world.run_for(5s);
+    world.restart(to);
     cluster.announce(next);
     cluster.wait_until_settled(next);
 

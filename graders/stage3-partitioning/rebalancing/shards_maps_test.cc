@@ -133,9 +133,12 @@ enum class Interruption { nothing, restart, compaction };
 /// Interrupts moves in both directions after `time`. With the latency fixed at 10 ms, the caller's
 /// sweep from 5 to 75 ms hits each step of a handoff. Every other slot is empty.
 void interrupt_moves(World& world, Duration time, Interruption what) {
-  const SlotMap first{Epoch{1}, 1, {21, 21, 21, 21, 21, 21, 4, 4, 21, 4}};
-  const SlotMap second{Epoch{2}, 1, {4, 4, 4, 4, 4, 4, 21, 21, 21, 4}};
-  const SlotMap third{Epoch{UINT64_MAX - 9}, 1, {4, 4, 21, 21, 9, 9, 21, 21, 21, 4}};
+  const SlotMap first{
+      .epoch = Epoch{1}, .replicas = 1, .owners = {21, 21, 21, 21, 21, 21, 4, 4, 21, 4}};
+  const SlotMap second{
+      .epoch = Epoch{2}, .replicas = 1, .owners = {4, 4, 4, 4, 4, 4, 21, 21, 21, 4}};
+  const SlotMap third{
+      .epoch = Epoch{UINT64_MAX - 9}, .replicas = 1, .owners = {4, 4, 21, 21, 9, 9, 21, 21, 21, 4}};
   const SlotMap last = changed(third, {});
 
   ShardCluster cluster(world, {21, 4, 9}, first);
@@ -144,29 +147,36 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
 
   // 1. Start the moves by telling only server 21, and then cut all links.
   cluster.announce(second, {21});
-  world.run_for(time).partition({}).run_for(20ms);
+  world.run_for(time);
+  world.partition({});
+  world.run_for(20ms);
   if (what == Interruption::restart) lose_power(world, cluster.servers());
 
   // 2. Announce maps that confirm some moves, revert others and redirect two to server 9.
   for (const SlotMap& map : {third, last}) cluster.announce(map);
   if (what == Interruption::compaction) {
     for (const std::size_t stays : {8U, 9U})
-      cluster.force_compaction(last.owners[stays], keys[stays], 0);
+      cluster.force_compaction(last.owners[stays], keys[stays], /*large_values=*/0);
   }
-  if (what != Interruption::nothing) lose_power(world.run_for(20ms), cluster.servers());
+  if (what != Interruption::nothing) {
+    world.run_for(20ms);
+    lose_power(world, cluster.servers());
+  }
 
   // 3. Heal the network. The moves have to finish although requests arrive twice per retry
   //    interval.
   cluster.announce(second);
   world.heal();
-  for (std::uint64_t i = 0; i < 80 && !cluster.pending_move(last).empty(); ++i) {
+  constexpr std::uint64_t requests = 80;  // spread over the 40 retry intervals of 3b.7
+  for (std::uint64_t i = 0; i < requests && !cluster.pending_move(last).empty(); ++i) {
     cluster.ask(21, {902, i}, Put{keys[8], "more often than servers retry"});
-    world.run_for(cluster.bound() / 80);
+    world.run_for(cluster.bound() / requests);
   }
   ASSERT_EQ(cluster.pending_move(last), "") << "all moves must end in 40 retry intervals (3b.7)";
 
   // 4. The servers have to become idle and still be able to move the slots later.
-  const std::uint64_t events = world.run_for(10 * cluster.bound()).events();
+  const Duration time_to_become_idle = 10 * cluster.bound();  // generous, since 3b.8 sets no limit
+  const std::uint64_t events = world.run_for(time_to_become_idle).events();
   EXPECT_EQ(world.run_for(1min).events(), events)
       << "servers with no slots left to hand off must stop setting timers, but they are still "
          "handling events (3b.8)";
@@ -198,14 +208,21 @@ GRADED_TEST(
     SlotMap map = cluster.initial_map();
 
     world.delay(sent_by(9), 700ms);
-    cluster.announce(map = reassigned(map, {9}));
-    world.run_for(50ms).heal();
+    map = reassigned(map, {9});
+    cluster.announce(map);
+    world.run_for(50ms);
+    world.heal();
 
-    for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = reassigned(map, {to}));
+    for (const NodeId to : {4, 21}) {
+      map = reassigned(map, {to});
+      cluster.announce_and_settle(map);
+    }
 
     world.isolate(9);
-    cluster.announce(map = reassigned(map, {9}));
-    world.run_for(50ms).heal();
+    map = reassigned(map, {9});
+    cluster.announce(map);
+    world.run_for(50ms);
+    world.heal();
     cluster.wait_until_serving(9);
 
     cluster.written(1, Append{key_in(map, Slot{0}), "a"});
@@ -224,11 +241,15 @@ GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
     ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, 2));
     SlotMap map = cluster.initial_map();
     world.duplicate(sent_to(4), 20s);
-    for (const NodeId to : {4, 21})
-      cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
+    for (const NodeId to : {4, 21}) {
+      map = changed(map, {{Slot{0}, to}});
+      cluster.announce_and_settle(map);
+    }
 
     cluster.force_compaction(4, key_in(map, Slot{1}));
-    world.crash(4).restart(4).run_for(21s);
+    world.crash(4);
+    world.restart(4);
+    world.run_for(21s);
     EXPECT_EQ(cluster.pending_move(map), "")
         << "duplicates of old messages must change nothing (3b.2)";
   });
@@ -243,10 +264,15 @@ void move_without_an_answer(World& world, bool arrives) {
 
   const SlotMap next = reassigned(cluster.initial_map(), {4});
   cluster.announce(next);
-  cluster.wait_until_serving(21, false);
+  cluster.wait_until_serving(21, /*is_serving=*/false);
 
-  arrives ? world.cut_one_way(4, 21) : world.cut_one_way(21, 4);
-  world.run_for(5h).heal();
+  if (arrives) {
+    world.cut_one_way(4, 21);
+  } else {
+    world.cut_one_way(21, 4);
+  }
+  world.run_for(5h);
+  world.heal();
 
   cluster.wait_until_settled(next);
   cluster.expect(2, Get{key}, Found{"a", 1}, "an acknowledged write must survive a move (3b.1)");

@@ -19,6 +19,8 @@ std::size_t count_done(const Snapshot& at, NodeId id) {
 GRADED_TEST(Shards, ModelCheck, 4,
             "in every order of events, including a crash, at most one server serves a slot and no "
             "acknowledged write is lost (3b.1, 3b.2, 3b.4)") {
+  constexpr std::size_t max_states = 30'000;
+
   const SlotMap initial_map = assigned_to({21}, 1);
   const SlotMap second = reassigned(initial_map, {4});
   model_checker::Model there = one_slot({21, 4}, {{21, {second}}, {4, {}}});
@@ -29,18 +31,18 @@ GRADED_TEST(Shards, ModelCheck, 4,
              [](const Snapshot& at) { return count_done(at, 4) > 0 && count_done(at, 21) > 0; });
   there.goal("the old owner has crashed, and the slot moves",
              [](const Snapshot& at) { return !at.is_up(21) && serves(at, 4); });
-  check_model(there, 30'000, "3b.7");
+  check_model(there, max_states, "3b.7");
 
   const SlotMap third = reassigned(second, {21});
   model_checker::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
   back.goal("the slot moves", [](const Snapshot& at) { return serves(at, 4); });
-  check_model(back, 30'000, "3b.7");
+  check_model(back, max_states, "3b.7");
 
   model_checker::Model on =
       one_slot({21, 4, 9}, {{21, {second, reassigned(second, {9})}}, {4, {}}, {9, {}}});
   on.goal("the slot moves to server 4", [](const Snapshot& at) { return serves(at, 4); });
   on.goal("the slot moves to server 9", [](const Snapshot& at) { return serves(at, 9); });
-  check_model(on, 30'000, "3b.7");
+  check_model(on, max_states, "3b.7");
 }
 
 }  // namespace

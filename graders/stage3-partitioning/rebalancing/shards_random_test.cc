@@ -36,7 +36,10 @@ void move_with_faults(World& world) {
       calls.push_back(cluster.call(client, random_operation(key, random)));
   };
   const auto call_or_move = [&](NodeId at, Random& random) {
-    if (one_in(random, 2)) return call(at, random);
+    if (one_in(random, 2)) {
+      call(at, random);
+      return;
+    }
 
     SlotMap& map = maps.emplace_back(changed(maps.back(), {}));
     for (NodeId& owner : map.owners) {
@@ -46,12 +49,14 @@ void move_with_faults(World& world) {
       if (!one_in(random, 3)) cluster.announce(map, {id});
     }
   };
+
   const auto repeat_a_map = [&](NodeId at, Random& random) {
     cluster.announce(one_of(random, maps), {at});
   };
   const auto repeat_a_call = [&](NodeId at, Random& random) {
     if (!calls.empty()) cluster.resend(one_of(random, calls), at);
   };
+
   const auto phase = [&](NodeId id) {
     std::uint64_t hash = 0;
     for (const auto& [slot, held] : cluster.view(id).held)

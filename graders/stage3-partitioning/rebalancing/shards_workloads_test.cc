@@ -20,10 +20,10 @@ struct ExpectedKey {
 
   Result apply(const Operation& operation, WallTime now) {
     if (std::holds_alternative<Delete>(operation) || (expires && *expires <= now))
-      *this = {{std::nullopt, found.version}, std::nullopt};
+      *this = {.found = {std::nullopt, found.version}, .expires = std::nullopt};
     if (std::holds_alternative<Get>(operation)) return found;
     if (const auto* put = std::get_if<Put>(&operation))
-      *this = {{put->value, found.version}, put->expires};
+      *this = {.found = {put->value, found.version}, .expires = put->expires};
     if (const auto* append = std::get_if<Append>(&operation))
       found.value = found.value.value_or("") + append->value;
     return Written{++found.version};
@@ -226,7 +226,8 @@ void move_drawn_data(World& world) {
   world.run_for(cluster.bound());
 
   EXPECT_EQ(traffic->messages, 0U) << "servers still send messages long after the last move (3b.8)";
-  EXPECT_LE(world.handled(servers.front()) - handled, 20U)
+  constexpr std::uint64_t max_stray_timers = 20;  // half as many as one timer per retry interval
+  EXPECT_LE(world.handled(servers.front()) - handled, max_stray_timers)
       << name(servers.front()) << " keeps setting timers long after the last move (3b.8)";
 }
 

@@ -29,7 +29,8 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   if (how == Recovery::crashed_later) world.crash(owners[2]);
   world.crash(owners[0]).restart(owners[0]);
   if (how != Recovery::to_one) world.crash(owners[1]).restart(owners[1]);
-  world.run_for(60 * store.config().repair_interval).heal();
+  world.run_for(60 * store.config().repair_interval);
+  world.heal();
 
   // The last owner returns with the old value.
   if (how == Recovery::without_last) world.restart_without_last(owners[2], 1);
@@ -69,7 +70,8 @@ GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
     store.replace(owners[0], "x", std::nullopt);
     expect_to_stay(store, {owners[0]}, "x", {});
 
-    world.heal().run_for(store.repair_bound());
+    world.heal();
+    world.run_for(store.repair_bound());
     wait_until_equal(store);
   });
 }
@@ -88,9 +90,11 @@ GRADED_TEST(AntiEntropy, LateMessagesChangeNothing, 2,
       store.write(nodes[2], key, "OLD too");
     }
 
-    world.run_for(store.request_bound()).heal();
+    world.run_for(store.request_bound());
+    world.heal();
     world.delay(containing("OLD"), 20s);
-    world.run_for(3 * store.config().repair_interval).heal();  // repairs are now in flight
+    world.run_for(3 * store.config().repair_interval);
+    world.heal();  // repairs are now in flight
     wait_until_equal(store);
 
     store.replace(nodes[0], "replaced", "new");

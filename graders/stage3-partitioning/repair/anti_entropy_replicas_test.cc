@@ -31,10 +31,10 @@ GRADED_TEST(AntiEntropy, AnyTwoReplicasConverge, 3,
             "any two replicas of a partition converge, even if all the others are down (3f.4)") {
   for (std::size_t one = 0; one < 5; ++one) {
     for (std::size_t other = one + 1; other < 5; ++other) {
-      simulate({}, leave_two, one, other, 1U);
+      simulate({}, [=](World& world) { leave_two(world, one, other, /*partitions=*/1); });
       // With 20 slots and 4 peers, a round-robin counter shared by all slots would give each slot
       // the same peer in every round.
-      simulate({}, leave_two, one, other, 20U);
+      simulate({}, [=](World& world) { leave_two(world, one, other, /*partitions=*/20); });
     }
   }
 }
@@ -69,12 +69,19 @@ GRADED_TEST(
   });
 }
 
+struct Layout {
+  std::size_t nodes;
+  std::uint32_t partitions;
+  std::uint32_t replicas;
+};
+
 /// Isolates one node during 20 writes, in layouts where nodes hold several replicas or partitions.
-void share_nodes(World& world, std::size_t nodes, std::uint32_t replicas,
-                 std::uint32_t partitions) {
-  StoreCluster store(
-      world,
-      {.nodes = nodes, .partitions = partitions, .replicas = replicas, .reads = 1, .writes = 1});
+void expect_repair_after_isolation(World& world, Layout layout) {
+  StoreCluster store(world, {.nodes = layout.nodes,
+                             .partitions = layout.partitions,
+                             .replicas = layout.replicas,
+                             .reads = 1,
+                             .writes = 1});
   const NodeId away = store.nodes().back();
 
   world.isolate(away);
@@ -82,8 +89,11 @@ void share_nodes(World& world, std::size_t nodes, std::uint32_t replicas,
     store.write(store.nodes().front(), "early" + std::to_string(i), "v");
   }
 
-  world.run_for(store.request_bound()).crash(away).heal();
-  world.run_for(1s).restart(away);
+  world.run_for(store.request_bound());
+  world.crash(away);
+  world.heal();
+  world.run_for(1s);
+  world.restart(away);
   wait_until_equal(store);
 
   for (int i = 0; i < 20; ++i) {
@@ -98,11 +108,12 @@ void share_nodes(World& world, std::size_t nodes, std::uint32_t replicas,
 GRADED_TEST(AntiEntropy, ReplicasMayShareNodes, 1,
             "replicas converge even if a node holds several partitions, or several replicas of one "
             "(3f.4)") {
-  simulate({}, share_nodes, 2, 3, 2);
-  simulate({}, share_nodes, 1, 3, 1);
-  simulate({}, share_nodes, 3, 1, 2);
-  simulate({}, share_nodes, 4, 2, 7);
-  simulate({}, share_nodes, 7, 5, 3);
+  const std::vector<Layout> layouts = {
+      {.nodes = 2, .partitions = 2, .replicas = 3}, {.nodes = 1, .partitions = 1, .replicas = 3},
+      {.nodes = 3, .partitions = 2, .replicas = 1}, {.nodes = 4, .partitions = 7, .replicas = 2},
+      {.nodes = 7, .partitions = 3, .replicas = 5},
+  };
+  for (const Layout& layout : layouts) simulate({}, expect_repair_after_isolation, layout);
 }
 
 }  // namespace

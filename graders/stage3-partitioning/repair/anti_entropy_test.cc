@@ -86,7 +86,8 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 3,
         world.isolate(here);
         apply_changes(store, here, difference.here);
         apply_changes(store, there, difference.there);
-        world.run_for(store.request_bound()).heal();
+        world.run_for(store.request_bound());
+        world.heal();
 
         grading::log_step("the replicas differ in " + difference.what);
         world.run_for(store.repair_bound());  // the difference might be invisible in views
@@ -107,7 +108,10 @@ GRADED_TEST(AntiEntropy, ComparesInEveryInterval, 1,
 
     const auto traffic = measure(world);
     world.run_for(intervals * store.config().repair_interval);
-    EXPECT_GE(traffic->messages, std::uint64_t{intervals} / 2)
+
+    // One message per comparison would do, and we tolerate skipping every other one (3f.4).
+    constexpr std::uint64_t min_messages = intervals / 2;
+    EXPECT_GE(traffic->messages, min_messages)
         << "too few messages in " << intervals
         << " intervals; replicas must be compared in each of them (3f.4)";
   });
@@ -126,7 +130,8 @@ GRADED_TEST(AntiEntropy, RepairsLargeValues, 1,
       store.replace(owners.front(), key, std::string(key == "y" ? 1'500'000 : 1, 'v'));
     }
 
-    world.run_for(store.request_bound()).heal();
+    world.run_for(store.request_bound());
+    world.heal();
     wait_until_equal(store);
     EXPECT_EQ(local_values(store, owners.back(), "y").size(), 1U)
         << "a large value must reach the replica that missed it (3f.4)";

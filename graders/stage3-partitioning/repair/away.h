@@ -45,7 +45,10 @@ struct OwnerAway : StoreCluster {
     write(writer, "", value);
   }
 
-  void reconnect_owner() { cut(world().heal(), {away}, without(replicas, {away})); }
+  void reconnect_owner() {
+    world().heal();
+    cut(world(), {away}, without(replicas, {away}));
+  }
 
   /// Heals the network and waits for all hints to be handed off, including any that owners hold for
   /// each other.

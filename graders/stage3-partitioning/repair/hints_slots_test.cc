@@ -44,7 +44,8 @@ void reassign_the_slot(World& world, bool to_the_fallback) {
   cut(world, {store.away}, {new_owner});  // stall the move for three intervals
   store.announce(map, here);
 
-  world.run_for(3 * store.config().repair_interval).heal();
+  world.run_for(3 * store.config().repair_interval);
+  world.heal();
   keep_apart();
   wait_until_held(
       store, new_owner, "", {"hinted"},
@@ -77,14 +78,17 @@ GRADED_TEST(Hints, TheOldOwnerRejectsThem, 1,
     const SlotMap map = changed(store.map(), {{store.slot, new_owner}});
     store.announce(map, {old, new_owner});
 
+    constexpr int max_transfer_intervals = 40;  // the time that 3b.7 allows for a move
     world.run_until([&] { return store.view(new_owner).slots.contains(store.slot); },
-                    40 * store.config().retry_interval);
+                    max_transfer_intervals * store.config().retry_interval);
 
-    world.cut_one_way(new_owner, old).heal_one_way(fallback, old).heal_one_way(old, fallback);
+    world.cut_one_way(new_owner, old);
+    world.heal_one_way(fallback, old);
+    world.heal_one_way(old, fallback);
     world.run_for(3 * store.config().repair_interval);
-    world.heal_one_way(fallback, new_owner)
-        .heal_one_way(new_owner, fallback)
-        .heal_one_way(new_owner, old);
+    world.heal_one_way(fallback, new_owner);
+    world.heal_one_way(new_owner, fallback);
+    world.heal_one_way(new_owner, old);
 
     wait_until_held(store, new_owner, "", {"hinted"},
                     "it owns the slot, and the old owner must not acknowledge a hint (3f.2)");
@@ -100,7 +104,7 @@ void let_the_fallback_leave(World& world, bool restarts) {
   SlotMap map = changed(store.map(), {});
   std::ranges::replace(map.owners, store.fallback, store.writer);
   store.announce(map, store.nodes());
-  world.run_for(100 * store.config().retry_interval);
+  world.run_for(store.move_bound());
   if (restarts) lose_power(world, {store.fallback});
 
   store.reconnect_owner();
@@ -147,8 +151,9 @@ GRADED_TEST(Hints, OldHintsChangeNothing, 2,
 }
 
 GRADED_TEST(Hints, DoNotCountAsReplicas, 2, "hints never count toward a strict quorum (3f.2)") {
-  simulate({}, ask_one_replica, false, Level::eventual);
-  simulate({}, ask_one_replica, false, Level::causal);
+  for (const Level level : {Level::eventual, Level::causal}) {
+    simulate({}, [=](World& world) { ask_one_replica(world, /*sloppy=*/false, level); });
+  }
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/repair/away.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests how fallbacks store, hand off and delete hints.
@@ -35,8 +36,9 @@ void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t other
   for (const auto& [key, value] : puts) {
     store.write(writer, key, value);
     expect_hinted(store, key, "the write was Stored while the slot's owner was away");
-    if (replicas > 1 || others > 1)
-      continue;  // a different fallback or replica might serve the read
+
+    // A different fallback or replica might serve the read.
+    if (replicas > 1 || others > 1) continue;
     EXPECT_EQ(store.read(writer, key).values, Values{value})
         << "the read must return the value, since the only fallback holds it as a hint (3e.7)";
   }
@@ -184,7 +186,8 @@ GRADED_TEST(Hints, SurviveARestart, 3,
 void hint_for_the_second_owner(World& world, OwnerAway& store) {
   world.isolate(store.replicas[1]);
   store.write(store.writer, "", "for the second");
-  cut(world.heal(), {store.fallback}, {store.replicas[1]});
+  world.heal();
+  cut(world, {store.fallback}, {store.replicas[1]});
 }
 
 /// Triggers log compaction at a fallback by repeatedly overwriting either hints or its own keys,
@@ -192,7 +195,7 @@ void hint_for_the_second_owner(World& world, OwnerAway& store) {
 void fill_the_log(World& world, bool with_hints) {
   OwnerAway store(world);
   const auto own_key = [&](std::string key) {
-    while (std::ranges::count(store.owners(key), store.away) > 0) key += '+';
+    while (contains(store.owners(key), store.away)) key += '+';
     return key;
   };
 
@@ -226,9 +229,13 @@ void fill_the_log(World& world, bool with_hints) {
   for (const std::string& key : keys) store.replace(writer, key, "last");
 
   const std::string last = with_hints ? "first" : "last";
-  const View before = world.run_for(store.request_bound()).view<View>(store.fallback);
+  world.run_for(store.request_bound());
+  const View before = store.view(store.fallback);
   world.isolate(store.fallback);
-  for (int i = 0; i < 2; ++i) lose_power(world.run_for(20ms), {store.fallback});
+  for (int i = 0; i < 2; ++i) {
+    world.run_for(20ms);
+    lose_power(world, {store.fallback});
+  }
 
   View after = store.view(store.fallback);
   for (const auto& [slot, hinted] : before.hints) {
@@ -293,7 +300,8 @@ void crash_the_owner(World& world) {
   mark("an owner crashes before a hint is on its disk");
 
   const std::size_t on_disk = world.durable_records(store.away).size();
-  world.run_for(50ms).crash(store.away);  // long enough for a premature acknowledgment
+  world.run_for(50ms);  // long enough for a premature acknowledgment
+  world.crash(store.away);
   // Pending disk writes sometimes survive a simulated crash, so discard them explicitly.
   world.restart_without_last(store.away, world.durable_records(store.away).size() - on_disk);
   world.slow_disk(store.away, 1ms);
@@ -344,14 +352,19 @@ void confirm_one_of_two(World& world, bool same_write) {
   OwnerAway store(world,
                   {.nodes = 4, .partitions = 4, .writes = same_write ? 2U : 3U, .sloppy = true});
 
-  if (same_write) world.isolate(store.replicas[1]);
-  if (!same_write) hint_for_the_second_owner(world, store);
+  if (same_write) {
+    world.isolate(store.replicas[1]);
+  } else {
+    hint_for_the_second_owner(world, store);
+  }
   store.miss_write("for the third");
   world.run_for(store.request_bound());
   if (same_write && hint_holders(store, store.slot, "").empty()) return;
   expect_hinted(store, "", "the write was Stored while the slot's owner was away");
 
-  world.heal().isolate(store.away).run_for(store.repair_bound());
+  world.heal();
+  world.isolate(store.away);
+  world.run_for(store.repair_bound());
   expect_hinted(store, "", "only the owner of another slot has acknowledged that key");
   store.drain_hints();
 }

@@ -87,7 +87,9 @@ void repair_what_looks_equal(World& world, bool deletes) {
   StoreCluster store(world, {.nodes = 3, .writes = 1, .repair_interval = 1h});
   const auto owners = store.owners("x");
   const auto read_at = [&](NodeId node, NodeId other) {
-    world.run_for(store.request_bound()).heal().partition({{node, other}});
+    world.run_for(store.request_bound());
+    world.heal();
+    world.partition({{node, other}});
     return store.read(node, "x");
   };
 
@@ -95,7 +97,8 @@ void repair_what_looks_equal(World& world, bool deletes) {
   store.write(owners[0], "x", "same");
   const std::string context = read_at(owners[0], owners[2]).context;
 
-  world.run_for(store.request_bound()).isolate(owners[0]);
+  world.run_for(store.request_bound());
+  world.isolate(owners[0]);
   store.expect_stored(deletes ? store.del(owners[0], "x", context)
                               : store.put(owners[0], "x", "same", context));
 
@@ -134,11 +137,13 @@ GRADED_TEST(ReadRepair, AHintHidesNoStaleOwner, 1,
 
     world.isolate(owners[2]);
     store.write(owners[0], "x", "new");
-    cut(world.run_for(store.request_bound()).heal(), {fallback}, {owners[2]});
+    world.run_for(store.request_bound());
+    world.heal();
+    cut(world, {fallback}, {owners[2]});
 
-    world.delay(sent_by(owners[2]), 150ms)
-        .delay(sent_by(fallback), 200ms)
-        .delay(sent_by(owners[1]), 500ms);
+    world.delay(sent_by(owners[2]), 150ms);
+    world.delay(sent_by(fallback), 200ms);
+    world.delay(sent_by(owners[1]), 500ms);
     expect_repaired(store, owners[0], Level::eventual, {{"x", {"new"}}});
   });
 }
@@ -220,7 +225,8 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 2,
     expect_to_stay(store, {last}, "replaced", {"new"});
     expect_to_stay(store, {last}, "deleted", {});
 
-    world.run_for(12s).heal();
+    world.run_for(12s);
+    world.heal();
     wait_until_held(store, last, "both", {"OLD", "mine"},
                     "neither writer had seen the other value (3f.1)", store.request_bound());
   });

@@ -49,7 +49,10 @@ void repair_after_faults(World& world) {
 
   Nemesis nemesis = store.nemesis(world.seed() % 2 == 0);
   nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
-    if (healthy == store.nodes()) return store.settle();
+    if (healthy == store.nodes()) {
+      store.settle();
+      return;
+    }
     mark("replicas must become equal while nodes are away");
     wait_until_equal(store, without(store.nodes(), healthy));
   };
@@ -105,7 +108,8 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
   }
 
   // Allow extra time, since picking peers randomly could be unlucky for one partition.
-  world.heal().run_for((replicas == 1 ? 1 : 3) * store.repair_bound());
+  world.heal();
+  world.run_for((replicas == 1 ? 1 : 3) * store.repair_bound());
   for (const NodeId node : up) {
     View view = store.view(node);
     for (std::size_t put = 0; put < 3 * each; ++put) {
@@ -121,8 +125,8 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
 
 GRADED_TEST(AntiEntropy, ContinuesWhileANodeIsDown, 1,
             "busy nodes keep repairing each other while another node stays down (3f.2, 3f.4)") {
-  simulate({}, repair_without_one, 1U, 100U);
-  simulate({}, repair_without_one, 3U, 8U);
+  simulate({}, [](World& world) { repair_without_one(world, /*replicas=*/1, /*partitions=*/100); });
+  simulate({}, [](World& world) { repair_without_one(world, /*replicas=*/3, /*partitions=*/8); });
 }
 
 }  // namespace

@@ -74,7 +74,8 @@ Description hints_left(const StoreCluster& store) {
 std::string wait(World& world, Duration within, const std::function<Description()>& check) {
   std::string last = check();
   for (const Duration end = world.now() + within; !last.empty() && world.now() < end;) {
-    world.run_for(std::max(step, within / 500));
+    constexpr int max_polls = 500;
+    world.run_for(std::max(step, within / max_polls));
     if (!world.failure().empty()) return "";
     last = check();
   }

@@ -45,15 +45,25 @@ void lose_messages_while_busy(World& world, std::size_t silent, Duration after, 
 
   world.heal();
   const Epoch epoch = replicas.fail_over(behind);
-  world.run_for(after).drop(sent_by(replicas.ids()[silent])).run_for(150ms).heal();
-  replicas.wait_until_applied(replicas.put_acknowledged(replicas.wait_for_leader(epoch, behind)),
-                              up);
+  world.run_for(after);
+  world.drop(sent_by(replicas.ids()[silent]));
+  world.run_for(150ms);
+  world.heal();
+
+  const NodeId leader = replicas.wait_for_leader(epoch, behind);
+  replicas.wait_until_applied(replicas.put_acknowledged(leader), up);
 }
 
 GRADED_TEST(FailOver, LeaderCompleteness, 4,
             "the next leader has every acknowledged write, whichever replica receives the FailOver "
             "(3c.4)") {
-  for (const auto& [size, min_replicas] : {Size{3, 2}, Size{4, 2}, Size{5, 3}, Size{7, 4}}) {
+  const std::vector<Size> sizes = {
+      {.replicas = 3, .min_replicas = 2},
+      {.replicas = 4, .min_replicas = 2},
+      {.replicas = 5, .min_replicas = 3},
+      {.replicas = 7, .min_replicas = 4},
+  };
+  for (const auto& [size, min_replicas] : sizes) {
     simulate(twice, [=](World& world) {
       Replicas replicas(world, size, {.min_replicas = min_replicas});
       NodeId leader = replicas.elect(replicas.ids().front());
@@ -110,7 +120,9 @@ void let_the_newer_log_be_shorter(World& world, std::size_t size, bool ask_the_l
   const NodeId second = replicas.elect(others.front());
   const Token token = replicas.put_acknowledged(second);
 
-  world.run_for(1s).crash(second).heal();
+  world.run_for(1s);
+  world.crash(second);
+  world.heal();
   const auto rest = replicas.others({first, second});
   const NodeId third = replicas.elect(ask_the_longer ? first : rest.back());
   replicas.wait_until_applied(token, replicas.others({second}));
@@ -151,7 +163,10 @@ GRADED_TEST(FailOver, EntriesCountNotEpochs, 1,
     world.drop([=](const Envelope& message) {
       return message.from == second && (message.to != behind || (*messages)++ > 0);
     });
-    world.run_for(500ms).crash(second).heal().restart(first);
+    world.run_for(500ms);
+    world.crash(second);
+    world.heal();
+    world.restart(first);
 
     replicas.elect(behind);
     replicas.wait_until_applied(token, {first, behind});
@@ -186,10 +201,15 @@ void partition_the_up_to_date_replicas(World& world, const Size& size, Duration 
 
 GRADED_TEST(FailOver, QuorumOfPromises, 3,
             "a failover waits for enough promises, but for no more than that (3c.4, 3c.10)") {
-  for (const Size& size : {Size{3, 2}, Size{4, 2}, Size{5, 2}, Size{7, 2}, Size{7, 3}}) {
+  const std::vector<Size> sizes = {
+      {.replicas = 3, .min_replicas = 2}, {.replicas = 4, .min_replicas = 2},
+      {.replicas = 5, .min_replicas = 2}, {.replicas = 7, .min_replicas = 2},
+      {.replicas = 7, .min_replicas = 3},
+  };
+  for (const Size& size : sizes) {
     simulate(once, partition_the_up_to_date_replicas, size, 100ms);
   }
-  simulate(once, partition_the_up_to_date_replicas, Size{3, 2}, long_retry);
+  simulate(once, partition_the_up_to_date_replicas, sizes.front(), long_retry);
 }
 
 /// The old leader learns of the new epoch from a follower before the coordinator can reach it. With
@@ -226,14 +246,22 @@ GRADED_TEST(
     const NodeId initiator = replicas.others({old}).front();
     const NodeId third = replicas.others({old}).back();
 
-    world.run_for(50ms).isolate(third).drop(sent_by(initiator));
+    world.run_for(50ms);
+    world.isolate(third);
+    world.drop(sent_by(initiator));
     const Epoch epoch = replicas.fail_over(initiator);
-    world.run_for(20ms).heal().isolate(third);
+    world.run_for(20ms);
+    world.heal();
+    world.isolate(third);
     replicas.wait_for_leader(epoch, initiator);
 
-    world.crash(old).heal().isolate(initiator).restart(old);
+    world.crash(old);
+    world.heal();
+    world.isolate(initiator);
+    world.restart(old);
     replicas.fail_over(third, epoch);
-    world.run_for(1s).heal();
+    world.run_for(1s);
+    world.heal();
     replicas.expect_agreement();
   });
 }
@@ -249,13 +277,17 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 3,
 
     // 1. As in Figure 8 of the Raft paper, an isolated leader appends an entry and crashes.
     const std::size_t old = replicas.put(first);
-    world.run_for(100ms).crash(first);
+    world.run_for(100ms);
+    world.crash(first);
 
     // 2. The next leader appends a conflicting entry, also in isolation, and crashes.
     const NodeId second = replicas.elect(replicas.others({first}).front());
     world.isolate(second);
     replicas.put(second);
-    world.run_for(100ms).crash(second).heal().restart(first);
+    world.run_for(100ms);
+    world.crash(second);
+    world.heal();
+    world.restart(first);
     const NodeId other = replicas.others({first, second}).front();
 
     // 3. The first leader returns and replicates its old entry to a majority.
@@ -264,9 +296,14 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 3,
       world.run_until([&] { return replicas.has_in_log(other, old); }, replicas.bound());
       // 4. Block its newer entries and crash it. The second leader's log can now win the failover
       //    and overwrite the old entry, which is a violation if that entry was committed.
-      world.cut_one_way(first, other).run_for(1s).crash(first).heal().restart(second);
+      world.cut_one_way(first, other);
+      world.run_for(1s);
+      world.crash(first);
+      world.heal();
+      world.restart(second);
       replicas.elect(other);
-      world.run_for(1s).restart(first);
+      world.run_for(1s);
+      world.restart(first);
     }
 
     world.restart(second);

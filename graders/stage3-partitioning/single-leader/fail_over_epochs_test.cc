@@ -13,7 +13,9 @@ void ask_both_halves(World& world, std::size_t size, std::size_t min_replicas) {
 
   world.partition({one, other});
   replicas.fail_over(other.back(), replicas.fail_over(one.front()));
-  world.run_for(2s).heal().run_for(2s);
+  world.run_for(2s);
+  world.heal();
+  world.run_for(2s);
   replicas.expect_agreement();
 }
 
@@ -39,9 +41,14 @@ GRADED_TEST(FailOver, PromisesSurviveRestarts, 2,
       const NodeId leader = replicas.elect(ids[0]);
       const Epoch epoch = replicas.view(leader).epoch;
 
-      world.crash(ids[1]).heal().isolate(ids[0]).restart(ids[1]);
+      world.crash(ids[1]);
+      world.heal();
+      world.isolate(ids[0]);
+      world.restart(ids[1]);
       replicas.fail_over(ids[2], epoch);
-      world.run_for(150ms).heal().run_for(150ms);  // let the logs converge
+      world.run_for(150ms);
+      world.heal();
+      world.run_for(150ms);  // let the logs converge
     }
     replicas.expect_agreement();
   });
@@ -72,8 +79,13 @@ void let_the_old_leader_send(World& world, bool crash) {
       << " acknowledges a write (3c.5)";
 
   // The old leader might have learned the new epoch from a rejection.
-  if (crash) world.crash(old).restart(old).run_for(150ms);
-  world.heal().run_for(1s);
+  if (crash) {
+    world.crash(old);
+    world.restart(old);
+    world.run_for(150ms);
+  }
+  world.heal();
+  world.run_for(1s);
   EXPECT_EQ(replicas.view(old).role, Role::follower)
       << name(old) << " must become a follower when it learns of a later epoch (3c.5)";
   replicas.put_everywhere(leader);
@@ -98,7 +110,9 @@ void reelect_with_stale_acks(World& world, bool are_late) {
   world.partition({{leader, responder}, replicas.others({leader, responder})});
   if (are_late) world.delay(sent_from_to(responder, leader), 3s);
   for (int i = 0; i < 9; ++i) replicas.put(leader);
-  world.run_for(120ms).heal().cut_off({leader, responder});
+  world.run_for(120ms);
+  world.heal();
+  world.cut_off({leader, responder});
 
   // 2. Have another leader overwrite those entries, and reelect the first.
   const NodeId second = replicas.elect(others.back());
@@ -173,7 +187,11 @@ void rejoin_old_leader(World& world, const RejoinCase& absence) {
         << " shows them (3c.6)";
   }
 
-  if (restart) world.crash(old).restart(old).run_for(100ms);
+  if (restart) {
+    world.crash(old);
+    world.restart(old);
+    world.run_for(100ms);
+  }
   replicas.put_acknowledged(replicas.elect(old));  // expose state left over from its first epoch
   replicas.expect_agreement();
 }
@@ -186,7 +204,11 @@ GRADED_TEST(FailOver, ARejoiningLeaderTruncates, 3,
         for (const bool again : {false, true}) {
           for (const int alone : {1, 5}) {
             simulate(once, rejoin_old_leader,
-                     RejoinCase{min_replicas, restart, newer, again, alone});
+                     RejoinCase{.min_replicas = min_replicas,
+                                .restart = restart,
+                                .newer = newer,
+                                .again = again,
+                                .alone = alone});
           }
         }
       }

@@ -56,7 +56,7 @@ void check_one_epoch() {
     return somebody_leads_in(at, 1) &&
            std::ranges::any_of(at.nodes(), [&](NodeId id) { return !at.is_up(id); });
   });
-  check_model(model, 60'000, "3c.12");
+  check_model(model, /*max_states=*/60'000, "3c.12");
 }
 
 /// Explores a write that races with the next failover.
@@ -71,12 +71,12 @@ void check_two_epochs() {
   model.max_crashes = 1;
   model.goal("epoch 2 begins with the write", [](const Snapshot& at) {
     return std::ranges::any_of(at.nodes(), [&](NodeId id) {
-      return leads_in(at, id, 2) && std::ranges::any_of(at.view<View>(id)->log, [](const Entry& e) {
-               return e.write.has_value();
-             });
+      if (!leads_in(at, id, 2)) return false;
+      const auto has_write = [](const Entry& entry) { return entry.write.has_value(); };
+      return std::ranges::any_of(at.view<View>(id)->log, has_write);
     });
   });
-  check_model(model, 60'000, "3c.12");
+  check_model(model, /*max_states=*/60'000, "3c.12");
 }
 
 GRADED_TEST(FailOver, ModelCheck, 3,

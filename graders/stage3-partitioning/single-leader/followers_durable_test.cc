@@ -72,8 +72,14 @@ void write_without_quorum(World& world, const Setup& size) {
 GRADED_TEST(
     Followers, WritesWaitForMinReplicas, 3,
     "a leader acknowledges a write only once min_replicas replicas have it on disk (3c.1, 3c.8)") {
-  for (const Setup& size : {Setup{1, 1}, Setup{2, 2}, Setup{3, 1}, Setup{3, 2}, Setup{3, 3},
-                            Setup{4, 3}, Setup{5, 2}, Setup{5, 3}, Setup{7, 4}}) {
+  const std::vector<Setup> sizes = {
+      {.replicas = 1, .min_replicas = 1}, {.replicas = 2, .min_replicas = 2},
+      {.replicas = 3, .min_replicas = 1}, {.replicas = 3, .min_replicas = 2},
+      {.replicas = 3, .min_replicas = 3}, {.replicas = 4, .min_replicas = 3},
+      {.replicas = 5, .min_replicas = 2}, {.replicas = 5, .min_replicas = 3},
+      {.replicas = 7, .min_replicas = 4},
+  };
+  for (const Setup& size : sizes) {
     simulate(once, write_without_quorum, size);
   }
 }
@@ -81,7 +87,10 @@ GRADED_TEST(
 GRADED_TEST(Followers, ManyWritesMayWait, 1,
             "a leader keeps accepting writes, however many are waiting for its followers (3c.8)") {
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
-    write_without_quorum(world, {2, 2, long_retry, beyond_usual_caps});
+    write_without_quorum(world, {.replicas = 2,
+                                 .min_replicas = 2,
+                                 .retry_interval = long_retry,
+                                 .backlog = beyond_usual_caps});
   });
 }
 
@@ -95,13 +104,14 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
   const auto followers = replicas.others({leader});
   cut(world, {followers.back()}, {leader, followers.front()});
   world.run_for(500ms);
-  world.slow_disk(leader_is_slow ? leader : followers.front(), 1s);
+  constexpr Duration disk_latency = 1s;
+  world.slow_disk(leader_is_slow ? leader : followers.front(), disk_latency);
 
   const Duration begin = world.now();
   const std::size_t put = replicas.put(leader);
   world.run_until([&] { return replicas.answer<Acknowledged>(put) != nullptr; }, replicas.bound());
   const Token token = replicas.acknowledged(put);
-  if (world.now() - begin < 1s) {
+  if (world.now() - begin < disk_latency) {
     fail(
         fmt::format("the write must wait for the disk of {}, which needs 1s, but the leader "
                     "acknowledges it after {} (3c.1)",
@@ -109,7 +119,11 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
                     codec::duration_text(world.now() - begin)));
   }
 
-  for (const NodeId id : replicas.ids()) world.crash(id).slow_disk(id, 1ms).restart(id);
+  for (const NodeId id : replicas.ids()) {
+    world.crash(id);
+    world.slow_disk(id, 1ms);
+    world.restart(id);
+  }
   world.heal();
 
   // Isolate the replica whose disk was fast, so that the write has to come from the slow one.
@@ -126,8 +140,8 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
 GRADED_TEST(Followers, AcknowledgedIsDurable, 3,
             "an acknowledged write survives even if the leader and its follower crash immediately "
             "afterward (3c.1)") {
-  simulate(once, crash_when_acknowledged, false);
-  simulate(once, crash_when_acknowledged, true);
+  simulate(once, [](World& world) { crash_when_acknowledged(world, /*leader_is_slow=*/false); });
+  simulate(once, [](World& world) { crash_when_acknowledged(world, /*leader_is_slow=*/true); });
 }
 
 /// Restarts two replicas after enough writes to trigger log compaction. We isolate the former

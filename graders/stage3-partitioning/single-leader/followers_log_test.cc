@@ -72,8 +72,10 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
       << "a key that was never written has no value (3c.3)";
 
   const std::uint64_t before = world.delivered();
-  world.run_for(20 * replicas.config().retry_interval);
-  EXPECT_LE(world.delivered() - before, 20 * (10 * size + 2 * size * size))
+  constexpr std::size_t intervals = 20;
+  const std::size_t max_per_interval = 10 * size + 2 * size * size;  // as 3c.9 states
+  world.run_for(intervals * replicas.config().retry_interval);
+  EXPECT_LE(world.delivered() - before, intervals * max_per_interval)
       << "the replicas send too many messages in 20 retry intervals without a write (3c.9)";
 
   for (const NodeId id : replicas.others({leader})) world.crash(id).restart(id);
@@ -138,7 +140,9 @@ void ask_all_to_write(World& world, std::size_t size) {
         << name(id) << " must name the leader that it follows (3c.11)";
   }
 
-  world.crash(first).restart(first).run_for(1s);
+  world.crash(first);
+  world.restart(first);
+  world.run_for(1s);
   const NodeId second = replicas.elect(first);
   for (const NodeId id : replicas.ids()) replicas.fail_over(id, Epoch{1});  // too old
   for (const NodeId id : replicas.others({second})) {
@@ -167,9 +171,14 @@ GRADED_TEST(
     world.isolate(behind);
     replicas.put_acknowledged(old);
 
-    world.run_for(20ms).heal().drop(sent_by(behind)).delay(sent_to(behind), 1050ms);
+    world.run_for(20ms);
+    world.heal();
+    world.drop(sent_by(behind));
+    world.delay(sent_to(behind), 1050ms);
     const NodeId leader = replicas.elect(old);
-    world.heal().drop(sent_by(behind)).run_for(500ms);
+    world.heal();
+    world.drop(sent_by(behind));
+    world.run_for(500ms);
 
     for (int i = 0; i < 200; ++i) {
       ASSERT_EQ(replicas.expect<NotLeader>(replicas.put(behind)).leader, leader)
@@ -205,7 +214,12 @@ GRADED_TEST(Followers, InOrderAndOnce, 3,
 sim::Observation limit_messages(World& world, NodeId behind, std::size_t max_entries,
                                 std::size_t value_bytes) {
   const std::string value(value_bytes * 3 / 4, '.');
-  const std::size_t max_bytes = 500 + max_entries * (value_bytes + 100);
+
+  // The overheads that 3c.9 allows, in bytes.
+  constexpr std::size_t per_message = 500;
+  constexpr std::size_t per_entry = 100;
+  const std::size_t max_bytes = per_message + max_entries * (value_bytes + per_entry);
+
   return world.observe([=, &world](const sim::SentMessage& message) {
     if (message.is_lost || message.from == behind) return;
 
@@ -254,7 +268,8 @@ void catch_up(World& world, std::size_t max_entries) {
   replicas.wait_until_applied(token, {away});
 
   limits.reset();
-  world.heal().run_for(replicas.bound());
+  world.heal();
+  world.run_for(replicas.bound());
   replicas.put_everywhere(next);
   replicas.expect_agreement();
 }

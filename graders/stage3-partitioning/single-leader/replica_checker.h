@@ -91,8 +91,8 @@ class ReplicaChecker {
   Config config_;
   std::map<NodeId, Observed> known_;
   std::map<Epoch, NodeId> leaders_;
-  std::map<Epoch, std::vector<Epoch>>
-      initial_logs_;  // epochs of each leader's entries when it took over
+  /// The epochs of each leader's entries when it took over.
+  std::map<Epoch, std::vector<Epoch>> initial_logs_;
   std::vector<CommittedEntry> committed_;
   std::map<std::string, std::size_t> submitted_;  // allowed occurrences of each write in a log
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/harness/nemesis/drawn_workload.h"
+#include "runtime/contains.h"
 
 namespace octet::single_leader::grader {
 namespace {
@@ -51,7 +52,10 @@ struct Users {
   /// 3c.12.
   void write(NodeId at, Random& random) {
     if (replicas.view(at).log.size() >= max_log_size) return;
-    if (drawn == nullptr) return requests.push_back(replicas.add(at));
+    if (drawn == nullptr) {
+      requests.push_back(replicas.add(at));
+      return;
+    }
 
     const std::string key = drawn->key(random);
     const Write write = one_in(random, 3) ? Write(Add{key, one_of<int>(random, {-1, 0, 1})})
@@ -86,7 +90,7 @@ struct Users {
     if (healthy == replicas.ids() && initiator && starts() == starts_before) {
       mark("a failover must end without a new epoch");
       leader = replicas.wait_for_leader(epoch, *initiator);
-    } else if (std::ranges::count(healthy, leader) == 0) {
+    } else if (!contains(healthy, leader)) {
       if (healthy != replicas.ids()) mark("a bare quorum needs a new leader");
       begin_epoch(healthy.back());
       leader = replicas.wait_for_leader(epoch, healthy.back());
@@ -110,7 +114,10 @@ void replicate_at_random(World& world, RandomRun run) {
   const auto any = [&](Random& random) { return one_of(random, replicas.ids()); };
   const auto odds = one_of<std::uint64_t>(draws, {2, 4, 12});
   const auto write_or_fail_over = [&](NodeId at, Random& random) {
-    if (!one_in(random, odds)) return users.write(at, random);
+    if (!one_in(random, odds)) {
+      users.write(at, random);
+      return;
+    }
     users.begin_epoch(any(random));
   };
 

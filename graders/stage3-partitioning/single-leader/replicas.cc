@@ -8,6 +8,7 @@
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::single_leader::grader {
@@ -109,7 +110,8 @@ std::size_t Replicas::read(NodeId at, const std::string& key, Token seen) {
   const std::uint64_t handled = world_.handled(at);
   const std::size_t read = ask(at, number, Read{number, key, seen});
   const bool is_paused = world_.handled(at) == handled;
-  if (is_due && !is_paused) world_.at(world_.now() + 5ms, [this, read] { expect_value(read); });
+  constexpr Duration at_once = 5ms;  // leaves time for a disk write, but not for a retry (3c.7)
+  if (is_due && !is_paused) world_.at(world_.now() + at_once, [this, read] { expect_value(read); });
   return read;
 }
 
@@ -136,11 +138,12 @@ std::size_t Replicas::ask(NodeId at, std::uint64_t number, const Input& input) {
 void Replicas::on_output(NodeId id, const Output& output) {
   const auto answered = requests_.end(id, number_of(output), output);
   if (!answered) {
-    return (void)world_.fail(
+    world_.fail(
         "answers have a request",
         describe("a replica must respond to each request once, but {} emits {} for number {}, "
                  "which is not waiting for a response (3c.11)",
                  name(id), kind_of(output), number_of(output)));
+    return;
   }
 
   const Request& request = requests_[*answered];
@@ -159,7 +162,7 @@ Description Replicas::check_answer(const Request& request, const Acknowledged& a
   const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
-  if (std::ranges::find(seen, submit.write, &Entry::write) == seen.end()) {
+  if (!contains(seen, submit.write, &Entry::write)) {
     return describe(
         "an acknowledgment's token must cover the write, but {} gets {}, which does not (3c.7)",
         describe_request(request), to_string(answer.token));
@@ -261,8 +264,7 @@ void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
 
 bool Replicas::has_in_log(NodeId id, std::size_t request) const {
   const Write& write = std::get<Submit>(requests_[request].what).write;
-  const auto log = view(id).log;
-  return std::ranges::find(log, write, &Entry::write) != log.end();
+  return contains(view(id).log, write, &Entry::write);
 }
 
 void Replicas::expect_agreement() {

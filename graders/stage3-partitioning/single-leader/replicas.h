@@ -39,7 +39,10 @@ class Replicas {
   const ReplicaChecker& checker() const { return checker_; }
 
   /// Returns the time allowed for making progress once faults stop (3c.12).
-  Duration bound() const { return 40 * config_.retry_interval; }
+  Duration bound() const {
+    constexpr int max_intervals = 40;
+    return max_intervals * config_.retry_interval;
+  }
 
   // Operator actions.
 

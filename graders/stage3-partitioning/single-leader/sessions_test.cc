@@ -135,12 +135,16 @@ GRADED_TEST(Sessions, LaggingIsNotLost, 1,
 
     const NodeId second = replicas.elect(replicas.others({first}).front());
     const NodeId behind = replicas.others({first, second}).back();
-    world.heal().isolate(second).isolate(behind);
+    world.heal();
+    world.isolate(second);
+    world.isolate(behind);
     replicas.put(second);
 
     replicas.put_acknowledged(replicas.elect(first));
 
-    world.heal().isolate(second).drop(containing("LATE"));
+    world.heal();
+    world.isolate(second);
+    world.drop(containing("LATE"));
     world.run_until([&] { return replicas.view(behind).applied > shared; }, replicas.bound());
     const Token seen = replicas.value(replicas.read(behind, "x")).token;
 
