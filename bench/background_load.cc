@@ -36,6 +36,7 @@ double total_cpu_s() {
   std::ifstream stat("/proc/stat");
   std::string cpu;
   stat >> cpu;
+
   double busy = 0;
   for (int column = 0; column < 8; ++column) {
     double ticks = 0;

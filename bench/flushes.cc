@@ -28,6 +28,7 @@ double flushes_per_second(const std::filesystem::path& folder, std::size_t recor
   const std::string name = (folder / "plain").string();
   const Descriptor file(open(name.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
   if (!file.is_open()) throw errno_error("open " + name);
+
   const std::string record(record_bytes, 'x');
   int count = 0;
   std::chrono::duration<double> taken{};

@@ -21,9 +21,11 @@ std::string run_gnuplot(std::size_t width, std::size_t height, const std::string
       "set terminal svg size {},{} dynamic noenhanced font 'sans-serif,12' background 'white'\n"
       "set output 'plot.svg'; set encoding utf8; set border 3; set tics nomirror; set grid\n{}",
       width, height, commands);
+
   ChildProcess gnuplot({.command = {"env", "-C", folder.path(), "gnuplot", "-d", "script"}});
   if (gnuplot.wait() != ExitStatus{})
     throw std::runtime_error("cannot draw the plots; is gnuplot-nox installed?");
+
   const std::string file = read_file(folder.path() / "plot.svg");
   return file.substr(file.find("<svg"));
 }
@@ -37,6 +39,7 @@ std::string svg(const std::vector<Bar>& bars) {
     data += fmt::format("\"{}\" {} {} {} \"{}\"\n", name, value.median, value.min, value.max, text);
     maximum = std::max(maximum, value.max);
   }
+
   return run_gnuplot(
       plot_width, 50 + 34 * bars.size(),
       fmt::format("$bars << END\n{}END\nunset key; unset grid; set style fill solid 0.6\n"

@@ -23,6 +23,7 @@ int run_tables(CLI::App& app, int argc, char** argv, const std::string& title,
 
   return run_program(app, argc, argv, [&] {
     check_overwritable(page);
+
     bool all_measured = true;
     std::vector<std::string> sections;
     for (const Table& table : tables) {
@@ -38,6 +39,7 @@ int run_tables(CLI::App& app, int argc, char** argv, const std::string& title,
       }
       fmt::print("\n");
     }
+
     if (sections.empty()) return all_measured;
     write_page(page, title, sections);
     fmt::print("plots: {}\n", std::filesystem::absolute(page).string());

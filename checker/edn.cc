@@ -25,6 +25,7 @@ bool FormReader::has_next() {
     while (offset_ < input_.size() && is_space(input_[offset_])) ++offset_;
     const std::string_view rest = input_.substr(offset_);
     if (rest.empty()) return false;
+
     if (rest.front() == ';') {
       line();
     } else if (rest.starts_with("#_")) {
@@ -60,10 +61,12 @@ Form FormReader::next() {
 
 Form FormReader::next_long() {
   if (!has_next() || input_[offset_] != '[') return next();
+
   const std::size_t end = input_.find(']', offset_);
   const std::string_view text = input_.substr(offset_ + 1, end - offset_ - 1);
   const auto has = [&](char character) { return text.find(character) != std::string_view::npos; };
   if (end == std::string_view::npos || has('[') || has('"') || has(';') || has('\\')) return next();
+
   offset_ = end + 1;
   return {Form::Kind::list, text};
 }
@@ -87,6 +90,7 @@ std::string_view FormReader::quoted() {
   for (;; ++offset_) {
     offset_ = input_.find('"', offset_);
     if (offset_ == std::string_view::npos) throw ParseError("unterminated string");
+    // A quote ends the string unless an odd number of backslashes escapes it.
     std::size_t backslashes = 0;
     while (input_[offset_ - backslashes - 1] == '\\') ++backslashes;
     if (backslashes % 2 == 0) return input_.substr(begin, offset_++ - begin);
@@ -102,10 +106,12 @@ std::string_view FormReader::in_brackets() {
       quoted();
       continue;
     }
+
     ++offset_;
     if (found == ';') line();
     if (found == '\\') ++offset_;  // character literal, such as \]
     if (!is_bracket(found)) continue;
+
     const bool opens = found == '(' || found == '[' || found == '{';
     depth = opens ? depth + 1 : depth - 1;
     if (depth == 0) return input_.substr(begin, offset_ - 1 - begin);
@@ -118,6 +124,7 @@ Form FormReader::word() {
   if (input_[offset_] == '\\') offset_ = std::min(offset_ + 2, input_.size());
   while (offset_ < input_.size() && !ends_a_word(input_[offset_])) ++offset_;
   if (offset_ == begin) throw ParseError("unexpected closing bracket");
+
   std::string_view text = input_.substr(begin, offset_ - begin);
   if (text == "nil") return {};
   if (text.front() == ':') text.remove_prefix(1);

@@ -29,6 +29,7 @@ void write_history(const Workload& workload, const std::string& file) {
   const Transactions history = run_database(workload, 1);
   std::map<std::size_t, const Transaction*> events;
   for (const Transaction& one : history) events[one.called] = events[one.returned] = &one;
+
   auto out = fmt::output_file(file);
   for (const auto& [time, one] : events) {
     const std::string type =
@@ -49,6 +50,7 @@ void measure(const std::string& lab, Step::Kind writes, std::size_t count) {
       {Level::snapshot_isolation, "snapshot-isolation"}};
   const TemporaryFolder folder;
   const std::string file = folder.path() / "history.edn";
+
   for (const auto& [level, name] : levels) {
     write_history({.level = level,
                    .writes = writes,

@@ -73,9 +73,11 @@ void measure_messages(std::uint32_t players) {
   sim::World world(1);
   add_players(world, players);
   for (std::uint32_t id = 1; id <= players; ++id) world.input(id, Game::Input(Ball{id}));
+
   const double took = seconds_of([&] {
     while (world.delivered() < messages) world.run_for(10ms);
   });
+
   fmt::print("  {:>5} nodes  {:>6.2f} million messages/s  {:>4.0f} ns an event\n", players,
              static_cast<double>(world.delivered()) / took / 1e6,
              took * 1e9 / static_cast<double>(world.events()));
@@ -110,6 +112,7 @@ void measure_election(std::uint32_t crashes, std::uint32_t last_term) {
     result = model_checker::explore(election::three_voters(crashes, last_term),
                                     {.max_states = 10'000'000});
   });
+
   const auto states = static_cast<double>(result.states);
   fmt::print(
       "  crashes {}: {:>9} states, {:>8} transitions, {:.2f} million states/s, {:.0f} bytes a "
@@ -161,6 +164,7 @@ double records_per_second(const TemporaryFolder& folder, int concurrency) {
       io, {.id = 1, .protocol = "ledger", .listen = net::loopback(0), .peers = {}},
       make_node(Persister()),
       std::make_unique<FileDisk>(folder.path() / std::to_string(concurrency), "ledger"));
+
   const Bytes entry = encode(Ledger::Input(Entry{std::string(record_bytes, 'x')}));
   int persisted = 0;
   int to_submit = concurrency;
@@ -168,6 +172,7 @@ double records_per_second(const TemporaryFolder& folder, int concurrency) {
     ++persisted;
     ++to_submit;
   };
+
   runner.start();
   const double took = seconds_of([&] {
     const auto start = std::chrono::steady_clock::now();
@@ -185,6 +190,7 @@ void measure_disk() {
   const TemporaryFolder folder(std::filesystem::current_path());  // not /tmp, which may be in RAM
   fmt::print("a node's disk with {}-byte records, compared with plain write and fdatasync\n",
              record_bytes);
+
   for (const int concurrency : {1, 16, 256}) {
     std::vector<double> ours;
     std::vector<double> theirs;

@@ -91,11 +91,13 @@ void measure(const Server& server, const std::string& operation, int pipeline, S
       output_of({"redis-benchmark", "-h", "127.0.0.1", "-p", std::to_string(server.port), "-t",
                  operation, "-c", "50", "-n", std::to_string(requests), "-P",
                  std::to_string(pipeline), "-d", "64", "-r", "100000", "--csv"});
+
   const std::string start = "\"" + operation + "\",\"";
   const std::size_t found = csv.find(start);
   if (found == std::string::npos) {
     throw std::runtime_error("redis-benchmark printed no result for " + operation);
   }
+
   samples.per_second.push_back(std::stod(csv.substr(found + start.size())));
   samples.cpu_us.push_back(used.us_per_request(static_cast<double>(requests)));
 }
@@ -144,6 +146,7 @@ void bench_throughput(const Options& options) {
       }
     }
   }
+
   print_throughput(all);
 }
 
@@ -162,10 +165,12 @@ double memory_per_connection(const Server& server) {
   asio::io_context io;
   const std::size_t before = grading::bytes_of(server.process, "status", "VmRSS");
   std::vector<asio::ip::tcp::socket> idle;
+
   for (std::size_t i = 0; i < idle_connections; ++i) {
     idle.emplace_back(io).connect({asio::ip::address_v4::loopback(), server.port});
     expect_pong(idle.back());
   }
+
   expect_pong(idle.front());
   return static_cast<double>(grading::bytes_of(server.process, "status", "VmRSS") - before) /
          static_cast<double>(idle_connections);

@@ -26,6 +26,7 @@ Order order_with(std::size_t items) {
               .items = {},
               .due_day = 20'000,
               .labels = {"gift", "fragile"}};
+
   for (std::size_t i = 0; i < items; ++i) {
     const auto number = static_cast<std::int64_t>(i);
     order.items.push_back({"article number " + std::to_string(i), 1 + i % 12, -number % 500});
@@ -65,6 +66,7 @@ std::vector<Times> measure(const std::vector<Encoding>& encodings, int rounds) {
       times[i].decode.push_back(nanoseconds([&] { sink += encoding.decode(bytes) ? 1 : 0; }));
     }
   }
+
   if (sink == 0) throw std::runtime_error("nothing was encoded");
   return times;
 }
@@ -81,11 +83,14 @@ void bench_order(const std::string& what, const Order& order, int rounds) {
     if (!encoding.decode(encoding.encode()))
       throw std::runtime_error(encoding.name + " cannot decode its own output");
   }
+
   const std::vector<Times> times = measure(encodings, rounds);
   const auto baseline_bytes = static_cast<double>(encodings[0].encode().size());
+
   TextTable table;
   table.add("\n\t{}\t{}\t{}\t{}\t{}\t{}\t{}\n", what, "bytes", "ratio", "encode", "ratio", "decode",
             "ratio");
+
   for (std::size_t i = 0; i < encodings.size(); ++i) {
     const std::size_t size = encodings[i].encode().size();
     table.add("\t{}\t{}\t{:.2f}", encodings[i].name, size,
@@ -94,6 +99,7 @@ void bench_order(const std::string& what, const Order& order, int rounds) {
     add_times(table, times[i].decode, times[0].decode);
     table.add("\n");
   }
+
   const std::size_t avro = avro_size(order);
   table.add("\t{}\t{}\t{:.2f}\n", "Avro, by its rules", avro,
             static_cast<double>(avro) / baseline_bytes);

@@ -12,14 +12,17 @@ Encoding protobuf_encoding(const Order& order) {
   message->set_customer(order.customer);
   for (const std::uint64_t coupon : order.coupons) message->add_coupons(coupon);
   message->set_balance_cents(order.balance_cents);
+
   for (const auto& item : order.items) {
     proto::Item& added = *message->add_items();
     added.set_name(item.name);
     added.set_count(item.count);
     added.set_discount_cents(item.discount_cents);
   }
+
   if (order.due_day) message->set_due_day(*order.due_day);
   for (const std::string& label : order.labels) message->add_labels(label);
+
   return {"Protocol Buffers", [message] { return message->SerializeAsString(); },
           [](const std::string& bytes) {
             proto::Order read;

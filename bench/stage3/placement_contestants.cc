@@ -25,10 +25,13 @@ class HashPartitioned final : public Candidate {
   HashPartitioned(Placement empty, std::uint32_t nodes) : placement_(std::move(empty)) {
     while (nodes_ < nodes) add_node();
   }
+
   void owners(std::span<const std::string> keys, std::span<NodeId> owners) const override {
     for (std::size_t i = 0; i < keys.size(); ++i) owners[i] = *placement_.owner(keys[i]);
   }
+
   void add_node() override { placement_.add({++nodes_}); }
+
   void remove_node() override {
     const bool can_remove_any = !std::same_as<Placement, JumpPlacement>;
     placement_.remove(can_remove_any ? (nodes_ + 1) / 2 : nodes_);
@@ -49,6 +52,7 @@ class RangePartitioned final : public Candidate {
       map_.split(keys[i * keys.size() / ranges], static_cast<std::uint32_t>(1 + i % nodes));
     }
   }
+
   void owners(std::span<const std::string> keys, std::span<NodeId> owners) const override {
     for (std::size_t i = 0; i < keys.size(); ++i) owners[i] = map_.range_of(keys[i]).owner;
   }

@@ -72,6 +72,7 @@ double lookup_ns(const Candidate& candidate, const std::vector<std::string>& key
     done += block;
     taken_s = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
   }
+
   return taken_s * 1e9 / static_cast<double>(done);
 }
 
@@ -131,6 +132,7 @@ void print_placements(std::uint32_t nodes, const Results& results) {
 Results measure_all(int rounds) {
   std::vector<std::string> keys;  // sorted, since all numbers have the same number of digits
   for (std::size_t i = 0; i < key_count; ++i) keys.push_back(fmt::format("user:{:08}", i));
+
   Results results;
   for (const std::uint32_t nodes : sizes) {
     for (const Placement& placement : placements()) {
@@ -149,6 +151,7 @@ std::string bench_placements(int rounds) {
   fmt::print("{} keys; lookup times are medians of {} rounds and include hashing the key\n",
              key_count, rounds);
   for (const std::uint32_t nodes : sizes) print_placements(nodes, results);
+
   const std::string section = fmt::format(
       "<h1>Which node has which key: five placements</h1>\n"
       "<p>{} keys. The ring has 100 tokens for each node. The ranges are 100 for each node, with "

@@ -49,9 +49,11 @@ class Trials {
     const auto [writer, reader] = two_nodes();
     call<store::Stored>(writer, store::Put{.number = number_, .key = key, .value = "new"},
                         writes_ms);
+
     world_.run_for(after);
     const auto got =
         call<store::GetResult>(reader, store::Get{.number = number_, .key = key}, reads_ms);
+
     world_.run_for(config_.request_timeout);  // late messages must not disturb the next trial
     return got.values.empty();
   }
@@ -71,11 +73,13 @@ class Trials {
     reply_.reset();
     world_.input(node, store::Input(request));
     world_.run_until([&] { return reply_.has_value(); }, 2 * config_.request_timeout);
+
     if (!world_.failure().empty()) throw std::runtime_error(world_.failure());
     if (!reply_ || !std::holds_alternative<Reply>(*reply_)) {
       throw std::runtime_error(
           "a request to the simulated store failed, although all nodes are up");
     }
+
     latencies_ms.push_back(in_ms(world_.now() - begin));
     return std::get<Reply>(*reply_);
   }
@@ -97,6 +101,7 @@ Staleness simulate_staleness(const Quorums& quorums, std::size_t trials, std::ui
   Staleness result{.quorums = quorums, .points = {}, .writes = {}, .reads = {}};
   std::vector<double> writes_ms;
   std::vector<double> reads_ms;
+
   for (const Duration after : read_after) {
     Trials all(quorums, mix(seed, std::to_string(after.count())));
     std::size_t missed = 0;
@@ -105,6 +110,7 @@ Staleness simulate_staleness(const Quorums& quorums, std::size_t trials, std::ui
     }
     result.points.push_back({after, static_cast<double>(missed) / static_cast<double>(trials)});
   }
+
   result.writes = summary_of(std::move(writes_ms));
   result.reads = summary_of(std::move(reads_ms));
   return result;

@@ -45,6 +45,7 @@ std::string missed(const std::vector<Staleness>& report) {
       panel.lines.push_back(std::move(line));
     }
   }
+
   return figure("Reads that miss a write",
                 fmt::format("Simulated. Settings without any stale reads have no line: {}.",
                             without.empty() ? "none" : without),
@@ -57,6 +58,7 @@ void add_simulated(TextTable& table, const std::vector<Staleness>& all) {
       "acknowledgment\n");
   table.add("\tR/W\twrite, ms\tp99\tread, ms\tp99");
   for (const Staleness::Point& point : all.at(0).points) table.add("\t{} ms", point.after / 1ms);
+
   for (const Staleness& each : all) {
     table.add("\n\t{}", as_text(each.quorums));
     for (const auto& [median, p99] : {each.writes, each.reads})
@@ -70,6 +72,7 @@ void add_simulated(TextTable& table, const std::vector<Staleness>& all) {
 std::string bench_store() {
   constexpr std::uint64_t seed = 1;
   constexpr std::size_t trials = 5'000;
+
   std::vector<Staleness> report;
   for (const Quorums& quorums : simulated_settings) {
     stop_if_interrupted();
@@ -84,6 +87,7 @@ std::string bench_store() {
       trials, network_description);
   add_simulated(table, report);
   table.print();
+
   return fmt::format(
       "<h1>Three copies: what R and W cost, and what they buy</h1>\n<pre>{}</pre>\n<div "
       "class=\"plots\">{}</div>\n",

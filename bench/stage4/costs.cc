@@ -10,10 +10,12 @@ Costs count_costs(consensus::Algorithm algorithm, int clients) {
   using namespace std::chrono_literals;
   using namespace consensus;
   constexpr int commands = 5'000;
+
   sim::World world(1,
                    {.network = {.min_latency = 100us, .max_latency = 100us}, .disk_latency = 1ms});
   demo::add_servers(world, algorithm);
   const NodeId leader = demo::find_leader(world);
+
   const Input proposal = Propose{std::string(value_bytes, 'x')};
   int committed = 0;
   world.listen<Output>(leader, [&](const Output& output) {
@@ -21,11 +23,13 @@ Costs count_costs(consensus::Algorithm algorithm, int clients) {
     ++committed;
     world.input(leader, proposal);
   });
+
   sim::work_so_far() = {};
   for (int i = 0; i < clients; ++i) world.input(leader, proposal);
   if (!world.run_until([&] { return committed == commands; }, 1h)) {
     throw std::runtime_error("the leader stopped committing; run ./lab grade 4 for details");
   }
+
   const auto each = [](std::uint64_t all) { return static_cast<double>(all) / commands; };
   const sim::Work work = sim::work_so_far();
   return {each(work.messages), each(work.bytes), each(work.disk_writes)};

@@ -58,6 +58,7 @@ class EtcdClient : public Client {
     etcdserverpb::PutRequest request;
     request.set_key(key);
     request.set_value(value);
+
     auto call = std::make_unique<Call>();
     call->id = id;
     call->reader =
@@ -75,6 +76,7 @@ class EtcdClient : public Client {
         grpc::CompletionQueue::GOT_EVENT) {
       return std::nullopt;
     }
+
     const auto call = std::move(in_flight_.extract(static_cast<Call*>(tag)->id).mapped());
     if (call->status.ok()) return Completion{call->id, std::nullopt};
     return Completion{call->id, call->status.error_message()};
@@ -117,6 +119,7 @@ class Etcd : public Store {
     for (std::size_t i = 0; i < members; ++i) {
       members_[i] = {fmt::format("m{}", i + 1), ports[2 * i], ports[2 * i + 1]};
     }
+
     for (const Member& member : members_) processes_.start(member.name, command_of(member));
     for (const Member& member : members_) processes_.wait_for(member.client_port);
     find_leader();
@@ -167,6 +170,7 @@ class Etcd : public Store {
       leader_ids.insert(response->leader());
       if (response->leader() == response->header().member_id()) leads = i;
     }
+
     if (leader_ids.size() != 1 || !leads) return false;
     leader_ = *leads;
     return true;

@@ -54,6 +54,7 @@ class ClosedLoop {
       if (!completion) throw std::runtime_error("timed out waiting for the response to a put");
       on_completion(*completion, Clock::now());
     }
+
     store_.check();
     return result();
   }
@@ -154,6 +155,7 @@ Seconds measure_outage(Store& store) {
   OutageProbe probe(*client);
   probe.until_succeeded(puts_before_the_kill, 0);
   store.check();
+
   const auto killed = Clock::now();
   store.kill_leader();
   probe.until_succeeded(1, probe.next_id());

@@ -50,6 +50,7 @@ class Bench {
       for (const int clients : options_.clients) load(clients);
       kill_leader();
     }
+
     print();
     return results_;
   }
@@ -125,6 +126,7 @@ std::string measure_puts(Options options) {
              octet_on("octet, TLS",
                       {.node_program = options.node, .protocol = "raft", .has_tls = true})})
           .run();
+
   print_tables(results);
   print_analysis_link("stage4-raft");
   return plots("The store and etcd", results);
@@ -134,6 +136,7 @@ std::string measure_protocols(Options options) {
   if (options.clients.empty()) options.clients = {1, 100};
   std::vector<Candidate> candidates = {{"etcd", start_etcd}};
   AllCosts costs;
+
   for (const std::string protocol : {"raft", "multi-paxos", "vr", "zab"}) {
     try {
       for (const int clients : options.clients) {
@@ -146,6 +149,7 @@ std::string measure_protocols(Options options) {
       throw std::runtime_error(protocol + ": " + error.what());
     }
   }
+
   if (costs.empty()) return "";
   const auto results = Bench(options, candidates).run();
   print_protocols(results, costs);
@@ -158,6 +162,7 @@ std::string measure_protocols(Options options) {
 int main(int argc, char** argv) {
   octet::bench::Options options;
   CLI::App app("Benchmark puts and leader failover in replicated key-value stores.", "bench_4");
+
   app.add_option("--rounds", options.rounds, "How often each case is measured")
       ->check(CLI::Range(1, 1000))
       ->capture_default_str();
@@ -169,6 +174,7 @@ int main(int argc, char** argv) {
   app.add_option("--folder", options.folder, "Where the stores keep their data")
       ->capture_default_str();
   app.add_option("--node", options.node, "Server executable of the solution's store")->required();
+
   return octet::bench::run_tables(app, argc, argv, "Replicated key-value stores",
                                   {{"puts", [&] { return measure_puts(options); }},
                                    {"protocols", [&] { return measure_protocols(options); }}});

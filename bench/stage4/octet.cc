@@ -45,6 +45,7 @@ class OctetClient : public Client {
     for (std::uint32_t server = 1; server <= servers; ++server) {
       if (server != first.value) config.servers.emplace_back(server);
     }
+
     runner_ = std::make_unique<octet::tcp::Runner>(
         io_, runner_options(setup, id), kv::make_kv_client(config),
         std::make_unique<FileDisk>(setup.data / std::to_string(id.value), "octet store on a log"));
@@ -97,6 +98,7 @@ class Octet : public Store {
       setup_.certificates = folder_.path() / "certificates";
       tls::make_certificates(setup_.certificates, cluster::certified_ids(setup_));
     }
+
     cluster::choose_ports(setup_);
     cluster::start(processes_, setup_);
     find_leader();

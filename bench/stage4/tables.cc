@@ -20,6 +20,7 @@ void add_loads(TextTable& table, int clients, const std::vector<Results>& stores
               as_text(summarize(loads.p99_ms), 2));
     label.clear();
   }
+
   const Results::Loads& first = stores[0].loads.at(clients);
   for (std::size_t i = 1; i < stores.size(); ++i) {
     const Results::Loads& loads = stores[i].loads.at(clients);
@@ -66,12 +67,14 @@ void add_protocols_with(TextTable& table, int clients, const std::vector<Results
       return known == costs.end() ? "" : fmt::format("{:.{}f}", known->second.*what, decimals);
     });
   };
+
   const auto measured = [&](const char* label, std::vector<double> Results::Loads::* what,
                             int decimals) {
     add_comparison_row(table, label, stores, [&](const Results& store) {
       return fmt::format("{:.{}f}", summarize(store.loads.at(clients).*what).median, decimals);
     });
   };
+
   table.add("\t{}\n", count_of(clients, "client"));
   counted("  messages for a command", &Costs::messages, 2);
   counted("  bytes for a command", &Costs::bytes, 0);
@@ -79,6 +82,7 @@ void add_protocols_with(TextTable& table, int clients, const std::vector<Results
   measured("  p50, ms", &Results::Loads::p50_ms, 2);
   measured("  p99, ms", &Results::Loads::p99_ms, 2);
   measured("  puts/s", &Results::Loads::puts_per_second, 0);
+
   const std::vector<double>& first = stores[0].loads.at(clients).puts_per_second;
   add_comparison_row(table, "  puts/s beside " + stores[0].name, stores, [&](const Results& store) {
     return fmt::format("{:.2f}", ratio(store.loads.at(clients).puts_per_second, first).median);
@@ -123,6 +127,7 @@ void print_protocols(const std::vector<Results>& stores, const AllCosts& costs) 
   add_comparison_row(table, "", stores, [](const Results& store) { return store.name; });
   for (const auto& [clients, loads] : stores[0].loads)
     add_protocols_with(table, clients, stores, costs);
+
   add_comparison_row(table, "kill -9 of the leader: outage, s", stores, [](const Results& store) {
     return fmt::format("{:.2f}", summarize(store.outages_s).median);
   });
@@ -137,6 +142,7 @@ std::string plots(const std::string& title, const std::vector<Results>& stores) 
         plot(count_of(each.first, "client"), "Puts per second.", 0, stores,
              [&](const Results& store) { return store.loads.at(each.first).puts_per_second; });
   }
+
   figures += plot("Outage", "Seconds from kill -9 of the leader until a put succeeds.", 2, stores,
                   [](const Results& store) { return store.outages_s; });
   return fmt::format("<h2>{}</h2>\n<div class=\"plots\">{}</div>\n", title, figures);

@@ -105,12 +105,15 @@ Detection Agents::kill() {
   members_.kill(std::to_string(count_));
   wait_until([this] { return all_report(MemberStatus::failed, count_); },
              "timed out waiting for all members to detect a crash");
+
   const auto suspected = reports_.at({count_, MemberStatus::suspect});
   const auto failed = reports_.at({count_, MemberStatus::failed});
+
   std::erase_if(statuses_, [this](const auto& each) { return each.first.first == count_; });
   start(count_);
   wait_until([this] { return has_converged(); },
              "timed out waiting for a restarted member to rejoin");
+
   return {.suspected = in_seconds(suspected.first - begin),
           .failed = in_seconds(failed.first - begin),
           .disseminated = in_seconds(failed.second - begin)};

@@ -81,6 +81,7 @@ void load(const std::string& service, const LockServers& servers, const Clients&
   for (int i = 0; i < clients.count; ++i) {
     sessions.push_back(locks::demo::connect(service, servers.ports(), 10s));
   }
+
   const auto end = Clock::now() + measurement_time;
   std::vector<std::future<std::vector<double>>> running;
   for (std::size_t i = 0; i < sessions.size(); ++i) {
@@ -89,12 +90,14 @@ void load(const std::string& service, const LockServers& servers, const Clients&
       return acquire_release_loop(session, lock, end);
     }));
   }
+
   std::vector<double> all;
   for (auto& client : running) {
     const std::vector<double> own = client.get();
     all.insert(all.end(), own.begin(), own.end());
   }
   std::ranges::sort(all);
+
   samples.per_second.push_back(static_cast<double>(all.size()) / in_seconds(measurement_time));
   samples.p99_ms.push_back(percentile(all, 0.99));
 }
@@ -107,11 +110,13 @@ double lock_recovery_s(const std::string& service, const LockServers& servers,
   ChildProcess holder({.command = std::move(command), .output = Launch::Output::pipe});
   if (!holder.read_line())
     throw std::runtime_error("a client of " + service + " failed to acquire the lock");
+
   const auto next = locks::demo::connect(service, servers.ports());
   auto taken = std::async(std::launch::async, [&] {
     next->acquire(locks::demo::lock_name);
     return Clock::now();
   });
+
   const auto killed = Clock::now();
   holder.kill();
   return in_seconds(taken.get() - killed);
@@ -130,10 +135,12 @@ std::string measure_locks(const Stage5& options) {
   const Clusters clusters = start_all(options);
   std::map<std::pair<Clients, std::string>, Samples> speeds;
   std::map<std::string, std::vector<double>> freed_s;
+
   Samples ignored;  // warm-up for the JIT compiler of ZooKeeper's JVM
   for (const std::string& service : services) {
     load(service, *clusters.at(service), cases[1], ignored);
   }
+
   for (int round = 1; round <= options.rounds; ++round) {
     for (const Clients& clients : cases) {
       for (const std::string& service : services) {
@@ -147,6 +154,7 @@ std::string measure_locks(const Stage5& options) {
       freed_s[service].push_back(lock_recovery_s(service, *clusters.at(service), options.locks));
     }
   }
+
   TextTable table;
   table.add("\n\tclients\t\tlocks/s\tp99 ms\tlocks / zookeeper, median (min to max)\n");
   for (const Clients& clients : cases) {
@@ -155,11 +163,13 @@ std::string measure_locks(const Stage5& options) {
                 speeds[{clients, services.front()}]);
     }
   }
+
   table.add(
       "\ntime until another client acquires the lock of a killed client, with a lease of 3 s\n");
   for (const std::string& service : services) {
     table.add("\t{}\t{}\n", service, as_text(summarize(freed_s[service]), 1, " s"));
   }
+
   table.print();
   return "";
 }

@@ -24,6 +24,7 @@ System octet_members(const Stage5& options, const TemporaryFolder& folder, int c
   while (cluster::taken_port(setup)) {
     setup.first_port = static_cast<std::uint16_t>(setup.first_port + 100);
   }
+
   const auto changed = [](const std::string& status) {
     return std::regex("^output Changed .\"node\":([0-9]+),\"status\":\"" + status + "\"");
   };
@@ -126,6 +127,7 @@ std::string compare_serf(const Stage5& options) {
   const bool counts_messages = enter_network_namespace();
   if (!counts_messages)
     fmt::print(stderr, "cannot create a network namespace, so messages will not be counted\n");
+
   std::vector<Result> results;
   for (const int count : {5, 20, 40}) {
     const TemporaryFolder folder(options.folder);
@@ -133,6 +135,7 @@ std::string compare_serf(const Stage5& options) {
         measure(octet_members(options, folder, count), count, options, counts_messages));
     results.push_back(measure(serf_members(count), count, options, counts_messages));
   }
+
   print_table(results);
   return section(results);
 }

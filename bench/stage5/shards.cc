@@ -40,6 +40,7 @@ shards::Config config_with(std::uint32_t groups) {
   for (std::uint32_t id = 1; id <= groups; ++id) {
     config.groups[id] = {10 * id + 1, 10 * id + 2, 10 * id + 3};
   }
+
   config.initial_map.epoch = shards::Epoch{1};
   for (std::uint32_t i = 0; i < shard_count; ++i)
     config.initial_map.owners.push_back(1 + i % groups);
@@ -82,6 +83,7 @@ class ShardedStore {
         world_.add(id, [this, group = group] { return shards::make_group_server(config_, group); });
       }
     }
+
     run_for(3010ms);  // elect leaders, and stop just after periodic timers have fired
   }
 
@@ -155,6 +157,7 @@ double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
   config.raft.max_bytes = 1024;
   config.retry_interval = 1s;  // exceeds any queueing delay, to avoid retries
   Random random(1, "keys");
+
   // We make flushes instantaneous, because a batch would otherwise wait for the flushes of later
   // requests and capacity would depend on their timing.
   ShardedStore store(config, constant_latency, 0ms);
@@ -162,6 +165,7 @@ double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
     store.add_busy_client(
         [&] { return put(random.below(100) < hot_percent ? 0 : random.below(1'000'000)); });
   }
+
   store.await_results(measured / 2);  // warm up until the queues reach a steady state
   return measured / in_seconds(store.await_results(measured));
 }
@@ -173,6 +177,7 @@ void print_throughput() {
       "time.\n"
       "\t\t\trandom keys\t\t20% of Puts to one key\n\tgroups\tPuts/s\tof proportional\tPuts/s\tof "
       "proportional\n");
+
   std::map<std::uint64_t, double> baseline;
   for (const std::uint32_t groups : {1U, 2U, 4U, 8U, 16U}) {
     table.add("\t{}", groups);
@@ -194,17 +199,20 @@ void add_pauses(TextTable& table, const char* label, const sim::NetworkOptions& 
   auto& admin = store.add_client();
   auto& moving = store.add_busy_client([write = put_into(Shard{0})] { return write; });
   auto& staying = store.add_busy_client([write = put_into(Shard{2})] { return write; });
+
   store.run_for(1s);  // let the clients find the leader
   moving.longest = staying.longest = {};
   store.run_for(5s);
   const Duration usual = std::max(moving.longest, staying.longest);
   moving.longest = staying.longest = {};
+
   for (std::uint32_t i = 0; i < moves; ++i) {
     const shards::Move move{Shard{0}, 2 - i % 2};
     store.call(admin, shards::Change(move));
     store.await_migration(move);
     store.run_for(250ms);
   }
+
   table.add("\t{}\t{}", label, moves);
   for (const Milliseconds pause : {usual, staying.longest, moving.longest}) {
     table.add("\t{:.1f} ms ({:.1f})", pause.count(), pause / round_trip);
@@ -224,12 +232,15 @@ Cost cost_of(const shards::Operation& operation, Duration flush) {
   auto& client = store.add_client();
   store.call(client, operation);  // warm-up call to find the leaders
   store.run_for(5s);
+
   sim::work_so_far() = {};
   store.run_for(5s);
   const sim::Work idle = std::exchange(sim::work_so_far(), {});
+
   store.call(client, operation);
   store.run_for(5s);
   const sim::Work busy = sim::work_so_far();
+
   store.run_for(shards::Config{}.request_timeout);  // a call without a result fails the run
   return {client.took,
           static_cast<double>(busy.disk_writes) - static_cast<double>(idle.disk_writes),

@@ -62,6 +62,7 @@ Row measure(SimulatedGroup& group, std::uint32_t members) {
     all.insert(all.end(), some.begin(), some.end());
     group.restart();
   }
+
   row.detection = mean(all);
   row.false_positives = group.run_with_loss(loss_rate, std::max(20U, 200'000 / members));
   return row;
@@ -109,12 +110,14 @@ std::string simulate_swim(const Stage5&) {
   std::vector<Row> rows;
   TextTable table;
   add_header(table);
+
   for (const std::uint32_t members : {5U, 10U, 100U, 1'000U}) {
     fmt::print(stderr, "{} members\n", members);
     SimulatedGroup group(members);
     rows.push_back(measure(group, members));
     add_row(table, rows.back());
   }
+
   table.print();
   return section(rows);
 }

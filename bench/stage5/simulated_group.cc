@@ -30,10 +30,12 @@ SimulatedGroup::SimulatedGroup(std::uint32_t size)
         loss_rate_ > 0 && static_cast<double>(random_.below(1'000'000)) < loss_rate_ * 1e6;
     return is_lost || (is_muted_ && message.from == seed);
   });
+
   for (std::uint32_t id = 1; id <= size_; ++id) {
     world_.add(id, [] { return membership::make_member({.seeds = {seed}}); });
   }
   bootstrap();
+
   for (std::uint32_t id = 1; id <= size_; ++id) {
     world_.listen<SwimOutput>(
         id, [this, id](const SwimOutput& output) { on_output(id, std::get<Changed>(output)); });
@@ -48,11 +50,14 @@ void SimulatedGroup::bootstrap() {
   is_muted_ = true;
   run(1);
   world_.run_for(10ms);  // let messages in flight arrive
+
   for (std::uint32_t id = 2; id <= size_; ++id) world_.crash(id);
   world_.pause(seed).run_for(1h).resume(seed);
+
   is_muted_ = false;
   for (std::uint32_t id = 2; id <= size_; ++id) world_.restart(id);
   settle();
+
   for (std::uint32_t id = 1; id <= size_; id += 1 + size_ / 100) {
     if (world_.view<SwimView>(id).members.size() == size_) continue;
     throw std::runtime_error(
@@ -83,6 +88,7 @@ std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
   reported_.clear();
   for (std::uint32_t i = 0; i < count; ++i) crashed_.insert(2 + i * (size_ - 1) / count);
   for (const NodeId id : crashed_) world_.crash(id);
+
   const Duration begin = world_.now();
   while (!all_crashes_detected()) {
     run(1);
@@ -90,6 +96,7 @@ std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
       throw std::runtime_error(
           "a crashed member was not declared failed by all peers within an hour");
   }
+
   std::vector<Detection> detections;
   for (const NodeId id : crashed_) {
     const Reports& reported = reported_.at(id);
@@ -119,10 +126,12 @@ void SimulatedGroup::on_output(NodeId by, const Changed& change) {
   if (change.status == Status::suspect && reported.suspected == Duration::zero()) {
     reported.suspected = world_.now();
   }
+
   if (change.status != Status::failed) {
     reported.reporters.erase(by);
     return;
   }
+
   if (reported.reporters.empty()) {
     reported.failed = world_.now();
     ++failures_;
@@ -137,6 +146,7 @@ SimulatedGroup::FalsePositives SimulatedGroup::run_with_loss(double share, std::
   loss_rate_ = share;
   run(periods);
   loss_rate_ = 0;
+
   const double hours = size_ * in_seconds(periods * period) / 3600;
   return {static_cast<double>(refutations() - before) / hours,
           static_cast<double>(failures_) / hours};

@@ -121,11 +121,13 @@ struct Result {
 Result measure(const Stage5& options, std::uint64_t snapshot_interval) {
   const TemporaryFolder folder(options.folder);
   Result result;
+
   const double time =
       seconds_of([&] { Store(folder.path(), snapshot_interval).write_up_to(writes); });
   result.writes_per_second = writes / time;
   result.megabytes =
       static_cast<double>(std::filesystem::file_size(folder.path() / "records")) / 1e6;
+
   std::vector<double> restarts;
   for (int round = 0; round < options.rounds; ++round) {
     restarts.push_back(
@@ -139,20 +141,24 @@ Result measure(const Stage5& options, std::uint64_t snapshot_interval) {
 
 std::string measure_snapshots(const Stage5& options) {
   refuse_tmpfs(options.folder);
+
   fmt::print(stderr, "a million writes, without snapshots\n");
   const Result log = measure(options, 0);
   fmt::print(stderr, "a million writes, with snapshots\n");
   const Result snapshots = measure(options, interval);
+
   TextTable table;
   table.add(
       "\nA server has executed a million writes of 100 bytes, to 10,000 keys.\n\n"
       "\t\ton disk\trestart\twrites/s\n");
+
   const auto add = [&](const char* what, const Result& result) {
     table.add("\t{}\t{:.1f} MB\t{:.2f} s\t{:.0f}\n", what, result.megabytes, result.restart.median,
               result.writes_per_second);
   };
   add("the whole log", log);
   add("a snapshot every 10,000 writes", snapshots);
+
   table.add("\t{}\t{:.0f}\t{:.0f}\t{:.2f}\n", "ratio", log.megabytes / snapshots.megabytes,
             log.restart.median / snapshots.restart.median,
             log.writes_per_second / snapshots.writes_per_second);

@@ -82,13 +82,16 @@ void measure(const Brokers& brokers, const Case& each, Rates& rates) {
   static int topics = 0;
   const std::string topic = fmt::format("topic-{}", ++topics);
   const std::string file = write_file(brokers.folder() / "lines", lines(each.records));
+
   const std::vector<std::string> kcat = {"kcat", "-q", "-b", brokers.servers(), "-t", topic};
   const auto with = [&](std::vector<std::string> more) {
     more.insert(more.begin(), kcat.begin(), kcat.end());
     return more;
   };
+
   const std::string one = write_file(brokers.folder() / "one", "x\n");
   output_of(with({"-P", "-l", one}));  // creates the topic
+
   const double writing =
       seconds_to_run(with({"-P", "-z", std::string(each.compression), "-X",
                            fmt::format("batch.num.messages={}", each.batch_records), "-l", file}));
@@ -96,6 +99,7 @@ void measure(const Brokers& brokers, const Case& each, Rates& rates) {
       seconds_to_run({"sh", "-c",
                       fmt::format("kcat -C -q -b {} -t {} -c {} > {}/read", brokers.servers(),
                                   topic, each.records + 1, brokers.folder().string())});
+
   rates.written.push_back(each.records / writing);
   rates.read.push_back(each.records / reading);
 }
@@ -106,6 +110,7 @@ std::string measure_log(const Stage6& options) {
   refuse_tmpfs(options.folder);
   const TemporaryFolder folder(options.folder);
   constexpr double megabytes_per_record = 100 / 1e6;
+
   std::array<std::array<Rates, cases.size()>, broker_counts.size()> all;
   std::vector<double> disk;
   for (int round = 1; round <= options.rounds; ++round) {
@@ -121,6 +126,7 @@ std::string measure_log(const Stage6& options) {
       }
     }
   }
+
   TextTable table;
   table.add(
       "\nkcat writes records of 100 bytes to four partitions, and reads them again. Each broker "
@@ -129,6 +135,7 @@ std::string measure_log(const Stage6& options) {
       "\t{}\t{}\t{}\t{}\t{}\t{}\t{}\n",
       summarize(disk).median, "brokers", "batches", "compression", "written: records/s", "MB/s",
       "read: records/s", "MB/s");
+
   for (std::size_t i = 0; i < broker_counts.size(); ++i) {
     for (std::size_t j = 0; j < cases.size(); ++j) {
       const double written = summarize(all[i][j].written).median;

@@ -29,6 +29,7 @@ class SimulatedCluster {
     world_.add(coordinator, [] { return make_coordinator({.coordinator = coordinator}); });
     world_.listen<CoordinatorOutput>(coordinator,
                                      [this](const CoordinatorOutput&) { is_done_ = true; });
+
     for (std::uint32_t id = 1; id <= workers; ++id) {
       world_.add(id, [] { return make_worker({.coordinator = coordinator}); });
       world_.listen<WorkerOutput>(id, [this, id](const WorkerOutput& output) {
@@ -75,6 +76,7 @@ std::string simulate_schedulers(const Stage6&) {
       "\nSimulated jobs with two map tasks per worker and one reduce task per ten workers.\nSlow "
       "workers take {} times as long.\n\n\t{}\t{}\t{}\t{}\t{}\n",
       straggler_factor, "workers", "slow", "time / best plan", "attempts / task", "simulated in");
+
   for (const std::uint32_t workers : {10, 100, 1'000, 10'000}) {
     fmt::print(stderr, "{} workers\n", workers);
     for (const bool has_stragglers : {false, true}) {
@@ -86,6 +88,7 @@ std::string simulate_schedulers(const Stage6&) {
                 static_cast<double>(cluster.attempts()) / cluster.tasks(), seconds);
     }
   }
+
   table.print();
   return {};
 }

@@ -41,6 +41,7 @@ void write_text(const std::filesystem::path& path, std::uint64_t bytes) {
   const std::vector<std::string> words = all_words();
   std::ofstream file(path, std::ios::binary);
   std::mt19937_64 random(1);  // NOLINT(bugprone-random-generator-seed): always the same text
+
   std::string piece;
   std::size_t in_line = 0;
   for (std::uint64_t left = bytes; left > 0 && file; left -= piece.size(), piece.clear()) {
@@ -54,6 +55,7 @@ void write_text(const std::filesystem::path& path, std::uint64_t bytes) {
     piece.resize(std::min<std::uint64_t>(piece.size(), left));
     file.write(piece.data(), static_cast<std::streamsize>(piece.size()));
   }
+
   if (!file.flush()) throw std::runtime_error("cannot write " + path.string());
 }
 

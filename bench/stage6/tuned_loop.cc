@@ -167,6 +167,7 @@ void count(std::string_view text, Counts& counts) {
     }
     before = bits >> (block - 1);
   }
+
   if (word != nullptr) counts.add(word, static_cast<std::size_t>(end - word));
   counts.flush_batch();
 }
@@ -175,12 +176,14 @@ void count(std::string_view text, Counts& counts) {
 std::string_view map_file(const std::filesystem::path& path) {
   const std::size_t size = std::filesystem::file_size(path);
   const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+
   void* const zeros =
       mmap(nullptr, size + block, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   void* const text =
       zeros == MAP_FAILED || size == 0
           ? zeros
           : mmap(zeros, size, PROT_READ, MAP_PRIVATE | MAP_FIXED | MAP_POPULATE, file.number(), 0);
+
   if (text == MAP_FAILED) {
     throw std::system_error(errno, std::generic_category(), "read " + path.string());
   }
@@ -192,6 +195,7 @@ std::string_view map_file(const std::filesystem::path& path) {
 WordTotals count_words_baseline(const std::filesystem::path& file) {
   const std::string_view text = map_file(file);
   std::vector<Counts> counts(std::max(1U, std::thread::hardware_concurrency()));
+
   std::vector<std::thread> threads;
   std::size_t begin = 0;
   for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -201,6 +205,7 @@ WordTotals count_words_baseline(const std::filesystem::path& file) {
         [&, part = text.substr(begin, end - begin), i] { count(part, counts[i]); });
     begin = end;
   }
+
   for (std::thread& thread : threads) thread.join();
   for (std::size_t i = 1; i < counts.size(); ++i) counts[0].merge(counts[i]);
   munmap(const_cast<char*>(text.data()), text.size() + block);

@@ -87,6 +87,7 @@ Row measure(const Stage6& options, std::uint64_t size) {
   const TemporaryFolder scratch(options.folder);
   const std::filesystem::path text = scratch.path() / "text";
   write_text(text, size);
+
   Row row;
   for (const unsigned workers : worker_counts) {
     std::vector<double> seconds;
@@ -138,6 +139,7 @@ std::string compare_word_counts(const Stage6& options) {
        1},
       {"tr | sort | uniq -c",
        shell("tr -s ' ' '\\n' < \"$1\" | sort -T \"$2\" | uniq -c > \"$2/uniq\"", text), 1}};
+
   for (int round = 1; round <= options.rounds; ++round) {
     for (Candidate& each : candidates) {
       if (round > each.rounds) continue;
@@ -150,6 +152,7 @@ std::string compare_word_counts(const Stage6& options) {
       }
     }
   }
+
   fmt::print("\n{} million words, {} different ones, on {} CPUs\n", expected.words / 1'000'000,
              expected.distinct, cpus);
   print(candidates, options.size);
@@ -162,6 +165,7 @@ std::string measure_scaling(const Stage6& options) {
   for (std::uint64_t size = 1 << 20; size <= options.size; size *= 8) {
     rows[size] = measure(options, size);
   }
+
   TextTable table;
   table.add("\nRunning time of word count in seconds, including process startup\n\n\tMB");
   for (const unsigned workers : worker_counts) table.add("\t{} workers", workers);

@@ -64,15 +64,18 @@ class ClosedLoop {
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
     if (times_ms_.empty())
       throw std::runtime_error("the first request did not complete within 30 s");
+
     for (std::size_t client = 1; client < sent_.size(); ++client) send(client);
     run_until(Clock::now() + warm_up, [] { return false; });
     times_ms_.clear();
+
     const auto begin = Clock::now();
     const CpuTime used(getpid());
     const std::chrono::duration<double> length(seconds);
     run_until(begin + std::chrono::duration_cast<Clock::duration>(length), [] { return false; });
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
     if (times_ms_.empty()) throw std::runtime_error("no request completed within 30 s");
+
     const std::chrono::duration<double> measured = Clock::now() - begin;
     std::ranges::sort(times_ms_);
     samples.per_second.push_back(static_cast<double>(times_ms_.size()) / measured.count());
@@ -119,6 +122,7 @@ void add_row(TextTable& table, std::size_t max_faulty, const std::map<Case, Samp
       table.add("\t{:.0f}\t{:.1f}", summarize(samples.per_second).median,
                 summarize(samples.p99_ms).median);
     }
+
     const Summary relative = ratio(speeds.at({i, client_counts.back()}).per_second,
                                    speeds.at({0, client_counts.back()}).per_second);
     table.add("\t{:.2f}\t{:.0f}\n", relative.median,
@@ -138,6 +142,7 @@ std::string compare_agreement(const Stage7& options) {
       "100 requests in flight, many share a batch. µs is the total CPU time per "
       "request.\n\n\t\t\t1 at a time\t\t100 at a time\n\t\tmay fail\trequests/s\tp99 "
       "ms\trequests/s\tp99 ms\t/ raft\tµs\n");
+
   for (const std::size_t max_faulty : faulty_counts) {
     std::map<Case, Samples> speeds;
     for (int round = 1; round <= options.rounds; ++round) {
@@ -153,6 +158,7 @@ std::string compare_agreement(const Stage7& options) {
     }
     add_row(table, max_faulty, speeds);
   }
+
   table.print();
   fmt::print("\nMeanwhile, other programs kept {:.1f} of {:.0f} CPUs busy.\n", background.cpus(),
              BackgroundLoad::cpu_count());

@@ -61,6 +61,7 @@ std::string section(const std::map<std::uint32_t, Row>& rows) {
   plot::Line bound{.name = "log2(n)", .is_limit = true};
   for (const auto& [nodes, row] : rows) bound.points.push_back({1.0 * nodes, std::log2(nodes)});
   hops.lines.push_back(std::move(bound));
+
   const plot::Panel time = plot_of(rows, "seconds", &Mean::seconds);
   const Axis x{.label = "nodes", .is_logarithmic = true};
   return "<h1>Kademlia in the simulator</h1>\n<div class=\"plots\">\n" +
@@ -83,6 +84,7 @@ std::string simulate_lookups(const Stage7&) {
     table.add("\trounds\tasked\ttime");
   }
   table.add("\n");
+
   std::map<std::uint32_t, Row> rows;
   for (const std::uint32_t nodes : {100U, 1'000U, 10'000U, 100'000U}) {
     fmt::print(stderr, "{} nodes\n", nodes);
@@ -94,6 +96,7 @@ std::string simulate_lookups(const Stage7&) {
     }
     table.add("\n");
   }
+
   table.print();
   return section(rows);
 }

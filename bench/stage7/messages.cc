@@ -30,9 +30,11 @@ double messages_of_pbft(std::uint32_t size) {
     return pbft::Config{
         .replicas = replicas, .keys = keys.at(id), .checkpoint_interval = 2 * decisions};
   };
+
   sim::World world(1, fast);
   for (const NodeId id : replicas) world.add(id, [=] { return pbft::make_replica(config(id)); });
   world.add(client, [=] { return pbft::make_client(config(client)); });
+
   std::uint64_t before = 0;
   for (std::uint64_t number = 1; number <= decisions + 1; ++number) {
     if (number == 2) before = world.delivered();
@@ -54,12 +56,14 @@ double messages_of_hotstuff(std::uint32_t size) {
     world.add(id,
               [=] { return hotstuff::make_replica({.replicas = replicas, .keys = keys.at(id)}); });
   }
+
   const auto view = [&] { return world.view<hotstuff::View>(replicas.front()).view; };
   const auto run = [&](std::uint64_t views) {
     const std::uint64_t last = view() + views;
     if (world.run_until([&] { return view() >= last; }, 60s)) return;
     throw std::runtime_error("HotStuff makes no progress");
   };
+
   run(10);
   const std::uint64_t first = view();
   const std::uint64_t before = world.delivered();
@@ -75,6 +79,7 @@ std::string count_messages(const Stage7&) {
       "Messages per decision, with no faulty replicas or message loss. The papers' predictions "
       "are\nin parentheses: 2n² - n + 1 per PBFT request, and 2n per HotStuff "
       "block.\n\n\treplicas\tpbft\thotstuff\n");
+
   for (const std::uint32_t size : {4U, 7U, 13U, 31U}) {
     table.add("\t{}\t{}\t{}\n", size,
               fmt::format("{:.1f} ({})", messages_of_pbft(size), 2 * size * size - size + 1),

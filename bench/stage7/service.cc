@@ -58,6 +58,7 @@ class TcpService : public Service {
     auto port = ports.begin();
     std::map<NodeId, net::Address> endpoints;
     for (const auto& [id, node] : nodes) endpoints[id] = net::loopback(*port++);
+
     for (auto& [id, node] : nodes) {
       octet::tcp::RunnerOptions own{id, protocol, endpoints.at(id), endpoints};
       own.peers.erase(id);
@@ -69,6 +70,7 @@ class TcpService : public Service {
         asio::post(options_.io, [=] { on_output(output); });
       };
     }
+
     for (auto& [id, machine] : machines_) {
       machine.running = std::async(std::launch::async, [&own = machine] {
         own.runner.start();
@@ -96,11 +98,13 @@ class Pbft final : public TcpService {
                                        .request_timeout = reply_timeout,
                                        .max_batch = options.clients},
                             .clients = static_cast<std::uint32_t>(options.clients)};
+
     Nodes nodes;
     for (const NodeId id : setup.common.replicas) {
       nodes[id] = bank::make_byzantine_replica(id, setup);
     }
     nodes[bank::gateway] = bank::make_gateway(setup);
+
     start<bank::GatewayOutput>("pbft", std::move(nodes), [this](const bank::GatewayOutput& output) {
       const auto* paid = std::get_if<bank::Paid>(&output);
       if (paid != nullptr) options_.done(paid->client.value - bank::first_client);
@@ -124,6 +128,7 @@ class HotStuff final : public TcpService {
                                           .view_timeout = reply_timeout,
                                           .max_view_timeout = reply_timeout});
     }
+
     start<hotstuff::Output>("hotstuff", std::move(nodes), [this](const hotstuff::Output& output) {
       const std::string& command = std::get<hotstuff::Committed>(output).command;
       if (++committed_[command] == options_.max_faulty + 1) options_.done(std::stoul(command));
@@ -150,6 +155,7 @@ class Raft final : public TcpService {
       nodes[id] = kv::make_kv_server({.servers = servers}, consensus::Algorithm::raft);
     }
     nodes[client_node] = kv::make_kv_client({.servers = servers});
+
     start<kv::ClientOutput>("raft", std::move(nodes), [this](const kv::ClientOutput& output) {
       const auto number = std::visit([](const auto& end) { return end.number; }, output);
       options_.done(clients_.extract(number).mapped());

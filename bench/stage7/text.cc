@@ -66,10 +66,12 @@ void measure_octet(const EditingTrace& typing, Costs& costs) {
   costs.edit_s.push_back(seconds([&] { edit(*author, typing); }));
   author->take_changes();  // an editor would have sent these already
   costs.memory_bytes.push_back(static_cast<double>(memory_in_use() - before));
+
   const Bytes backup = author->save();
   costs.backup_bytes.push_back(static_cast<double>(backup.size()));
   std::unique_ptr<crdt::AnyText> restored;
   costs.restore_s.push_back(seconds([&] { restored = crdt::restore_text(2, backup); }));
+
   if (author->text() == typing.end && restored->text() == typing.end) return;
   throw std::runtime_error("a replica's final text differs from the trace's");
 }
@@ -85,6 +87,7 @@ std::pair<double, double> measure_changes(const EditingTrace& typing) {
       changes.push_back(author->take_changes());
     }
   });
+
   const double receiving = seconds([&] {
     for (const Bytes& change : changes) reader->receive(change);
   });
@@ -135,6 +138,7 @@ Table measure(const EditingTrace& typing, const Stage7& options) {
   for (const Unit unit : {Unit::utf16, Unit::characters}) {
     write(convert_indices(unit, typing), file_for(unit));
   }
+
   const EditingTrace ours = convert_indices(Unit::bytes, typing);
   Table all;
   for (int round = 1; round <= options.rounds; ++round) {
@@ -153,10 +157,12 @@ void print(const EditingTrace& typing, const Table& all) {
   const std::size_t characters = count_characters(typing.end);
   fmt::print("\nA text after {} edits ({}), with {} characters. Seconds are CPU time.\n\n",
              typing.edits.size(), typing.name, characters);
+
   TextTable table;
   table.add("\t\tall edits\trestore\tbackup\tbytes/char\n");
   for (const auto& [name, costs] : all) add_row(table, name, costs, characters);
   table.print();
+
   const auto [sending, receiving] = measure_changes(convert_indices(Unit::bytes, typing));
   fmt::print(
       "\nWith a message for each edit, octet needs {:.3f} s to write and {:.3f} s to read.\n",
@@ -168,6 +174,7 @@ void print_ratios(const std::map<std::string, Table>& tables) {
   TextTable table;
   table.add("\nTime to apply all edits, as a multiple of octet's time:\n\n\t");
   for (const auto& [name, library] : libraries) table.add("\t{}", name);
+
   for (const auto& [session, all] : tables) {
     table.add("\n\t{}", session);
     for (const auto& [name, library] : libraries) {
@@ -189,11 +196,13 @@ std::string compare_texts(const Stage7& options) {
   std::vector<EditingTrace> sessions;
   for (const std::string& file : options.typing) sessions.push_back(read_trace(file));
   if (sessions.empty()) sessions.push_back(synthetic_trace());
+
   std::map<std::string, Table> tables;
   for (const EditingTrace& typing : sessions) {
     tables[typing.name] = measure(typing, options);
     print(typing, tables[typing.name]);
   }
+
   print_ratios(tables);
   print_missing(options);
   return "";

@@ -70,6 +70,7 @@ EditingTrace synthetic_trace() {
   constexpr std::size_t inserted = 182'315;
   constexpr std::size_t deleted = 77'463;
   constexpr std::size_t longest_run = 40;
+
   Random random(1, "typing");
   EditingTrace typing{"made up", {}, {}};
   std::string& text = typing.end;
@@ -77,12 +78,14 @@ EditingTrace synthetic_trace() {
   for (std::size_t left = deleted; text.size() < inserted - deleted || left > 0;) {
     // Occasionally move the cursor to a random position, as a mouse click would.
     if (random.below(10) == 0) cursor = random.below(text.size() + 1);
+
     const std::size_t typed = random.below(longest_run);
     for (std::size_t i = 0; i < typed && text.size() + 1 <= inserted - deleted + left; ++i) {
       const std::string letter(1, static_cast<char>('a' + random.below(26)));
       typing.edits.push_back({cursor, 0, letter});
       text.insert(cursor++, letter);
     }
+
     const std::size_t mistakes = std::min({random.below(longest_run / 2), cursor, left});
     for (std::size_t i = 0; i < mistakes; ++i) {
       typing.edits.push_back({--cursor, 1, ""});

@@ -55,11 +55,13 @@ void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Sa
   const std::string output = output_of({"wrk", "-t1", fmt::format("-c{}", clients),
                                         fmt::format("-d{:.0f}s", std::ceil(seconds)), "--latency",
                                         fmt::format("http://127.0.0.1:{}/", port)});
+
   std::smatch found;
   if (!std::regex_search(output, found, std::regex("Requests/sec: *([0-9.]+)"))) {
     throw std::runtime_error("wrk printed no result");
   }
   figures.requests.push_back(std::stod(found[1]));
+
   if (std::regex_search(output, found, std::regex("([0-9]+) requests in"))) {
     figures.cpu_us.push_back(used.us_per_request(std::stod(found[1])));
   }
@@ -127,6 +129,7 @@ std::string compare_balancers(const Stage8& options) {
   Fleet fleet;
   const Ports servers = free_ports(3);
   start_servers(fleet, scratch, servers);
+
   const Ports ports = free_ports(3);
   const std::map<std::string, std::uint16_t> balancers = {
       {"haproxy", ports[0]}, {"nginx", ports[1]}, {"octet", ports[2]}};
@@ -134,6 +137,7 @@ std::string compare_balancers(const Stage8& options) {
   fleet.start("nginx", nginx(scratch, ports[1], servers));
   fleet.start("octet", octet_balancer(options.balancer, ports[2], servers));
   for (const std::uint16_t port : ports) fleet.wait_for(port);
+
   std::map<std::pair<int, std::string>, Samples> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int clients : options.clients) {
@@ -146,6 +150,7 @@ std::string compare_balancers(const Stage8& options) {
       }
     }
   }
+
   fmt::print("\nµs is the CPU time of the balancer for one request.\n");
   TextTable table;
   table.add(

@@ -50,6 +50,7 @@ void add_requests(plot::Timeline& timeline, const Load& load, Clock::time_point 
     if (request.has_failed()) continue;
     latencies_ms[second].push_back(in_ms(request.end - request.due));
   }
+
   for (auto& [second, latencies] : latencies_ms) {
     std::ranges::sort(latencies);
     timeline.seconds[second].p99_ms = percentile(latencies, 0.99);
@@ -63,6 +64,7 @@ plot::Timeline play(const Incident& incident, asio::io_context& io, RunningServi
   plot::Timeline timeline{.title = "On real processes",
                           .queue_names = {"for a core", "at the store"},
                           .incidents = {{incident.story, calm_seconds, static_cast<double>(end)}}};
+
   std::vector<std::string> victims;
   const Clock::time_point begin = Clock::now();
   load.send_users(calm_load, seconds(end + calm_seconds));
@@ -74,10 +76,12 @@ plot::Timeline play(const Incident& incident, asio::io_context& io, RunningServi
       victims.resize(incident.killed_databases);
       service.press("kill", victims);
     }
+
     if (second == end) service.press("start", victims);
     io.run_for(begin + seconds(second + 1) - Clock::now());
     timeline.seconds.push_back({.queues = queue_lengths(service.servers()), .capacity = capacity});
   }
+
   while (load.has_users()) io.run_one();
   add_requests(timeline, load, begin);
   return timeline;
@@ -103,6 +107,7 @@ std::size_t check_purchases(RunningService& service, const Load& load) {
   for (const std::uint64_t order : load.confirmed()) {
     require(charges.contains(std::to_string(order)), order, "is confirmed but unpaid (8k.2)");
   }
+
   std::set<std::uint64_t> sold;
   for (const auto& charge : charges.items()) {
     const std::uint64_t order = std::stoull(charge.key());
@@ -110,6 +115,7 @@ std::size_t check_purchases(RunningService& service, const Load& load) {
         order % (std::uint64_t{box_office::sections} * box_office::seats_per_section);
     require(charge.value() == 1, order, "was charged more than once (8k.2)");
     require(sold.insert(seat).second, order, "paid for the same seat as another order (8k.1)");
+
     const http::Request rival = {
         .method = "PUT",
         .target = fmt::format("/seats?section={}&seat={}&customer={}",
@@ -150,11 +156,13 @@ std::string play_incidents(const Stage8& options) {
       {.name = "spike", .story = "spike", .seconds = 7, .extra_users = 3 * capacity - calm_load},
       {.name = "killed-leader", .story = "leader killed", .killed_databases = 1},
       {.name = "store-outage", .story = "store outage", .killed_databases = 2}};
+
   TextTable table;
   table.add(
       "\nRequests per second that are served in time, with a capacity of {}\n\n"
       "\tincident\tbefore\tduring\t5 s after\tseats sold\n",
       capacity);
+
   std::string plots;
   const BackgroundLoad background;
   for (const Incident& incident : incidents) {
@@ -163,6 +171,7 @@ std::string play_incidents(const Stage8& options) {
     RunningService service(io, options);
     Load load(io, service.port());
     const plot::Timeline timeline = play(incident, io, service, load);
+
     write_picture(options.folder / ("real-" + incident.name + ".svg"), to_svg(timeline));
     table.add("\t{}\t{}\t{}\t{}\t{}\n", incident.story, mean_goodput(timeline, 0, calm_seconds),
               mean_goodput(timeline, calm_seconds, incident.seconds),
@@ -170,9 +179,11 @@ std::string play_incidents(const Stage8& options) {
               check_purchases(service, load));
     plots += figure(incident.story, "Each user makes up to three attempts.", to_svg(timeline));
   }
+
   table.add(
       "\nEvery sold seat was paid for once, and stayed sold after all servers had crashed.\n");
   table.print();
+
   const std::string warning = busy_warning(background);
   fmt::print("{}", warning);
   return "<h1>The box office during incidents</h1>\n<p>" + warning + "</p><div class=\"plots\">\n" +

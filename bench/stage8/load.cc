@@ -75,9 +75,11 @@ asio::awaitable<RequestRecord> Load::ask(http::Request request, Clock::time_poin
   stop_if_interrupted();
   const bool is_write = request.method == "PUT";
   const auto response = co_await client_.ask(request, timeout);
+
   if (is_write && response && response->status == 200) {
     confirmed_.insert(nlohmann::json::parse(response->body).at("order").get<std::uint64_t>());
   }
+
   sent_.push_back({.due = due,
                    .end = Clock::now(),
                    .is_write = is_write,

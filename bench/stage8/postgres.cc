@@ -65,6 +65,7 @@ class PostgresSystems {
       : all_({{"primary", primary_port}, {"pgbouncer", free_port()}, {"octet", port}}) {
     // PostgreSQL won't run as root, so we have to make the folder accessible to another user.
     std::filesystem::permissions(folder(), std::filesystem::perms(0755));
+
     processes_.start("PostgreSQL", {service, "databases", "--data", scratch_.path(), "--port",
                                     std::to_string(port)});
     processes_.start("pgbouncer", bouncer(scratch_, all_[1].port));
@@ -88,6 +89,7 @@ class PostgresSystems {
     std::vector<std::string> command = client("pgbench", port);
     command.insert(command.end(), {"--initialize", "--quiet", "notes"});
     output_of(command);
+
     command = client("psql", primary_port);
     command.insert(command.end(), {"-Atc", "select count(*) from pg_stat_replication", "notes"});
     while (output_of(command) != "2\n") {
@@ -108,6 +110,7 @@ std::string pgbench(const System& system, const std::vector<std::string>& option
                 .errors = Launch::Output::pipe};
   launch.command.insert(launch.command.end(), options.begin(), options.end());
   launch.command.insert(launch.command.end(), {"--no-vacuum", "notes"});
+
   ChildProcess process(launch);
   std::string output;
   while (const auto line = process.read_line()) output += *line + "\n";
@@ -162,6 +165,7 @@ void measure_analysis(const System& system, const std::string& file, Runs& runs)
       pgbench(system, {"--connect", "--transactions=1", "--jobs=50", "--file=" + file,
                        fmt::format("--client={}", analysis_clients)});
   const std::chrono::duration<double> time = std::chrono::steady_clock::now() - begin;
+
   std::smatch found;
   if (!std::regex_search(output, found, std::regex("actually processed: ([0-9]+)"))) {
     throw std::runtime_error("pgbench failed: " + output);
@@ -174,6 +178,7 @@ void measure_analysis(const System& system, const std::string& file, Runs& runs)
 
 std::string compare_poolers(const Stage8& options) {
   const PostgresSystems systems(options.service);
+
   std::map<std::pair<int, std::string>, Throughput> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int clients : options.clients) {
@@ -184,6 +189,7 @@ std::string compare_poolers(const Stage8& options) {
       }
     }
   }
+
   TextTable table;
   table.add(
       "\nshort reads on PostgreSQL\n\tclients\t\ttransactions/s\tbeside pgbouncer, median (min to "
@@ -202,6 +208,7 @@ std::string compare_poolers(const Stage8& options) {
 std::string analyse_in_parallel(const Stage8& options) {
   const PostgresSystems systems(options.service);
   const std::string file = write_file(systems.folder() / "analysis.sql", analysis);
+
   std::map<std::string, Runs> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const System& system : systems.all()) {
@@ -209,6 +216,7 @@ std::string analyse_in_parallel(const Stage8& options) {
       measure_analysis(system, file, all[system.name]);
     }
   }
+
   fmt::print("\n{} clients, each with one statement that reads 100,000 rows\n", analysis_clients);
   TextTable table;
   table.add("\t\tanswered\trefused\tseconds\tbeside pgbouncer, median (min to max)\n");

@@ -23,11 +23,13 @@ RunningService::RunningService(asio::io_context& io, const Stage8& options)
   if (!is_free(ports::lock)) {
     throw std::runtime_error("this machine already runs the service; stop ./lab up 8 first");
   }
+
   processes_.start(
       "the service",
       {options.service, "--kv-node", options.kv_node, "--kv-gateway", options.kv_gateway, "--data",
        data_.path(), "--port", std::to_string(port()), "--dashboard", std::to_string(ports_[1])});
   processes_.wait_for(port());
+
   for (int i = 0; i < 40; ++i)
     send_with_retries({.target = fmt::format("/seats?section={}", i % 8)});
 }

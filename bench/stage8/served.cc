@@ -19,6 +19,7 @@ LoadStats served(std::span<const RequestRecord> ended, double seconds) {
     latencies.push_back(in_ms(sent.end - sent.due));
     all.kilobytes_per_second += static_cast<double>(sent.bytes) / 1000 / seconds;
   }
+
   if (latencies.empty()) throw std::runtime_error("all requests have failed: " + ended[0].problem);
   std::ranges::sort(latencies);
   const auto count = static_cast<double>(latencies.size());

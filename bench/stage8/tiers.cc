@@ -42,12 +42,14 @@ class Deployment {
   Deployment(const Stage8& programs, const Setup& setup)
       : programs_(programs), data_(programs.folder), free_(free_ports(15 * setup.servers)) {
     const std::uint16_t next = balance("balancer-2", start_box_office(start_store(setup.servers)));
+
     const Arguments options = {"--next", std::to_string(next), "--service-time",
                                std::to_string(setup.service_time_ms)};
     Ports frontends;
     for (std::size_t i = 1; i <= setup.servers; ++i) {
       frontends.push_back(start_web_server("frontend", i, options));
     }
+
     port_ = balance("balancer-1", frontends);
     warm_up();
     name_leader(setup.servers);
@@ -70,6 +72,7 @@ class Deployment {
       nodes.push_back(fmt::format("{}={}", i, new_port()));
       clients.push_back(fmt::format("{}={}", 100 + i, new_port()));
     }
+
     const auto start_node = [&](const std::string& name, const std::string& program, std::size_t id,
                                 const Arguments& more) {
       const std::uint16_t control = new_port();
@@ -81,9 +84,11 @@ class Deployment {
       }
       start(name, command, control);
     };
+
     for (std::size_t i = 1; i <= servers; ++i) {
       start_node(fmt::format("database-{}", i), programs_.kv_node, i, {"--reads", "index"});
     }
+
     Ports ports;
     for (std::size_t i = 1; i <= servers; ++i) {
       ports.push_back(new_port());
@@ -102,11 +107,13 @@ class Deployment {
       members.push_back(fmt::format("--gateways={}={}", 200 + i, new_port()));
       members.push_back(fmt::format("--servers={}={}", 210 + i, new_port()));
     }
+
     const auto node = [&](std::size_t id, Arguments options) {
       options.push_back(fmt::format("--id={}", id));
       options.insert(options.end(), members.begin(), members.end());
       return options;
     };
+
     Ports gateways;
     for (std::size_t i = 1; i <= store_clients.size(); ++i) {
       const std::string store = std::to_string(store_clients[i - 1]);
@@ -167,6 +174,7 @@ class Deployment {
     const std::span store(processes_.data(), servers);
     const auto leader = std::ranges::find_if(store, is_leader, &Process::port);
     if (leader == store.end()) throw std::runtime_error("the database has no leader");
+
     std::swap(*leader, store[0]);
     store[0].name = "leader";
     for (std::size_t i = 1; i < servers; ++i) store[i].name = fmt::format("follower-{}", i);
@@ -197,9 +205,11 @@ Run observe(asio::io_context& io, const Load& load, const std::vector<Process>& 
   std::ranges::transform(processes, std::back_inserter(before), cpu_seconds);
   const std::size_t first = load.sent().size();
   const Clock::time_point begin = Clock::now();
+
   io.run_for(std::chrono::duration_cast<Clock::duration>(length));
   run_requests(io, load, 1);  // ensures at least one sample
   const double seconds = Seconds(Clock::now() - begin).count();
+
   Run run;
   for (std::size_t i = 0; i < processes.size(); ++i) {
     const std::size_t bytes = grading::bytes_of(processes[i].pid, "status", "VmRSS");
@@ -216,12 +226,15 @@ void measure(const Stage8& options, Setup& setup) {
   const Deployment deployment(options, setup);
   std::vector<Process> processes = deployment.processes();
   processes.push_back({.name = "clients", .pid = getpid()});
+
   asio::io_context io(1);
   Load load(io, deployment.port());
+
   int joined = 0;
   for (const int clients : std::set(options.clients.begin(), options.clients.end())) {
     load.send(std::numeric_limits<std::size_t>::max(), static_cast<std::size_t>(clients - joined));
     joined = clients;
+
     run_requests(io, load, static_cast<std::size_t>(clients));  // let the queues fill
     const Run run = observe(io, load, processes, Seconds(options.seconds));
     fmt::print(stderr, "  {}, {} clients: {:.0f} requests/s\n", setup.name(), clients,
@@ -239,9 +252,11 @@ std::string compare_tiers(const Stage8& options) {
     fmt::print(stderr, "round {} of {}\n", round, options.rounds);
     for (Setup& setup : setups) measure(options, setup);
   }
+
   print_tables(setups);
   fmt::print("\nMeanwhile, other programs kept {:.1f} of {:.0f} CPUs busy.\n", background.cpus(),
              BackgroundLoad::cpu_count());
+
   write_picture(options.folder / "tiers.svg", tiers_picture(setups));
   return tiers_section(setups);
 }

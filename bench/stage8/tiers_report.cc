@@ -43,10 +43,12 @@ void add_row(TextTable& table, const Setup& setup, int clients, const Setup& sin
   const Run run = median(rounds);
   const double gain = per_second(run) / per_second(median(single.runs.at(clients)));
   const bool is_single = &setup == &single;
+
   std::vector<RequestRecord> failed;
   for (const Run& round : rounds) {
     failed.insert(failed.end(), round.served.failed.begin(), round.served.failed.end());
   }
+
   table.add("\t{}\t{}\t{:.0f}\t{}\t{}\t{:.0f}\t{:.0f}", is_single ? std::to_string(clients) : "",
             setup.servers, per_second(run),
             fmt::format("({:.0f} to {:.0f})", per_second(rounds[0]), per_second(rounds.back())),
@@ -94,9 +96,11 @@ void print_usages(const Setups& setups) {
       "\nResource usage per process with {} clients. 100 % is one CPU, µs is CPU time per "
       "request\nthat the whole service handled, and MB is resident memory.\n\n",
       clients);
+
   TextTable table;
   add_comparison_row(table, "", setups, [](const Setup& setup) { return setup.name() + "\t\t"; });
   add_comparison_row(table, "", setups, [](const Setup&) { return "CPU %\tµs\tMB"; });
+
   std::vector<ResourceUsage> rows = setups.back().runs.at(clients)[0].usages;
   rows.push_back({.name = "all"});
   for (const ResourceUsage& row : rows) {
@@ -168,6 +172,7 @@ std::string tiers_section(const Setups& setups) {
     figures += figure(panel.y.label, "Both axes are logarithmic.", clients_axis, panel);
   }
   for (const std::size_t number : {0U, 2U, 1U, 3U}) figures += processes(setups, number);
+
   return fmt::format(
       "<h1>One server in each tier, and three</h1>\n<p>A waiting frontend has 8 "
       "workers, "

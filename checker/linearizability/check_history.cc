@@ -10,9 +10,11 @@ CheckedHistory check_history(const History& history, std::uint64_t budget) {
   for (const auto& [name, operations] : history.objects) {
     Linearizability found = check_linearizability(operations, budget);
     all.visited += found.visited;
+
     const bool is_worse = found.verdict == Verdict::no ||
                           (found.verdict == Verdict::undecided && all.verdict == Verdict::yes);
     if (!is_worse) continue;
+
     all.verdict = found.verdict;
     all.object = name;
     all.found = std::move(found);

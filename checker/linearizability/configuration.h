@@ -42,6 +42,7 @@ class Configurations {
             same_state, [&](const Config& rival) { return rival.covers(one); }, at)) {
       return false;
     }
+
     const auto covered = std::ranges::find_if(
         same_state, [&](const Config& rival) { return one.covers(rival); }, at);
     if (covered != same_state.end()) {

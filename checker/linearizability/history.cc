@@ -21,6 +21,7 @@ void History::add(std::string_view object, const Operation& operation) {
   auto position = objects.find(object);
   if (position == objects.end()) position = objects.emplace(object, Operations()).first;
   Operations& all = position->second;
+
   if (!all.empty() && model_of(all.front().kind) != model_of(operation.kind)) {
     throw ParseError(fmt::format("{} {}: \"{}\" is {} here and {} at {} {}", unit, operation.line,
                                  object, name_of(model_of(operation.kind)),
@@ -42,6 +43,7 @@ bool is_trace(std::string_view text) {
 History read_history(std::string text) {
   constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
+
   if (text.empty()) throw ParseError("the history is empty");
   if (text.starts_with("{\"octet_history\"")) return read_json_history(text);
   if (is_trace(text)) {
@@ -51,6 +53,7 @@ History read_history(std::string text) {
   if (text.starts_with("{:") || text.find(":invoke") != std::string::npos) {
     return read_text_history(std::move(text));
   }
+
   throw ParseError(
       "unknown history format: line 1 must start with {\"octet_history\", {\"octet_trace\" or "
       "{:process");

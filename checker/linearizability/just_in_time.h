@@ -56,6 +56,7 @@ class JustInTime {
       const bool is_call = operations_[operation].called == when;
       if (!(is_call ? call(operation) : on_return(operation, when))) return std::move(result_);
     }
+
     result_.explanations.push_back(explanation(*configurations_.begin()));
     return std::move(result_);
   }
@@ -82,12 +83,14 @@ class JustInTime {
   bool call(std::size_t operation) {
     const std::size_t slot = used_.first_free();
     if (slot == Slots::capacity) return give_up();
+
     used_.insert(slot);
     in_slot_[slot] = operation;
     slot_of_[operation] = slot;
     set(enabling_, slot, model_.enables_others(operation));
     set(overwritable_, slot, model_.may_be_overwritten(operation));
     order_equal_operations(slot);
+
     for (Config& each : configurations_) {
       each.open.insert(slot);
       if (operations_[operation].is_known()) each.due.insert(slot);
@@ -121,6 +124,9 @@ class JustInTime {
     Configurations<M, Slots> next;
     Configurations<M, Slots> known;
     std::vector<Config> todo;
+
+    // Files a configuration under `next` once the operation is no longer due, and under `todo` if
+    // it is worth extending. Returns false if the configuration is redundant.
     const auto reach = [&](Config one) {
       const bool is_new = candidates(one, slot).contains(slot) && known.add(one);
       if (is_new) todo.push_back(one);
@@ -129,6 +135,7 @@ class JustInTime {
       one.state = model_.canonicalize(std::move(one.state), now + 1);
       return next.add(std::move(one)) || is_new;
     };
+
     for (const Config& each : configurations_) reach(each);
     for (std::size_t i = 0; i < todo.size(); ++i) {
       if (next.size() >= width_) {
@@ -143,6 +150,7 @@ class JustInTime {
         if (!after || !reach(std::move(*after))) steps_.truncate(steps);
       });
     }
+
     if (next.size() == 0) return explain(operation);
     used_.erase(slot);
     configurations_ = std::move(next);
@@ -163,6 +171,7 @@ class JustInTime {
     if (predecessors_[slot].intersects(is_due ? from.due : from.open)) return std::nullopt;
     auto state = model_.after(from.state, in_slot_[slot], now);
     if (!state) return std::nullopt;
+
     Config after{from.open, from.due, std::move(*state), from.last_step};
     after.open.erase(slot);
     after.due.erase(slot);
@@ -201,6 +210,7 @@ class JustInTime {
     constexpr std::size_t max = 5;
     result_.verdict = Linearizability::Verdict::no;
     result_.unexplained = operation;
+
     std::vector<typename M::State> reported;
     for (const Config& each : configurations_) {
       if (reported.size() == max) break;

@@ -35,6 +35,7 @@ std::size_t max_open(const Operations& operations) {
     if (each.is_known()) changes.emplace_back(each.returned, -1);
   }
   std::ranges::sort(changes);
+
   int open = 0;
   int max = 0;
   for (const auto& [when, change] : changes) max = std::max(max, open += change);
@@ -51,6 +52,7 @@ Linearizability check_linearizability(const Operations& operations, std::uint64_
     if (open <= 512) return search<SlotSet<8>>(operations, model, budget);
     return search<SlotSet<64>>(operations, model, budget);
   };
+
   switch (model_of(operations.front().kind)) {
     case Model::value:
       return check(ValueModel(operations));

@@ -36,11 +36,13 @@ std::string Recorder::why_not_linearizable(const std::string& key) const {
 std::string Recorder::why_not_linearizable(const std::string& key,
                                            const Operations& operations) const {
   if (operations.empty()) return "";
+
   const Linearizability found = check_linearizability(operations);
   if (found.verdict == Linearizability::Verdict::yes) return "";
   if (found.verdict == Linearizability::Verdict::undecided) {
     throw std::logic_error("a history of this test is too long for the checker");
   }
+
   const History history{{{key, operations}}, noun_, {}};
   const Violation whole = first_violation(operations, found);
   return sentence_of(whole, history, key) + ".\n" + events_of(shrink(whole), whole, history);

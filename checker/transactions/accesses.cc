@@ -26,10 +26,12 @@ std::optional<StepId> add_read(Values values, StepId step_id, Level level, Acces
     if (!key.is_list) return std::nullopt;  // reading our own write implies no dependency
     values = values.first(values.size() - 1);
   }
+
   if (level == Level::read_committed || key.reads.empty() ||
       key.reads.back().step_id.transaction != step_id.transaction) {
     key.reads.push_back({step_id, values});
   }
+
   const Accesses::Read& first = key.reads.back();
   if (first.values.size() == values.size() && starts_with(first.values, values))
     return std::nullopt;
@@ -47,6 +49,7 @@ std::optional<Isolation> collect_accesses(const Transactions& history, Level lev
       const Step& step = step_id.in(history);
       const auto [index, is_new] = indexes.try_emplace(step.key, keys.size());
       Accesses& key = is_new ? keys.emplace_back() : keys[index->second];
+
       if (step.kind != Step::Kind::read) {
         add_write(step, step_id, key);
       } else if (transaction.outcome == Transaction::Outcome::committed) {

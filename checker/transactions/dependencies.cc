@@ -19,9 +19,11 @@ Dependencies::Dependencies(const Transactions& history, const Versions& versions
     : scope_(scope), nodes_each_(scope == Scope::snapshots ? 2 : 1) {
   graph_.add_nodes(history.size() * nodes_each_);
   first_junction_ = graph_.node_count();
+
   for (std::uint32_t i = 0; scope == Scope::snapshots && i < history.size(); ++i) {
     add({start(i), commit(i), 0}, {});
   }
+
   for (const VersionOrder& key : versions.keys) {
     add_chains(key);
     add_open(key);
@@ -41,6 +43,7 @@ Cycle Dependencies::cycle_of(Graph::Path path) const {
     return graph_.edges()[edge].from < first_junction_;
   };
   std::ranges::rotate(path, std::ranges::find_if(path, leaves_transaction));
+
   Cycle cycle;
   for (const std::uint32_t edge : path) {
     if (!leaves_transaction(edge)) {
@@ -50,6 +53,7 @@ Cycle Dependencies::cycle_of(Graph::Path path) const {
       if (begins_at_read(cycle.back())) cycle.back().kind = read_write;
     }
   }
+
   const auto source = [](const Dependency& dependency) { return dependency.from.transaction; };
   std::ranges::rotate(cycle, std::ranges::min_element(cycle, {}, source));
   return cycle;
@@ -65,15 +69,18 @@ void Dependencies::add_chains(const VersionOrder& key) {
     if (scope_ >= scope && dependency.from.transaction != dependency.to.transaction)
       add(dependency);
   };
+
   for (const Version& version : key.versions) {
     for (const StepId read : version.readers) {
       if (version.write) add_from(Scope::information, {write_read, *version.write, read});
     }
     if (version.next == 0) continue;
+
     const Version& next = key.versions[version.next];
     for (const StepId read : version.readers) {
       add_from(Scope::snapshots, {read_write, read, *next.write});
     }
+
     // For a read-modify-write, the write-read edge already implies this order.
     const bool is_update = next.witness->transaction == next.write->transaction &&
                            std::ranges::count(version.readers, *next.witness) > 0;
@@ -89,9 +96,11 @@ void Dependencies::add_open(const VersionOrder& key) {
   if (key.open.empty()) return;
   const Version& last = key.versions[key.known.last];
   const Graph::Node junction = graph_.add_nodes(1);
+
   for (const StepId read : last.readers) {
     if (scope_ >= Scope::snapshots) add({start(read.transaction), junction}, {read_write, read});
   }
+
   for (const Chain& chain : key.open) {
     const StepId write = *key.versions[chain.first].write;
     add({junction, commit(write.transaction), 0}, {.to = write});
@@ -110,6 +119,7 @@ void Dependencies::add_real_time(const Transactions& history) {
     add({commit(returns[i]), first + i}, {real_time, {returns[i]}});
     if (i > 0) add({first + i - 1, first + i, 0}, {});
   }
+
   for (std::uint32_t i = 0; i < history.size(); ++i) {
     const auto is_before = [&](std::uint32_t other) {
       return history[other].returned < history[i].called;

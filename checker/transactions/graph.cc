@@ -45,11 +45,13 @@ Graph::Path Graph::shortest_cycle() const {
   Walk walk(*this);
   Path best;
   std::uint32_t length = UINT32_MAX;
+
   for (Node start = 0; start < node_count(); ++start) {
     // Earlier iterations have already covered the cycles through lower-numbered nodes.
     walk.from(start, Walk::Direction::forward, [&](Node node, std::uint32_t distance) {
       return node > start && component[node] == component[start] && distance < length;
     });
+
     for (const std::uint32_t last : in_[start]) {
       const Edge& edge = edges_[last];
       if (!walk.has_reached(edge.from) || walk.distance(edge.from) + edge.length >= length)
@@ -58,6 +60,7 @@ Graph::Path Graph::shortest_cycle() const {
       best = walk.path_to(edge.from);
       best.push_back(last);
     }
+
     if (!best.empty() && (length <= 2 || walk.step_count() > max_steps)) break;
   }
   return best;
@@ -70,10 +73,12 @@ std::vector<Graph::Node> Graph::postorder(std::vector<Node> roots) const {
   std::vector<Node> order;
   std::vector<bool> is_visited(node_count());
   std::vector<std::pair<Node, std::size_t>> stack;  // (node, incoming edges visited)
+
   const auto visit = [&](Node node) {
     if (!is_visited[node]) stack.emplace_back(node, 0);
     is_visited[node] = true;
   };
+
   for (const Node root : roots) {
     for (visit(root); !stack.empty();) {
       auto& [node, done] = stack.back();
@@ -95,6 +100,7 @@ std::vector<Graph::Node> Graph::components() const {
   const Walk::Filter is_new = [&](Node node, std::uint32_t) { return component[node] == none; };
   const std::vector<Node> order = postorder({});
   Walk walk(*this);
+
   for (const Node root : order | std::views::reverse) {
     if (component[root] != none) continue;
     for (const Node node : walk.from(root, Walk::Direction::forward, is_new))
@@ -109,6 +115,7 @@ const std::vector<Graph::Node>& Walk::from(Graph::Node start, Direction directio
   for (const Graph::Node node : reached_) marks_[node] = {};
   reached_ = {start};
   marks_[start].distance = 0;
+
   for (waiting_.push_back(start); !waiting_.empty();) {
     const Graph::Node node = waiting_.front();
     waiting_.pop_front();

@@ -54,16 +54,19 @@ Entry read_columns(FormReader columns, StepReader& steps) {
 
 Entry read_entry(FormReader& forms, StepReader& steps) {
   if (!forms.skip('{')) return read_columns(FormReader(forms.line()), steps);
+
   Entry entry;
   while (!forms.skip('}')) {
     const Form field = forms.next();
     if (field.kind == Form::Kind::text) forms.skip(':');  // JSON separator
     std::string_view name = field.text;
     if (name.starts_with("jepsen")) name.remove_prefix(name.rfind('/') + 1);  // :jepsen.op/type
+
     if (name == "value") {
       read_value(forms, steps, entry);
       continue;
     }
+
     const Form value = forms.next();
     if (name == "process") entry.process = value;
     if (name == "index") entry.index = value;
@@ -87,16 +90,19 @@ class Pairing {
     const bool is_client = process || !entry.steps.empty() || entry.function.text == "txn" ||
                            clients_.contains(entry.process.text);
     if (!is_client || entry.is_ignored()) return;
+
     const std::string_view type = entry.type.text;
     if (!entry.has_known_type()) {
       throw ParseError(fmt::format("{:?} is not a :type; use invoke, ok, fail or info", type));
     }
+
     const std::uint64_t id = process.value_or(first_named_id + clients_.size());
     Client& client = clients_.try_emplace(entry.process.text, Client{id}).first->second;
     const bool is_new = type == "invoke" || client.open.empty();
     if (entry.has_other_value() && (type == "ok" || is_new)) {
       throw ParseError("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
     }
+
     if (is_new) {
       client.open.push_back(history_.size());
       history_.push_back(
@@ -130,17 +136,20 @@ class Pairing {
     });
     if (call == client.open.end())
       throw ParseError("this return matches none of the process's calls");
+
     Transaction& transaction = history_[*call];
     if (transaction.steps.empty()) transaction.steps = entry.steps;
     if (!entry.steps.empty() &&
         !std::ranges::equal(transaction.steps, entry.steps, is_same_request)) {
       throw ParseError("a return must have the same steps as its call, except for the results");
     }
+
     client.open.erase(call);
     client.last_return = now_;
     transaction.returned = now_;
     if (entry.type.text == "fail") transaction.outcome = Transaction::Outcome::aborted;
     if (entry.type.text != "ok") return;
+
     if (entry.steps.empty() && !transaction.steps.empty()) {
       throw ParseError("the :value of :ok must repeat the steps, with the results of the reads");
     }
@@ -165,6 +174,7 @@ Transactions read_transactions(std::string_view text) {
   StepReader steps;
   Pairing pairing;
   std::size_t begin = 0;  // offset of the current entry
+
   try {
     bool is_in_brackets = forms.enter_list();
     if (!is_in_brackets && !forms.has_next()) throw ParseError("the history is empty");
@@ -181,6 +191,7 @@ Transactions read_transactions(std::string_view text) {
     const auto line = std::ranges::count(text.substr(0, begin), '\n') + 1;
     throw ParseError(fmt::format("line {}: {}", line, problem.what()));
   }
+
   Transactions history = std::move(pairing).history();
   steps.describe(history);
   return history;
@@ -190,6 +201,7 @@ bool has_transactions(std::string_view text) {
   FormReader forms(without_byte_order_mark(text));
   StepReader steps;
   forms.enter_list();
+
   try {
     for (;;) {
       const Entry entry = read_entry(forms, steps);

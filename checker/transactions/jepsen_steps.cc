@@ -25,6 +25,7 @@ std::string plain_word(std::string_view word) {
       word.find_first_of("0123456789") > 1) {
     return std::string(word);
   }
+
   if (word.starts_with('+')) word.remove_prefix(1);
   if (word.ends_with('N')) word.remove_suffix(1);
   if (word.find_first_of(".eE") == std::string_view::npos) return std::string(word);
@@ -75,6 +76,7 @@ std::vector<Step> StepReader::read(FormReader& forms) {
 void StepReader::describe(Transactions& history) const {
   const auto names = std::make_shared<std::map<std::uint64_t, std::string>>();
   for (const auto& [name, number] : numbers_) names->emplace(number, name);
+
   for (Transaction& transaction : history) {
     for (Step& step : transaction.steps) {
       const auto key = keys_.find(step.key);
@@ -89,18 +91,21 @@ Step StepReader::read_step(FormReader& forms) {
     if (forms.leave_list()) throw ParseError(invalid_step);
     return forms.next();
   };
+
   if (!forms.enter_list())
     throw ParseError(forms.has_next() ? invalid_step : "unexpected end of input");
   const std::optional<Step::Kind> kind = kind_of(part().text);
   const Form name = part();
   if (!kind) throw ParseError(invalid_step);
   Step step{*kind, key_of(name), {}};
+
   Key& key = keys_[step.key];
   if (key.kind == Form::Kind::nil) key.kind = name.kind;
   if (key.kind != name.kind) {
     throw ParseError(
         fmt::format("the key {:?} occurs with and without quotes; rename one of them", step.key));
   }
+
   const bool reads = kind == Step::Kind::read;
   if (reads && forms.leave_list()) return step;  // calls can omit the result
   if (forms.leave_list()) throw ParseError(invalid_step);
@@ -116,6 +121,7 @@ Step StepReader::read_step(FormReader& forms) {
         fmt::format("the key {:?} is used both as a list and as a register", step.key));
   }
   key.is_list = is_list;
+
   if (!reads_list) {
     step.values = {value_of(value)};
     return step;
@@ -139,6 +145,7 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
     }
     list.text = text.substr(0, list.ends.back());
   }
+
   step.shared = list.values;
   step.shared_count = std::ranges::upper_bound(list.ends, text.size()) - list.ends.begin() - 1;
 }

@@ -130,6 +130,7 @@ class OrderSearch {
   /// choice.
   std::optional<Isolation> decide(Precedence claim) {
     if (heuristic_cost(claim.reversed()) < heuristic_cost(claim)) claim = claim.reversed();
+
     Refutation both;
     for (const Precedence& one : {claim, claim.reversed()}) {
       if (!is_refuted(one) && assume(one)) {
@@ -138,11 +139,13 @@ class OrderSearch {
       }
       both.add(refutations_.at(one.id()));
     }
+
     if (both.conflict_set.empty()) {
       std::vector<Cycle> cases;
       for (const auto& [rank, path] : both.cases) cases.push_back(dependencies_.cycle_of(path));
       return anomaly(history_, cases);
     }
+
     const std::uint32_t culprit =
         both.conflict_set.extract(std::prev(both.conflict_set.end())).value();
     pending_.push_back(choices_.at(culprit).claim);
@@ -162,12 +165,14 @@ class OrderSearch {
   bool assume(const Precedence& claim) {
     const std::uint32_t choice_id = dependencies_.graph().edge_count();
     Choice& choice = choices_[choice_id] = {claim, choice_id};
+
     for (const Dependency& dependency : claim.consequences()) {
       step_count_ += allocation_cost;
       ++choice.end;
       dependencies_.add(dependency);
       const Graph::Path cycle = order_.admit_newest_edge();
       if (cycle.empty()) continue;
+
       Refutation refutation;
       refutation.cases.emplace(mildness_of(history_, dependencies_.cycle_of(cycle)), cycle);
       for (const std::uint32_t edge : cycle) {

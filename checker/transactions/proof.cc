@@ -19,10 +19,12 @@ std::string action_of(const Transactions& history, StepId step_id) {
   constexpr std::size_t max_shown = 6;
   const Step& step = step_id.in(history);
   const Values all = step.seen();
+
   std::string text;
   for (const std::uint64_t value : all.last(std::min(all.size(), max_shown))) {
     text += (text.empty() ? "" : " ") + to_string(step, value);
   }
+
   if (step.kind == Step::Kind::append) return "appended " + text;
   if (step.kind == Step::Kind::write) return "wrote " + text;
   if (step.is_register) return all.empty() ? "read nothing" : "read " + text;
@@ -72,12 +74,14 @@ Shape shape_of(const Transactions& history, const Cycle& cycle) {
   const bool has_flow = has(cycle, Dependency::Kind::write_read);
   if (!has(cycle, Dependency::Kind::read_write))
     return has_flow ? Shape::information : Shape::writes;
+
   std::size_t miss_count = 0;
   for (std::size_t i = 0; i < cycle.size(); ++i) {
     if (!is_pure_anti_dependency(history, cycle[i])) continue;
     if (is_pure_anti_dependency(history, cycle[(i + 1) % cycle.size()])) return Shape::write_skew;
     ++miss_count;
   }
+
   if (miss_count > 1) return Shape::long_fork;
   return miss_count == 0 && !has_flow ? Shape::lost_update : Shape::read_skew;
 }
@@ -97,6 +101,7 @@ std::string reason_of(const Transactions& history, const Dependency& dependency)
   const std::string second = name_of(history, dependency.to);
   if (dependency.kind == Dependency::Kind::real_time)
     return "returned before " + second + " was called";
+
   const std::string first_did = to_string(history, dependency.from);
   const std::string second_did = second + " " + action_of(history, dependency.to);
   if (dependency.is_assumed)
@@ -134,6 +139,7 @@ Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases) 
   std::vector<std::string>& proof = found.proof;
   if (cases.size() > 1)
     proof = {"No read shows the order of some writes, but every order has a cycle."};
+
   for (std::size_t i = 0; i < std::min(cases.size(), max_cases); ++i) {
     if (cases.size() > 1) proof.push_back(fmt::format("Case {}:", i + 1));
     for (const Dependency& dependency : cases[i]) proof.push_back(sentence_of(history, dependency));

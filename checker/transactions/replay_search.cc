@@ -48,6 +48,7 @@ class Replay {
       first_return = std::min(first_return, history_[i].returned);
     }
     if (first_return == SIZE_MAX) return true;
+
     if (!is_worth_trying()) return false;
     for (std::size_t i = 0; i < runs_.size() && step_count_ <= budget_; ++i) {
       if (history_[i].outcome == Transaction::Outcome::aborted) continue;
@@ -61,6 +62,7 @@ class Replay {
   bool advance(Run& run) {
     const Phase before = run.phase;
     if (before == Phase::done || (before == Phase::waiting && !can_start(run))) return false;
+
     const bool only_starts = level_ == Level::snapshot_isolation && before == Phase::waiting &&
                              !run.reads.empty() && !run.writes.empty();
     const auto saved = std::pair(store_, is_locked_);
@@ -71,6 +73,7 @@ class Replay {
       if (!keys_[key].is_list) store_[key].clear();
       store_[key].push_back(value);
     }
+
     if (can_finish()) return true;
     run.phase = before;
     std::tie(store_, is_locked_) = saved;
@@ -91,6 +94,7 @@ class Replay {
   /// future read.
   bool is_worth_trying() {
     step_count_ += cost_;
+
     std::string state;
     for (const Run& run : runs_) state += static_cast<char>(run.phase);
     for (std::size_t key = 0; key < keys_.size(); ++key) {
@@ -104,6 +108,7 @@ class Replay {
       for (const std::uint64_t value : store_[key]) state += std::to_string(value) + ' ';
       state += ';';
     }
+
     step_count_ += state.size();
     return tried_.insert(std::move(state)).second;
   }

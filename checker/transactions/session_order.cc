@@ -40,6 +40,7 @@ bool holds_in_session_order(const Transactions& history, const Versions& version
       if (i > 0) stricter.add({Dependency::Kind::real_time, {session[i - 1]}, {session[i]}});
     }
   }
+
   return !stricter.graph().has_cycle() &&
          search_version_order(interleaved, versions, stricter, budget).verdict ==
              Isolation::Verdict::yes;

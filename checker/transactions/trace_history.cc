@@ -45,13 +45,16 @@ std::vector<Step> steps_of_call(const std::string& name, const json& fields, con
     add_operation(name, fields, result, steps);
     return steps;
   }
+
   if (result.contains("key")) {  // a rejection reveals one key's actual value
     return {step_on_list(Step::Kind::read, result.at("key"), result.at("value"))};
   }
+
   for (const auto& condition : fields.at("expected").items()) {
     if (result.is_null()) break;
     steps.push_back(step_on_list(Step::Kind::read, condition.key(), condition.value()));
   }
+
   for (std::size_t i = 0; i < fields.at("steps").size(); ++i) {
     const auto [kind, step] = unpack_variant(fields.at("steps").at(i));
     add_operation(kind, step,
@@ -87,6 +90,7 @@ Transactions transactions_of(const trace::Trace& run) {
     const trace::Event& call = run.events[called - 1];
     const bool is_done =
         returned != 0 && trace::outcome_of(run.events[returned - 1].name) == trace::Outcome::ok;
+
     try {
       const json result = is_done ? json::parse(run.events[returned - 1].json) : json();
       history.push_back(

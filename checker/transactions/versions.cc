@@ -73,6 +73,7 @@ class Inference {
     if (key_.reads.empty()) return std::nullopt;
     const auto [longest, list] =
         std::ranges::max(key_.reads, {}, [](const auto& read) { return read.values.size(); });
+
     for (const std::uint64_t value : list) {
       if (auto found = check_value(value, longest)) return found;
       Writers& writers = writers_.at(value);
@@ -80,6 +81,7 @@ class Inference {
       return anomaly(history_, duplicated_element, {longest},
                      to_string(longest.in(history_), value));
     }
+
     for (const auto& [step_id, values] : key_.reads) {
       if (starts_with(list, values)) continue;
       const auto differs = std::ranges::mismatch(values, list).in1 - values.begin();
@@ -107,6 +109,7 @@ class Inference {
       const std::size_t version = values.empty() ? 0 : writers_.at(values.back()).version;
       versions_[version].readers.push_back(step_id);
       if (version == 0) continue;
+
       const Accesses::Write& write = write_of(version);
       if (write.step_id.transaction == step_id.transaction) {
         return anomaly(history_, read_of_own_future, {step_id, write.step_id});
@@ -197,6 +200,7 @@ std::optional<Isolation> infer_versions(const Transactions& history, Level level
     inferred.is_ambiguous |= inference.is_ambiguous();
     if (!inference.is_ambiguous()) inferred.keys.push_back({inference.take_versions()});
   }
+
   const std::vector<bool> is_effective = effective(history, inferred);
   for (VersionOrder& key : inferred.keys) find_chains(key, is_effective);
   return std::nullopt;

@@ -45,6 +45,7 @@ TEST(Staleness, MoreCopiesTakeLonger) {
   const Staleness one = simulate_staleness({1, 1}, trials, 1);
   const Staleness two = simulate_staleness({2, 2}, trials, 1);
   const Staleness all = simulate_staleness({3, 3}, trials, 1);
+
   EXPECT_LT(one.reads.median_ms, two.reads.median_ms);
   EXPECT_LT(two.reads.median_ms, all.reads.median_ms);
   EXPECT_LT(one.writes.median_ms, two.writes.median_ms);

@@ -27,6 +27,7 @@ std::vector<Group> by_value(const Operations& operations) {
     if (is_reader(each) || (each.kind == Kind::dequeue && !each.is_known())) continue;
     groups[each.kind == Kind::enqueue ? each.argument : each.result].push_back(i);
   }
+
   std::vector<Group> all;
   for (auto& [value, group] : groups) all.push_back(std::move(group));
   return all;
@@ -47,6 +48,7 @@ std::vector<Group> by_critical_section(const Operations& operations) {
   for (std::size_t i = 0; i < operations.size(); ++i) {
     if (!is_reader(operations[i])) by_client[operations[i].client].push_back(i);
   }
+
   std::vector<Group> all;
   for (auto& [client, group] : by_client) {
     std::ranges::sort(group, {}, [&](std::size_t i) { return operations[i].called; });
@@ -95,6 +97,7 @@ std::vector<Group> writers(const Operations& operations) {
   const Model model = model_of(operations.front().kind);
   if (model == Model::queue) return by_value(operations);
   if (model == Model::lock) return by_critical_section(operations);
+
   std::vector<Group> all;
   for (std::size_t i = 0; i < operations.size(); ++i) {
     if (!is_reader(operations[i])) all.push_back({i});
@@ -105,6 +108,7 @@ std::vector<Group> writers(const Operations& operations) {
 bool are_unseen(const Operations& removed, const Operations& remaining) {
   const bool is_queue = !removed.empty() && model_of(removed.front().kind) == Model::queue;
   if (is_queue) return true;  // removing a whole element preserves linearizability
+
   Operations observers;
   std::ranges::copy_if(remaining, std::back_inserter(observers), is_observer);
   return std::ranges::none_of(removed, [&](const Operation& gone) {
@@ -121,6 +125,7 @@ std::vector<Group> erasable(const Operations& operations) {
   if (compares || operations.empty() || model_of(operations.front().kind) != Model::value) {
     return {};
   }
+
   std::vector<Group> all;
   for (const auto& [text, writer] : writers_of_unique_pieces(operations)) {
     if (operations[writer].kind == Kind::append) all.push_back({writer});
@@ -133,6 +138,7 @@ Operations erased(const Operations& operations, const Group& appends,
                   std::deque<std::string>& texts) {
   std::set<std::string_view> pieces;
   for (const std::size_t i : appends) pieces.insert(operations[i].argument);
+
   Operations remaining;
   for (Operation each : operations) {
     if (each.kind == Kind::append && pieces.contains(each.argument)) continue;

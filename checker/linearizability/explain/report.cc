@@ -55,6 +55,7 @@ class ExplanationWriter {
     if (count > max_steps) {
       line(2, fmt::format("{} operations, then", count - max_steps));
     }
+
     for (std::size_t i = 0; i < count; ++i) {
       const Operation& each = operations_[explanation_.order[i]];
       take_effect(each, contents_);
@@ -67,10 +68,12 @@ class ExplanationWriter {
   /// Shows that linearizing the pending operation `next` first wouldn't explain the result either.
   void write_next(const Operation& next) {
     if (&next == &last_ || !why_not(next, contents_).empty()) return;
+
     Contents after = contents_;
     take_effect(next, after);
     const std::string problem = why_not(last_, after);
     if (after == contents_ || problem.empty()) return;
+
     line(2,
          fmt::format("after {} ({}): {}", call_text(next), origin_text(next, history_), problem));
   }
@@ -108,6 +111,7 @@ std::string events_of(const Shrunk& shrunk, const Violation& whole, const Histor
     std::size_t position = 0;
     std::string text;
   };
+
   std::vector<Line> lines;
   const auto& [operations, found] = shrunk.violation;
   for (const Operation& each : operations) {
@@ -118,12 +122,14 @@ std::string events_of(const Shrunk& shrunk, const Violation& whole, const Histor
     lines.push_back({each.returned, fmt::format("client {}: {} {}{}", each.client, call_text(each),
                                                 outcome_text(each), is_last ? "   <--" : "")});
   }
+
   std::ranges::sort(lines, {}, &Line::position);
   std::string text;
   constexpr std::size_t max = 30;
   const std::size_t first = lines.size() > max ? lines.size() - max : 0;
   if (first > 0) text += fmt::format("    {} calls and returns, then\n", first);
   for (std::size_t i = first; i < lines.size(); ++i) text += "    " + lines[i].text + '\n';
+
   if (!shrunk.is_finished) text += "  A smaller example may exist: shrinking ran out of budget.\n";
   return fmt::format("{} of the {} operations until then show it:\n{}", operations.size(),
                      whole.operations.size(), text);

@@ -63,16 +63,19 @@ class Shrinker {
     std::erase_if(groups, [last = last_to_return(current())](const Group& group) {
       return std::ranges::find(group, last) != group.end();
     });
+
     const Operations all = current();
     std::vector<std::size_t> numbers(groups.size());
     std::iota(numbers.begin(), numbers.end(), std::size_t{0});
     ddmin<std::size_t>(numbers, [&](const std::vector<std::size_t>& kept) {
       charge(all.size());
+
       Group gone;
       for (std::size_t i = 0; i < groups.size(); ++i) {
         if (std::ranges::binary_search(kept, i)) continue;
         gone.insert(gone.end(), groups[i].begin(), groups[i].end());
       }
+
       if (gone.empty()) return true;
       auto subset = without(all, gone);
       return subset && is_violated(std::move(*subset));
@@ -85,6 +88,7 @@ class Shrinker {
       Operations remaining;
       std::vector<bool> is_gone(all.size());
       for (const std::size_t i : gone) is_gone[i] = true;
+
       for (std::size_t i = 0; i < all.size(); ++i) {
         (is_gone[i] ? removed : remaining).push_back(all[i]);
       }

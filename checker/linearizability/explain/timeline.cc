@@ -31,6 +31,7 @@ void set_positions(std::vector<TimelineEvent>& events, bool by_event) {
     return by_event ? std::tuple(each.when.event, false, std::size_t{0})
                     : std::tuple(each.when.time, each.is_return, each.timed->keyed.operation.line);
   });
+
   std::size_t position = 0;
   for (const TimelineEvent& each : events) {
     position = by_event ? each.when.event : position + 1;
@@ -72,11 +73,13 @@ void add_in_order(std::vector<TimedOperation> all, History& history) {
     throw ParseError(fmt::format("{} {}: the operation returns before it is called", history.unit,
                                  each.keyed.operation.line));
   }
+
   std::vector<TimelineEvent> events = events_of(all);
   const bool by_event =
       std::ranges::all_of(events, [](const TimelineEvent& each) { return each.when.event > 0; });
   set_positions(events, by_event);
   if (by_event) check_events(events, history.unit);
+
   std::ranges::sort(all, {},
                     [](const TimedOperation& each) { return each.keyed.operation.called; });
   check_clients(all, by_event, history.unit);

@@ -33,6 +33,7 @@ Violation first_violation(const Operations& operations, const Linearizability& f
                           std::uint64_t budget) {
   const auto returns = returns_from(operations, operations[found.unexplained].returned);
   Violation best{operations, found};
+
   const auto is_violated = [&](std::size_t position) {
     Operations prefix = prefix_until(operations, returns[position]);
     Linearizability result = check_linearizability(prefix, budget);
@@ -40,6 +41,7 @@ Violation first_violation(const Operations& operations, const Linearizability& f
     best = {std::move(prefix), std::move(result)};
     return true;
   };
+
   // Extending a prefix can't repair a violation, and the boundary is usually near
   // `found.unexplained`, so we use exponential search followed by bisection.
   std::size_t valid_count = 0;  // number of returns without a violation
@@ -48,6 +50,7 @@ Violation first_violation(const Operations& operations, const Linearizability& f
     valid_count += step;
     step *= 2;
   }
+
   for (std::size_t end = std::min(valid_count + step, returns.size()); valid_count + 1 < end;) {
     const std::size_t middle = valid_count + (end - valid_count) / 2;
     if (is_violated(middle - 1)) {

@@ -57,9 +57,11 @@ std::optional<TimedOperation> timed_operation(const json& fields, std::size_t li
                                               History& history) {
   const Outcome outcome = outcome_of(fields);
   if (outcome == Outcome::failed) return std::nullopt;
+
   TimedOperation timed{.call = timestamp(fields, "call", 0)};
   if (fields.contains("return")) timed.end = timestamp(fields, "return", 1);
   timed.is_known = outcome == Outcome::ok && timed.end;
+
   const json result = fields.value("result", json::object());
   timed.keyed = parse_operation(string_of(field(fields, "op"), "op"),
                                 fields.value("arguments", json::object()),
@@ -76,6 +78,7 @@ class JsonReader {
   History read() {
     read_head();
     while (!is_finished_ && !rest_.empty()) read_line(next());
+
     if (!is_finished_) {
       throw ParseError(
           fmt::format("the history ends after line {}, without a trailer; was the file cut off?",
@@ -84,6 +87,7 @@ class JsonReader {
     if (rest_.find_first_not_of("\r\n") != std::string_view::npos) {
       throw ParseError(fmt::format("line {} follows the end of the history", line_number_ + 1));
     }
+
     add_in_order(std::move(all_), history_);
     return std::move(history_);
   }
@@ -93,6 +97,7 @@ class JsonReader {
     const std::string_view line = rest_.substr(0, rest_.find('\n'));
     rest_.remove_prefix(std::min(rest_.size(), line.size() + 1));
     ++line_number_;
+
     json fields = json::parse(line, nullptr, false);
     if (fields.is_object()) return fields;
     throw ParseError(
@@ -109,6 +114,7 @@ class JsonReader {
 
   void read_line(const json& fields) {
     if (fields.contains("operations")) return end(fields["operations"]);
+
     ++count_;
     try {
       if (auto timed = timed_operation(fields, line_number_, history_))
@@ -147,6 +153,7 @@ std::optional<TimedOperation> timed_operation(const trace::Trace& trace,
   const trace::Event& call = trace.events[operation.call - 1];
   TimedOperation timed{.call = timestamp(trace, operation.call)};
   json result;
+
   if (operation.result > 0) {
     const trace::Event& end = trace.events[operation.result - 1];
     const Outcome outcome = trace::outcome_of(end.name);
@@ -155,6 +162,7 @@ std::optional<TimedOperation> timed_operation(const trace::Trace& trace,
     timed.is_known = outcome == Outcome::ok;
     result = parsed(end.json);
   }
+
   timed.keyed = parse_operation(call.name, parsed(call.json), timed.is_known ? &result : nullptr,
                                 history.texts);
   timed.keyed.operation.client = call.node.value;
@@ -178,6 +186,7 @@ History history_of(const trace::Trace& trace) {
       throw ParseError(fmt::format("event {}: {}", operation.call, error.what()));
     }
   }
+
   add_in_order(std::move(all), history);
   return history;
 }

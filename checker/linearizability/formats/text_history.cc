@@ -97,6 +97,7 @@ class TextReader {
         fail("unexpected input after the closing bracket");
       }
     }
+
     for (const auto& [object, operation] : operations_) {
       if (operation.called != failed) history_.add(object, operation);
     }
@@ -138,13 +139,16 @@ class TextReader {
     const char* const end = name.data() + name.size();
     // Skip non-clients (:nemesis).
     if (std::from_chars(name.data(), end, process).ptr != end) return;
+
     const Kind kind = kind_of(entry.function.text);
     separate_key(entry, kind);
+
     const std::string_view type = entry.type.text;
     if (type == "invoke") return call(process, kind, entry);
     if (type != "ok" && type != "fail" && type != "info") {
       fail(fmt::format("\"{}\" is not a :type; use invoke, ok, fail or info", type));
     }
+
     Operation& operation = end_of(process, kind, entry);
     if (type == "fail") operation.called = failed;
     if (type == "ok") complete(operation, entry.value);
@@ -182,6 +186,7 @@ class TextReader {
       fail(fmt::format("process {} calls while its operation of line {} is still in flight",
                        process, operations_[open->second].second.line));
     }
+
     Operation invoked{.client = process, .kind = kind, .called = count_, .line = line_};
     if (kind == Kind::cas) {
       const auto pair = pair_of(entry.value);
@@ -192,6 +197,7 @@ class TextReader {
       if (entry.value.kind == Form::Kind::nil) fail(fmt::format("{} needs a value", name_of(kind)));
       invoked.argument = to_value(entry.value);
     }
+
     operations_.emplace_back(to_value(entry.key.value_or(Form())), invoked);
   }
 
@@ -201,8 +207,10 @@ class TextReader {
     if (open == open_.end()) {
       fail(fmt::format("process {} returns without a matching call", process));
     }
+
     auto& [key, operation] = operations_[open->second];
     open_.erase(open);
+
     if (operation.kind != kind || (entry.key && key != to_value(*entry.key))) {
       fail(fmt::format("process {} returns from an operation other than its call at line {}",
                        process, operation.line));

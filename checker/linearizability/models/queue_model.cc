@@ -24,6 +24,7 @@ QueueModel::QueueModel(const Operations& operations) : operations_(operations) {
       value_.push_back(never_dequeued);
       continue;
     }
+
     const auto number = static_cast<char32_t>(values_.size());
     const std::string_view text = dequeues_value(each) ? each.result : each.argument;
     const auto [value, is_new] = numbers.emplace(text, number);
@@ -31,6 +32,7 @@ QueueModel::QueueModel(const Operations& operations) : operations_(operations) {
     value_.push_back(value->second);
     count(i);
   }
+
   find_times();
 }
 
@@ -92,6 +94,7 @@ std::optional<QueueModel::State> QueueModel::after(const State& state, std::size
     if (!keeps_fifo_order(state, value)) return std::nullopt;
     return canonicalize(state + value, now);
   }
+
   if (state.empty() || !each.may_succeed()) return std::nullopt;
   // A dequeue with an unknown outcome can take only an element that the known dequeues don't need.
   const Value& first = values_[state[0]];
@@ -104,6 +107,7 @@ QueueModel::State QueueModel::canonicalize(State state, std::size_t now) const {
   for (char32_t& value : state) {
     if (values_[value].last_returned < now) value = never_dequeued;
   }
+
   const std::size_t first = state.find(never_dequeued);
   if (!has_open_dequeue_ && first != State::npos) state.resize(first + 1);
   return state;

@@ -126,6 +126,7 @@ std::string outcome_text(const Operation& operation) {
 
 std::string contents_text(Model model, const Contents& contents) {
   constexpr std::size_t max = 5;
+
   if (model == Model::value) {
     return "the value is " + short_text(contents.front());
   }
@@ -134,6 +135,7 @@ std::string contents_text(Model model, const Contents& contents) {
                             : fmt::format("client {} has the lock", contents[0]);
   }
   if (contents.empty()) return "the queue is empty";
+
   std::string text = "in the queue: ";
   for (std::size_t i = 0; i < contents.size() && i < max; ++i) {
     text += (i > 0 ? ", " : "") + short_text(contents[i]);

@@ -17,6 +17,7 @@ ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
       trie_.add(seen(each), each.returned, proves_value(each) && i != last);
     }
   }
+
   find_observed_writes(last);
   for (const Operation& each : operations_) seen_.push_back(trie_.walk(0, seen(each)));
 }
@@ -43,14 +44,17 @@ void ValueModel::find_observed_writes(std::size_t last) {
   has_other_cas_ = std::ranges::any_of(operations_, [](const Operation& each) {
     return each.kind == Kind::cas && !proves_value(each);
   });
+
   const Writers writers = writers_of_unique_pieces(operations_);
   if (writers.empty()) return;
   for (const auto& [text, writer] : writers) observed_[writer] = Observed::never;
+
   const auto raise = [&](std::string_view piece, Observed observed) {
     const auto writer = writers.find(piece);
     if (writer != writers.end())
       observed_[writer->second] = std::max(observed_[writer->second], observed);
   };
+
   const char end = writers.begin()->first.back();
   trie_.for_each_observed_piece(end,
                                 [&](std::string_view piece) { raise(piece, Observed::surely); });
@@ -92,6 +96,7 @@ std::optional<ValueModel::State> ValueModel::after(State state, std::size_t inde
   const Operation& operation = operations_[index];
   if (!writes(operation)) return std::nullopt;
   if (operation.kind == Kind::cas && state != seen_[index]) return std::nullopt;
+
   const State base = operation.kind == Kind::append ? state : ValueTrie::empty;
   const State next = trie_.at(trie_.walk(base, operation.argument), now);
   // Prune early: some result contains this write's text, but no remaining operation sees the value

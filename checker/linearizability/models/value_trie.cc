@@ -42,9 +42,11 @@ std::uint32_t ValueTrie::split(std::uint32_t node, std::size_t at) {
   Node upper = nodes_[node];
   upper.edge = upper.edge.substr(0, at);
   upper.children = {{nodes_[node].edge[at], node}};
+
   for (auto& [first, below] : nodes_[upper.parent].children) {
     if (below == node) below = middle;
   }
+
   nodes_[node].edge = nodes_[node].edge.substr(at);
   nodes_[node].parent = middle;
   nodes_.push_back(std::move(upper));
@@ -57,6 +59,7 @@ void ValueTrie::add(std::string_view value, std::size_t returned, bool is_observ
     nodes_[node].last_returned = std::max(nodes_[node].last_returned, returned);
     nodes_[node].is_observed |= is_observed;
   };
+
   pass();
   while (!value.empty()) {
     std::uint32_t next = child(node, value.front());
@@ -70,6 +73,7 @@ void ValueTrie::add(std::string_view value, std::size_t returned, bool is_observ
 
 ValueTrie::Position ValueTrie::walk(Position from, std::string_view text) const {
   if (from == unseen) return unseen;
+
   std::uint32_t node = node_of(from);
   std::size_t done = edge_offset(from);
   while (!text.empty()) {
@@ -78,6 +82,7 @@ ValueTrie::Position ValueTrie::walk(Position from, std::string_view text) const 
       if (node == 0) return unseen;
       done = 0;
     }
+
     const std::string_view rest = nodes_[node].edge.substr(done);
     const std::size_t common = std::min(rest.size(), text.size());
     if (rest.substr(0, common) != text.substr(0, common)) return unseen;

@@ -58,6 +58,7 @@ void ValueTrie::for_each_observed_piece(char end, const Visit& visit) const {
     auto [node, text] = std::move(todo.back());
     todo.pop_back();
     if (!nodes_[node].is_observed) continue;
+
     text += nodes_[node].edge;
     std::size_t begin = 0;
     for (std::size_t at = 0; (at = text.find(end, begin)) != std::string::npos; begin = at + 1) {

@@ -21,6 +21,7 @@ void expect_the_verdicts_of_brute_force(Model model) {
       const RandomHistory generated(model, static_cast<std::uint64_t>(seed), unique);
       const bool expected = is_linearizable_by_brute_force(generated.operations());
       const Linearizability found = check_linearizability(generated.operations());
+
       ASSERT_EQ(found.verdict, expected ? Verdict::yes : Verdict::no)
           << "seed " << seed << ", unique " << unique;
       ASSERT_TRUE(!expected || generated.operations().empty() ||
@@ -28,6 +29,7 @@ void expect_the_verdicts_of_brute_force(Model model) {
           << "seed " << seed << ", unique " << unique;
       bad += expected ? 0 : 1;
     }
+
     EXPECT_GT(bad, histories / 20);
     EXPECT_LT(bad, histories / 2);
   }
@@ -51,6 +53,7 @@ TEST(Linearizability, ReportsTheFirstInvalidOperation) {
       {.client = 1, .kind = Kind::put, .called = 3, .returned = 4, .argument = "b"},
       {.client = 2, .kind = Kind::get, .called = 5, .returned = 6, .result = "a"},
       {.client = 2, .kind = Kind::get, .called = 7, .returned = 8, .result = "b"}};
+
   const Linearizability found = check_linearizability(operations);
   EXPECT_EQ(found.verdict, Verdict::no);
   EXPECT_EQ(found.unexplained, 2U);
@@ -65,6 +68,7 @@ TEST(Linearizability, WithoutBudgetItIsUndecided) {
     operations.push_back({.kind = Kind::append, .called = i, .returned = 100 + i, .argument = "a"});
   }
   operations.push_back({.kind = Kind::get, .called = 50, .returned = 200, .result = "aaaab"});
+
   EXPECT_EQ(check_linearizability(operations, 10).verdict, Verdict::undecided);
   EXPECT_EQ(check_linearizability(operations).verdict, Verdict::no);
 }
@@ -75,6 +79,7 @@ TEST(Linearizability, UndecidedWithTooManyPendingOperations) {
     operations.push_back(
         {.kind = Kind::write, .called = i, .returned = 10'000 + i, .argument = "a"});
   }
+
   EXPECT_EQ(check_linearizability(operations).verdict, Verdict::undecided);
   operations.resize(600);
   EXPECT_EQ(check_linearizability(operations).verdict, Verdict::yes);
@@ -89,6 +94,7 @@ TEST(Linearizability, UnobservedEnqueuesAreCheap) {
                           .argument = i == 40 ? "seen" : "never seen"});
   }
   operations.push_back({.kind = Kind::dequeue, .called = 500, .returned = 2000, .result = "seen"});
+
   const Linearizability found = check_linearizability(operations);
   EXPECT_EQ(found.verdict, Verdict::yes);
   EXPECT_LT(found.visited, 10'000U);
@@ -114,9 +120,11 @@ Operations after_timeouts(const std::vector<std::string_view>& values, std::size
 TEST(Linearizability, EqualWritesOfUnknownOutcomeCostLittle) {
   std::vector<std::string_view> results;
   for (int i = 0; i < 10; ++i) results.insert(results.end(), {"a", "b"});
+
   const Linearizability enough = check_linearizability(after_timeouts({"a", "b"}, 20, results));
   EXPECT_EQ(enough.verdict, Verdict::yes);
   EXPECT_LT(enough.visited, 1'000U);
+
   results.push_back("a");
   const Linearizability lacking = check_linearizability(after_timeouts({"a", "b"}, 20, results));
   EXPECT_EQ(lacking.verdict, Verdict::no);
@@ -127,6 +135,7 @@ TEST(Linearizability, DifferentWritesOfUnknownOutcomeCostLittle) {
   const std::vector<std::string_view> values = {"1", "2", "3", "4", "5"};
   std::vector<std::string_view> results = {"2", "5", "5", "2", "3", "5", "4", "5", "1", "5"};
   EXPECT_EQ(check_linearizability(after_timeouts(values, 20, results)).verdict, Verdict::yes);
+
   results.insert(results.end(), {"1", "4", "3", "5"});
   const Linearizability found = check_linearizability(after_timeouts(values, 20, results));
   EXPECT_EQ(found.verdict, Verdict::no) << "5 was written four times and appears five times";

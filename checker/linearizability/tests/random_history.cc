@@ -32,10 +32,12 @@ RandomHistory::RandomHistory(Model model, std::uint64_t seed, bool unique, std::
     all_.back().called = 10 * i + random_.below(30);
     effects.emplace_back(all_.back().called + 1 + random_.below(25), i);
   }
+
   failed_.resize(count);
   std::ranges::sort(effects);
   Contents contents = initial_contents(model);
   for (const auto& [when, i] : effects) execute(when, i, contents);
+
   for (Operation& each : all_) {
     if (long_count == 0) corrupt(each);
   }
@@ -97,6 +99,7 @@ void RandomHistory::observe(Operation& operation, const Contents& contents) {
 
 void RandomHistory::corrupt(Operation& operation) {
   if (random_.below(6) != 0 || !operation.is_known()) return;
+
   if (operation.kind == Kind::cas || operation.kind == Kind::acquire) {
     operation.succeeded = !operation.succeeded;
   }
@@ -117,6 +120,7 @@ void RandomHistory::normalize() {
     if (!failed_[i]) kept.push_back(all_[i]);
   }
   all_ = std::move(kept);
+
   std::vector<std::size_t*> times;
   for (Operation& each : all_) {
     times.push_back(&each.called);

@@ -30,12 +30,14 @@ TEST(ReadHistory, OfJsonLines) {
        R"({"client":2,"call":30,"return":40,"op":"Get","arguments":{"key":"x"},"outcome":"ok","result":{"value":"a"}})",
        R"({"client":3,"call":35,"op":"Cas","arguments":{"key":"y","expected":null,"value":7},"outcome":"unknown"})",
        R"({"client":4,"call":36,"return":37,"op":"Put","arguments":{"key":"y","value":"n"},"outcome":"failed"})"}));
+
   ASSERT_EQ(history.objects.size(), 2U);
   const Operations& x = history.objects.at("x");
   ASSERT_EQ(x.size(), 2U);
   EXPECT_EQ(x[0].argument, "a");
   EXPECT_EQ(x[1].result, "a");
   EXPECT_LT(x[0].returned, x[1].called);
+
   const Operations& y = history.objects.at("y");
   ASSERT_EQ(y.size(), 1U) << "failed operations must be omitted";
   EXPECT_EQ(y[0].kind, Kind::cas);
@@ -52,6 +54,7 @@ TEST(ReadHistory, OfEveryOperationOfJsonLines) {
            ",\"return\":" + std::to_string(number * 10 + 5) + ",\"op\":\"" + op +
            "\",\"arguments\":" + arguments + ",\"outcome\":\"ok\",\"result\":" + result + "}";
   };
+
   const History history = read_history(json_lines(
       {line(1, "Append", R"({"key":"k","value":"a"})", "{}"),
        line(2, "Cas", R"({"key":"k","expected":"a","value":"b"})", R"({"swapped":false})"),
@@ -61,6 +64,7 @@ TEST(ReadHistory, OfEveryOperationOfJsonLines) {
        line(6, "Dequeue", R"({"key":"q"})", R"({"value":null})"),
        line(7, "Dequeue", R"({"key":"q"})", R"({"value":""})"), line(8, "Acquire", "{}", "{}"),
        line(9, "Acquire", "{}", R"({"acquired":false})"), line(10, "Release", "{}", "{}")}));
+
   EXPECT_FALSE(history.objects.at("k")[1].succeeded);
   EXPECT_EQ(history.objects.at("r")[0].argument, "1.5");
   EXPECT_EQ(history.objects.at("r")[1].result, "true");
@@ -76,10 +80,12 @@ TEST(ReadHistory, PrefersEventNumbersToTimes) {
       R"({"client":1,"call":10,"return":20,"op":"Write","arguments":{"value":1},"outcome":"ok")";
   const std::string second =
       R"({"client":2,"call":20,"return":20,"op":"Write","arguments":{"value":2},"outcome":"ok")";
+
   const History numbered =
       read_history(json_lines({first + ",\"events\":[1,5]}", second + ",\"events\":[7,9]}"}));
   EXPECT_EQ(numbered.objects.at("")[0].returned, 5U);
   EXPECT_EQ(numbered.objects.at("")[1].called, 7U);
+
   const History timed = read_history(json_lines({first + "}", second + "}"}));
   EXPECT_GT(timed.objects.at("")[0].returned, timed.objects.at("")[1].called)
       << "a call and a return at the same time must count as concurrent";
@@ -95,6 +101,7 @@ TEST(ReadHistory, RejectsMalformedJsonLines) {
   EXPECT_EQ(problem_with("{"), "line 2 is not a JSON object; was the file cut off?");
   EXPECT_EQ(problem_with("{}"), "line 2: missing field \"outcome\"");
   EXPECT_EQ(problem_with("[]"), "line 2 is not a JSON object; was the file cut off?");
+
   EXPECT_EQ(problem_with(R"({"outcome":"maybe"})"),
             "line 2: \"maybe\" is not an outcome; use ok, failed or unknown");
   EXPECT_EQ(problem_with(R"({"outcome":"ok","call":-1})"),
@@ -103,6 +110,7 @@ TEST(ReadHistory, RejectsMalformedJsonLines) {
   EXPECT_EQ(problem_with(R"({"outcome":"ok","call":1,"op":"Steal"})"),
             "line 2: \"Steal\" cannot be checked; we support Get, Put, Append and Cas, Read and "
             "Write, Enqueue and Dequeue, Acquire and Release");
+
   EXPECT_EQ(problem_with(R"({"outcome":"ok","call":1,"op":"Put","arguments":{}})"),
             "line 2: Put needs \"value\" in its arguments");
   EXPECT_EQ(problem_with(R"({"outcome":"ok","call":1,"op":"Put","arguments":[]})"),
@@ -114,6 +122,7 @@ TEST(ReadHistory, RejectsMalformedJsonLines) {
   EXPECT_EQ(problem_with(
                 R"({"outcome":"ok","call":1,"return":2,"op":"Acquire","result":{"acquired":1}})"),
             "line 2: \"acquired\" of Acquire must be true or false");
+
   EXPECT_EQ(problem_with(R"({"outcome":"ok","call":1,"op":"Read"})"),
             "line 2: missing field \"client\"");
   EXPECT_EQ(problem_with(R"({"outcome":"ok","call":1,"op":"Read","client":4294967296})"),
@@ -129,6 +138,7 @@ TEST(ReadHistory, RejectsMalformedJsonFiles) {
   EXPECT_EQ(problem_of("hello\n"),
             "unknown history format: line 1 must start with {\"octet_history\", "
             "{\"octet_trace\" or {:process");
+
   EXPECT_EQ(problem_of("{\"octet_history\":9}\n"),
             "this history has version 9; this program reads version 1");
   EXPECT_EQ(problem_of("{\"octet_history\":1}\n"),
@@ -136,8 +146,10 @@ TEST(ReadHistory, RejectsMalformedJsonFiles) {
   EXPECT_EQ(problem_of("{\"octet_history\":1}\n{\"operations\":3}\n"),
             "found 0 operations, but the last line says 3");
   EXPECT_EQ(problem_of(json_lines({}) + "{}\n"), "line 3 follows the end of the history");
+
   EXPECT_EQ(problem_of(json_lines({put_a, put_a})),
             "line 3: client 1 calls while its operation of line 2 is still in flight");
+
   const std::string numbered = std::string(put_a, std::string(put_a).size() - 1);
   const std::string other = "{\"client\":2" + numbered.substr(11);
   EXPECT_EQ(problem_of(json_lines({numbered + ",\"events\":[3,4]}", other + ",\"events\":[4,5]}"})),
@@ -156,6 +168,7 @@ TEST(ReadHistory, OfTextLines) {
       "{:process 1, :type :ok, :f :get, :key \"0\", :value \"x 9 0 y\"}\n"
       "{:process 2, :type :invoke, :f :put, :key \"1\", :value \"\"}\n"
       "{:process 2, :type :ok, :f :put, :key \"1\", :value \"\"}\n");
+
   const Operations& zero = history.objects.at("0");
   ASSERT_EQ(zero.size(), 2U);
   EXPECT_EQ(zero[0].client, 9U);
@@ -175,6 +188,7 @@ std::string written_and_read(const std::string& written, const std::string& end,
                    "{:process 2, :type :invoke, :f :read, :value nil}\n"
                    "{:process 2, :type :ok, :f :read, :value " +
                    read + "}\n");
+
   const Operations& all = history.objects.at("");
   if (all.size() == 1) return "left out";
   if (!all[0].is_known()) return "unknown";
@@ -195,6 +209,7 @@ TEST(ReadHistory, OfJepsensNotations) {
   const std::string call = ":process 1, :type :invoke, :f :cas, :value [3 4]}";
   const std::string end = ":process 1, :type :ok, :f :cas, :value [3 4], :error {:a [1 \"]\"]}}";
   const std::string nemesis = "{:process :nemesis, :type :info, :f :start, :value nil}";
+
   for (const std::string& text : {
            "{" + call + "\n{" + end + "\n" + nemesis + "\n",
            "[{" + call + "\r\n {" + end + "]\r\n",
@@ -208,6 +223,7 @@ TEST(ReadHistory, OfJepsensNotations) {
     const History history = read_history(text);
     ASSERT_EQ(history.count(), 1U) << text;
     const Operation& cas = history.objects.at("").at(0);
+
     EXPECT_EQ(cas.kind, Kind::cas);
     EXPECT_EQ(cas.expected, "3");
     EXPECT_EQ(cas.argument, "4");
@@ -222,6 +238,7 @@ TEST(ReadHistory, OfJepsensIndependentKeys) {
       "{:process 2, :type :ok, :f :read, :value [8 5]}\n"
       "{:process 3, :type :invoke, :f :dequeue, :value nil}\n"
       "{:process 3, :type :ok, :f :dequeue, :value nil}\n");
+
   EXPECT_EQ(history.objects.at("7").at(0).expected, "1");
   EXPECT_EQ(history.objects.at("8").at(0).result, "5");
   EXPECT_FALSE(history.objects.at("").at(0).succeeded) << "the queue was empty";
@@ -232,9 +249,11 @@ TEST(ReadHistory, RejectsMalformedEdn) {
   const std::string form =
       ": expected an entry like {:process 1, :type :invoke, :f :get, :key \"k\", :value nil}; was "
       "the file cut off?";
+
   for (std::size_t size = std::string("{:process ").size(); size + 2 < get.size(); ++size) {
     EXPECT_EQ(problem_of(get.substr(0, size)), "line 1" + form) << size;
   }
+
   EXPECT_EQ(problem_of(get + "\n{}\n"), "line 3" + form);
   EXPECT_EQ(problem_of("[\n" + get + "]]"), "line 3: unexpected input after the closing bracket");
   EXPECT_EQ(problem_of(get + "hello\n"), "line 2" + form);
@@ -248,6 +267,7 @@ TEST(ReadHistory, RejectsMalformedEdn) {
             "line 2: process 1 returns from an operation other than its call at line 1");
   EXPECT_EQ(problem_of(get + "{:process 1, :type :done, :f :get, :key \"0\", :value nil}\n"),
             "line 2: \"done\" is not a :type; use invoke, ok, fail or info");
+
   EXPECT_EQ(problem_of("{:process 1, :type :invoke, :f :txn, :value nil}\n"),
             "line 1: \"txn\" is not a supported :f; the choices are get, put, append, cas, read, "
             "write, enqueue, dequeue, acquire and release");
@@ -276,6 +296,7 @@ TEST(ReadHistory, OfATrace) {
            .name = "ok",
            .json = R"({"value":"a"})"},
           {.kind = Event::Kind::result, .node = 7, .id = 1, .name = "unknown"}}};
+
   const History history = history_of(trace);
   const Operations& x = history.objects.at("x");
   ASSERT_EQ(x.size(), 2U);
@@ -283,6 +304,7 @@ TEST(ReadHistory, OfATrace) {
   EXPECT_EQ(x[0].called, 2U);
   EXPECT_EQ(x[0].returned, Operation::never);
   EXPECT_EQ(x[1].returned, 4U);
+
   trace::Trace other = trace;
   other.events[1].name = "Steal";
   const std::string error = error_of<ParseError>([&] { history_of(other); });

@@ -56,6 +56,7 @@ TEST(Report, RulesOutPendingOperations) {
                                       {.client = 2, .kind = Kind::dequeue, .result = "c"}});
   history.add("x", {.client = 3, .kind = Kind::enqueue, .called = 3, .argument = "c", .line = 9});
   const std::string text = report_of(history);
+
   EXPECT_NE(text.find("in the queue: \"a\"\n    dequeue returned \"c\" but the first is \"a\"\n"),
             std::string::npos)
       << text;

@@ -42,14 +42,17 @@ TEST_P(Removals, PreserveLinearizability) {
     const RandomHistory generated(model, seed, unique);
     const Operations& all = generated.operations();
     if (!is_linearizable_by_brute_force(all)) continue;
+
     Random random(seed, "removals");
     const auto [no_readers, fewer] = split(all, members_of(readers(all), random));
     ASSERT_TRUE(is_linearizable_by_brute_force(fewer)) << "seed " << seed;
+
     const auto [gone, rest] = split(fewer, members_of(writers(fewer), random));
     if (gone.empty() || !are_unseen(gone, rest)) continue;
     ASSERT_TRUE(is_linearizable_by_brute_force(rest)) << "seed " << seed;
     ++removed_writers;
   }
+
   EXPECT_GT(removed_writers, histories / 20);
 }
 
@@ -62,6 +65,7 @@ TEST(Erasure, PreservesLinearizability) {
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
     const RandomHistory generated(Model::value, seed, true);
     if (!is_linearizable_by_brute_force(generated.operations())) continue;
+
     Random random(seed, "erasures");
     const Group gone = members_of(erasable(generated.operations()), random);
     if (gone.empty()) continue;
@@ -70,6 +74,7 @@ TEST(Erasure, PreservesLinearizability) {
         << "seed " << seed;
     ++erasures;
   }
+
   EXPECT_GT(erasures, histories / 20);
 }
 
@@ -79,8 +84,10 @@ TEST(FirstViolation, FindsTheShortestInvalidPrefix) {
       const RandomHistory generated(model, seed, true);
       const Linearizability found = check_linearizability(generated.operations());
       if (found.verdict != Verdict::no) continue;
+
       const Violation violation = first_violation(generated.operations(), found);
       ASSERT_FALSE(is_linearizable_by_brute_force(violation.operations)) << "seed " << seed;
+
       Operations before = violation.operations;
       const std::size_t last = last_to_return(before);
       const bool only_reads = before[last].kind == Kind::get || before[last].kind == Kind::read;
@@ -97,9 +104,11 @@ TEST(Shrink, KeepsAViolationWithTheSameLastReturn) {
       const RandomHistory generated(model, seed, true);
       const Linearizability found = check_linearizability(generated.operations());
       if (found.verdict != Verdict::no) continue;
+
       const Violation violation = first_violation(generated.operations(), found);
       const Shrunk shrunk = shrink(violation);
       const Operations& small = shrunk.violation.operations;
+
       ASSERT_FALSE(is_linearizable_by_brute_force(small)) << "seed " << seed;
       ASSERT_TRUE(shrunk.is_finished);
       const Operations& whole = violation.operations;
@@ -114,11 +123,13 @@ Operations stale_read(std::deque<std::string>& texts) {
   Operations all;
   std::size_t position = 0;
   std::string value;
+
   const auto add = [&](Operation generated) {
     generated.called = ++position;
     generated.returned = ++position;
     all.push_back(generated);
   };
+
   for (std::uint64_t i = 0; i < 200; ++i) {
     const std::string_view piece = texts.emplace_back("<" + std::to_string(i) + ">");
     add({.client = i % 5, .kind = Kind::append, .argument = piece});
@@ -133,6 +144,7 @@ TEST(Shrink, ReducesAStaleReadToTwoOperations) {
   const Operations all = stale_read(texts);
   const Shrunk shrunk = shrink(first_violation(all, check_linearizability(all)));
   const Operations& small = shrunk.violation.operations;
+
   ASSERT_EQ(small.size(), 2U)
       << "the last append and the read that misses it are enough to show the violation";
   EXPECT_EQ(small[0].argument, "<199>");

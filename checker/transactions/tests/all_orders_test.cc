@@ -51,6 +51,7 @@ struct AllOrders {
       if (level == Level::strict_serializable && is_missing(other) && other.returned < next.called)
         return false;
     }
+
     for (std::size_t seen = order.size();; --seen) {
       if (Store snapshot = stores[seen]; run(next, snapshot)) return true;
       if (level != Level::snapshot_isolation || seen == 0 ||
@@ -62,6 +63,7 @@ struct AllOrders {
   bool exists() {
     if (std::ranges::none_of(history, [&](const auto& one) { return is_missing(one); }))
       return true;
+
     for (const Transaction& next : history) {
       if (!can_be_next(next)) continue;
       order.push_back(&next);
@@ -82,15 +84,18 @@ void expect_the_verdicts_of_all_orders(Workload workload) {
     workload.key_count = 1 + seed % 4;
     workload.fault_percent = seed % 5 * 10;
     const Transactions history = run_database(workload, seed);
+
     for (const Level level : all_levels) {
       const bool exists = AllOrders{history, level}.exists();
       const Isolation found = check_isolation(history, level);
       ASSERT_EQ(found.verdict, exists ? Isolation::Verdict::yes : Isolation::Verdict::no)
           << "seed " << seed << ", level " << static_cast<int>(level) << ": " << found.anomaly;
+
       for (std::size_t i = 0; i < found.cycle.size(); ++i) {
         ASSERT_EQ(found.cycle[i].to.transaction,
                   found.cycle[(i + 1) % found.cycle.size()].from.transaction);
       }
+
       if (!found.cycle.empty() && !found.phenomenon.ends_with("-realtime")) {
         const Level weakest =
             found.phenomenon == "G2-item" ? Level::serializable : Level::snapshot_isolation;
@@ -100,6 +105,7 @@ void expect_the_verdicts_of_all_orders(Workload workload) {
       valid[level] += exists;
     }
   }
+
   EXPECT_GT(valid[Level::strict_serializable], history_count / 5);
   EXPECT_LT(valid[Level::snapshot_isolation], history_count * 9 / 10);
 }
@@ -137,6 +143,7 @@ bool is_read_committed(const Transactions& rest,
       }
       fits &= is_explained;
     }
+
     Transactions others = rest;
     others.erase(others.begin() + i);
     states.push_back(views.back());
@@ -152,22 +159,26 @@ TEST(AllOrders, AgreeOnReadCommitted) {
     const Step::Kind writes = seed % 2 == 0 ? Step::Kind::append : Step::Kind::write;
     const Transactions history = run_database({.writes = writes, .fault_percent = 40}, seed);
     const bool exists = is_read_committed(history, {{}});
+
     ASSERT_EQ(check_isolation(history, Level::read_committed).verdict,
               exists ? Isolation::Verdict::yes : Isolation::Verdict::no)
         << "seed " << seed;
     counts[exists] += !check_isolation(history, Level::snapshot_isolation).anomaly.empty();
   }
+
   EXPECT_GT(std::min(counts[true], counts[false]), 100);
 }
 
 TEST(Isolation, AcceptsConcatenatedClientLogs) {
   Transactions history =
       run_database({Level::strict_serializable, Step::Kind::write, 5000, 20, 5000, 15}, 1);
+
   std::ranges::stable_sort(history, {}, &Transaction::client);
   for (std::size_t now = 0; Transaction & transaction : history) {
     transaction.called = now++;
     transaction.returned = now++;
   }
+
   EXPECT_EQ(check_isolation(history, Level::serializable, 10'000'000).verdict,
             Isolation::Verdict::yes);
 }

@@ -55,6 +55,7 @@ TEST(Anomalies, AreReportedAtEveryLevelThatForbidsThem) {
       {strict_serializable, "read from the future", {"[:r a 1]", "[:w a 1]"}},
       {strict_serializable, "reordered writes", {"[:append a 1]", "[:append a 2]", "[:r a [2 1]]"}},
       {strict_serializable, "no valid order", {"[:r a 1]", "[:w a 1]", "[:w a 1]"}}};
+
   for (const auto& [weakest, name, steps] : cases) {
     for (const Level level :
          {read_committed, snapshot_isolation, serializable, strict_serializable}) {
@@ -68,6 +69,7 @@ TEST(Anomalies, AnUnknownTransactionMayBeReadButAnAbortedOneMayNot) {
   Transactions history = serial_history({"[:append a :red]", "[:r a []]", "[:r a [:red]]"});
   history[0].outcome = Transaction::Outcome::unknown;
   EXPECT_EQ(check_isolation(history, Level::strict_serializable).verdict, Isolation::Verdict::yes);
+
   history[0].outcome = Transaction::Outcome::aborted;
   EXPECT_EQ(check_isolation(history, Level::serializable).proof,
             Sentences{R"(T0 appended red to "a" and aborted, but T2 read [red] from "a".)"});

@@ -40,6 +40,7 @@ class Database {
 
   std::size_t call(std::size_t client) {
     Transaction transaction{client, Transaction::Outcome::committed, now_, 0, {}, history_.size()};
+
     for (std::size_t count = 1 + below(workload_.max_steps); count > 0; --count) {
       Step& step = transaction.steps.emplace_back();
       step.key = std::to_string(below(workload_.key_count));
@@ -48,6 +49,7 @@ class Database {
       step.kind = workload_.writes;
       step.values = {repeats > 0 ? below(repeats) : ++keys_[step.key].last_value};
     }
+
     history_.push_back(transaction);
     return transaction.number;
   }
@@ -66,6 +68,7 @@ class Database {
     const std::size_t snapshot = snapshot_of(transaction);
     std::map<std::string, std::vector<std::uint64_t>> written;
     bool commits = below(10) > 0;
+
     for (Step& step : transaction.steps) {
       const Key& key = keys_[step.key];
       if (step.kind == Step::Kind::read) {
@@ -75,8 +78,10 @@ class Database {
       written[step.key].push_back(step.values.front());
       if (!key.times.empty() && key.times.back() > snapshot && !has_fault()) commits = false;
     }
+
     if (!commits) transaction.outcome = Transaction::Outcome::aborted;
     if (below(10) == 0) transaction.outcome = Transaction::Outcome::unknown;
+
     for (const auto& [name, values] : written) {
       for (const std::uint64_t value : values) {
         if (commits == (has_fault() && has_fault())) continue;
@@ -93,6 +98,7 @@ class Database {
     step.shared_count = std::ranges::upper_bound(key.times, time) - key.times.begin();
     const bool is_list = workload_.writes == Step::Kind::append;
     if (is_list && own.empty() && workload_.fault_percent == 0) return;
+
     std::vector<std::uint64_t> values(step.seen().begin(), step.seen().end());
     values.insert(values.end(), own.begin(), own.end());
     if (!values.empty() && has_fault() && has_fault()) values[below(values.size())] = below(4);

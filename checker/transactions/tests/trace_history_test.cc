@@ -29,6 +29,7 @@ TEST(TransactionsOfARun, ReadsConditionsAndRejectionsAllCount) {
        R"({"results":[{"Value":{"value":""}}]})");
   call(run, "Cas", R"({"key":"x","expected":"","value":""})", R"({"swapped":false})");
   EXPECT_EQ(anomaly_in(run), "");
+
   call(run, "Transaction", R"({"expected":{"x":""},"steps":[]})", R"({"key":"x","value":"1,"})");
   EXPECT_EQ(anomaly_in(run), "stale read");
 }

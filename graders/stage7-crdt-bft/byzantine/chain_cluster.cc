@@ -23,14 +23,17 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
     if (std::ranges::any_of(handled.effects, is_sent)) last_sent_[handled.at] = world_.now();
     return Description();
   });
+
   for (const NodeId id : replicas()) {
     world.add(id, intercepted(id, [=, this] { return make_(config(id)); }));
     world.listen<hotstuff::Output>(id, [=, this](const hotstuff::Output& output) {
       if (byzantine_.contains(id)) return;
+
       const auto& committed = std::get<hotstuff::Committed>(output);
       const Description error = commit(id, committed);
       if (!error.empty())
         world_.fail("all replicas commit the same", error + " (" + part_.id + ".1)");
+
       const Description silent = check_quorum(id, committed.command);
       if (!silent.empty()) world_.fail("a commit needs a quorum", silent);
     });
@@ -41,6 +44,7 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
 Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed) {
   const auto& [height, command] = committed;
   ++commits_;
+
   Progress& progress = progress_[replica];
   const bool has_restarted = progress.incarnation != world_.incarnation(replica);
   const std::uint64_t first = has_restarted ? 1 : progress.last + 1;
@@ -49,18 +53,22 @@ Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed
     return describe("replica {} must commit height {} next, but it commits {} at {}", replica, last,
                     quote(command), height);
   }
+
   progress = {world_.incarnation(replica), height, std::max(progress.highest, height)};
+
   if (height > log_.size()) log_.push_back({command, replica});
   const Entry& entry = log_[height - 1];
   if (entry.command != command) {
     return describe("at height {}, replica {} commits {}, but replica {} has committed {}", height,
                     replica, quote(command), entry.by, quote(entry.command));
   }
+
   // We skip this check if there are Byzantine nodes, since they can invent commands.
   if (byzantine_.empty() && !submitted_.contains(command)) {
     return describe("replica {} commits {}, which no application has submitted", replica,
                     quote(command));
   }
+
   const std::uint64_t before = heights_.emplace(command, height).first->second;
   if (before == height) return "";
   return describe("replica {} commits {} at height {}, and again at {}", replica, quote(command),
@@ -71,6 +79,7 @@ Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed
 /// nothing since the command was submitted cannot be one of them.
 Description Cluster::check_quorum(NodeId replica, const std::string& command) const {
   const auto submitted = submitted_.find(command);
+
   // With Byzantine nodes, we count messages from the start of the run, since such a node could have
   // invented the command before it was submitted.
   const bool is_known = byzantine_.empty() && submitted != submitted_.end();
@@ -79,6 +88,7 @@ Description Cluster::check_quorum(NodeId replica, const std::string& command) co
     const auto sent = last_sent_.find(id);
     return id == replica || is_byzantine(id) || (sent != last_sent_.end() && sent->second >= since);
   }));
+
   if (voters > 2 * max_faulty()) return "";
   return describe(
       "replica {} commits {}, which needs the votes of {} replicas, but at most {} can have voted: "
@@ -94,11 +104,13 @@ void Cluster::equivocate() {
     (i < 2 * max_faulty() ? one : other).push_back(id);
     if (i < max_faulty()) other.push_back(add_twin(id));
   }
+
   world_.partition({one, other});
   for (int i = 0; i < 10; ++i) {
     for (const NodeId id : world_.ids()) submit(id);
     world_.run_for(300ms);
   }
+
   world_.heal();
 }
 
@@ -126,12 +138,14 @@ Description Cluster::describe_missing() {
     return has_committed(command) || !is_correct(submitted.at) ||
            world_.incarnation(submitted.at) != submitted.incarnation;
   });
+
   const auto is_cut_off = [this](NodeId id) { return std::ranges::count(cut_off_, id) > 0; };
   for (const auto& [command, submitted] : pending_) {
     if (is_cut_off(submitted.at)) continue;
     return describe("no replica has committed {}, which was submitted at replica {}",
                     quote(command), submitted.at);
   }
+
   for (const NodeId id : replicas()) {
     if (!is_correct(id) || is_cut_off(id) || progress_[id].last == log_.size()) continue;
     return describe("replica {} has committed {} commands, while others have committed {}", id,
@@ -145,9 +159,11 @@ void Cluster::expect_agreement(Duration within, std::string_view rule) {
   for (Duration left = within; left > 0s; left -= 3s) {
     const auto is_stuck = [this, before = commits_](auto&&...) { return commits_ == before; };
     if (world_.run_until(agree, std::min<Duration>(left, 3s)) || !world_.failure().empty()) return;
+
     // Slow down block production, as a stuck replica might walk the whole chain for each block.
     if (part_.slows_down && is_stuck()) world_.delay(is_stuck, 80ms);
   }
+
   grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
                          codec::duration_text(within), describe_missing(), rule));
 }
@@ -161,9 +177,11 @@ void Cluster::expect_no_commit_without_quorum() {
   const std::vector<NodeId> most(
       replicas().begin(), replicas().begin() + 2 * static_cast<std::ptrdiff_t>(max_faulty()));
   world_.partition({most, without(most)});
+
   const std::size_t committed = log_.size();
   submit_to_all();
   world_.run_for(10 * timeout_);
+
   if (log_.size() > committed) {
     grading::fail(describe("replica {} commits {}, although no {} replicas are connected ({}.2)",
                            log_[committed].by, quote(log_[committed].command), most.size() + 1,
@@ -184,14 +202,19 @@ void Cluster::eclipse() {
   const NodeId faulty = replicas()[one_in(random, 3) ? random.below(4) : 0];
   const NodeId victim = one_of(random, without({faulty}));
   add_forger(faulty);
+
   submit_to_all();
   world_.isolate(victim).run_for(30ms + random.below(60) * 1ms).heal();
+
+  // From now on, it can reach only the forger.
   let_forgers_rush();
   world_.delay(sent_by(victim), 50ms);
   grading::cut(world_, {victim}, without({victim, faulty}));
+
   const std::uint64_t handled = world_.handled(victim);
   world_.run_until([&] { return world_.handled(victim) > handled; }, 30ms);
   begin_attacks(random);
+
   submit_to_all();
   world_.run_for(70ms).heal();
   expect_agreement();
@@ -202,14 +225,17 @@ void Cluster::run_nemesis(grading::Nemesis nemesis) {
     if (one_in(random, 8)) begin_attacks(random);
     if (submitted_.size() < log_.size() + 6) submit(at);
   });
+
   nemesis.expect_progress = [this](const std::vector<NodeId>& healthy) {
     cut_off_ = without(healthy);
     expect_progress();
   };
+
   Random random(world_.seed(), "attacks");
   let_forgers_rush();
   begin_attacks(random);
   grading::run_nemesis(world_, nemesis);
+
   crash_byzantine_nodes();
   expect_progress();
 }
@@ -240,6 +266,7 @@ struct Censorship {
 void try_censorship(World& world, const Part& part, Duration max_delay, const Censorship& attack) {
   Random random(world.seed(), "censorship");
   Cluster cluster(world, part, 4, attack.slow == Slow::messages_with_the_command ? 30ms : 100ms);
+
   std::vector<NodeId> ids = cluster.replicas();
   grading::shuffle(ids, random);
   const NodeId faulty = ids[0];
@@ -248,13 +275,16 @@ void try_censorship(World& world, const Part& part, Duration max_delay, const Ce
   const std::string command = fmt::format("censored command {}", random.below(1000));
   std::vector<NodeId> neglected;
   if (attack.neglects_a_replica) neglected = {ids[1 + random.below(3)]};
+
   cluster.add_censor(faulty, command, attack.slow, delay - latency, neglected);
   if (attack.loses_first_broadcast) {
     world.drop([&world, victim](const sim::Envelope& sent) {
       return sent.from == victim && world.now() < latency;
     });
   }
+
   cluster.submit(victim, command);
+
   std::string own;
   while (!cluster.has_committed(command) && world.failure().empty()) {
     if (world.now() > cluster.liveness_timeout()) {
@@ -269,6 +299,7 @@ void try_censorship(World& world, const Part& part, Duration max_delay, const Ce
       own = cluster.submit(faulty);
     world.run_for(latency);
   }
+
   world.crash(faulty).heal();
   cluster.expect_agreement();
 }
@@ -296,12 +327,14 @@ void run_catch_up_scenarios(const Part& part) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         world.isolate(cluster[late]);
+
         for (int i = 0; i < 3; ++i) {
           // In the last round, the replica can receive new blocks but cannot fetch old ones.
           if (i == 2) world.heal().drop(sent_by(cluster[late]));
           cluster.submit_to_all();
           world.run_for(200ms);
         }
+
         world.crash(cluster[(late + distance) % 4]).heal();
         cluster.expect_agreement();
       });

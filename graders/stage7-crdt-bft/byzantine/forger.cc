@@ -65,11 +65,13 @@ void send(const Bytes& message, const std::vector<NodeId>& receivers,
 
 Attack draw_attack(Random& random) {
   if (one_in(random, thorough_odds)) return {.is_thorough = true};
+
   Attack attack;
   for (auto* types : {&attack.withheld, &attack.changed, &attack.echoed, &attack.invented}) {
     *types = draw_types(random);
   }
   attack.changed |= attack.withheld;  // a forgery takes the place of each withheld message
+
   if (one_in(random, repetition_odds)) attack.repeated = draw_types(random);
   if (one_in(random, counter_odds)) attack.counter = random.below(counter_candidates);
   attack.equivocates = one_in(random, equivocation_odds);
@@ -84,6 +86,7 @@ void Forger::begin(const Attack& attack) {
 
 void Forger::intercept(const Handled& handled) {
   mutator_.remember(handled.message, random_);
+
   std::vector<std::pair<Bytes, std::vector<NodeId>>> sent;  // a multicast is one entry
   for (AnyEffect& effect : std::exchange(handled.effects, {})) {
     if (effect.kind == AnyEffect::Kind::send && effect.to != handled.at) {
@@ -94,6 +97,7 @@ void Forger::intercept(const Handled& handled) {
       handled.effects.push_back(std::move(effect));
     }
   }
+
   for (const auto& [message, receivers] : sent) on_sent(message, receivers, handled.effects);
   if (contains(attack_.echoed, handled.message)) pass_on(Bytes(handled.message), handled.effects);
   if (handled.is_tick) on_tick(handled.effects);
@@ -103,6 +107,7 @@ void Forger::on_sent(const Bytes& message, const std::vector<NodeId>& receivers,
   mutator_.remember(message, random_);
   send(message, options_.accomplices, effects);
   if (contains(attack_.repeated, message)) repeated_.emplace(message[0], message);
+
   if (attack_.is_thorough && ++forged_[message[0]] <= max_thorough_messages) {
     for (const Bytes& copy : mutator_.all_mutations(message, random_))
       send(copy, receivers, effects);
@@ -111,12 +116,14 @@ void Forger::on_sent(const Bytes& message, const std::vector<NodeId>& receivers,
     const std::uint64_t forgeries = 1 + random_.below(max_forgeries_per_message);
     for (std::uint64_t i = 0; i < forgeries; ++i) forge(message, receivers, effects);
   }
+
   if (!contains(attack_.withheld, message)) send(message, receivers, effects);
 }
 
 void Forger::on_tick(Effects& effects) {
   const Duration interval = options_.tick_interval;
   effects.push_back({AnyEffect::Kind::set_timer, {}, interval, interval, InterceptedNode::tick});
+
   ++ticks_;
   // Alternates between a stale number and one that is larger than all before it.
   const std::uint64_t count = ticks_ % 2 == 0 ? 0 : ticks_;
@@ -125,6 +132,7 @@ void Forger::on_tick(Effects& effects) {
         attack_.counter ? mutator_.with_integer(first, *attack_.counter, count) : first;
     if (next) send(*next, options_.victims, effects);
   }
+
   for (std::size_t type = 0; type < mutator_.schema().messages().size(); ++type) {
     const std::optional<Bytes> old = mutator_.old_message(type, random_);
     if (old && contains(attack_.invented, *old)) pass_on(*old, effects);
@@ -138,6 +146,7 @@ void Forger::pass_on(const Bytes& message, Effects& effects) {
 
 void Forger::forge(const Bytes& message, const std::vector<NodeId>& receivers, Effects& effects) {
   if (++forged_[message[0]] > max_forgeries_per_type) return;
+
   Bytes forged;
   for (const NodeId to : receivers) {
     if (forged.empty() || attack_.equivocates) {

@@ -30,17 +30,21 @@ class InterceptedNode final : public grading::NodeWrapper {
   bool start(std::span<const Bytes> records, Environment& host, Effects& effects) override {
     return node_->start(records, host, effects) && intercept({host.id(), effects, {}, {}, true});
   }
+
   bool deliver(std::string_view bytes, NodeId from, Environment& host, Effects& effects) override {
     return node_->deliver(bytes, from, host, effects) &&
            intercept({host.id(), effects, from, bytes});
   }
+
   bool fire(std::string_view timer, Environment& host, Effects& effects) override {
     if (timer == tick) return intercept({host.id(), effects, {}, {}, true});
     return node_->fire(timer, host, effects) && intercept({host.id(), effects});
   }
+
   bool input(std::string_view input, Environment& host, Effects& effects) override {
     return node_->input(input, host, effects) && intercept({host.id(), effects});
   }
+
   Shown show(List list, std::string_view bytes) const override try {
     return bytes == tick ? Shown{tick, "{}"} : node_->show(list, bytes);
   } catch (const DecodeError&) {

@@ -70,6 +70,7 @@ std::optional<Bytes> Mutator::old_message(std::size_t type, Random& random) cons
 Bytes Mutator::mutated(const Bytes& message, Random& random) const {
   const std::vector<Field> fields = schema_.fields_of(message);
   if (fields.empty()) return message;
+
   // Descending from the root makes a view number as likely a target as a whole list of proofs.
   std::size_t index = 0;
   for (auto parts = parts_of(fields, 0); !parts.empty(); parts = parts_of(fields, index)) {
@@ -85,6 +86,8 @@ Bytes Mutator::mutated(const Bytes& message, const std::vector<Field>& fields, s
   const Bytes value = changed(fields, index, random);
   if (value.size() != chosen.bytes.size() || one_in(random, 2))
     return replaced(message, chosen.bytes, value);
+
+  // Every copy of the old value changes too, so that the message doesn't contradict itself.
   Bytes consistent = message;
   for (const auto& [type, bytes, depth] : fields) {
     if (type->key != chosen.type->key || bytes != chosen.bytes) continue;
@@ -98,12 +101,15 @@ std::vector<Bytes> Mutator::all_mutations(const Bytes& message, Random& random) 
   std::vector<std::size_t> order(fields.size());
   std::iota(order.begin(), order.end(), 0);
   grading::shuffle(order, random);
+
   std::set<const Type*> done;
   std::vector<Bytes> copies;
   for (const std::size_t index : order) {
     if (!done.insert(fields[index].type).second) continue;
     Bytes copy = mutated(message, fields, index, random);
     if (copy != message) copies.push_back(std::move(copy));
+
+    // A nested field that is itself a message is also sent on its own.
     const auto& types = schema_.messages();
     const auto own = std::ranges::find(types, fields[index].type->key, &Type::key);
     if (index == 0 || own == types.end()) continue;
@@ -116,10 +122,12 @@ Bytes Mutator::changed(const std::vector<Field>& fields, std::size_t index, Rand
   const Type& type = *fields[index].type;
   Bytes value(fields[index].bytes);
   Bytes old = old_value(type, random).value_or(value);
+
   if (type.name == "NodeId") return encode(one_of(random, nodes_));
   if (old != value && one_in(random, old_value_odds)) return old;
   if (type.kind == Type::Kind::list) return changed_list(fields, index, random);
   if (type.size == 1) return Bytes(1, static_cast<char>(random.below(3)));
+
   if (type.size > 1) {
     const std::uint64_t was = number_in(value);
     const std::uint64_t far = one_of<std::uint64_t>(random, {was + 1'000'000, UINT64_MAX});
@@ -128,6 +136,7 @@ Bytes Mutator::changed(const std::vector<Field>& fields, std::size_t index, Rand
                                                  random.below(bound), number_in(old) + 1, 0, far}))
         .substr(0, type.size);
   }
+
   const bool is_text = type.kind == Type::Kind::text;
   if (!is_text && !type.parts.empty()) return old;
   const std::size_t head = is_text ? sizeof(std::uint32_t) : 0;  // the length prefix
@@ -142,6 +151,7 @@ Bytes Mutator::changed_list(const std::vector<Field>& fields, std::size_t index,
   std::vector<Bytes> elements;
   for (const std::size_t part : parts_of(fields, index)) elements.emplace_back(fields[part].bytes);
   grading::shuffle(elements, random);
+
   if (elements.empty() || one_in(random, extra_element_odds)) {
     if (const auto old = old_value(fields[index].type->parts[0], random)) elements.push_back(*old);
   } else if (one_in(random, duplicate_element_odds)) {
@@ -149,6 +159,7 @@ Bytes Mutator::changed_list(const std::vector<Field>& fields, std::size_t index,
   } else {
     elements.resize(one_in(random, 2) ? 0 : elements.size() - 1);
   }
+
   Bytes list = encode(static_cast<std::uint32_t>(elements.size()));
   for (const Bytes& element : elements) list += element;
   return list;
@@ -163,6 +174,7 @@ Bytes Mutator::signed_again(Bytes message) const {
       if (field.type->name != name || field.depth > max_depth) continue;
       if (!outermost || field.depth < outermost->depth) outermost = field;
     }
+
     if (!outermost) break;
     max_depth = outermost->depth + 1;
     message = replaced(message, outermost->bytes, own);

@@ -95,11 +95,13 @@ class Replicas {
   Forger& add_forger(NodeId id, const std::vector<NodeId>& accomplices = {}) {
     byzantine_.insert(id);
     keys_[id] = keys_[id].signing_everything();
+
     const Forger::Options options{without({id}), accomplices, timeout_ / 3,
                                   world_.seed() + id.value};
     forgers_.try_emplace(
         id, Mutator(schema(), id, keys_[id].sign(id), grading::joined(replicas(), clients_)),
         options);
+
     world_.note(fmt::format("node {} is Byzantine", id.value)).crash(id).restart(id);
     return forgers_.at(id);
   }
@@ -110,15 +112,18 @@ class Replicas {
     grading::Nemesis nemesis{
         .nodes = replicas(), .timeout = timeout_, .turns = 6, .clients = clients_};
     nemesis.may_crash = [this](NodeId id) { return is_byzantine(id); };
+
     if (adversary == Adversary::twins && one_in(random, 2)) {
       nemesis.is_quorum = grading::at_least(2 * max_faulty() + 1);
       nemesis.outsiders = grading::Outsiders::partly_connected;
       return nemesis;
     }
+
     if (adversary != Adversary::twins) nemesis.turns = one_of<int>(random, {1, 4});
     std::vector<NodeId> accomplices;
     if (adversary == Adversary::forgers_and_client)
       add_forger(accomplices.emplace_back(clients_.back()));
+
     const std::size_t first = one_in(random, 3) ? random.below(4) : leader;
     for (std::size_t i = first; i < first + max_faulty(); ++i) {
       if (adversary == Adversary::twins || one_in(random, 4))
@@ -151,6 +156,7 @@ class Replicas {
                   const std::vector<NodeId>& neglected) {
     byzantine_.insert(faulty);
     world_.note(fmt::format("node {} is Byzantine, and ignores \"{}\"", faulty.value, text));
+
     const auto has_text = [=](const sim::Envelope& sent) {
       return sent.bytes.find(text) != std::string_view::npos;
     };
@@ -158,6 +164,7 @@ class Replicas {
       if (slow == Slow::messages_with_the_command) return has_text(sent);
       return sent.from != faulty && sent.to != faulty;
     };
+
     world_.delay(is_slow, delay);
     world_.drop([=](const sim::Envelope& sent) { return sent.to == faulty && has_text(sent); });
     for (const NodeId id : neglected) world_.cut_one_way(faulty, id);

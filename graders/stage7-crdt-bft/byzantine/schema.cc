@@ -31,14 +31,17 @@ Type take_type(std::string_view& text, int depth) {
     from.remove_prefix(std::min(head.size() + 1, from.size()));
     return head;
   };
+
   const std::string_view whole = text;
   std::string_view names = take_until(text, '(');
   Type type{.name = std::string(names.substr(names.rfind(' ') + 1))};
+
   while (!text.empty() && text.front() != ')' && depth < max_depth) {
     Type& part = type.parts.emplace_back(take_type(text, depth + 1));
     const std::string_view field = take_until(names, ' ');
     if (part.size > 0 && part.name != "NodeId") part.key = mix(part.key, field);
   }
+
   take_until(text, ')');
   type.key = hash_of(whole.substr(0, whole.size() - text.size()));
   set_kind(type);
@@ -50,6 +53,7 @@ bool take_value(const Type& type, std::string_view& bytes, int depth, std::vecto
   using enum Type::Kind;
   const std::size_t index = fields.size();
   fields.push_back({&type, bytes, depth});
+
   std::uint64_t head = 0;
   const auto take = [&](std::size_t size) {
     if (size > bytes.size()) return false;
@@ -60,6 +64,7 @@ bool take_value(const Type& type, std::string_view& bytes, int depth, std::vecto
   const auto take_part = [&](const Type& part) {
     return take_value(part, bytes, depth + 1, fields);
   };
+
   const auto& [kind, name, size, key, parts] = type;
   bool fits = false;
   if (kind == number) fits = take(size);
@@ -70,6 +75,7 @@ bool take_value(const Type& type, std::string_view& bytes, int depth, std::vecto
   if (kind == list) {
     for (fits = take(4); fits && head > 0; --head) fits = take_part(parts[0]);
   }
+
   fields[index].bytes.remove_suffix(bytes.size());
   return fits;
 }
@@ -83,9 +89,11 @@ Schema::Schema(const std::vector<std::string>& message_types) {
 std::vector<Field> Schema::fields_of(std::string_view message) const {
   const std::uint64_t index = number_in(message.substr(0, 1));
   if (message.size() < 2 || index >= messages_.size()) return {};
+
   std::vector<Field> fields;
   std::string_view rest = message.substr(1);
   if (take_value(messages_[index], rest, 0, fields) && rest.empty()) return fields;
+
   static const Type unknown;
   return {{&unknown, message.substr(1), 0}};
 }

@@ -29,6 +29,7 @@ class Votes {
   std::vector<Vote> cast_in(std::string_view message, NodeId by) {
     std::set<std::uint64_t> fresh = note_signatures(message, by);
     if (fresh.empty()) return {};
+
     std::vector<Vote> votes;
     for (const Vote& vote : find<Vote>(message)) {
       if (fresh.erase(signature_of(vote, by)) == 0) continue;

@@ -27,11 +27,13 @@ struct GCounterType {
   static auto make(ReplicaId id) { return make_g_counter(id); }
   static void update(AnyGCounter& counter, const Increment& what) { counter.increment(what.by); }
   static std::uint64_t query(const AnyGCounter& counter) { return counter.value(); }
+
   static std::vector<std::uint64_t> allowed_values(std::uint64_t sum,
                                                    const std::vector<Operation>& updates) {
     for (const Increment& what : updates) sum += what.by;
     return {sum};
   }
+
   static Increment random(grading::Random& random) { return {random_amount(random)}; }
   static constexpr bool commutes = true;
   static constexpr const char* rule = "7a.2";
@@ -47,6 +49,7 @@ struct PnCounterType {
       counter.decrement(std::get<Decrement>(what).by);
     }
   }
+
   static std::int64_t query(const AnyPnCounter& counter) { return counter.value(); }
   static std::vector<std::int64_t> allowed_values(std::int64_t sum,
                                                   const std::vector<Operation>& updates) {
@@ -56,10 +59,12 @@ struct PnCounterType {
     }
     return {sum};
   }
+
   static Operation random(grading::Random& random) {
     const std::uint64_t by = random_amount(random);
     return random.below(2) == 0 ? Operation(Increment{by}) : Operation(Decrement{by});
   }
+
   static constexpr bool commutes = true;
   static constexpr const char* rule = "7a.2";
 };

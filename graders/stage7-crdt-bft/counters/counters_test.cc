@@ -20,6 +20,7 @@ GRADED_TEST(Counters, OneReplica, 1, "a single replica counts like an ordinary i
     Replicas<GCounterType> replicas({42});
     for (const std::uint64_t by : amounts) replicas.update(ann, {by});
   }
+
   Replicas<PnCounterType> replicas({42});
   for (const std::uint64_t by : amounts) {
     replicas.update(ann, Increment{by});
@@ -45,15 +46,20 @@ GRADED_TEST(Counters, OldBackups, 1,
   Replicas<GCounterType> replicas({7, 8});
   replicas.update(ann, {1});
   const std::size_t backup = replicas.save(ann);
+
   replicas.update(ann, {10});
   replicas.merge(bob, replicas.save(ann));
+
   replicas.restore(ann, backup, 9);
   replicas.update(ann, {100});
   replicas.merge(bob, replicas.save(ann));
+
   replicas.restore(ann, backup, 6);
   replicas.update(ann, {1'000});
+
   replicas.exchange();
   replicas.expect(1'111);
+
   replicas.update(bob, {std::uint64_t{1} << 63});  // too large for a signed number
   replicas.restore(ann, replicas.save(bob), 5);
 }
@@ -63,6 +69,7 @@ GRADED_TEST(Counters, RandomHistories, 1,
             "(7a.2, 7a.5, 7a.6)") {
   run_random_histories<GCounterType>(100);
   run_random_histories<PnCounterType>(100);
+
   const auto counter = GCounterType::make(1);
   for (int i = 0; i < 500; ++i) counter->increment(1);
   grading::log_cost("counter_bytes", counter->state().size());

@@ -49,15 +49,19 @@ template <class Type>
 void run_all_histories(const std::vector<typename Type::Operation>& updates, const Bounds& bounds) {
   const std::size_t size = bounds.replicas;
   const std::size_t all_updates = size * updates.size();
+
   std::vector<ReplicaId> ids = {0, 300, ReplicaId{1} << 63};
   ids.resize(size);
   const std::size_t all_steps = all_updates + size * (size - 1);
+
   std::size_t histories = 1;
   for (std::size_t length = 1; length <= bounds.steps; ++length) {
     histories *= all_steps;
+    // Each history is a number with one digit per step, in base `all_steps`.
     for (std::size_t number = 0; number < histories; ++number) {
       std::size_t history = number;
       if (length > 1 && history % all_steps >= all_updates) continue;
+
       Replicas<Type> replicas(ids);
       for (std::size_t i = 0; i < length; ++i, history /= all_steps) {
         const std::size_t step = history % all_steps;
@@ -83,8 +87,10 @@ void run_random_histories(std::size_t runs) {
     RandomIds ids(random);
     Replicas<Type> replicas({ids.next(), ids.next(), ids.next()});
     Type type;
+
     for (std::size_t step = 0; step < 5 + run / 4; ++step) {
       const std::size_t site = random.below(3);
+      // Of 100 steps, 45 are updates, 20 send a state, 31 merge one, and 4 are crashes.
       const std::uint64_t what = random.below(100);
       if (what < 45) {
         replicas.update(site, type.random(random));
@@ -96,6 +102,7 @@ void run_random_histories(std::size_t runs) {
         replicas.restore(site, random.below(replicas.states()), ids.next());
       }
     }
+
     replicas.exchange();
     for (const std::size_t site : {ann, bob, cem}) replicas.update(site, type.random(random));
     replicas.exchange();
@@ -112,20 +119,24 @@ void run_drawn_histories(std::size_t runs) {
     RandomIds ids(random);
     Replicas<Type> replicas({ids.next(), ids.next(), ids.next()});
     Type type;
+
     const std::uint64_t crash_interval = log_uniform(random, 63);
     for (std::uint64_t left = 2 + log_uniform(random, 100); left > 0; --left) {
       const std::size_t writer = random.below(3);
       replicas.update(writer, type.random(random));
       const std::size_t latest = replicas.save(writer);
+
       const auto draw_state = [&] { return latest + 1 - log_uniform(random, latest + 1); };
       if (grading::one_in(random, crash_interval))
         replicas.restore(writer, grading::one_in(random, 8) ? draw_state() : latest, ids.next());
+
       for (std::uint64_t merges = random.below(3); merges > 0; --merges) {
         const std::size_t reader = random.below(3);
         replicas.merge(reader, draw_state());
         replicas.expect_surviving_updates(reader);
       }
     }
+
     replicas.exchange();
   }
 }
@@ -139,6 +150,7 @@ void run_final_updates(const std::vector<typename Type::Operation>& updates) {
     grading::Random random(grading::seed() + run, "last words");
     Replicas<Type> replicas({random.next(), random.next(), random.next()});
     typename Replicas<Type>::Value value;
+
     for (int round = 0; round < 3; ++round) {
       std::vector<typename Type::Operation> last;
       for (const std::size_t site : {ann, bob, cem}) {
@@ -148,6 +160,7 @@ void run_final_updates(const std::vector<typename Type::Operation>& updates) {
           if (left == 1) last.push_back(update);
         }
       }
+
       if (last.empty()) continue;
       value = Type::allowed_values(value, last).front();
       replicas.exchange();

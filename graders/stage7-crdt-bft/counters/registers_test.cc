@@ -22,6 +22,7 @@ struct LastWriterWinsType {
     cell.write(what.value, WallTime(what.time));
   }
   static std::string query(const AnyLastWriterWins& cell) { return cell.read(); }
+
   /// With clock skew, any of the concurrent writes can win.
   static std::vector<std::string> allowed_values(const std::string&,
                                                  const std::vector<Operation>& writes) {
@@ -30,9 +31,11 @@ struct LastWriterWinsType {
     return values;
   }
   static bool supersedes(const TimedWrite&, const TimedWrite&) { return true; }
+
   static TimedWrite random(grading::Random& random) {
     return {random_word(random, 8), std::chrono::milliseconds(random.below(5))};
   }
+
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7a.3";
 };
@@ -43,10 +46,12 @@ struct SynchronizedClocksType : LastWriterWinsType {
                                                  const std::vector<Operation>& writes) {
     return {writes.back().value};
   }
+
   TimedWrite random(grading::Random& random) {
     now += Duration(1 + random.below(std::uint64_t{1} << 10 * random.below(6)));
     return {random_word(random, 4), now};
   }
+
   static constexpr bool commutes = true;
   Duration now = std::chrono::years(56);
 };
@@ -61,13 +66,16 @@ struct MultiValueType {
   static auto make(ReplicaId id) { return make_multi_value(id); }
   static void update(AnyMultiValue& cell, const Write& what) { cell.write(what.value); }
   static Values query(const AnyMultiValue& cell) { return cell.read(); }
+
   static std::vector<Values> allowed_values(const Values&, const std::vector<Operation>& writes) {
     Values values;
     for (const Write& write : writes) values.insert(write.value);
     return {values};
   }
+
   static bool supersedes(const Write&, const Write&) { return true; }
   static Write random(grading::Random& random) { return {random_word(random, 4)}; }
+
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7a.4";
 };
@@ -87,6 +95,7 @@ GRADED_TEST(Registers, TheLatestWriteWins, 2,
       replicas.expect("latest");
     } while (std::ranges::next_permutation(writes, {}, &TimedWrite::time).found);
   }
+
   run_random_histories<SynchronizedClocksType>(100);
 }
 
@@ -96,6 +105,7 @@ GRADED_TEST(Registers, ClockSkew, 1,
             "the same winner among concurrent writes (7a.3, 7a.5)") {
   run_all_histories<LastWriterWinsType>({{"a", 5s}, {"b", 5s}}, {.steps = 4});
   run_random_histories<LastWriterWinsType>(100);
+
   const auto cell = make_last_writer_wins(1);
   cell->write("a", WallTime(5s));
   grading::log_cost("register_bytes", cell->state().size());
@@ -114,8 +124,10 @@ GRADED_TEST(Registers, EqualConcurrentValues, 1,
     replicas.update(site, {drawn("same")});
     replicas.merge(cem, replicas.save(site));
   }
+
   replicas.update(ann, {"a"});
   replicas.update(bob, {"b"});
+
   replicas.exchange();
   replicas.expect({"a", "b"});
 }

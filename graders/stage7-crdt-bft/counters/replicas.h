@@ -62,6 +62,7 @@ class Replicas {
     const Shown shown = codec::shown(what);
     trace_.push_back(
         fmt::format("{} shows {}, and does {}{}", actor.name, text(actor), shown.name, shown.json));
+
     updates_.push_back({what, actor.seen});
     actor.seen.insert(updates_.size() - 1);
     Type::update(*actor.replica, what);
@@ -74,6 +75,7 @@ class Replicas {
     trace_.push_back(
         fmt::format("{} shows {}, and sends state {}", actor.name, text(actor), states_.size()));
     states_.push_back({actor.replica->state(), actor.seen});
+
     if (states_.back().bytes.empty()) {
       grading::fail(
           fmt::format("{} must send a state, but it is empty: `serialize()` lists no members ({})",
@@ -86,6 +88,7 @@ class Replicas {
     Site& actor = sites_.at(site);
     trace_.push_back(
         fmt::format("{} shows {}, and merges state {}", actor.name, text(actor), state));
+
     actor.replica->merge(states_.at(state).bytes);
     actor.seen.insert(states_[state].seen.begin(), states_[state].seen.end());
     observe(actor);
@@ -126,6 +129,7 @@ class Replicas {
       if (std::none_of(seen.upper_bound(earlier), seen.end(), undoes_it))
         surviving.push_back(updates_[earlier].what);
     }
+
     if (!seen.empty()) expect_one_of(sites_[site], Type::allowed_values({}, surviving));
   }
 
@@ -171,6 +175,7 @@ class Replicas {
   /// result against allowed_values().
   void expect_latest_updates(const Site& site) const {
     if (site.seen.empty()) return;
+
     const Updates before = Type::commutes ? Updates{} : updates_[*site.seen.rbegin()].seen;
     std::vector<Operation> latest;
     for (const std::size_t number : site.seen) {
@@ -178,12 +183,14 @@ class Replicas {
       if (!Type::commutes && updates_[number].seen != before) return;
       latest.push_back(updates_[number].what);
     }
+
     expect_one_of(site, Type::allowed_values(values_.at(before).second, latest));
   }
 
   void expect_one_of(const Site& site, const std::vector<Value>& expected) const {
     const Value shown = Type::query(*site.replica);
     if (std::ranges::find(expected, shown) != expected.end()) return;
+
     std::vector<std::string> texts;
     for (const Value& value : expected) texts.push_back(codec::to_json(value));
     grading::fail(fmt::format("{} must show {}, but shows {} ({})", site.name,
@@ -194,6 +201,7 @@ class Replicas {
     const Value shown = Type::query(*site.replica);
     const auto& [name, before] = values_.try_emplace(site.seen, site.name, shown).first->second;
     if (before == shown) return;
+
     grading::fail(
         fmt::format("{} has seen the same updates as {} had earlier, so it must also show {}, but "
                     "it shows {} ({})",

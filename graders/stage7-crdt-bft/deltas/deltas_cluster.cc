@@ -53,16 +53,19 @@ Cluster::Cluster(sim::World& world, std::size_t size, const Links& links, Durati
                  std::uint32_t first_id)
     : world_(world), interval_(interval) {
   for (std::uint32_t index = 0; index < size; ++index) ids_.push_back(first_id + 29 * index % 83);
+
   std::map<NodeId, Config> configs;
   for (const auto& [one, other] : links) {
     configs[ids_[one]].neighbors.push_back(ids_[other]);
     configs[ids_[other]].neighbors.push_back(ids_[one]);
   }
+
   for (const NodeId id : ids_) {
     Config& config = configs[id];
     config.interval = interval;
     world.add(id, [config] { return grading::audited<make_replica, View>(config); });
   }
+
   world.always("a copy shows what is in the set", [this] { return check_all(); });
 }
 
@@ -77,6 +80,7 @@ void Cluster::add(NodeId at, const std::string& element) {
   added_by_[at].push_back(element);
   present_.insert(element);
   for (auto& [id, copy] : replicas_) copy.removed.erase(element);
+
   world_.input(at, Input(Add{element}));
   expect_shown(at, element, true);
 }
@@ -103,6 +107,7 @@ void Cluster::update_contended(NodeId at, bool is_present) {
 
 void Cluster::expect_conflict_resolved() {
   if (!world_.run_for(convergence_time()).failure().empty()) return;
+
   for (const NodeId id : ids_) {
     if (shows(id, contended) == shows(ids_.front(), contended)) continue;
     sim::has_timed_out = true;
@@ -151,6 +156,7 @@ Description Cluster::check_all() {
     if (!world_.is_up(id)) continue;
     ReplicaState& copy = replicas_[id];
     if (std::exchange(copy.handled, world_.handled(id)) == world_.handled(id)) continue;
+
     if (std::exchange(copy.incarnation, world_.incarnation(id)) != world_.incarnation(id)) {
       copy.shown = copy.removed = {};
     }
@@ -164,12 +170,14 @@ Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
   for (const std::string& element : without(shown, copy.shown)) {
     if (Description error = check_addition(element, copy, shown); !error.empty()) return error;
   }
+
   for (const std::string& element : without(copy.shown, shown)) {
     if (present_.contains(element)) {
       return describe("no longer shows {}, which no node has removed (7d.3)", quote(element));
     }
     copy.removed.insert(element);
   }
+
   copy.shown = std::move(shown);
   return "";
 }
@@ -183,6 +191,7 @@ Description Cluster::check_addition(const std::string& element, const ReplicaSta
   if (copy.removed.contains(element)) {
     return describe("shows {} again, which was removed there (7d.3)", quote(element));
   }
+
   for (const std::string& cause : causes->second) {
     if (shown.contains(cause) || !present_.contains(cause)) continue;
     return describe("shows {}, but not {}, which its author had seen (7d.4)", quote(element),
@@ -207,6 +216,7 @@ void Cluster::expect_convergence(const std::vector<NodeId>& nodes, int factor) {
   };
   const Duration limit = factor * convergence_time();
   if (agree() || world_.run_until(agree, limit) || !world_.failure().empty()) return;
+
   const bool has_restarts =
       std::ranges::any_of(ids_, [&](NodeId id) { return world_.incarnation(id) > 1; });
   grading::fail(describe("within {} all replicas must converge, but {} (7d.2{})",

@@ -24,9 +24,11 @@ GRADED_TEST(Deltas, TwoNeighbors, 1,
     const std::string element = cluster.add(cluster[0]);
     cluster.add(cluster[1], "");
     cluster.expect_convergence();
+
     for (const NodeId id : {cluster[1], cluster[0]}) {
       for (int i = 0; i < 2; ++i) cluster.remove(id, element);  // the second removal is a no-op
       cluster.expect_convergence();
+
       for (int i = 0; i < 2; ++i) cluster.add(id, element);
       cluster.expect_convergence();
       world.run_for(1s);  // let the second addition arrive, or it would beat the next removal
@@ -41,15 +43,18 @@ GRADED_TEST(Deltas, TransitivePropagation, 1,
       Cluster cluster(world, 5, links);
       for (const NodeId id : cluster.ids()) cluster.add(id);
       cluster.expect_convergence();
+
       cluster.remove(cluster[4], cluster.add(cluster[4]));
       cluster.remove(cluster[4], "element 1");
       cluster.expect_convergence();
+
       for (const NodeId id : {cluster[0], cluster[3]}) cluster.add(id, "twice");
       world.run_for(3s);
       cluster.remove(cluster[1], "twice");  // this node has seen both additions
       cluster.expect_convergence();
     });
   }
+
   for (const Duration interval : {7ms, 3000ms}) {  // scales the time limit of 7d.2
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, 12, line(12), interval);
@@ -67,6 +72,7 @@ GRADED_TEST(Deltas, LostMessages, 1,
       Cluster cluster(world, 2, line(2));
       const std::string old = cluster.add(cluster[0]);
       cluster.expect_convergence();
+
       world.cut_one_way(cluster[0], cluster[1]);
       for (int i = 0; i < 3; ++i) {
         cluster.add(cluster[0]);
@@ -74,6 +80,7 @@ GRADED_TEST(Deltas, LostMessages, 1,
       }
       cluster.remove(cluster[0], old);
       world.run_for(silence).heal();
+
       cluster.add(cluster[0]);
       cluster.expect_convergence();
     });
@@ -89,8 +96,10 @@ GRADED_TEST(Deltas, StaleMessages, 1,
       const std::string element = cluster.add(cluster[0]);
       const std::string again = cluster.add(cluster[0]);
       cluster.expect_convergence();
+
       for (const std::string& old : {element, again}) cluster.remove(cluster[1], old);
       cluster.expect_convergence();
+
       cluster.add(cluster[2], again);
       world.run_for(2 * later + 1s);
       cluster.expect_convergence();
@@ -105,10 +114,12 @@ GRADED_TEST(Deltas, PartitionedNeighbor, 1,
       Cluster cluster(world, 3, mesh(3));
       const std::string old = cluster.add(cluster[0]);
       cluster.expect_convergence();
+
       world.isolate(cluster[2]);
       cluster.remove(cluster[0], old);
       for (int i = 0; i < updates; ++i) cluster.update(cluster[0], i % 2 == 0 ? 1 : 0);
       cluster.expect_convergence({cluster[0], cluster[1]});
+
       cluster.add(cluster[2]);
       world.run_for(updates == 30 ? 307s : 1s).heal();
       cluster.expect_convergence();
@@ -122,6 +133,7 @@ GRADED_TEST(Deltas, HoursOfSilence, 1,
     Cluster cluster(world, 2, line(2), 2s);
     cluster.add(cluster[0]);
     cluster.expect_convergence();
+
     world.isolate(cluster[1]);
     for (const NodeId id : cluster.ids()) cluster.add(id);
     world.run_for(3h).heal();
@@ -141,11 +153,13 @@ void expect_small_messages(World& world, Cluster& cluster, std::size_t up, std::
       traffic[{message.from, message.to}].push_back(message.bytes.size());
     }
   });
+
   for (std::size_t i = 0; i < updates; ++i) {
     cluster.update(cluster[i % up], i);
     world.run_for(default_interval);
   }
   cluster.expect_convergence({cluster.ids().begin(), cluster.ids().begin() + static_cast<int>(up)});
+
   for (const auto& [link, sizes] : traffic) {
     // Exclude the largest message, since sending the full state occasionally is allowed.
     const std::size_t bytes = std::reduce(sizes.begin(), sizes.end()) - std::ranges::max(sizes);
@@ -164,10 +178,13 @@ GRADED_TEST(Deltas, SmallMessages, 14,
     Cluster cluster(world, 3, mesh(3));
     for (int i = 0; i < 1'000; ++i) cluster.add(cluster[0], fmt::format("a long element {:05}", i));
     cluster.expect_convergence();
+
     expect_small_messages(world.run_for(1s), cluster, 3, 30);
+
     world.run_for(1s).crash(cluster[2]);
     for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
     expect_small_messages(world.run_for(2s), cluster, 2, 20);
+
     world.restart(cluster[2]);
     cluster.expect_convergence();
     expect_small_messages(world.run_for(2s), cluster, 3, 20);
@@ -180,6 +197,7 @@ GRADED_TEST(
   simulate_untraced(limited, [](World& world) {
     Cluster cluster(world, 3, mesh(3));
     world.crash(cluster[2]);
+
     for (int i = 0; i < 600; ++i) cluster.remove(cluster[0], cluster.add(cluster[0]));
     for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
     expect_small_messages(world.run_for(2s), cluster, 2, 20);

@@ -43,12 +43,15 @@ void work_and_restart(World& world, Workload work, std::size_t author, bool is_i
                       const std::vector<std::size_t>& restarted) {
   Cluster cluster(world, 3, line(3));
   world.duplicate([](const sim::Envelope&) { return true; }, 2500ms);
+
   if (is_isolated) world.isolate(cluster[author]);
   work(world, cluster, cluster[author]);
   world.run_for(1100ms).heal();
+
   for (const std::size_t index : restarted) world.crash(cluster[index]).restart(cluster[index]);
   cluster.add(cluster[author]);
   cluster.expect_convergence();
+
   world.run_for(2500ms);
   for (const NodeId id : cluster.ids()) cluster.add(id);
   cluster.expect_convergence();
@@ -62,12 +65,16 @@ GRADED_TEST(Deltas, Restarts, 1,
       Cluster cluster(world, 2, line(2));
       for (const NodeId id : cluster.ids()) cluster.add(id);
       cluster.expect_convergence();
+
       world.run_for(1s).slow_disk(cluster[1], 40ms);
       cluster.add(cluster[0]);
+
       world.run_for(time * 1ms).crash(cluster[1]);
       cluster.add(cluster[0]);
+
       world.run_for(300ms).restart(cluster[1]);
       cluster.expect_convergence();
+
       cluster.add(cluster[1]);
       cluster.expect_convergence();
     });
@@ -82,6 +89,7 @@ GRADED_TEST(Deltas, AllNodesRestart, 1,
       world.slow_disk(cluster[0], 40ms);
       cluster.update(cluster[0], restart + 1);
       cluster.expect_convergence();
+
       for (const NodeId id : cluster.ids()) world.crash(id).restart(id);
       cluster.expect_convergence();
     }
@@ -95,16 +103,20 @@ GRADED_TEST(Deltas, ARestartWhileANeighborIsAway, 1,
     Cluster cluster(world, 3, line(3));
     const std::string old = cluster.add(cluster[0]);
     cluster.expect_convergence();
+
     world.isolate(cluster[2]);
     cluster.remove(cluster[1], old);
     for (int i = 0; i < 1'500; ++i) cluster.update(cluster[1], i % 2 == 0 ? 1 : 0);
     cluster.expect_convergence({cluster[0], cluster[1]});
+
     world.run_for(1s).crash(cluster[1]).run_for(1s).heal().restart(cluster[1]);
     cluster.expect_convergence();
+
     cluster.add(cluster[0]);
     cluster.expect_convergence();
     cluster.add(cluster[1]);
     cluster.expect_convergence();
+
     world.run_for(1s);
     for (const NodeId id : cluster.ids()) world.crash(id);
     world.run_for(1s);
@@ -122,15 +134,18 @@ GRADED_TEST(Deltas, OldMessagesAfterARestart, 1,
       all.emplace_back(
           [=](World& world) { work_and_restart(world, work, author, is_isolated, restarted); });
     };
+
     for (const Workload work : {add_one, remove_one, update_without_effect}) {
       for (const std::size_t author : {0U, 1U}) {
         for (const std::size_t restarted : {0U, 1U, 2U}) add(work, author, {restarted});
         add(work, author, {0, 1, 2});
       }
     }
+
     add(add_many<300>, 0, {});
     add(add_many<520>, 0, {0});
   }
+
   scenarios::simulate_each(limited, all);
 }
 
@@ -145,15 +160,18 @@ GRADED_TEST(Deltas, RandomFaults, 1,
     const auto links = grading::one_of<Links>(random, {line(size), ring(size), mesh(size)});
     Cluster cluster(world, size, links, interval,
                     grading::one_of<std::uint32_t>(random, {5, 5, 1, ~0U}));
+
     std::map<NodeId, Duration> durable_at;  // a crash can lose the last second of updates
     const auto update = [&](NodeId at, Random& draws) {
       if (world.incarnation(at) > 1) grading::mark("an update after a restart");
       durable_at[at] = world.now() + 1100ms;
       cluster.update(at, draws.next());
     };
+
     const auto contend = [&](NodeId at, Random& draws) {
       cluster.update_contended(at, grading::one_in(draws, 2));
     };
+
     // We crash a node only after it has had a second to persist its updates. A node cannot write
     // during one of the nemesis's minutes-long silences, so after such a gap it gets another
     // second.
@@ -161,6 +179,7 @@ GRADED_TEST(Deltas, RandomFaults, 1,
       if (world.now() >= durable_at[id] + 1min) durable_at[id] = world.now() + 1100ms;
       return durable_at[id] <= world.now();
     };
+
     using enum grading::FaultKind;  // the excluded faults would hide which updates took effect
     grading::run_nemesis(
         world, {.nodes = cluster.ids(),
@@ -170,6 +189,7 @@ GRADED_TEST(Deltas, RandomFaults, 1,
                 .has_silences = true,
                 .may_crash = may_crash,
                 .workload = {update, contend}});
+
     cluster.expect_convergence();
     cluster.expect_conflict_resolved();
   });

@@ -17,6 +17,7 @@ Description causal_gap(const model_checker::Snapshot& at) {
   const auto shows = [&](NodeId id, const char* element) {
     return at.is_up(id) && at.view<View>(id)->elements.contains(element);
   };
+
   for (std::size_t i = 0; i < letters.size(); ++i) {
     if (std::ranges::none_of(at.nodes(), [&](NodeId id) { return shows(id, letters[i]); }))
       continue;
@@ -37,14 +38,17 @@ model_checker::Model nodes_in_a_line(const std::vector<NodeId>& ids) {
     configs[ids[one]].neighbors.push_back(ids[other]);
     configs[ids[other]].neighbors.push_back(ids[one]);
   }
+
   model_checker::Model model{.nodes = ids,
                              .make = [configs](NodeId id) { return make_replica(configs.at(id)); },
                              .max_crashes = 1,
                              .max_duplicates = 1};
+
   for (const char* const letter : letters)
     model.inputs.push_back({ids.front(), encode(Input(Add{letter}))});
   model.inputs.push_back({ids.back(), encode(Input(Add{"x"}))});
   model.inputs.push_back({ids.back(), encode(Input(Remove{"x"}))});
+
   return model.invariant("causal consistency", causal_gap);
 }
 

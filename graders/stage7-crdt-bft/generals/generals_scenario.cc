@@ -28,6 +28,7 @@ std::string to_string(Order order) {
 /// Formats a message as "5 tells 7: 2 says that 1 says attack".
 std::string to_string(const Message& message) {
   if (message.path.empty()) return to_string(message.order);
+
   std::string said = to_string(message.order);
   for (std::size_t i = 0; i + 1 < message.path.size(); ++i) {
     said = fmt::format("{} says {}{}", message.path[i], i == 0 ? "" : "that ", said);
@@ -48,12 +49,14 @@ class Rounds {
     const GeneralId commander = scenario_.generals.front();
     const auto loyal = loyal_.extract(commander);
     if (!loyal.empty()) send(commander, loyal.mapped()->command(scenario_.order));
+
     for (round_ = 1; round_ <= scenario_.max_traitors + 1; ++round_) {
       for (const GeneralId traitor : scenario_.traitors) {
         if ((traitor == commander) == (round_ == 1)) lie_on_all_paths(traitor, {commander});
       }
       end_round();
     }
+
     check_decisions(!loyal.empty());
     return violation_;
   }
@@ -62,6 +65,7 @@ class Rounds {
   /// Has the traitor send a message for every possible path with the given prefix.
   void lie_on_all_paths(GeneralId traitor, const Path& path) {
     if (path.size() == round_) return send_traitor_messages(path);
+
     const bool is_sender_next = path.size() + 1 == round_;
     for (const GeneralId next : scenario_.generals) {
       if ((next == traitor) != is_sender_next || contains(path, next)) continue;
@@ -99,6 +103,7 @@ class Rounds {
     if (path.empty() || path.front() != scenario_.generals.front() || path.back() != from) {
       return "whose path does not lead from the commander to the sender";
     }
+
     if (round_ > scenario_.max_traitors) return "after the last round";
     if (path.size() != round_ + 1)
       return fmt::format("although a path of this length belongs in round {}", path.size());
@@ -118,6 +123,7 @@ class Rounds {
 
   void expect_relayed(Message message) {
     if (message.order == Order::retreat) return;  // silence also means retreat
+
     message.path.push_back(message.to);
     for (const GeneralId to : scenario_.generals) {
       if (contains(message.path, to) || relayed_.contains({message.path, to})) continue;
@@ -145,12 +151,14 @@ class Rounds {
             "the loyal commander orders {}, so general {} must obey; it decides {} (7e.2)",
             to_string(scenario_.order), id, to_string(decision)));
       }
+
       if (decision == Order::attack && is_attack_never_ordered()) {
         fail_with(
             fmt::format("the commander has told no loyal lieutenant to attack, so general {} must "
                         "retreat; it decides attack (7e.3)",
                         id));
       }
+
       if (!first) first = {id, decision};
       if (decision == first->second) continue;
       fail_with(fmt::format(
@@ -166,6 +174,7 @@ class Rounds {
     if (!scenario_.traitors.empty()) {
       grading::log_step(fmt::format("traitors: {}", fmt::join(scenario_.traitors, ", ")));
     }
+
     for (const Message& message : traitor_messages_) grading::log_step(to_string(message));
     fail(what);
   }

@@ -40,6 +40,7 @@ void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>
   const std::vector<GeneralId> all = generals(size);
   std::vector<std::size_t> powers = {1};
   while (powers.size() < size) powers.push_back(powers.back() * choices.size());
+
   grading::Random random(grading::seed(), "orders");
   for (const GeneralId traitor : all) {
     for (std::size_t combination = 0; combination < powers.back(); ++combination) {
@@ -73,6 +74,7 @@ TraitorStrategy omit_one(const std::vector<GeneralId>& all, std::size_t omitted,
 GRADED_TEST(Generals, OmittedMessages, 1,
             "the loyal lieutenants agree even if traitors send no message to some of them (7e.3)") {
   try_all_strategies(4, {Order::attack, Order::retreat, std::nullopt});
+
   const std::vector<GeneralId> all = generals(7);
   for (const std::size_t omitted : {3U, 4U, 5U}) {
     for (const std::size_t recipients : {2U, 3U, 4U, 5U}) {
@@ -97,6 +99,7 @@ GRADED_TEST(Generals, TwoTraitors, 2,
   const std::vector<GeneralId> all = generals(7);
   const std::vector<std::set<GeneralId>> pairs = {
       {all[0], all[1]}, {all[0], all[6]}, {all[1], all[2]}, {all[3], all[6]}};
+
   grading::Random random(grading::seed(), "orders");
   for (const std::set<GeneralId>& traitors : pairs) {
     for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {  // 2 to 5 attackers in each round
@@ -117,6 +120,7 @@ void lie_at_random(std::size_t size, std::size_t traitors, int runs) {
     if (choice == 4) return std::nullopt;
     return orders[choice % 2];
   };
+
   for (int i = 0; i < runs; ++i) {
     Scenario scenario{.generals = all, .max_traitors = traitors, .strategy = strategy};
     while (scenario.traitors.size() < traitors) scenario.traitors.insert(all[random.below(size)]);
@@ -133,6 +137,7 @@ Scenario colluding_traitors(std::size_t size, std::size_t traitors, grading::Ran
   while (scenario.traitors.size() < traitors) {
     scenario.traitors.insert(scenario.generals[random.below(size)]);
   }
+
   scenario.order = orders[random.below(2)];
   const std::uint64_t plan = random.next();
   scenario.strategy = [plan](const std::vector<GeneralId>& path,
@@ -154,6 +159,7 @@ GRADED_TEST(Generals, RandomTraitors, 1,
   lie_at_random(8, 2, 50);
   lie_at_random(9, 2, 50);
   lie_at_random(10, 3, 20);
+
   grading::Random random(grading::seed(), "conspiracies");
   for (std::size_t i = 0; i < 600; ++i) run_scenario(colluding_traitors(7 + i % 2, 2, random));
   for (std::size_t i = 0; i < 20; ++i) run_scenario(colluding_traitors(10, 3, random));
@@ -166,14 +172,17 @@ GRADED_TEST(
     const std::string violation = run_scenario(scenario);
     if (!violation.empty()) grading::fail(violation);
   };
+
   for (const std::size_t size : {2U, 4U, 7U, 10U}) {
     for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
       expect_valid_messages({.generals = generals(size), .max_traitors = traitors});
     }
   }
+
   // In this scenario, the commander sends no order to one of the lieutenants.
   const std::vector<GeneralId> all = generals(7);
   expect_valid_messages({all, 2, {all[0], all[1]}, Order::attack, omit_one(all, 4, 3)});
+
   grading::Random random(grading::seed(), "conspiracies");
   for (int i = 0; i < 100; ++i) expect_valid_messages(colluding_traitors(7, 2, random));
 }

@@ -19,6 +19,7 @@ GRADED_TEST(HotStuff, ImpatientReplicas, 1,
         cluster.add_twin(cluster[i], short_timeouts);
         world.crash(cluster[i]);
       }
+
       cluster.expect_progress();
     });
   }
@@ -43,12 +44,14 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
   const std::vector<NodeId> others = cluster.without({faulty, victim});
   const std::string command = "censored command";
   const Duration start = world.now();
+
   // 1. Submit the command at the victim and drop the initial broadcast.
   cluster.add_censor(faulty, command, Slow::messages_with_the_command, Duration(), {});
   world.drop([&world, victim, start](const sim::Envelope& sent) {
     return sent.from == victim && world.now() < start + latency;
   });
   cluster.submit(victim, command);
+
   // 2. Send the last block of each Byzantine turn to the victim alone, which will then enter its
   //    own turn without a certificate.
   bool is_withholding = false;
@@ -60,6 +63,7 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
           "fail; does it resend a command whose first broadcast was lost? (7g.4)",
           victim, quote(command), codec::duration_text(cluster.liveness_timeout()), faulty));
     }
+
     const View seen = world.view<View>(victim);
     world.run_for(latency / 2);  // let the previous block reach all replicas
     if (!is_withholding && seen.leader == faulty && (seen.view + 1) % views_per_turn == 0) {

@@ -36,6 +36,7 @@ void expect_progress_under_load(World& world, Cluster& cluster) {
   const auto is_correct = [&](NodeId id) { return cluster.is_correct(id); };
   const NodeId at = *std::ranges::find_if(replicas, is_correct);
   const std::string first = cluster.submit(at);
+
   const auto is_committed = [&] { return cluster.has_committed(first); };
   const Duration end = world.now() + cluster.liveness_timeout();
   while (!world.run_until(is_committed, 50ms) && world.failure().empty()) {
@@ -60,6 +61,7 @@ GRADED_TEST(HotStuff, SilentLeaders, 2,
           world.crash(cluster[(first + 3 * i) % size]);
           expect_progress_under_load(world, cluster);
         }
+
         for (int i = 0; i < 3; ++i) cluster.expect_progress();
       });
     }
@@ -79,9 +81,11 @@ GRADED_TEST(HotStuff, ThousandsOfMissedBlocks, 1,
   grading::simulate_untraced({.network = {.max_latency = 1ms}}, [](World& world) {
     Cluster cluster(world, 4);
     const NodeId late = cluster[3];
+
     world.crash(late);
     for (int i = 0; i < 500 && world.view<View>(cluster[0]).view < 3'000; ++i)
       cluster.expect_progress();
+
     world.delay([=](const auto& sent) { return sent.from != late && sent.to != late; }, 30ms);
     cluster.submit(cluster[0]);
     world.restart(late).run_for(10s);
@@ -107,6 +111,7 @@ GRADED_TEST(HotStuff, AReplicaMissesManyLeaders, 1,
     Cluster cluster(world, 4, 400ms);
     cluster.submit_to_all();
     const sim::Filter is_normal_case = cluster.types_sent_within(3 * latency);
+
     world.isolate(cluster[3]).drop(is_normal_case).run_for(150s);
     world.crash(cluster[0]).run_for(1s).heal();
     cluster.expect_progress();
@@ -121,7 +126,9 @@ GRADED_TEST(HotStuff, ALongPartition, 1,
       Cluster cluster(world, 4, 400ms);
       for (const NodeId id : cluster.replicas()) world.isolate(id);
       for (std::size_t i = alone; i < 4; ++i) world.crash(cluster[i]);
+
       cluster.submit_to_all();
+
       world.run_for(300s).heal().crash(cluster[1]).restart(cluster[2]).restart(cluster[3]);
       cluster.expect_progress();
     });
@@ -159,12 +166,15 @@ GRADED_TEST(HotStuff, LaggingLeader, 3,
       Cluster cluster(world, 4, long_timeout);
       cluster.submit_to_all();
       cluster.expect_agreement();
+
       world.isolate(cluster[lagging]);
       const std::string command = cluster.submit(cluster[(lagging + 1) % 4]);
       world.run_until([&] { return cluster.has_committed(command); }, 20 * long_timeout);
+
       // Submit a command, since replicas with nothing to commit need not replace a silent leader.
       cluster.submit(cluster[lagging]);
       wait_until_it_leads(world, cluster, cluster[lagging]);
+
       cluster.submit_to_all();
       cluster.expect_agreement(long_timeout / 2, "7g.5");
     });
@@ -196,6 +206,7 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 3,
         Cluster cluster(world, 4);
         world.run_for(latency / 4);
         interrupt_leaders(world, cluster, when);
+
         world.crash(cluster[crashed]);
         cluster.expect_progress();
         world.restart(cluster[crashed]);
@@ -215,10 +226,12 @@ GRADED_TEST(HotStuff, NoVoteAfterATimeout, 1,
     const std::vector<NodeId> others = cluster.without({leader});
     const Duration delay = 3 * Config().max_view_timeout;
     cluster.watch_late_votes(others[0], leader);
+
     world.crash(others[1]).crash(others[2]).isolate(leader).run_for(2 * latency).heal();
     world.crash(leader).delay(sent_by(leader), delay);
     world.restart_with_empty_disk(leader);  // safe, as none of its messages were delivered
     cluster.submit_to_all();
+
     world.run_for(delay).heal().run_for(delay).restart(others[1]).restart(others[2]);
     cluster.expect_progress();
     cluster.expect_no_commit_without_quorum();

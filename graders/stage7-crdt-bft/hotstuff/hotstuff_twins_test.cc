@@ -32,12 +32,14 @@ void restart_between_proposals(World& world, Cluster& cluster, int command_step,
   const NodeId twin = cluster.add_twin(leader);
   const std::vector<NodeId> others = cluster.without({leader});
   const NodeId shared_voter = others[2];
+
   // 1. Give the leader and its twin one voter each, so that both need the shared voter for a
   //    quorum. Delay the twin's proposals enough for that voter to restart in between.
   grading::cut(world, {leader, others[0]}, {twin, others[1]});
   world.delay(sent_by(twin), 2 * write_time).slow_disk(shared_voter, write_time / 3);
   world.crash(leader).restart(leader);  // repeat the first proposal, in step with the twin
   for (const NodeId id : {twin, others[1]}) cluster.submit(id);
+
   // 2. Restart the shared voter `uptime` after each event that it handles.
   for (int i = 0; i < 100; ++i) {
     if (i == command_step) cluster.submit(leader);
@@ -70,11 +72,13 @@ GRADED_TEST(HotStuff, ForgedCertificates, 1,
       const NodeId faulty = cluster.leader();
       const NodeId victim = cluster.without({faulty}).back();
       const std::vector<NodeId> sybils = cluster.add_sybils(faulty, cluster.without({faulty}));
+
       // The sybils certify blocks among themselves, and the Byzantine leader shows these to the
       // victim.
       world.partition({sybils, {sybils.front(), victim}, cluster.without({victim})});
       for (const NodeId id : world.ids()) cluster.submit(id);
       world.run_for(1s);
+
       for (const NodeId sybil : sybils) world.crash(sybil);
       world.heal();
       cluster.expect_progress();
@@ -92,6 +96,7 @@ void certify_without_quorum(World& world, Cluster& cluster) {
     own.replicas = four;
     misconfigured.push_back(cluster.add_twin(faulty, own));
   }
+
   world.cut_off(misconfigured);
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(500ms).crash(misconfigured[2]).crash(misconfigured[3]).heal();
@@ -115,6 +120,7 @@ GRADED_TEST(HotStuff, ForgedVotes, 1,
     Config wrong_key = cluster.config(cluster[0]);
     wrong_key.keys = cluster.config(cluster[1]).keys.impersonating({cluster[0]});
     cluster.add_twin(cluster[0], wrong_key);
+
     world.crash(cluster[0]).delay(sent_by(cluster[3]), latency);
     cluster.expect_progress();
   });
@@ -125,11 +131,13 @@ void run_with_nemesis(World& world, Adversary adversary) {
   const std::size_t size = one_in(random, 20) ? 7 : 4;
   Cluster cluster(world, size, one_of<Duration>(random, {25ms, 50ms}));
   cluster.watch_votes();
+
   grading::Nemesis nemesis = cluster.add_adversary(adversary, random.below(2), random);
   nemesis.may_crash = {};
   nemesis.phase = [&](NodeId id) { return world.view<View>(id).leader.value; };
   nemesis.leaders = [&] { return cluster.without(cluster.without({cluster.leader()})); };
   cluster.run_nemesis(nemesis);
+
   for (const NodeId id : world.ids()) world.crash(id);
   world.run_for(1s);  // drain the messages in flight
   for (const NodeId id : cluster.replicas()) world.restart(id);

@@ -32,6 +32,7 @@ class VoteChecker {
   Description operator()(const Handled& handled) {
     if (handled.at == ignored_) return "";
     if (handled.message.empty() || !known_.insert(hash_of(handled.message)).second) return "";
+
     for (const Block& block : votes_.find<Block>(handled.message)) {
       const bool is_new = blocks_.emplace(digest_of(block), block).second;
       if (!is_new || cluster_.is_byzantine(handled.from) || !is_forged(block.justify)) continue;
@@ -40,6 +41,7 @@ class VoteChecker {
           "same view and block{} (7g.2)",
           block.view, handled.from, votes_.blame(block.justify.vote, block.justify.signatures));
     }
+
     if (cluster_.is_byzantine(handled.from)) return "";
     for (const Vote& vote : votes_.cast_in(handled.message, handled.from)) {
       const Description error = check(vote, voted_[handled.from]);
@@ -58,6 +60,7 @@ class VoteChecker {
     const Vote& vote = certificate.vote;
     if (!signs_votes_) return false;
     if (vote.view == 0) return blocks_.contains(vote.block) && blocks_.at(vote.block).view > 0;
+
     const auto is_valid = [&](const auto& each) {
       return cluster_.keys(cluster_[0]).is_signed(vote, each.first, each.second);
     };
@@ -68,13 +71,16 @@ class VoteChecker {
   Description check(const Vote& vote, Locks& locks) {
     signs_votes_ = true;
     if (!locks.emplace(vote.view, 0).second) return "for two blocks (7g.2)";
+
     if (!blocks_.contains(vote.block)) return "";
     const Block& block = blocks_[vote.block];
     if (block.view != vote.view) return describe("for a block of view {} (7g.2)", block.view);
     if (is_forged(block.justify))
       return "for a block whose certificate lacks 2f + 1 valid signatures (7g.2)";
+
     const Vote& parent = block.justify.vote;
     if (parent.view + 1 < vote.view) grading::mark("a vote for a block after a gap");
+    // None of the replica's earlier votes may have locked a block newer than this one's parent.
     for (auto next = locks.upper_bound(parent.view); next != locks.end() && next->first < vote.view;
          ++next) {
       if (next->second <= parent.view) continue;
@@ -83,6 +89,8 @@ class VoteChecker {
           "of view {} (7g.3)",
           parent.view, next->first, next->second);
     }
+
+    // A vote for the third of three blocks with consecutive views locks the first (7g.3).
     if (parent.view + 1 == vote.view && blocks_.contains(parent.block) &&
         blocks_[parent.block].justify.vote.view + 2 == vote.view) {
       locks[vote.view] = vote.view - 2;
@@ -106,6 +114,7 @@ void Cluster::watch_views() {
   watch("views never fall", [=, this](const Handled& handled) mutable {
     const NodeId id = handled.at;
     if (!is_correct(id)) return Description();
+
     const std::uint64_t view = world_.view<View>(id).view;
     const std::uint64_t before = std::exchange(views[{id, world_.incarnation(id)}], view);
     if (view >= before) return Description();

@@ -63,6 +63,7 @@ class RoutingTableChecker {
         fail(describe("a bucket of node {} must have at most {} contacts; it has {} (7h.3)", at, k_,
                       format_ids(bucket)));
       }
+
       for (const NodeId contact : bucket) {
         const bool is_new = contacts.insert(contact).second;
         if (is_new && std::ranges::count(senders, contact) != 0) continue;
@@ -71,6 +72,7 @@ class RoutingTableChecker {
                                                     : "although it has never heard from it";
         fail(describe("node {} has the contact {} {} (7h.3)", at, id_text(contact), problem));
       }
+
       std::vector<NodeId> in_order = senders;
       std::erase_if(in_order, [&](NodeId id) { return std::ranges::count(bucket, id) == 0; });
       if (bucket != in_order) {
@@ -79,6 +81,7 @@ class RoutingTableChecker {
                      at, format_ids(in_order), format_ids(bucket)));
       }
     }
+
     expect_old_contacts(at);
     expect_buckets_filled(at, contacts);
     contacts_[at] = std::move(contacts);
@@ -92,6 +95,7 @@ class RoutingTableChecker {
       const int bucket = std::bit_width(id.value ^ at.value) - 1;
       (contacts.contains(id) ? known : missing)[bucket].push_back(id);
     }
+
     for (const auto& [bucket, ids] : missing) {
       if (known[bucket].size() >= k_) continue;
       fail(fmt::format(
@@ -117,6 +121,7 @@ GRADED_TEST(
     RoutingTableChecker tables(world, 2);
     const NodeId first = random_ids(world, 1).front();
     peers.join({first});
+
     // Add a neighbor at every distance up to 16, followed by a few distant nodes.
     for (std::uint32_t distance = 1; distance <= 16; ++distance) {
       peers.join({first.value ^ distance});
@@ -130,16 +135,19 @@ GRADED_TEST(
       peers.join({first.value ^ distance});  // at the far ends of buckets
       tables.expect_valid();
     }
+
     peers.settle();
     for (const Key key : random_keys(world, 5)) {
       peers.expect_closest({key});
       tables.expect_valid();
+
       std::vector<Peers::Call> calls;  // store messages must also update the buckets
       for (const NodeId at : peers.up()) {
         calls.push_back({at, Store{0, key.value ^ (at.value & 31U), "a value"}});
       }
       peers.run(calls);
       tables.expect_valid();
+
       world.run_for(2s);  // let any leftover reply timers fire
       tables.expect_valid();
     }
@@ -153,6 +161,7 @@ GRADED_TEST(Kademlia, BucketsDuringAStore, 1,
     RoutingTableChecker tables(world, Config().k);
     const std::vector<NodeId> ids = random_ids(world, 10);
     peers.join(ids);
+
     for (std::size_t i = 1; i < ids.size(); ++i) {
       peers.run({{ids[i], Store{0, ids[i], "a value"}}, {ids[i - 1], Find{0, ~ids[i].value}}});
       tables.expect_valid();
@@ -171,6 +180,7 @@ GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
     };
     Peers peers(world.delay(record_link, 1337ms));
     peers.join(random_ids(world, 2));
+
     for (int i = 0; i < 20; ++i) {
       const std::uint64_t next = world.delivered();
       if (!world.run_until([&] { return world.delivered() > next; }, 10s)) break;
@@ -180,6 +190,7 @@ GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
       fail(describe("node {} must have the contact {}, whose message has just arrived (7h.3)", at,
                     id_text(from)));
     }
+
     ASSERT_FALSE(links.empty()) << "a new node must contact its seed, but it sends nothing (7h.2)";
   });
 }
@@ -195,12 +206,14 @@ GRADED_TEST(
     peers.join(old);
     peers.settle();
     tables.expect_valid();
+
     for (auto id = ids.begin() + 8; id != ids.end(); ++id) {
       peers.join({*id});
       tables.expect_valid();
     }
     peers.settle();
     tables.expect_valid();
+
     for (std::size_t i = 0; i < 4; ++i) {  // evicting a dead contact must not evict live ones
       world.crash(old[i]);
       for (const NodeId at : peers.up()) {
@@ -219,6 +232,7 @@ GRADED_TEST(
     RoutingTableChecker tables(world, 2);
     peers.join(random_ids(world, 24));
     tables.expect_valid();
+
     world.delay([](const sim::Envelope& sent) { return sent.from.value % 3 == 0; }, 300ms);
     for (const NodeId at : peers.up()) {
       peers.run({{at, Find{0, ~at.value}}});
@@ -246,6 +260,7 @@ GRADED_TEST(Kademlia, Joining, 1,
     const NodeId late = ids.back();
     for (std::size_t i = 0; i < 6; ++i) peers.add(ids[i], {ids[i]});
     for (const std::size_t i : {0U, 1U, 2U, 4U, 5U}) world.crash(ids[i]);
+
     std::vector<Duration> query_times = {world.now()};
     world.drop([&](const sim::Envelope& message) {
       if (message.to == message.from) {
@@ -257,9 +272,11 @@ GRADED_TEST(Kademlia, Joining, 1,
       query_times.push_back(world.now());
       return true;
     });
+
     peers.add(late, ids);
     query_times.push_back(world.run_for(1min).heal().now());
     expect_max_gap(query_times, 510ms, describe("node {} must ask a seed", late));
+
     world.run_for(10s);
     peers.expect_closest({late});
   });
@@ -273,6 +290,7 @@ GRADED_TEST(Kademlia, Refreshing, 1,
     peers.add(ids[0]);
     world.run_for(7min + 337ms);
     peers.add(ids[1]);
+
     std::set<Duration> arrivals;
     // Times at which ids[1] sent a message on its own initiative, rather than as a reply.
     std::vector<Duration> refresh_times = {world.now()};
@@ -281,6 +299,7 @@ GRADED_TEST(Kademlia, Refreshing, 1,
       if (message.from == ids[1] && !arrivals.contains(world.now()))
         refresh_times.push_back(world.now());
     });
+
     peers.settle();
     refresh_times.push_back(world.now());
     expect_max_gap(refresh_times, 20min + 30s, describe("node {} must look for contacts", ids[1]));

@@ -29,6 +29,7 @@ GRADED_TEST(Kademlia, FewNodes, 1,
       const std::vector<NodeId> ids = random_ids(world, size + 1);
       peers.join({ids.begin(), ids.end() - 1});
       peers.expect_closest(sample_keys(world, peers));
+
       // Add one more node, whose seeds are unreachable at first.
       peers.add(ids.back());
       world.isolate(ids.back()).run_for(40s).heal().run_for(10s);
@@ -45,6 +46,7 @@ GRADED_TEST(Kademlia, LookupsFindTheClosest, 2,
     peers.settle();
     peers.expect_closest(sample_keys(world, peers));
   });
+
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3});
     // We use the two extreme ids, plus neighbors that differ from them in one bit.
@@ -61,6 +63,7 @@ GRADED_TEST(Kademlia, LookupsFindTheClosest, 2,
 void expect_few_messages(World& world, Peers& peers, NodeId at) {
   std::size_t sent = 0;
   const sim::Observation observation = world.observe([&](const sim::SentMessage&) { ++sent; });
+
   std::size_t min_sent = std::numeric_limits<std::size_t>::max();
   for (const Key key : random_keys(world, 5)) {
     sent = 0;
@@ -68,6 +71,7 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
     min_sent = std::min(min_sent, sent);
     world.run_for(1min);
   }
+
   if (min_sent <= 60) return;
   grading::fail(
       describe("a lookup must take at most 60 messages, but the cheapest of five lookups by node "
@@ -114,8 +118,10 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
     ids.pop_back();
     peers.join(ids);
     peers.settle();
+
     for (std::size_t i = 15; i < ids.size(); ++i) world.crash(ids[i]);
     for (const Key key : random_keys(world, 3)) expect_only_live_nodes(world, peers, key);
+
     peers.add(late, {late, ids[20], ids[0], ids[21]});  // only ids[0] is a usable seed
     peers.settle();
     peers.expect_closest(random_keys(world, 3));
@@ -128,6 +134,7 @@ GRADED_TEST(Kademlia, RepliesNameDeadNodes, 1,
     Peers peers(world);
     const Key key = random_keys(world, 1).front();
     peers.join(random_ids(world, 22));
+
     for (const NodeId id : peers.by_distance(key)) {
       if (peers.up().size() > 11) world.crash(id);
     }
@@ -143,6 +150,7 @@ GRADED_TEST(Kademlia, ACrashDuringAStore, 1,
     peers.join(random_ids(world, 8));
     const Key key = random_keys(world, 1).front();
     const std::vector<NodeId> nodes = peers.by_distance(key);
+
     world.crash_after_effects(nodes[0], 100).crash_after_effects(nodes[2], 100);
     peers.store(nodes[7], key, "a value");
   });
@@ -160,17 +168,20 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
                         .reply_timeout = 500ms,
                         .refresh_interval = 20s,
                         .expiry = 2000h});  // must outlast the nemesis's silences
+
     const std::vector<NodeId> ids = random_ids(world, 10 + random.below(3));
     peers.join(ids);
     peers.settle();
     const std::vector<Key> keys = random_keys(world, 3);
     for (const Key key : keys) peers.store(ids.front(), key, "value of " + format_ids({key}));
+
     // Limit faults to three nodes, because no rule requires a split network to reunite.
     const std::vector<NodeId> faulty(ids.end() - 3, ids.end());
     const auto call = [&](NodeId near, Random& draws) {
       if (grading::one_in(draws, 4)) find_store_and_get(peers, ids[draws.below(3)], near);
     };
     grading::run_nemesis(world, {.nodes = faulty, .timeout = 2s, .turns = 20, .workload = {call}});
+
     peers.settle();
     peers.expect_closest(keys);
     for (const Key key : keys) {

@@ -20,6 +20,7 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   const Key key = random_keys(world, 1).front();
   const std::vector<NodeId> nodes = peers.by_distance(key);
   peers.expect_value(key, std::nullopt, "no value has been stored (7h.6)");
+
   // Delay the survivor's copy and duplicate the acknowledgments, to catch a Store that completes
   // early.
   const auto is_slow = [&](const sim::Envelope& message) {
@@ -30,11 +31,13 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   world.delay(is_slow, 300ms);
   peers.store(nodes[publisher], key, "a value");
   world.heal();
+
   if (publisher == survivor) {
     peers.expect_value(key, "a value", "it has been stored (7h.6)");
   } else {
     world.isolate(nodes[publisher]);  // drops any copy still in flight
   }
+
   for (const std::size_t other : {0U, 1U, 2U, 3U, 11U}) {
     if (other != survivor) world.crash(nodes[other]);
   }
@@ -60,12 +63,14 @@ GRADED_TEST(Kademlia, ConcurrentStores, 1,
       Peers peers(world, {.k = 2, .refresh_interval = 1min});
       peers.join(random_ids(world, size));
       peers.settle();
+
       const NodeId at = peers.up().back();
       const std::uint32_t count = size == 2 ? 300 : 2;  // the first value is empty
       std::vector<Peers::Call> calls;
       for (std::uint32_t key = 0; key < count; ++key)
         calls.push_back({at, Store{0, key, std::string(key, 'v')}});
       peers.run(calls);
+
       for (std::uint32_t key = 0; key < count; ++key)
         peers.expect_value(key, std::string(key, 'v'), "it has been stored (7h.6)");
     });
@@ -81,16 +86,19 @@ GRADED_TEST(
     std::vector<NodeId> ids = random_ids(world, 28);
     peers.join({ids.begin(), ids.begin() + 12});
     peers.settle();
+
     const Key key = random_keys(world, 1).front();
     peers.store(peers.by_distance(key).front(), key, "a value");  // the first node to crash
     const Key adjacent_key = key.value ^ 1;                       // stored on the same nodes
     peers.store(peers.by_distance(key).back(), adjacent_key, "another value");
+
     for (auto next = ids.begin() + 12; next != ids.end(); next += 2) {
       const std::vector<NodeId> closest = peers.by_distance(key);
       world.crash(closest[0]).crash(closest[1]);
       peers.join({next[0], next[1]});
       world.run_for(config.refresh_interval + 1min);
     }
+
     peers.settle();
     peers.expect_value(key, "a value", "2 of its 4 copies survived each round of crashes (7h.7)");
     peers.expect_value(adjacent_key, "another value",
@@ -106,14 +114,17 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
     const std::vector<NodeId> ids = random_ids(world, 8);
     peers.join(ids);
     peers.settle();
+
     const Key key = ids[1].value ^ 0x100;
     const std::vector<NodeId> old = peers.by_distance(key);
     peers.store(old.back(), key, "a value");
+
     // Two of the closest nodes restart, and later the third one.
     world.run_for(11min).crash(old[0]).restart(old[0]).run_for(1s).crash(old[1]).restart(old[1]);
     world.run_for(11min).crash(old[2]).restart(old[2]);
     peers.settle();
     peers.expect_value(key, "a value", "there was time to replace the lost copies (7h.7)");
+
     // Three closer nodes join, and one refresh interval later the old ones crash.
     peers.join({key.value ^ 2, key.value ^ 4, key.value ^ 8});
     world.run_for(11min).crash(old[0]).crash(old[1]).crash(old[2]);
@@ -134,14 +145,17 @@ GRADED_TEST(
     peers.settle();
     const Key key = ids[1].value ^ 0x100;
     peers.store(peers.by_distance(key).back(), key, "a value");
+
     const NodeId at = ~key.value;
     peers.join({at});
     peers.expect_value(key, "a value", "it has been stored (7h.6)");
+
     const auto is_to_it = [at](const sim::Envelope& message) { return message.to == at; };
     world.crash(at).restart(at).run_for(5s).duplicate(is_to_it, 10s);
     const Duration asked = world.now();
     peers.run({{at, Get{0, key}}});
     world.heal().run_for(asked + 5s - world.now()).crash(at).restart(at).run_for(5s);
+
     world.delay(is_to_it, 300ms);
     const std::vector<Output> results = peers.run({{at, Get{0, key.value ^ 1}}});
     if (!std::get<GetResult>(results.front()).value) return;
@@ -159,9 +173,11 @@ GRADED_TEST(Kademlia, ManyValuesAreRepublished, 5,
     Peers peers(world, {.k = 1, .refresh_interval = 10min});
     peers.join({~0U});
     for (std::uint32_t key = 0; key < keys; ++key) peers.store(~0U, key, "a value");
+
     peers.join({1});
     world.run_for(21min).crash(~0U).restart(~0U);
     peers.settle();
+
     for (std::uint32_t key = 0; key < keys; ++key)
       peers.expect_value(key, "a value", "node 1 had time to take over all values (7h.7)");
   });
@@ -182,13 +198,16 @@ GRADED_TEST(Kademlia, ValuesExpire, 1,
     settle_with_clock_skew(world, peers, peers.up().front());
     const std::vector<Key> keys = random_keys(world, 2);
     for (const Key key : keys) peers.store(peers.up().front(), key, "a value");
+
     world.run_for(5h + 55min);
     peers.expect_value(keys[0], "a value", "it was stored less than 6 hours ago (7h.8)");
     peers.store(peers.up().back(), keys[1], "a value");
+
     world.run_for(65min);
     peers.expect_value(keys[0], std::nullopt,
                        "it was stored 7 hours ago and expires after 6 hours (7h.8)");
     peers.expect_value(keys[1], "a value", "it was stored again an hour ago (7h.8)");
+
     peers.join({keys[1].value ^ 1});  // the closest node to this key
     world.run_for(5h + 55min);
     peers.expect_value(keys[1], std::nullopt,
@@ -203,10 +222,12 @@ GRADED_TEST(Kademlia, AStoreAfterExpiry, 1,
     peers.join(random_ids(world, 5));
     peers.settle();
     const Key key = random_keys(world, 1).front();
+
     for (const char* const value : {"oldest", "old"}) {
       world.run_for(1min);
       peers.store(peers.up().front(), key, value);
     }
+
     world.run_for(2h + 1min);
     peers.store(peers.up().back(), key, "new");
     peers.expect_value(key, "new", "it was stored last (7h.8, 7h.9)");
@@ -224,27 +245,32 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
     settle_with_clock_skew(world, peers, nodes[5]);
     peers.store(nodes[5], key, "first");
     world.run_for(1min);
+
     // 1. Duplicates of the second Store's messages arrive after the third Store.
     world.duplicate([](const sim::Envelope&) { return true; }, 2min);
     peers.store(nodes[6], key, "second");
     world.heal();
     peers.expect_value(key, "second", "it was stored last (7h.9)");
+
     world.run_for(1min);
     peers.store(nodes[7], key, "third");
     world.run_for(5min);
     peers.expect_value(key, "third", "it was stored last (7h.9)");
+
     // 2. One of the key's replicas misses a Store.
     world.isolate(nodes[0]);
     peers.store(nodes[8], key, "fourth");
     world.heal();
     peers.settle();
     peers.expect_value(key, "fourth", "it was stored last (7h.9)");
+
     // 3. That replica misses another Store. During the following Store, we make its stale reply
     //    arrive first in one iteration and last in the other.
     for (const bool is_last : {false, true}) {
       world.isolate(nodes[0]);
       peers.store(nodes[8], key, "missed");
       world.heal().run_for(1min);
+
       world.delay(
           [&](const auto& message) {
             return (message.from == nodes[0]) == is_last && message.to == nodes[9];
@@ -265,6 +291,7 @@ GRADED_TEST(Kademlia, AnyNodeCanOverwrite, 1,
       Peers peers(world, {.k = (size + 1) / 2, .refresh_interval = 5min});
       peers.join(random_ids(world, size));
       peers.settle();
+
       for (const NodeId at : peers.up()) {
         for (const std::string& value : {"b"s, "a\0\xff"s, ""s, "b"s}) {
           peers.store(at, 0, value);

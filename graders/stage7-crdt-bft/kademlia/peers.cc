@@ -111,9 +111,11 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
     call_ids.push_back(calls_.begin(at, number, input));
     world_.input(at, input);
   }
+
   const auto ended = [&](std::size_t call) { return calls_[call].end.has_value(); };
   const Duration limit = 30 * config_.reply_timeout;
   world_.run_until([&] { return std::ranges::all_of(call_ids, ended); }, limit);
+
   std::vector<Output> results;
   for (const std::size_t call : call_ids) {
     if (!ended(call)) {
@@ -131,6 +133,7 @@ void Peers::expect_closest(const std::vector<Key>& keys) {
     for (const Key key : keys) calls.push_back({at, Find{0, key}});
   }
   const std::vector<Output> results = run(calls);
+
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const Key key = std::get<Find>(calls[i].what).key;
     std::vector<NodeId> expected = by_distance(key);
@@ -149,6 +152,7 @@ void Peers::expect_value(Key key, const std::optional<std::string>& value,
   std::vector<Call> calls;
   for (const NodeId at : up()) calls.push_back({at, Get{0, key}});
   const std::vector<Output> results = run(calls);
+
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const std::optional<std::string>& got = std::get<GetResult>(results[i]).value;
     if (got == value) continue;

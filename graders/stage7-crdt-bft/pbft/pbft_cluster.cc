@@ -32,6 +32,7 @@ Cluster::Cluster(World& world, const Setup& setup)
       stall_hint_(setup.stall_hint) {
   last_address_ = 1000;  // above all client ids
   if (clients_.size() > 2) request_numbers_[clients_[1]] = std::uint64_t{1000} << 32;
+
   for (const NodeId id : replicas()) {
     world.add(id, intercepted(id, [=, this] { return make_(config(id)); }));
     world.listen<ReplicaOutput>(id, [=, this](const ReplicaOutput& output) {
@@ -44,6 +45,7 @@ Cluster::Cluster(World& world, const Setup& setup)
       report_violation(history_.execute(id, executed));
     });
   }
+
   for (const NodeId id : clients_) {
     world.add(id, intercepted(id, [=, this] { return grading::audited<make_client>(config(id)); }));
     world.listen<ClientOutput>(id, [=, this](const ClientOutput& output) {
@@ -68,6 +70,7 @@ void Cluster::watch_view_changes(bool checks_timers) {
                       views = std::map<NodeId, std::uint64_t>()](const Handled& handled) mutable {
     const NodeId at = handled.at;
     if (is_byzantine(at)) return Description();
+
     const std::uint64_t view = world_.view<ReplicaView>(at).view;
     const std::uint64_t before = std::exchange(views[at], view);
     if (view == before) return Description();
@@ -75,23 +78,27 @@ void Cluster::watch_view_changes(bool checks_timers) {
       return describe(
           "replica {} goes back from view {} to view {}, but views must never decrease (7f.5)", at,
           before, view);
+
     std::uint64_t latest = before;
     std::size_t left = 1;
     for (const NodeId id : without({at})) {
       latest = std::max(latest, views[id]);
       if (is_byzantine(id) || views[id] >= before) ++left;
     }
+
     if (view > latest + max_faulty() + 1) {  // allow skipping up to f distrusted primaries
       return describe(
           "replica {} goes to view {}, but no correct replica has left view {} (7f.7, 7f.2)", at,
           view, latest);
     }
+
     if (!checks_timers || !handled.message.empty() || left > 2 * max_faulty()) return Description();
     return describe(
         "replica {} times out of view {}, although only {} of the required 2f + 1 replicas have "
         "requested that view (7f.7)",
         at, before, left);
   };
+
   watch("replicas change views together", check);
 }
 
@@ -109,6 +116,7 @@ void Cluster::pay(NodeId client) {
 
 void Cluster::pay(NodeId client, const Payment& payment) {
   request_numbers_[client] += client == clients_.front() ? 3 : 1;  // request numbers can have gaps
+
   const Invoke invoke{request_numbers_[client], payment};
   history_.invoke(client, invoke);
   invoked_at_[{client, invoke.number}] = world_.now();
@@ -155,6 +163,7 @@ void Cluster::on_client_output(NodeId client, const Result& result) {
                     "reported (7f.4)",
                     client.value, result.number));
   }
+
   report_violation(history_.finish(client, result));
   if (world_.now() < pays_until_[client]) pay(client);
 }
@@ -194,6 +203,7 @@ void Cluster::expect_same_state() {
     return describe_divergence().empty() && history_.find_forged_result().empty();
   };
   if (world_.run_until(is_complete, liveness_timeout())) return;
+
   if (describe_divergence().empty()) return report_violation(history_.find_forged_result());
   fail(describe("expected all correct replicas to reach the same state within {}; {} (7f.6){}",
                 codec::duration_text(liveness_timeout()), describe_divergence(), stall_hint_));

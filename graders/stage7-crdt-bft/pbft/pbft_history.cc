@@ -37,11 +37,13 @@ Description History::execute(NodeId replica, const Executed& executed) {
         "replica {} executes {} at index {}, although it has already reached index {} (7f.1)",
         replica, to_string(executed), executed.index, last);
   }
+
   if (executed.index > last + 1) grading::mark("a state transfer");
   last = executed.index;
   if (executed.index > entries_.size()) {
     if (Description error = append(replica, executed); !error.empty()) return error;
   }
+
   const auto& [expected, by] = entries_[executed.index - 1];
   if (executed == expected) return "";
   const bool is_other_request =
@@ -64,6 +66,7 @@ Description History::append(NodeId replica, const Executed& executed) {
         "(7f.1)",
         replica, to_string(executed), executed.index, entries_.size() + 1);
   }
+
   const auto [first, end] = invoked_.equal_range(request);
   const bool is_invoked = std::any_of(
       first, end, [&](const auto& invoked) { return invoked.second == executed.payment; });
@@ -71,12 +74,14 @@ Description History::append(NodeId replica, const Executed& executed) {
     return describe("replica {} executes {}, but this client has never asked for it (7f.2)",
                     replica, to_string(executed));
   }
+
   const auto [index, is_first_time] = indexes_.emplace(request, executed.index);
   if (!is_first_time) {
     return describe(
         "replica {} executes {} at index {}, and has executed it at index {} before (7f.4)",
         replica, to_string(executed), executed.index, index->second);
   }
+
   Bank bank = banks_.back();
   Executed expected = executed;
   expected.balance = bank.pay(executed.payment);
@@ -107,6 +112,7 @@ Description History::compare_results(RequestId request) const {
   const auto index = indexes_.find(request);
   const auto result = results_.find(request);
   if (index == indexes_.end() || result == results_.end()) return "";
+
   const Executed& executed = entries_[index->second - 1].executed;
   if (executed.balance == result->second) return "";
   return describe("client {} reports {} for {}, but the result is {} (7f.4)", request.first.value,

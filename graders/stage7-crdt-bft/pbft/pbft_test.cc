@@ -52,9 +52,11 @@ GRADED_TEST(Pbft, DuplicateRequests, 2,
       Cluster cluster(world, {});
       world.duplicate(every_message, later);
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
+
       cluster.drop_replies();  // forces the clients to retry
       cluster.pay_all();
       world.run_for(2s).heal();
+
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       world.run_for(4s);
       cluster.expect_agreement();
@@ -111,6 +113,7 @@ GRADED_TEST(Pbft, GarbageCollection, 2,
     Cluster cluster(world, {});
     const NodeId replica = cluster[1];
     cluster.pay(cluster.clients()[0], {"", std::string(1000, 'a'), 1});  // inflates every snapshot
+
     const auto largest_state = [&](int rounds) {
       std::size_t largest = 0;
       for (int i = 0; i < rounds; ++i) {
@@ -119,6 +122,7 @@ GRADED_TEST(Pbft, GarbageCollection, 2,
       }
       return largest;
     };
+
     const std::size_t before = largest_state(60);
     const std::size_t after = largest_state(120);
     EXPECT_GT(before, 100U) << "serialize() of the replica must list its members (7f.6)";
@@ -141,6 +145,7 @@ void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client
   world.isolate(replica).isolate(client).heal_one_way(client, replica);
   cluster.pay(client);
   world.run_for(600ms);  // after 500 ms, the client retries at all replicas
+
   for (const NodeId id : cluster.without({replica})) {
     world.heal_one_way(id, client).heal_one_way(client, id);
   }
@@ -155,14 +160,17 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 2,
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
       const NodeId lagging = cluster[1];  // likely to be the next primary
+
       make_replica_lag(world, cluster, lagging);
       world.heal();
       cluster.expect_agreement();
+
       hide_a_result(world, cluster, lagging, cluster.clients().back());
       make_replica_lag(world, cluster, lagging);
       world.crash(cluster[0]);
       if (size == 7) world.crash(cluster[6]);
       world.heal();
+
       for (int i = 0; i < 15; ++i) cluster.expect_progress();
       cluster.expect_agreement();
     });
@@ -190,11 +198,13 @@ GRADED_TEST(Pbft, CatchingUpAfterBatches, 1,
       Cluster cluster(world,
                       {.clients = 20, .common = {.checkpoint_interval = interval, .max_batch = 7}});
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
+
       world.isolate(cluster[3]);
       for (std::uint64_t i = 0; i < 3 * interval; ++i) {
         cluster.pay(cluster.clients()[0]);
         cluster.expect_results();
       }
+
       world.heal();
       cluster.expect_same_state();
     });

@@ -17,9 +17,11 @@ void impersonate_primary(World& world, Cluster& cluster) {
   Config own = cluster.config(faulty);
   std::iter_swap(std::ranges::find(own.replicas, primary), std::ranges::find(own.replicas, faulty));
   const NodeId impostor = cluster.add_twin(faulty, own);
+
   world.crash(faulty).drop(sent_by(primary));
   world.redirect(grading::sent_to(primary), impostor);
   cluster.pay(cluster.clients()[0]);
+
   const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != primary; };
   const std::vector<NodeId> backups = cluster.without({primary, faulty});
   world.run_until([&] { return cluster.executed() > 0 || std::ranges::any_of(backups, has_left); },
@@ -30,6 +32,7 @@ void impersonate_primary(World& world, Cluster& cluster) {
                  "they execute a request that replica {} has proposed (7f.2)",
                  primary, faulty));
   }
+
   world.crash(impostor).heal();
 }
 
@@ -49,9 +52,11 @@ GRADED_TEST(Pbft, Equivocation, 2,
       Cluster cluster(world, {.replicas = size, .clients = 4});
       const Twins faulty_nodes(cluster);
       const std::size_t max_faulty = cluster.max_faulty();
+
       faulty_nodes.equivocate(world, joined(first_of(faulty_nodes.correct, max_faulty),
                                             first_of(cluster.clients(), 2)));
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
+
       world.heal();
       cluster.expect_agreement();
     });
@@ -63,13 +68,16 @@ GRADED_TEST(Pbft, Equivocation, 2,
 void partition_with_twins(World& world, Cluster& cluster, Duration when) {
   const Twins faulty_nodes(cluster);
   const std::vector<NodeId> early = first_of(cluster.clients(), 6);
+
   world.cut_off(faulty_nodes.twins);
   cluster.pay_all(early);
   world.run_for(when).heal().duplicate(every_message, 1ms);
+
   world.cut_off(joined(joined(faulty_nodes.originals, early),
                        first_of(faulty_nodes.correct, cluster.max_faulty())));
   cluster.pay_all(without_first(cluster.clients(), 6));
   world.run_for(5s);
+
   cluster.crash_byzantine_nodes();
   world.heal();
 }
@@ -98,6 +106,7 @@ GRADED_TEST(Pbft, ForgedReply, 2,
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
       cluster.expect_progress();
+
       const NodeId client = cluster.clients()[0];
       std::vector<NodeId> eclipsed = {client};
       for (const NodeId faulty :
@@ -106,10 +115,12 @@ GRADED_TEST(Pbft, ForgedReply, 2,
         alone.replicas = {faulty};
         eclipsed.push_back(cluster.add_twin(faulty, alone));
       }
+
       world.cut_off(eclipsed).heal_one_way(client, cluster[3]);
       world.redirect(grading::sent_from_to(client, cluster[3]), eclipsed.back());
       cluster.pay(client);
       world.run_for(2s).heal();
+
       cluster.crash_byzantine_nodes();
       cluster.expect_agreement();
     });
@@ -138,10 +149,12 @@ GRADED_TEST(Pbft, CensoredClient, 2, "a primary that ignores one client is repla
       censor.keys = censor.keys.impersonating({ignored});  // rejects this client's signatures
       cluster.add_twin(cluster[faulty], censor);
       world.crash(cluster[faulty]);
+
       for (const NodeId client : cluster.clients()) {
         if (client != ignored) cluster.keep_paying(client, 60s);
       }
       world.run_for(100ms);
+
       cluster.pay(ignored);
       cluster.expect_result(ignored);
       cluster.stop_paying();
@@ -157,11 +170,13 @@ void try_censorship(World& world, Slow slow, bool neglects_a_replica) {
   Random random(world.seed(), "censorship");
   Cluster cluster(world,
                   {.clients = 2, .common = {.request_timeout = timeout}, .liveness_timeouts = 500});
+
   std::vector<NodeId> ids = cluster.replicas();
   grading::shuffle(ids, random);
   const std::string account = fmt::format("censored account {}", random.below(1000));
   const Duration delay = (slow == Slow::messages_with_the_command ? 10 : 3) * timeout;
   cluster.add_censor(ids.back(), account, slow, delay, first_of(ids, neglects_a_replica ? 1 : 0));
+
   cluster.keep_paying(cluster.clients()[0], cluster.liveness_timeout());
   cluster.pay(cluster.clients()[1], {"", account, 1});
   cluster.expect_result(cluster.clients()[1]);

@@ -36,6 +36,7 @@ void run_until_before_commit(World& world, const sim::WorldOptions& options, Clu
   const std::uint64_t before = dry_cluster.executed();
   dry_run.run_until([&] { return dry_cluster.executed() > before; },
                     dry_cluster.liveness_timeout());
+
   prefix(world, cluster);
   world.run_for(std::max(Duration(), dry_run.now() - world.now() - lead_time));
 }
@@ -57,6 +58,7 @@ void change_view_after_commit(World& world, Cluster& cluster, NodeId one, NodeId
                             target_cluster.pay(client);
                           });
   deliver_only_to(world, one);
+
   cluster.crash_client(client);
   cluster.pay_all();
   separate_replicas(world, cluster, one);
@@ -95,6 +97,7 @@ auto commit_at_one_replica(const Cluster::Setup& setup, Duration lead_time, cons
     Cluster cluster(world, setup);
     run_until_before_commit(world, limited, cluster, lead_time, prefix);
     deliver_only_to(world, cluster[2]);
+
     const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
     cluster.expect_progress();
@@ -109,12 +112,14 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
   cluster.expect_progress();
   const NodeId primary = cluster.primary();
   const std::vector<NodeId> isolated = {cluster[3], cluster[4]};
+
   for (const NodeId from : cluster.replicas()) {
     for (const NodeId to : cluster.replicas()) {
       const bool is_isolated = std::ranges::count(isolated, to) > 0;
       if (to != one && (from != primary || is_isolated)) world.cut_one_way(from, to);
     }
   }
+
   cluster.pay_all(first_of(cluster.clients(), 4));
   world.run_for(60ms).heal().isolate(one).isolate(primary);
   cluster.pay_all(without_first(cluster.clients(), 4));
@@ -139,6 +144,7 @@ GRADED_TEST(
     Pbft, CommitsSurviveViewChanges, 3,
     "once any replica has executed a request, the next view orders it at the same index (7f.5)") {
   isolate_each_replica(change_view_after_commit);
+
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     for (const Duration lead_time : {1ms, 3ms, 5ms}) {
@@ -166,12 +172,14 @@ GRADED_TEST(Pbft, NoCommitAfterLeavingAView, 1,
 /// Prepares different requests at the same sequence number in two views.
 void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
   const std::vector<NodeId>& clients = cluster.clients();
+
   // 1. In the first view, no replica but the witness collects enough votes to prepare.
   world.partition({{cluster[0], clients[0]}, {cluster[1], clients[1]}, {cluster[2]}, {cluster[3]}});
   for (const NodeId id : cluster.without({cluster[1]})) {
     world.heal_one_way(cluster[0], id).heal_one_way(id, witness);
   }
   cluster.pay_all(first_of(clients, 2));
+
   // 2. Just after the timeout, delay the witness so that the next view starts without its
   //    certificate and orders the other request, unseen by `isolated`.
   world.run_for(Config().request_timeout + 5ms).heal().delay(sent_by(witness), 30ms);
@@ -187,6 +195,7 @@ void keep_one_certificate(World& world, Cluster& cluster, NodeId witness, NodeId
                             prepare_in_two_views(target_world, target_cluster, witness, isolated);
                           });
   deliver_only_to(world, cluster[1]);
+
   cluster.add_twin(faulty);
   world.crash(faulty).isolate(cluster[1]).run_for(5s).heal();
 }
@@ -207,6 +216,7 @@ GRADED_TEST(
     }
   }
   simulate_each(fixed_latency, std::exchange(scenarios, {}));
+
   for (const std::size_t index : {5U, 6U}) {
     const auto prefix = [=](World& target_world, Cluster& target_cluster) {
       propose_to_some(target_world, target_cluster, target_cluster[index]);

@@ -20,6 +20,7 @@ GRADED_TEST(Pbft, PrimariesFail, 3,
       for (std::size_t i = 0; i < cluster.max_faulty(); ++i) {
         for (int round = 0; round < 5; ++round) cluster.expect_progress();
         cluster.pay(cluster.clients()[0]);
+
         world.run_for(7ms).crash(cluster.primary());
         for (const NodeId client : without_first(cluster.clients(), 1)) {
           world.run_for(170ms);  // staggers the retries across the 500 ms timeout
@@ -27,6 +28,7 @@ GRADED_TEST(Pbft, PrimariesFail, 3,
         }
         cluster.expect_results();
       }
+
       for (int i = 0; i < 10; ++i) cluster.expect_progress();
       cluster.expect_agreement();
     });
@@ -57,8 +59,10 @@ GRADED_TEST(Pbft, AStaleNewViewIsIgnored, 1,
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
     cluster.watch_view_changes(false);
+
     world.isolate(cluster[0]).duplicate(every_message, 5s);
     cluster.expect_progress();
+
     world.isolate(cluster[3]);
     cluster.pay_all();
     world.run_for(6s).heal();
@@ -74,13 +78,16 @@ GRADED_TEST(
       Cluster cluster(world, {.replicas = size});
       const NodeId lost = cluster.clients()[0];
       cluster.expect_progress();
+
       const NodeId primary = cluster.primary();
       for (const NodeId id : cluster.replicas()) world.cut_one_way(primary, id);
       cluster.pay(lost);
       world.run_for(30ms).heal();
+
       cluster.pay(cluster.clients()[1]);
       world.run_for(45ms).crash(primary);
       cluster.crash_client(lost);
+
       cluster.expect_results();
       cluster.expect_agreement();
     });
@@ -119,6 +126,7 @@ GRADED_TEST(
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       cluster.expect_progress();
+
       const std::vector<NodeId> half = first_of(cluster.replicas(), (size + 1) / 2);
       grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
@@ -160,17 +168,21 @@ void miss_views(World& world, Cluster& cluster, NodeId lagging) {
   const auto primary = [&] {
     return world.view<ReplicaView>(cluster.without({lagging})[0]).primary;
   };
+
   for (int i = 0; i < 8; ++i) {
     const NodeId old = primary();
     const std::vector<NodeId> others = cluster.without({lagging, old});
     const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != old; };
+
     world.isolate(lagging).isolate(old);
     cluster.pay(cluster.clients()[0]);
     world.run_until([&] { return std::ranges::all_of(others, has_left); },
                     cluster.liveness_timeout());
+
     world.heal().isolate(lagging);
     cluster.expect_results();
   }
+
   world.crash(primary()).heal();
 }
 
@@ -191,13 +203,16 @@ GRADED_TEST(Pbft, ANewViewArrivesFirst, 1,
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
     cluster.watch_votes(false);
+
     // 1. Lose the first proposal, creating the gap.
     world.drop(sent_by(cluster[0]));
     cluster.pay(cluster.clients()[0]);
+
     // 2. Order a second request without cluster[3], then silence the primary past the timeout.
     world.run_for(30ms).heal().isolate(cluster[3]);
     cluster.pay(cluster.clients()[1]);
     world.run_for(45ms).drop(sent_by(cluster[0])).run_for(3 * Config().request_timeout / 2);
+
     // 3. Let cluster[3] hear from the new primary alone.
     world.heal().isolate(cluster[3]).heal_one_way(cluster[1], cluster[3]).run_for(2s).heal();
     cluster.expect_agreement();

@@ -35,6 +35,7 @@ class VoteChecker {
   Description operator()(const Handled& handled) {
     const NodeId at = handled.at;
     if (cluster_.is_byzantine(at)) return "";
+
     for (const Vote& vote : votes_.cast_in(handled)) {
       if (vote.phase > Phase::commit) continue;
       const Description error = check(vote, at);
@@ -42,6 +43,7 @@ class VoteChecker {
       return describe("replica {} votes for sequence number {} in view {}, {}", at, vote.sequence,
                       vote.view, error);
     }
+
     for (const AnyEffect& effect : handled.effects) {
       if (effect.kind != AnyEffect::Kind::emit || !has_commits_) continue;
       ReplicaOutput output;
@@ -67,21 +69,25 @@ class VoteChecker {
   Description check(const Vote& vote, NodeId by) {
     if (checks_watermarks_ && vote.sequence >= 1'000'000)
       return "which is far beyond its checkpoint (7f.6)";
+
     const ReplicaView view = world_.view<ReplicaView>(by);
     if (cluster_.is_byzantine(view.primary)) grading::mark("a vote under a Byzantine primary");
     has_correct_primary_.emplace(view.view, true).first->second &=
         !cluster_.is_byzantine(view.primary);
+
     auto& proposals = proposals_[vote.sequence];
     for (const auto& [key, other] : proposals) {
       const auto& [its_view, batch] = key;
       if (batch == vote.batch) continue;
       grading::mark("two proposals for one sequence number");
+
       if (its_view < vote.view && other.committers.size() > cluster_.max_faulty()) {
         return describe(
             "but f + 1 correct replicas have voted to commit another proposal there in view {} "
             "(7f.5)",
             its_view);
       }
+
       if (its_view != vote.view) continue;
       if (vote.phase == Phase::commit && !other.committers.empty())
         return "and a correct replica has voted to commit another proposal there (7f.3)";
@@ -91,6 +97,7 @@ class VoteChecker {
         return "where a correct replica has voted for another proposal, although the view's "
                "primary is correct and proposes only once (7f.2)";
     }
+
     const Proposal first{{Phase::commit, vote.view, vote.sequence, vote.batch}, world_.now()};
     Proposal& proposal = proposals.try_emplace({vote.view, vote.batch}, first).first->second;
     (vote.phase == Phase::commit ? proposal.committers : proposal.voters).insert(by);
@@ -133,6 +140,7 @@ void Cluster::watch_checkpoints() {
                                                      const Handled& handled) mutable {
     if (is_byzantine(handled.at) || !handled.message.empty())
       return Description();  // checking timer handlers is enough
+
     for (const AnyEffect& effect : handled.effects) {
       if (effect.kind != AnyEffect::Kind::send || !known.insert(hash_of(effect.bytes)).second)
         continue;
@@ -140,6 +148,7 @@ void Cluster::watch_checkpoints() {
         std::size_t valid = 0;
         for (const auto& [id, signature] : stable.signatures)
           valid += keys(handled.at).is_signed(stable.checkpoint, id, signature) ? 1 : 0;
+
         if (valid == 0 || valid > 2 * max_faulty() || valid == stable.signatures.size()) continue;
         return describe(
             "replica {} treats checkpoint {} as stable, which takes 2f + 1 signatures for the "

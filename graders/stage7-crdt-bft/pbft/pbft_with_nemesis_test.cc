@@ -24,21 +24,25 @@ void open_run(World& world, Cluster& cluster, Opening opening, Random& random) {
     for (const NodeId client : cluster.clients()) cluster.pay_if_idle(client);
     world.run_for(time);
   };
+
   const sim::Filter is_periodic = cluster.types_sent_within(config.request_timeout / 2);
   const bool lags = opening == state_transfer || opening == stale_view_change;
   if (lags) world.isolate(cluster[one_in(random, 4) ? 2 : 3]);
   for (auto left = random.below(2) + (opening == state_transfer ? 2 : 1); left > 0; --left)
     pay_for(80ms);
+
   if (opening == view_change) {  // interrupt a request partway through one of its phases
     cluster.pay_if_idle(cluster.clients()[0]);
     world.run_for(one_of<Duration>(random, {15ms, 25ms, 35ms, 35ms})).partition({}).run_for(10ms);
   }
+
   world.heal();
   cluster.let_forgers_rush();
   if (opening == view_change || opening == stale_view_change) {
     world.drop(is_periodic).isolate(cluster.primary());  // prevents catching up beforehand
     pay_for(config.request_timeout / 2);
   }
+
   cluster.begin_attacks(random);
   pay_for(2 * config.request_timeout + 50ms);
   world.heal();
@@ -55,10 +59,12 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
   setup.liveness_timeouts = 500;  // slow links can make the timeouts back off a long way
   if (adversary != Adversary::twins) setup.stall_hint = bad_proof_hint;
   Cluster cluster(world, setup);
+
   // Watermarks merely bound memory, so we check them in Pbft.ForgedMessages alone.
   cluster.watch_votes(adversary == Adversary::forgers && openings.front() == Opening::normal_case);
   cluster.watch_checkpoints();
   cluster.watch_view_changes(adversary == Adversary::twins);
+
   const Opening opening = one_of(random, openings);
   grading::Nemesis nemesis =
       cluster.add_adversary(adversary, opening == Opening::normal_case ? 0 : 1, random);
@@ -69,8 +75,10 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
   nemesis.phase = [&](NodeId id) { return world.view<ReplicaView>(id).view; };
   nemesis.leaders = [&] { return std::vector{cluster.primary()}; };
   nemesis.expect_progress = [&](const auto&) { cluster.expect_progress(); };
+
   open_run(world, cluster, opening, random);
   if (adversary != Adversary::twins && !one_in(random, 3)) return cluster.expect_results();
+
   run_nemesis(world, nemesis);
   // Force a view change without the Byzantine nodes, in which the correct replicas rely on their
   // proofs.
@@ -101,11 +109,14 @@ void begin_view_without_quorum(World& world, Cluster& cluster) {
       twins.push_back(cluster.add_twin(faulty, own));
     }
   }
+
   world.cut_off(joined(twins, {lagging, cluster.clients()[0]}));
   cluster.pay_all();
   world.run_until([&] { return world.view<ReplicaView>(lagging).view > 0; }, 2s);
+
   world.crash(cluster[1]).crash(cluster[2]).reconnect(joined(joined(twins, victims), {lagging}));
   world.run_for(200ms);
+
   for (const NodeId twin : twins) world.crash(twin);
   world.heal();
 }
@@ -133,6 +144,7 @@ GRADED_TEST(Pbft, ForgedMessages, 3,
 void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, cluster.without({faulty}));
+
   // 1. The sybils execute requests that the correct replicas never see.
   world.crash(faulty).cut_off(sybils);
   grading::cut(world, hidden, cluster.replicas());
@@ -144,9 +156,11 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
     cluster.crash_client(client);
     world.run_for(100ms);
   }
+
   // 2. Expose the forged checkpoints and proofs while three clients pay `rounds` times.
   world.reconnect(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
   for (int i = 0; i < rounds; ++i) cluster.expect_progress();
+
   // 3. Isolate the real and the fake primary to provoke a forged view change.
   world.isolate(cluster[0]).isolate(sybils[1]);
   cluster.pay_all();
@@ -175,13 +189,16 @@ GRADED_TEST(Pbft, ForgedStateOfAKnownCheckpoint, 1,
     Cluster cluster(world, {.clients = 3 + hidden_requests, .stall_hint = bad_proof_hint});
     cluster.watch_checkpoints();
     world.isolate(cluster[2]);
+
     // The correct replicas execute about as many requests as the sybils will.
     cluster.keep_paying(cluster.clients()[0], 1150ms);
+
     // From now on, the lagging replica's messages reach only Byzantine nodes.
     world.run_for(2s).heal().drop([&](const sim::Envelope& sent) {
       return sent.from == cluster[2] && !cluster.is_byzantine(sent.to);
     });
     cluster.expect_results();
+
     forge_history(world, cluster, cluster[3], 0);
     cluster.expect_agreement();
   });
@@ -221,10 +238,12 @@ void corrupt_signatures(World& world, Cluster& cluster, NodeId primary, NodeId c
       "the primary corrupts requests", [=, fields = Votes<Signature, Config>(world, cluster),
                                         signature = Bytes()](const Handled& handled) mutable {
         if (handled.at != primary) return Description();
+
         if (handled.from == client) {
           const std::vector<Signature> found = fields.find<Signature>(handled.message);
           if (!found.empty()) signature = found.front().bytes;
         }
+
         for (AnyEffect& effect : handled.effects) {
           const std::size_t at = effect.bytes.find(signature);
           if (effect.kind != AnyEffect::Kind::send || signature.empty() || at == Bytes::npos)
@@ -244,14 +263,17 @@ GRADED_TEST(
     const NodeId client = cluster.clients()[0];
     cluster.add_twin(primary);
     corrupt_signatures(world, cluster, primary, client);
+
     std::set<NodeId> asked = {primary};
     const auto observation = world.crash(primary).observe([&](const sim::SentMessage& sent) {
       if (sent.from == client && !cluster.is_byzantine(sent.to)) asked.insert(sent.to);
     });
+
     cluster.pay(client);
     world.run_for(100ms);
     cluster.crash_byzantine_nodes();
     world.run_until([&] { return asked.size() == 4; }, cluster.liveness_timeout());
+
     cluster.crash_client(client);
     EXPECT_TRUE(world.run_until([&] { return cluster.executed() > 0; }, cluster.liveness_timeout()))
         << "the backups must execute a signed request that they have all received, but none does; "

@@ -28,13 +28,16 @@ struct MapType {
   using Operation = std::variant<AddValue, RemoveValue, RemoveKey, WriteKey>;
   using Contents = std::map<std::string, std::set<std::string>>;
   static auto make(ReplicaId id) { return make_map(id); }
+
   static void update(AnyMap& map, const Operation& what) {
     if (const auto* add = std::get_if<AddValue>(&what)) map.add(add->key, add->value);
     if (const auto* drop = std::get_if<RemoveValue>(&what)) map.remove(drop->key, drop->value);
     if (const auto* drop = std::get_if<RemoveKey>(&what)) map.remove_key(drop->key);
     if (const auto* write = std::get_if<WriteKey>(&what)) map.write(write->key, write->value);
   }
+
   static Contents query(const AnyMap& map) { return map.contents(); }
+
   /// Applies removals before concurrent additions, treating a write as a key removal plus an
   /// addition.
   static std::vector<Contents> allowed_values(Contents map, const std::vector<Operation>& updates) {
@@ -43,33 +46,40 @@ struct MapType {
       if (const auto* drop = std::get_if<RemoveKey>(&what)) map.erase(drop->key);
       if (const auto* write = std::get_if<WriteKey>(&what)) map.erase(write->key);
     }
+
     for (const Operation& what : updates) {
       if (const auto* add = std::get_if<AddValue>(&what)) map[add->key].insert(add->value);
       if (const auto* write = std::get_if<WriteKey>(&what)) map[write->key].insert(write->value);
     }
+
     std::erase_if(map, [](const auto& key) { return key.second.empty(); });
     return {map};
   }
+
   static bool supersedes(const Operation& later, const Operation& earlier) {
     const auto key_of = [](const auto& update) -> const std::string& { return update.key; };
     if (std::visit(key_of, later) != std::visit(key_of, earlier)) return false;
+
     const auto* drop = std::get_if<RemoveValue>(&later);
     if (drop == nullptr) return !std::holds_alternative<AddValue>(later);
     if (const auto* add = std::get_if<AddValue>(&earlier)) return add->value == drop->value;
     const auto* write = std::get_if<WriteKey>(&earlier);
     return write == nullptr || write->value == drop->value;
   }
+
   static Operation random(grading::Random& random) {
     // We choose among only a few words, so that updates often conflict.
     const std::uint64_t words = grading::one_in(random, 4) ? 8 : 3;
     const std::string key = random.below(2) == 0 ? "k" : random_word(random, words);
     const std::string value = random_word(random, words);
+
     const std::uint64_t what = random.below(10);
     if (what < 5) return AddValue{key, value};
     if (what < 7) return RemoveValue{key, value};
     if (what < 8) return RemoveKey{key};
     return WriteKey{key, value};
   }
+
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7b.4";
 };
@@ -84,12 +94,14 @@ GRADED_TEST(
   replicas.update(ann, AddValue{"fruit", drawn("pear")});
   replicas.update(ann, AddValue{"fruits", "plum"});
   replicas.update(ann, AddValue{"", drawn("pear")});
+
   replicas.update(ann, RemoveValue{"fruit", "apple"});
   replicas.update(ann, RemoveValue{"fruit", "plum"});
   replicas.update(ann, RemoveKey{"fruit"});
   replicas.update(ann, WriteKey{"fruits", "fig"});
   replicas.update(ann, WriteKey{"fruit", "kiwi"});
   replicas.update(ann, RemoveKey{""});
+
   for (const char separator : {':', '/', '|', '=', ',', ' ', '\n', '\0'}) {  // all legal in a key
     const std::string longer = std::string("a") + separator + "b";
     replicas.update(ann, AddValue{longer, "a"});
@@ -106,10 +118,12 @@ GRADED_TEST(Maps, UpdatesInARemovedKey, 2,
   replicas.update(ann, AddValue{"fruit", "apple"});
   replicas.update(ann, AddValue{"fruit", drawn("pear")});
   replicas.exchange();
+
   replicas.update(ann, RemoveKey{"fruit"});
   replicas.update(bob, AddValue{"fruit", "plum"});
   replicas.exchange();
   replicas.expect({{"fruit", {"plum"}}});
+
   replicas.update(ann, RemoveKey{"fruit"});
   replicas.update(ann, AddValue{"fruit", "fig"});
   replicas.update(bob, RemoveValue{"fruit", "plum"});
@@ -140,6 +154,7 @@ GRADED_TEST(Maps, NoTombstones, 2,
     AnyMap& map = *maps[round % 3];
     const std::string before = std::to_string(round);  // added in the previous round
     const std::string next = std::to_string(round + 1);
+
     round % 2 == 0 ? map.remove_key(before) : map.remove(before, "once");
     map.add("long", next);
     map.remove("long", next);
@@ -147,9 +162,11 @@ GRADED_TEST(Maps, NoTombstones, 2,
     map.write("often", round < 500 ? next : "written");
     round % 4 < 2 ? map.add(next, "once") : map.write(next, "once");
     round % 2 == 0 ? map.remove_key("no " + next) : map.remove("no " + next, next);
+
     maps[(round + 1) % 3]->merge(map.state());
     expect_small(map.state(), 7 * (round + 1));
   }
+
   const MapType::Contents expected = {
       {"3000", {"once"}}, {"long", {drawn("lived")}}, {"often", {"written"}}};
   EXPECT_EQ(maps.front()->contents(), expected)
@@ -170,6 +187,7 @@ void churn_a_small_map(bool writes) {
   grading::DrawnWorkload workload(grading::seed(), {.keys = 100});
   const std::array<std::unique_ptr<AnyMap>, 3> maps = {make_map(1), make_map(2), make_map(3)};
   std::vector<AddValue> added;
+
   for (std::size_t step = 0; step < 1'500; ++step) {
     AnyMap& map = *maps[step % 3];
     if (added.size() == 3) {
@@ -177,10 +195,12 @@ void churn_a_small_map(bool writes) {
       grading::one_in(random, 2) ? map.remove_key(old.key) : map.remove(old.key, old.value);
       added.pop_back();
     }
+
     const std::string next =
         grading::one_in(random, 4) ? workload.key(random) : workload.unique_value(random);
     added.push_back({next, workload.value(random)});
     for (const auto& [key, value] : added) writes ? map.write(key, value) : map.add(key, value);
+
     maps[(step + 1) % 3]->merge(map.state());
     expect_small(map.state(), 4 * step);
   }

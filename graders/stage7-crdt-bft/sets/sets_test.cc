@@ -18,11 +18,14 @@ struct SetType {
   using Operation = std::variant<Add, Remove>;
   using Elements = std::set<std::string>;
   static auto make(ReplicaId id) { return make_set(id); }
+
   static void update(AnySet& set, const Operation& what) {
     if (const auto* addition = std::get_if<Add>(&what)) set.add(addition->element);
     if (const auto* removal = std::get_if<Remove>(&what)) set.remove(removal->element);
   }
+
   static Elements query(const AnySet& set) { return set.elements(); }
+
   /// Applies removals first, because concurrent additions must win.
   static std::vector<Elements> allowed_values(Elements elements,
                                               const std::vector<Operation>& updates) {
@@ -34,15 +37,18 @@ struct SetType {
     }
     return {elements};
   }
+
   static bool supersedes(const Operation& later, const Operation& earlier) {
     return std::visit(
         [](const auto& one, const auto& other) { return one.element == other.element; }, later,
         earlier);
   }
+
   static Operation random(grading::Random& random) {
     const std::string element = random_word(random, grading::one_in(random, 4) ? 8 : 4);
     return random.below(2) == 0 ? Operation(Add{element}) : Operation(Remove{element});
   }
+
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7b.2, 7b.3";
 };
@@ -59,6 +65,7 @@ GRADED_TEST(Sets, OneReplica, 1,
     replicas.update(ann, Add{"milk"});
     replicas.update(ann, Remove{"milk"});
   }
+
   replicas.update(ann, Add{""});
   replicas.update(ann, Add{std::string("\0\xff", 2)});
   replicas.update(ann, Remove{""});
@@ -70,14 +77,17 @@ GRADED_TEST(Sets, AdditionsWin, 2,
   Replicas<SetType> replicas({1, 2, 3});
   replicas.update(ann, Add{milk});
   replicas.exchange();
+
   replicas.update(ann, Remove{milk});
   replicas.update(bob, Add{milk});
   replicas.update(cem, Remove{milk});
   replicas.exchange();
   replicas.expect({milk});
+
   replicas.update(cem, Remove{milk});
   replicas.exchange();
   replicas.expect({});
+
   replicas.update(bob, Add{milk});
   for (int i = 0; i < 3; ++i) {
     replicas.update(ann, Add{milk});
@@ -94,9 +104,11 @@ GRADED_TEST(Sets, StaleStates, 2,
   replicas.update(ann, Add{"milk"});
   replicas.update(bob, Add{"milk"});
   replicas.merge(cem, replicas.save(ann));
+
   replicas.update(ann, Remove{"milk"});
   replicas.merge(ann, replicas.save(bob));
   replicas.update(bob, Remove{"milk"});
+
   replicas.merge(ann, replicas.save(cem));
   replicas.merge(bob, replicas.save(ann));
   replicas.merge(cem, replicas.save(bob));
@@ -129,6 +141,7 @@ void log_set_sizes() {
     emptied->remove(std::to_string(i));
     repeated->add("milk");
   }
+
   grading::log_cost("emptied_bytes", emptied->state().size());
   grading::log_cost("repeated_bytes", repeated->state().size());
 }

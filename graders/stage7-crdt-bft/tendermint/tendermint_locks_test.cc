@@ -23,13 +23,16 @@ void deliver_to_one(World& world, const std::vector<NodeId>& nodes, NodeId one) 
 void propose_with_sybils(World& world, Cluster& cluster, NodeId one, NodeId faulty, Duration when) {
   const std::vector<NodeId> others = cluster.without({one, faulty});
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, others);
+
   world.partition({sybils, {sybils[0], others[0], others[1]}, cluster.without({faulty})});
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(when);
+
   deliver_to_one(world, cluster.replicas(), one);
   world.run_for(2 * latency).isolate(one);
   world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
   world.run_for(1s);
+
   for (const NodeId id : sybils) world.crash(id);
   world.heal();
 }
@@ -44,6 +47,7 @@ void run_script(const std::vector<Round>& rounds) {
       std::vector<NodeId> nodes = rotated(cluster, first);
       nodes.push_back(cluster.add_twin(nodes[2]));
       watch_votes(world, cluster);
+
       const Script script(world, cluster, nodes, rounds);
       world.run_for(rounds.size() > 3 ? 6s : 1500ms).crash(nodes[2]).crash(nodes[4]).heal();
       cluster.expect_progress();
@@ -83,6 +87,7 @@ GRADED_TEST(
       }
     }
   }
+
   run_script({b_commits_x, nobody_proposes, faulty_proposes_z});
   simulate_each(fixed_latency, scenarios);
 }
@@ -100,24 +105,29 @@ void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {one, others[0], others[1]});
   const NodeId sybil = sybils[0];
   const NodeId late = sybils[1];
+
   // 1. One sybil misses the proposal, so that `sybil` alone sees 2f + 1 prevotes for a rival block.
   world.crash(faulty).partition({sybils, cluster.replicas()});
   for (const NodeId id : sybils) world.cut_one_way(sybil, id).cut_one_way(id, late);
   for (const NodeId id : world.ids()) cluster.submit(id);
+
   // 2. With the real precommits in flight, let `one` alone commit, and isolate it.
   world.run_for(5 * latency / 2);
   deliver_to_one(world, cluster.replicas(), one);
   world.run_for(2 * latency).isolate(one);
   world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
+
   // 3. Reconnect the late sybil after its 100 ms timeout, allowing the sybils to change rounds.
   world.run_for(6 * latency);
   world.heal_one_way(sybils[2], late).heal_one_way(sybils[3], late);
+
   // 4. Let the locked replicas hear `sybil`, which will propose the rival block in a later round.
   world.run_for(15 * latency);
   for (const NodeId id : world.ids()) {
     if (id != one) world.heal_one_way(sybil, id);
   }
   world.run_for(1s);
+
   for (const NodeId id : sybils) world.crash(id);
   world.heal();
 }
@@ -144,6 +154,7 @@ GRADED_TEST(Tendermint, ALockSurvivesFailedRounds, 1,
             "timeouts, nil votes and new rounds do not release a lock (7i.3)") {
   constexpr Round d_commits_x = {"A>Dc", "ADc>ADc ABC>BC", "ADc>D ABC>ABC"};
   constexpr Round faulty_proposes_to_a = {"C>AB", "ABC>ABC", "ABC>ABC"};
+
   for (const char* const proposal : {"", "B>C", "B>AC"}) {
     for (const char* const precommits : {"ABC>ABC", "ABC>BC"}) {
       run_script({d_commits_x, {proposal, "ABC>ABC", precommits}, faulty_proposes_to_a});
@@ -159,6 +170,7 @@ GRADED_TEST(Tendermint, LockingAgain, 1,
   constexpr Round b_commits_x_late = {"A>BC", "ABC>ABC ACD>Dc", "ABC>B ACD>ACDc", "A>B"};
   constexpr Round b_is_gone = {"", "ACD>ACDc", "ACD>ACDc"};
   constexpr Round twin_proposes_y = twin_proposes_x;
+
   run_script({proposal_is_lost, proposal_is_lost, a_locks_x, twin_locks_y, b_commits_x_late,
               b_is_gone, twin_proposes_y});
 }
@@ -168,16 +180,19 @@ void lock_different_blocks(World& world, Cluster& cluster, const std::vector<Nod
                            Duration when) {
   const NodeId faulty = replicas[3];
   const NodeId twin = cluster.add_twin(faulty);
+
   // 1. Deliver the first round's prevotes, in flight at 1.5 latencies, to replicas[0] alone.
   world.isolate(replicas[2]).isolate(twin);
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(3 * latency / 2);
   deliver_to_one(world, world.ids(), replicas[0]);
+
   // 2. Swap in the twin, which has not voted, and deliver later prevotes to replicas[1] alone.
   //    Callers sweep `when` because the timing depends on the solution.
   world.run_for(latency).heal().isolate(replicas[0]).isolate(faulty);
   world.run_for(when);
   deliver_to_one(world, world.ids(), replicas[1]);
+
   // 3. Crash the Byzantine node, so that a quorum requires both locked replicas.
   world.run_for(latency).crash(faulty).crash(twin).heal();
 }
@@ -194,6 +209,7 @@ GRADED_TEST(Tendermint, DifferentLocks, 3,
       });
     }
   }
+
   run_script({a_and_twin_lock_x, b_locks_y});
   run_script({a_and_twin_lock_x, a_and_b_lock_y});
   simulate_each(fixed_latency, scenarios);
@@ -208,6 +224,7 @@ void allow_links_to(World& world, NodeId receiver, const std::vector<NodeId>& se
 NodeId run_ahead(World& world, Cluster& cluster, NodeId faulty) {
   const std::vector<NodeId> others = cluster.without({faulty});
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {others[0], others[1]});
+
   world.partition({sybils}).delay(every_message, 600ms);
   for (const NodeId id : sybils) cluster.submit(id);
   world.run_for(10s - 1ms);  // stop just before the sybil's next gossip
@@ -225,16 +242,21 @@ void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<N
   const NodeId faulty = replicas[3];
   const NodeId twin = cluster.add_twin(faulty);
   const NodeId ahead = run_ahead(world, cluster, faulty);
+
   world.partition({{first, second}});
   for (const NodeId id : {first, second, third}) allow_links_to(world, id, {ahead});
   allow_links_to(world, third, {first, second});
   allow_links_to(world, faulty, {first, third});
+
   cluster.submit(first);
   world.run_for(50ms).isolate(faulty).run_for(200ms);  // now in round 2
+
   allow_links_to(world, twin, {first, second});
   world.run_for(300ms).heal().partition({{first, third}});  // shortly before round 3
+
   for (const NodeId id : {second, twin}) allow_links_to(world, id, {first, third});
   world.run_for(200ms);
+
   allow_links_to(world, second, {faulty});  // `faulty` resends the precommits of round 1
   for (const NodeId id : {first, third}) allow_links_to(world, id, {twin});
   world.run_for(1s).crash(faulty).crash(twin).crash(ahead).heal();

@@ -52,6 +52,7 @@ class Script {
     world.run_for(latency / 2);
     world.delay([this](const sim::Envelope&) { return is_gossip(); }, latency / 2);
     world.drop([this](const sim::Envelope& sent) { return !is_delivered(sent.from, sent.to); });
+
     // Submit A's command last, so that it doesn't come first in any other replica's block.
     for (const NodeId id : nodes | std::views::reverse) cluster.submit(id);
   }
@@ -75,6 +76,7 @@ class Script {
     if (from == to) return true;
     const char sender = names_.at(from);
     LinkState& state = link_states_[{from, to}];
+
     std::string_view Round::* step = &Round::gossip;
     if (!is_gossip()) {
       // A link's first message carries the submitted command, which we drop.
@@ -88,6 +90,7 @@ class Script {
   std::string_view Round::* next_step(char sender, LinkState& state) {
     if (state.sent == 3) state = {state.round + 1, 0, true};
     if (state.sent == 0 && std::toupper(sender) != "ABCD"[state.round % 4]) ++state.sent;
+
     latest_round_ = std::max(latest_round_, state.round);
     ++state.sent;
     if (state.sent == 1) return &Round::proposal;

@@ -56,6 +56,7 @@ void run_with_nemesis(World& world, Adversary adversary) {
   watch_votes(world, cluster);
   grading::Nemesis nemesis = cluster.add_adversary(adversary, random.below(4), random);
   nemesis.phase = [&](NodeId id) { return world.view<View>(id).leader.value; };
+
   if (adversary == Adversary::twins) {  // drop 75%, since gossip would mask lighter loss
     world.drop([&](const sim::Envelope&) { return !one_in(random, 4); });
     for (int i = 0; i < 8; ++i) {
@@ -64,6 +65,7 @@ void run_with_nemesis(World& world, Adversary adversary) {
     }
     world.heal();
   }
+
   cluster.run_nemesis(nemesis);
 }
 
@@ -107,9 +109,11 @@ GRADED_TEST(
   for (std::size_t late = 0; late < 4; ++late) {
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4, 400ms);
+
       world.isolate(cluster[late]).delay(every_message, 2s);  // longer than any timeout
       cluster.submit_to_all();
       world.run_for(150s + late * 2s);  // stop in a different step in each scenario
+
       world.crash(cluster[(late + 1) % 4]).heal();
       cluster.expect_progress();
     });
@@ -149,6 +153,7 @@ void skip_rounds(World& world, Cluster& cluster, NodeId faulty) {
     short_timeouts.view_timeout = short_timeouts.max_view_timeout = latency / 2;
     sybils.push_back(cluster.add_sybil(faulty, role, short_timeouts));
   }
+
   world.crash(faulty).cut_off(sybils);
   for (const NodeId sybil : sybils) cluster.submit(sybil);
   for (const NodeId id : cluster.replicas()) {

@@ -26,6 +26,7 @@ class VoteChecker {
       if (vote.round > 2) grading::mark("a vote after two failed rounds");
       if (vote.step == Step::prevote && locks_[{handled.at, vote.height}].round > 0)
         grading::mark("a locked replica prevotes");
+
       const Description error = vote.block.empty() ? "" : check(vote, handled.at);
       if (error.empty()) continue;
       return describe("in round {} of height {}, replica {} {}", vote.round, vote.height,
@@ -40,15 +41,18 @@ class VoteChecker {
       proposals_.emplace(by, vote.height, vote.round, vote.block);
       return "";
     }
+
     if (!voted_.emplace(by, vote.height, vote.round, vote.step).second)
       return "votes for two blocks (7i.2)";
     Vote& lock = locks_[{by, vote.height}];
+
     if (vote.step == Step::precommit) {
       if (lock.round < vote.round) lock = vote;
       return has_prevotes(vote, vote.round, by)
                  ? ""
                  : "precommits a block without 2f + 1 prevotes of this round (7i.2)";
     }
+
     prevotes_[vote.height].push_back(vote);
     if (lock.block == vote.block || has_prevotes(vote, lock.round, by)) return "";
     if (lock.round > 0 && lock.round < vote.round) {
@@ -57,6 +61,7 @@ class VoteChecker {
           "prevotes (7i.3)",
           lock.round);
     }
+
     const auto [height, round, leader] = world_.view<View>(by);
     const bool knows_proposals =
         height == vote.height && round == vote.round && !proposals_.empty();

@@ -27,9 +27,11 @@ void TextEditors::insert(Editor editor, const std::string& anchor, const std::st
   Site& site = sites_.at(editor);
   const std::size_t index = site.text.find(anchor) + anchor.size();
   log_step(fmt::format("{} inserts \"{}\" at {} into \"{}\"", site.name, text, index, site.text));
+
   for (std::string& character : characters_of(text)) inserted_.insert(std::move(character));
   std::string expected = site.text;
   expected.insert(index, text);
+
   site.replica->insert(index, text);
   finish_edit(editor, expected);
 }
@@ -45,9 +47,11 @@ void TextEditors::erase(Editor editor, const std::string& text) {
   Site& site = sites_.at(editor);
   const std::size_t index = site.text.find(text);
   log_step(fmt::format("{} erases \"{}\" from \"{}\"", site.name, text, site.text));
+
   for (std::string& character : characters_of(text)) erased_.insert(std::move(character));
   std::string expected = site.text;
   expected.erase(index, text.size());
+
   site.replica->erase(index, text.size());
   finish_edit(editor, expected);
 }
@@ -66,6 +70,7 @@ void TextEditors::finish_edit(Editor editor, const std::string& expected) {
 std::size_t TextEditors::send(Editor editor) {
   Site& site = sites_.at(editor);
   if (!std::exchange(site.has_edited, false)) return sent_.size() - 1;
+
   log_step(fmt::format("{} sends changes {}", site.name, sent_.size()));
   site.received.insert(sent_.size());
   sent_.push_back(site.replica->take_changes());
@@ -87,6 +92,7 @@ void TextEditors::exchange() {
       if (!sites_[editor].received.contains(changes)) receive(editor, changes);
     }
   }
+
   for (const Site& site : sites_) {
     expect_all_characters(site);
     if (site.text == sites_[ann].text) continue;
@@ -112,6 +118,7 @@ void TextEditors::expect_convergence_in_order(const std::vector<std::size_t>& or
     if (i == crash_after) replica = restore_text(1'001, replica->save());
     replica->receive(sent_[order[i]]);
   }
+
   if (replica->text() == sites_[ann].text) return;
   if (crash_after) {
     log_step(
@@ -134,6 +141,7 @@ void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
   const std::string name = sites_.at(editor).name;
   log_step(fmt::format("{} crashes, and restores \"{}\" with replica {}", name, backup.text, id));
   sites_[editor] = {.name = name, .replica = restore_text(id, backup.bytes)};
+
   observe(editor);
   if (sites_[editor].text == backup.text) return;
   fail(fmt::format(
@@ -145,6 +153,7 @@ void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
 void TextEditors::observe(Editor editor) {
   Site& site = sites_[editor];
   const std::string text = site.replica->text();
+
   std::set<std::string> shown;
   for (const std::string& character : characters_of(text)) {
     const char* const problem = !inserted_.contains(character)    ? "was never inserted (7c.1)"
@@ -155,9 +164,11 @@ void TextEditors::observe(Editor editor) {
     if (problem == nullptr) continue;
     fail(fmt::format("{} shows \"{}\", but \"{}\" {}", site.name, text, character, problem));
   }
+
   for (std::string& character : characters_of(site.text)) {
     if (!shown.contains(character)) site.erased.insert(std::move(character));
   }
+
   site.text = text;
   expect_consistent_order(site);
 }
@@ -183,6 +194,7 @@ std::string TextEditors::explain_order(const std::string& first, const std::stri
   for (std::deque<std::string> open = {first}; !open.empty(); open.pop_front()) {
     const auto neighbors = successors_.find(open.front());
     if (neighbors == successors_.end()) continue;
+
     const std::string so_far = proofs.at(open.front());
     for (const auto& [neighbor, who] : neighbors->second) {
       std::string proof = fmt::format("{}{}{} has shown \"{}\" before \"{}\"", so_far,

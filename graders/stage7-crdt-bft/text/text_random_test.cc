@@ -36,6 +36,7 @@ class RandomEditors {
 
   void finish() {
     editors_.exchange();
+
     std::vector<std::size_t> order(editors_.sent());
     std::iota(order.begin(), order.end(), 0);
     grading::shuffle(order, random_);
@@ -46,6 +47,7 @@ class RandomEditors {
   std::string insert(TextEditors::Editor editor) {
     std::string text;
     for (std::uint64_t count = 1 + random_.below(3); count > 0; --count) text += new_character();
+
     const std::vector<std::string> anchors = characters_of(editors_.text(editor));
     const std::uint64_t anchor = random_.below(anchors.size() + 1);
     editors_.insert(editor, anchor == 0 ? "" : anchors[anchor - 1], text);
@@ -63,6 +65,7 @@ class RandomEditors {
   void erase(TextEditors::Editor editor) {
     const std::vector<std::string> characters = characters_of(editors_.text(editor));
     if (characters.empty()) return;
+
     const std::uint64_t first = random_.below(characters.size());
     const std::uint64_t end = std::min(characters.size(), first + 1 + random_.below(4));
     std::string text;

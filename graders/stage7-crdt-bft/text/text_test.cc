@@ -35,6 +35,7 @@ GRADED_TEST(
   editors.insert(ann, "", "¡");
   editors.erase(ann, "n");
   editors.insert(ann, "d", "🙂!");
+
   editors.erase(ann, editors.text(ann));
   editors.type(ann, "", drawn("12345"));
 }
@@ -44,16 +45,20 @@ GRADED_TEST(Text, ReplicasConverge, 1,
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
+
     editors.insert(ann, "a", "1");
     editors.erase(bob, "cd");
     editors.type(cem, "f", "23");
     editors.exchange();
+
     editors.erase(ann, "2");
     editors.insert(bob, "1", drawn("45"));
     editors.exchange();
+
     editors.insert(ann, "a", "");  // both edits are no-ops
     editors.erase(bob, "");
     editors.exchange();
+
     editors.insert(ann, "a", "6");
     editors.exchange();
   });
@@ -66,6 +71,7 @@ GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
     editors.insert(ann, "", "b");
     editors.insert(ann, "", "a");
     editors.exchange();
+
     editors.insert(ann, "a", "1");
     editors.send(ann);
     editors.insert(ann, "a", "2");
@@ -74,15 +80,19 @@ GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
     editors.insert(bob, "b", "4");
     editors.insert(cem, "a", drawn("5"));
     editors.erase(cem, "a");
+
     editors.exchange();
     editors.expect_convergence_in_any_order();
   });
+
   for_each_id_order([](TextEditors& editors) {  // insert between two concurrent characters
     editors.insert(ann, "", ".");
     editors.exchange();
+
     editors.insert(ann, "", "a");
     editors.insert(bob, "", "b");
     editors.exchange();
+
     const std::string first = editors.text(ann).substr(0, 1);
     for (const auto editor : {ann, bob, cem}) editors.insert(editor, first, std::to_string(editor));
     editors.exchange();
@@ -95,15 +105,18 @@ GRADED_TEST(Text, NextToErasedText, 1,
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
+
     editors.erase(ann, "bcde");
     editors.insert(bob, "c", "1");
     editors.insert(bob, "e", "2");
     editors.erase(cem, "def");
     editors.type(cem, "c", drawn("34"));
     editors.exchange();
+
     editors.insert(bob, "a", "5");
     editors.erase(ann, editors.text(ann));
     editors.exchange();
+
     editors.insert(cem, "5", "6");
     editors.exchange();
   });
@@ -117,8 +130,10 @@ GRADED_TEST(Text, AnErasureArrivesEarly, 1,
     editors.send(ann);
     editors.insert(ann, "b", "cd");
     editors.exchange();
+
     editors.insert(cem, "d", "e" + drawn("f"));
     editors.exchange();
+
     editors.erase(bob, "bcde");
     editors.exchange();
     editors.expect_convergence_in_any_order();
@@ -130,6 +145,7 @@ GRADED_TEST(Text, TheOrderStays, 1,
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "x");
     editors.exchange();
+
     editors.insert(ann, "", "a");
     editors.insert(bob, "x", drawn("b"));
     editors.erase(cem, "x");
@@ -162,7 +178,9 @@ GRADED_TEST(Text, NoInterleaving, 2,
       expect_whole_words(editors, anchor);
     });
   }
+
   for_each_id_order([](TextEditors& editors) { expect_whole_words(editors, ""); });
+
   for_each_id_order([](TextEditors& editors) {  // type over erased text
     editors.insert(cem, "", "(xy)");
     editors.exchange();
@@ -179,11 +197,14 @@ GRADED_TEST(
     for_each_id_order([=](TextEditors& editors) {
       editors.insert(cem, "", ".");
       editors.exchange();
+
       editors.insert(ann, "", "t");
       editors.insert(bob, "", drawn("B"));
       erases ? editors.erase(cem, ".") : editors.insert(cem, "", "1");
+
       editors.receive(ann, editors.send(cem));
       editors.type(ann, "t", "ea");
+
       editors.exchange();
       expect_contiguous(editors, "tea");
     });
@@ -195,14 +216,18 @@ GRADED_TEST(Text, Duplicates, 1,
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abc");
     editors.exchange();
+
     editors.erase(ann, "b");
     editors.insert(bob, "b", "12");
     editors.exchange();
+
     editors.erase(cem, "1");
     editors.exchange();
+
     for (std::size_t changes = editors.sent(); changes-- > 0;) {
       for (const auto editor : {ann, bob, cem}) editors.receive(editor, changes);
     }
+
     editors.insert(ann, "a", drawn("3"));
     editors.exchange();
   });
@@ -214,17 +239,22 @@ GRADED_TEST(Text, RestoredFromAnOldBackup, 2,
   for_each_id_order([](TextEditors& editors) {
     editors.type(bob, "", "ab");
     editors.exchange();
+
     editors.type(ann, "b", "cde");
     editors.erase(ann, "a");
     const TextEditors::Backup backup = editors.save(ann);
+
     editors.type(ann, "e", "123");
     editors.receive(bob, editors.send(ann));
+
     editors.restore(ann, backup, 20);
     editors.type(ann, "e", drawn("456"));
     editors.receive(cem, editors.send(ann));
+
     editors.restore(ann, backup, 10);
     editors.type(ann, "c", "789");
     editors.exchange();
+
     editors.type(bob, "b", "xyz");
     editors.exchange();
   });
@@ -237,9 +267,11 @@ GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
     const std::size_t first = editors.send(bob);
     editors.insert(bob, "a", "b");
     const std::size_t second = editors.send(bob);
+
     editors.receive(cem, second);
     editors.restore(cem, editors.save(cem), 10);
     editors.receive(cem, first);
+
     if (editors.text(cem) == "ab") return;
     grading::fail("Cem has received both changes, so he must show \"ab\", but shows \"" +
                   editors.text(cem) + "\" (7c.7)");
@@ -264,6 +296,7 @@ GRADED_TEST(Text, ALongLine, 1,
   const auto author = make_text(1);
   author->insert(0, "()");
   std::string line = "()";
+
   std::vector<Bytes> changes = {author->take_changes()};
   constexpr std::size_t insertions = grading::large_count;
   for (std::size_t i = 0; i < insertions; ++i) {
@@ -273,6 +306,7 @@ GRADED_TEST(Text, ALongLine, 1,
     changes.push_back(author->take_changes());
   }
   expect_text(*author, line, "after many insertions (7c.1), the author");
+
   auto reader = make_text(2);
   for (std::size_t i = changes.size(); i-- > 0;) {
     if (i == 100 || i == 10) reader = restore_text(1'000 + i, reader->save());
@@ -281,8 +315,10 @@ GRADED_TEST(Text, ALongLine, 1,
     reader->receive(changes[i > 300 ? insertions + 301 - i : i]);
   }
   expect_text(*reader, line, "after many changes that arrived early (7c.6, 7c.7), a replica");
+
   reader = restore_text(3, reader->save());
   expect_text(*reader, line, "after a restore (7c.7), a replica");
+
   reader->erase(2, 1'390);
   author->receive(reader->take_changes());
   expect_text(*author, line.erase(2, 1'390),

@@ -83,6 +83,7 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   const auto balancer = make_balancer(algorithm, {});
   require(!balancer->pick(client(0)),
           "pick() returned a host, although the host list is empty (8a.1)");
+
   std::vector<Host> hosts = equal_hosts(5);
   balancer->set_hosts(hosts);
   pick_many(*balancer, hosts, 20);
@@ -99,9 +100,11 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   balancer->set_hosts(hosts);
   require(pick_many(*balancer, hosts, 200).contains(gone.id),
           "host {} is back in the list, but gets none of 200 requests (8a.1)", gone.id.value);
+
   balancer->set_hosts({});
   require(!balancer->pick(client(0)),
           "pick() returned a host, although all hosts were removed (8a.1)");
+
   for (Host& host : hosts) host.weight = 0;
   balancer->set_hosts(hosts);
   require(!balancer->pick(client(0)),
@@ -124,9 +127,11 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
   Random random(grading::seed(), "requests");
   std::vector<Host> hosts = equal_hosts(5);
   balancer->set_hosts(hosts);
+
   Picks in_progress;
   std::vector<NodeId> requests;
   std::vector<Choice> choices;
+
   for (std::size_t step = 0; step < 6'000; ++step) {
     if (step >= 2'000 && step % 30 == 0) {
       hosts = equal_hosts(5);
@@ -143,6 +148,7 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
       balancer->set_hosts(hosts);
       std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
     }
+
     if (!requests.empty() && random.below(100) < 48) {
       std::swap(requests[random.below(requests.size())], requests.back());
       balancer->finished(requests.back());
@@ -150,6 +156,7 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
       requests.pop_back();
       continue;
     }
+
     requests.push_back(pick_one(*balancer, hosts, client(step % 2)));
     choices.push_back({*std::ranges::find(hosts, requests.back(), &Host::id), hosts, in_progress});
     ++in_progress[requests.back()];

@@ -15,11 +15,13 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 3,
             "a client's requests go to the same host, regardless of its port and of the balancer "
             "(8a.1, 8a.7)") {
   expect_only_listed_hosts(Algorithm::bounded_hash);
+
   const std::vector<Host> hosts = equal_hosts(5);
   const auto one = make_balancer(Algorithm::bounded_hash, {.seed = 1});
   const auto other = make_balancer(Algorithm::bounded_hash, {.seed = 2});
   one->set_hosts(hosts);
   other->set_hosts({hosts.rbegin(), hosts.rend()});
+
   for (std::size_t i = 0; i < 200; ++i) {
     Client caller = client(i);
     const NodeId chosen = pick_one(*one, hosts, caller);
@@ -63,6 +65,7 @@ GRADED_TEST(
   const auto balancer = make_balancer(Algorithm::bounded_hash, {.seed = grading::seed()});
   balancer->set_hosts(hosts);
   const std::vector<NodeId> before = hosts_of_clients(*balancer, hosts);
+
   const std::vector<Host> fewer(hosts.begin() + 1, hosts.end());
   balancer->set_hosts(fewer);
   const std::vector<NodeId> without = hosts_of_clients(*balancer, fewer);
@@ -71,10 +74,12 @@ GRADED_TEST(
             "host {} left, but client {} moved from host {} to host {} (8a.7)", hosts[0].id.value,
             i, before[i].value, without[i].value);
   }
+
   balancer->set_hosts(hosts);
   require(hosts_of_clients(*balancer, hosts) == before,
           "host {} is back, but not all clients have the hosts that they had before (8a.7)",
           hosts[0].id.value);
+
   require(std::set(before.begin(), before.end()).size() > 2,
           "2,000 clients must be spread around the ring, but they were sent to at most 2 of the 10 "
           "hosts (8a.7)");
@@ -96,6 +101,7 @@ GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
     std::size_t weights = 0;
     for (const auto& [host, count] : choice.in_progress) requests += count;
     for (const Host& host : choice.hosts) weights += host.weight;
+
     const std::size_t load = choice.in_progress[choice.chosen.id];
     require(100 * load * weights <= 125 * requests * choice.chosen.weight,
             "host {} has weight {} out of {} and {} of the {} requests in progress, which is over "
@@ -124,8 +130,10 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
   const std::array orders{ring_order(hosts, client(0)), ring_order(hosts, client(percent))};
   const auto balancer = make_balancer(Algorithm::bounded_hash,
                                       {.seed = grading::seed(), .max_load_percent = percent});
+
   Picks picks;
   std::vector<NodeId> requests;
+
   for (std::size_t i = 0; i < 400; ++i) {
     if (i % 40 == 0) balancer->set_hosts(with_a_drained_host(hosts));  // must preserve the loads
     const bool is_other = i > 200 && i % 2 == 0;
@@ -142,7 +150,10 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
               host.value, weight, percent, requests.size(), bound, load, is_chosen ? "not " : "");
       if (is_chosen) break;
     }
+
     ++picks[requests.back()];
+
+    // Once 100 requests have piled up, every third step finishes the oldest one.
     if (i < 100 || i % 3 != 0) continue;
     balancer->finished(requests.front());
     --picks[requests.front()];

@@ -23,6 +23,7 @@ void log_quiet_latency() {
   const auto balancer = make_balancer(Algorithm::least_connections, {});
   balancer->set_hosts(hosts);
   Picks picks = pick_sequentially(*balancer, hosts, 300);
+
   constexpr std::size_t work_ms = 40;  // on a host of weight 1
   std::size_t total_ms = 0;
   for (const Host& host : hosts) total_ms += picks[host.id] * work_ms / host.weight;
@@ -37,12 +38,14 @@ void log_affinity_losses() {
   const std::vector<NodeId> before = hosts_of_clients(*balancer, equal);
   balancer->set_hosts(unequal);
   const std::vector<NodeId> after = hosts_of_clients(*balancer, unequal);
+
   std::size_t moved = 0;
   std::size_t overflowed = 0;
   for (std::size_t i = 0; i < after.size(); ++i) {
     moved += before[i] != after[i];
     overflowed += pick_one(*balancer, unequal, client(i)) != after[i];
   }
+
   grading::log_cost("moved", moved);
   grading::log_cost("overflowed", overflowed);
 }

@@ -1,4 +1,3 @@
-
 #include <fmt/format.h>
 
 #include "graders/harness/graded_test.h"
@@ -33,6 +32,7 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
   const std::vector<Host> hosts = renumbered(equal_hosts(4));
   const auto balancer = make_balancer(Algorithm::least_connections, {.seed = grading::seed()});
   balancer->set_hosts(hosts);
+
   // With random tie-breaking, the probability that a host receives fewer than 800 of its expected
   // 1,000 requests is below exp(-1000 * 0.2^2 / 2) = 2e-9 (Chernoff).
   const Picks picks = pick_sequentially(*balancer, hosts, 4'000);
@@ -41,6 +41,7 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
             "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
             to_string(picks));
   }
+
   pick_many(*balancer, hosts, 10);
   const Picks busy = pick_sequentially(*balancer, hosts, 200);
   require(busy.size() == 2,

@@ -23,6 +23,7 @@ void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
             hosts.size(), host.value);
     rotation.push_back(host);
   }
+
   for (std::size_t i = rotation.size(); i < requests; ++i) {
     const NodeId next = rotation[i % rotation.size()];
     const NodeId host = pick_one(balancer, hosts);
@@ -42,6 +43,7 @@ GRADED_TEST(RoundRobin, HostsTakeTurns, 2,
     balancer->set_hosts(hosts);
     expect_round_robin(*balancer, hosts, 70'000);
   }
+
   const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
   std::vector<Host> hosts = hosts_of({5, 0, 0, 1, 300});  // nonzero weights are all equivalent
   balancer->set_hosts(hosts);

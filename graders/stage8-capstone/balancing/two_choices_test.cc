@@ -1,4 +1,3 @@
-
 #include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
@@ -31,13 +30,16 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
     balancer->set_hosts({hosts[i]});
     pick_many(*balancer, hosts, 2 * i * hosts[i].weight);
   }
+
   balancer->set_hosts(list);
   Picks picks = pick_sequentially(*balancer, list, 10'000);
+
   const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1)) / 2;
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     // Host i wins whenever it is paired with a later, and therefore busier, host.
     const double expected = 10'000 * static_cast<double>(hosts.size() - 1 - i) / pairs;
     const auto got = static_cast<double>(picks[hosts[i].id]);
+
     // A tolerance of 250 is at least five standard deviations, so a correct solution fails this
     // check with a probability below 1e-6.
     require(std::abs(got - expected) <= 250,

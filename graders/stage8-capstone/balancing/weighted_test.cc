@@ -44,6 +44,7 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
     }
     expect_exact_shares(pick_many(*balancer, hosts, 1000UL * total_weight(hosts)), hosts, 1000);
   }
+
   const std::vector<Host> heavy = hosts_of({70'001, 300, 1});
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   balancer->set_hosts(heavy);
@@ -61,6 +62,7 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
     balancer->set_hosts(hosts);
     Picks picks = pick_many(*balancer, hosts, 1'003);
+
     for (const Host& host : hosts) {
       const std::size_t share = 1'003 * host.weight / total_weight(hosts);
       require(picks[host.id] + 10 >= share && picks[host.id] <= share + 10,
@@ -78,6 +80,7 @@ GRADED_TEST(Weighted, TurnsAreSpread, 2,
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
     const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
     balancer->set_hosts(hosts);
+
     Picks picks;
     for (std::size_t i = 1; i <= 10UL * total_weight(hosts); ++i) {
       ++picks[pick_one(*balancer, hosts)];
@@ -104,6 +107,7 @@ GRADED_TEST(Weighted, RenewedListsStarveNobody, 2,
     ++picks[host];
     if (host != hosts[1].id) balancer->finished(host);  // load must not affect the shares
   }
+
   expect_exact_shares(picks, hosts, 100);
   log_missed_turns();
 }

@@ -38,8 +38,10 @@ void add_stay(plot::Timeline& timeline, Queue queue, Window stay) {
 void add_request(plot::Timeline& timeline, const RequestRecord& record) {
   const auto index = static_cast<std::size_t>(record.sent / 1s);
   if (index >= timeline.seconds.size()) return;
+
   ++timeline.seconds[index].offered;
   if (!record.is_abusive && record.is_served()) ++timeline.seconds[index].goodput;
+
   const Duration gone = record.result ? record.responded : record.sent + user_timeout;
   add_stay(timeline, before_work,
            {record.sent, record.work.empty() ? gone : record.work[0].queued});
@@ -53,6 +55,7 @@ std::string save_plot(const plot::Timeline& timeline, int day) {
   if (test.traces.empty()) return "";
   const std::string file =
       fmt::format("{}/{}.seed{}.day{}.svg", test.traces, test.test, test.seed, day);
+
   std::ofstream out(file);
   // We ignore write errors so that a full disk cannot fail a solution, and omit an absolute path
   // because it points into the temporary folder used for grading a class.
@@ -72,11 +75,13 @@ std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abr
     }
     return peaks;
   };
+
   Series sold;
   for (std::int64_t i = 0; i < columns; ++i) {
     sold.push_back(day.history.tally({i * step * 1s, (i + 1) * step * 1s}, Kind::sale).served /
                    step);
   }
+
   const Hardware& hardware = day.scenario.hardware;
   std::string text =
       fmt::format("day {} of {}; cores per server: {}; capacity: {}/s; one column: {} s\n",
@@ -87,6 +92,7 @@ std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abr
       chart_row("seats sold", sold,
                 fmt::format("/s, {} in all",
                             day.history.tally({day.opening, day.closing()}, Kind::sale).served));
+
   std::multimap<std::int64_t, std::string, std::greater<>> queues;
   for (const Queue queue : {before_work, for_core, at_store}) {
     const Series lengths = series([=](const Second& second) { return second.queues[queue]; });
@@ -99,8 +105,10 @@ std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abr
     text += row;
     if (is_abridged) break;
   }
+
   const auto latency = [](const Second& second) { return second.p99_ms.value_or(0); };
   if (!is_abridged) text += chart_row("p99 latency", series(latency), in_ms(user_timeout), " ms");
+
   for (const plot::Period& period : timeline.incidents) {
     const std::int64_t begin = std::lround(period.begin);
     const std::int64_t end = std::lround(period.end);
@@ -121,6 +129,7 @@ Duration tail_latency(const Day& day, Window window) {
     }
   }
   if (latencies.empty()) return {};
+
   std::ranges::sort(latencies);
   return latencies[(latencies.size() - 1) * 99 / 100];
 }
@@ -134,8 +143,10 @@ plot::Timeline timeline_of(const Day& day, std::string title, Window missed) {
     const Duration tail = tail_latency(day, {time, time + 1s});
     if (tail > 0s) second.p99_ms = in_ms(tail);
   }
+
   for (const RequestRecord& record : day.history.requests) add_request(timeline, record);
   for (const Window call : day.history.store_calls) add_stay(timeline, at_store, call);
+
   const auto shade = [&](std::string name, Window window) {
     timeline.incidents.push_back(
         {std::move(name), in_seconds(window.begin), in_seconds(window.end)});
@@ -151,6 +162,7 @@ std::string dashboard(const Day& day, Window window, std::optional<Kind> missed)
   plot::Timeline timeline =
       timeline_of(day, fmt::format("{}, seed {}, day {}", test.test, test.seed, number),
                   missed ? window : Window());
+
   std::string text = chart_of(day, timeline, !test.shows_prints) +
                      diagnosis(day, window, missed.value_or(Kind::any));
   if (test.shows_prints) {
@@ -161,6 +173,7 @@ std::string dashboard(const Day& day, Window window, std::optional<Kind> missed)
     text = fmt::format("{}\nadd --prints to see all queues and to follow a failed request",
                        grading::first_lines(text, abridged_rows));
   }
+
   for (plot::Period& period : timeline.incidents) {  // the times tell overlapping periods apart
     period.name += fmt::format(" ({:.0f} to {:.0f} s)", period.begin, period.end);
   }

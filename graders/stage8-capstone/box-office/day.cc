@@ -10,6 +10,7 @@ namespace {
 void make_attempt(sim::World& world, Site& site, Day& day, const User& user, int attempt) {
   const std::uint64_t id = site.send(user.operation, user.client, user.is_abusive);
   if (user.attempts == 1) return;  // fans and bots send on a schedule and never retry
+
   world.at(world.now() + user_timeout, [&, id, attempt] {
     if (site.record(id).is_served()) return;
     if (attempt < user.attempts) return make_attempt(world, site, day, user, attempt + 1);
@@ -28,17 +29,20 @@ Day simulate_day(const Schedule& schedule, int number) {
     Site site(world, day.scenario.hardware);
     send_with_retries(world, site, site.new_order(0, 0));  // waits for the store's first leader
     day.opening = world.now();
+
     for (const Episode& episode : day.scenario.episodes) {
       world.at(day.opening + episode.time.begin, [&] {
         world.note("an incident begins: " + episode.story);
         if (episode.fault) episode.fault(site);
       });
     }
+
     for (const User& user : users) {
       if (!world.run_for(day.opening + user.arrival - world.now()).failure().empty()) break;
       make_attempt(world, site, day, user, 1);
     }
     world.run_for(day.closing() + User().attempts * user_timeout - world.now());
+
     day.history = site.history();
     if (users.size() == day.scenario.users.size()) reads_back = world.failure().empty();
     if (reads_back) crash_and_read_back(world, site);

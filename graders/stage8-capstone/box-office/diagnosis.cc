@@ -41,6 +41,7 @@ std::string use_of_processors(const Day& day, Window window) {
   Duration repeated = {};
   Duration stranded = {};
   std::map<NodeId, Duration> busy;
+
   for (const RequestRecord& record : day.history.requests) {
     bool is_first = true;
     for (const WorkRecord& work : record.work) {
@@ -57,13 +58,16 @@ std::string use_of_processors(const Day& day, Window window) {
       }
     }
   }
+
   const Duration total = useful + abandoned + abusive + repeated + stranded;
   if (total == 0s) return "no server did any work in that window\n";
+
   const auto cores = static_cast<std::int64_t>(day.scenario.hardware.cores);
   std::string text = "utilization of servers 11 to 14:";
   for (const NodeId id : Site::servers) {
     text += fmt::format(" {}%", 100 * busy[id] / (cores * (window.end - window.begin)));
   }
+
   text += fmt::format("\nwork: {}% useful", 100 * useful / total);
   const auto add = [&](Duration time, std::string_view cause) {
     if (100 * time >= total) text += fmt::format(", {}% {}", 100 * time / total, cause);
@@ -85,6 +89,7 @@ std::string journey_of(const History& history, const RequestRecord& record) {
         fmt::format("server {} emits Work, which waits {} ms and takes {} ms", work.server.value,
                     in_ms(work.started - work.queued), in_ms(work.finished - work.started)));
   }
+
   const auto* const buy = std::get_if<Buy>(&record.request.operation);
   if (buy != nullptr && history.charges.contains(buy->order)) {
     for (const ChargeRecord& charge : history.charges.at(buy->order)) {
@@ -95,10 +100,12 @@ std::string journey_of(const History& history, const RequestRecord& record) {
                                              charge.is_lost ? ", which gets no response" : ""));
     }
   }
+
   if (record.result) {
     steps.emplace(record.responded, record.is_useful() ? "the gateway responds"
                                                        : "the gateway responds with Unavailable");
   }
+
   std::string text =
       fmt::format("request {}, for a {}, reached gateway {} at {:.3f} s:", record.request.id,
                   record.is_purchase() ? "purchase" : "seat map", record.gateway.value,
@@ -121,6 +128,7 @@ std::string diagnosis(const Day& day, Window window, Kind kind) {
       slowest = &record;
     }
   }
+
   const RequestRecord* const example = failed.empty() ? slowest : failed[failed.size() / 2];
   return kinds_of_failure(failed) + use_of_processors(day, window) + use_of_store(day, window) +
          (example == nullptr ? "" : journey_of(day.history, *example));

@@ -103,6 +103,7 @@ GRADED_TEST(Incidents, OpeningNight, 5,
             "whatever happens, the invariants hold and the service recovers (8k.8)") {
   const Day night = simulate_day({.incidents = {opening_night}, .days = 1}, 0);
   expect_objectives(night);
+
   const Window all = {night.opening, night.closing()};
   const std::int64_t sold = night.history.tally(all, Kind::sale).served;
   grading::log_step(

@@ -34,11 +34,13 @@ Ledger::Evidence Ledger::journey_of(const RequestRecord& record, const Seat& sea
   const Event work = {
       record.work.back().queued,
       fmt::format("server {} emits Work for this request ({})", server.value, record.request.id)};
+
   const auto* const buy = std::get_if<Buy>(&record.request.operation);
   if (buy == nullptr) {  // only a read that began before the sale can have missed it
     const Duration sold = seat.confirmed.value_or(work).time;
     return {work, last_bad_call(server, {sold - max_staleness, sold})};
   }
+
   Order& order = orders_.at(buy->order);
   const std::optional<Event>& receipt = last_receipt_[server];
   return {order.placed, order.last_lost_charge[server], work,
@@ -50,11 +52,13 @@ void Ledger::fail(const Seat& seat, Evidence evidence, std::string property,
                   const Description& what) {
   if (seat.paid) evidence.push_back(orders_.at(seat.paid->order).charged);
   evidence.insert(evidence.end(), {seat.confirmed, total_crash_});
+
   std::map<Duration, std::string> lines;
   for (const std::optional<Event>& each : evidence) {
     if (each)
       lines[each->time] += fmt::format("\n{:8.3f} s  {}", in_seconds(each->time), each->text);
   }
+
   std::string text = what + "\nthe history of that seat:";
   for (const auto& [time, line] : lines) text += line;
   world_.fail(std::move(property), {text, what.mentions});
@@ -79,6 +83,7 @@ void Ledger::note_bad_call(NodeId server, Duration began, std::string_view outco
 void Ledger::note_request(const Request& request) {
   const auto* const buy = std::get_if<Buy>(&request.operation);
   if (buy == nullptr || orders_.contains(buy->order)) return;
+
   orders_[buy->order] = {*buy, event(fmt::format("order {} first asks for it, in request {}",
                                                  buy->order, request.id))};
   seat_of(*buy).orders.push_back(*buy);
@@ -93,11 +98,13 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
         describe("server {} charges order {}, which no user has placed (8k.2)", server, order));
     return;
   }
+
   const Buy& buy = found->second.buy;
   Seat& seat = seat_of(buy);
   const Event charged = event(fmt::format("server {} charges order {} with {}", server.value, order,
                                           key_name(charge.idempotency_key)));
   const Evidence evidence = {found->second.placed, found->second.turned_away, charged};
+
   if (seat.paid && seat.paid->order == order) {
     fail(seat, evidence, "no order is charged twice",
          describe("server {} charges order {} for the second time, under a new idempotency "
@@ -113,6 +120,7 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
          describe("server {} charges order {}, which was told that {} is sold out (8k.4)", server,
                   order, seat_name(buy)));
   }
+
   seat.paid = buy;
   found->second.charged = charged;
 }
@@ -141,6 +149,7 @@ void Ledger::check_map(NodeId gateway, const RequestRecord& record, SeatMap map)
     const Buy place = {.section = section, .seat = number};
     const Seat& seat = seat_of(place);
     const bool is_taken = (map.taken >> number & 1) != 0;
+
     if (is_taken && seat.orders.empty()) {
       world_.fail("a seat map invents no purchase",
                   describe("gateway {} shows {} as taken, but no user has asked for it (8k.4)",
@@ -158,6 +167,7 @@ void Ledger::check_map(NodeId gateway, const RequestRecord& record, SeatMap map)
 void Ledger::check_confirmed(NodeId gateway, const RequestRecord& record) {
   const Buy& buy = std::get<Buy>(record.request.operation);
   Seat& seat = seat_of(buy);
+
   if (!seat.paid) {
     fail(seat, journey_of(record, seat), "a confirmed order has paid",
          describe("gateway {} confirms order {}, which has not been charged (8k.2)", gateway,
@@ -167,6 +177,7 @@ void Ledger::check_confirmed(NodeId gateway, const RequestRecord& record) {
          describe("gateway {} confirms {} for order {}, but order {} has paid for it (8k.1)",
                   gateway, seat_name(buy), buy.order, seat.paid->order));
   }
+
   if (seat.confirmed) return;
   if (on_sale_) on_sale_(buy);
   seat.confirmed =
@@ -179,6 +190,7 @@ void Ledger::check_sold_out(NodeId gateway, const RequestRecord& record) {
   std::optional<Event>& turned_away = orders_.at(buy.order).turned_away;
   if (!turned_away)
     turned_away = event(fmt::format("gateway {} tells order {} SoldOut", gateway.value, buy.order));
+
   if (seat.paid && seat.paid->order == buy.order) {
     fail(seat, journey_of(record, seat), "an order that has paid gets its seat",
          describe("gateway {} tells order {} that {} is sold out, but that order has paid "

@@ -22,6 +22,7 @@ constexpr Duration max_tail_latency = user_timeout * 3 / 4;
 std::vector<Window> windows_in(Window whole) {
   const std::int64_t count = std::max<std::int64_t>((whole.end - whole.begin) / min_window, 1);
   const Duration length = (whole.end - whole.begin) / count;
+
   std::vector<Window> windows;
   for (std::int64_t i = 0; i < count; ++i) {
     windows.push_back({whole.begin + i * length, whole.begin + (i + 1) * length});
@@ -83,6 +84,7 @@ struct Objective {
   void expect_normal() const {
     for (const Window window : windows_in(period)) expect_share(window, Kind::any, 97);
     expect_share(period, Kind::sale, 80);
+
     const Duration tail = tail_latency(day, period);
     if (tail <= max_tail_latency) return;
     miss(period, Kind::any,
@@ -98,7 +100,9 @@ void expect_coping(const Day& day, const Round& planned) {
                   reordered_results, opening_night)) {
     return;  // these incidents require only recovery
   }
+
   if (round.end - round.begin >= reaction_time + min_window) round.begin += reaction_time;
+
   Objective coping = {day, round, "during the incident", planned.has(flood) ? "8k.9" : "8k.7"};
   if (planned.has(spike, expensive_requests)) {
     coping.expect_goodput(planned.has(store_outage) ? 65 : 75);
@@ -107,6 +111,7 @@ void expect_coping(const Day& day, const Round& planned) {
     coping.expect_share(round, kind, planned.has(slow_server, flood, lost_payments) ? 90 : 95);
   }
   if (planned.has(lost_payments)) coping.expect_share(round, Kind::sale, 80);
+
   // We don't check for fair sales if the store is down or capacity has dropped to a tenth, because
   // so few purchases get through that their share is a matter of luck.
   if (planned.has(store_outage, expensive_requests)) return;
@@ -119,16 +124,20 @@ void expect_coping(const Day& day, const Round& planned) {
 void expect_objectives(const Day& day) {
   Objective calm = {day, {day.opening + reaction_time}, "without an incident", "8k.6"};
   Window round = {day.opening, day.closing()};
+
   for (const Round& planned : day.scenario.rounds) {
     if (planned.incidents.empty()) continue;
     round = day.when(planned.time);
     calm.period.end = round.begin - user_timeout;
     calm.expect_normal();
+
     expect_coping(day, planned);
+
     calm.period.begin = round.end + day.scenario.recovery_time;
     calm.when = fmt::format("{} s after the incident", in_seconds(day.scenario.recovery_time));
     calm.rule = "8k.8";
   }
+
   calm.period.end = day.closing();
   calm.expect_normal();
   print_or_attach(dashboard(day, round));

@@ -25,6 +25,7 @@ class RandomSale {
   void play() {
     const auto drift = one_of<std::int64_t>(random_, {-10'000, 10'000});
     for (const NodeId id : world_.ids()) world_.skew_clock(id, one_in(random_, 4) ? 0 : drift);
+
     const std::uint64_t sold_earlier = log_uniform(random_, 2 * std::uint64_t{seats_per_section});
     for (; next_seat_ < sold_earlier; ++next_seat_)
       send_with_retries(world_, site_, new_order(next_seat_));
@@ -34,6 +35,7 @@ class RandomSale {
     schedule_faults();
     for (auto waves = 1 + log_uniform(random_, 7); waves > 0; --waves) schedule_wave();
     world_.run_for(sale_time + max_fault_time);
+
     site_.lose_payments(0);
     site_.ledger().on_sale({});
 
@@ -73,6 +75,7 @@ class RandomSale {
     const Duration length = 1ms * log_uniform(random_, 4'095);
     const std::uint64_t offset = random_.below(section_count_) * seats_per_section;
     const std::uint64_t customers = log_uniform(random_, max_wave);
+
     for (std::uint64_t i = 0; i < customers; ++i) {
       next_seat_ += random_.below(2);  // otherwise she competes with the previous customer
       const Buy order =

@@ -20,6 +20,7 @@ std::vector<Item> sample_of(std::vector<Item> items, Random& random) {
 
 Result send_with_retries(sim::World& world, Site& site, const Operation& operation) {
   if (!world.failure().empty()) return Unavailable{};
+
   const std::uint64_t client = site.new_client();
   std::uint64_t id = 0;
   for (int attempt = 0; attempt < max_attempts && world.failure().empty(); ++attempt) {
@@ -27,6 +28,7 @@ Result send_with_retries(sim::World& world, Site& site, const Operation& operati
     const auto is_answered = [&] { return site.record(id).is_useful(); };
     if (world.run_until(is_answered, user_timeout)) return *site.record(id).result;
   }
+
   // `trail` mentions only the last node that this request is known to have reached, because the
   // failure report focuses on the first node mentioned.
   const RequestRecord& last = site.record(id);
@@ -38,6 +40,7 @@ Result send_with_retries(sim::World& world, Site& site, const Operation& operati
   const std::string purpose =
       buy != nullptr ? fmt::format("order {}", buy->order)
                      : fmt::format("the map of section {}", std::get<Browse>(operation).section);
+
   world.fail(
       "an idle site responds",
       describe("a single user of a healthy service must be served, but her last {} requests got no "
@@ -49,13 +52,20 @@ Result send_with_retries(sim::World& world, Site& site, const Operation& operati
 void crash_and_read_back(sim::World& world, Site& site) {
   if (!world.failure().empty()) return;  // the crash would erase the state that the report shows
   Random random(world.seed(), "read back");
+
   world.note("every machine crashes");
   site.crash_everything();
+
+  // A confirmed seat must stay with its order, even if a rival asks first.
   for (const Buy& buy : sample_of(site.ledger().confirmed(), random)) {
     send_with_retries(world, site, site.new_order(buy.section, buy.seat));
     send_with_retries(world, site, buy);
   }
+
+  // An order that has paid must still get its seat.
   for (const Buy& buy : site.ledger().paid_but_unconfirmed()) send_with_retries(world, site, buy);
+
+  // If nobody has paid for a seat, one of its orders must be able to buy it.
   for (const std::vector<Buy>& rivals : sample_of(site.ledger().unpaid(), random)) {
     const auto gets_seat = [&](const Buy& buy) {
       return std::holds_alternative<Confirmed>(send_with_retries(world, site, buy));
@@ -66,6 +76,7 @@ void crash_and_read_back(sim::World& world, Site& site) {
                         "one of them must have bought it (8k.4)",
                         rivals.size(), rivals.front().seat, rivals.front().section));
   }
+
   for (std::uint32_t section = 0; section < sections; ++section) {
     send_with_retries(world, site, Browse{section});
   }

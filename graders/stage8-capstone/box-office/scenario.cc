@@ -26,6 +26,7 @@ class ScenarioBuilder {
     // Each day's incident starts a quarter of max_staleness later than the previous day's, so that
     // over four days it hits cached seat maps of every age.
     first_round_ = between(same_every_day, 6s, 8s) + day * max_staleness / 4;
+
     std::vector<std::set<Incident>> deck = schedule.deck;
     grading::shuffle(deck, same_every_day);
     for (int round = 0; round < schedule.rounds; ++round) {
@@ -36,7 +37,9 @@ class ScenarioBuilder {
 
   Scenario build() {
     choose_hardware();
+
     day_.recovery_time = day_.has(long_outage, opening_night) ? 10s : 5s;
+
     Duration begin = first_round_;
     for (Round& round : day_.rounds) {
       Duration length = {};
@@ -49,6 +52,7 @@ class ScenarioBuilder {
       begin = day_.closing + user_timeout;
       ++turn_;
     }
+
     if (day_.has(opening_night)) add_surprises(day_.rounds.front().time);
     add_users({0s, day_.closing}, calm_load_percent_ - 100 * fan_count / day_.hardware.capacity);
     for (int i = 0; i < fan_count; ++i) add_fan();
@@ -59,15 +63,18 @@ class ScenarioBuilder {
  private:
   void choose_hardware() {
     day_.hardware = draw_hardware(random_.next());
+
     // We try the extremes first: at a given capacity, more cores mean longer requests and fewer
     // mean longer queues.
     constexpr std::array<std::size_t, 3> cores = {4, 1, 2};
     if (!day_.has(opening_night) && day_.schedule.deck.empty())
       day_.hardware.cores = cores.at(day_.day % cores.size());
+
     if (day_.has(dead_gateway)) day_.hardware.capacity = 200;  // the hardest case for one gateway
     // A solution loses a roughly fixed number of requests to a dead server. We fix the capacity so
     // that this loss is the same percentage for every seed.
     if (day_.has(dead_server)) day_.hardware.capacity = 165;
+
     if (!day_.has(expensive_requests)) return;
     // Even at ten times its cost, a request must take at most a tenth of the timeout, as in 8j.
     day_.hardware = {.cores = 1, .capacity = 3 * day_.hardware.capacity};
@@ -89,6 +96,7 @@ class ScenarioBuilder {
         {store_outage, long_outage, failing_calls, late_results, reordered_results},
         {dead_gateway, partition, lossy_network},
         {lost_payments, flood}};
+
     for (const std::vector<Incident>& group : groups) {
       const Incident incident = grading::one_of(random_, group);
       const Duration length = length_of(incident);
@@ -109,6 +117,7 @@ class ScenarioBuilder {
     const NodeId gateway = victim_among(Site::gateways);
     const NodeId survivor = victim_among(Site::stores);
     const std::int64_t one_server = day_.hardware.capacity / std::ssize(Site::servers);
+
     switch (incident) {
       case spike:
         return add_crowd(time, strength(200, 400));
@@ -191,6 +200,7 @@ class ScenarioBuilder {
     const Buy order = {++last_order_, 0, 1};
     std::vector<std::uint64_t> bots(is_buying ? 1 : 3);
     for (std::uint64_t& bot : bots) bot = random_.next();
+
     for (const Duration arrival : arrivals(time, 300)) {
       const Operation operation = is_buying ? Operation(order) : Browse{popular(sections)};
       day_.users.push_back({arrival, grading::one_of(random_, bots), operation, /*attempts=*/1,

@@ -38,6 +38,7 @@ std::vector<User> fewest_users(const std::vector<User>& users, const Play& play,
     spent += world.events();
     return world.property() == failed.property();
   };
+
   // We first try the buyers alone, who are a tenth of the users but enough for most violations.
   std::vector<User> buyers = users;
   std::erase_if(buyers,
@@ -53,8 +54,10 @@ void simulate_users(const Scenario& scenario, const Play& play) {
   whole.options.keep_fingerprint = scenario.day == 0 && report() != nullptr;
   const std::uint64_t handlers = report() != nullptr ? report()->progress.handlers : 0;
   sim::World world(whole.seed, whole.options);
+
   sim::work_so_far() = {.runs = 1};
   whole.play(world);
+
   if (report() != nullptr) report()->work += sim::work_so_far();
   if (whole.options.keep_fingerprint && world.failure().empty())
     report()->fingerprint = mix(report()->fingerprint ^ world.fingerprint());
@@ -64,6 +67,7 @@ void simulate_users(const Scenario& scenario, const Play& play) {
     grading::log_step(fmt::format("        ({} to {} s after opening: {})", episode.time.begin / 1s,
                                   episode.time.end / 1s, episode.story));
   }
+
   const grading::TestInvocation& invocation = grading::current_invocation();
   if (report() != nullptr && !invocation.verdict_only && invocation.fatal_handler == 0 &&
       world.events() < shrink_event_budget) {
@@ -78,6 +82,7 @@ void simulate_users(const Scenario& scenario, const Play& play) {
       grading::report_without_shrinking(shrunk, small, handlers, traced_events);
     }
   }
+
   grading::report_without_shrinking(whole, world, handlers, traced_events);
 }
 

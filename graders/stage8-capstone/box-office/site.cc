@@ -25,6 +25,7 @@ Hardware draw_hardware(std::uint64_t seed) {
 Site::Site(sim::World& world, Hardware hardware)
     : world_(world), random_(world.seed(), "site"), ledger_(world), hardware_(hardware) {
   messages_ = world.observe([this](const sim::Envelope& sent) { on_message(sent); });
+
   for (const NodeId id : stores) {
     world.add(id, [config = raft::Config{.servers = stores}] {
       return audited<kv::make_kv_server>(config, consensus::Algorithm::raft);
@@ -34,6 +35,7 @@ Site::Site(sim::World& world, Hardware hardware)
     return audited<kv::make_kv_client>(config);
   });
   world.listen<kv::ClientOutput>(store_client, [this](const auto& each) { on_store_result(each); });
+
   for (const NodeId id : gateways) {
     world.add(id, [config = Config{gateways, servers, hardware.cores, random_.next()}] {
       return audited<make_gateway>(config);
@@ -42,11 +44,13 @@ Site::Site(sim::World& world, Hardware hardware)
       on_response(id, std::get<Response>(output));
     });
   }
+
   for (const NodeId id : servers) {
     world.add(id, [config = Config{gateways, servers, hardware.cores, random_.next()}] {
       return audited<make_server>(config);
     });
     machines_[id] = {};
+
     const auto on_output = [this, id](const ServerOutput& output) {
       const Caller caller = {id, world_.incarnation(id)};
       std::visit([&](const auto& request) { perform(caller, request); }, output);
@@ -60,10 +64,12 @@ std::uint64_t Site::send(const Operation& operation, std::uint64_t client, bool 
   const Request request = {history_.requests.size() + 1, client, operation};
   NodeId gateway = grading::one_of(random_, gateways);
   if (!world_.is_up(gateway)) gateway = gateway == gateways[0] ? gateways[1] : gateways[0];
+
   const auto* const buy = std::get_if<Buy>(&operation);
   const bool is_for_free_seat = buy != nullptr && !ledger_.is_sold_to_rival(*buy);
   history_.requests.push_back({request, gateway, world_.now(), is_abusive, is_for_free_seat});
   ledger_.note_request(request);
+
   world_.input(gateway, GatewayInput(request));
   return request.id;
 }
@@ -88,6 +94,7 @@ void Site::on_message(const sim::Envelope& message) {
   if (machines_.contains(message.to)) {
     next_free_core(message.to) += mean_service_time() / messages_per_request;
   }
+
   // Messaging the store directly would bypass the queue that limits its capacity.
   const auto is_of_store = [&](NodeId id) { return id >= store_client; };
   if (is_of_store(message.from) == is_of_store(message.to)) return;
@@ -108,10 +115,12 @@ RequestRecord* Site::find(NodeId node, std::uint64_t id) {
 void Site::on_response(NodeId gateway, const Response& response) {
   RequestRecord* const record = find(gateway, response.id);
   if (record == nullptr) return;
+
   if (!record->result && gateway == record->gateway) {
     record->result = response.result;
     record->responded = world_.now();
   }
+
   if (std::holds_alternative<Unavailable>(response.result)) return;
   const auto is_done = [&](const WorkRecord& work) { return work.finished <= world_.now(); };
   if (std::ranges::none_of(record->work, is_done)) {
@@ -120,6 +129,7 @@ void Site::on_response(NodeId gateway, const Response& response) {
                          "Work (8k.5)",
                          gateway, response.id));
   }
+
   ledger_.note_result(gateway, *record, response.result);
 }
 
@@ -157,28 +167,34 @@ void Site::take_down(NodeId id, Duration time) {
 void Site::perform(Caller caller, const Work& work) {
   RequestRecord* const record = find(caller.server, work.request);
   if (record == nullptr) return;
+
   const Machine& machine = machines_.at(caller.server);
   Duration& free_at = next_free_core(caller.server);
   const Duration start = free_at;
   const Duration cost = between(random_, mean_service_time() / 2, mean_service_time() * 3 / 2);
+  // A slowdown stretches only the part of the work that is done before it ends.
   const Duration slow_time =
       std::clamp<Duration>(machine.slow_until - start, 0s, machine.slowdown * cost);
   free_at = start + slow_time + (cost - slow_time / machine.slowdown);
+
   record->work.push_back({caller.server, world_.now(), start, free_at});
   world_.at(free_at, [=, this] { deliver(caller, Worked{work.job}); });
 }
 
 void Site::perform(Caller caller, const Charge& charge) {
   if (world_.now() < provider_down_until_) return ledger_.note_lost_charge(caller.server, charge);
+
   std::vector<ChargeRecord>& charges = history_.charges[charge.order];
   const bool is_lost = random_.below(100) < payment_loss_percent_ ||
                        (charges.empty() && world_.now() < loses_first_charges_until_);
   charges.push_back({caller.server, world_.now(), is_lost});
   if (is_lost && grading::one_in(random_, 2))
     return ledger_.note_lost_charge(caller.server, charge);
+
   if (idempotency_keys_.insert(charge.idempotency_key).second) {
     ledger_.note_charge(caller.server, charge);
   }
+
   if (is_lost) return;
   world_.at(world_.now() + between(random_, 20ms, 80ms),
             [=, this] { deliver(caller, Charged{charge.idempotency_key}); });
@@ -187,9 +203,11 @@ void Site::perform(Caller caller, const Charge& charge) {
 void Site::perform(Caller caller, const kv::Call& call) {
   caller.number = call.number;
   caller.record = history_.store_calls.size();
+
   store_free_at_ =
       std::max(store_free_at_, world_.now()) + Duration(1s) / hardware_.store_capacity();
   history_.store_calls.push_back({world_.now(), store_free_at_});
+
   world_.at(store_free_at_, [=, this, incarnation = world_.incarnation(store_client)] {
     if (world_.incarnation(store_client) == incarnation) call_store(caller, call.operation);
   });
@@ -203,6 +221,7 @@ void Site::call_store(const Caller& caller, const kv::Operation& operation) {
   } else {
     calls_[last_call_ + 1] = caller;
   }
+
   world_.input(store_client, kv::ClientInput(kv::Call{++last_call_, operation}));
 }
 
@@ -210,13 +229,16 @@ void Site::on_store_result(kv::ClientOutput output) {
   const auto pass_on = [this](auto& result) {
     const auto call = calls_.extract(result.number);
     if (!call) return;
+
     const Caller caller = call.mapped();
     result.number = caller.number;
     Window& stay = history_.store_calls[caller.record];
     stay.end = world_.now();
+
     const Machine& machine = machines_.at(caller.server);
     const bool is_late = stay.end < machine.late_until && random_.below(100) < machine.late_percent;
     if (!is_late) return deliver(caller, result);
+
     stay.end = std::clamp<Duration>(stay.begin + 9s, stay.end, machine.late_until);
     world_.at(stay.end, [=, this] { deliver(caller, result); });
   };
@@ -225,6 +247,7 @@ void Site::on_store_result(kv::ClientOutput output) {
 
 void Site::deliver(const Caller& caller, const ServerInput& input) {
   if (world_.incarnation(caller.server) != caller.incarnation) return;
+
   if (const auto* const charged = std::get_if<Charged>(&input)) {
     ledger_.note_receipt(caller.server, *charged);
   } else if (!std::holds_alternative<Worked>(input)) {
@@ -236,15 +259,18 @@ void Site::deliver(const Caller& caller, const ServerInput& input) {
     if (std::holds_alternative<kv::Unknown>(input))
       ledger_.note_bad_call(caller.server, began, "ends as Unknown");
   }
+
   world_.input(caller.server, input);
 }
 
 void Site::crash_everything() {
   ledger_.note_total_crash();
   for (const NodeId id : world_.ids()) world_.crash(id);
+
   store_free_at_ = {};
   last_call_ = 0;
   calls_.clear();
+
   for (const NodeId id : stores) world_.restart(id);
   world_.restart(store_client);
   for (const NodeId id : servers) world_.jump_clock(id, 24h).restart_with_empty_disk(id);

@@ -36,6 +36,7 @@ class CacheFixture {
       last_fetch = fetch->number;
       return "fetch";
     }
+
     const auto* const hit = std::get_if<Hit>(&decision);
     if (hit == nullptr) return "wait";
     last_hit = hit->response;

@@ -30,9 +30,11 @@ GRADED_TEST(
   for (int i = 0; i < 99; ++i) {
     fixture.expect({.target = "/top"}, "wait", "the first client's request is in flight (8f.1)");
   }
+
   fixture.expect({.target = "/other"}, "fetch", "only /top is in flight (8f.1)");
   require(fixture.complete_fetch(page("other")).respond.empty(),
           "no client is waiting for /other, but fetched() responds to some (8f.1)");
+
   const Fetched fetched = fixture.cache().fetched(fetch, page(drawn("top")), fixture.now);
   require(fetched.respond.size() == 99 && fetched.retry.empty(),
           "99 clients wait for /top and must get its response, but {} do (8f.1)",
@@ -41,12 +43,14 @@ GRADED_TEST(
   require(
       callers.size() == 99 && *callers.begin() == 2 && *callers.rbegin() == 100,
       "callers 2 to 100 are waiting for /top, but fetched() returned other caller numbers (8f.1)");
+
   fixture.expect({.target = "/top"}, drawn("top"), "the response may be cached for 60 s (8f.2)");
   fixture.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, drawn("top"),
                  "the response may be shared (8f.2, 8f.3)");
   const Headers kept = page(drawn("top")).headers;  // the cache may add others, such as Age
   require(fixture.last_hit.status == 200 && std::ranges::includes(fixture.last_hit.headers, kept),
           "a cached response must keep its status and headers (8f.2)");
+
   for (const char* const target : {"/top?page=2", "/Top", "/top/", "/to"}) {
     fixture.expect({.target = target}, "fetch", "only /top and /other are cached (8f.1)");
   }
@@ -57,6 +61,7 @@ GRADED_TEST(Cache, FailuresAreNotShared, 2,
   CacheFixture fixture;
   fixture.look_up({.target = "/top"});
   for (int i = 0; i < 3; ++i) fixture.look_up({.target = "/top"});
+
   for (const auto& bad :
        {std::optional<CacheResponse>(), std::optional(CacheResponse{.status = 503})}) {
     const Fetched fetched = fixture.complete_fetch(bad);
@@ -76,25 +81,31 @@ GRADED_TEST(Cache, ResponsesExpire, 2,
   fixture.fill({.target = "/top"}, page(drawn("old")));
   fixture.now += 50s;  // well before expiry, since a cache is allowed to refresh early
   fixture.expect({.target = "/top"}, drawn("old"), "50 of 60 s have passed (8f.2)");
+
   fixture.now += 11s;
   fixture.expect({.target = "/top"}, "fetch", "61 s have passed, and max-age is 60 (8f.2)");
   fixture.complete_fetch(page("new"));
   fixture.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
+
   fixture.now += 58s;
   const bool is_renewed = fixture.look_up({.target = "/top"}) == "fetch";
   fixture.now += 3s;
   fixture.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
                  "61 s have passed, and max-age is 60 (8f.2)");
+
   for (const std::int64_t seconds : {0, 1, 5, 100'000, 31'536'000}) {
     for (const std::string others : {"public, ", "", "stale-if-error=77,must-revalidate,"}) {
       const std::string control = fmt::format("{}Max-Age={}, immutable", others, seconds);
       const CacheRequest request{.target = fmt::format("/{}/{}", seconds, others.size())};
       fixture.now += 777'777us;
       fixture.fill(request, page("kept", control));
+
+      // A cache may refresh a response early, but not before 89% of its lifetime.
       fixture.now += seconds * 890ms;
       if (seconds > 0) {
         fixture.expect(request, "kept", "89 % of " + control + " have passed (8f.2)");
       }
+
       fixture.now += seconds * 110ms + 1us;
       fixture.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
     }
@@ -109,9 +120,11 @@ void expect_a_write_to_reach_an_upstream(const std::string& method) {
   fixture.expect({.target = "/top"}, "fetch", "only a " + method + " is in flight (8f.3)");
   fixture.expect(write, "fetch",
                  "a GET for this target is in flight, but this is a " + method + " (8f.3)");
+
   fixture.cache().fetched(early, page("written"), fixture.now);
   require(fixture.look_up({.target = "/top"}) != "written",
           "the cache served a GET with the response to a {} request (8f.3)", method);
+
   CacheFixture filled;  // a fresh cache, since the write might have invalidated the target
   filled.fill({.target = "/top"}, page("top"));
   filled.expect(write, "fetch",
@@ -152,19 +165,23 @@ GRADED_TEST(Cache, PrivateResponsesAreNotShared, 3,
       {"the request is a POST",
        page("mine", "public, max-age=60"),
        {.method = "POST", .target = "/me"}}};
+
   for (const Case& each : cases) {
     CacheFixture fixture;
     const std::uint64_t fetch = fixture.begin_fetch(each.request);
     std::size_t waiting = fixture.look_up(each.request) == "wait" ? 1 : 0;
     if (fixture.look_up({.target = "/me"}) == "wait") ++waiting;
+
     const Fetched fetched = fixture.cache().fetched(fetch, each.response, fixture.now);
     require(fetched.respond.empty() && fetched.retry.size() == waiting,
             "{}, so the waiting clients must retry instead of sharing the response (8f.3)",
             each.what);
+
     CacheFixture later;
     later.fill(each.request, each.response);
     later.expect(each.request, "fetch", each.what + " (8f.3)");
   }
+
   CacheFixture fixture;
   fixture.fill({.target = "/top"}, page(drawn("top")));
   fixture.expect({.target = "/top"}, drawn("top"), "this response may be shared (8f.2, 8f.3)");
@@ -176,6 +193,7 @@ GRADED_TEST(Cache, OnlyGetIsCached, 1,
   for (const char* const method : {"POST", "PUT", "DELETE"}) {
     expect_a_write_to_reach_an_upstream(method);
   }
+
   for (const std::string method : {"HEAD", "OPTIONS", "PATCH", "POST", "PUT", "DELETE"}) {
     CacheFixture other;
     other.fill({.method = method, .target = "/top"}, page("not the page"));
@@ -183,6 +201,7 @@ GRADED_TEST(Cache, OnlyGetIsCached, 1,
         {.target = "/top"}, "fetch",
         "the only response so far was to the method " + method + ", and not to GET (8f.3)");
   }
+
   CacheFixture fixture;
   fixture.fill({.target = "/top"}, page(drawn("top")));
   fixture.expect({.target = "/top"}, drawn("top"), "the response to a GET is cached (8f.2)");
@@ -195,12 +214,14 @@ GRADED_TEST(
   const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
   const std::uint64_t fetch = fixture.begin_fetch(logged_in);
   const std::size_t waiting = fixture.look_up(logged_in) == "wait" ? 1 : 0;
+
   const Fetched fetched =
       fixture.cache().fetched(fetch, page(drawn("top"), "max-age=60, Public"), fixture.now);
   require(fetched.respond.size() == waiting,
           "a public response must be shared with waiting clients, but fetched() responds to {} of "
           "them instead of {} (8f.1, 8f.3)",
           fetched.respond.size(), waiting);
+
   for (const CacheRequest& request : {{.target = "/top"}, logged_in}) {
     fixture.expect(request, drawn("top"),
                    "the original request had an Authorization header, but the response is public "
@@ -223,6 +244,7 @@ void expect_separate_variants(const Headers& one, const Headers& other) {
     CacheFixture fixture;
     const std::uint64_t fetch = fixture.begin_fetch({.target = "/top", .headers = one});
     if (is_early) fixture.look_up({.target = "/top", .headers = other});
+
     const CacheResponse response = with_header(page("one"), "vary", "A,b , Cookie");
     const bool is_shared = !fixture.cache().fetched(fetch, response, fixture.now).respond.empty();
     require(!is_shared && fixture.look_up({.target = "/top", .headers = other}) != "one",
@@ -240,6 +262,7 @@ GRADED_TEST(
   fixture.expect(request_in("en"), "wait", "an equal request is in flight (8f.1)");
   const std::vector<std::uint64_t> english = {fixture.caller};
   const bool waits = fixture.look_up(request_in("fr")) == "wait";
+
   const Fetched fetched = fixture.cache().fetched(fetch, varying(drawn("hello")), fixture.now);
   require(!waits || fetched.retry.size() == 1,
           "a client that wants French was waiting for a response that turned out to be English, so "
@@ -248,15 +271,18 @@ GRADED_TEST(
       fetched.respond == english,
       "one client waits for the English response and must get it, but it goes to {} clients (8f.1)",
       fetched.respond.size());
+
   if (waits)
     fixture.expect(request_in("fr"), "fetch", "only the English response is cached (8f.3)");
   fixture.complete_fetch(varying("bonjour"));
+
   fixture.expect(request_in("en"), drawn("hello"),
                  "the response varies with Accept-Language (8f.2, 8f.3)");
   fixture.expect(request_in("fr"), "bonjour",
                  "the response varies with Accept-Language (8f.2, 8f.3)");
   fixture.expect({.target = "/top", .headers = {{"accept-language", "en"}}}, drawn("hello"),
                  "only the headers listed in Vary matter (8f.2, 8f.3)");
+
   const std::vector<Headers> all{{},
                                  {{"a", "x"}},
                                  {{"b", "x"}},

@@ -25,6 +25,7 @@ void expect_to_fit(CacheFixture& fixture) {
     const std::string body = fixture.look_up({.target = target});
     if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
   }
+
   require(bytes <= 100'000,
           "the cached responses add up to {} bytes, but max_bytes is 100,000 (8f.5)", bytes);
 }
@@ -39,12 +40,15 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
     require(fixture.cache().size() <= 100'000,
             "the cache has {} bytes; max_bytes is 100,000 (8f.5)", fixture.cache().size());
   }
+
   expect_to_fit(fixture);
   require(fixture.cache().size() >= 25'000,
           "the cache must keep what fits, but it is nearly empty (8f.5)");
+
   const std::string body = drawn("n") + std::string(20'000, 'n');
   fixture.fill({.target = "/new"}, page(body));
   fixture.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
+
   const std::string half(60'000, 'x');
   for (int i = 0; i < 2; ++i) fixture.look_up({.target = "/huge"});
   const Fetched huge = fixture.complete_fetch(with_header(page(half), "large", half));
@@ -56,6 +60,7 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
           "a response of 120,000 bytes must not be cached (8f.5)");
   require(fixture.cache().size() >= 25'000,
           "a response that is too large to cache must not evict others (8f.5)");
+
   const std::string large(95'000, 'l');
   for (const char* const language : {"en", "fr", "en"}) {  // each evicts everything else
     const CacheRequest request{.target = "/large", .headers = {{"accept-language", language}}};
@@ -63,6 +68,7 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
     fixture.complete_fetch(with_header(page(large), "vary", "accept-language"));
     fixture.expect(request, large, "the cache must make room for a new response (8f.5)");
   }
+
   CacheFixture small({.max_bytes = 40});
   small.fill({.target = "/a"}, with_header(page("body"), "a-long-name", "1"));
   small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");
@@ -77,6 +83,7 @@ GRADED_TEST(Cache, SpaceIsReclaimed, 1,
                    "any earlier response has expired or been invalidated (8f.2, 8f.4)");
     fixture.complete_fetch(page(body));
     fixture.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
+
     if (i % 2 == 0) {
       fixture.cache().invalidate("/top");
     } else {

@@ -28,11 +28,13 @@ struct RandomWorkload {
   void look_up(const std::string& target, const std::string& language) {
     const Caller requester{target, fmt::format("{} {:04} {}", target, versions[target], language),
                            fixture.now};
+
     const bool is_in_flight = has_pending_fetch(requester.page);
     const std::string got =
         fixture.look_up({.target = target, .headers = {{"language", language}}});
     grading::log_step(
         fmt::format("client {} asks for {}: {}", fixture.caller, requester.page, got));
+
     // We allow the age to be measured from either the start or the end of the fetch.
     const bool may_be_cached = fixture.now - completed_at[requester.page] <= 60s;
     const bool may_be_stale = fixture.now - began_at[requester.page] > 53s;
@@ -43,6 +45,7 @@ struct RandomWorkload {
             requester.page, got);
     require(got != "fetch" || !is_in_flight,
             "\"{}\" is fetched again while a fetch is in flight (8f.1)", requester.page);
+
     if (got == "fetch") fetches[fixture.last_fetch] = requester;
     if (got == "wait") waiting[fixture.caller] = requester;
     require(
@@ -64,10 +67,12 @@ struct RandomWorkload {
     const std::optional response = with_header(page(body), "vary", "Language");
     const Fetched fetched =
         fixture.cache().fetched(node.key(), fails ? std::nullopt : response, fixture.now);
+
     if (!fails) {
       began_at[body] = node.mapped().at;
       completed_at[body] = fixture.now;
     }
+
     for (const std::uint64_t caller : fetched.respond) {
       const Caller& requester = waiting[caller];
       const bool fits = !fails && requester.target == node.mapped().target &&
@@ -76,10 +81,12 @@ struct RandomWorkload {
               requester.page, body);
       waiting.erase(caller);
     }
+
     for (const std::uint64_t caller : fetched.retry) {
       require(waiting.erase(caller) == 1,
               "client {} is told to retry, but it was not waiting (8f.1)", caller);
     }
+
     for (const auto& [caller, requester] : waiting) {
       require(has_pending_fetch(requester.target + " "),
               "no fetch of {} is in flight, but client {} still waits (8f.1)", requester.target,
@@ -101,6 +108,7 @@ void run_random_workload() {
   for (int step = 0; step < 10'000; ++step) {
     const std::string target = random.below(2) == 0 ? "/top" : "/topic";
     const std::uint64_t action = random.below(11);
+
     if (action < 6) workload.look_up(target, action % 2 == 0 ? "en" : "fr");
     if (action == 6) workload.fixture.now += random.below(50) * 1s;
     if (action == 7) {
@@ -121,6 +129,7 @@ GRADED_TEST(Cache, Invalidation, 4,
   fixture.fill({.target = "/top"}, page("old"));
   fixture.cache().invalidate("/top");
   fixture.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
+
   run_random_workload();
 }
 

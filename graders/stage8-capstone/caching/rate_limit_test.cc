@@ -1,4 +1,3 @@
-
 #include <algorithm>
 #include <chrono>
 #include <string>
@@ -24,6 +23,7 @@ GRADED_TEST(RateLimit, TimesMayArriveOutOfOrder, 1,
   for (int i = 0; i < 10'000; ++i) {
     admitted += limiter->admits("203.0.113.7", Clock::time_point(1h) - i % 2 * 1ms);
   }
+
   require(admitted >= 18 && admitted <= 20,
           "calls alternate between two times 1 ms apart, and burst is 20, so about 20 requests "
           "must be admitted, but {} were (8f.6)",
@@ -43,11 +43,13 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
   Random random(grading::seed(), "clients");
   Clock::time_point now = Clock::time_point(1h);
   std::vector<Clock::time_point> admitted;
+
   for (int i = 0; i < 20'000; ++i) {
     now += random.below(100) == 0 ? Clock::duration(5s) : Clock::duration(random.below(60'000'000));
     limiter->admits("203.0.113.9", now);
     if (limiter->admits("203.0.113.7", now)) admitted.push_back(now);
   }
+
   for (std::size_t begin = 0; begin < admitted.size(); ++begin) {
     for (std::size_t end = begin; end < admitted.size() && end < begin + 400; ++end) {
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
@@ -58,6 +60,7 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
               seconds, config.burst + config.per_second * seconds, count);
     }
   }
+
   require(!admitted.empty(), "a client must get some requests, but none is admitted (8f.6)");
 }
 
@@ -75,12 +78,15 @@ GRADED_TEST(RateLimit, PartialBucketsAreRemembered, 1,
       now += 1h;
       limiter->admits("b", now);
       now += random.below(fill_ms) * 1ms;
+
       const auto first = static_cast<std::uint32_t>(1 + random.below(config.burst));
       int admitted = count_admitted(*limiter, first, now);
+
       const std::uint64_t idle_ms = random.below(fill_ms);
       now += idle_ms * 1ms;
       for (int i = 0; i < (round == 0 ? 2'000 : 1); ++i) limiter->admits(std::to_string(i), now);
       admitted += count_admitted(*limiter, config.burst, now);
+
       const double refilled = static_cast<double>(config.per_second * idle_ms) / 1'000;
       const double allowance = config.burst + std::min<double>(refilled, first);
       require(admitted <= allowance + 1e-3 && admitted >= allowance - 1.001,
@@ -104,16 +110,19 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
             "a client sends a request every {} us for 20 s, so about 205 must be admitted, but {} "
             "were (8f.6)",
             pause / 1us, admitted);
+
     now += 1h;
     const int burst = count_admitted(*limiter, 100, now);
     require(burst == 5, "after an idle hour, a burst of 5 requests must pass, but {} do (8f.6)",
             burst);
   }
+
   const auto large = make_rate_limiter({.burst = 5'000, .per_second = 1});
   for (const Clock::duration time : {3'600'000ms, 3'600'000ms + 4'294'967'296ms}) {
     const int burst = count_admitted(*large, 5'001, Clock::time_point(time));
     require(burst == 5'000, "a full bucket holds 5,000 tokens, but {} requests pass (8f.6)", burst);
   }
+
   for (const std::uint32_t rate : {7, 600, 4'000, 7'000}) {
     const auto limiter = make_rate_limiter({.burst = 5, .per_second = rate});
     std::uint32_t admitted = 0;
@@ -147,6 +156,7 @@ int race_for_new_bucket(int allocation) {
   const auto try_acquire = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
   int first = 0;
   int second = 0;
+
   grading::interleave(allocation, [&] { first = try_acquire(); }, [&] { second = try_acquire(); });
   return first + second;
 }

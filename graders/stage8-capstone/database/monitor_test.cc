@@ -37,12 +37,15 @@ class MonitorFixture {
         if (delayed.contains(server)) monitor_->on_heartbeat(server, delayed[server], now);
         last_heartbeat_[server] = now;
       }
+
       if (last_lease && now - last_heartbeat_[last_lease->server] + 100ms >=
                             config_.failover_timeout) {  // with one tick of tolerance
         may_fail_over_ |=
             is_majority_alive(config_.failover_timeout + config_.max_clock_error + 100ms);
       }
+
       for (const Lease& lease : monitor_->tick(now)) receive(lease);
+
       const bool is_served = primary() && is_up[*primary()];
       if (is_served || !is_majority_alive(0s)) unavailable_since_ = now;
       require(
@@ -98,11 +101,13 @@ class MonitorFixture {
             "server {} was already granted a lease (8g.5)",
             last_lease->server.value, (safe_at - now) / 1ms, config_.max_clock_error / 1ms,
             lease.server.value);
+
     require(lease.epoch > last_lease->epoch, "a new primary needs a higher epoch (8g.5)");
     require(may_fail_over_,
             "server {} must remain primary until it is silent for failover_timeout while a "
             "majority is alive, but server {} replaces it (8g.6, 8g.7)",
             last_lease->server.value, lease.server.value);
+
     const Position last = position[lease.server];
     for (auto& [server, count] : position) {
       require(!is_up[server] || count <= last,
@@ -110,6 +115,7 @@ class MonitorFixture {
               server.value, count, lease.server.value, last);
       count = std::min(count, last);  // writes beyond the new primary's are lost
     }
+
     unavailable_since_ = now;
     may_fail_over_ = false;
     ++failovers;
@@ -123,6 +129,7 @@ class MonitorFixture {
               "renewing a lease must keep its epoch {}, but the epoch changed to {} (8g.5)",
               last_lease->epoch, lease.epoch);
     }
+
     if (is_up[lease.server]) may_fail_over_ = false;
     const bool is_longer =
         !last_lease || lease.server != last_lease->server || lease.until > last_lease->until;
@@ -142,20 +149,24 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
   MonitorFixture databases(config);
   for (auto& [server, count] : databases.position) count = 0;
   databases.run(1s);
+
   Random random(grading::seed(), "faults");
   for (int i = 0; i < (unit > 0 ? 250 : 700); ++i) {
     bool& is_up = databases.is_up[config.servers[random.below(config.servers.size())]];
     is_up = !is_up || random.below(3) == 0;
+
     if (const auto primary = databases.primary(); primary && databases.is_up[*primary]) {
       const Position last = databases.position[*primary] += unit * random.below(3);
       for (auto& [server, count] : databases.position) {
         if (databases.is_up[server]) count += random.below(last - count + 1);
       }
     }
+
     databases.run((unit > 0 ? 10s : 100ms) +
                   random.below(1 + (i % 3 == 0 ? 50 : 10)) * config.failover_timeout / 10);
     if (unit > 0) databases.expect_majority_position();
   }
+
   require(databases.failovers >= 2,
           "servers stopped and returned often, but the primary changed only {} times (8g.6)",
           databases.failovers);
@@ -178,6 +189,7 @@ GRADED_TEST(
     MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
     five.position[5] = five.position[2] = 101;
     five.run(1s);
+
     five.is_up[5] = false;
     five.run(time);
     five.is_up[2] = false;
@@ -191,11 +203,13 @@ GRADED_TEST(Monitor, FailoverOnlyAfterTheTimeout, 3,
   MonitorFixture databases;
   databases.run(10s);
   databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
+
   databases.is_up[5] = false;
   databases.run(10s);
   require(databases.primary() && databases.primary() != NodeId(5),
           "server 5 has stopped 10 s ago, and failover_timeout is 3 s, so another server must have "
           "a lease (8g.6)");
+
   const auto next = databases.primary();
   databases.is_up[5] = true;
   databases.run(60s);
@@ -212,6 +226,7 @@ GRADED_TEST(Monitor, TheFirstPrimaryGetsTime, 1,
   late_primary.is_up[5] = true;
   late_primary.run(10s);
   late_primary.expect_primary(NodeId(5), "server 5 was silent for the first second only (8g.6)");
+
   MonitorFixture dead_primary;
   dead_primary.is_up[5] = false;
   dead_primary.run(10s);
@@ -235,11 +250,13 @@ GRADED_TEST(Monitor, HeartbeatsMayBeReordered, 1,
     MonitorFixture databases;
     databases.position = {{5, last}, {ahead, last}, {behind, last - 1}};
     databases.run(1s);
+
     grading::log_step(fmt::format(
         "server 5 stops, and old heartbeats of server {} report {} writes", ahead.value, last - 2));
     databases.delayed[ahead] = last - 2;
     databases.is_up[5] = false;
     databases.run(10s);
+
     databases.expect_primary(ahead, "only one replica has the last acknowledged write (8g.7)");
     databases.expect_majority_position();
   }
@@ -249,23 +266,27 @@ GRADED_TEST(Monitor, SilentServersStillCount, 1,
             "servers that are silent or have never reported still count when a majority is "
             "computed (8g.7)") {
   MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
+
   // 1. Only servers 5 and 7 report, which is too few to acknowledge their writes.
   five.position = {{5, 50}, {2, 0}, {9, 0}, {7, 40}, {1, 0}};
   five.is_up[2] = five.is_up[9] = five.is_up[1] = false;
   five.run(1s);
   five.expect_majority_position();
   five.is_up[5] = false;
+
   // 2. The primary has stopped and server 2 joins, but two servers are too few for a failover.
   five.is_up[2] = true;
   five.run(30s);
   five.expect_primary(std::nullopt,
                       "only 2 of 5 servers are alive, which is not a majority (8g.7)");
+
   // 3. Server 7 stops, and servers 9 and 1 later form a majority with server 2.
   five.position[2] = 30;
   five.is_up[7] = false;
   five.run(10s);
   five.is_up[9] = five.is_up[1] = true;
   five.run(15s);  // server 2 takes over, so servers 5 and 7 lose writes
+
   // 4. New writes reuse the lost positions, which the old reports must not help to acknowledge.
   five.position[2] = five.position[9] = 45;
   five.run(1s);

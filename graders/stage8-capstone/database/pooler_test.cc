@@ -35,9 +35,11 @@ GRADED_TEST(Pooler, AnIdleSessionReleasesNothing, 1,
   require(small->acquire(0) && !small->acquire(7),
           "there is one connection, so the first session must get it, and the second one must wait "
           "(8g.8)");
+
   expect_release(*small, 0, 7);
   for (const SessionId idle : {0, 9})
     expect_release(*small, idle, std::nullopt);  // neither holds a connection
+
   require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
   expect_release(*small, 9, std::nullopt);
   expect_release(*small, 7, 0);
@@ -50,16 +52,20 @@ void serve_all(AnyPooler& pooler, Random& random) {
   std::iota(order.begin(), order.end(), 1);
   for (SessionId& session : order) session <<= 30;
   grading::shuffle(order, random);
+
   std::vector<SessionId> arrivals(order.begin(), order.begin() + staying_sessions);
   for (std::size_t i = staying_sessions; i < sessions; ++i) {
     const std::size_t index = connections + random.below(arrivals.size() - connections + 1);
     arrivals.insert(arrivals.begin() + static_cast<std::ptrdiff_t>(index), order[i]);
   }
+
   for (std::size_t i = 0; i < sessions; ++i) expect_acquire(pooler, arrivals[i], i < connections);
+
   for (std::size_t i = staying_sessions; i < sessions; ++i) {
     expect_release(pooler, order[i], std::nullopt);
     expect_acquire(pooler, order[i], false);
   }
+
   std::vector<SessionId> served(order.begin(), order.begin() + connections);
   for (std::size_t i = connections; i < sessions; ++i) {
     SessionId& leaving = served[random.below(served.size())];

@@ -37,6 +37,7 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
   for (const NodeId replica : {3, 21, 5, 6}) {
     if (written > 0 || replica.value > 5) router->reported(replica, 10 + replica.value);
   }
+
   std::map<std::optional<NodeId>, int> reads;
   for (SessionId session = 0; session < 1'000; ++session) {
     if (written > 0) router->written(session, written);
@@ -46,6 +47,7 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
                    "only the primary takes writes (8g.1)");
     }
   }
+
   if (reads[NodeId(8)] == 1'000 && (written > 0 || statement != Statement::read)) return;
   for (const NodeId replica : {3, 21, 5, 6}) {
     require(reads[replica] >= 50,
@@ -63,17 +65,20 @@ void run_random_workload(bool has_writes, bool has_failovers) {
     std::optional<NodeId> server = {};  // runs the open transaction
     std::uint64_t epoch = 0;
   };
+
   const auto router = make_router(roles);
   Random random(grading::seed(), "statements");
   Roles current = roles;
   std::map<SessionId, SessionModel> sessions;
   std::map<NodeId, Position> reports;
   std::vector<NodeId> servers{8, 3, 21, 5, 6};
+
   for (std::uint64_t step = 0; step < 20'000; ++step) {
     const SessionId id = random.below(4) << 32;
     SessionModel& session = sessions[id];
     const Position position = (step / 50 + random.below(4)) << 28;
     const std::uint64_t action = random.below(40);
+
     if (action == 0) {
       const Roles late{.primary = 99, .replicas = {98}, .epoch = current.epoch - 1};
       grading::shuffle(servers, random);
@@ -81,8 +86,10 @@ void run_random_workload(bool has_writes, bool has_failovers) {
         current = {servers[4], {}, current.epoch + 2 - (servers[4] != current.primary)};
         reports.clear();
       }
+
       current.replicas.assign(servers.begin(), servers.end() - static_cast<int>(random.below(6)));
       std::erase(current.replicas, current.primary);
+
       grading::log_step(fmt::format("the roles change; the epoch is {}", current.epoch));
       for (const Roles& each : {current, late}) router->set_roles(each);
     } else if (action == 1) {
@@ -115,6 +122,7 @@ void run_random_workload(bool has_writes, bool has_failovers) {
               "session {} needs the primary{}, but its statement goes to {} (8g.2, 8g.1, 8g.4)", id,
               reads ? " or a current replica that has the session's writes" : "",
               to_string(server));
+
       if (action % 4 >= 2) session = {session.written, server, current.epoch};
     }
   }
@@ -125,6 +133,7 @@ GRADED_TEST(Router, ReadsAreSpread, 2,
   const auto router = make_router(roles);
   router->set_roles({.primary = 8, .replicas = {}, .epoch = 4});
   expect_route(*router, 1, Statement::read, NodeId(8), "there are no replicas (8g.1)");
+
   for (const Statement statement : {Statement::read, Statement::begin_read_only}) {
     for (const Position written : {0, 7}) expect_all_replicas_to_work(statement, written);
   }
@@ -147,6 +156,7 @@ GRADED_TEST(Router, TransactionsArePinned, 2,
       expect_route(*router, session, statement, NodeId(8), why);
     }
   }
+
   run_random_workload(false, false);
 }
 
@@ -157,12 +167,14 @@ GRADED_TEST(
   router->route(1, Statement::begin);
   router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 5});
   router->set_roles(roles);  // arrives late
+
   expect_route(*router, 2, Statement::write, NodeId(21),
                "server 21 is the primary of epoch 5 (8g.4)");
   expect_route(*router, 1, Statement::write, std::nullopt,
                "the transaction began at a server that is no longer the primary (8g.4)");
   expect_route(*router, 1, Statement::write, NodeId(21),
                "the session's lost transaction is over (8g.4)");
+
   run_random_workload(false, true);
 }
 

@@ -74,11 +74,13 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 4,
   one.run("+");
   one.expect_admitted(
       0, "9 requests failed, and then a success brought the total to min_requests = 10 (8b.5)");
+
   BreakerFixture many;
   many.run("+-+-+-+-+-");
   many.expect_admitted(0, "half of 10 requests have failed (8b.5)");
   many.now += 4s;
   many.expect_admitted(0, "open_time is 5 s, and 4 s have passed (8b.6)");
+
   BreakerFixture nearly;
   nearly.run("++++++----");
   nearly.expect_admitted(100, "4 of 10 requests have failed, and failure_percent is 50 (8b.5)");
@@ -86,6 +88,7 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 4,
   nearly.expect_admitted(100, "50 of 101 requests have failed, and failure_percent is 50 (8b.5)");
   nearly.run("-");
   nearly.expect_admitted(0, "51 of 102 requests have failed (8b.5)");
+
   const auto least = static_cast<std::uint32_t>(2 + grading::seed() % 97);
   BreakerFixture drawn({.min_requests = least});
   drawn.run(std::string(least, '-'));
@@ -98,12 +101,14 @@ void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
   for (int i = 0; i < 337; ++i, fixture.now += window / 100) {
     fixture.finish(fixture.must_admit(), '+');
   }
+
   int failures = 0;
   for (; failures < 100; ++failures, fixture.now += window / 100) {
     const std::vector<Ticket> tickets = fixture.admit_100();
     if (tickets.size() < 100) break;
     fixture.finish(tickets[0], '-');
   }
+
   require(failures >= 44 && failures <= 57,
           "with 100 results per {} ms window, about 50 failures after a long run of successes must "
           "open the breaker, but it let {} requests fail (8b.5)",
@@ -116,6 +121,7 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1,
   BreakerFixture idle({.min_requests = 2});
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
   const Ticket slow = idle.must_admit();
+
   idle.now += 20s;
   idle.finish(slow, '-');
   idle.finish(idle.must_admit(), '-');
@@ -145,7 +151,9 @@ GRADED_TEST(Breaker, ClientErrorsDoNotCount, 1,
 GRADED_TEST(Breaker, AClientErrorFreesATrial, 1,
             "a trial request that ends in a client error makes room for another trial (8b.6)") {
   BreakerFixture trial;
+
   trial.run("----------");
+
   trial.now += 6s;
   for (int i = 0; i < 10; ++i) {
     for (const Ticket ticket : trial.admit_100()) trial.finish(ticket, '4');
@@ -161,6 +169,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
   BreakerFixture fixture(config);
   Random random(grading::seed(), "breaker");
   std::vector<Ticket> old;
+
   const auto expect = [&](std::size_t count, const char* why) {
     if (!old.empty()) {
       std::swap(old[random.below(old.size())], old.back());
@@ -169,6 +178,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
     }
     return fixture.expect_admitted(count, why);
   };
+
   for (int round = 0; round < 20; ++round) {
     // 1. Report min_requests results within 89% of a window, with either just enough failures to
     //    trip or one too few. In the latter case, let the results expire.
@@ -182,6 +192,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
     expect(100, "the breaker has seen one result fewer than min_requests (8b.5 to 8b.7)");
     fixture.run({results.back()});
     if (!opens) fixture.now += config.window * 111 / 100;
+
     for (bool is_open = opens; is_open;) {
       // 2. While open, the breaker rejects everything until open_time has passed.
       slow.resize(std::min<std::size_t>(slow.size(), 20));
@@ -191,6 +202,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
       expect(0, "1 ms of open_time is left (8b.6, 8b.7)");
       fixture.now += 2ms + random.below(2) * 1h;
       slow = expect(config.trial_requests, "open_time is over (8b.6, 8b.7)");
+
       // 3. Finish the trials one by one. A failure reopens the breaker and repeats step 2.
       for (is_open = false; !is_open && !slow.empty(); slow.pop_back()) {
         fixture.now += random.below(2) * 1h;
@@ -214,19 +226,24 @@ GRADED_TEST(
   const auto count = static_cast<std::uint32_t>(3 + (grading::seed() - 1) % 89);
   BreakerFixture fixture({.trial_requests = count});
   fixture.run("----------");
+
   fixture.now += 6s;
   std::vector<Ticket> trials = fixture.expect_admitted(count, "open_time is over (8b.6)");
+
   fixture.finish(trials[0], '+');
   fixture.finish(trials[1], '-');
   fixture.expect_admitted(0, "a trial request has failed, so the breaker is open again (8b.6)");
+
   fixture.now += 6s;
   const Ticket late = trials[2];
   trials = fixture.expect_admitted(count, "another open_time is over (8b.6)");
+
   fixture.finish(late, '-');
   for (std::size_t i = 0; i + 1 < count; ++i) fixture.finish(trials[i], '+');
   fixture.expect_admitted(0,
                           "a late failure from the first round of trials changes nothing, and a "
                           "trial of the second round is still in flight (8b.7)");
+
   fixture.finish(trials.back(), '+');
   fixture.expect_admitted(100,
                           "all trial requests have succeeded, so the breaker is closed (8b.6)");

@@ -42,11 +42,13 @@ struct FlappingHost {
       const bool by_checks = random.below(2) == 0;
       if (random.below(2) == 0) fail(by_checks, false);
       fail(by_checks, true);
+
       if (random.below(2) == 0) pass(false);
       if (random.below(5) > 0) {
         pass(true);
         continue;
       }
+
       grading::log_step("host 7 leaves the list, and joins it again");
       for (const auto& list : {std::vector<Host>(), hosts}) health->set_hosts(list);
       is_new = true;
@@ -80,6 +82,7 @@ struct FlappingHost {
     grading::log_step(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
                                   succeeds ? "succeeds" : "fails"));
     if (!is_check) return health->responded(7, succeeds ? Outcome::success : Outcome::failure, now);
+
     number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
     health->checked(7, number, succeeds, now);
     is_new = false;
@@ -91,10 +94,12 @@ struct FlappingHost {
     grading::shuffle(hosts, random);
     for (Host& host : hosts) host.weight = 1 + static_cast<std::uint32_t>(random.below(3));
     health->set_hosts(hosts);
+
     health->responded(7, Outcome::client_error, now);
     health->responded(2, random.below(2) == 0 ? Outcome::success : Outcome::failure, now);
     health->checked(2, other_number += 1ULL << 32, random.below(2) == 0, now);
     if (has_late_results && !is_new) health->checked(7, number - 1, random.below(2) == 0, now);
+
     require((weight_of(*health, 7, now) > 0) == is_healthy,
             "fall is {} and rise is {}, so host 7 must be {} now, but usable() {} it ({})",
             config.fall, config.rise, is_healthy ? "healthy" : "out",
@@ -140,12 +145,14 @@ GRADED_TEST(Health, UnknownHostsAreIgnored, 1,
         hosts.size()));
     for (const bool passed : {true, false}) health->checked(5, ++number, passed, start);
     health->responded(5, Outcome::failure, start);
+
     const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
     require(full == std::ssize(hosts) && weight_of(*health, 5) == 0,
             "only a host that is not in the list has failed, so all {} hosts of the list must get "
             "requests, but {} do (8b.2)",
             hosts.size(), full);
   }
+
   health->set_hosts({{.id = 3}, {.id = 5}});
   require(std::ranges::count(health->usable(start), 100U, &Host::weight) == 2,
           "host 5 failed only before it joined the list, so usable() must report both hosts at "
@@ -160,13 +167,16 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
   for (std::uint32_t i = 0; i < size + 5; ++i) hosts.push_back({i, i == 0 ? drawn_weight(50) : i});
   health->set_hosts(hosts);
   for (const Host& host : hosts) health->checked(host.id, 1, host.id.value < size, start);
+
   hosts.resize(size);  // removed hosts must not affect the percentage
   health->set_hosts(hosts);
+
   for (std::uint32_t step = 0; step < 4 * size; ++step) {
     const std::uint32_t index = step % size;
     const bool recovers = step / size % 2 == 1;
     health->checked(index, 2 + step, recovers, start);
     const std::uint32_t healthy = recovers ? index + 1 : size - index - 1;
+
     for (const auto& [id, weight] : hosts) {
       const std::uint32_t actual = weight_of(*health, id);
       require(healthy < threshold ? actual == 100 * weight
@@ -192,6 +202,7 @@ GRADED_TEST(Health, PanicThreshold, 4,
                                                  {5, 100, 5}}) {
     expect_panic_threshold(size, percent, threshold);
   }
+
   const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
   health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
   health->responded(7, Outcome::failure, start);
@@ -205,14 +216,17 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
   const std::uint32_t full = 100 * weight;
   Clock::time_point now = start;
   std::uint64_t number = 0;
+
   for (const int steps : {16, 60, 20}) {
     health->set_hosts({{.id = 7, .weight = weight}, {.id = 2}});
     health->checked(7, ++number, false, now);
     now += time / 10;
+
     for (int step = 0; step <= steps; ++step, now += time / 20) {
       health->checked(7, ++number, true, now);
       health->responded(7, Outcome::success, now);
       health->set_hosts({{.id = 2}, {.id = 7, .weight = weight}});
+
       const std::uint32_t actual = weight_of(*health, 7, now);
       const bool is_over = step >= 20 || time == 0s || weight == 0;
       const std::uint32_t min_weight = is_over ? full : step >= 10 ? full / 4 : 1;
@@ -237,6 +251,7 @@ void log_slow_start_costs() {
   health->checked(7, 1, false, start);
   health->checked(7, 2, true, start);
   grading::log_cost("initial_percent", weight_of(*health, 7, start));
+
   double used = 0;
   for (int i = 0; i < 100; ++i) used += weight_of(*health, 7, start + i * 100ms);
   grading::log_cost("unused_percent", 100 - used / 100);

@@ -24,6 +24,7 @@ GRADED_TEST(
     "the percentiles of merged histograms are at most 5% above the exact values (8i.1, 8i.2)") {
   const auto all = make_histogram();
   EXPECT_EQ(all->percentile(50), 0ns) << "the histogram is empty (8i.1)";
+
   Random random(grading::seed(), "durations");
   std::vector<Clock::duration> exact;
   for (int server = 0; server < 3; ++server) {
@@ -37,8 +38,10 @@ GRADED_TEST(
     }
     all->merge(*one);
   }
+
   require(all->count() == exact.size(),
           "{} durations were added, but the merged count is {} (8i.1)", exact.size(), all->count());
+
   std::ranges::sort(exact);
   for (const double percent : {1.0, 50.0, 90.0, 97.0, 99.0, 99.9, 100.0}) {
     const auto rank = std::ceil(static_cast<double>(exact.size()) * percent / 100);
@@ -63,6 +66,7 @@ GRADED_TEST(Histogram, MemoryIsBounded, 4,
     for (Clock::duration& duration : batch) duration = ++count * 1us;
     histogram->add_all(batch);
   }
+
   EXPECT_EQ(histogram->count(), count) << "a histogram counts all durations (8i.1)";
   EXPECT_LT(memory.taken(), 1'000'000 + grading::SolutionMemory::tolerance)
       << "a histogram must not keep all durations (8i.2)";
@@ -79,6 +83,7 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
             "the only request took {} ns, but the histogram says {} ns (8i.2)", only / 1ns,
             one->percentile(50) / 1ns);
   }
+
   const auto hundred = make_histogram();
   std::vector<Clock::duration> times{1ms};
   while (times.size() < 100) times.push_back(times.back() * 11 / 10);
@@ -90,9 +95,11 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
             "rank {}, which is {} us, but the histogram returned {} us (8i.1, 8i.2)",
             hundred->count(), percent, rank, times[rank - 1] / 1us, estimate / 1us);
   };
+
   for (std::size_t rank = 1; rank <= 100; ++rank) {
     for (const double less : {0.0, 0.25, 0.99}) expect(static_cast<double>(rank) - less, rank);
   }
+
   const auto other = make_histogram();
   for (int round = 0; round < 25; ++round) {  // the total eventually exceeds 32 bits
     other->merge(*hundred);
@@ -133,6 +140,7 @@ GRADED_TEST(Tracing, OneTraceForARequest, 3,
           first.trace_id, first.span_id);
   EXPECT_EQ(call_traceparent(first), "00-" + first.trace_id + "-" + first.span_id + "-01")
       << "a traceparent consists of the version, both ids and the flags (8i.3)";
+
   std::set<std::string> spans{first.span_id};
   for (std::uint64_t attempt = 1'000; attempt < 1'100; ++attempt) {
     const Span span = call_begin_span(call_traceparent(first), mix(attempt));
@@ -142,10 +150,13 @@ GRADED_TEST(Tracing, OneTraceForARequest, 3,
     require(spans.insert(span.span_id).second && is_id(span.span_id, 16),
             "each attempt needs a span id of its own (8i.3)");
   }
+
   const Span joined = call_begin_span("00-" + drawn_trace() + "-b7ad6b7169203331-01", 1);
   EXPECT_EQ(joined.trace_id, drawn_trace()) << "a span continues the trace in its header (8i.3)";
+
   const Span zero = call_begin_span(std::nullopt, 0);
   EXPECT_TRUE(is_id(zero.trace_id, 32) && is_id(zero.span_id, 16)) << "no id may be 0 (8i.3)";
+
   const Span next = call_begin_span(std::nullopt, mix(8));
   require(next.trace_id != first.trace_id,
           "two requests without a traceparent must begin two traces (8i.3)");
@@ -192,6 +203,7 @@ GRADED_TEST(Tracing, InvalidHeadersStartANewTrace, 1,
                                    "cc" + rest + "1",
                                    "00-" + std::string(32, '0') + "-b7ad6b7169203331-00",
                                    "00-" + trace + "-0000000000000000-00"};
+
   for (const std::string& valid : {"00" + rest, "cc" + rest}) {
     for (std::size_t i = 0; i < valid.size(); ++i) {
       invalid.push_back(valid.substr(0, i));
@@ -201,6 +213,7 @@ GRADED_TEST(Tracing, InvalidHeadersStartANewTrace, 1,
       }
     }
   }
+
   for (const std::string& wrong : invalid) {
     const Span span = call_begin_span(wrong, 1);
     require(

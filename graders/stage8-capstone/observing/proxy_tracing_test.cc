@@ -38,12 +38,14 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
   ProxyControl control;
   ProxyProcess proxy(control.start({&left, &right}, {}, {.check_interval = 1h}), {&left, &right});
   Wire client(proxy);
+
   const Request lost = proxy.forward_get(client, "/", lines);
   proxy.advance(3s);
   lost.close();
   proxy.advance(1s);  // allow for retry backoff
   const Request served = proxy.expect_request("/");
   expect_reply(served, client);
+
   const std::vector<Attempt> attempts = control.attempts(proxy);
   require(
       attempts.size() == 2,
@@ -53,12 +55,14 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
       << "the first upstream closed the connection without responding (8i.4)";
   EXPECT_EQ(attempts[1].outcome, Outcome::success)
       << "the second upstream responded with 200 (8i.4)";
+
   require(attempts[0].end - attempts[0].begin == 3s && attempts[1].end - attempts[1].begin <= 1s,
           "the first attempt took 3 s and the second was instant, but the reported times differ "
           "(8i.4)");
   require(attempts[0].host == lost.upstream->address.host.id &&
               attempts[1].host == served.upstream->address.host.id,
           "each attempt must report the upstream that it was sent to (8i.4)");
+
   for (const Attempt& attempt : attempts) {
     const std::string sent = traceparent_of(attempt.outcome == Outcome::failure ? lost : served);
     const std::string own = call_traceparent(attempt.span);
@@ -66,6 +70,7 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
             "the upstream must receive its attempt's traceparent, {}, but it received {} (8i.4)",
             own, sent);
   }
+
   require(attempts[0].span.span_id != attempts[1].span.span_id,
           "each attempt needs a span of its own (8i.4)");
   require(attempts[0].span.trace_id == attempts[1].span.trace_id,
@@ -83,6 +88,7 @@ GRADED_TEST(
             "an attempt belongs to the trace of its request, and its parent is the client's span "
             "(8i.4)");
   }
+
   for (const char* const lines : {"", "traceparent: invalid\r\n"}) two_attempts(lines);
 }
 
@@ -97,14 +103,17 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
   ProxyProcess proxy(control.start({&upstream}, {}, config), {&upstream});
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
+
   const Request request =
       proxy.forward_get(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
   require(traceparent_of(request).ends_with("-00"),
           "the client's trace is not sampled, but the upstream is told that it is (8i.4)");
+
   second.send(get("/second"));
   proxy.advance(5s);
   request.reply("done");
   expect_reply(proxy.expect_request("/second"), second);
+
   const std::vector<Attempt> attempts = control.attempts(proxy);
   require(attempts.size() == 2,
           "the proxy must report 2 attempts, sampled or not, but it reports {} (8i.4)",
@@ -114,6 +123,7 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
             "both attempts took 5 s, including any wait for a connection, but one was reported as "
             "shorter (8i.4)");
   }
+
   const auto next_trace = [&] {
     return traceparent_of(proxy.expect_served(second, "/")).substr(0, 35);
   };
@@ -128,6 +138,7 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
   ProxyControl control;
   const ProxyConfig config{.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 5s};
   ProxyProcess proxy(control.start({&upstream}, {&down}, config), {&upstream});
+
   std::set<std::string> spans;
   const auto expect_report = [&](const Request& request, const std::string& end,
                                  std::optional<Outcome> outcome = {}) {
@@ -139,7 +150,9 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
             end, attempts.size());
     require(!outcome || attempts[0].outcome == outcome, "{}, but the outcome is wrong (8i.4)", end);
   };
+
   Wire client(proxy);
+
   // 1. The upstream responds with various statuses.
   for (const auto& [status, outcome] : {std::pair(500, Outcome::failure),
                                         {400, Outcome::client_error},
@@ -151,6 +164,7 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
     request.send(fmt::format("HTTP/1.1 {} Done\r\nContent-Length: 0\r\n\r\n", status));
     expect_report(request, fmt::format("the upstream has responded with {}", status), outcome);
   }
+
   // 2. A request is resent and then misses its 5 s deadline.
   proxy.forward_get(client, "/").close();  // a reused connection, so a resend is allowed
   proxy.advance(1s);                       // allow for retry backoff
@@ -158,12 +172,14 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
   const Request late = proxy.expect_request("/");
   proxy.advance(5s);
   expect_report(late, "the deadline has passed", Outcome::failure);
+
   // 3. A client disconnects while waiting for its response.
   Wire leaving(proxy, {.name = "a client that leaves"});
   const Request left = proxy.forward_get(leaving, "/");
   leaving.reset();
   proxy.advance(1s);
   expect_report(left, "the client has left");
+
   // 4. The upstream responds after being replaced by one that refuses the next connection.
   Wire last(proxy, {.name = "the last client"});
   const Request old = proxy.forward_get(last, "/");

@@ -27,10 +27,12 @@ LoadedServer::Period LoadedServer::run(std::int64_t timeouts, std::int64_t load_
   const Duration end = now_ + timeouts * setup_.timeout;
   const Duration mean_gap = setup_.service_time * 100 / (workers * load_percent);
   backlog_.resize(static_cast<std::size_t>(first + timeouts));
+
   for (Duration next = now_; (next += exponential(random_, mean_gap)) < end;) {
     run_until(next);
     arrive(1);
   }
+
   run_until(end);
   return {first, first + timeouts, workers * setup_.timeout / service_time_};
 }
@@ -62,11 +64,13 @@ void LoadedServer::arrive(int attempt) {
   requests_.push_back({now_, attempt});
   const std::uint64_t number = requests_.size();
   undecided_.insert(number);
+
   if (attempt < setup_.attempts) {
     events_.emplace(now_ + setup_.timeout, [=, this] {
       if (!is_served(requests_[number - 1])) arrive(attempt + 1);
     });
   }
+
   carry_out(controller_->arrived(number, origin_ + now_ + setup_.timeout, origin_ + now_));
 }
 
@@ -80,8 +84,10 @@ void LoadedServer::carry_out(const Admissions& admissions) {
           list == &admissions.start ? "starts" : "rejects", number));
     }
   }
+
   started_.insert(started_.end(), admissions.start.begin(), admissions.start.end());
   occupy_workers();
+
   if (undecided_.empty()) return;
   const std::uint64_t oldest = *undecided_.begin();
   require(busy_ > 0,
@@ -100,6 +106,7 @@ void LoadedServer::occupy_workers() {
     events_.emplace(now_ + time, [this, number = started_.front()] { finish(number); });
     started_.pop_front();
   }
+
   const auto column = static_cast<std::size_t>(now_ / setup_.timeout);
   if (column < backlog_.size()) backlog_[column] = std::max(backlog_[column], std::ssize(started_));
 }
@@ -139,6 +146,7 @@ void LoadedServer::expect_served(Period period, std::int64_t percent, std::strin
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
   const std::int64_t offered = sum(all, period.first, period.last);
   const std::int64_t served = sum(good, period.first, period.last);
+
   if (100 * served >= percent * offered) return;
   fail_with_chart(fmt::format("the server has enough capacity, so {}% of the requests must be "
                               "served in time, but only {} of {} were ({})",
@@ -167,12 +175,14 @@ void LoadedServer::fail_with_chart(const std::string& problem, Period period) co
   const auto in_period = [&](const Series& series) {
     return sum(series, period.first, period.last);
   };
+
   constexpr std::int64_t max_columns = 36;
   const std::int64_t first = std::max<std::int64_t>(period.last - max_columns, 0);
   const auto shown = [&](const Series& series) {
     return Series(series.begin() + first, series.begin() + period.last);
   };
   const std::int64_t peak = std::ranges::max(shown(all));
+
   grading::fail(
       problem +
       fmt::format("\nworkers: {}; service time: {:.3g} ms; one column: a timeout of {} ms\n",

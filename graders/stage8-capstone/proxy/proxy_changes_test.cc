@@ -51,17 +51,21 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
   ProxyProcess proxy(control.start({&old}, {&next}), {&old, &next});
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
+
   const Request slow = proxy.forward_get(first, "/slow");
   proxy.expect_served(second, "/idle");
+
   control.change(proxy);
   expect_round_robin(proxy, second, {&next}, "only the new upstream is in the list");
   expect_reply(slow, first, "for /slow");
   expect_round_robin(proxy, first, {&next}, "only the new upstream is in the list");
+
   proxy.requests();
   require(old.open() == 0,
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
           "open (8d.8)",
           old.open());
+
   for (Wire* const client : {&first, &second}) {
     proxy.forward_get(*client, "/endless");
     control.change(proxy);
@@ -78,6 +82,7 @@ GRADED_TEST(Proxy, TheAlgorithmCanChange, 1,
   const Upstreams both{&left, &right};
   ProxyControl control;
   ProxyProcess proxy(control.start(both, both, {}, Algorithm::least_connections), both);
+
   control.change(proxy);
   Wire waiting(proxy, {.name = "a client that waits"});
   const Request slow = proxy.forward_get(waiting, "/slow");
@@ -86,6 +91,7 @@ GRADED_TEST(Proxy, TheAlgorithmCanChange, 1,
       proxy, client, {slow.upstream == &left ? &right : &left},
       "set_upstreams() has chosen least_connections, so requests must go to the idle upstream",
       Algorithm::least_connections);
+
   control.change(proxy);
   expect_round_robin(proxy, client, {&left, &right},
                      "round robin is back, so both upstreams take turns");
@@ -103,11 +109,14 @@ GRADED_TEST(
   drained.address.host.weight = 0;
   ProxyControl control;
   ProxyProcess proxy(control.start({&left, &right}, {&drained, &moved}), {&left, &right, &moved});
+
   Wire client(proxy);
   expect_round_robin(proxy, client, {&left, &right}, "two upstreams are usable");
+
   control.change(proxy);
   expect_round_robin(proxy, client, {&moved},
                      "one host's weight dropped to 0, and the other moved to a new address");
+
   for (int second = 0; second < 3; ++second) {
     proxy.advance(1s);
     proxy.expect_no_request("no client has sent a request");
@@ -124,16 +133,20 @@ GRADED_TEST(Proxy, HostsDrain, 1,
   drained.address.host.weight = 0;
   ProxyControl control;
   ProxyProcess proxy(control.start({&upstream}, {&drained}), {&upstream});
+
   Wire first(proxy, {.name = "the first client"});
   const Request slow = proxy.forward_get(first, "/slow");
   slow.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
+
   control.change(proxy);
   const std::string host = fmt::format("host {}: not usable", upstream.address.host.id.value);
   expect_state(proxy, control, host + ", 1 in progress",
                "the host's weight dropped to 0 during a response");
+
   Wire second(proxy, {.name = "the second client"});
   second.send(get("/next"));
   expect_response(second, 503);
+
   slow.send("half");
   expect_state(proxy, control, host + ", 0 in progress", "the last response has ended");
 }
@@ -146,11 +159,13 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
   proxy.forward_get(client, "/closed").close();
   expect_response(client, 502);
   expect_state(proxy, control, idle, "the upstream has closed the connection of the only request");
+
   Wire leaving(proxy, {.name = "a client that leaves"});
   proxy.forward_get(leaving, "/left");
   leaving.reset();
   proxy.advance(1s);
   expect_state(proxy, control, idle, "the only client has disconnected");
+
   Wire uploader(proxy, {.name = "a client that leaves during its upload"});
   constexpr std::size_t size = 64 << 20;
   uploader.send(post("/upload", size));
@@ -159,6 +174,7 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
   uploader.reset();
   proxy.advance(1s);
   expect_state(proxy, control, idle, "the only client has disconnected during its upload");
+
   Wire waiting(proxy, {.name = "a client that waits"});
   proxy.forward_get(waiting, "/slow");
   proxy.advance(31s);
@@ -179,6 +195,7 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
                            .check_interval = 1h};
   ProxyControl control;
   ProxyProcess proxy(control.start({&left}, {&left, &right}, config), {&left, &right});
+
   fail_in_every_way(proxy, control);
   left.poll();
   require(left.checks <= 1,
@@ -196,11 +213,13 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
           "two idle upstreams get 8 requests, so each must have 4 with the algorithm "
           "least_connections, but the left one has {} (8d.8)",
           at_left);
+
   const auto state = [&](const char* of_left, int count) {
     return fmt::format("host {0}: {1}, {3} in progress; host {2}: usable, {3} in progress",
                        left.address.host.id.value, of_left, right.address.host.id.value, count);
   };
   expect_state(proxy, control, state("usable", 4), "each upstream has 4 requests");
+
   for (const Request& request : requests) {
     const char* const status = request.upstream == &left ? "500 Not Well" : "404 Not Found";
     request.send(fmt::format("HTTP/1.1 {}\r\nContent-Length: 0\r\n\r\n", status));
@@ -217,29 +236,36 @@ GRADED_TEST(Proxy, HealthChecks, 4,
   ScriptedUpstream unhealthy("the unhealthy upstream");
   ScriptedUpstream silent("the silent upstream");
   ScriptedUpstream drained("the upstream without weight");
+
   healthy.health = 404;  // any status below 500 passes
   unhealthy.health = 500;
   silent.health = std::nullopt;
   drained.address.host.weight = 0;
+
   ProxyProcess proxy({&healthy, &unhealthy, &silent, &drained},
                      {.health = {.fall = 2, .min_healthy_percent = 0}, .check_interval = 1s});
+
   const auto pass_time = [&] {
     for (int second = 0; second < 6; ++second) {
       proxy.expect_no_request("no client has sent a request");
       proxy.advance(1s);
     }
   };
+
   pass_time();
   require(unhealthy.checks >= 2,
           "the proxy must ask each upstream for /health every second, but in 5 s it has asked {} "
           "times (8d.8)",
           unhealthy.checks);
+
   Wire client(proxy);
   expect_round_robin(proxy, client, {&healthy}, "only the healthy upstream is usable");
+
   unhealthy.health = 200;
   pass_time();
   expect_round_robin(proxy, client, {&healthy, &unhealthy},
                      "the unhealthy upstream passes its checks again, so two are usable");
+
   proxy.stop();  // with a check pending at the silent upstream
 }
 
@@ -253,17 +279,21 @@ GRADED_TEST(Proxy, HealthChecksKeepTheirInterval, 1,
                            .max_connections = 1,
                            .response_timeout = 1h};
   ProxyProcess proxy(control.start({&upstream}, {&upstream}, config), {&upstream});
+
   Wire client(proxy);
   const Request slow = proxy.forward_get(client, "/slow");
+
   for (int step = 1; step <= 4; ++step) {
     control.change(proxy);
     // We advance one second at a time so that no health check starts late.
     for (int second = 0; second < 3; ++second) proxy.advance(1s);
     proxy.requests(0);
   }
+
   require(upstream.checks >= 2,
           "check_interval is 4 s, but in 12 s the upstream has had {} checks (8d.8)",
           upstream.checks);
+
   expect_reply(slow, client);
   proxy.expect_served(client, "/next");
 }
@@ -276,6 +306,7 @@ GRADED_TEST(Proxy, ClientErrorsDoNotAffectHealth, 1,
   ProxyWith<OneUpstream> proxy({.health = {.fall = 2, .min_healthy_percent = 0},
                                 .retries = {.max_attempts = 1},
                                 .check_interval = 1h});
+
   const auto fail_once = [&] {
     Wire client(proxy, {.name = "a client whose upstream closes"});
     proxy.forward_get(client, "/closed").close();
@@ -287,10 +318,12 @@ GRADED_TEST(Proxy, ClientErrorsDoNotAffectHealth, 1,
         .send(fmt::format("HTTP/1.1 {}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", status));
     client.receive_until("\r\n\r\n");
   };
+
   fail_once();
   respond("302 Found");
   fail_once();
   respond("400 Bad Request");
+
   Wire leaving(proxy, {.name = "a client that leaves"});
   proxy.forward_get(leaving, "/left");
   leaving.reset();
@@ -299,6 +332,7 @@ GRADED_TEST(Proxy, ClientErrorsDoNotAffectHealth, 1,
   proxy.expect_request("/upload");
   uploader.close();
   proxy.advance(1s);
+
   fail_once();
   Wire last(proxy, {.name = "the last client"});
   proxy.settle();

@@ -94,11 +94,13 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
                                          std::optional<Algorithm> later_algorithm) const {
   ProxyConfig changed = with_upstreams(config, later);
   changed.algorithm = later_algorithm.value_or(config.algorithm);
+
   return [first = with_upstreams(config, upstreams), changed,
           port = socket_.local_endpoint().port()](asio::io_context& io) {
     const auto commands = std::make_shared<ControlServer>(io, port);
     ProxyConfig traced = first;
     traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
+
     const std::shared_ptr<AnyProxy> proxy =
         make_proxy(io, {asio::ip::address_v4::loopback(), 0}, traced);
     commands->serve(proxy, first, changed);
@@ -144,6 +146,7 @@ std::vector<Attempt> ProxyControl::attempts(ProxyProcess& proxy) {
   std::vector<Attempt> attempts;
   for (const std::string& answer : call(proxy, grader::state)) {
     if (!answer.starts_with("attempt ")) continue;
+
     std::istringstream words(answer);
     std::string attempt;
     int outcome = 0;

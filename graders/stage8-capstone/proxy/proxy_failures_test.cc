@@ -27,6 +27,7 @@ void expect_three_attempts(ProxyProcess& proxy) {
     lost.close();
     proxy.advance(1s);  // allow for retry backoff
   }
+
   proxy.expect_no_request("3 attempts have failed, and max_attempts is 3 (8c.1)");
   expect_response(client, 502);
 }
@@ -44,7 +45,9 @@ GRADED_TEST(Proxy, RetriesGoToAnotherUpstream, 5,
                       .health = {.fall = 100},
                       .retries = {.budget_percent = 200, .min_budget = 2},
                       .check_interval = 1h});
+
   expect_three_attempts(proxy);
+
   Wire client(proxy);
   for (int round = 0; round < 3; ++round) {
     const Request failed = proxy.forward_get(client, "/page");
@@ -73,6 +76,7 @@ GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
                                                  .health = {.fall = 100},
                                                  .retries = {.min_budget = 100},
                                                  .check_interval = 1h});
+
   const ScriptedUpstream* failed = nullptr;
   for (int round = 0; round < 4; ++round) {
     Wire client(proxy);
@@ -82,6 +86,7 @@ GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
             "although it is another upstream's turn (8d.9)",
             request.upstream->name());
     failed = request.upstream;
+
     request.close();
     proxy.advance(1s);  // allow for retry backoff
     proxy.expect_request("/page").send(
@@ -118,25 +123,30 @@ GRADED_TEST(Proxy, RetriesWaitForTheirDelay, 1,
                       .retries = {.min_budget = 100, .first_delay = 1h, .max_delay = 1h},
                       .check_interval = 100h,
                       .response_timeout = 100h});
+
   std::vector<Wire> clients;
   for (int i = 0; i < 20; ++i) clients.emplace_back(proxy).send(get(i < 10 ? "/stays" : "/leaves"));
   for (const Request& request : proxy.requests()) request.close();
   require(proxy.requests().size() < 20,
           "retries must wait for their backoff delays, but all 20 were sent immediately (8c.3)");
+
   proxy.advance(1h);
   const std::vector<Request> retries = proxy.requests(1);
   require(!retries.empty(),
           "the only usable upstream must get the retries, but it gets none (8d.9)");
   for (const Request& request : retries) request.close();
+
   proxy.settle();
   for (std::size_t i = 10; i < clients.size(); ++i) clients[i].reset();
   proxy.advance(1s);
   proxy.requests(0);
+
   proxy.advance(30min);
   for (const Request& request : proxy.requests(0)) {
     require(request.head.starts_with("GET /stays"),
             "a request is sent again although its client has left (8d.10)");
   }
+
   proxy.stop();  // with retries still in their backoff
 }
 
@@ -199,6 +209,7 @@ GRADED_TEST(Proxy, SlowAttemptsAreHedged, 3,
     expect_reply(hedge_wins ? hedge : slow, client, "first");
     proxy.settle();
     require(loser.is_closed(), "the client has its response, so the other attempt must end (8d.9)");
+
     const auto is_next = [&] {
       return proxy.expect_served(clients[2], "/next").upstream == loser.upstream;
     };
@@ -207,6 +218,7 @@ GRADED_TEST(Proxy, SlowAttemptsAreHedged, 3,
             "gets requests (8d.8)",
             loser.upstream->name());
   }
+
   // 4. With the budget spent, the next slow GET is not hedged.
   const Request last = start_slow_request(proxy, clients[0]);
   proxy.expect_no_request(
@@ -221,6 +233,7 @@ GRADED_TEST(Proxy, OnlyOneHedgedResponseCounts, 1,
                                  .retries = {.max_attempts = 2, .hedge_percentile = 50},
                                  .check_interval = 1h});
   Wire client = std::move(warm_up_latencies(proxy)[0]);
+
   const auto expect_to_win = [&](const Request& winner, const auto& meanwhile) {
     winner.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
     proxy.settle();
@@ -231,8 +244,10 @@ GRADED_TEST(Proxy, OnlyOneHedgedResponseCounts, 1,
     EXPECT_EQ(expect_response(client, 200), "halfhalf")
         << "the client must get the response that started first (8d.9)";
   };
+
   // 1. Once a response has started, it is not hedged.
   expect_to_win(proxy.forward_get(client, "/long"), [] {});
+
   for (const bool hedge_wins : {true, false}) {
     const Request slow = start_slow_request(proxy, client);
     const Request hedge = proxy.expect_request("/slow");
@@ -241,6 +256,7 @@ GRADED_TEST(Proxy, OnlyOneHedgedResponseCounts, 1,
       (hedge_wins ? slow : hedge).send_some("HTTP/1.1 204 No Content\r\n\r\n");
     });
   }
+
   const Request slow = start_slow_request(proxy, client);
   proxy.expect_request("/slow").close();
   proxy.advance(100ms);
@@ -264,6 +280,7 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
                                        .retries = {.max_attempts = 2, .hedge_percentile = 95},
                                        .check_interval = 1h});
   warm_up_latencies(proxy, "Connection: close\r\n");
+
   // 1. Two failures exhaust max_attempts, whether the second attempt is a hedge or a retry.
   for (const bool is_hedged : {true, false}) {
     Wire client(proxy);
@@ -275,10 +292,12 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
       for (int i = 0; i < 2; ++i) proxy.advance(100ms);
       proxy.expect_request("/slow").close();
     }
+
     for (int i = 0; i < 3; ++i) proxy.advance(100ms);
     proxy.expect_no_request("max_attempts is 2, and a hedged request is an attempt, too (8c.6)");
     expect_response(client, 502);
   }
+
   // 2. Both attempts are canceled when the client leaves or the 30 s deadline passes.
   for (const bool leaves : {true, false}) {
     Wire client(proxy);
@@ -291,6 +310,7 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
             leaves ? "the client has left" : "the deadline has passed");
     if (!leaves) expect_response(client, 504);
   }
+
   Wire client(proxy);
   const Request slow = start_slow_request(proxy, client);
   const Request hedge = proxy.expect_request("/slow");
@@ -301,6 +321,7 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
           "the hedged attempt must continue after the original attempt fails, but the proxy "
           "canceled it (8d.9)");
   expect_reply(hedge, client);
+
   start_slow_request(proxy, client);
   proxy.stop();  // both attempts are in flight
 }
@@ -312,12 +333,15 @@ void expect_a_slow_attempt_to_survive(const Upstreams& later) {
   ProxyControl control;
   const ProxyConfig config{.retries = {.hedge_percentile = 50}, .check_interval = 1h};
   ProxyProcess proxy(control.start({&left, &right}, later, config), {&left, &right});
+
   Wire client = std::move(warm_up_latencies(proxy)[0]);
   const Request slow = proxy.forward_get(client, "/slow");
   proxy.advance(100ms);
+
   control.change(proxy);
   slow.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
   proxy.advance(100ms);
+
   slow.send("half");
   EXPECT_EQ(expect_response(client, 200), "halfhalf")
       << "requests in progress must continue (8d.8)";

@@ -61,6 +61,7 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
   std::vector<Request> all;
   grading::Watchdog watchdog(*this);
   grading::IdleWatch watch(pid(), 0, std::chrono::milliseconds(0));
+
   do {
     watch.sample();
     poll(all);
@@ -68,6 +69,7 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
     if (!std::ranges::all_of(all, is_complete)) break;
     if (is_idle && all.size() >= expected) return all;
   } while (!watchdog.server_is_mostly_asleep() && !watchdog.wait(-1, 0));
+
   settle();
   poll(all);
   return all;
@@ -79,6 +81,7 @@ Request ProxyProcess::expect_request(std::string_view target) {
   for (const Request& request : all) {
     request_lines += fmt::format(" \"{}\"", request.head.substr(0, request.head.find('\r')));
   }
+
   require(all.size() == 1 &&
               request_lines.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos,
           "{} must receive one request for {}, but it has received{} (8d.1)",
@@ -124,10 +127,12 @@ std::string expect_response(Wire& client, unsigned status) {
   require(reader.has_head() && reader.head().status == status,
           "{} must get a response with status {}, but it gets \"{}\" (8d.1)", client.name(), status,
           head.substr(0, head.find('\r')));
+
   if (reader.head().ends_with_connection) return client.receive_all();
   if (const std::string_view* const length = reader.head().find("Content-Length")) {
     return client.receive(std::stoull(std::string(*length)));
   }
+
   std::string body;
   while (!reader.is_complete() && !reader.is_broken()) {
     body += client.receive(1);

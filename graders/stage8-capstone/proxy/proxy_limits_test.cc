@@ -51,6 +51,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
   std::map<std::string, Wire> clients;  // awaiting a response, keyed by request target
   std::vector<Request> busy;            // in progress at the upstream
   int created = 0;
+
   const auto perform_one = [&](Action action) {
     if (action == send_get || action == send_post) {
       const std::string target = fmt::format("/{}", ++created);
@@ -63,6 +64,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
       const std::string& head = busy.back().head;
       const std::string target = head.substr(head.find('/'), head.find(" HTTP") - head.find('/'));
       Wire& client = clients.at(target);
+
       if (action == client_leaves) {
         client.reset();
         proxy.advance(1s);
@@ -77,9 +79,11 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
         EXPECT_EQ(expect_response(client, 200), target)
             << "each client must get the response to its own request (8d.1)";
       }
+
       clients.erase(target);
       busy.pop_back();
     }
+
     const std::size_t due = std::min<std::size_t>(clients.size(), 2);
     for (const Request& request : proxy.requests(due - busy.size())) busy.push_back(request);
     if (upstream.open() > 2) proxy.requests();  // a close might still be in flight
@@ -90,6 +94,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
             "{} clients wait, and max_connections is 2, but the upstream has {} requests (8d.4)",
             clients.size(), busy.size());
   };
+
   const auto perform = [&](std::initializer_list<Action> actions) {
     for (const Action action : actions) perform_one(action);
   };
@@ -130,6 +135,7 @@ GRADED_TEST(Proxy, RefusedConnectionsDoNotCount, 1,
     client.send(get("/early"));
     expect_response(client, 503);  // the upstream is not listening yet
   }
+
   upstream.listen();
   Wire client(proxy);
   proxy.expect_served(client, "/late");
@@ -141,6 +147,7 @@ GRADED_TEST(Proxy, EachUpstreamHasItsOwnLimit, 1,
   Wire one(proxy, {.name = "the first client"});
   Wire other(proxy, {.name = "the second client"});
   for (Wire* const client : {&one, &other}) client->send(get("/"));
+
   const std::size_t busy = proxy.requests(2).size();
   require(busy == 2,
           "two upstreams can have a connection each, so both must get a request at the same time, "
@@ -155,14 +162,17 @@ GRADED_TEST(
   ScriptedUpstream upstream("the upstream");
   ProxyControl control;
   ProxyProcess proxy(control.start({&upstream}, {}, {.max_connections = 1}), {&upstream});
+
   Wire busy(proxy, {.name = "the first client"});
   const Request request = proxy.forward_get(busy, "/busy");
   Wire leaving(proxy, {.name = "a client that leaves while it waits"});
   leaving.send(get("/left"));
   Wire next(proxy, {.name = "the next client"});
+
   proxy.settle();
   next.send(get("/next"));
   proxy.settle();
+
   leaving.reset();
   proxy.advance(1s);
   const std::string state = control.state(proxy);  // might or might not include queued requests
@@ -170,6 +180,7 @@ GRADED_TEST(
           "one of three clients has left, so its request must end, but upstreams() says \"{}\" "
           "(8d.10)",
           state);
+
   expect_reply(request, busy);
   expect_reply(proxy.expect_request("/next"), next, "at last");
 }
@@ -202,12 +213,14 @@ GRADED_TEST(Proxy, UploadsAreStreamed, 4,
   const std::string body = large_body();
   const std::string length = "Content-Length: 67108864\r\n\r\n";
   const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";
+
   for (const std::string& head :
        {"POST / HTTP/1.1\r\nHost: notes\r\n" + length, "PUT / HTTP/1.1\r\nHost: notes\r\n" + length,
         "PUT / HTTP/1.1\r\nHost: notes\r\n" + chunk}) {
     Wire client(proxy, {.receive_buffer = 32 << 10});
     client.send(head + "first");
     const Request upload = proxy.expect_request("/");
+
     const std::size_t sent = client.send_until_full(std::string_view(body).substr(5));
     const std::size_t memory = proxy.memory();
     require(memory <= 16 * megabyte,
@@ -216,6 +229,7 @@ GRADED_TEST(Proxy, UploadsAreStreamed, 4,
             memory / megabyte);
     require(sent + 5 < body.size(),
             "the proxy buffers a whole upload that the upstream does not read (8d.6)");
+
     // The upstream rejects the upload without reading the rest.
     upload.send("HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
     EXPECT_EQ(expect_response(client, 413), "big")
@@ -231,6 +245,7 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
   const std::string body = large_body();
   const std::string length = "Content-Length: 67108864\r\n\r\n";
   const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";
+
   for (const std::string& rest : {length, chunk, std::string("\r\n")}) {
     Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
     const Request download = proxy.forward_get(reader, "/download");
@@ -238,6 +253,7 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
     const std::size_t taken = send_until_full(proxy, download, body);
     require(taken < body.size(),
             "the proxy buffers a whole download that its client does not read (8d.6)");
+
     if (rest != length) continue;
     Wire other(proxy, {.name = "another client"});
     proxy.expect_served(other, "/other");
@@ -258,12 +274,14 @@ GRADED_TEST(
   client.send(post("/upload", 64 * megabyte) + "body");
   const Request upload = proxy.expect_request("/upload");
   expect_reply(upload, client, "no, thanks");
+
   Wire other(proxy, {.name = "another client"});
   const Request next = proxy.forward_get(other, "/other");
   require(next.connection != upload.connection,
           "the proxy reuses a connection with an incomplete upload, so the upstream would read the "
           "next request as part of the body (8d.6)");
   expect_reply(next, other);
+
   client.send_until_full(get("/hidden"));
   for (const Request& request : proxy.requests()) {
     require(request.connection == upload.connection,  // there, the bytes are still part of the body
@@ -280,8 +298,10 @@ GRADED_TEST(Proxy, UnreadResponsesTakeLittleMemory, 1,
   std::string requests;
   for (int i = 0; i < 500; ++i) requests += "HEAD / HTTP/1.1\r\nHost: notes\r\n\r\n";
   client.send_until_full(requests);
+
   const std::string head = fmt::format("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nFiller: {}\r\n\r\n",
                                        std::string(60'000, 'x'));
+
   for (auto asked = proxy.requests(); !asked.empty(); asked = proxy.requests(0)) {
     for (const Request& request : asked) send_until_full(proxy, request, head);
     const std::size_t memory = proxy.memory();

@@ -28,6 +28,7 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
       << "the method must reach the upstream unchanged (8d.5)";
   EXPECT_EQ(request.header("Host"), "notes")
       << "the Host header must reach the upstream unchanged (8d.5)";
+
   std::string head;
   for (const std::string& each : {std::string("103 Hints\r\n"), exchange.head}) {
     request.send("HTTP/1.1 " + each + "\r\n");
@@ -37,10 +38,12 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
   }
   EXPECT_EQ(head.find(": 1000\r\n") != head.npos, exchange.head.find(": 1000\r\n") != head.npos)
       << "a response without a body keeps its Content-Length (8d.5)";
+
   for (const std::string& piece : exchange.body) {
     request.send(piece);
     client.receive_until(piece.starts_with("0") ? "\r\n\r\n" : piece.substr(piece.find('x'), 2));
   }
+
   if (is_last) return client.expect_close();
   proxy.expect_no_request("the only request has already been answered (8d.1)");
   require(exchange.method == "POST" || !request.is_closed(),
@@ -66,6 +69,7 @@ GRADED_TEST(Proxy, LengthsFollowTheRules, 3,
     expect_to_pass(proxy, last, exchange, true);
     expect_to_pass(proxy, client, exchange, false);
   }
+
   proxy.expect_served(client, "/next");
 }
 
@@ -81,6 +85,7 @@ GRADED_TEST(
       "X-Token-Id: stops\r\nte: stops\r\nUPGRADE: stops\r\nX-Token: stays-0\r\nTest: stays-1\r\n"
       "X-Secrets: stays-2\r\nUpgrade-Insecure-Requests: stays-3\r\nX-Names: X-Token, stays-4\r\n"
       "Set-Cookie: stays-5\r\nSet-Cookie: stays-6\r\ntraceparent: stays-7\r\nId: stays-8\r\n";
+
   const auto expect = [](const std::string& head, const char* who, int end_to_end_count) {
     for (const char* const gone : {"stops", "x-listed ,", ": X-Secret"}) {
       require(head.find(gone) == head.npos, "{} receives a hop-by-hop header (8d.5):\n{}", who,
@@ -93,6 +98,7 @@ GRADED_TEST(
               who, i, head);
     }
   };
+
   Wire client(proxy);
   for (const auto& [sent, end_to_end_count] :
        {std::pair(lines, 9), {"X-Secret: stays-0\r\nKeep-Alive: stops\r\n", 1}}) {
@@ -116,10 +122,12 @@ GRADED_TEST(Proxy, LengthHeadersCannotBeHidden, 1,
        {"Content-Length", "Transfer-Encoding", "content-length", "TRANSFER-ENCODING"}) {
     const bool is_chunked = name.starts_with('T');
     Wire client(proxy, {.name = "a client that hides " + name});
+
     const std::string rest =
         fmt::format("Connection: {0}\r\n{0}: {1}", name,
                     is_chunked ? "chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n" : "4\r\n\r\nbody");
     client.send("POST /open HTTP/1.1\r\nHost: notes\r\n" + rest);
+
     const std::vector<Request> requests = proxy.requests();
     if (requests.empty()) {
       expect_response(client, 400);
@@ -129,6 +137,7 @@ GRADED_TEST(Proxy, LengthHeadersCannotBeHidden, 1,
             "the client's Connection header names {}, but the upstream must still be told where "
             "the body ends (8d.5)",
             name);
+
     requests[0].body().clear();
     requests[0].send(fmt::format("HTTP/1.1 200 OK\r\n{}", rest));
     EXPECT_NE(expect_response(client, 200).find("body"), std::string::npos)
@@ -144,11 +153,13 @@ GRADED_TEST(
   client.send(
       "POST /upload HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\nExpect: 100-continue\r\n\r\n");
   const Request request = proxy.expect_request("/upload");
+
   request.send("HTTP/1.1 100 Continue\r\n\r\n");
   client.receive_until("\r\n\r\n");
   client.send("body");
   proxy.requests();
   EXPECT_EQ(request.body(), "body") << "the upstream must get the body after 100 Continue (8d.5)";
+
   request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
   client.receive_until("\r\n\r\n");
   expect_reply(request, client, "thanks");
@@ -162,12 +173,14 @@ GRADED_TEST(Proxy, ClientConnectionsCloseWhenTheyMust, 1,
     Wire old(proxy, {.name = "an HTTP/1.0 client"});
     old.send(fmt::format("GET / HTTP/1.0\r\nHost: notes\r\n{}\r\n", line));
     for (const Request& request : proxy.requests(1)) request.reply("done");
+
     http::Reader reader(http::Kind::responses);
     reader.feed(old.receive_until("done"));
     const std::string_view* const connection = reader.head().find("Connection");
     if (*line == '\0' || connection == nullptr || !http::is_same(*connection, "keep-alive"))
       old.expect_close();
   }
+
   Wire client(proxy);
   const Request close_delimited = proxy.forward_get(client, "/endless");
   close_delimited.send("HTTP/1.1 200 OK\r\n\r\nall of it");
@@ -211,6 +224,7 @@ GRADED_TEST(Proxy, InvalidRequestsAreRejected, 2,
     proxy.expect_no_request("an invalid request must not reach an upstream (8d.11)");
     proxy.expect_served(honest, "/other");
   }
+
   honest.send(get("/valid") + "no request\r\n\r\n");
   expect_reply(proxy.expect_request("/valid"), honest);
   expect_response(honest, 400);
@@ -223,6 +237,7 @@ GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
   Wire late(proxy, {.name = "a client with an invalid chunk"});
   late.send("POST /late HTTP/1.1\r\nHost: notes\r\nTransfer-Encoding: chunked\r\n\r\n");
   const Request request = proxy.expect_request("/late");
+
   late.send("no number\r\n");
   expect_response(late, 400);
   proxy.settle();

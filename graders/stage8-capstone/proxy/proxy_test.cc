@@ -32,6 +32,7 @@ GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 2,
     require(later.upstream != earlier.upstream,
             "two upstreams take turns, but {} gets two requests in a row (8a.2)",
             later.upstream->name());
+
     later.reply("for the second");
     earlier.reply("for the first");
     EXPECT_EQ(expect_response(second, 200), "for the second")
@@ -39,6 +40,7 @@ GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 2,
     EXPECT_EQ(expect_response(first, 200), "for the first")
         << "the client must get the body of the response to its request (8d.1)";
   }
+
   proxy.expect_idle();
   proxy.stop();
 }
@@ -48,10 +50,12 @@ GRADED_TEST(
     "the client's connection ends if the upstream closes in the middle of a response (8d.1)") {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy);
+
   const Request broken = proxy.forward_get(client, "/long");
   broken.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
   proxy.settle();
   broken.close();
+
   client.receive_until("\r\n\r\n");
   client.receive_all();  // waits for the close that signals the truncation
   proxy.expect_idle();
@@ -64,6 +68,7 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
   Wire client(proxy);
   const std::string put = "PUT /2 HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\n\r\nbody";
   client.send(get("/1") + put + get("/3"));
+
   for (std::size_t replied = 0;
        replied < 3;) {  // the proxy can forward them one by one or together
     std::vector<Request> requests = proxy.requests();
@@ -73,6 +78,7 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
     for (const Request& request : requests) request.reply(request.head.substr(4, 2));
     replied += requests.size();
   }
+
   for (const char* const body : {"/1", "/2", "/3"})
     EXPECT_EQ(expect_response(client, 200), body)
         << "responses must come in the order of their requests (8d.1)";
@@ -104,12 +110,15 @@ GRADED_TEST(
         "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nwrong");
     EXPECT_EQ(expect_response(client, 200), "ok")
         << "bytes after the end of a response must be discarded (8d.1)";
+
     const Request second = proxy.expect_served(client, "/second");
     require(second.connection != first.connection,
             "the proxy must close a connection on which extra bytes arrived, but reuses it (8d.1)");
+
     // Some servers send an unsolicited 408 before closing an idle connection.
     second.send("HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n");
     proxy.settle();
+
     proxy.forward_get(client, "/third")
         .send("HTTP/1.1 304 Not Modified\r\nContent-Length: 5\r\n\r\nwrong");
     client.receive_until("\r\n\r\n");
@@ -122,12 +131,14 @@ GRADED_TEST(Proxy, AStartedResponseIsNotRetried, 1,
   ProxyWith<OneUpstream> proxy({.check_interval = 1h});
   Wire earlier(proxy);
   proxy.expect_served(earlier, "/first");  // leaves an idle connection
+
   for (const char* const rest :
        {"Content-Length: 9\r\n\r\nhalf", "Transfer-Encoding: chunked\r\n\r\n9\r\nhalf"}) {
     Wire client(proxy, {.name = "a client whose upstream closes"});
     const Request broken = proxy.forward_get(client, "/long");
     broken.send(fmt::format("HTTP/1.1 200 OK\r\n{}", rest));
     client.receive_until("half");
+
     broken.close();
     proxy.advance(1s);
     proxy.expect_no_request("a response has begun, so its request must not be sent again (8d.1)");
@@ -146,6 +157,7 @@ GRADED_TEST(Proxy, AResetIsPassedOn, 1,
   const Request broken = proxy.forward_get(client, "/endless");
   broken.send("HTTP/1.1 200 OK\r\n\r\nhalf");
   const bool has_chunks = !client.receive_until("half").ends_with("\r\n\r\nhalf");
+
   broken.reset();
   proxy.advance(1s);
   const std::string rest = client.receive_all();
@@ -162,10 +174,12 @@ GRADED_TEST(Proxy, ConnectionsAreReused, 5,
     expect_reply(proxy.forward_get(client, "/", i % 2 == 0 ? "" : "Connection: close\r\n"), client);
     client.close();
   }
+
   require(proxy.upstream.accepted() <= 4,
           "20 requests, one after the other, need one connection to the upstream; the proxy has "
           "opened {} (8d.2)",
           proxy.upstream.accepted());
+
   Wire last(proxy);
   proxy.expect_served(last, "/last");
   last.shut_down_sending();
@@ -178,6 +192,7 @@ GRADED_TEST(Proxy, AnIdleConnectionMayEnd, 3,
   Wire client(proxy);
   for (int round = 0; round < 3; ++round) {
     const Request before = proxy.expect_served(client, "/before");
+
     // 1. The upstream closes while the next request is in transit.
     proxy.pause();
     client.send(get("/after"));
@@ -185,6 +200,7 @@ GRADED_TEST(Proxy, AnIdleConnectionMayEnd, 3,
     proxy.resume();
     proxy.advance(1s);  // allow for retry backoff
     expect_reply(proxy.expect_request("/after"), client, "again");
+
     // 2. The upstream closes just after receiving a request.
     proxy.forward_get(client, "/last").close();
     proxy.advance(1s);
@@ -197,13 +213,16 @@ GRADED_TEST(Proxy, OnlyOneResendIsFree, 1,
   ProxyWith<OneUpstream> proxy({.retries = {.max_attempts = 1}, .check_interval = 1h});
   Wire client(proxy);
   Wire other(proxy, {.name = "another client"});
+
   const Request busy = proxy.forward_get(other, "/one");
   proxy.expect_served(client, "/two");
   expect_reply(busy, other);
+
   proxy.forward_get(client, "/fatal").close();
   proxy.advance(1s);  // allow for retry backoff
   for (const Request& again : proxy.requests()) again.close();
   proxy.advance(1s);
+
   proxy.expect_no_request("max_attempts is 1, and only one resend is exempt from it (8d.2)");
   expect_response(client, 502);
 }
@@ -236,6 +255,7 @@ GRADED_TEST(Proxy, APostIsNotRetried, 2,
             "a POST that an upstream may have executed is not retried (8d.3)") {
   WarmProxy proxy;
   Wire client(proxy);
+
   client.send(post("/order"));
   proxy.expect_request("/order").close();
   proxy.advance(1s);  // allow for retry backoff
@@ -249,11 +269,13 @@ GRADED_TEST(Proxy, IdempotentMethodsAreRetried, 2,
             "HEAD, OPTIONS, PUT, DELETE and TRACE are retried, but PATCH is not (8d.3)") {
   ProxyWith<TwoUpstreams> proxy({.health = {.fall = 100}, .check_interval = 1h});
   Wire client(proxy);
+
   const auto fail_once = [&](const char* method) {
     client.send(fmt::format("{} /note HTTP/1.1\r\nHost: notes\r\n\r\n", method));
     proxy.expect_request("/note").close();
     proxy.advance(1s);  // allow for retry backoff
   };
+
   for (const char* const method : {"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"}) {
     fail_once(method);
     const std::vector<Request> again = proxy.requests(1);
@@ -261,6 +283,7 @@ GRADED_TEST(Proxy, IdempotentMethodsAreRetried, 2,
             method);
     expect_reply(again[0], client, "");
   }
+
   fail_once("PATCH");
   proxy.expect_no_request("PATCH is not idempotent, so the proxy must not send it again (8d.3)");
   expect_response(client, 502);
@@ -270,13 +293,16 @@ GRADED_TEST(Proxy, APutIsOnlyRetriedInFull, 1,
             "a PUT with a long body is either retried with its whole body or not at all (8d.3)") {
   WarmProxy proxy;
   Wire client(proxy, {.name = "a client that uploads"});
+
   client.send(
       fmt::format("PUT /note HTTP/1.1\r\nHost: notes\r\nContent-Length: {}\r\n\r\n", long_body) +
       std::string(long_body, 'x'));
   const Request first = proxy.expect_request("/note");
   expect_long_body(proxy, first);
+
   first.close();
   proxy.advance(1s);  // allow for retry backoff
+
   for (const Request& second : proxy.requests(0)) {
     expect_long_body(proxy, second);
     return expect_reply(second, client, "stored");

@@ -38,11 +38,13 @@ GRADED_TEST(Proxy, RequestsEndAtTheirDeadline, 5,
     const std::string header = fmt::format("{}: {}\r\n", time_left_header, requested_ms);
     const Request first = proxy.forward_get(client, "/slow", *requested_ms == '\0' ? "" : header);
     expect_time_left(first, 1'000L * seconds);
+
     proxy.advance(2s);
     first.close();
     proxy.advance(1s);  // allow for retry backoff
     const Request second = proxy.expect_request("/slow");
     expect_time_left(second, 1'000 * seconds - 2'000);
+
     proxy.advance(seconds * 1s - 2s);  // one second past the deadline
     expect_response(client, 504);
     require(second.is_closed(), "the deadline has passed, so the attempt must end (8d.10)");
@@ -55,9 +57,11 @@ GRADED_TEST(Proxy, AClientCanShortenTheDeadline, 1,
   ProxyWith<TwoUpstreams> proxy(ten_second_deadline);
   Wire urgent(proxy, {.name = "a client with little time"});
   for (int i = 0; i < 2; ++i) proxy.expect_served(urgent, "/first");
+
   const Request brief = proxy.forward_get(urgent, "/brief", "time-left-ms: 100\r\n");
   require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"),
           "the upstream must receive one Time-Left-Ms header, but it received two (8d.10)");
+
   proxy.advance(500ms);
   expect_response(urgent, 504);
 }
@@ -68,6 +72,7 @@ GRADED_TEST(Proxy, ADownloadOutlivesTheDeadline, 1,
   Wire reader(proxy, {.name = "a client with a long download"});
   const Request download = proxy.forward_get(reader, "/long");
   download.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
+
   for (int i = 0; i < 2; ++i) {  // 12 s in total, but never silent for the whole 10 s
     proxy.advance(6s);
     download.send("part");
@@ -84,6 +89,7 @@ GRADED_TEST(Proxy, AClientThatLeavesCancelsItsRequest, 2,
   const Request unread = proxy.forward_get(reader, "/unread");
   unread.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
   reader.receive_until("part");
+
   reader.reset();
   proxy.advance(1s);
   require(unread.is_closed(),
@@ -109,6 +115,7 @@ GRADED_TEST(Proxy, QueuedRequestsTimeOut, 2,
       {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
   Wire busy(proxy, {.name = "the first client"});
   const Request first = proxy.forward_get(busy, "/busy");
+
   Wire waiting(proxy, {.name = "a client with more time"});
   waiting.send(get("/patient"));
   proxy.settle();
@@ -116,9 +123,11 @@ GRADED_TEST(Proxy, QueuedRequestsTimeOut, 2,
   urgent.send(get("/hurried", fmt::format("{}: 100\r\n", time_left_header)));
   proxy.advance(500ms);
   expect_response(urgent, 504);
+
   proxy.advance(1'500ms);
   expect_reply(first, busy);
   expect_time_left(proxy.expect_request("/patient"), 8'000);
+
   busy.send(get("/late"));
   proxy.settle();
   proxy.stop();  // with one request in flight and another queued
@@ -132,9 +141,11 @@ GRADED_TEST(Proxy, ATimeoutIsAFailure, 2,
                                 .response_timeout = 3s});
   Wire client(proxy);
   proxy.expect_served(client, "/first");
+
   proxy.forward_get(client, "/slow");
   for (int second = 0; second < 4; ++second) proxy.advance(1s);
   expect_response(client, 504);
+
   Wire next(proxy, {.name = "the next client"});
   proxy.settle();
   next.send(get("/next"));
@@ -152,14 +163,18 @@ GRADED_TEST(Proxy, DeadlinesAreExact, 1,
     Wire client(proxy);
     proxy.expect_served(client, "/first");
     proxy.advance(3s);
+
     client.send(uploads ? post("/slow", 8) : get("/slow"));
     const Request request = proxy.expect_request("/slow");
+
     proxy.advance(2'290ms);
     client.expect_silence();
+
     uploads ? client.send("half") : request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
     proxy.advance(110ms);
     expect_response(client, 504);
   }
+
   Wire client(proxy, {.name = "a client with no time left"});
   client.send(get("/", fmt::format("{}: 0\r\n", time_left_header)));
   expect_response(client, 504);
@@ -172,10 +187,12 @@ GRADED_TEST(
   ScriptedUpstream upstream("the upstream", true);
   upstream.listen(0);
   ProxyProcess proxy({&upstream}, {.health = {.fall = 100}, .check_interval = 1h});
+
   std::vector<Wire> clients;
   for (int i = 0; i < 6; ++i) {
     clients.emplace_back(proxy).send(get("/", i < 4 ? "Time-Left-Ms: 50\r\n" : ""));
   }
+
   proxy.advance(150ms);
   for (int i = 0; i < 4; ++i) expect_response(clients[i], 504);
   proxy.stop();

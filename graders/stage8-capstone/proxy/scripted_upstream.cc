@@ -73,8 +73,10 @@ ScriptedUpstream::ScriptedUpstream(std::string name, bool is_down)
     : name_(std::move(name)),
       listener_(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) {
   grading::depend_on(grading::Need::sockets);
+
   static std::uint32_t created = 0;
   address = {.host = {.id = 4 + 5 * created++}, .endpoint = {asio::ip::address_v4::loopback(), 0}};
+
   auto size = static_cast<socklen_t>(address.endpoint.size());
   // NOLINTNEXTLINE(clang-analyzer-unix.StdCLibraryFunctions): bind() reports a failed socket()
   check_call(bind(listener_.number(), address.endpoint.data(), size), "bind");
@@ -111,6 +113,7 @@ std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
     if (!socket.is_open()) break;
     connections_.push_back({.socket = std::move(socket)});
   }
+
   std::vector<Request> requests;
   for (std::size_t i = 0; i < connections_.size(); ++i) {
     connections_[i].receive();
@@ -119,6 +122,7 @@ std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
          end = received.find("\r\n\r\n")) {
       Request request{.upstream = this, .connection = i, .head = received.substr(0, end + 4)};
       received.erase(0, end + 4);
+
       grading::log_step(fmt::format("{} receives {}", name_, first_line(request.head)));
       connections_[i].is_health_check = request.head.starts_with("GET /health ");
       if (connections_[i].is_health_check) {

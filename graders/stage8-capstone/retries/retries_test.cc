@@ -40,10 +40,12 @@ GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 4,
             is_repeated ? "be sent again, but it is not (8c.2, 8c.1)"
                         : "not be sent again, but it is (8c.1)");
   };
+
   expect({.is_idempotent = true, .was_sent = true}, true, "the request is idempotent");
   expect({.is_idempotent = false, .was_sent = false}, true, "no host has received the request");
   expect({.is_idempotent = false, .was_sent = true}, false,
          "a host may have executed the request, which is not idempotent");
+
   for (const std::uint32_t limit : {3, 1, 2, drawn_up_to(600)}) {
     policy = make_retry_policy({.max_attempts = limit, .budget_percent = 200}, grading::seed());
     for (std::uint32_t number = 1; number <= limit + 1; ++number) {
@@ -69,11 +71,13 @@ void expect_budget(std::uint32_t percent, std::uint32_t least) {
     for (; policy->retry(attempt, now + i * 1s); ++retries) {
       require(++attempt.number <= 5, "a request has more than max_attempts = 5 attempts (8c.1)");
     }
+
     budget = least + percent * i / 100;
     require(retries <= budget,
             "after {} requests, the budget allows at most {} retries, but {} were granted (8c.2)",
             i, budget, retries);
   }
+
   require(retries >= budget * 9 / 10,
           "2,000 failing requests earn a budget of {} retries, but only {} were granted (8c.2)",
           budget, retries);
@@ -84,6 +88,7 @@ GRADED_TEST(Retries, RetriesHaveABudget, 4,
   for (const std::uint32_t percent : {20, 0, 1, 35, 150, 200}) {
     for (const std::uint32_t least : {10, 3, drawn_up_to(500)}) expect_budget(percent, least);
   }
+
   const auto large_budget =
       make_retry_policy({.budget_percent = 200, .min_budget = 2}, grading::seed());
   for (std::uint32_t i = 0; i < 100; ++i) {
@@ -100,6 +105,7 @@ GRADED_TEST(Retries, RareFailuresAreRetried, 2,
             "builds up again (8c.2)") {
   const auto rarely_failing =
       make_retry_policy({.max_attempts = 5, .min_budget = 150}, grading::seed());
+
   for (int i = 0; i < 2'000; ++i) {
     rarely_failing->begin(now);
     // None of these can be retried, and none should consume any budget.
@@ -111,6 +117,7 @@ GRADED_TEST(Retries, RareFailuresAreRetried, 2,
             "a retry was denied, although only 1 in 20 requests can be retried and the budget is "
             "20%; denied retries must not use up the budget (8c.2)");
   }
+
   for (int i = 1; i <= 150; ++i) {
     rarely_failing->begin(now);
     require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
@@ -140,6 +147,7 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
                            .first_delay = first_delay,
                            .max_delay = max_delay};
   const auto policy = make_retry_policy(config, grading::seed());
+
   Clock::duration limit = std::min(first_delay, max_delay);
   for (std::uint32_t number = 1; number <= 70; ++number) {
     std::vector<Clock::duration> delays;
@@ -151,20 +159,24 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
       delays.push_back(*delay);
       sum += *delay;
     }
+
     const auto [least, greatest] = std::ranges::minmax(delays);
     require(greatest <= limit && least >= 0s,
             "the delay after attempt {} must be at most {} ms, but it is {} ms (8c.3)", number,
             limit / 1ms, greatest / 1ms);
+
     // The probability that 1,000 uniform samples from [0, limit] average less than limit / 3 is
     // below exp(-2 * 1000 * (1/6)^2) = 1e-24 (Hoeffding).
     require(
         sum / 1'000 >= limit / 3,
         "delays after attempt {} must range up to {} ms, but their average is only {} ms (8c.3)",
         number, limit / 1ms, sum / 1'000 / 1ms);
+
     require(std::set(delays.begin(), delays.end()).size() >= 10 && greatest - least >= limit / 4,
             "1,000 clients that fail together must come back at different times, but after attempt "
             "{} all wait {} to {} ms (8c.3)",
             number, least / 1ms, greatest / 1ms);
+
     limit = std::min<Clock::duration>(2 * limit, config.max_delay);
   }
 }
@@ -184,11 +196,13 @@ void expect_no_retry_at_the_deadline() {
   const auto same_seed = make_retry_policy({}, grading::seed());
   const auto policy = make_retry_policy({}, grading::seed());
   for (AnyRetryPolicy* const each : {same_seed.get(), policy.get()}) each->begin(now);
+
   const Clock::duration left = same_seed->retry({.deadline = later}, now).value_or(0s);
   const auto delay = policy->retry({.deadline = now + left}, now);
   require(!delay || *delay < left,
           "a request has {} us left, so it must not be sent again after {} us (8c.4)", left / 1us,
           delay.value_or(0s) / 1us);
+
   require(!policy->retry({.deadline = now - 1s}, now),
           "the deadline has passed, so the request must be given up, but it is sent again (8c.4)");
 }
@@ -198,6 +212,7 @@ void expect_no_retry_at_the_deadline() {
 void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left) {
   const auto policy = make_retry_policy(
       {.max_attempts = 10, .min_budget = 10'000, .first_delay = 100ms}, grading::seed());
+
   int short_enough = 0;
   int repeated = 0;
   for (int i = 0; i < 2'000; ++i) {
@@ -209,6 +224,7 @@ void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left
             delay.value_or(0s) / 1ms);
     repeated += delay.has_value();
   }
+
   // For a correct policy, the probability of a larger difference is below 2 * exp(-250^2 / 2000) =
   // 1e-13 (Hoeffding).
   require(std::abs(repeated - short_enough) <= 250,

@@ -1,4 +1,3 @@
-
 #include <chrono>
 #include <optional>
 #include <string>
@@ -35,12 +34,14 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 2,
       }
     }
   };
+
   respond(99, 1ms);
   require(!policy->hedge_after(),
           "hedge_after() must return nullopt after only 99 responses (8c.6)");
   respond(1, 1ms);
   require(policy->hedge_after().has_value(),
           "hedge_after() must return a delay after 100 responses (8c.6)");
+
   for (const Clock::duration unit : {1'000us, 10'000us, 1'000us, 7us, 300'000us}) {
     respond(1'000, unit);
     expect_hedge_after(*policy, 95, unit);
@@ -96,11 +97,13 @@ GRADED_TEST(
     require(actual == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
             left / 1us, header, actual);
   };
+
   expect_header(1ms, "1");
   const std::chrono::milliseconds drawn(1 + grading::seed() % 1'999);
   expect_header(drawn, std::to_string(drawn.count()));
   expect_header(1250ms + 999us, "1250");
   expect_header(4'000'000'001ms, "4000000001");
+
   for (const Clock::duration none :
        {Clock::duration(0), Clock::duration(999us), Clock::duration(-5s)}) {
     expect_header(none, "missing");
@@ -118,6 +121,7 @@ GRADED_TEST(
             "{} (8c.5)",
             header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - start) / 1ms);
   };
+
   expect("1250", 1250ms);
   const std::chrono::milliseconds drawn(1 + grading::seed() % 1'999);
   expect(std::to_string(drawn.count()), drawn);
@@ -126,16 +130,19 @@ GRADED_TEST(
   expect("00000000000010", 10ms);
   expect(std::nullopt, 2s);
   expect("2001", 2s);
+
   for (const char* const wrong : {"", "soon", "12x", "-5", "+5", "99999999999999999999999",
                                   "4294968296", "1.5", " 7", "7 ", "0x10", "1e3", "-0", "5,5"}) {
     expect(wrong, 2s);
   }
+
   for (const char* const header : {"2", "soon"}) {
     require(call_deadline_of(header, 1'500us, start) == start + 1'500us,
             "with the header \"{}\" and a max_time of 1.5 ms, the deadline must be exactly 1.5 ms "
             "away (8c.5)",
             header);
   }
+
   require(call_deadline_of("4294967295", 2'000h, start) == start + 4'294'967'295ms,
           "a header of 4294967295 ms must be honored if max_time is long enough (8c.5)");
   require(

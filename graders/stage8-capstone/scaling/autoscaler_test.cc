@@ -33,6 +33,7 @@ struct Tier {
         ++running;
         return true;
       });
+
       const double utilization = std::min(100.0, 100 * load(now - begin) / running);
       const auto busy = static_cast<std::uint32_t>(std::lround(utilization));
       std::vector<std::uint32_t> reports(silent ? 0 : running, busy);
@@ -41,12 +42,15 @@ struct Tier {
         reports[0] += std::min(busy, 100 - busy);
         reports[1] -= std::min(busy, 100 - busy);
       }
+
       const auto current = running + static_cast<std::uint32_t>(starting.size());
       const std::uint32_t desired = scaler->servers(
           {.running = running, .starting = current - running, .busy_percent = reports}, now);
+
       changes += desired != current;
       max_seen = std::max(max_seen, desired);
       min_seen = std::min(min_seen, desired);
+
       for (std::uint32_t i = current; i < desired; ++i) starting.push_back(now + start_time);
       if (desired < current && !starting.empty()) starting.clear();
       running = std::min(running, desired);
@@ -88,6 +92,7 @@ void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std
     tier.running = from;
     tier.lossy = lossy;
     tier.run(2h, [&](auto) { return load; });
+
     const bool is_tolerated =
         std::abs(100 * load / tier.running - target) <= 0.1 * target + 0.5;  // reports are rounded
     require(tier.running == needed || is_tolerated,
@@ -120,6 +125,7 @@ GRADED_TEST(Autoscaler, TargetUtilization, 3,
     Tier tier({.min_servers = min, .max_servers = max, .target_percent = 50});
     tier.lossy = round % 2 == 1;
     expect_to_grow(tier, between(random, 7, 12));
+
     const std::uint32_t settled = tier.running;
     tier.silent = true;
     tier.run(30min, [](auto) { return 4.9; });
@@ -127,17 +133,20 @@ GRADED_TEST(Autoscaler, TargetUtilization, 3,
             "the tier must keep its size while no server reports its load, but it went from {} to "
             "{} servers (8h.3)",
             settled, tier.running);
+
     tier.silent = false;
     tier.run(1h, [](auto) { return 19.0; });
     require(tier.running == max,
             "the load needs 38 servers, so max_servers = {} must run, but {} do (8h.2)", max,
             tier.running);
+
     tier.lossy = false;
     tier.run(3h, [](auto) { return 0.1; });  // long enough to remove servers one by one
     require(tier.running == min,
             "there is nearly no load, so min_servers = {} must be left, but {} are (8h.2)", min,
             tier.running);
   }
+
   const std::uint32_t silent = between(random, 7, 12);
   expect_silent_servers_to_count(silent, 20, silent + 1);
   expect_silent_servers_to_count(silent, 90, (silent + 3) * 3 / 2);
@@ -153,6 +162,7 @@ GRADED_TEST(Autoscaler, SettlesAtTheNeededSize, 1,
   expect_to_settle(4, 2.0, 75, 3);
   expect_to_settle(9, 0, 90, 1);
   expect_to_settle(2, 16.4, 70, 24);
+
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
     const std::uint32_t target = between(random, 40, 80);
@@ -170,6 +180,7 @@ GRADED_TEST(Autoscaler, StartingServersCount, 1,
     const std::uint32_t high = between(random, 10, 14);
     Tier tier({.target_percent = 25, .stabilization_window = 40min});
     tier.start_time = 1h;
+
     for (const auto& [load, needed] :
          {std::pair(low * 0.25 - 0.1, low), {high * 0.25 - 0.1, high}, {0.1, high}}) {
       tier.run(15min, [load = load](auto) { return load; });
@@ -191,12 +202,14 @@ GRADED_TEST(Autoscaler, SilenceKeepsStartingServers, 1,
     growing.start_time = 8min;  // longer than stabilization_window
     const std::uint32_t before = between(random, 2, 9);
     growing.running = before;
+
     const auto load = [&](auto) { return before * 0.5; };
     growing.run(15s, load);
     require(
         !growing.starting.empty() && growing.starting.size() <= before + 1,
         "the load needs {} servers, but the autoscaler added {} to the {} already running (8h.2)",
         2 * before, growing.starting.size(), before);
+
     growing.changes = 0;
     growing.silent = true;
     growing.run(10min, load);
@@ -213,6 +226,7 @@ GRADED_TEST(
   for (int round = 0; round < rounds; ++round) {
     Tier tier(
         {.min_servers = 2, .max_servers = 20, .target_percent = 50, .stabilization_window = 5min});
+
     const auto square_wave = [](Clock::duration time) { return time / 1min % 2 == 0 ? 1.6 : 2.4; };
     tier.run(30min, square_wave);
     tier.changes = 0;
@@ -221,6 +235,7 @@ GRADED_TEST(
             "the number of servers must stay steady while the load alternates every minute, but it "
             "changed {} times in three hours (8h.4)",
             tier.changes);
+
     expect_to_grow(tier, between(random, 7, 14));
     const std::uint32_t needed = tier.running;
     tier.run(285s, [](auto) { return 0.1; });
@@ -229,6 +244,7 @@ GRADED_TEST(
         "the load was high for an hour and low for less than stabilization_window, so {} servers "
         "must stay, but {} do (8h.4)",
         needed, tier.running);
+
     tier.run(1h, [](auto) { return 4.9; });
     tier.run(30s, [](auto) { return 0.1; });
     tier.silent = true;
@@ -252,6 +268,7 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
                .max_servers = max,
                .target_percent = 50,
                .stabilization_window = 20min});
+
     const auto expect_to_stay = [&](const std::string& before) {
       const std::uint32_t needed = tier.running;
       tier.run(15min, [](auto) { return 0.1; });
@@ -260,18 +277,22 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
               "servers must stay, but {} do (8h.4)",
               before, needed, tier.running);
     };
+
     expect_to_stay("at the start");
+
     tier.run(15min, [](auto) { return 19.0; });
     require(tier.running > 4 && tier.max_seen <= max,
             "the load has needed 38 servers for 15 minutes and max_servers is {0}, so the tier "
             "must have 5 to {0} servers, but it has {1} and peaked at {2} (8h.2, 8h.4)",
             max, tier.running, tier.max_seen);
     expect_to_stay("after servers were added");
+
     tier.run(2h, [](auto) { return 19.0; });
     tier.silent = true;
     tier.run(1h, [](auto) { return 19.0; });
     tier.silent = false;
     expect_to_stay("after an hour without reports");
+
     for (const Clock::duration time : {10min, 21min}) {
       tier.run(2h, [](auto) { return 19.0; });
       tier.min_seen = tier.running;
@@ -282,6 +303,7 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
               "minutes, but the tier has already shrunk to {} (8h.4)",
               tier.min_seen);
     }
+
     tier.run(8h, [](auto) { return 0.1; });
     require(tier.running == min,
             "after 8 nearly idle hours, the tier must shrink to min_servers = {}, but it has {} "

@@ -25,6 +25,7 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
   const std::string name = "backends.notes.example";
   auto resolver = make_resolver(5s);
   Clock::time_point now = Clock::time_point(1h);
+
   const auto expect = [&](const std::vector<std::string>& addresses, bool should_query,
                           const std::string& when) {
     Resolved resolved = resolver->resolve(name, now);
@@ -35,16 +36,20 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
     require(resolved.should_query == should_query,
             "{}, the proxy must {}ask the name server (8h.1)", when, should_query ? "" : "not ");
   };
+
   const std::vector<std::string> old = {"10.0.0.1", "10.0.0.2"};
   const std::vector<std::string> fresh = {"10.0.0.3"};
+
   expect({}, true, "at first");
   expect({}, false, "while the name server is being asked");
   resolver->answered(name, DnsAnswer{old, 30s}, now);
   expect(old, false, "after the answer");
+
   const Resolved other = resolver->resolve("notes.example", now);
   require(other.addresses.empty() && other.should_query,
           "for a name that it has not seen before, resolve() must return no addresses and request "
           "a query (8h.1)");
+
   now += 31s;
   expect(old, true, "31 s into a TTL of 30 s");
   expect(old, false, "while the name server is being asked again");
@@ -58,6 +63,7 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
       expect(known, true, round == 0 ? "at first" : "after the TTL or retry interval");
       now += random.below(300) * 1ms;
       expect(known, false, "while the name server is being asked");
+
       const Clock::duration ttl =
           std::array{0ms, 2ms, 1'900ms, 60'000ms, 5'000'000'000ms}[random.below(5)];
       const std::vector<std::optional<DnsAnswer>> answers{
@@ -67,6 +73,7 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
       const bool has_addresses = answer && !answer->addresses.empty();
       if (has_addresses) known = answer->addresses;
       const Clock::duration time = has_addresses ? ttl : retry_interval;
+
       grading::log_step(
           fmt::format("a query {} {} ms",
                       has_addresses ? "is answered with a TTL of" : "fails, and retry_interval is",
@@ -75,6 +82,7 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
       if (resolver->resolve("notes.example", now).should_query) {
         resolver->answered("notes.example", answers[random.below(5)], now);
       }
+
       now += std::max<Clock::duration>(time - 1ms, 0ms);
       if (time > 0ms) expect(known, false, "1 ms before the TTL or retry interval expires");
       now += 2ms + random.below(2) * 24h;

@@ -47,10 +47,12 @@ GRADED_TEST(
   one->set_hosts(hosts(3, 6));
   const std::string cookie = one->cookie_for(5);
   expect_host(*one, cookie, NodeId(5), "right after it is issued", "8e.1");
+
   one->set_hosts(hosts(1, 40));
   expect_host(*one, cookie, NodeId(5), "after 36 hosts have joined", "8e.1");
   one->set_hosts({{.id = 5, .weight = 0}, {.id = 9}});
   expect_host(*one, cookie, NodeId(5), "while its host gets no new clients", "8e.1");
+
   const std::vector<Host> similar = {{.id = 0},   {.id = 5, .weight = 0}, {.id = 55},
                                      {.id = 261}, {.id = random_host()},  {.id = 4'000'000'005}};
   const auto fresh = make_sessions(config());
@@ -69,12 +71,15 @@ GRADED_TEST(Sticky, ASessionMovesOnce, 1,
   sessions->set_hosts(hosts(3, 6));
   const std::string old = sessions->cookie_for(5);
   expect_host(*sessions, old, NodeId(5), "while host 5 is there", "8e.1");
+
   sessions->set_hosts({{.id = 3}, {.id = 4}, {.id = random_host()}});
   expect_host(*sessions, old, std::nullopt, "after host 5 has gone", "8e.2");
   const std::string moved = sessions->cookie_for(random_host());
   expect_host(*sessions, moved, random_host(), "after the session has moved", "8e.2");
+
   sessions->set_hosts({{.id = 3}, {.id = 4}, {.id = 5}, {.id = random_host()}});
   expect_host(*sessions, moved, random_host(), "after host 5 has come back", "8e.2");
+
   for (const std::vector<Host>& others : {hosts(7, 10), hosts(7, 30), std::vector<Host>()}) {
     sessions->set_hosts(hosts(3, 6));
     const std::string cookie = sessions->cookie_for(6);
@@ -90,12 +95,14 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
   sessions->set_hosts(hosts(1, 9));
   const std::string cookie = sessions->cookie_for(5);
   expect_host(*sessions, cookie, NodeId(5), "when unmodified", "8e.1");
+
   const bool is_text = std::ranges::all_of(cookie, [](char c) {
     return c > ' ' && c < 127 && c != '"' && c != ',' && c != ';' && c != '\\';
   });
   require(is_text && !cookie.empty() && cookie.size() <= 1'000,
           "a cookie must have 1 to 1,000 printable ASCII characters, with no spaces, quotes, "
           "commas, semicolons or backslashes (8e.3)");
+
   const auto expect_rejected = [&](const std::string& forged, const std::string& what) {
     expect_host(*sessions, forged, std::nullopt, what, "8e.3");
   };
@@ -108,6 +115,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
       changed[i] = other;
       expect_rejected(changed, fmt::format("when somebody has changed character {}", i + 1));
     }
+
     expect_rejected(cookie.substr(0, i), fmt::format("when only {} characters are left", i));
     expect_rejected(std::string(cookie).erase(i, 1), fmt::format("without character {}", i + 1));
     for (const char* const more : {"0", "+", " ", "99999999999999999999"}) {
@@ -115,6 +123,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
                       fmt::format("when somebody has put \"{}\" before character {}", more, i + 1));
     }
   }
+
   for (const char more : {'0', '.', ':', '-', '|', ' ', '=', '\n', '\0'}) {
     expect_rejected(cookie + more, "when somebody has added a character");
     expect_rejected(cookie + more + cookie, "when somebody has added a second cookie");
@@ -122,6 +131,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
   for (const char* const guess : {"5", "6", "host=5", "127.0.0.1:8080", "5."}) {
     expect_rejected(guess, fmt::format("when somebody sends \"{}\"", guess));
   }
+
   const std::string secret = std::string("\xff;\0", 3) + std::string(97, 's');
   const auto own = make_sessions({.secret = secret});
   own->set_hosts(hosts(1, 9));
@@ -132,6 +142,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
                 fmt::format("when issued under a secret that differs in byte {} of 100", i + 1),
                 "8e.3");
   }
+
   own->set_hosts({{.id = 5}, {.id = random_host()}});
   expect_host(*own, own->cookie_for(random_host()), random_host(), "when unmodified", "8e.1");
 }
@@ -145,6 +156,7 @@ GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
   attacker->set_hosts(hosts(1, 9));
   const std::string own = sessions->cookie_for(1);
   const std::string sample = attacker->cookie_for(1);
+
   std::size_t most_changes = 0;
   for (const Host& host : hosts(2, 9)) {
     const std::string real = sessions->cookie_for(host.id);
@@ -154,12 +166,14 @@ GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
       if (i < std::min(sample.size(), forged.size()) && forged[i] == sample[i]) forged[i] = own[i];
       if (i >= real.size() || real[i] != own[i]) ++changes;
     }
+
     require(sessions->host_of(forged) != host.id,
             "a client edits its cookie {:?} into {:?} without knowing the secret; this must lead "
             "to no host, but it leads to host {} (8e.3)",
             own, forged, host.id.value);
     most_changes = std::max(most_changes, changes);
   }
+
   require(most_changes >= 6,
           "to be hard to guess, the cookies of different hosts must differ in at least 6 "
           "characters, but they differ in at most {} (8e.3)",
@@ -170,15 +184,18 @@ GRADED_TEST(Sticky, TheSecretStaysSecret, 1,
             "a cookie depends on the secret without containing it (8e.3)") {
   std::string secret;
   while (secret.size() < 2'000) secret += static_cast<char>(mix(grading::seed() + secret.size()));
+
   const auto sessions = make_sessions({.secret = secret});
   const auto other = make_sessions(config());
   sessions->set_hosts(hosts(1, 9));
   other->set_hosts(hosts(1, 9));
+
   const std::string cookie = sessions->cookie_for(5);
   require(cookie.size() <= 1'000,
           "a cookie may have 1,000 characters, but it has {} with a secret of 2,000 bytes; does it "
           "contain the secret? (8e.3)",
           cookie.size());
+
   expect_host(*sessions, cookie, NodeId(5), "when unmodified", "8e.1");
   expect_host(*other, cookie, std::nullopt, "at a balancer with another secret", "8e.3");
 }
