@@ -38,10 +38,13 @@ double total_cpu_s() {
   stat >> cpu;
 
   double busy = 0;
-  for (int column = 0; column < 8; ++column) {
+  constexpr int columns = 8;
+  constexpr int idle = 3;
+  constexpr int iowait = 4;
+  for (int column = 0; column < columns; ++column) {
     double ticks = 0;
     stat >> ticks;
-    if (column != 3 && column != 4) busy += ticks;
+    if (column != idle && column != iowait) busy += ticks;
   }
   return busy / static_cast<double>(sysconf(_SC_CLK_TCK));
 }

@@ -23,8 +23,9 @@ std::string run_gnuplot(std::size_t width, std::size_t height, const std::string
       width, height, commands);
 
   ChildProcess gnuplot({.command = {"env", "-C", folder.path(), "gnuplot", "-d", "script"}});
-  if (gnuplot.wait() != ExitStatus{})
+  if (gnuplot.wait() != ExitStatus{}) {
     throw std::runtime_error("cannot draw the plots; is gnuplot-nox installed?");
+  }
 
   const std::string file = read_file(folder.path() / "plot.svg");
   return file.substr(file.find("<svg"));

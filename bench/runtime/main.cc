@@ -124,8 +124,8 @@ void measure_election(std::uint32_t crashes, std::uint32_t last_term) {
 void measure_model_checker() {
   fmt::print(
       "model checker on one core; all states of an election with three voters and two terms\n");
-  measure_election(0, 2);
-  measure_election(1, 2);
+  measure_election(/*crashes=*/0, /*last_term=*/2);
+  measure_election(/*crashes=*/1, /*last_term=*/2);
   fmt::print("\n");
 }
 

@@ -80,8 +80,9 @@ void bench_order(const std::string& what, const Order& order, int rounds) {
   const std::vector<Encoding> encodings = {protobuf_encoding(order), octet_encoding(order),
                                            cereal_encoding(order), json_encoding(order)};
   for (const Encoding& encoding : encodings) {
-    if (!encoding.decode(encoding.encode()))
+    if (!encoding.decode(encoding.encode())) {
       throw std::runtime_error(encoding.name + " cannot decode its own output");
+    }
   }
 
   const std::vector<Times> times = measure(encodings, rounds);

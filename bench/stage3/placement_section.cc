@@ -160,10 +160,13 @@ std::string bench_placements(int rounds) {
       key_count, rounds);
   return section +
          figure_of("The fullest node", {"keys / mean"}, &PlacementResult::max_load, results) +
-         figure_of("One node joins", {"share of keys that move", true},
+         figure_of("One node joins", {.label = "share of keys that move", .is_logarithmic = true},
                    &PlacementResult::moved_by_add, results) +
-         figure_of("A lookup", {"ns", true}, &PlacementResult::lookup_ns, results) +
-         figure_of("Memory", {"bytes", true}, &PlacementResult::bytes, results) + "</div>\n";
+         figure_of("A lookup", {.label = "ns", .is_logarithmic = true}, &PlacementResult::lookup_ns,
+                   results) +
+         figure_of("Memory", {.label = "bytes", .is_logarithmic = true}, &PlacementResult::bytes,
+                   results) +
+         "</div>\n";
 }
 
 }  // namespace octet::bench

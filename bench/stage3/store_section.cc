@@ -61,8 +61,9 @@ void add_simulated(TextTable& table, const std::vector<Staleness>& all) {
 
   for (const Staleness& each : all) {
     table.add("\n\t{}", as_text(each.quorums));
-    for (const auto& [median, p99] : {each.writes, each.reads})
+    for (const auto& [median, p99] : {each.writes, each.reads}) {
       table.add("\t{}\t{}", as_ms(median), as_ms(p99));
+    }
     for (const Staleness::Point& point : each.points) table.add("\t{}", as_share(point.missed));
   }
 }

@@ -154,8 +154,9 @@ class Etcd : public Store {
     const auto deadline = Clock::now() + timeout;
     while (!all_agree()) {
       check();
-      if (Clock::now() > deadline)
+      if (Clock::now() > deadline) {
         throw std::runtime_error("timed out waiting for the members to elect a leader");
+      }
       std::this_thread::sleep_for(5ms);
     }
   }

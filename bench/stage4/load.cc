@@ -151,14 +151,14 @@ LoadResult measure_load(Store& store, int clients, Seconds duration) {
 }
 
 Seconds measure_outage(Store& store) {
-  const auto client = store.connect(Store::Target::follower, 1);
+  const auto client = store.connect(Store::Target::follower, /*connections=*/1);
   OutageProbe probe(*client);
-  probe.until_succeeded(puts_before_the_kill, 0);
+  probe.until_succeeded(puts_before_the_kill, /*first_id=*/0);
   store.check();
 
   const auto killed = Clock::now();
   store.kill_leader();
-  probe.until_succeeded(1, probe.next_id());
+  probe.until_succeeded(/*remaining=*/1, probe.next_id());
   return Clock::now() - killed;
 }
 

@@ -28,11 +28,13 @@ constexpr auto timeout = 30s;  // for electing a leader
 tcp::RunnerOptions runner_options(const cluster::Setup& setup, NodeId id) {
   tcp::RunnerOptions options{
       .id = id, .protocol = "octet store on a log", .listen = {}, .peers = {}};
-  for (const int node : cluster::ids_of(setup))
+  for (const int node : cluster::ids_of(setup)) {
     options.peers[node] = cluster::address_of(setup, node);
+  }
   options.listen = options.peers.extract(id).mapped();
-  if (!setup.certificates.empty())
+  if (!setup.certificates.empty()) {
     options.transport = tls::mutual_tls(setup.certificates, id.value);
+  }
   return options;
 }
 
@@ -73,8 +75,9 @@ class OctetClient : public Client {
     decode(bytes, output);
     const auto number = std::visit([](const auto& end) { return end.number; }, output);
     Completion completion{.id = ids_.extract(number).mapped(), .error = {}};
-    if (!std::holds_alternative<kv::Done>(output))
+    if (!std::holds_alternative<kv::Done>(output)) {
       completion.error = "the call ended without a result";
+    }
     completions_.push_back(std::move(completion));
   }
 
@@ -118,8 +121,9 @@ class Octet : public Store {
     const auto deadline = Clock::now() + timeout;
     while (leader_ == 0) {
       check();
-      if (Clock::now() > deadline)
+      if (Clock::now() > deadline) {
         throw std::runtime_error("timed out waiting for the servers to elect a leader");
+      }
       for (int id = 1; id <= servers; ++id) {
         if (is_leader(cluster::control_port_of(setup_, id))) leader_ = id;
       }

@@ -76,12 +76,12 @@ void add_protocols_with(TextTable& table, int clients, const std::vector<Results
   };
 
   table.add("\t{}\n", count_of(clients, "client"));
-  counted("  messages for a command", &Costs::messages, 2);
-  counted("  bytes for a command", &Costs::bytes, 0);
-  counted("  flushes for a command", &Costs::flushes, 2);
-  measured("  p50, ms", &Results::Loads::p50_ms, 2);
-  measured("  p99, ms", &Results::Loads::p99_ms, 2);
-  measured("  puts/s", &Results::Loads::puts_per_second, 0);
+  counted("  messages for a command", &Costs::messages, /*decimals=*/2);
+  counted("  bytes for a command", &Costs::bytes, /*decimals=*/0);
+  counted("  flushes for a command", &Costs::flushes, /*decimals=*/2);
+  measured("  p50, ms", &Results::Loads::p50_ms, /*decimals=*/2);
+  measured("  p99, ms", &Results::Loads::p99_ms, /*decimals=*/2);
+  measured("  puts/s", &Results::Loads::puts_per_second, /*decimals=*/0);
 
   const std::vector<double>& first = stores[0].loads.at(clients).puts_per_second;
   add_comparison_row(table, "  puts/s beside " + stores[0].name, stores, [&](const Results& store) {
@@ -125,8 +125,9 @@ void print_protocols(const std::vector<Results>& stores, const AllCosts& costs) 
       "messages, bytes and flushes are those of all three servers, counted in the simulator\n\n");
   TextTable table;
   add_comparison_row(table, "", stores, [](const Results& store) { return store.name; });
-  for (const auto& [clients, loads] : stores[0].loads)
+  for (const auto& [clients, loads] : stores[0].loads) {
     add_protocols_with(table, clients, stores, costs);
+  }
 
   add_comparison_row(table, "kill -9 of the leader: outage, s", stores, [](const Results& store) {
     return fmt::format("{:.2f}", summarize(store.outages_s).median);

@@ -116,7 +116,7 @@ Detection Agents::kill() {
 
   return {.suspected = in_seconds(suspected.first - begin),
           .failed = in_seconds(failed.first - begin),
-          .disseminated = in_seconds(failed.second - begin)};
+          .disseminated = in_seconds(failed.latest - begin)};
 }
 
 void Agents::on_output(int by, const std::string& line) {
@@ -127,9 +127,10 @@ void Agents::on_output(int by, const std::string& line) {
     std::smatch found;
     if (!std::regex_search(line, found, *pattern)) continue;
     const int about = std::stoi(found[1]);
-    if (status != MemberStatus::suspect)
-      statuses_[{by, about}] = status;  // a suspect is still a member
-    reports_.try_emplace({about, status}, now, now).first->second.second = now;
+    // A suspect is still a member.
+    if (status != MemberStatus::suspect) statuses_[{by, about}] = status;
+    ReportTimes& times = reports_.try_emplace({about, status}, ReportTimes{now, now}).first->second;
+    times.latest = now;
   }
 }
 
@@ -158,8 +159,9 @@ void Agents::run_for(double seconds) {
 void Agents::wait_until(const std::function<bool()>& condition, const std::string& what) {
   const Clock::time_point deadline = Clock::now() + timeout;
   while (!condition()) {
-    if (Clock::now() > deadline)
+    if (Clock::now() > deadline) {
       throw std::runtime_error(fmt::format("{}: {}", system_.name, what));
+    }
     poll();
   }
 }

@@ -47,6 +47,11 @@ class Agents {
  private:
   enum class MemberStatus { alive, suspect, failed };
 
+  struct ReportTimes {
+    Clock::time_point first;
+    Clock::time_point latest;
+  };
+
   void start(int member);
   asio::awaitable<void> listen(int member);
   void on_output(int by, const std::string& line);
@@ -59,9 +64,8 @@ class Agents {
   System system_;
   int count_;
   asio::io_context io_{1};
-  std::map<std::pair<int, int>, MemberStatus> statuses_;  // by observer and subject
-  /// Times of the first and the latest report, by subject and status.
-  std::map<std::pair<int, MemberStatus>, std::pair<Clock::time_point, Clock::time_point>> reports_;
+  std::map<std::pair<int, int>, MemberStatus> statuses_;         // by observer and subject
+  std::map<std::pair<int, MemberStatus>, ReportTimes> reports_;  // by subject and status
   Fleet members_;
 };
 

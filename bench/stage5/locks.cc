@@ -36,8 +36,10 @@ struct Clients {
   bool share_one_lock;  // otherwise, one lock per client
   bool operator<(const Clients& other) const { return label < other.label; }
 };
-const std::vector<Clients> cases = {
-    {"1", 1, false}, {"10", 10, false}, {"100", 100, false}, {"10, one lock", 10, true}};
+const std::vector<Clients> cases = {{.label = "1", .count = 1, .share_one_lock = false},
+                                    {.label = "10", .count = 10, .share_one_lock = false},
+                                    {.label = "100", .count = 100, .share_one_lock = false},
+                                    {.label = "10, one lock", .count = 10, .share_one_lock = true}};
 
 struct Samples {
   std::vector<double> per_second;  // acquire-release pairs
@@ -108,8 +110,9 @@ double lock_recovery_s(const std::string& service, const LockServers& servers,
   std::vector<std::string> command = {program, "hold", "--service", service, "--servers"};
   for (const std::uint16_t port : servers.ports()) command.push_back(std::to_string(port));
   ChildProcess holder({.command = std::move(command), .output = Launch::Output::pipe});
-  if (!holder.read_line())
+  if (!holder.read_line()) {
     throw std::runtime_error("a client of " + service + " failed to acquire the lock");
+  }
 
   const auto next = locks::demo::connect(service, servers.ports());
   auto taken = std::async(std::launch::async, [&] {

@@ -125,8 +125,9 @@ std::string section(const std::vector<Result>& results) {
 
 std::string compare_serf(const Stage5& options) {
   const bool counts_messages = enter_network_namespace();
-  if (!counts_messages)
+  if (!counts_messages) {
     fmt::print(stderr, "cannot create a network namespace, so messages will not be counted\n");
+  }
 
   std::vector<Result> results;
   for (const int count : {5, 20, 40}) {

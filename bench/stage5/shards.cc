@@ -42,8 +42,9 @@ shards::Config config_with(std::uint32_t groups) {
   }
 
   config.initial_map.epoch = shards::Epoch{1};
-  for (std::uint32_t i = 0; i < shard_count; ++i)
+  for (std::uint32_t i = 0; i < shard_count; ++i) {
     config.initial_map.owners.push_back(1 + i % groups);
+  }
   return config;
 }
 
@@ -115,7 +116,7 @@ class ShardedStore {
 
   void run_for(Duration time) {
     world_.run_for(time);
-    check(true);
+    check(/*in_time=*/true);
   }
 
   /// Runs until `count` more calls have completed, and returns the elapsed time.
@@ -272,9 +273,9 @@ std::string measure_shards(const Stage5&) {
   fmt::print("\nThe longest Put (and that time in round trips)\n");
   TextTable table;
   table.add("\tlatency\tmoves\tbefore them\tshard stays\tshard moves\n");
-  add_pauses(table, "1 ms", constant_latency, 30);
-  add_pauses(table, "0.1 to 1.9 ms", jittered_latency,
-             150);  // enough moves to hit rare message orderings
+  add_pauses(table, "1 ms", constant_latency, /*moves=*/30);
+  // With jitter, it takes more moves to hit rare message orderings.
+  add_pauses(table, "0.1 to 1.9 ms", jittered_latency, /*moves=*/150);
 
   table.add("\n\tOne call in an idle store\tuntil the result\t\t\tin all\n");
   table.add("\t\tms\tround trips\tflushes\tflushes\tmessages\n");

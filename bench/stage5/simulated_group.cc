@@ -52,7 +52,9 @@ void SimulatedGroup::bootstrap() {
   world_.run_for(10ms);  // let messages in flight arrive
 
   for (std::uint32_t id = 2; id <= size_; ++id) world_.crash(id);
-  world_.pause(seed).run_for(1h).resume(seed);
+  world_.pause(seed);
+  world_.run_for(1h);
+  world_.resume(seed);
 
   is_muted_ = false;
   for (std::uint32_t id = 2; id <= size_; ++id) world_.restart(id);
@@ -92,9 +94,10 @@ std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
   const Duration begin = world_.now();
   while (!all_crashes_detected()) {
     run(1);
-    if (world_.now() > begin + 1h)
+    if (world_.now() > begin + 1h) {
       throw std::runtime_error(
           "a crashed member was not declared failed by all peers within an hour");
+    }
   }
 
   std::vector<Detection> detections;

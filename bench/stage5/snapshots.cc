@@ -143,7 +143,7 @@ std::string measure_snapshots(const Stage5& options) {
   refuse_tmpfs(options.folder);
 
   fmt::print(stderr, "a million writes, without snapshots\n");
-  const Result log = measure(options, 0);
+  const Result log = measure(options, /*snapshot_interval=*/0);
   fmt::print(stderr, "a million writes, with snapshots\n");
   const Result snapshots = measure(options, interval);
 

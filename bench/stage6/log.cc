@@ -23,10 +23,11 @@ struct Case {
   int batch_records;  // maximum per batch
   int records;
 };
-constexpr std::array<Case, 4> cases = {{{"none", 10'000, 500'000},
-                                        {"lz4", 10'000, 500'000},
-                                        {"zstd", 10'000, 500'000},
-                                        {"none", 1, 2'000}}};
+constexpr std::array<Case, 4> cases = {
+    {{.compression = "none", .batch_records = 10'000, .records = 500'000},
+     {.compression = "lz4", .batch_records = 10'000, .records = 500'000},
+     {.compression = "zstd", .batch_records = 10'000, .records = 500'000},
+     {.compression = "none", .batch_records = 1, .records = 2'000}}};
 constexpr std::array<int, 2> broker_counts = {1, 3};
 
 /// Generates 100-byte lines that resemble a web server's log.

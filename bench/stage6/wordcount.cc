@@ -136,9 +136,10 @@ std::string compare_word_counts(const Stage6& options) {
        shell("mawk '{for (i = 1; i <= NF; ++i) ++n[$i]} END {for (w in n) print n[w], w}' \"$1\" "
              "> \"$2/mawk\"",
              text),
-       1},
+       /*rounds=*/1},
       {"tr | sort | uniq -c",
-       shell("tr -s ' ' '\\n' < \"$1\" | sort -T \"$2\" | uniq -c > \"$2/uniq\"", text), 1}};
+       shell("tr -s ' ' '\\n' < \"$1\" | sort -T \"$2\" | uniq -c > \"$2/uniq\"", text),
+       /*rounds=*/1}};
 
   for (int round = 1; round <= options.rounds; ++round) {
     for (Candidate& each : candidates) {

@@ -62,8 +62,9 @@ class ClosedLoop {
   void run(double seconds, Samples& samples) {
     send(0);
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
-    if (times_ms_.empty())
+    if (times_ms_.empty()) {
       throw std::runtime_error("the first request did not complete within 30 s");
+    }
 
     for (std::size_t client = 1; client < sent_.size(); ++client) send(client);
     run_until(Clock::now() + warm_up, [] { return false; });

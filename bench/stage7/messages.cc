@@ -40,8 +40,9 @@ double messages_of_pbft(std::uint32_t size) {
     if (number == 2) before = world.delivered();
     world.input(client, pbft::ClientInput(pbft::Invoke{number, {"", "all", 1}}));
     const auto is_done = [&] { return world.outputs<pbft::ClientOutput>(client).size() == number; };
-    if (!world.run_until(is_done, 60s))
+    if (!world.run_until(is_done, 60s)) {
       throw std::runtime_error("a PBFT request did not complete within 60 s");
+    }
     world.run_for(100us);  // let the slowest replies arrive
   }
   return static_cast<double>(world.delivered() - before) / decisions;

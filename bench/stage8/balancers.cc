@@ -82,7 +82,7 @@ void start_servers(Fleet& fleet, const TemporaryFolder& scratch, const Ports& po
         "server {{ listen 127.0.0.1:{0} backlog=4096; location / {{ return 200 \"{0}\\n\"; }} }}\n",
         port);
   }
-  fleet.start("servers", {"nginx", "-c", nginx_config(scratch, "servers", 1, servers)});
+  fleet.start("servers", {"nginx", "-c", nginx_config(scratch, "servers", /*workers=*/1, servers)});
   fleet.wait_for(ports[2]);
 }
 
@@ -98,7 +98,7 @@ Arguments nginx(const TemporaryFolder& scratch, std::uint16_t port, const Ports&
       "server {{ listen 127.0.0.1:{} backlog=4096; location / {{ proxy_pass http://u;\n"
       "proxy_http_version 1.1; proxy_set_header Connection \"\"; }} }}",
       upstream, port);
-  return {"nginx", "-c", nginx_config(scratch, "balancer", 2, http)};
+  return {"nginx", "-c", nginx_config(scratch, "balancer", /*workers=*/2, http)};
 }
 
 Arguments haproxy(const TemporaryFolder& scratch, std::uint16_t port, const Ports& ports) {

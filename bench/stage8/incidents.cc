@@ -70,8 +70,9 @@ plot::Timeline play(const Incident& incident, asio::io_context& io, RunningServi
   load.send_users(calm_load, seconds(end + calm_seconds));
   for (int second = 0; second < end + calm_seconds; ++second) {
     if (second == calm_seconds) {
-      if (incident.extra_users > 0)
+      if (incident.extra_users > 0) {
         load.send_users(incident.extra_users, seconds(incident.seconds));
+      }
       victims = service.databases();
       victims.resize(incident.killed_databases);
       service.press("kill", victims);

@@ -35,8 +35,9 @@ Load::Load(asio::io_context& io, std::uint16_t port)
     : io_(io), client_(io, {asio::ip::address_v4::loopback(), port}) {}
 
 void Load::send(std::size_t requests, std::size_t clients) {
-  for (std::size_t i = 0; i < clients; ++i)
+  for (std::size_t i = 0; i < clients; ++i) {
     asio::co_spawn(io_, closed_loop(requests), tcp::rethrow);
+  }
 }
 
 asio::awaitable<void> Load::closed_loop(std::size_t requests) {

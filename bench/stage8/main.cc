@@ -12,8 +12,9 @@ namespace {
 /// many cases to run.
 Stage8 for_tiers(Stage8 options, const CLI::App& app) {
   const auto has = [&](const char* option) { return app.count(option) > 0; };
-  if (!has("--clients"))
+  if (!has("--clients")) {
     options.clients = has("--quick") ? std::vector{50} : std::vector{5, 50, 500};
+  }
   if (!has("--seconds")) options.seconds = has("--quick") ? 0.5 : 3;
   if (!has("--rounds") && has("--quick")) options.rounds = 1;
   return options;

@@ -30,8 +30,9 @@ RunningService::RunningService(asio::io_context& io, const Stage8& options)
        data_.path(), "--port", std::to_string(port()), "--dashboard", std::to_string(ports_[1])});
   processes_.wait_for(port());
 
-  for (int i = 0; i < 40; ++i)
+  for (int i = 0; i < 40; ++i) {
     send_with_retries({.target = fmt::format("/seats?section={}", i % 8)});
+  }
 }
 
 http::Response RunningService::send_with_retries(std::uint16_t port, const http::Request& request) {

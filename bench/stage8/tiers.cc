@@ -161,7 +161,7 @@ class Deployment {
     for (const auto deadline = Clock::now() + std::chrono::seconds(30);;) {
       asio::io_context io(1);
       Load load(io, port_);
-      load.send(100, 10);
+      load.send(/*requests=*/100, /*clients=*/10);
       io.run();
       if (!load.sent().back().has_failed()) return;
       if (Clock::now() < deadline) continue;
@@ -247,7 +247,10 @@ void measure(const Stage8& options, Setup& setup) {
 
 std::string compare_tiers(const Stage8& options) {
   const BackgroundLoad background;
-  Setups setups = {{{service_time_ms, 1}, {service_time_ms, 3}, {0, 1}, {0, 3}}};
+  Setups setups = {{{.service_time_ms = service_time_ms, .servers = 1},
+                    {.service_time_ms = service_time_ms, .servers = 3},
+                    {.service_time_ms = 0, .servers = 1},
+                    {.service_time_ms = 0, .servers = 3}}};
   for (int round = 1; round <= options.rounds; ++round) {
     fmt::print(stderr, "round {} of {}\n", round, options.rounds);
     for (Setup& setup : setups) measure(options, setup);

@@ -174,8 +174,7 @@ std::string tiers_section(const Setups& setups) {
   for (const std::size_t number : {0U, 2U, 1U, 3U}) figures += processes(setups, number);
 
   return fmt::format(
-      "<h1>One server in each tier, and three</h1>\n<p>A waiting frontend has 8 "
-      "workers, "
+      "<h1>One server in each tier, and three</h1>\n<p>A waiting frontend has 8 workers, "
       "and each request keeps one busy for {} ms. A computing one never waits for a worker.</p>\n"
       "<div class=\"plots\">\n{}</div>\n",
       setups[0].service_time_ms, figures);

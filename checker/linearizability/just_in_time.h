@@ -100,7 +100,11 @@ class JustInTime {
   }
 
   static void set(Slots& slots, std::size_t slot, bool is_in) {
-    is_in ? slots.insert(slot) : slots.erase(slot);
+    if (is_in) {
+      slots.insert(slot);
+    } else {
+      slots.erase(slot);
+    }
   }
 
   /// Breaks the symmetry among interchangeable operations by linearizing them in the order of their
@@ -112,8 +116,11 @@ class JustInTime {
       predecessors_[other].erase(slot);
       const Operation& rival = operations_[in_slot_[other]];
       if (other == slot || !are_equal(one, rival)) return;
-      rival.returned <= one.returned ? predecessors_[slot].insert(other)
-                                     : predecessors_[other].insert(slot);
+      if (rival.returned <= one.returned) {
+        predecessors_[slot].insert(other);
+      } else {
+        predecessors_[other].insert(slot);
+      }
     });
   }
 
@@ -207,13 +214,13 @@ class JustInTime {
   }
 
   bool explain(std::size_t operation) {
-    constexpr std::size_t max = 5;
+    constexpr std::size_t max_explanations = 5;
     result_.verdict = Linearizability::Verdict::no;
     result_.unexplained = operation;
 
     std::vector<typename M::State> reported;
     for (const Config& each : configurations_) {
-      if (reported.size() == max) break;
+      if (reported.size() == max_explanations) break;
       if (std::ranges::find(reported, each.state) != reported.end()) continue;
       reported.push_back(each.state);
       result_.explanations.push_back(explanation(each));

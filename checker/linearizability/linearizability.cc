@@ -18,11 +18,15 @@ namespace {
 /// dropped.
 template <class Slots, class M>
 Linearizability search(const Operations& operations, const M& model, std::uint64_t budget) {
+  constexpr std::size_t first_width = 16;
+  constexpr std::size_t growth = 8;
+
   std::uint64_t visited = 0;
-  for (std::size_t width = 16;; width *= 8) {
+  for (std::size_t width = first_width;; width *= growth) {
     JustInTime<M, Slots> search(operations, model, width, budget - std::min(budget, visited));
     Linearizability found = search.run();
-    visited += std::exchange(found.visited, visited + found.visited);
+    visited += found.visited;
+    found.visited = visited;
     if (found.verdict != Linearizability::Verdict::no || !search.is_incomplete()) return found;
   }
 }
@@ -38,7 +42,10 @@ std::size_t max_open(const Operations& operations) {
 
   int open = 0;
   int max = 0;
-  for (const auto& [when, change] : changes) max = std::max(max, open += change);
+  for (const auto& [when, change] : changes) {
+    open += change;
+    max = std::max(max, open);
+  }
   return static_cast<std::size_t>(max);
 }
 
@@ -48,8 +55,8 @@ Linearizability check_linearizability(const Operations& operations, std::uint64_
   if (operations.empty()) return {};
   const auto check = [&](const auto& model) {
     const std::size_t open = max_open(operations);
-    if (open <= 64) return search<SlotSet<1>>(operations, model, budget);
-    if (open <= 512) return search<SlotSet<8>>(operations, model, budget);
+    if (open <= SlotSet<1>::capacity) return search<SlotSet<1>>(operations, model, budget);
+    if (open <= SlotSet<8>::capacity) return search<SlotSet<8>>(operations, model, budget);
     return search<SlotSet<64>>(operations, model, budget);
   };
 

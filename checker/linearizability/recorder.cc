@@ -23,8 +23,15 @@ Operations Recorder::operations_on(const std::string& key) const {
   for (std::size_t i = 0; i < calls_.size(); ++i) {
     const auto& [client, what, called, returned, result, succeeded, failed] = calls_[i];
     if (what.key != key || failed) continue;
-    operations.push_back({client, what.kind, succeeded, called, returned, what.argument,
-                          what.expected, result, i + 1});
+    operations.push_back({.client = client,
+                          .kind = what.kind,
+                          .succeeded = succeeded,
+                          .called = called,
+                          .returned = returned,
+                          .argument = what.argument,
+                          .expected = what.expected,
+                          .result = result,
+                          .line = i + 1});
   }
   return operations;
 }
@@ -43,7 +50,7 @@ std::string Recorder::why_not_linearizable(const std::string& key,
     throw std::logic_error("a history of this test is too long for the checker");
   }
 
-  const History history{{{key, operations}}, noun_, {}};
+  const History history{.objects = {{key, operations}}, .unit = noun_, .texts = {}};
   const Violation whole = first_violation(operations, found);
   return sentence_of(whole, history, key) + ".\n" + events_of(shrink(whole), whole, history);
 }

@@ -33,8 +33,9 @@ std::optional<StepId> add_read(Values values, StepId step_id, Level level, Acces
   }
 
   const Accesses::Read& first = key.reads.back();
-  if (first.values.size() == values.size() && starts_with(first.values, values))
+  if (first.values.size() == values.size() && starts_with(first.values, values)) {
     return std::nullopt;
+  }
   return first.step_id;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
+
 namespace octet::checker {
 
 using enum Dependency::Kind;
@@ -66,8 +68,9 @@ void Dependencies::add(Graph::Edge edge, const Dependency& reason) {
 
 void Dependencies::add_chains(const VersionOrder& key) {
   const auto add_from = [&](Scope scope, const Dependency& dependency) {
-    if (scope_ >= scope && dependency.from.transaction != dependency.to.transaction)
+    if (scope_ >= scope && dependency.from.transaction != dependency.to.transaction) {
       add(dependency);
+    }
   };
 
   for (const Version& version : key.versions) {
@@ -83,7 +86,7 @@ void Dependencies::add_chains(const VersionOrder& key) {
 
     // For a read-modify-write, the write-read edge already implies this order.
     const bool is_update = next.witness->transaction == next.write->transaction &&
-                           std::ranges::count(version.readers, *next.witness) > 0;
+                           contains(version.readers, *next.witness);
     if (!version.write || is_update) continue;
     add_from(Scope::writes, {write_write, *version.write, *next.write, next.witness});
   }

@@ -54,8 +54,9 @@ Graph::Path Graph::shortest_cycle() const {
 
     for (const std::uint32_t last : in_[start]) {
       const Edge& edge = edges_[last];
-      if (!walk.has_reached(edge.from) || walk.distance(edge.from) + edge.length >= length)
+      if (!walk.has_reached(edge.from) || walk.distance(edge.from) + edge.length >= length) {
         continue;
+      }
       length = walk.distance(edge.from) + edge.length;
       best = walk.path_to(edge.from);
       best.push_back(last);
@@ -103,8 +104,9 @@ std::vector<Graph::Node> Graph::components() const {
 
   for (const Node root : order | std::views::reverse) {
     if (component[root] != none) continue;
-    for (const Node node : walk.from(root, Walk::Direction::forward, is_new))
+    for (const Node node : walk.from(root, Walk::Direction::forward, is_new)) {
       component[node] = root;
+    }
   }
   return component;
 }
@@ -127,7 +129,11 @@ const std::vector<Graph::Node>& Walk::from(Graph::Node start, Direction directio
       if (length >= distance(next) || !accepts(next, length)) continue;
       if (!has_reached(next)) reached_.push_back(next);
       marks_[next] = {length, index};
-      edge.length == 0 ? waiting_.push_front(next) : waiting_.push_back(next);
+      if (edge.length == 0) {
+        waiting_.push_front(next);
+      } else {
+        waiting_.push_back(next);
+      }
     }
   }
   return reached_;

@@ -20,16 +20,17 @@ Scope scope_of(Level level) {
 Cycle worst_cycle(const Transactions& history, const Versions& versions) {
   for (Scope scope = Scope::writes;; scope = static_cast<Scope>(static_cast<int>(scope) + 1)) {
     const Dependencies dependencies(history, versions, scope);
-    if (dependencies.graph().has_cycle())
+    if (dependencies.graph().has_cycle()) {
       return dependencies.cycle_of(dependencies.graph().shortest_cycle());
+    }
     OCTET_CHECK(scope != Scope::real_time, "the widest scope has the cycles of all others");
   }
 }
 
 Isolation unknown_writer() {
-  return {Isolation::Verdict::undecided,
-          "",
-          {"A value was written twice to a key, so a read does not show its writer."}};
+  return {.verdict = Isolation::Verdict::undecided,
+          .anomaly = "",
+          .proof = {"A value was written twice to a key, so a read does not show its writer."}};
 }
 
 }  // namespace

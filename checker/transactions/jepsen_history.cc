@@ -46,8 +46,9 @@ void read_value(FormReader& forms, StepReader& steps, Entry& entry) {
 Entry read_columns(FormReader columns, StepReader& steps) {
   const auto column = [&] { return columns.has_next() ? columns.next() : Form(); };
   Entry entry{.process = column(), .type = column(), .function = column()};
-  if (!entry.has_known_type())
+  if (!entry.has_known_type()) {
     throw ParseError("expected a map such as {:process 1, :type :invoke, :value [[:r :x nil]]}");
+  }
   if (entry.process.text != "nemesis") read_value(columns, steps, entry);
   return entry;
 }
@@ -134,8 +135,9 @@ class Pairing {
       return client.open.size() == 1 ||
              std::ranges::equal(history_[index].steps, entry.steps, is_same_request);
     });
-    if (call == client.open.end())
+    if (call == client.open.end()) {
       throw ParseError("this return matches none of the process's calls");
+    }
 
     Transaction& transaction = history_[*call];
     if (transaction.steps.empty()) transaction.steps = entry.steps;
@@ -207,8 +209,9 @@ bool has_transactions(std::string_view text) {
       const Entry entry = read_entry(forms, steps);
       if (entry.is_ignored()) continue;
       if (!entry.steps.empty() || entry.function.text == "txn") return true;
-      if (integer_of(entry.process) && (entry.has_other_value() || is_nil(entry.type)))
+      if (integer_of(entry.process) && (entry.has_other_value() || is_nil(entry.type))) {
         return false;
+      }
     }
   } catch (const ParseError&) {
     return steps.has_begun();

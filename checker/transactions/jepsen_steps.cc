@@ -29,7 +29,7 @@ std::string plain_word(std::string_view word) {
   if (word.starts_with('+')) word.remove_prefix(1);
   if (word.ends_with('N')) word.remove_suffix(1);
   if (word.find_first_of(".eE") == std::string_view::npos) return std::string(word);
-  const auto number = nlohmann::json::parse(word, nullptr, false);
+  const auto number = nlohmann::json::parse(word, nullptr, /*allow_exceptions=*/false);
   return number.is_number() ? fmt::format("{}", number.get<double>()) : std::string(word);
 }
 
@@ -38,7 +38,8 @@ std::string plain_text(const Form& form) {
   if (form.kind == Form::Kind::word) return plain_word(form.text);
   if (form.kind != Form::Kind::text) throw ParseError(invalid_value);
   if (form.text.find('\\') == std::string_view::npos) return std::string(form.text);
-  const auto text = nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, false);
+  const auto text =
+      nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, /*allow_exceptions=*/false);
   if (!text.is_string()) throw ParseError("strings may use only JSON escape sequences");
   return text.get<std::string>();
 }
@@ -92,8 +93,9 @@ Step StepReader::read_step(FormReader& forms) {
     return forms.next();
   };
 
-  if (!forms.enter_list())
+  if (!forms.enter_list()) {
     throw ParseError(forms.has_next() ? invalid_step : "unexpected end of input");
+  }
   const std::optional<Step::Kind> kind = kind_of(part().text);
   const Form name = part();
   if (!kind) throw ParseError(invalid_step);
@@ -110,8 +112,9 @@ Step StepReader::read_step(FormReader& forms) {
   if (reads && forms.leave_list()) return step;  // calls can omit the result
   if (forms.leave_list()) throw ParseError(invalid_step);
   const Form value = forms.next_long();
-  if (!forms.leave_list())
+  if (!forms.leave_list()) {
     throw ParseError(forms.has_next() ? invalid_step : "unexpected end of input");
+  }
   if (reads && is_nil(value)) return step;
 
   const bool reads_list = reads && value.kind == Form::Kind::list;

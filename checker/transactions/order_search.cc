@@ -27,7 +27,8 @@ struct Precedence {
     std::vector<Dependency> all = {overwriting(last, next)};
     all.front().is_assumed = true;
     for (const StepId read : last.readers) {
-      all.push_back({Dependency::Kind::read_write, read, next, {}, true});
+      all.push_back(
+          {.kind = Dependency::Kind::read_write, .from = read, .to = next, .is_assumed = true});
     }
     return all;
   }
@@ -94,20 +95,32 @@ class OrderSearch {
     });
   }
 
-  /// Ranks how implausible a claim is, based on whether its write-write edges contradict real time,
-  /// whether its read-write edges do, and how far they point backward in the initial order.
-  std::tuple<bool, bool, std::int64_t> heuristic_cost(const Precedence& claim) const {
-    std::tuple<bool, bool, std::int64_t> all;
-    auto& [of_writes, of_reads, distance] = all;
+  /// How implausible a claim is, with the most important evidence first.
+  struct Cost {
+    bool writes_contradict_real_time = false;
+    bool reads_contradict_real_time = false;
+    std::int64_t distance = 0;  // how far an edge points backward in the initial order
+
+    auto operator<=>(const Cost&) const = default;
+  };
+
+  Cost heuristic_cost(const Precedence& claim) const {
+    Cost cost;
     for (const Dependency& dependency : claim.consequences()) {
       const Transaction& to = history_[dependency.to.transaction];
-      (dependency.kind == Dependency::Kind::write_write ? of_writes : of_reads) |=
-          to.outcome == Transaction::Outcome::committed &&
-          to.returned < history_[dependency.from.transaction].called;
+      const bool contradicts_real_time = to.outcome == Transaction::Outcome::committed &&
+                                         to.returned < history_[dependency.from.transaction].called;
+      if (dependency.kind == Dependency::Kind::write_write) {
+        cost.writes_contradict_real_time |= contradicts_real_time;
+      } else {
+        cost.reads_contradict_real_time |= contradicts_real_time;
+      }
+
       const Graph::Edge edge = dependencies_.edge_of(dependency);
-      distance = std::max(distance, std::int64_t{first_ranks_[edge.from]} - first_ranks_[edge.to]);
+      const std::int64_t distance = std::int64_t{first_ranks_[edge.from]} - first_ranks_[edge.to];
+      cost.distance = std::max(cost.distance, distance);
     }
-    return all;
+    return cost;
   }
 
   /// Returns the pairs of adjacent chains that interleave in the current order. If there are none,

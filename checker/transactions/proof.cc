@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 
 namespace octet::checker {
@@ -58,7 +59,7 @@ constexpr std::array<Names, 6> names = {
      {"write skew", "G2-item", "stale read"}}};
 
 bool has(const Cycle& cycle, Dependency::Kind kind) {
-  return std::ranges::count(cycle, kind, &Dependency::kind) > 0;
+  return contains(cycle, kind, &Dependency::kind);
 }
 
 /// Returns true for an anti-dependency whose reader doesn't write the key. A reader that also
@@ -72,8 +73,9 @@ bool is_pure_anti_dependency(const Transactions& history, const Dependency& depe
 
 Shape shape_of(const Transactions& history, const Cycle& cycle) {
   const bool has_flow = has(cycle, Dependency::Kind::write_read);
-  if (!has(cycle, Dependency::Kind::read_write))
+  if (!has(cycle, Dependency::Kind::read_write)) {
     return has_flow ? Shape::information : Shape::writes;
+  }
 
   std::size_t miss_count = 0;
   for (std::size_t i = 0; i < cycle.size(); ++i) {
@@ -88,27 +90,29 @@ Shape shape_of(const Transactions& history, const Cycle& cycle) {
 
 Isolation classify(const Transactions& history, const Cycle& cycle) {
   const Names& name = names.at(static_cast<std::size_t>(shape_of(history, cycle)));
-  if (!has(cycle, Dependency::Kind::real_time))
-    return {Isolation::Verdict::no, name.anomaly, {}, name.phenomenon, cycle};
-  return {Isolation::Verdict::no,
-          name.in_real_time,
-          {},
-          fmt::format("{}-realtime", name.phenomenon),
-          cycle};
+  const bool is_in_real_time = has(cycle, Dependency::Kind::real_time);
+  return {.verdict = Isolation::Verdict::no,
+          .anomaly = is_in_real_time ? name.in_real_time : name.anomaly,
+          .proof = {},
+          .phenomenon = fmt::format("{}{}", name.phenomenon, is_in_real_time ? "-realtime" : ""),
+          .cycle = cycle};
 }
 
 std::string reason_of(const Transactions& history, const Dependency& dependency) {
   const std::string second = name_of(history, dependency.to);
-  if (dependency.kind == Dependency::Kind::real_time)
+  if (dependency.kind == Dependency::Kind::real_time) {
     return "returned before " + second + " was called";
+  }
 
   const std::string first_did = to_string(history, dependency.from);
   const std::string second_did = second + " " + action_of(history, dependency.to);
-  if (dependency.is_assumed)
+  if (dependency.is_assumed) {
     return fmt::format("{}, and we suppose that {} later", first_did, second_did);
+  }
   if (dependency.kind == Dependency::Kind::write_read) return first_did + ", and " + second_did;
-  if (dependency.kind == Dependency::Kind::read_write)
+  if (dependency.kind == Dependency::Kind::read_write) {
     return first_did + " and missed that " + second_did;
+  }
   return fmt::format("{}, and {} later, as a read of {} shows", first_did, second_did,
                      name_of(history, *dependency.witness));
 }
@@ -137,8 +141,9 @@ int mildness_of(const Transactions& history, const Cycle& cycle) {
 Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases) {
   Isolation found = classify(history, cases.front());
   std::vector<std::string>& proof = found.proof;
-  if (cases.size() > 1)
+  if (cases.size() > 1) {
     proof = {"No read shows the order of some writes, but every order has a cycle."};
+  }
 
   for (std::size_t i = 0; i < std::min(cases.size(), max_cases); ++i) {
     if (cases.size() > 1) proof.push_back(fmt::format("Case {}:", i + 1));
@@ -155,9 +160,9 @@ Isolation lost_update(const Transactions& history, const std::vector<StepId>& st
 
 Isolation out_of_budget(std::uint64_t budget) {
   return {
-      Isolation::Verdict::undecided,
-      "",
-      {fmt::format(
+      .verdict = Isolation::Verdict::undecided,
+      .anomaly = "",
+      .proof = {fmt::format(
           "The reads leave the order of the writes open, and the search needs more than {} steps.",
           budget)}};
 }
@@ -174,8 +179,9 @@ std::string to_string(const Step& step, std::uint64_t value) {
 
 std::string to_string(const Transactions& history, StepId step_id) {
   const Step& step = step_id.in(history);
-  if (step.kind != Step::Kind::read)
+  if (step.kind != Step::Kind::read) {
     return fmt::format("{} to {:?}", action_of(history, step_id), step.key);
+  }
   const bool has_result = history[step_id.transaction].outcome == Transaction::Outcome::committed;
   return fmt::format("{} from {:?}", has_result ? action_of(history, step_id) : "read", step.key);
 }

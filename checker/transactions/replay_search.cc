@@ -43,8 +43,9 @@ class Replay {
     // Earliest return among transactions that still have to commit.
     std::size_t first_return = SIZE_MAX;
     for (std::size_t i = 0; i < runs_.size(); ++i) {
-      if (runs_[i].phase == Phase::done || history_[i].outcome != Transaction::Outcome::committed)
+      if (runs_[i].phase == Phase::done || history_[i].outcome != Transaction::Outcome::committed) {
         continue;
+      }
       first_return = std::min(first_return, history_[i].returned);
     }
     if (first_return == SIZE_MAX) return true;
@@ -132,8 +133,9 @@ Isolation search_by_replay(const Transactions& history, const std::vector<Access
                            Level level, std::uint64_t budget) {
   // Try strict serializability first, since it allows few orders and implies every other level.
   Isolation strict = Replay(history, keys, Level::strict_serializable).run(budget);
-  if (level == Level::strict_serializable || strict.verdict == Isolation::Verdict::yes)
+  if (level == Level::strict_serializable || strict.verdict == Isolation::Verdict::yes) {
     return strict;
+  }
   return Replay(history, keys, level).run(budget);
 }
 

@@ -51,8 +51,9 @@ class Inference {
 
   std::optional<Isolation> check_value(std::uint64_t value, StepId read) {
     const auto writers = writers_.find(value);
-    if (writers == writers_.end())
+    if (writers == writers_.end()) {
       return anomaly(history_, garbage_read, {read}, to_string(read.in(history_), value));
+    }
     const auto [version, count, listed] = writers->second;
     is_ambiguous_ |= count > 1;
     if (!is_aborted(version)) return std::nullopt;
@@ -132,8 +133,9 @@ class Inference {
         if (written == 0) continue;
         updates.insert(updates.end(), {read, write_of(written).step_id});
         if (updates.size() > 2) return lost_update(history_, updates);
-        if (versions_[version].next == 0 && !versions_[written].witness)
+        if (versions_[version].next == 0 && !versions_[written].witness) {
           link(version, written, read);
+        }
       }
     }
     return std::nullopt;
@@ -167,8 +169,9 @@ Chain chain_from(std::size_t first, const std::vector<Version>& versions) {
 /// Marks the transactions that definitely took effect, because they committed or were observed.
 std::vector<bool> effective(const Transactions& history, const Versions& inferred) {
   std::vector<bool> all;
-  for (const Transaction& one : history)
+  for (const Transaction& one : history) {
     all.push_back(one.outcome == Transaction::Outcome::committed);
+  }
   for (const VersionOrder& key : inferred.keys) {
     for (const Version& version : key.versions) {
       const bool is_seen = version.witness || !version.readers.empty();

@@ -54,8 +54,9 @@ std::vector<Group> by_critical_section(const Operations& operations) {
     std::ranges::sort(group, {}, [&](std::size_t i) { return operations[i].called; });
     const bool is_sequential = are_in_sequence(operations, group);
     for (std::size_t k = 0; k < group.size(); ++k) {
-      if (k == 0 || (is_sequential && operations[group[k]].kind == Kind::acquire))
+      if (k == 0 || (is_sequential && operations[group[k]].kind == Kind::acquire)) {
         all.emplace_back();
+      }
       all.back().push_back(group[k]);
     }
   }

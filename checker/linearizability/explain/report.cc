@@ -124,9 +124,10 @@ std::string events_of(const Shrunk& shrunk, const Violation& whole, const Histor
   }
 
   std::ranges::sort(lines, {}, &Line::position);
+
+  constexpr std::size_t max_lines = 30;
+  const std::size_t first = lines.size() > max_lines ? lines.size() - max_lines : 0;
   std::string text;
-  constexpr std::size_t max = 30;
-  const std::size_t first = lines.size() > max ? lines.size() - max : 0;
   if (first > 0) text += fmt::format("    {} calls and returns, then\n", first);
   for (std::size_t i = first; i < lines.size(); ++i) text += "    " + lines[i].text + '\n';
 

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "checker/linearizability/explain/removals.h"
+#include "runtime/contains.h"
 #include "runtime/minimize/ddmin.h"
 
 namespace octet::checker {
@@ -61,7 +62,7 @@ class Shrinker {
   using Without = std::function<std::optional<Operations>(const Operations&, const Group&)>;
   void reduce(std::vector<Group> groups, const Without& without) {
     std::erase_if(groups, [last = last_to_return(current())](const Group& group) {
-      return std::ranges::find(group, last) != group.end();
+      return contains(group, last);
     });
 
     const Operations all = current();

@@ -20,17 +20,21 @@ struct TimelineEvent {
 std::vector<TimelineEvent> events_of(std::vector<TimedOperation>& all) {
   std::vector<TimelineEvent> events;
   for (TimedOperation& each : all) {
-    events.push_back({each.call, false, &each});
-    if (each.end) events.push_back({*each.end, true, &each});
+    events.push_back({.when = each.call, .is_return = false, .timed = &each});
+    if (each.end) events.push_back({.when = *each.end, .is_return = true, .timed = &each});
   }
   return events;
 }
 
 void set_positions(std::vector<TimelineEvent>& events, bool by_event) {
-  std::ranges::sort(events, {}, [&](const TimelineEvent& each) {
-    return by_event ? std::tuple(each.when.event, false, std::size_t{0})
-                    : std::tuple(each.when.time, each.is_return, each.timed->keyed.operation.line);
-  });
+  if (by_event) {
+    std::ranges::sort(events, {}, [](const TimelineEvent& each) { return each.when.event; });
+  } else {
+    // Calls come before returns at the same time, so that the operations count as concurrent.
+    std::ranges::sort(events, {}, [](const TimelineEvent& each) {
+      return std::tuple(each.when.time, each.is_return, each.timed->keyed.operation.line);
+    });
+  }
 
   std::size_t position = 0;
   for (const TimelineEvent& each : events) {

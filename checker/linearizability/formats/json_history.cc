@@ -47,8 +47,9 @@ Outcome outcome_of(const json& fields) {
 Timestamp timestamp(const json& fields, const char* name, std::size_t position) {
   Timestamp when{.time = number(field(fields, name), name)};
   const json events = fields.value("events", json::array());
-  if (events.is_array() && position < events.size())
+  if (events.is_array() && position < events.size()) {
     when.event = number(events[position], "events");
+  }
   return when;
 }
 
@@ -98,7 +99,7 @@ class JsonReader {
     rest_.remove_prefix(std::min(rest_.size(), line.size() + 1));
     ++line_number_;
 
-    json fields = json::parse(line, nullptr, false);
+    json fields = json::parse(line, nullptr, /*allow_exceptions=*/false);
     if (fields.is_object()) return fields;
     throw ParseError(
         fmt::format("line {} is not a JSON object; was the file cut off?", line_number_));
@@ -113,12 +114,16 @@ class JsonReader {
   }
 
   void read_line(const json& fields) {
-    if (fields.contains("operations")) return end(fields["operations"]);
+    if (fields.contains("operations")) {
+      end(fields["operations"]);
+      return;
+    }
 
     ++count_;
     try {
-      if (auto timed = timed_operation(fields, line_number_, history_))
+      if (auto timed = timed_operation(fields, line_number_, history_)) {
         all_.push_back(std::move(*timed));
+      }
     } catch (const ParseError& error) {
       throw ParseError(fmt::format("line {}: {}", line_number_, error.what()));
     }

@@ -25,8 +25,9 @@ bool is_plain(const Form& form) {
 std::string_view plain_text(const Form& form, std::deque<std::string>& texts) {
   if (is_plain(form)) return form.text;
   const bool is_text = form.kind == Form::Kind::text;
-  const auto value = nlohmann::json::parse(
-      is_text ? fmt::format("\"{}\"", form.text) : std::string(form.text), nullptr, false);
+  const auto value =
+      nlohmann::json::parse(is_text ? fmt::format("\"{}\"", form.text) : std::string(form.text),
+                            nullptr, /*allow_exceptions=*/false);
   return value.is_discarded() ? form.text : texts.emplace_back(to_value(value));
 }
 
@@ -144,7 +145,10 @@ class TextReader {
     separate_key(entry, kind);
 
     const std::string_view type = entry.type.text;
-    if (type == "invoke") return call(process, kind, entry);
+    if (type == "invoke") {
+      call(process, kind, entry);
+      return;
+    }
     if (type != "ok" && type != "fail" && type != "info") {
       fail(fmt::format("\"{}\" is not a :type; use invoke, ok, fail or info", type));
     }

@@ -117,15 +117,16 @@ std::string outcome_text(const Operation& operation) {
   const Kind kind = operation.kind;
   if (!operation.is_known()) return "has an unknown outcome";
   if (kind == Kind::dequeue && !operation.succeeded) return "found nothing";
-  if (kind == Kind::dequeue || operation.only_reads())
+  if (kind == Kind::dequeue || operation.only_reads()) {
     return "returned " + short_text(operation.result);
+  }
   if (kind == Kind::cas) return operation.succeeded ? "swapped" : "did not swap";
   if (kind == Kind::acquire) return operation.succeeded ? "got the lock" : "did not get the lock";
   return "is done";
 }
 
 std::string contents_text(Model model, const Contents& contents) {
-  constexpr std::size_t max = 5;
+  constexpr std::size_t max_shown = 5;
 
   if (model == Model::value) {
     return "the value is " + short_text(contents.front());
@@ -137,10 +138,11 @@ std::string contents_text(Model model, const Contents& contents) {
   if (contents.empty()) return "the queue is empty";
 
   std::string text = "in the queue: ";
-  for (std::size_t i = 0; i < contents.size() && i < max; ++i) {
+  for (std::size_t i = 0; i < contents.size() && i < max_shown; ++i) {
     text += (i > 0 ? ", " : "") + short_text(contents[i]);
   }
-  return contents.size() <= max ? text : fmt::format("{} and {} more", text, contents.size() - max);
+  if (contents.size() <= max_shown) return text;
+  return fmt::format("{} and {} more", text, contents.size() - max_shown);
 }
 
 }  // namespace octet::checker

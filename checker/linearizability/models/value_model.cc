@@ -19,7 +19,8 @@ ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
   }
 
   find_observed_writes(last);
-  for (const Operation& each : operations_) seen_.push_back(trie_.walk(0, seen(each)));
+  for (const Operation& each : operations_)
+    seen_.push_back(trie_.walk(ValueTrie::empty, seen(each)));
 }
 
 /// Returns true if the operation might change the value.
@@ -51,8 +52,9 @@ void ValueModel::find_observed_writes(std::size_t last) {
 
   const auto raise = [&](std::string_view piece, Observed observed) {
     const auto writer = writers.find(piece);
-    if (writer != writers.end())
+    if (writer != writers.end()) {
       observed_[writer->second] = std::max(observed_[writer->second], observed);
+    }
   };
 
   const char end = writers.begin()->first.back();

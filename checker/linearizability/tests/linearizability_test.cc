@@ -69,7 +69,7 @@ TEST(Linearizability, WithoutBudgetItIsUndecided) {
   }
   operations.push_back({.kind = Kind::get, .called = 50, .returned = 200, .result = "aaaab"});
 
-  EXPECT_EQ(check_linearizability(operations, 10).verdict, Verdict::undecided);
+  EXPECT_EQ(check_linearizability(operations, /*budget=*/10).verdict, Verdict::undecided);
   EXPECT_EQ(check_linearizability(operations).verdict, Verdict::no);
 }
 
@@ -145,8 +145,9 @@ TEST(Linearizability, DifferentWritesOfUnknownOutcomeCostLittle) {
 TEST(Linearizability, OfLongHistoriesWithManyUnknownOutcomesCostsLittle) {
   for (const Model model : {Model::value, Model::lock}) {
     for (std::uint64_t seed = 0; seed < 13; ++seed) {
-      const RandomHistory generated(model, seed, false, 300);
-      const Linearizability found = check_linearizability(generated.operations(), 200'000);
+      const RandomHistory generated(model, seed, /*unique=*/false, /*long_count=*/300);
+      const Linearizability found =
+          check_linearizability(generated.operations(), /*budget=*/200'000);
       ASSERT_EQ(found.verdict, Verdict::yes) << "seed " << seed;
       ASSERT_TRUE(is_linearization(generated.operations(), found.explanations.at(0).order));
     }

@@ -53,22 +53,28 @@ std::string_view RandomHistory::text(std::size_t number) {
 Operation RandomHistory::draw(std::size_t number) {
   Operation operation{.client = random_.below(3), .kind = kinds_.at(random_.below(kinds_.size()))};
   operation.argument = text(number);
-  if (operation.kind == Kind::cas)
+  if (operation.kind == Kind::cas) {
     operation.expected = random_.below(3) == 0 ? "" : text(random_.below(8));
+  }
   return operation;
 }
 
 void RandomHistory::execute(std::size_t when, std::size_t number, Contents& contents) {
   Operation& each = all_[number];
+
+  // One operation in ten fails, one times out without an effect, and one times out with an effect.
   const std::uint64_t end = random_.below(10);
+  const bool is_lost = end == 1;
+  const bool returns = end > 2;
   failed_[number] = end == 0;
-  if (end == 0) return;
+  if (failed_[number]) return;
+
   if (each.kind == Kind::cas && random_.below(2) == 0) each.expected = intern(contents.front());
-  if (end > 2) {
+  if (returns) {
     each.returned = when + 1 + random_.below(20);
     observe(each, contents);
   }
-  if (end != 1) take_effect(each, contents);
+  if (!is_lost) take_effect(each, contents);
 }
 
 /// Fills in the correct result. If a client releases a lock that it doesn't hold, the call never

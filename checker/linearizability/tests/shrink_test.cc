@@ -7,6 +7,7 @@
 #include "checker/linearizability/explain/removals.h"
 #include "checker/linearizability/tests/brute_force.h"
 #include "checker/linearizability/tests/random_history.h"
+#include "runtime/contains.h"
 
 namespace octet::checker {
 namespace {
@@ -27,7 +28,7 @@ Group members_of(const std::vector<Group>& groups, Random& random) {
 std::pair<Operations, Operations> split(const Operations& all, const Group& removed) {
   std::pair<Operations, Operations> parts;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    const bool is_removed = std::ranges::count(removed, i) > 0;
+    const bool is_removed = contains(removed, i);
     (is_removed ? parts.first : parts.second).push_back(all[i]);
   }
   return parts;
@@ -63,7 +64,7 @@ INSTANTIATE_TEST_SUITE_P(OfEveryModel, Removals,
 TEST(Erasure, PreservesLinearizability) {
   int erasures = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    const RandomHistory generated(Model::value, seed, true);
+    const RandomHistory generated(Model::value, seed, /*unique=*/true);
     if (!is_linearizable_by_brute_force(generated.operations())) continue;
 
     Random random(seed, "erasures");
@@ -81,7 +82,7 @@ TEST(Erasure, PreservesLinearizability) {
 TEST(FirstViolation, FindsTheShortestInvalidPrefix) {
   for (const Model model : {Model::value, Model::queue, Model::lock}) {
     for (std::uint64_t seed = 0; seed < histories; ++seed) {
-      const RandomHistory generated(model, seed, true);
+      const RandomHistory generated(model, seed, /*unique=*/true);
       const Linearizability found = check_linearizability(generated.operations());
       if (found.verdict != Verdict::no) continue;
 
@@ -101,7 +102,7 @@ TEST(FirstViolation, FindsTheShortestInvalidPrefix) {
 TEST(Shrink, KeepsAViolationWithTheSameLastReturn) {
   for (const Model model : {Model::value, Model::queue, Model::lock}) {
     for (std::uint64_t seed = 0; seed < histories; ++seed) {
-      const RandomHistory generated(model, seed, true);
+      const RandomHistory generated(model, seed, /*unique=*/true);
       const Linearizability found = check_linearizability(generated.operations());
       if (found.verdict != Verdict::no) continue;
 
@@ -155,7 +156,7 @@ TEST(Shrink, ReducesAStaleReadToTwoOperations) {
 TEST(Shrink, ReportsAnExhaustedBudget) {
   std::deque<std::string> texts;
   const Operations all = stale_read(texts);
-  const Shrunk shrunk = shrink(first_violation(all, check_linearizability(all)), 500);
+  const Shrunk shrunk = shrink(first_violation(all, check_linearizability(all)), /*budget=*/500);
   EXPECT_FALSE(shrunk.is_finished);
   EXPECT_EQ(check_linearizability(shrunk.violation.operations).verdict, Verdict::no);
 }

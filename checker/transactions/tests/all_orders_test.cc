@@ -6,6 +6,7 @@
 #include <map>
 
 #include "checker/transactions/tests/database.h"
+#include "runtime/contains.h"
 
 namespace octet::checker {
 namespace {
@@ -41,15 +42,18 @@ struct AllOrders {
   }
 
   bool is_missing(const Transaction& one) const {
-    return one.outcome == Transaction::Outcome::committed && std::ranges::count(order, &one) == 0;
+    return one.outcome == Transaction::Outcome::committed && !contains(order, &one);
   }
 
   bool can_be_next(const Transaction& next) const {
-    if (next.outcome == Transaction::Outcome::aborted || std::ranges::count(order, &next) > 0)
+    if (next.outcome == Transaction::Outcome::aborted || contains(order, &next)) {
       return false;
+    }
     for (const Transaction& other : history) {
-      if (level == Level::strict_serializable && is_missing(other) && other.returned < next.called)
+      if (level == Level::strict_serializable && is_missing(other) &&
+          other.returned < next.called) {
         return false;
+      }
     }
 
     for (std::size_t seen = order.size();; --seen) {
@@ -61,8 +65,9 @@ struct AllOrders {
   }
 
   bool exists() {
-    if (std::ranges::none_of(history, [&](const auto& one) { return is_missing(one); }))
+    if (std::ranges::none_of(history, [&](const auto& one) { return is_missing(one); })) {
       return true;
+    }
 
     for (const Transaction& next : history) {
       if (!can_be_next(next)) continue;
@@ -150,7 +155,7 @@ bool is_read_committed(const Transactions& rest,
     if (fits && is_read_committed(others, states)) return true;
     states.pop_back();
   }
-  return std::ranges::count(rest, Transaction::Outcome::committed, &Transaction::outcome) == 0;
+  return !contains(rest, Transaction::Outcome::committed, &Transaction::outcome);
 }
 
 TEST(AllOrders, AgreeOnReadCommitted) {
@@ -170,8 +175,13 @@ TEST(AllOrders, AgreeOnReadCommitted) {
 }
 
 TEST(Isolation, AcceptsConcatenatedClientLogs) {
-  Transactions history =
-      run_database({Level::strict_serializable, Step::Kind::write, 5000, 20, 5000, 15}, 1);
+  Transactions history = run_database({.level = Level::strict_serializable,
+                                       .writes = Step::Kind::write,
+                                       .transaction_count = 5000,
+                                       .client_count = 20,
+                                       .key_count = 5000,
+                                       .max_steps = 15},
+                                      /*seed=*/1);
 
   std::ranges::stable_sort(history, {}, &Transaction::client);
   for (std::size_t now = 0; Transaction & transaction : history) {
@@ -179,14 +189,19 @@ TEST(Isolation, AcceptsConcatenatedClientLogs) {
     transaction.returned = now++;
   }
 
-  EXPECT_EQ(check_isolation(history, Level::serializable, 10'000'000).verdict,
+  EXPECT_EQ(check_isolation(history, Level::serializable, /*budget=*/10'000'000).verdict,
             Isolation::Verdict::yes);
 }
 
 TEST(Isolation, AcceptsLongHistoriesOfACorrectDatabase) {
   for (const Step::Kind writes : {Step::Kind::append, Step::Kind::write}) {
     for (const Level level : all_levels) {
-      const Transactions history = run_database({level, writes, 2000, 10, 20}, 1);
+      const Transactions history = run_database({.level = level,
+                                                 .writes = writes,
+                                                 .transaction_count = 2000,
+                                                 .client_count = 10,
+                                                 .key_count = 20},
+                                                /*seed=*/1);
       EXPECT_EQ(check_isolation(history, level).verdict, Isolation::Verdict::yes);
     }
   }

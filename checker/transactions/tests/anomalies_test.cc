@@ -90,7 +90,7 @@ TEST(Anomalies, AnOpenOrderOfWritesNeedsASearch) {
   const Isolation found = check_isolation(history, Level::serializable);
   EXPECT_EQ(found.anomaly, "read skew");
   EXPECT_EQ(std::ranges::count(found.proof, "Case 2:"), 1);
-  EXPECT_EQ(check_isolation(history, Level::serializable, 0).verdict,
+  EXPECT_EQ(check_isolation(history, Level::serializable, /*budget=*/0).verdict,
             Isolation::Verdict::undecided);
 }
 

@@ -12,17 +12,24 @@ class Database {
   Database(const Workload& workload, std::uint64_t seed) : workload_(workload), random_(seed) {}
 
   Transactions run() {
-    std::vector<std::size_t> phases(workload_.client_count);
+    enum class Phase : std::uint8_t { idle, called, executed };
+    std::vector<Phase> phases(workload_.client_count, Phase::idle);
     std::vector<std::size_t> running(workload_.client_count);
+
     for (std::size_t returns = 0; returns < workload_.transaction_count; ++now_) {
       const std::size_t client = below(workload_.client_count);
-      std::size_t& phase = phases[client];
-      if (phase == 0 && history_.size() == workload_.transaction_count) continue;
-      if (phase == 0) running[client] = call(client);
-      if (phase == 1) execute(history_[running[client]]);
-      if (phase == 2) history_[running[client]].returned = now_;
-      if (phase == 2) ++returns;
-      phase = (phase + 1) % 3;
+      Phase& phase = phases[client];
+      if (phase == Phase::called) {
+        execute(history_[running[client]]);
+        phase = Phase::executed;
+      } else if (phase == Phase::executed) {
+        history_[running[client]].returned = now_;
+        ++returns;
+        phase = Phase::idle;
+      } else if (history_.size() < workload_.transaction_count) {
+        running[client] = call(client);
+        phase = Phase::called;
+      }
     }
     return std::move(history_);
   }
@@ -39,7 +46,11 @@ class Database {
   bool has_fault() { return below(100) < workload_.fault_percent; }
 
   std::size_t call(std::size_t client) {
-    Transaction transaction{client, Transaction::Outcome::committed, now_, 0, {}, history_.size()};
+    Transaction transaction{.client = client,
+                            .outcome = Transaction::Outcome::committed,
+                            .called = now_,
+                            .steps = {},
+                            .number = history_.size()};
 
     for (std::size_t count = 1 + below(workload_.max_steps); count > 0; --count) {
       Step& step = transaction.steps.emplace_back();

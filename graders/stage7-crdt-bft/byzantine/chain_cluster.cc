@@ -7,6 +7,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/cut.h"
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/sim/timeout.h"
 
@@ -31,8 +32,9 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
 
       const auto& committed = std::get<hotstuff::Committed>(output);
       const Description error = commit(id, committed);
-      if (!error.empty())
+      if (!error.empty()) {
         world_.fail("all replicas commit the same", error + " (" + part_.id + ".1)");
+      }
 
       const Description silent = check_quorum(id, committed.command);
       if (!silent.empty()) world_.fail("a commit needs a quorum", silent);
@@ -139,7 +141,7 @@ Description Cluster::describe_missing() {
            world_.incarnation(submitted.at) != submitted.incarnation;
   });
 
-  const auto is_cut_off = [this](NodeId id) { return std::ranges::count(cut_off_, id) > 0; };
+  const auto is_cut_off = [this](NodeId id) { return contains(cut_off_, id); };
   for (const auto& [command, submitted] : pending_) {
     if (is_cut_off(submitted.at)) continue;
     return describe("no replica has committed {}, which was submitted at replica {}",
@@ -156,9 +158,12 @@ Description Cluster::describe_missing() {
 
 void Cluster::expect_agreement(Duration within, std::string_view rule) {
   const auto agree = [this] { return describe_missing().empty(); };
-  for (Duration left = within; left > 0s; left -= 3s) {
+  constexpr Duration check_interval = 3s;
+  for (Duration left = within; left > 0s; left -= check_interval) {
     const auto is_stuck = [this, before = commits_](auto&&...) { return commits_ == before; };
-    if (world_.run_until(agree, std::min<Duration>(left, 3s)) || !world_.failure().empty()) return;
+    if (world_.run_until(agree, std::min<Duration>(left, check_interval)) ||
+        !world_.failure().empty())
+      return;
 
     // Slow down block production, as a stuck replica might walk the whole chain for each block.
     if (part_.slows_down && is_stuck()) world_.delay(is_stuck, 80ms);
@@ -204,8 +209,11 @@ void Cluster::eclipse() {
   add_forger(faulty);
 
   submit_to_all();
-  world_.isolate(victim).run_for(30ms + random.below(60) * 1ms).heal();
 
+  // The victim misses a few blocks.
+  world_.isolate(victim);
+  world_.run_for(30ms + random.below(60) * 1ms);
+  world_.heal();
   // From now on, it can reach only the forger.
   let_forgers_rush();
   world_.delay(sent_by(victim), 50ms);
@@ -216,7 +224,8 @@ void Cluster::eclipse() {
   begin_attacks(random);
 
   submit_to_all();
-  world_.run_for(70ms).heal();
+  world_.run_for(70ms);
+  world_.heal();
   expect_agreement();
 }
 
@@ -295,12 +304,14 @@ void try_censorship(World& world, const Part& part, Duration max_delay, const Ce
           victim, quote(command), codec::duration_text(cluster.liveness_timeout()),
           codec::duration_text(delay), faulty, part.id));
     }
-    if (attack.has_own_commands && (own.empty() || cluster.has_committed(own)))
+    if (attack.has_own_commands && (own.empty() || cluster.has_committed(own))) {
       own = cluster.submit(faulty);
+    }
     world.run_for(latency);
   }
 
-  world.crash(faulty).heal();
+  world.crash(faulty);
+  world.heal();
   cluster.expect_agreement();
 }
 
@@ -335,7 +346,8 @@ void run_catch_up_scenarios(const Part& part) {
           world.run_for(200ms);
         }
 
-        world.crash(cluster[(late + distance) % 4]).heal();
+        world.crash(cluster[(late + distance) % 4]);
+        world.heal();
         cluster.expect_agreement();
       });
     }

@@ -59,7 +59,12 @@ class Cluster : public Replicas<Config> {
   void expect_steady_progress();
   /// Partitions the replicas so that neither side is a quorum, and expects no commits.
   void expect_no_commit_without_quorum();
-  Duration liveness_timeout() const { return 40 * Config().max_view_timeout; }
+
+  /// How long a command may take to commit (7g.4, 7i.4).
+  Duration liveness_timeout() const {
+    constexpr int max_timeouts = 40;
+    return max_timeouts * Config().max_view_timeout;
+  }
 
   /// Runs an eclipse attack, in which a replica misses some blocks and can then reach no one but a
   /// forger, over a slow link.

@@ -90,8 +90,9 @@ void Forger::intercept(const Handled& handled) {
   std::vector<std::pair<Bytes, std::vector<NodeId>>> sent;  // a multicast is one entry
   for (AnyEffect& effect : std::exchange(handled.effects, {})) {
     if (effect.kind == AnyEffect::Kind::send && effect.to != handled.at) {
-      if (sent.empty() || sent.back().first != effect.bytes)
+      if (sent.empty() || sent.back().first != effect.bytes) {
         sent.emplace_back().first = effect.bytes;
+      }
       sent.back().second.push_back(effect.to);
     } else {
       handled.effects.push_back(std::move(effect));
@@ -109,8 +110,9 @@ void Forger::on_sent(const Bytes& message, const std::vector<NodeId>& receivers,
   if (contains(attack_.repeated, message)) repeated_.emplace(message[0], message);
 
   if (attack_.is_thorough && ++forged_[message[0]] <= max_thorough_messages) {
-    for (const Bytes& copy : mutator_.all_mutations(message, random_))
+    for (const Bytes& copy : mutator_.all_mutations(message, random_)) {
       send(copy, receivers, effects);
+    }
   }
   if (contains(attack_.changed, message)) {
     const std::uint64_t forgeries = 1 + random_.below(max_forgeries_per_message);

@@ -28,16 +28,17 @@ class InterceptedNode final : public grading::NodeWrapper {
       : NodeWrapper(std::move(node)), interceptor_(std::move(interceptor)) {}
 
   bool start(std::span<const Bytes> records, Environment& host, Effects& effects) override {
-    return node_->start(records, host, effects) && intercept({host.id(), effects, {}, {}, true});
+    return node_->start(records, host, effects) &&
+           intercept({.at = host.id(), .effects = effects, .is_tick = true});
   }
 
   bool deliver(std::string_view bytes, NodeId from, Environment& host, Effects& effects) override {
     return node_->deliver(bytes, from, host, effects) &&
-           intercept({host.id(), effects, from, bytes});
+           intercept({.at = host.id(), .effects = effects, .from = from, .message = bytes});
   }
 
   bool fire(std::string_view timer, Environment& host, Effects& effects) override {
-    if (timer == tick) return intercept({host.id(), effects, {}, {}, true});
+    if (timer == tick) return intercept({.at = host.id(), .effects = effects, .is_tick = true});
     return node_->fire(timer, host, effects) && intercept({host.id(), effects});
   }
 

@@ -46,8 +46,9 @@ void Mutator::remember(std::string_view message, Random& random) {
     std::vector<Bytes>& values = values_[field.type->key];
     if (std::ranges::find(values, field.bytes) == values.end()) {
       // Never evict the first value, which is often a special one.
-      if (values.size() == max_values)
+      if (values.size() == max_values) {
         values.erase(values.begin() + 1 + static_cast<int>(random.below(max_values / 2)));
+      }
       values.emplace_back(field.bytes);
     } else if (field.depth == 0) {
       return;
@@ -84,8 +85,9 @@ Bytes Mutator::mutated(const Bytes& message, const std::vector<Field>& fields, s
                        Random& random) const {
   const Field& chosen = fields[index];
   const Bytes value = changed(fields, index, random);
-  if (value.size() != chosen.bytes.size() || one_in(random, 2))
+  if (value.size() != chosen.bytes.size() || one_in(random, 2)) {
     return replaced(message, chosen.bytes, value);
+  }
 
   // Every copy of the old value changes too, so that the message doesn't contradict itself.
   Bytes consistent = message;

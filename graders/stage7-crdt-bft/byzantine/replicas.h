@@ -102,7 +102,8 @@ class Replicas {
         id, Mutator(schema(), id, keys_[id].sign(id), grading::joined(replicas(), clients_)),
         options);
 
-    world_.note(fmt::format("node {} is Byzantine", id.value)).crash(id).restart(id);
+    world_.note(fmt::format("node {} is Byzantine", id.value));
+    world_.crash(id).restart(id);
     return forgers_.at(id);
   }
 
@@ -121,13 +122,15 @@ class Replicas {
 
     if (adversary != Adversary::twins) nemesis.turns = one_of<int>(random, {1, 4});
     std::vector<NodeId> accomplices;
-    if (adversary == Adversary::forgers_and_client)
+    if (adversary == Adversary::forgers_and_client) {
       add_forger(accomplices.emplace_back(clients_.back()));
+    }
 
     const std::size_t first = one_in(random, 3) ? random.below(4) : leader;
     for (std::size_t i = first; i < first + max_faulty(); ++i) {
-      if (adversary == Adversary::twins || one_in(random, 4))
+      if (adversary == Adversary::twins || one_in(random, 4)) {
         nemesis.nodes.push_back(add_twin(replicas()[i]));
+      }
       if (adversary != Adversary::twins) add_forger(replicas()[i], accomplices);
     }
     return nemesis;
@@ -136,7 +139,7 @@ class Replicas {
   void begin_attacks(Random& random) {
     for (auto& [id, forger] : forgers_) {
       Attack attack = draw_attack(random);
-      if (std::ranges::count(clients_, id) > 0) attack.echoed = Attack::all;  // pose as a replica
+      if (is_client(id)) attack.echoed = Attack::all;  // pose as a replica
       forger.begin(attack);
     }
   }
@@ -209,7 +212,7 @@ class Replicas {
   sim::Factory intercepted(NodeId address, const sim::Factory& make) {
     const auto intercept = [=, this](const Handled& handled) {
       if (forgers_.contains(address)) forgers_.at(address).intercept(handled);
-      if (std::ranges::count(clients_, handled.at) > 0) return;
+      if (is_client(handled.at)) return;
       for (const auto& [property, check] : checks_) {
         if (const Description error = check(handled); !error.empty()) world_.fail(property, error);
       }
@@ -234,6 +237,8 @@ class Replicas {
   std::uint32_t last_address_ = 100;
 
  private:
+  bool is_client(NodeId id) const { return std::ranges::find(clients_, id) != clients_.end(); }
+
   Config base_config_;
   std::map<NodeId, Keys> keys_;
   std::map<NodeId, Forger> forgers_;

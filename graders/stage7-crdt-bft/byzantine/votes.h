@@ -33,9 +33,11 @@ class Votes {
     std::vector<Vote> votes;
     for (const Vote& vote : find<Vote>(message)) {
       if (fresh.erase(signature_of(vote, by)) == 0) continue;
+
+      constexpr std::size_t compared_votes = 30;
       // Schemas omit enumerator names, so we compare the JSON of the first few votes to confirm
       // that the solution's enums match ours.
-      if (++count_ < 30 && world_.is_up(by)) {
+      if (++count_ < compared_votes && world_.is_up(by)) {
         std::string shown = world_.node(by).show(List::message, message).json;
         std::string expected = codec::to_json(vote);
         // Remove the backslashes that appear when a vote is printed as a map key.

@@ -50,25 +50,25 @@ GRADED_TEST(Counters, OldBackups, 1,
   replicas.update(ann, {10});
   replicas.merge(bob, replicas.save(ann));
 
-  replicas.restore(ann, backup, 9);
+  replicas.restore(ann, backup, /*id=*/9);
   replicas.update(ann, {100});
   replicas.merge(bob, replicas.save(ann));
 
-  replicas.restore(ann, backup, 6);
+  replicas.restore(ann, backup, /*id=*/6);
   replicas.update(ann, {1'000});
 
   replicas.exchange();
   replicas.expect(1'111);
 
   replicas.update(bob, {std::uint64_t{1} << 63});  // too large for a signed number
-  replicas.restore(ann, replicas.save(bob), 5);
+  replicas.restore(ann, replicas.save(bob), /*id=*/5);
 }
 
 GRADED_TEST(Counters, RandomHistories, 1,
             "counters show the right value after any sequence of updates, late states and crashes "
             "(7a.2, 7a.5, 7a.6)") {
-  run_random_histories<GCounterType>(100);
-  run_random_histories<PnCounterType>(100);
+  run_random_histories<GCounterType>(/*runs=*/100);
+  run_random_histories<PnCounterType>(/*runs=*/100);
 
   const auto counter = GCounterType::make(1);
   for (int i = 0; i < 500; ++i) counter->increment(1);

@@ -127,8 +127,9 @@ void run_drawn_histories(std::size_t runs) {
       const std::size_t latest = replicas.save(writer);
 
       const auto draw_state = [&] { return latest + 1 - log_uniform(random, latest + 1); };
-      if (grading::one_in(random, crash_interval))
+      if (grading::one_in(random, crash_interval)) {
         replicas.restore(writer, grading::one_in(random, 8) ? draw_state() : latest, ids.next());
+      }
 
       for (std::uint64_t merges = random.below(3); merges > 0; --merges) {
         const std::size_t reader = random.below(3);

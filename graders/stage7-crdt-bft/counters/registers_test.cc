@@ -96,7 +96,7 @@ GRADED_TEST(Registers, TheLatestWriteWins, 2,
     } while (std::ranges::next_permutation(writes, {}, &TimedWrite::time).found);
   }
 
-  run_random_histories<SynchronizedClocksType>(100);
+  run_random_histories<SynchronizedClocksType>(/*runs=*/100);
 }
 
 /// Most of these writes have tied or out-of-order timestamps.
@@ -104,7 +104,7 @@ GRADED_TEST(Registers, ClockSkew, 1,
             "a write replaces the current value even if the clock is behind, and all replicas pick "
             "the same winner among concurrent writes (7a.3, 7a.5)") {
   run_all_histories<LastWriterWinsType>({{"a", 5s}, {"b", 5s}}, {.steps = 4});
-  run_random_histories<LastWriterWinsType>(100);
+  run_random_histories<LastWriterWinsType>(/*runs=*/100);
 
   const auto cell = make_last_writer_wins(1);
   cell->write("a", WallTime(5s));
@@ -135,7 +135,7 @@ GRADED_TEST(Registers, EqualConcurrentValues, 1,
 GRADED_TEST(Registers, RandomHistories, 1,
             "a MultiValue shows the right values after any sequence of writes, late states and "
             "crashes (7a.4 to 7a.6)") {
-  run_random_histories<MultiValueType>(200);
+  run_random_histories<MultiValueType>(/*runs=*/200);
   run_final_updates<MultiValueType>({{"a"}, {"b"}, {"c"}});
 }
 
@@ -153,9 +153,9 @@ GRADED_TEST(
 GRADED_TEST(Registers, RandomWorkloads, 1,
             "both registers show only writes that no other has replaced, however long the history "
             "(7a.3 to 7a.6)") {
-  run_drawn_histories<SynchronizedClocksType>(30);
-  run_drawn_histories<LastWriterWinsType>(50);
-  run_drawn_histories<MultiValueType>(40);
+  run_drawn_histories<SynchronizedClocksType>(/*runs=*/30);
+  run_drawn_histories<LastWriterWinsType>(/*runs=*/50);
+  run_drawn_histories<MultiValueType>(/*runs=*/40);
 }
 
 }  // namespace

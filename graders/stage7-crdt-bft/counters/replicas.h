@@ -126,8 +126,9 @@ class Replicas {
         return Type::supersedes(updates_[later].what, updates_[earlier].what) &&
                updates_[later].seen.contains(earlier);
       };
-      if (std::none_of(seen.upper_bound(earlier), seen.end(), undoes_it))
+      if (std::none_of(seen.upper_bound(earlier), seen.end(), undoes_it)) {
         surviving.push_back(updates_[earlier].what);
+      }
     }
 
     if (!seen.empty()) expect_one_of(sites_[site], Type::allowed_values({}, surviving));

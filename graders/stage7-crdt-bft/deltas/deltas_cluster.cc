@@ -82,13 +82,13 @@ void Cluster::add(NodeId at, const std::string& element) {
   for (auto& [id, copy] : replicas_) copy.removed.erase(element);
 
   world_.input(at, Input(Add{element}));
-  expect_shown(at, element, true);
+  expect_shown(at, element, /*is_present=*/true);
 }
 
 void Cluster::remove(NodeId at, const std::string& element) {
   present_.erase(element);
   world_.input(at, Input(Remove{element}));
-  expect_shown(at, element, false);
+  expect_shown(at, element, /*is_present=*/false);
 }
 
 void Cluster::update(NodeId at, std::uint64_t choice) {
@@ -128,7 +128,9 @@ bool Cluster::shows(NodeId id, const std::string& element) const {
 }
 
 Duration Cluster::convergence_time() const {
-  return static_cast<std::int64_t>(ids_.size()) * (3 * interval_ + std::chrono::milliseconds(100));
+  // Rule 7d.2 allows this much time for each hop, and no path has more hops than there are nodes.
+  const Duration time_per_hop = 3 * interval_ + std::chrono::milliseconds(100);
+  return static_cast<std::int64_t>(ids_.size()) * time_per_hop;
 }
 
 void Cluster::expect_shown(NodeId at, const std::string& element, bool is_present) const {

@@ -79,7 +79,8 @@ GRADED_TEST(Deltas, LostMessages, 1,
         world.run_for(silence / 3);
       }
       cluster.remove(cluster[0], old);
-      world.run_for(silence).heal();
+      world.run_for(silence);
+      world.heal();
 
       cluster.add(cluster[0]);
       cluster.expect_convergence();
@@ -121,7 +122,8 @@ GRADED_TEST(Deltas, PartitionedNeighbor, 1,
       cluster.expect_convergence({cluster[0], cluster[1]});
 
       cluster.add(cluster[2]);
-      world.run_for(updates == 30 ? 307s : 1s).heal();
+      world.run_for(updates == 30 ? 307s : 1s);
+      world.heal();
       cluster.expect_convergence();
     });
   }
@@ -136,7 +138,8 @@ GRADED_TEST(Deltas, HoursOfSilence, 1,
 
     world.isolate(cluster[1]);
     for (const NodeId id : cluster.ids()) cluster.add(id);
-    world.run_for(3h).heal();
+    world.run_for(3h);
+    world.heal();
     cluster.expect_convergence();
   });
 }
@@ -160,10 +163,11 @@ void expect_small_messages(World& world, Cluster& cluster, std::size_t up, std::
   }
   cluster.expect_convergence({cluster.ids().begin(), cluster.ids().begin() + static_cast<int>(up)});
 
+  constexpr std::size_t max_bytes_per_interval = 1'000;  // 7d.5
   for (const auto& [link, sizes] : traffic) {
     // Exclude the largest message, since sending the full state occasionally is allowed.
     const std::size_t bytes = std::reduce(sizes.begin(), sizes.end()) - std::ranges::max(sizes);
-    if (bytes <= 1'000 * updates) continue;
+    if (bytes <= max_bytes_per_interval * updates) continue;
     grading::fail(
         describe("{} must send {} at most 1,000 bytes per interval when there is one update per "
                  "interval, but it sends {} on average (7d.5)",
@@ -179,15 +183,19 @@ GRADED_TEST(Deltas, SmallMessages, 14,
     for (int i = 0; i < 1'000; ++i) cluster.add(cluster[0], fmt::format("a long element {:05}", i));
     cluster.expect_convergence();
 
-    expect_small_messages(world.run_for(1s), cluster, 3, 30);
+    world.run_for(1s);
+    expect_small_messages(world, cluster, /*up=*/3, /*updates=*/30);
 
-    world.run_for(1s).crash(cluster[2]);
+    world.run_for(1s);
+    world.crash(cluster[2]);
     for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
-    expect_small_messages(world.run_for(2s), cluster, 2, 20);
+    world.run_for(2s);
+    expect_small_messages(world, cluster, /*up=*/2, /*updates=*/20);
 
     world.restart(cluster[2]);
     cluster.expect_convergence();
-    expect_small_messages(world.run_for(2s), cluster, 3, 20);
+    world.run_for(2s);
+    expect_small_messages(world, cluster, /*up=*/3, /*updates=*/20);
   });
 }
 
@@ -200,7 +208,9 @@ GRADED_TEST(
 
     for (int i = 0; i < 600; ++i) cluster.remove(cluster[0], cluster.add(cluster[0]));
     for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
-    expect_small_messages(world.run_for(2s), cluster, 2, 20);
+
+    world.run_for(2s);
+    expect_small_messages(world, cluster, /*up=*/2, /*updates=*/20);
   });
 }
 

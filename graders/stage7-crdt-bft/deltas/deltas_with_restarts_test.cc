@@ -8,6 +8,9 @@
 namespace octet::deltas::grader {
 namespace {
 
+/// A crash may undo the updates of the last second (7d.6), so we wait a little longer than that.
+constexpr Duration time_to_persist = 1100ms;
+
 using Workload = void (*)(World&, Cluster&, NodeId);
 
 void add_one(World&, Cluster& cluster, NodeId at) {
@@ -46,7 +49,8 @@ void work_and_restart(World& world, Workload work, std::size_t author, bool is_i
 
   if (is_isolated) world.isolate(cluster[author]);
   work(world, cluster, cluster[author]);
-  world.run_for(1100ms).heal();
+  world.run_for(time_to_persist);
+  world.heal();
 
   for (const std::size_t index : restarted) world.crash(cluster[index]).restart(cluster[index]);
   cluster.add(cluster[author]);
@@ -66,13 +70,16 @@ GRADED_TEST(Deltas, Restarts, 1,
       for (const NodeId id : cluster.ids()) cluster.add(id);
       cluster.expect_convergence();
 
-      world.run_for(1s).slow_disk(cluster[1], 40ms);
+      world.run_for(1s);
+      world.slow_disk(cluster[1], 40ms);
       cluster.add(cluster[0]);
 
-      world.run_for(time * 1ms).crash(cluster[1]);
+      world.run_for(time * 1ms);
+      world.crash(cluster[1]);
       cluster.add(cluster[0]);
 
-      world.run_for(300ms).restart(cluster[1]);
+      world.run_for(300ms);
+      world.restart(cluster[1]);
       cluster.expect_convergence();
 
       cluster.add(cluster[1]);
@@ -109,7 +116,11 @@ GRADED_TEST(Deltas, ARestartWhileANeighborIsAway, 1,
     for (int i = 0; i < 1'500; ++i) cluster.update(cluster[1], i % 2 == 0 ? 1 : 0);
     cluster.expect_convergence({cluster[0], cluster[1]});
 
-    world.run_for(1s).crash(cluster[1]).run_for(1s).heal().restart(cluster[1]);
+    world.run_for(1s);
+    world.crash(cluster[1]);
+    world.run_for(1s);
+    world.heal();
+    world.restart(cluster[1]);
     cluster.expect_convergence();
 
     cluster.add(cluster[0]);
@@ -142,8 +153,8 @@ GRADED_TEST(Deltas, OldMessagesAfterARestart, 1,
       }
     }
 
-    add(add_many<300>, 0, {});
-    add(add_many<520>, 0, {0});
+    add(add_many<300>, /*author=*/0, /*restarted=*/{});
+    add(add_many<520>, /*author=*/0, /*restarted=*/{0});
   }
 
   scenarios::simulate_each(limited, all);
@@ -164,7 +175,7 @@ GRADED_TEST(Deltas, RandomFaults, 1,
     std::map<NodeId, Duration> durable_at;  // a crash can lose the last second of updates
     const auto update = [&](NodeId at, Random& draws) {
       if (world.incarnation(at) > 1) grading::mark("an update after a restart");
-      durable_at[at] = world.now() + 1100ms;
+      durable_at[at] = world.now() + time_to_persist;
       cluster.update(at, draws.next());
     };
 
@@ -176,7 +187,7 @@ GRADED_TEST(Deltas, RandomFaults, 1,
     // during one of the nemesis's minutes-long silences, so after such a gap it gets another
     // second.
     const auto may_crash = [&](NodeId id) {
-      if (world.now() >= durable_at[id] + 1min) durable_at[id] = world.now() + 1100ms;
+      if (world.now() >= durable_at[id] + 1min) durable_at[id] = world.now() + time_to_persist;
       return durable_at[id] <= world.now();
     };
 

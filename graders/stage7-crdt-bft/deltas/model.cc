@@ -19,8 +19,9 @@ Description causal_gap(const model_checker::Snapshot& at) {
   };
 
   for (std::size_t i = 0; i < letters.size(); ++i) {
-    if (std::ranges::none_of(at.nodes(), [&](NodeId id) { return shows(id, letters[i]); }))
+    if (std::ranges::none_of(at.nodes(), [&](NodeId id) { return shows(id, letters[i]); })) {
       continue;
+    }
     for (const NodeId id : at.nodes()) {
       for (std::size_t later = i + 1; later < letters.size(); ++later) {
         if (!shows(id, letters[later]) || shows(id, letters[i])) continue;
@@ -44,8 +45,9 @@ model_checker::Model nodes_in_a_line(const std::vector<NodeId>& ids) {
                              .max_crashes = 1,
                              .max_duplicates = 1};
 
-  for (const char* const letter : letters)
+  for (const char* const letter : letters) {
     model.inputs.push_back({ids.front(), encode(Input(Add{letter}))});
+  }
   model.inputs.push_back({ids.back(), encode(Input(Add{"x"}))});
   model.inputs.push_back({ids.back(), encode(Input(Remove{"x"}))});
 

@@ -10,16 +10,13 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
+#include "runtime/contains.h"
 
 namespace octet::generals::grader {
 namespace {
 
 using grading::fail;
 using Path = std::vector<GeneralId>;
-
-bool contains(const Path& path, GeneralId id) {
-  return std::ranges::find(path, id) != path.end();
-}
 
 std::string to_string(Order order) {
   return order == Order::attack ? "attack" : "retreat";
@@ -64,7 +61,10 @@ class Rounds {
  private:
   /// Has the traitor send a message for every possible path with the given prefix.
   void lie_on_all_paths(GeneralId traitor, const Path& path) {
-    if (path.size() == round_) return send_traitor_messages(path);
+    if (path.size() == round_) {
+      send_traitor_messages(path);
+      return;
+    }
 
     const bool is_sender_next = path.size() + 1 == round_;
     for (const GeneralId next : scenario_.generals) {
@@ -105,8 +105,9 @@ class Rounds {
     }
 
     if (round_ > scenario_.max_traitors) return "after the last round";
-    if (path.size() != round_ + 1)
+    if (path.size() != round_ + 1) {
       return fmt::format("although a path of this length belongs in round {}", path.size());
+    }
     if (contains(path, message.to)) return "to a general on its path";
     if (!contains(scenario_.generals, message.to)) return "to an unknown general";
     return relayed_.emplace(path, message.to).second ? "" : "again";

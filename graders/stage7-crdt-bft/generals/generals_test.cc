@@ -47,8 +47,13 @@ void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>
       const TraitorStrategy strategy = [&](const auto&, GeneralId to) {
         return choices[combination / powers[size - 1 - index_of(to, all)] % choices.size()];
       };
-      for (const Order order : both_orders(random))
-        run_scenario({all, 1, {traitor}, order, strategy});
+      for (const Order order : both_orders(random)) {
+        run_scenario({.generals = all,
+                      .max_traitors = 1,
+                      .traitors = {traitor},
+                      .order = order,
+                      .strategy = strategy});
+      }
     }
   }
 }
@@ -105,8 +110,13 @@ GRADED_TEST(Generals, TwoTraitors, 2,
     for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {  // 2 to 5 attackers in each round
       const TraitorStrategy strategy =
           equivocate(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
-      for (const Order order : both_orders(random))
-        run_scenario({all, 2, traitors, order, strategy});
+      for (const Order order : both_orders(random)) {
+        run_scenario({.generals = all,
+                      .max_traitors = 2,
+                      .traitors = traitors,
+                      .order = order,
+                      .strategy = strategy});
+      }
     }
   }
 }
@@ -154,15 +164,19 @@ Scenario colluding_traitors(std::size_t size, std::size_t traitors, grading::Ran
 GRADED_TEST(Generals, RandomTraitors, 1,
             "up to three traitors who send arbitrary messages cannot make the loyal generals "
             "disagree (7e.1 to 7e.3)") {
-  lie_at_random(7, 1, 50);
-  lie_at_random(7, 2, 300);
-  lie_at_random(8, 2, 50);
-  lie_at_random(9, 2, 50);
-  lie_at_random(10, 3, 20);
+  lie_at_random(/*size=*/7, /*traitors=*/1, /*runs=*/50);
+  lie_at_random(/*size=*/7, /*traitors=*/2, /*runs=*/300);
+  lie_at_random(/*size=*/8, /*traitors=*/2, /*runs=*/50);
+  lie_at_random(/*size=*/9, /*traitors=*/2, /*runs=*/50);
+  lie_at_random(/*size=*/10, /*traitors=*/3, /*runs=*/20);
 
   grading::Random random(grading::seed(), "conspiracies");
-  for (std::size_t i = 0; i < 600; ++i) run_scenario(colluding_traitors(7 + i % 2, 2, random));
-  for (std::size_t i = 0; i < 20; ++i) run_scenario(colluding_traitors(10, 3, random));
+  for (std::size_t i = 0; i < 600; ++i) {
+    run_scenario(colluding_traitors(/*size=*/7 + i % 2, /*traitors=*/2, random));
+  }
+  for (std::size_t i = 0; i < 20; ++i) {
+    run_scenario(colluding_traitors(/*size=*/10, /*traitors=*/3, random));
+  }
 }
 
 GRADED_TEST(
@@ -181,10 +195,16 @@ GRADED_TEST(
 
   // In this scenario, the commander sends no order to one of the lieutenants.
   const std::vector<GeneralId> all = generals(7);
-  expect_valid_messages({all, 2, {all[0], all[1]}, Order::attack, omit_one(all, 4, 3)});
+  expect_valid_messages({.generals = all,
+                         .max_traitors = 2,
+                         .traitors = {all[0], all[1]},
+                         .order = Order::attack,
+                         .strategy = omit_one(all, /*omitted=*/4, /*recipients=*/3)});
 
   grading::Random random(grading::seed(), "conspiracies");
-  for (int i = 0; i < 100; ++i) expect_valid_messages(colluding_traitors(7, 2, random));
+  for (int i = 0; i < 100; ++i) {
+    expect_valid_messages(colluding_traitors(/*size=*/7, /*traitors=*/2, random));
+  }
 }
 
 }  // namespace

@@ -32,7 +32,8 @@ GRADED_TEST(HotStuff, AStallingReplica, 1,
 
 GRADED_TEST(HotStuff, AFastCensor, 1,
             "a Byzantine leader cannot censor a command by keeping the timeouts short (7g.4)") {
-  run_censorship_scenarios(part, Config().max_view_timeout / 5);
+  // Rule 7g.4 promises progress if messages take less than a fifth of max_view_timeout.
+  run_censorship_scenarios(part, /*max_delay=*/Config().max_view_timeout / 5);
 }
 
 /// Tries to censor a command that only the Byzantine leader's successor knows, by sabotaging that
@@ -79,8 +80,9 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
 GRADED_TEST(
     HotStuff, CanceledTurns, 1,
     "a Byzantine leader cannot censor a command by canceling its successor's turns (7g.4)") {
-  for (const std::uint64_t views : {8U, 4U})
+  for (const std::uint64_t views : {8U, 4U}) {
     simulate({.options = fixed_latency}, [=](World& world) { cancel_turns(world, views); });
+  }
 }
 
 }  // namespace

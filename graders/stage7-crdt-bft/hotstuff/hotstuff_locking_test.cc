@@ -25,7 +25,9 @@ void propose_late(World& world, Cluster& cluster, Duration late) {
 
   // 1. Delay the old leader by more than the 100 ms timeout. Halfway to that timeout, isolate one
   //    replica and hide the old leader from its successor.
-  world.delay(sent_by(old), 150ms).delay(sent_by(next), late).run_for(50ms);
+  world.delay(sent_by(old), 150ms);
+  world.delay(sent_by(next), late);
+  world.run_for(50ms);
   cut_some();
 
   // 2. Let requests for a leader change reach `next` alone, so that no one else sees a quorum.
@@ -36,11 +38,13 @@ void propose_late(World& world, Cluster& cluster, Duration late) {
 
   // 3. At 150 ms, after the timeouts but before the old leader's delayed messages arrive, restore
   //    all links except those cut in step 1.
-  world.run_for(100ms).heal();
+  world.run_for(100ms);
+  world.heal();
   cut_some();
 
   // 4. Wait for the late proposal, plus enough views to commit it if it is wrongly accepted.
-  world.run_for(late + 500ms).heal();
+  world.run_for(late + 500ms);
+  world.heal();
 }
 
 GRADED_TEST(
@@ -86,7 +90,8 @@ void propose_from_stale_state(World& world, Cluster& cluster, NodeId faulty, Dur
   work_for(when);
 
   // 2. For `missed`, the chain grows while the twin hears from no one but the sybils.
-  world.heal().partition({sybils, cluster.replicas()});
+  world.heal();
+  world.partition({sybils, cluster.replicas()});
   for (const NodeId id : others) world.heal_one_way(twin, id);
   work_for(missed);
 
@@ -98,7 +103,9 @@ void propose_from_stale_state(World& world, Cluster& cluster, NodeId faulty, Dur
   // 4. Give the twin a second to collect real votes for its stale branch.
   for (const NodeId id : others) world.heal_one_way(id, twin);
   for (std::size_t i = 1; i < sybils.size(); ++i) world.crash(sybils[i]);
-  world.run_for(1s).crash(twin).heal();
+  world.run_for(1s);
+  world.crash(twin);
+  world.heal();
 }
 
 GRADED_TEST(HotStuff, AProposalFromAStaleState, 1,
@@ -133,7 +140,9 @@ GRADED_TEST(HotStuff, LockingAfterAGap, 1,
         world.drop(sent_by(silent));
         cluster.submit_to_all();
         world.run_until([&] { return cluster.leader() != silent; }, cluster.liveness_timeout());
-        propose_from_stale_state(world.heal(), cluster, cluster[faulty], Duration(), missed);
+
+        world.heal();
+        propose_from_stale_state(world, cluster, cluster[faulty], /*when=*/Duration(), missed);
         cluster.expect_progress();
       });
     }
@@ -151,7 +160,10 @@ void lead(World& world, Cluster& cluster, NodeId instance, const std::vector<Nod
 
   // We bring the instance up to the voters' view by restarting it repeatedly. Each time, 12 ms is
   // enough for it to vote for its own proposal and advance one view.
-  for (int i = 0; i < 4 && is_behind(); ++i) world.crash(instance).restart(instance).run_for(12ms);
+  for (int i = 0; i < 4 && is_behind(); ++i) {
+    world.crash(instance).restart(instance);
+    world.run_for(12ms);
+  }
 
   for (const NodeId id : voters) world.heal_one_way(instance, id).heal_one_way(id, instance);
   world.crash(instance).restart(instance);
@@ -179,23 +191,30 @@ void build_two_branches(World& world, Cluster& cluster, int before, int after) {
 
   // 2. Optionally give the twin one view, which leaves a gap in the leader's branch.
   if (after > 0) {
-    lead(world, cluster, twin, all, 1);
+    lead(world, cluster, twin, all, /*count=*/1);
     lead(world, cluster, leader, all, after);
   }
 
   // 3. Reveal the leader's last certificate to a single replica, and isolate that replica.
-  lead(world, cluster, leader, {all[2]}, 1);
+  lead(world, cluster, leader, {all[2]}, /*count=*/1);
   world.isolate(all[2]);
   for (const NodeId id : others) world.heal_one_way(twin, id);
 
   // 4. Deliver one stale proposal to the other two, making it their last block, and restart them.
-  world.crash(twin).restart(twin).run_for(3 * latency / 2);
-  for (const NodeId id : others) world.cut_one_way(twin, id).crash(id).restart(id);
+  world.crash(twin);
+  world.restart(twin);
+  world.run_for(3 * latency / 2);
+  for (const NodeId id : others) {
+    world.cut_one_way(twin, id);
+    world.crash(id).restart(id);
+  }
 
   // 5. Offer them four blocks on the twin's branch, enough to commit it unless a lock prevents
   //    that.
-  lead(world, cluster, twin, others, 4);
-  world.crash(leader).crash(twin).heal();
+  lead(world, cluster, twin, others, /*count=*/4);
+  world.crash(leader);
+  world.crash(twin);
+  world.heal();
 }
 
 GRADED_TEST(HotStuff, TwoBranches, 1,
@@ -204,7 +223,7 @@ GRADED_TEST(HotStuff, TwoBranches, 1,
   for (const int after : {0, 1, 2}) {
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, 4);
-      build_two_branches(world, cluster, 4 - after, after);
+      build_two_branches(world, cluster, /*before=*/4 - after, after);
       cluster.expect_progress();
     });
   }

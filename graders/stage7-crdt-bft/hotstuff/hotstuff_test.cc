@@ -83,12 +83,14 @@ GRADED_TEST(HotStuff, ThousandsOfMissedBlocks, 1,
     const NodeId late = cluster[3];
 
     world.crash(late);
-    for (int i = 0; i < 500 && world.view<View>(cluster[0]).view < 3'000; ++i)
+    for (int i = 0; i < 500 && world.view<View>(cluster[0]).view < 3'000; ++i) {
       cluster.expect_progress();
+    }
 
     world.delay([=](const auto& sent) { return sent.from != late && sent.to != late; }, 30ms);
     cluster.submit(cluster[0]);
-    world.restart(late).run_for(10s);
+    world.restart(late);
+    world.run_for(10s);
     cluster.expect_progress();
   });
 }
@@ -108,12 +110,16 @@ GRADED_TEST(HotStuff, AReplicaMissesManyLeaders, 1,
             "a replica that has missed many failed leaders promptly joins f + 1 others that are "
             "ahead (7g.4)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, 4, 400ms);
+    Cluster cluster(world, 4, /*view_timeout=*/400ms);
     cluster.submit_to_all();
     const sim::Filter is_normal_case = cluster.types_sent_within(3 * latency);
 
-    world.isolate(cluster[3]).drop(is_normal_case).run_for(150s);
-    world.crash(cluster[0]).run_for(1s).heal();
+    world.isolate(cluster[3]);
+    world.drop(is_normal_case);
+    world.run_for(150s);
+    world.crash(cluster[0]);
+    world.run_for(1s);
+    world.heal();
     cluster.expect_progress();
   });
 }
@@ -123,13 +129,17 @@ GRADED_TEST(HotStuff, ALongPartition, 1,
             "`max_view_timeout` (7g.4)") {
   for (const std::size_t alone : {1U, 4U}) {  // number of replicas that are up but isolated
     simulate({.options = fixed_latency}, [=](World& world) {
-      Cluster cluster(world, 4, 400ms);
+      Cluster cluster(world, 4, /*view_timeout=*/400ms);
       for (const NodeId id : cluster.replicas()) world.isolate(id);
       for (std::size_t i = alone; i < 4; ++i) world.crash(cluster[i]);
 
       cluster.submit_to_all();
 
-      world.run_for(300s).heal().crash(cluster[1]).restart(cluster[2]).restart(cluster[3]);
+      world.run_for(300s);
+      world.heal();
+      world.crash(cluster[1]);
+      world.restart(cluster[2]);
+      world.restart(cluster[3]);
       cluster.expect_progress();
     });
   }
@@ -176,7 +186,8 @@ GRADED_TEST(HotStuff, LaggingLeader, 3,
       wait_until_it_leads(world, cluster, cluster[lagging]);
 
       cluster.submit_to_all();
-      cluster.expect_agreement(long_timeout / 2, "7g.5");
+      const Duration without_a_timeout = long_timeout / 2;  // 7g.5
+      cluster.expect_agreement(without_a_timeout, "7g.5");
     });
   }
 }
@@ -191,9 +202,11 @@ void interrupt_leaders(World& world, Cluster& cluster, Duration when) {
     world.run_until([&] { return cluster.leader() != last; }, cluster.liveness_timeout());
     world.run_for(when);
     last = cluster.leader();
-    world.heal().isolate(last);
+    world.heal();
+    world.isolate(last);
   }
-  world.run_for(latency).heal();
+  world.run_for(latency);
+  world.heal();
 }
 
 GRADED_TEST(HotStuff, InterruptedLeaders, 3,
@@ -227,12 +240,20 @@ GRADED_TEST(HotStuff, NoVoteAfterATimeout, 1,
     const Duration delay = 3 * Config().max_view_timeout;
     cluster.watch_late_votes(others[0], leader);
 
-    world.crash(others[1]).crash(others[2]).isolate(leader).run_for(2 * latency).heal();
+    world.crash(others[1]);
+    world.crash(others[2]);
+    world.isolate(leader);
+    world.run_for(2 * latency);
+    world.heal();
     world.crash(leader).delay(sent_by(leader), delay);
     world.restart_with_empty_disk(leader);  // safe, as none of its messages were delivered
     cluster.submit_to_all();
 
-    world.run_for(delay).heal().run_for(delay).restart(others[1]).restart(others[2]);
+    world.run_for(delay);
+    world.heal();
+    world.run_for(delay);
+    world.restart(others[1]);
+    world.restart(others[2]);
     cluster.expect_progress();
     cluster.expect_no_commit_without_quorum();
   });

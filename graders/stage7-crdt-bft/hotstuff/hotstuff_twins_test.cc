@@ -45,7 +45,9 @@ void restart_between_proposals(World& world, Cluster& cluster, int command_step,
     if (i == command_step) cluster.submit(leader);
     const std::uint64_t handled = world.handled(shared_voter);
     world.run_until([&] { return world.handled(shared_voter) != handled; }, 10 * latency);
-    world.run_for(uptime).crash(shared_voter).restart(shared_voter);
+    world.run_for(uptime);
+    world.crash(shared_voter);
+    world.restart(shared_voter);
   }
   world.heal();
 }
@@ -54,11 +56,17 @@ GRADED_TEST(HotStuff, RestartBetweenProposals, 3,
             "a replica votes once per view, even across a restart, and counts the votes for "
             "competing proposals separately (7g.2)") {
   // At 200 us per write, an uptime of 600 us lets the vote reach the disk, but 300 us might not.
-  for (const auto& each : {std::pair(0, 600us), {30, 600us}, {0, 300us}}) {
+  struct Timing {
+    int command_step;
+    Duration uptime;
+  };
+  for (const Timing timing :
+       {Timing{.command_step = 0, .uptime = 600us}, Timing{.command_step = 30, .uptime = 600us},
+        Timing{.command_step = 0, .uptime = 300us}}) {
     simulate({.options = fixed_latency, .runs = 8}, [=](World& world) {
       Cluster cluster(world, 4);
       cluster.watch_votes();
-      restart_between_proposals(world, cluster, each.first, each.second);
+      restart_between_proposals(world, cluster, timing.command_step, timing.uptime);
       cluster.expect_progress();
     });
   }
@@ -99,7 +107,10 @@ void certify_without_quorum(World& world, Cluster& cluster) {
 
   world.cut_off(misconfigured);
   for (const NodeId id : world.ids()) cluster.submit(id);
-  world.run_for(500ms).crash(misconfigured[2]).crash(misconfigured[3]).heal();
+  world.run_for(500ms);
+  world.crash(misconfigured[2]);
+  world.crash(misconfigured[3]);
+  world.heal();
 }
 
 GRADED_TEST(HotStuff, ACertificateNeedsAQuorum, 1,

@@ -45,8 +45,9 @@ class VoteChecker {
     if (cluster_.is_byzantine(handled.from)) return "";
     for (const Vote& vote : votes_.cast_in(handled.message, handled.from)) {
       const Description error = check(vote, voted_[handled.from]);
-      if (!error.empty())
+      if (!error.empty()) {
         return describe("in view {}, replica {} votes {}", vote.view, handled.from, error);
+      }
     }
     return "";
   }
@@ -75,8 +76,9 @@ class VoteChecker {
     if (!blocks_.contains(vote.block)) return "";
     const Block& block = blocks_[vote.block];
     if (block.view != vote.view) return describe("for a block of view {} (7g.2)", block.view);
-    if (is_forged(block.justify))
+    if (is_forged(block.justify)) {
       return "for a block whose certificate lacks 2f + 1 valid signatures (7g.2)";
+    }
 
     const Vote& parent = block.justify.vote;
     if (parent.view + 1 < vote.view) grading::mark("a vote for a block after a gap");

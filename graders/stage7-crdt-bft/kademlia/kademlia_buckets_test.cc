@@ -7,6 +7,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests of how nodes fill and maintain their routing tables.
@@ -66,7 +67,7 @@ class RoutingTableChecker {
 
       for (const NodeId contact : bucket) {
         const bool is_new = contacts.insert(contact).second;
-        if (is_new && std::ranges::count(senders, contact) != 0) continue;
+        if (is_new && contains(senders, contact)) continue;
         const char* const problem = !is_new         ? "twice"
                                     : contact == at ? "although it is this node itself"
                                                     : "although it has never heard from it";
@@ -74,7 +75,7 @@ class RoutingTableChecker {
       }
 
       std::vector<NodeId> in_order = senders;
-      std::erase_if(in_order, [&](NodeId id) { return std::ranges::count(bucket, id) == 0; });
+      std::erase_if(in_order, [&](NodeId id) { return !contains(bucket, id); });
       if (bucket != in_order) {
         fail(
             describe("node {} has heard from {}, in this order; its bucket has the order {} (7h.3)",
@@ -118,7 +119,7 @@ GRADED_TEST(
     "a node keeps up to k contacts at each distance, ordered by their most recent message (7h.3)") {
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
-    RoutingTableChecker tables(world, 2);
+    RoutingTableChecker tables(world, /*k=*/2);
     const NodeId first = random_ids(world, 1).front();
     peers.join({first});
 
@@ -178,14 +179,15 @@ GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
       links.emplace_back(message.from, message.to);
       return true;
     };
-    Peers peers(world.delay(record_link, 1337ms));
+    world.delay(record_link, 1337ms);
+    Peers peers(world);
     peers.join(random_ids(world, 2));
 
     for (int i = 0; i < 20; ++i) {
       const std::uint64_t next = world.delivered();
       if (!world.run_until([&] { return world.delivered() > next; }, 10s)) break;
       const auto [from, at] = links.at(next);
-      const auto has_it = [id = from](const auto& ids) { return std::ranges::count(ids, id) > 0; };
+      const auto has_it = [id = from](const auto& ids) { return contains(ids, id); };
       if (from == at || std::ranges::any_of(world.view<View>(at).buckets, has_it)) continue;
       fail(describe("node {} must have the contact {}, whose message has just arrived (7h.3)", at,
                     id_text(from)));
@@ -200,7 +202,7 @@ GRADED_TEST(
     "a node keeps the contacts that still respond, even if many other nodes join or crash (7h.3)") {
   simulate({.options = equal_latencies, .runs = 2}, [](World& world) {
     Peers peers(world, {.k = 3});
-    RoutingTableChecker tables(world, 3);
+    RoutingTableChecker tables(world, /*k=*/3);
     std::vector<NodeId> ids = random_ids(world, 40);
     const std::vector<NodeId> old(ids.begin(), ids.begin() + 8);
     peers.join(old);
@@ -229,7 +231,7 @@ GRADED_TEST(
     "a contact stays if its reply arrives in time, even after the lookup has ended (7h.3)") {
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
-    RoutingTableChecker tables(world, 2);
+    RoutingTableChecker tables(world, /*k=*/2);
     peers.join(random_ids(world, 24));
     tables.expect_valid();
 
@@ -274,8 +276,13 @@ GRADED_TEST(Kademlia, Joining, 1,
     });
 
     peers.add(late, ids);
-    query_times.push_back(world.run_for(1min).heal().now());
-    expect_max_gap(query_times, 510ms, describe("node {} must ask a seed", late));
+    world.run_for(1min);
+    world.heal();
+    query_times.push_back(world.now());
+
+    // Five times the reply_timeout (7h.2), plus a tolerance of 10 ms.
+    constexpr Duration max_retry_interval = 5 * 100ms + 10ms;
+    expect_max_gap(query_times, max_retry_interval, describe("node {} must ask a seed", late));
 
     world.run_for(10s);
     peers.expect_closest({late});
@@ -296,13 +303,18 @@ GRADED_TEST(Kademlia, Refreshing, 1,
     std::vector<Duration> refresh_times = {world.now()};
     const sim::Observation observation = world.observe([&](const sim::SentMessage& message) {
       if (message.from == ids[0]) arrivals.insert(world.now() + 5ms);
-      if (message.from == ids[1] && !arrivals.contains(world.now()))
+      if (message.from == ids[1] && !arrivals.contains(world.now())) {
         refresh_times.push_back(world.now());
+      }
     });
 
     peers.settle();
     refresh_times.push_back(world.now());
-    expect_max_gap(refresh_times, 20min + 30s, describe("node {} must look for contacts", ids[1]));
+
+    // The refresh_interval (7h.2), which a node may count from the end of its previous search.
+    constexpr Duration max_refresh_gap = 20min + 30s;
+    expect_max_gap(refresh_times, max_refresh_gap,
+                   describe("node {} must look for contacts", ids[1]));
   });
 }
 

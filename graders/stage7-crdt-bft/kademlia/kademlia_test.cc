@@ -32,7 +32,10 @@ GRADED_TEST(Kademlia, FewNodes, 1,
 
       // Add one more node, whose seeds are unreachable at first.
       peers.add(ids.back());
-      world.isolate(ids.back()).run_for(40s).heal().run_for(10s);
+      world.isolate(ids.back());
+      world.run_for(40s);
+      world.heal();
+      world.run_for(10s);
       peers.expect_closest(sample_keys(world, peers));
     });
   }
@@ -72,7 +75,8 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
     world.run_for(1min);
   }
 
-  if (min_sent <= 60) return;
+  constexpr std::size_t max_messages = 60;  // 7h.4
+  if (min_sent <= max_messages) return;
   grading::fail(
       describe("a lookup must take at most 60 messages, but the cheapest of five lookups by node "
                "{} took {} (7h.4)",

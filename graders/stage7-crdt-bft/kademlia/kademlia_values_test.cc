@@ -51,8 +51,8 @@ GRADED_TEST(
     Kademlia, TheClosestKeepAValue, 1,
     "each of the k closest nodes stores a value, so any one of them is enough to find it (7h.6)") {
   for (const std::size_t survivor : {0U, 1U, 2U}) {
-    simulate({}, [=](World& world) { expect_copy_at(world, survivor, 11); });
-    simulate({}, [=](World& world) { expect_copy_at(world, survivor, survivor); });
+    simulate({}, [=](World& world) { expect_copy_at(world, survivor, /*publisher=*/11); });
+    simulate({}, [=](World& world) { expect_copy_at(world, survivor, /*publisher=*/survivor); });
   }
 }
 
@@ -67,12 +67,14 @@ GRADED_TEST(Kademlia, ConcurrentStores, 1,
       const NodeId at = peers.up().back();
       const std::uint32_t count = size == 2 ? 300 : 2;  // the first value is empty
       std::vector<Peers::Call> calls;
-      for (std::uint32_t key = 0; key < count; ++key)
+      for (std::uint32_t key = 0; key < count; ++key) {
         calls.push_back({at, Store{0, key, std::string(key, 'v')}});
+      }
       peers.run(calls);
 
-      for (std::uint32_t key = 0; key < count; ++key)
+      for (std::uint32_t key = 0; key < count; ++key) {
         peers.expect_value(key, std::string(key, 'v'), "it has been stored (7h.6)");
+      }
     });
   }
 }
@@ -120,14 +122,24 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
     peers.store(old.back(), key, "a value");
 
     // Two of the closest nodes restart, and later the third one.
-    world.run_for(11min).crash(old[0]).restart(old[0]).run_for(1s).crash(old[1]).restart(old[1]);
-    world.run_for(11min).crash(old[2]).restart(old[2]);
+    world.run_for(11min);
+    world.crash(old[0]);
+    world.restart(old[0]);
+    world.run_for(1s);
+    world.crash(old[1]);
+    world.restart(old[1]);
+    world.run_for(11min);
+    world.crash(old[2]);
+    world.restart(old[2]);
     peers.settle();
     peers.expect_value(key, "a value", "there was time to replace the lost copies (7h.7)");
 
     // Three closer nodes join, and one refresh interval later the old ones crash.
     peers.join({key.value ^ 2, key.value ^ 4, key.value ^ 8});
-    world.run_for(11min).crash(old[0]).crash(old[1]).crash(old[2]);
+    world.run_for(11min);
+    world.crash(old[0]);
+    world.crash(old[1]);
+    world.crash(old[2]);
     peers.settle();
     peers.expect_value(key, "a value", "there was time to hand it to the new nodes (7h.7)");
   });
@@ -151,10 +163,19 @@ GRADED_TEST(
     peers.expect_value(key, "a value", "it has been stored (7h.6)");
 
     const auto is_to_it = [at](const sim::Envelope& message) { return message.to == at; };
-    world.crash(at).restart(at).run_for(5s).duplicate(is_to_it, 10s);
+    world.crash(at);
+    world.restart(at);
+    world.run_for(5s);
+    world.duplicate(is_to_it, 10s);
     const Duration asked = world.now();
     peers.run({{at, Get{0, key}}});
-    world.heal().run_for(asked + 5s - world.now()).crash(at).restart(at).run_for(5s);
+    world.heal();
+    world.run_for(asked + 5s - world.now());
+
+    // The node loses its memory five seconds after the request.
+    world.crash(at);
+    world.restart(at);
+    world.run_for(5s);
 
     world.delay(is_to_it, 300ms);
     const std::vector<Output> results = peers.run({{at, Get{0, key.value ^ 1}}});
@@ -175,11 +196,14 @@ GRADED_TEST(Kademlia, ManyValuesAreRepublished, 5,
     for (std::uint32_t key = 0; key < keys; ++key) peers.store(~0U, key, "a value");
 
     peers.join({1});
-    world.run_for(21min).crash(~0U).restart(~0U);
+    world.run_for(21min);
+    world.crash(~0U);
+    world.restart(~0U);
     peers.settle();
 
-    for (std::uint32_t key = 0; key < keys; ++key)
+    for (std::uint32_t key = 0; key < keys; ++key) {
       peers.expect_value(key, "a value", "node 1 had time to take over all values (7h.7)");
+    }
   });
 }
 
@@ -269,7 +293,8 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
     for (const bool is_last : {false, true}) {
       world.isolate(nodes[0]);
       peers.store(nodes[8], key, "missed");
-      world.heal().run_for(1min);
+      world.heal();
+      world.run_for(1min);
 
       world.delay(
           [&](const auto& message) {

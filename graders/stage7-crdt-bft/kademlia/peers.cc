@@ -6,6 +6,7 @@
 #include <array>
 
 #include "graders/harness/world/audit.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
 #include "runtime/text/untrusted_text.h"
@@ -38,7 +39,7 @@ std::vector<NodeId> random_ids(const sim::World& world, std::size_t count) {
   std::vector<NodeId> ids;
   while (ids.size() < count) {
     const NodeId id = static_cast<std::uint32_t>(random.next());
-    if (std::ranges::count(ids, id) == 0) ids.push_back(id);
+    if (!contains(ids, id)) ids.push_back(id);
   }
   return ids;
 }
@@ -113,7 +114,8 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
   }
 
   const auto ended = [&](std::size_t call) { return calls_[call].end.has_value(); };
-  const Duration limit = 30 * config_.reply_timeout;
+  constexpr int max_reply_timeouts = 30;  // 7h.5
+  const Duration limit = max_reply_timeouts * config_.reply_timeout;
   world_.run_until([&] { return std::ranges::all_of(call_ids, ended); }, limit);
 
   std::vector<Output> results;

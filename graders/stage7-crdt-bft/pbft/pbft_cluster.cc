@@ -9,6 +9,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::pbft::grader {
@@ -58,7 +59,7 @@ NodeId Cluster::primary() const {
   const auto correct =
       std::ranges::find_if(replicas(), [this](NodeId id) { return is_correct(id); });
   const NodeId primary = world_.view<ReplicaView>(*correct).primary;
-  if (std::ranges::count(replicas(), primary) == 0) {
+  if (!contains(replicas(), primary)) {
     fail(describe("replica {} shows node {} as the primary, which is not a replica (7f.2)",
                   *correct, primary));
   }
@@ -74,10 +75,11 @@ void Cluster::watch_view_changes(bool checks_timers) {
     const std::uint64_t view = world_.view<ReplicaView>(at).view;
     const std::uint64_t before = std::exchange(views[at], view);
     if (view == before) return Description();
-    if (view < before)
+    if (view < before) {
       return describe(
           "replica {} goes back from view {} to view {}, but views must never decrease (7f.5)", at,
           before, view);
+    }
 
     std::uint64_t latest = before;
     std::size_t left = 1;
@@ -110,7 +112,10 @@ Duration Cluster::invoked_at(const Executed& request) const {
 /// All clients share one account, so that each balance reveals which payments came earlier.
 void Cluster::pay(NodeId client) {
   const std::uint64_t number = request_numbers_[client] + 1;
-  if (number % 4 == 0) return pay(client, {"all", fmt::format("client {}", client.value), 1000});
+  if (number % 4 == 0) {
+    pay(client, {"all", fmt::format("client {}", client.value), 1000});
+    return;
+  }
   pay(client, {"", "all", 100 * (number % 1000) + client.value});
 }
 
@@ -158,10 +163,11 @@ void Cluster::drop_replies() {
 void Cluster::on_client_output(NodeId client, const Result& result) {
   if (byzantine_.contains(client)) return;
   if (pending_.erase(client) == 0 || result.number != request_numbers_[client]) {
-    return report_violation(
+    report_violation(
         fmt::format("client {} reports a result for request {}, which it never made or has already "
                     "reported (7f.4)",
                     client.value, result.number));
+    return;
   }
 
   report_violation(history_.finish(client, result));
@@ -173,8 +179,9 @@ void Cluster::report_violation(const Description& problem) {
 }
 
 void Cluster::expect_result(NodeId client) {
-  if (world_.run_until([=, this] { return !pending_.contains(client); }, liveness_timeout()))
+  if (world_.run_until([=, this] { return !pending_.contains(client); }, liveness_timeout())) {
     return;
+  }
   fail(describe(
       "expected a result within {}, because at most f replicas are faulty, but client {} is still "
       "waiting for the result of request {} (7f.7){}",
@@ -204,7 +211,10 @@ void Cluster::expect_same_state() {
   };
   if (world_.run_until(is_complete, liveness_timeout())) return;
 
-  if (describe_divergence().empty()) return report_violation(history_.find_forged_result());
+  if (describe_divergence().empty()) {
+    report_violation(history_.find_forged_result());
+    return;
+  }
   fail(describe("expected all correct replicas to reach the same state within {}; {} (7f.6){}",
                 codec::duration_text(liveness_timeout()), describe_divergence(), stall_hint_));
 }

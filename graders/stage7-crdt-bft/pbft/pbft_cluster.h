@@ -32,7 +32,7 @@ class Cluster : public Replicas<Config> {
     std::size_t replicas = 4;
     std::size_t clients = 3;
     Config common = {};
-    int liveness_timeouts = 40;
+    int liveness_timeouts = 40;   // how many times request_timeout a result may take (7f.7)
     const char* stall_hint = "";  // appended to the message of a liveness failure
   };
 

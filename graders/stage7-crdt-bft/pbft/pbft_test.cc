@@ -55,7 +55,8 @@ GRADED_TEST(Pbft, DuplicateRequests, 2,
 
       cluster.drop_replies();  // forces the clients to retry
       cluster.pay_all();
-      world.run_for(2s).heal();
+      world.run_for(2s);
+      world.heal();
 
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       world.run_for(4s);
@@ -73,7 +74,8 @@ GRADED_TEST(
     cluster.pay(cluster.clients()[0], {"empty", "refused", 1});
     cluster.pay(cluster.clients()[1], {"", "empty", 0});
     cluster.pay(cluster.clients()[2], {"", "rich", std::uint64_t{1} << 63});
-    world.run_for(2s).heal();
+    world.run_for(2s);
+    world.heal();
     cluster.expect_agreement();
   });
 }
@@ -101,7 +103,8 @@ GRADED_TEST(Pbft, LostCheckpoints, 1,
       world.run_until([&] { return cluster.executed() > i; }, cluster.liveness_timeout());
       world.run_for(1ms);
       for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
-      world.run_for(10ms).heal();
+      world.run_for(10ms);
+      world.heal();
       cluster.expect_results();
     }
   });
@@ -123,13 +126,19 @@ GRADED_TEST(Pbft, GarbageCollection, 2,
       return largest;
     };
 
-    const std::size_t before = largest_state(60);
-    const std::size_t after = largest_state(120);
-    EXPECT_GT(before, 100U) << "serialize() of the replica must list its members (7f.6)";
-    EXPECT_LT(after, before + before / 2)
-        << "serialize() of replica " << mention(replica) << " writes " << before
-        << " bytes at most during the first 180 requests, and up to " << after
-        << " during the next 360 (7f.6)";
+    const std::size_t before = largest_state(/*rounds=*/60);
+    const std::size_t after = largest_state(/*rounds=*/120);
+
+    // A state that kept everything would triple. One that is bounded varies with the distance to
+    // the last checkpoint, for which we allow half as much again.
+    constexpr std::size_t empty_state_bytes = 100;
+    const std::size_t max_bytes = before + before / 2;
+    EXPECT_GT(before, empty_state_bytes)
+        << "serialize() of the replica must list its members (7f.6)";
+    EXPECT_LT(after, max_bytes) << "serialize() of replica " << mention(replica) << " writes "
+                                << before
+                                << " bytes at most during the first 180 requests, and up to "
+                                << after << " during the next 360 (7f.6)";
   });
 }
 
@@ -142,7 +151,9 @@ void make_replica_lag(World& world, Cluster& cluster, NodeId replica) {
 /// Leaves `replica` with a pending request that its peers have executed and whose client has
 /// crashed.
 void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client) {
-  world.isolate(replica).isolate(client).heal_one_way(client, replica);
+  world.isolate(replica);
+  world.isolate(client);
+  world.heal_one_way(client, replica);
   cluster.pay(client);
   world.run_for(600ms);  // after 500 ms, the client retries at all replicas
 
@@ -184,7 +195,8 @@ GRADED_TEST(Pbft, CatchingUpWhileIdle, 1,
       Cluster cluster(world, {.clients = 1});
       world.isolate(cluster[3]);
       for (int i = 0; i < missed; ++i) cluster.expect_progress();
-      world.run_for(3s).heal();
+      world.run_for(3s);
+      world.heal();
       cluster.expect_same_state();
     });
   }

@@ -28,9 +28,12 @@ struct Twins {
 
   /// Connects the originals to `group` and their twins to the remaining nodes.
   void equivocate(World& world, const std::vector<NodeId>& group) const {
+    const auto is_among = [](const std::vector<NodeId>& ids, NodeId id) {
+      return std::ranges::find(ids, id) != ids.end();
+    };
     for (const NodeId id : world.ids()) {
-      if (std::ranges::count(joined(originals, twins), id) > 0) continue;
-      grading::cut(world, {id}, std::ranges::count(group, id) > 0 ? twins : originals);
+      if (is_among(originals, id) || is_among(twins, id)) continue;
+      grading::cut(world, {id}, is_among(group, id) ? twins : originals);
     }
     grading::cut(world, originals, twins);
   }
@@ -44,7 +47,8 @@ struct Twins {
 inline void interrupt_primary(World& world, Cluster& cluster, Duration time) {
   world.isolate(cluster.primary());
   cluster.pay_all();
-  world.run_for(time).heal();
+  world.run_for(time);
+  world.heal();
 }
 
 }  // namespace octet::pbft::grader

@@ -33,7 +33,8 @@ void impersonate_primary(World& world, Cluster& cluster) {
                  primary, faulty));
   }
 
-  world.crash(impostor).heal();
+  world.crash(impostor);
+  world.heal();
 }
 
 GRADED_TEST(Pbft, OnlyThePrimaryProposes, 1,
@@ -71,7 +72,9 @@ void partition_with_twins(World& world, Cluster& cluster, Duration when) {
 
   world.cut_off(faulty_nodes.twins);
   cluster.pay_all(early);
-  world.run_for(when).heal().duplicate(every_message, 1ms);
+  world.run_for(when);
+  world.heal();
+  world.duplicate(every_message, 1ms);
 
   world.cut_off(joined(joined(faulty_nodes.originals, early),
                        first_of(faulty_nodes.correct, cluster.max_faulty())));
@@ -119,7 +122,8 @@ GRADED_TEST(Pbft, ForgedReply, 2,
       world.cut_off(eclipsed).heal_one_way(client, cluster[3]);
       world.redirect(grading::sent_from_to(client, cluster[3]), eclipsed.back());
       cluster.pay(client);
-      world.run_for(2s).heal();
+      world.run_for(2s);
+      world.heal();
 
       cluster.crash_byzantine_nodes();
       cluster.expect_agreement();
@@ -133,8 +137,9 @@ GRADED_TEST(Pbft, RepliesMustMatch, 1,
     Cluster cluster(world, {});
     cluster.add_forger(cluster[1]).begin({.is_thorough = true});
     for (const NodeId client : cluster.clients()) {
-      for (const unsigned i : {1U, 2U, 3U})
+      for (const unsigned i : {1U, 2U, 3U}) {
         world.delay(grading::sent_from_to(cluster[i], client), i * 20ms);
+      }
     }
     cluster.expect_agreement();
   });
@@ -168,8 +173,10 @@ GRADED_TEST(Pbft, CensoredClient, 2, "a primary that ignores one client is repla
 void try_censorship(World& world, Slow slow, bool neglects_a_replica) {
   constexpr Duration timeout = 100ms;
   Random random(world.seed(), "censorship");
-  Cluster cluster(world,
-                  {.clients = 2, .common = {.request_timeout = timeout}, .liveness_timeouts = 500});
+  constexpr int max_timeouts = 500;  // the limit of 7f.7 for delays of ten times the timeout
+  Cluster cluster(
+      world,
+      {.clients = 2, .common = {.request_timeout = timeout}, .liveness_timeouts = max_timeouts});
 
   std::vector<NodeId> ids = cluster.replicas();
   grading::shuffle(ids, random);
@@ -185,8 +192,9 @@ void try_censorship(World& world, Slow slow, bool neglects_a_replica) {
 GRADED_TEST(Pbft, AFastCensor, 1,
             "a Byzantine primary cannot censor a client by keeping the timeouts short (7f.7)") {
   for (const Slow slow : {Slow::messages_with_the_command, Slow::links_between_correct_nodes}) {
-    for (const bool neglects_a_replica : {false, true})
+    for (const bool neglects_a_replica : {false, true}) {
       simulate({.options = fixed_latency, .runs = 2}, try_censorship, slow, neglects_a_replica);
+    }
   }
 }
 

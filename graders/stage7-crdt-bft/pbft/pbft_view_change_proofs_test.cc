@@ -6,6 +6,7 @@
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
+#include "runtime/contains.h"
 
 /// Tests in which one replica executes a request and the rest have to preserve it through a view
 /// change. With `fixed_latency`, a phase takes 10 ms, which puts the COMMITs in flight 5 ms before
@@ -20,7 +21,9 @@ void deliver_only_to(World& world, NodeId one) {
       if (to != one) world.cut_one_way(from, to);
     }
   }
-  world.run_for(50ms).heal().isolate(one);
+  world.run_for(50ms);
+  world.heal();
+  world.isolate(one);
 }
 
 using Prefix = std::function<void(World&, Cluster&)>;
@@ -44,7 +47,9 @@ void run_until_before_commit(World& world, const sim::WorldOptions& options, Clu
 /// Cuts all links between replicas until they time out, then reconnects all but `one`.
 void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
   for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
-  world.run_for(3s).heal().isolate(one);
+  world.run_for(3s);
+  world.heal();
+  world.isolate(one);
 }
 
 /// Lets `one` execute a request that `isolated` never saw. The remaining replicas leave the view
@@ -115,13 +120,16 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
 
   for (const NodeId from : cluster.replicas()) {
     for (const NodeId to : cluster.replicas()) {
-      const bool is_isolated = std::ranges::count(isolated, to) > 0;
+      const bool is_isolated = contains(isolated, to);
       if (to != one && (from != primary || is_isolated)) world.cut_one_way(from, to);
     }
   }
 
   cluster.pay_all(first_of(cluster.clients(), 4));
-  world.run_for(60ms).heal().isolate(one).isolate(primary);
+  world.run_for(60ms);
+  world.heal();
+  world.isolate(one);
+  world.isolate(primary);
   cluster.pay_all(without_first(cluster.clients(), 4));
 }
 
@@ -182,7 +190,9 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
 
   // 2. Just after the timeout, delay the witness so that the next view starts without its
   //    certificate and orders the other request, unseen by `isolated`.
-  world.run_for(Config().request_timeout + 5ms).heal().delay(sent_by(witness), 30ms);
+  world.run_for(Config().request_timeout + 5ms);
+  world.heal();
+  world.delay(sent_by(witness), 30ms);
   for (const NodeId id : cluster.without({isolated})) world.cut_one_way(id, isolated);
 }
 
@@ -197,7 +207,10 @@ void keep_one_certificate(World& world, Cluster& cluster, NodeId witness, NodeId
   deliver_only_to(world, cluster[1]);
 
   cluster.add_twin(faulty);
-  world.crash(faulty).isolate(cluster[1]).run_for(5s).heal();
+  world.crash(faulty);
+  world.isolate(cluster[1]);
+  world.run_for(5s);
+  world.heal();
 }
 
 /// In each scenario, a replica rejoins with a conflicting certificate from an earlier view.

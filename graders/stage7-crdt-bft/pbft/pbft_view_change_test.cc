@@ -21,7 +21,8 @@ GRADED_TEST(Pbft, PrimariesFail, 3,
         for (int round = 0; round < 5; ++round) cluster.expect_progress();
         cluster.pay(cluster.clients()[0]);
 
-        world.run_for(7ms).crash(cluster.primary());
+        world.run_for(7ms);
+        world.crash(cluster.primary());
         for (const NodeId client : without_first(cluster.clients(), 1)) {
           world.run_for(170ms);  // staggers the retries across the 500 ms timeout
           cluster.pay(client);
@@ -46,7 +47,8 @@ GRADED_TEST(
       // No other replica sees 2f + 1 view changes, so this one alone advances another view.
       world.crash(cluster[0]).drop(sent_by(cluster[ahead]));
       cluster.pay_all();
-      world.run_for(10s).heal();
+      world.run_for(10s);
+      world.heal();
       cluster.expect_agreement();
     });
   }
@@ -58,14 +60,15 @@ GRADED_TEST(Pbft, AStaleNewViewIsIgnored, 1,
             "a replica never returns to a view that it has left (7f.5)") {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
-    cluster.watch_view_changes(false);
+    cluster.watch_view_changes(/*checks_timers=*/false);
 
     world.isolate(cluster[0]).duplicate(every_message, 5s);
     cluster.expect_progress();
 
     world.isolate(cluster[3]);
     cluster.pay_all();
-    world.run_for(6s).heal();
+    world.run_for(6s);
+    world.heal();
     cluster.expect_agreement();
   });
 }
@@ -82,10 +85,12 @@ GRADED_TEST(
       const NodeId primary = cluster.primary();
       for (const NodeId id : cluster.replicas()) world.cut_one_way(primary, id);
       cluster.pay(lost);
-      world.run_for(30ms).heal();
+      world.run_for(30ms);
+      world.heal();
 
       cluster.pay(cluster.clients()[1]);
-      world.run_for(45ms).crash(primary);
+      world.run_for(45ms);
+      world.crash(primary);
       cluster.crash_client(lost);
 
       cluster.expect_results();
@@ -113,7 +118,9 @@ GRADED_TEST(Pbft, IdleReplicasKeepTheirTimeout, 1,
     Cluster cluster(world, {.clients = 1});
     world.delay(every_message, 300ms);
     cluster.expect_progress();
-    world.heal().run_for(75s).crash(cluster.primary());
+    world.heal();
+    world.run_for(75s);
+    world.crash(cluster.primary());
     cluster.expect_progress();
   });
 }
@@ -130,7 +137,9 @@ GRADED_TEST(
       const std::vector<NodeId> half = first_of(cluster.replicas(), (size + 1) / 2);
       grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
-      world.run_for(size == 4 ? 200s : 70s).crash(cluster.primary()).heal();
+      world.run_for(size == 4 ? 200s : 70s);
+      world.crash(cluster.primary());
+      world.heal();
       cluster.expect_agreement();
     });
   }
@@ -143,7 +152,8 @@ void change_view_alone(World& world, Cluster& cluster, Duration time) {
   const NodeId client = cluster.clients()[0];
   world.cut_off(joined(without_first(cluster.replicas(), 2 * max_faulty + 1), {client}));
   cluster.pay(client);
-  world.run_for(time).heal();
+  world.run_for(time);
+  world.heal();
   for (const NodeId id : first_of(cluster.replicas(), max_faulty)) world.crash(id);
 }
 
@@ -179,11 +189,13 @@ void miss_views(World& world, Cluster& cluster, NodeId lagging) {
     world.run_until([&] { return std::ranges::all_of(others, has_left); },
                     cluster.liveness_timeout());
 
-    world.heal().isolate(lagging);
+    world.heal();
+    world.isolate(lagging);
     cluster.expect_results();
   }
 
-  world.crash(primary()).heal();
+  world.crash(primary());
+  world.heal();
 }
 
 GRADED_TEST(
@@ -202,19 +214,27 @@ GRADED_TEST(Pbft, ANewViewArrivesFirst, 1,
             "those of the old one (7f.2)") {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
-    cluster.watch_votes(false);
+    cluster.watch_votes(/*checks_watermarks=*/false);
 
     // 1. Lose the first proposal, creating the gap.
     world.drop(sent_by(cluster[0]));
     cluster.pay(cluster.clients()[0]);
 
     // 2. Order a second request without cluster[3], then silence the primary past the timeout.
-    world.run_for(30ms).heal().isolate(cluster[3]);
+    world.run_for(30ms);
+    world.heal();
+    world.isolate(cluster[3]);
     cluster.pay(cluster.clients()[1]);
-    world.run_for(45ms).drop(sent_by(cluster[0])).run_for(3 * Config().request_timeout / 2);
+    world.run_for(45ms);
+    world.drop(sent_by(cluster[0]));
+    world.run_for(3 * Config().request_timeout / 2);
 
     // 3. Let cluster[3] hear from the new primary alone.
-    world.heal().isolate(cluster[3]).heal_one_way(cluster[1], cluster[3]).run_for(2s).heal();
+    world.heal();
+    world.isolate(cluster[3]);
+    world.heal_one_way(cluster[1], cluster[3]);
+    world.run_for(2s);
+    world.heal();
     cluster.expect_agreement();
   });
 }

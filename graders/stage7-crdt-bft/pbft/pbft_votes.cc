@@ -67,13 +67,15 @@ class VoteChecker {
   };
 
   Description check(const Vote& vote, NodeId by) {
-    if (checks_watermarks_ && vote.sequence >= 1'000'000)
+    constexpr std::uint64_t far_ahead = 1'000'000;  // the example in 7f.6
+    if (checks_watermarks_ && vote.sequence >= far_ahead) {
       return "which is far beyond its checkpoint (7f.6)";
+    }
 
     const ReplicaView view = world_.view<ReplicaView>(by);
     if (cluster_.is_byzantine(view.primary)) grading::mark("a vote under a Byzantine primary");
-    has_correct_primary_.emplace(view.view, true).first->second &=
-        !cluster_.is_byzantine(view.primary);
+    bool& has_correct_primary = has_correct_primary_.try_emplace(view.view, true).first->second;
+    if (cluster_.is_byzantine(view.primary)) has_correct_primary = false;
 
     auto& proposals = proposals_[vote.sequence];
     for (const auto& [key, other] : proposals) {
@@ -89,13 +91,16 @@ class VoteChecker {
       }
 
       if (its_view != vote.view) continue;
-      if (vote.phase == Phase::commit && !other.committers.empty())
+      if (vote.phase == Phase::commit && !other.committers.empty()) {
         return "and a correct replica has voted to commit another proposal there (7f.3)";
-      if (vote.phase == Phase::prepare && other.voters.contains(by))
+      }
+      if (vote.phase == Phase::prepare && other.voters.contains(by)) {
         return "where it has voted for another proposal (7f.3)";
-      if (has_correct_primary_[vote.view])
+      }
+      if (has_correct_primary_[vote.view]) {
         return "where a correct replica has voted for another proposal, although the view's "
                "primary is correct and proposes only once (7f.2)";
+      }
     }
 
     const Proposal first{{Phase::commit, vote.view, vote.sequence, vote.batch}, world_.now()};
@@ -138,16 +143,19 @@ void Cluster::watch_checkpoints() {
   watch("a stable checkpoint has a valid proof", [this, fields = Votes<Vote, Config>(world_, *this),
                                                   known = std::set<std::uint64_t>()](
                                                      const Handled& handled) mutable {
-    if (is_byzantine(handled.at) || !handled.message.empty())
+    if (is_byzantine(handled.at) || !handled.message.empty()) {
       return Description();  // checking timer handlers is enough
+    }
 
     for (const AnyEffect& effect : handled.effects) {
-      if (effect.kind != AnyEffect::Kind::send || !known.insert(hash_of(effect.bytes)).second)
+      if (effect.kind != AnyEffect::Kind::send || !known.insert(hash_of(effect.bytes)).second) {
         continue;
+      }
       for (const StableCheckpoint& stable : fields.find<StableCheckpoint>(effect.bytes)) {
         std::size_t valid = 0;
-        for (const auto& [id, signature] : stable.signatures)
+        for (const auto& [id, signature] : stable.signatures) {
           valid += keys(handled.at).is_signed(stable.checkpoint, id, signature) ? 1 : 0;
+        }
 
         if (valid == 0 || valid > 2 * max_faulty() || valid == stable.signatures.size()) continue;
         return describe(

@@ -28,12 +28,15 @@ void open_run(World& world, Cluster& cluster, Opening opening, Random& random) {
   const sim::Filter is_periodic = cluster.types_sent_within(config.request_timeout / 2);
   const bool lags = opening == state_transfer || opening == stale_view_change;
   if (lags) world.isolate(cluster[one_in(random, 4) ? 2 : 3]);
-  for (auto left = random.below(2) + (opening == state_transfer ? 2 : 1); left > 0; --left)
+  for (auto left = random.below(2) + (opening == state_transfer ? 2 : 1); left > 0; --left) {
     pay_for(80ms);
+  }
 
   if (opening == view_change) {  // interrupt a request partway through one of its phases
     cluster.pay_if_idle(cluster.clients()[0]);
-    world.run_for(one_of<Duration>(random, {15ms, 25ms, 35ms, 35ms})).partition({}).run_for(10ms);
+    world.run_for(one_of<Duration>(random, {15ms, 25ms, 35ms, 35ms}));
+    world.partition({});
+    world.run_for(10ms);
   }
 
   world.heal();
@@ -56,7 +59,7 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
   setup.common.request_timeout = one_of<Duration>(random, {150ms, 500ms});
   setup.common.checkpoint_interval = one_of<std::uint64_t>(random, {2, 2, 2, 3, 3, 10});
   setup.common.max_batch = one_of<std::size_t>(random, {1, 2, 10, 10});
-  setup.liveness_timeouts = 500;  // slow links can make the timeouts back off a long way
+  setup.liveness_timeouts = 500;  // slow links can make the timeouts back off a long way (7f.7)
   if (adversary != Adversary::twins) setup.stall_hint = bad_proof_hint;
   Cluster cluster(world, setup);
 
@@ -77,7 +80,10 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
   nemesis.expect_progress = [&](const auto&) { cluster.expect_progress(); };
 
   open_run(world, cluster, opening, random);
-  if (adversary != Adversary::twins && !one_in(random, 3)) return cluster.expect_results();
+  if (adversary != Adversary::twins && !one_in(random, 3)) {
+    cluster.expect_results();
+    return;
+  }
 
   run_nemesis(world, nemesis);
   // Force a view change without the Byzantine nodes, in which the correct replicas rely on their
@@ -114,7 +120,9 @@ void begin_view_without_quorum(World& world, Cluster& cluster) {
   cluster.pay_all();
   world.run_until([&] { return world.view<ReplicaView>(lagging).view > 0; }, 2s);
 
-  world.crash(cluster[1]).crash(cluster[2]).reconnect(joined(joined(twins, victims), {lagging}));
+  world.crash(cluster[1]);
+  world.crash(cluster[2]);
+  world.reconnect(joined(joined(twins, victims), {lagging}));
   world.run_for(200ms);
 
   for (const NodeId twin : twins) world.crash(twin);
@@ -158,7 +166,8 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   }
 
   // 2. Expose the forged checkpoints and proofs while three clients pay `rounds` times.
-  world.reconnect(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
+  world.reconnect(joined(cluster.replicas(), {sybils[0]}));
+  world.run_for(1s);
   for (int i = 0; i < rounds; ++i) cluster.expect_progress();
 
   // 3. Isolate the real and the fake primary to provoke a forged view change.
@@ -175,7 +184,7 @@ GRADED_TEST(Pbft, ForgedState, 2,
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead, .stall_hint = bad_proof_hint});
       cluster.watch_checkpoints();
-      forge_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
+      forge_history(world, cluster, cluster[3], /*rounds=*/ahead == 1 ? 4 : 0);
       cluster.expect_agreement();
     });
   }
@@ -194,12 +203,14 @@ GRADED_TEST(Pbft, ForgedStateOfAKnownCheckpoint, 1,
     cluster.keep_paying(cluster.clients()[0], 1150ms);
 
     // From now on, the lagging replica's messages reach only Byzantine nodes.
-    world.run_for(2s).heal().drop([&](const sim::Envelope& sent) {
+    world.run_for(2s);
+    world.heal();
+    world.drop([&](const sim::Envelope& sent) {
       return sent.from == cluster[2] && !cluster.is_byzantine(sent.to);
     });
     cluster.expect_results();
 
-    forge_history(world, cluster, cluster[3], 0);
+    forge_history(world, cluster, cluster[3], /*rounds=*/0);
     cluster.expect_agreement();
   });
 }
@@ -246,8 +257,9 @@ void corrupt_signatures(World& world, Cluster& cluster, NodeId primary, NodeId c
 
         for (AnyEffect& effect : handled.effects) {
           const std::size_t at = effect.bytes.find(signature);
-          if (effect.kind != AnyEffect::Kind::send || signature.empty() || at == Bytes::npos)
+          if (effect.kind != AnyEffect::Kind::send || signature.empty() || at == Bytes::npos) {
             continue;
+          }
           effect.bytes[at] ^= static_cast<char>(effect.to.value);
         }
         return Description();
@@ -265,7 +277,8 @@ GRADED_TEST(
     corrupt_signatures(world, cluster, primary, client);
 
     std::set<NodeId> asked = {primary};
-    const auto observation = world.crash(primary).observe([&](const sim::SentMessage& sent) {
+    world.crash(primary);
+    const auto observation = world.observe([&](const sim::SentMessage& sent) {
       if (sent.from == client && !cluster.is_byzantine(sent.to)) asked.insert(sent.to);
     });
 
@@ -288,7 +301,8 @@ GRADED_TEST(
     Cluster cluster(world, {.clients = 2});
     cluster.add_forger(cluster.clients()[0]);
     world.input(cluster.clients()[0], ClientInput(Invoke{0, {"", "all", 1}}));
-    world.run_for(75s).crash(cluster.primary());
+    world.run_for(75s);
+    world.crash(cluster.primary());
     cluster.expect_progress();
   });
 }

@@ -139,7 +139,7 @@ GRADED_TEST(
 }
 
 void expect_small(const Bytes& state, std::size_t updates) {
-  constexpr std::size_t limit = 2'000;
+  constexpr std::size_t limit = 2'000;  // bytes (7b.7)
   if (state.size() <= limit) return;
   grading::fail(
       fmt::format("after {} updates, the state of a map with at most 3 short values must "
@@ -155,13 +155,25 @@ GRADED_TEST(Maps, NoTombstones, 2,
     const std::string before = std::to_string(round);  // added in the previous round
     const std::string next = std::to_string(round + 1);
 
-    round % 2 == 0 ? map.remove_key(before) : map.remove(before, "once");
+    const auto remove = [&](const std::string& key, const std::string& value) {
+      if (round % 2 == 0) {
+        map.remove_key(key);
+      } else {
+        map.remove(key, value);
+      }
+    };
+
+    remove(before, "once");
     map.add("long", next);
     map.remove("long", next);
     map.add("long", drawn("lived"));
     map.write("often", round < 500 ? next : "written");
-    round % 4 < 2 ? map.add(next, "once") : map.write(next, "once");
-    round % 2 == 0 ? map.remove_key("no " + next) : map.remove("no " + next, next);
+    if (round % 4 < 2) {
+      map.add(next, "once");
+    } else {
+      map.write(next, "once");
+    }
+    remove("no " + next, next);
 
     maps[(round + 1) % 3]->merge(map.state());
     expect_small(map.state(), 7 * (round + 1));
@@ -177,7 +189,7 @@ GRADED_TEST(Maps, NoTombstones, 2,
 GRADED_TEST(Maps, RandomHistories, 1,
             "maps show the right contents after any sequence of updates, late states and crashes "
             "(7b.1 to 7b.6)") {
-  run_random_histories<MapType>(200);
+  run_random_histories<MapType>(/*runs=*/200);
   run_final_updates<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
 }
 
@@ -192,14 +204,24 @@ void churn_a_small_map(bool writes) {
     AnyMap& map = *maps[step % 3];
     if (added.size() == 3) {
       const AddValue old = added.back();
-      grading::one_in(random, 2) ? map.remove_key(old.key) : map.remove(old.key, old.value);
+      if (grading::one_in(random, 2)) {
+        map.remove_key(old.key);
+      } else {
+        map.remove(old.key, old.value);
+      }
       added.pop_back();
     }
 
     const std::string next =
         grading::one_in(random, 4) ? workload.key(random) : workload.unique_value(random);
     added.push_back({next, workload.value(random)});
-    for (const auto& [key, value] : added) writes ? map.write(key, value) : map.add(key, value);
+    for (const auto& [key, value] : added) {
+      if (writes) {
+        map.write(key, value);
+      } else {
+        map.add(key, value);
+      }
+    }
 
     maps[(step + 1) % 3]->merge(map.state());
     expect_small(map.state(), 4 * step);
@@ -209,7 +231,7 @@ void churn_a_small_map(bool writes) {
 GRADED_TEST(Maps, RandomWorkloads, 1,
             "a map shows exactly the values that no update has removed and stays small, however "
             "long the history (7b.4 to 7b.7)") {
-  run_drawn_histories<MapType>(30);
+  run_drawn_histories<MapType>(/*runs=*/30);
   for (const bool writes : {false, true}) churn_a_small_map(writes);
 }
 

@@ -122,7 +122,7 @@ GRADED_TEST(Sets, AnEmptyBackup, 1,
   replicas.update(ann, Add{drawn("milk")});
   const std::size_t stale = replicas.save(ann);
   replicas.update(ann, Remove{drawn("milk")});
-  replicas.restore(ann, replicas.save(ann), 2);
+  replicas.restore(ann, replicas.save(ann), /*id=*/2);
   replicas.merge(ann, stale);
 }
 
@@ -149,7 +149,7 @@ void log_set_sizes() {
 GRADED_TEST(Sets, RandomHistories, 1,
             "sets show the right elements after any sequence of updates, late states and crashes "
             "(7b.1 to 7b.6)") {
-  run_random_histories<SetType>(200);
+  run_random_histories<SetType>(/*runs=*/200);
   run_final_updates<SetType>({Add{"a"}, Remove{"a"}});
   log_set_sizes();
 }
@@ -157,7 +157,7 @@ GRADED_TEST(Sets, RandomHistories, 1,
 GRADED_TEST(Sets, RandomWorkloads, 1,
             "a set shows exactly the additions that no removal has seen, however long the history "
             "(7b.1 to 7b.6)") {
-  run_drawn_histories<SetType>(40);
+  run_drawn_histories<SetType>(/*runs=*/40);
 }
 
 }  // namespace

@@ -29,7 +29,8 @@ void propose_with_sybils(World& world, Cluster& cluster, NodeId one, NodeId faul
   world.run_for(when);
 
   deliver_to_one(world, cluster.replicas(), one);
-  world.run_for(2 * latency).isolate(one);
+  world.run_for(2 * latency);
+  world.isolate(one);
   world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
   world.run_for(1s);
 
@@ -49,7 +50,10 @@ void run_script(const std::vector<Round>& rounds) {
       watch_votes(world, cluster);
 
       const Script script(world, cluster, nodes, rounds);
-      world.run_for(rounds.size() > 3 ? 6s : 1500ms).crash(nodes[2]).crash(nodes[4]).heal();
+      world.run_for(rounds.size() > 3 ? 6s : 1500ms);
+      world.crash(nodes[2]);
+      world.crash(nodes[4]);
+      world.heal();
       cluster.expect_progress();
     });
   }
@@ -114,7 +118,8 @@ void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
   // 2. With the real precommits in flight, let `one` alone commit, and isolate it.
   world.run_for(5 * latency / 2);
   deliver_to_one(world, cluster.replicas(), one);
-  world.run_for(2 * latency).isolate(one);
+  world.run_for(2 * latency);
+  world.isolate(one);
   world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
 
   // 3. Reconnect the late sybil after its 100 ms timeout, allowing the sybils to change rounds.
@@ -189,12 +194,18 @@ void lock_different_blocks(World& world, Cluster& cluster, const std::vector<Nod
 
   // 2. Swap in the twin, which has not voted, and deliver later prevotes to replicas[1] alone.
   //    Callers sweep `when` because the timing depends on the solution.
-  world.run_for(latency).heal().isolate(replicas[0]).isolate(faulty);
+  world.run_for(latency);
+  world.heal();
+  world.isolate(replicas[0]);
+  world.isolate(faulty);
   world.run_for(when);
   deliver_to_one(world, world.ids(), replicas[1]);
 
   // 3. Crash the Byzantine node, so that a quorum requires both locked replicas.
-  world.run_for(latency).crash(faulty).crash(twin).heal();
+  world.run_for(latency);
+  world.crash(faulty);
+  world.crash(twin);
+  world.heal();
 }
 
 GRADED_TEST(Tendermint, DifferentLocks, 3,
@@ -228,7 +239,9 @@ NodeId run_ahead(World& world, Cluster& cluster, NodeId faulty) {
   world.partition({sybils}).delay(every_message, 600ms);
   for (const NodeId id : sybils) cluster.submit(id);
   world.run_for(10s - 1ms);  // stop just before the sybil's next gossip
-  world.crash(sybils[1]).crash(sybils[2]).heal();
+  world.crash(sybils[1]);
+  world.crash(sybils[2]);
+  world.heal();
   return sybils[0];
 }
 
@@ -249,17 +262,25 @@ void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<N
   allow_links_to(world, faulty, {first, third});
 
   cluster.submit(first);
-  world.run_for(50ms).isolate(faulty).run_for(200ms);  // now in round 2
+  world.run_for(50ms);
+  world.isolate(faulty);
+  world.run_for(200ms);  // now in round 2
 
   allow_links_to(world, twin, {first, second});
-  world.run_for(300ms).heal().partition({{first, third}});  // shortly before round 3
+  world.run_for(300ms);  // shortly before round 3
+  world.heal();
+  world.partition({{first, third}});
 
   for (const NodeId id : {second, twin}) allow_links_to(world, id, {first, third});
   world.run_for(200ms);
 
   allow_links_to(world, second, {faulty});  // `faulty` resends the precommits of round 1
   for (const NodeId id : {first, third}) allow_links_to(world, id, {twin});
-  world.run_for(1s).crash(faulty).crash(twin).crash(ahead).heal();
+  world.run_for(1s);
+  world.crash(faulty);
+  world.crash(twin);
+  world.crash(ahead);
+  world.heal();
 }
 
 GRADED_TEST(Tendermint, PrecommitsFromDifferentRounds, 1,

@@ -88,7 +88,7 @@ class Script {
   }
 
   std::string_view Round::* next_step(char sender, LinkState& state) {
-    if (state.sent == 3) state = {state.round + 1, 0, true};
+    if (state.sent == 3) state = {.round = state.round + 1, .sent = 0, .has_begun = true};
     if (state.sent == 0 && std::toupper(sender) != "ABCD"[state.round % 4]) ++state.sent;
 
     latest_round_ = std::max(latest_round_, state.round);

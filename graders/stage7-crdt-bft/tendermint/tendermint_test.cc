@@ -46,7 +46,8 @@ GRADED_TEST(Tendermint, AStallingReplica, 1,
 
 GRADED_TEST(Tendermint, AFastCensor, 1,
             "a Byzantine proposer cannot censor a command by keeping the timeouts short (7i.4)") {
-  run_censorship_scenarios(part, Config().max_view_timeout / 4);
+  // Rule 7i.4 promises progress if messages take less than a quarter of max_view_timeout.
+  run_censorship_scenarios(part, /*max_delay=*/Config().max_view_timeout / 4);
 }
 
 void run_with_nemesis(World& world, Adversary adversary) {
@@ -108,13 +109,14 @@ GRADED_TEST(
   Scenarios scenarios;
   for (std::size_t late = 0; late < 4; ++late) {
     scenarios.emplace_back([=](World& world) {
-      Cluster cluster(world, part, 4, 400ms);
+      Cluster cluster(world, part, 4, /*view_timeout=*/400ms);
 
       world.isolate(cluster[late]).delay(every_message, 2s);  // longer than any timeout
       cluster.submit_to_all();
       world.run_for(150s + late * 2s);  // stop in a different step in each scenario
 
-      world.crash(cluster[(late + 1) % 4]).heal();
+      world.crash(cluster[(late + 1) % 4]);
+      world.heal();
       cluster.expect_progress();
     });
   }
@@ -126,7 +128,9 @@ void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& r
   const Round lost = {.prevotes = "ABCD>ABCD", .precommits = "ABCD>ABCD"};
   const Script script(world, cluster, replicas, std::vector<Round>(32, lost));
   world.run_until([&] { return script.round() == 32 || world.events() > 80'000; }, 4000s);
-  world.run_for(latency).crash(replicas[script.round() % 4]).heal();
+  world.run_for(latency);
+  world.crash(replicas[script.round() % 4]);
+  world.heal();
 }
 
 GRADED_TEST(Tendermint, TimeoutsAreCapped, 1,
@@ -182,7 +186,8 @@ GRADED_TEST(Tendermint, AnIsolatedReplicaWaits, 1,
     Cluster cluster(world, part, 4, Config().max_view_timeout);
     world.isolate(cluster[0]).crash(cluster[1]);
     cluster.submit(cluster[0]);
-    world.run_for(300s).heal();
+    world.run_for(300s);
+    world.heal();
     cluster.expect_progress();
   });
 }

@@ -24,8 +24,9 @@ class VoteChecker {
     if (cluster_.is_byzantine(handled.at)) return "";
     for (const Vote& vote : votes_.cast_in(handled)) {
       if (vote.round > 2) grading::mark("a vote after two failed rounds");
-      if (vote.step == Step::prevote && locks_[{handled.at, vote.height}].round > 0)
+      if (vote.step == Step::prevote && locks_[{handled.at, vote.height}].round > 0) {
         grading::mark("a locked replica prevotes");
+      }
 
       const Description error = vote.block.empty() ? "" : check(vote, handled.at);
       if (error.empty()) continue;
@@ -42,8 +43,9 @@ class VoteChecker {
       return "";
     }
 
-    if (!voted_.emplace(by, vote.height, vote.round, vote.step).second)
+    if (!voted_.emplace(by, vote.height, vote.round, vote.step).second) {
       return "votes for two blocks (7i.2)";
+    }
     Vote& lock = locks_[{by, vote.height}];
 
     if (vote.step == Step::precommit) {

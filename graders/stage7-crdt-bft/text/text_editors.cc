@@ -69,7 +69,8 @@ void TextEditors::finish_edit(Editor editor, const std::string& expected) {
 
 std::size_t TextEditors::send(Editor editor) {
   Site& site = sites_.at(editor);
-  if (!std::exchange(site.has_edited, false)) return sent_.size() - 1;
+  if (!site.has_edited) return sent_.size() - 1;
+  site.has_edited = false;
 
   log_step(fmt::format("{} sends changes {}", site.name, sent_.size()));
   site.received.insert(sent_.size());

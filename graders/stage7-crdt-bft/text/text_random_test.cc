@@ -23,15 +23,21 @@ class RandomEditors {
   void act() {
     const TextEditors::Editor editor = random_.below(3);
     const std::uint64_t what = random_.below(100);
-    if (what < 20 && takes_back_) return take_back(editor);
-    if (what < 40) return static_cast<void>(insert(editor));
-    if (what < 55) return erase(editor);
-    if (what < 70) return static_cast<void>(editors_.send(editor));
-    if (what < 95 && editors_.sent() > 0)
-      return editors_.receive(editor, random_.below(editors_.sent()));
-    if (editor != ann) return;
-    if (backup_) editors_.restore(editor, *backup_, random_.next());
-    backup_ = editors_.save(editor);
+
+    if (what < 20 && takes_back_) {
+      take_back(editor);
+    } else if (what < 40) {
+      insert(editor);
+    } else if (what < 55) {
+      erase(editor);
+    } else if (what < 70) {
+      editors_.send(editor);
+    } else if (what < 95 && editors_.sent() > 0) {
+      editors_.receive(editor, random_.below(editors_.sent()));
+    } else if (editor == ann) {
+      if (backup_) editors_.restore(editor, *backup_, random_.next());
+      backup_ = editors_.save(editor);
+    }
   }
 
   void finish() {
@@ -58,8 +64,9 @@ class RandomEditors {
   /// restarts the replica.
   void take_back(TextEditors::Editor editor) {
     editors_.erase(editor, insert(editor));
-    if (grading::one_in(random_, 2))
+    if (grading::one_in(random_, 2)) {
       editors_.restore(editor, editors_.save(editor), random_.next());
+    }
   }
 
   void erase(TextEditors::Editor editor) {

@@ -200,7 +200,11 @@ GRADED_TEST(
 
       editors.insert(ann, "", "t");
       editors.insert(bob, "", drawn("B"));
-      erases ? editors.erase(cem, ".") : editors.insert(cem, "", "1");
+      if (erases) {
+        editors.erase(cem, ".");
+      } else {
+        editors.insert(cem, "", "1");
+      }
 
       editors.receive(ann, editors.send(cem));
       editors.type(ann, "t", "ea");
@@ -247,11 +251,11 @@ GRADED_TEST(Text, RestoredFromAnOldBackup, 2,
     editors.type(ann, "e", "123");
     editors.receive(bob, editors.send(ann));
 
-    editors.restore(ann, backup, 20);
+    editors.restore(ann, backup, /*id=*/20);
     editors.type(ann, "e", drawn("456"));
     editors.receive(cem, editors.send(ann));
 
-    editors.restore(ann, backup, 10);
+    editors.restore(ann, backup, /*id=*/10);
     editors.type(ann, "c", "789");
     editors.exchange();
 
@@ -269,7 +273,7 @@ GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
     const std::size_t second = editors.send(bob);
 
     editors.receive(cem, second);
-    editors.restore(cem, editors.save(cem), 10);
+    editors.restore(cem, editors.save(cem), /*id=*/10);
     editors.receive(cem, first);
 
     if (editors.text(cem) == "ab") return;

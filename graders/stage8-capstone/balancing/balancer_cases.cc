@@ -8,6 +8,31 @@
 #include "graders/stage8-capstone/require.h"
 
 namespace octet::service::grader {
+namespace {
+
+/// Gives the balancer a random list, sometimes after an empty one. Between two and five hosts have
+/// a weight of roughly 1 to 3 times `unit`, and any others are drained. Returns the hosts that have
+/// a weight.
+std::vector<Host> change_hosts(AnyBalancer& balancer, std::uint32_t unit, Random& random) {
+  std::vector<Host> hosts = equal_hosts(5);
+  grading::shuffle(hosts, random);
+  if (random.below(10) == 0) balancer.set_hosts({});
+
+  const std::size_t working = 2 + random.below(4);
+  hosts.resize(working + random.below(6 - working));
+  for (std::size_t i = 0; i < hosts.size(); ++i) {
+    const std::uint64_t units = 1 + random.below(3);
+    const std::uint64_t weight = unit * units + random.below(1 + unit / 10);
+    hosts[i].weight = i < working ? static_cast<std::uint32_t>(weight) : 0;
+  }
+
+  grading::shuffle(hosts, random);
+  balancer.set_hosts(hosts);
+  std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
+  return hosts;
+}
+
+}  // namespace
 
 std::vector<Host> hosts_of(const std::vector<std::uint32_t>& weights) {
   std::vector<Host> hosts;
@@ -132,24 +157,18 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
   std::vector<NodeId> requests;
   std::vector<Choice> choices;
 
-  for (std::size_t step = 0; step < 6'000; ++step) {
-    if (step >= 2'000 && step % 30 == 0) {
-      hosts = equal_hosts(5);
-      grading::shuffle(hosts, random);
-      if (random.below(10) == 0) balancer->set_hosts({});
-      const std::size_t working = 2 + random.below(4);
-      hosts.resize(working + random.below(6 - working));
-      for (std::size_t i = 0; i < hosts.size(); ++i) {
-        const std::uint64_t units = 1 + random.below(3);
-        const std::uint64_t weight = unit * units + random.below(1 + unit / 10);
-        hosts[i].weight = i < working ? static_cast<std::uint32_t>(weight) : 0;
-      }
-      grading::shuffle(hosts, random);
-      balancer->set_hosts(hosts);
-      std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
+  // The list stays fixed at first. Requests start slightly more often than they finish, so the load
+  // grows over time.
+  constexpr std::size_t steps = 6'000;
+  constexpr std::size_t first_change = 2'000;
+  constexpr std::size_t steps_per_change = 30;
+  constexpr std::uint64_t finish_percent = 48;
+  for (std::size_t step = 0; step < steps; ++step) {
+    if (step >= first_change && step % steps_per_change == 0) {
+      hosts = change_hosts(*balancer, unit, random);
     }
 
-    if (!requests.empty() && random.below(100) < 48) {
+    if (!requests.empty() && random.below(100) < finish_percent) {
       std::swap(requests[random.below(requests.size())], requests.back());
       balancer->finished(requests.back());
       --in_progress[requests.back()];

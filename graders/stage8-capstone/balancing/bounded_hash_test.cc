@@ -80,7 +80,9 @@ GRADED_TEST(
           "host {} is back, but not all clients have the hosts that they had before (8a.7)",
           hosts[0].id.value);
 
-  require(std::set(before.begin(), before.end()).size() > 2,
+  // The ring need not be even (8a.7), so we reject only a hash that barely spreads the clients.
+  constexpr std::size_t min_hosts_used = 3;
+  require(std::set(before.begin(), before.end()).size() >= min_hosts_used,
           "2,000 clients must be spread around the ring, but they were sent to at most 2 of the 10 "
           "hosts (8a.7)");
 
@@ -96,6 +98,7 @@ GRADED_TEST(
 /// number.
 GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
             "no host exceeds its bound while hosts join, leave and change their weights (8a.7)") {
+  constexpr std::size_t max_load_percent = 125;  // the default of BalancerConfig
   for (Choice& choice : choices_under_churn(Algorithm::bounded_hash)) {
     std::size_t requests = 1;
     std::size_t weights = 0;
@@ -103,7 +106,7 @@ GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
     for (const Host& host : choice.hosts) weights += host.weight;
 
     const std::size_t load = choice.in_progress[choice.chosen.id];
-    require(100 * load * weights <= 125 * requests * choice.chosen.weight,
+    require(100 * load * weights <= max_load_percent * requests * choice.chosen.weight,
             "host {} has weight {} out of {} and {} of the {} requests in progress, which is over "
             "its bound of 125%, but it got the next request too (8a.7)",
             choice.chosen.id.value, choice.chosen.weight, weights, load, requests - 1);
@@ -127,6 +130,7 @@ std::vector<NodeId> ring_order(std::vector<Host> hosts, const Client& caller) {
 /// Checks that each request goes to the first host on the ring that has room. The weights must add
 /// up to 16, so that a whole-number bound is exact even in a `double`.
 void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t percent) {
+  constexpr std::size_t weight_sum = 16;
   const std::array orders{ring_order(hosts, client(0)), ring_order(hosts, client(percent))};
   const auto balancer = make_balancer(Algorithm::bounded_hash,
                                       {.seed = grading::seed(), .max_load_percent = percent});
@@ -140,7 +144,8 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
     requests.push_back(pick_one(*balancer, hosts, client(is_other ? percent : 0)));
     for (const NodeId host : orders[is_other]) {
       const std::uint32_t weight = std::ranges::find(hosts, host, &Host::id)->weight;
-      const double bound = static_cast<double>(requests.size() * weight * percent) / 1'600;
+      const double bound =
+          static_cast<double>(requests.size() * weight * percent) / (100 * weight_sum);
       const auto load = static_cast<double>(picks[host]);
       const bool is_chosen = host == requests.back();
       require(is_chosen == (load < bound),

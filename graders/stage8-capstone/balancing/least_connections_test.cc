@@ -35,9 +35,10 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
 
   // With random tie-breaking, the probability that a host receives fewer than 800 of its expected
   // 1,000 requests is below exp(-1000 * 0.2^2 / 2) = 2e-9 (Chernoff).
+  constexpr std::size_t min_requests = 800;
   const Picks picks = pick_sequentially(*balancer, hosts, 4'000);
   for (const Host& host : hosts) {
-    require(picks.contains(host.id) && picks.at(host.id) >= 800,
+    require(picks.contains(host.id) && picks.at(host.id) >= min_requests,
             "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
             to_string(picks));
   }

@@ -8,6 +8,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/contains.h"
 
 namespace octet::service::grader {
 namespace {
@@ -18,7 +19,7 @@ void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
   std::vector<NodeId> rotation;
   while (rotation.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
-    require(std::ranges::count(rotation, host) == 0,
+    require(!contains(rotation, host),
             "{0} consecutive requests must reach {0} hosts, but host {1} got two (8a.2)",
             hosts.size(), host.value);
     rotation.push_back(host);

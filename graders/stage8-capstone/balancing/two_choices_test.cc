@@ -42,7 +42,8 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
 
     // A tolerance of 250 is at least five standard deviations, so a correct solution fails this
     // check with a probability below 1e-6.
-    require(std::abs(got - expected) <= 250,
+    constexpr double tolerance = 250;
+    require(std::abs(got - expected) <= tolerance,
             "with two random candidates, the host that is busier than {} others must get about "
             "{:.0f} of 10,000 requests, but it got {:.0f}: {} (8a.6)",
             i, expected, got, to_string(picks));
@@ -53,7 +54,7 @@ GRADED_TEST(TwoChoices, OnlyTwoAreSampled, 2,
             "the candidates are drawn uniformly at random, so the least loaded host does not get "
             "every request (8a.6)") {
   expect_all_pairs(renumbered(equal_hosts(10)));
-  expect_all_pairs({{.id = 3}, {.id = 8}, {.id = 20}, {.id = 41}}, true);
+  expect_all_pairs({{.id = 3}, {.id = 8}, {.id = 20}, {.id = 41}}, /*swaps=*/true);
   expect_all_pairs(hosts_of({1, 9, 4}));
   expect_all_pairs(hosts_of({5, 1, 1, 2, 9, 3}));
 }

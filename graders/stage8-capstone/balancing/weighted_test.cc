@@ -54,6 +54,9 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
 /// Changes the weights and the membership in the middle of a round.
 GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
             "shares follow the new weights as soon as the list changes (8a.3)") {
+  // Shares may be off by the turns that were due when the weights changed (8a.3).
+  constexpr std::size_t tolerance = 10;
+
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   const std::vector<std::vector<std::uint32_t>> lists{{900, 900, 900}, {5, 1, 1, 3}, {5, 900, 900},
                                                       {5, 1, 1, 3},    {1, 3, 5, 1}, {1, 0, 5, 1},
@@ -65,7 +68,7 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
 
     for (const Host& host : hosts) {
       const std::size_t share = 1'003 * host.weight / total_weight(hosts);
-      require(picks[host.id] + 10 >= share && picks[host.id] <= share + 10,
+      require(picks[host.id] + tolerance >= share && picks[host.id] <= share + tolerance,
               "after the weights changed to {}, host {} must get about {} of the next 1,003 "
               "requests, but the counts were {} (8a.3)",
               fmt::join(weights, ", "), host.id.value, share, to_string(picks));
@@ -75,6 +78,9 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
 
 GRADED_TEST(Weighted, TurnsAreSpread, 2,
             "at every moment, each host is within 1.5 requests of its share (8a.4)") {
+  constexpr double tolerance = 1.5;  // in requests (8a.4)
+  constexpr double rounding_error = 1e-9;
+
   for (const std::vector<std::uint32_t>& weights :
        {std::vector<std::uint32_t>{4, 3, 2}, {7, 5, 3, 2}, {200, 100}}) {
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
@@ -86,7 +92,7 @@ GRADED_TEST(Weighted, TurnsAreSpread, 2,
       ++picks[pick_one(*balancer, hosts)];
       for (const Host& host : hosts) {
         const double share = static_cast<double>(i * host.weight) / total_weight(hosts);
-        require(std::abs(static_cast<double>(picks[host.id]) - share) <= 1.5 + 1e-9,
+        require(std::abs(static_cast<double>(picks[host.id]) - share) <= tolerance + rounding_error,
                 "host {} has weight {} out of {}, so it must get {:.1f} of the first {} requests, "
                 "give or take 1.5, but it got {} (8a.4)",
                 host.id.value, host.weight, total_weight(hosts), share, i, picks[host.id]);

@@ -45,8 +45,9 @@ void add_request(plot::Timeline& timeline, const RequestRecord& record) {
   const Duration gone = record.result ? record.responded : record.sent + user_timeout;
   add_stay(timeline, before_work,
            {record.sent, record.work.empty() ? gone : record.work[0].queued});
-  for (const WorkRecord& work : record.work)
+  for (const WorkRecord& work : record.work) {
     add_stay(timeline, for_core, {work.queued, work.started});
+  }
 }
 
 /// Returns a dashboard line with the plot's path, or an empty string if there is none to show.

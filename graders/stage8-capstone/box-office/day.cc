@@ -13,7 +13,10 @@ void make_attempt(sim::World& world, Site& site, Day& day, const User& user, int
 
   world.at(world.now() + user_timeout, [&, id, attempt] {
     if (site.record(id).is_served()) return;
-    if (attempt < user.attempts) return make_attempt(world, site, day, user, attempt + 1);
+    if (attempt < user.attempts) {
+      make_attempt(world, site, day, user, attempt + 1);
+      return;
+    }
     ++day.users_who_gave_up;
   });
 }
@@ -27,7 +30,9 @@ Day simulate_day(const Schedule& schedule, int number) {
   bool reads_back = true;
   simulate_users(day.scenario, [&](sim::World& world, const std::vector<User>& users) {
     Site site(world, day.scenario.hardware);
-    send_with_retries(world, site, site.new_order(0, 0));  // waits for the store's first leader
+    send_with_retries(
+        world, site,
+        site.new_order(/*section=*/0, /*seat=*/0));  // waits for the store's first leader
     day.opening = world.now();
 
     for (const Episode& episode : day.scenario.episodes) {
@@ -39,7 +44,7 @@ Day simulate_day(const Schedule& schedule, int number) {
 
     for (const User& user : users) {
       if (!world.run_for(day.opening + user.arrival - world.now()).failure().empty()) break;
-      make_attempt(world, site, day, user, 1);
+      make_attempt(world, site, day, user, /*attempt=*/1);
     }
     world.run_for(day.closing() + User().attempts * user_timeout - world.now());
 

@@ -51,9 +51,10 @@ std::string use_of_processors(const Day& day, Window window) {
         abusive += time;
       } else if (work.finished - record.sent >= user_timeout) {
         abandoned += time;
-      } else if (!std::exchange(is_first, false)) {
+      } else if (!is_first) {
         repeated += time;
       } else {
+        is_first = false;
         (record.is_served() ? useful : stranded) += time;
       }
     }
@@ -110,8 +111,9 @@ std::string journey_of(const History& history, const RequestRecord& record) {
       fmt::format("request {}, for a {}, reached gateway {} at {:.3f} s:", record.request.id,
                   record.is_purchase() ? "purchase" : "seat map", record.gateway.value,
                   in_seconds(record.sent));
-  for (const auto& [time, step] : steps)
+  for (const auto& [time, step] : steps) {
     text += fmt::format("\n{:+7} ms  {}", in_ms(time - record.sent), step);
+  }
   if (record.work.empty()) text += "\n            no server ever emits Work for it";
   return record.result ? text : text + "\n            the gateway never responds";
 }

@@ -55,8 +55,9 @@ void Ledger::fail(const Seat& seat, Evidence evidence, std::string property,
 
   std::map<Duration, std::string> lines;
   for (const std::optional<Event>& each : evidence) {
-    if (each)
+    if (each) {
       lines[each->time] += fmt::format("\n{:8.3f} s  {}", in_seconds(each->time), each->text);
+    }
   }
 
   std::string text = what + "\nthe history of that seat:";
@@ -188,8 +189,9 @@ void Ledger::check_sold_out(NodeId gateway, const RequestRecord& record) {
   const Buy& buy = std::get<Buy>(record.request.operation);
   Seat& seat = seat_of(buy);
   std::optional<Event>& turned_away = orders_.at(buy.order).turned_away;
-  if (!turned_away)
+  if (!turned_away) {
     turned_away = event(fmt::format("gateway {} tells order {} SoldOut", gateway.value, buy.order));
+  }
 
   if (seat.paid && seat.paid->order == buy.order) {
     fail(seat, journey_of(record, seat), "an order that has paid gets its seat",

@@ -15,7 +15,21 @@ namespace {
 using service::grader::in_ms;
 using service::grader::in_seconds;
 
+// Normal service (8k.6).
+constexpr std::int64_t normal_served_percent = 97;
 constexpr Duration max_tail_latency = user_timeout * 3 / 4;
+
+// Sales, both in normal service (8k.6) and while payments are being lost (8k.7).
+constexpr std::int64_t min_sales_percent = 80;
+
+// Service during an incident (8k.7). A slow server, a flood and lost payments count as severe.
+constexpr std::int64_t incident_served_percent = 95;
+constexpr std::int64_t severe_incident_served_percent = 90;
+constexpr std::int64_t overload_goodput_percent = 75;
+constexpr std::int64_t overload_without_store_goodput_percent = 65;
+
+// Sales must be served at least a third as often as requests in general (8k.9).
+constexpr std::int64_t max_sales_disadvantage = 3;
 
 /// Splits `whole` into equal windows of at least min_window, so that a good average cannot hide a
 /// bad stretch.
@@ -78,12 +92,14 @@ struct Objective {
     const Tally all = day.history.tally(period, Kind::any);
     const std::int64_t share =
         day.history.tally(period, Kind::sale).offered * all.served / all.offered;
-    expect_goal(period, Kind::sale, share / 3, "a third of their fair share");
+    expect_goal(period, Kind::sale, share / max_sales_disadvantage, "a third of their fair share");
   }
 
   void expect_normal() const {
-    for (const Window window : windows_in(period)) expect_share(window, Kind::any, 97);
-    expect_share(period, Kind::sale, 80);
+    for (const Window window : windows_in(period)) {
+      expect_share(window, Kind::any, normal_served_percent);
+    }
+    expect_share(period, Kind::sale, min_sales_percent);
 
     const Duration tail = tail_latency(day, period);
     if (tail <= max_tail_latency) return;
@@ -105,12 +121,15 @@ void expect_coping(const Day& day, const Round& planned) {
 
   Objective coping = {day, round, "during the incident", planned.has(flood) ? "8k.9" : "8k.7"};
   if (planned.has(spike, expensive_requests)) {
-    coping.expect_goodput(planned.has(store_outage) ? 65 : 75);
+    coping.expect_goodput(planned.has(store_outage) ? overload_without_store_goodput_percent
+                                                    : overload_goodput_percent);
   } else {
     const Kind kind = planned.has(store_outage) ? Kind::browsing : Kind::any;
-    coping.expect_share(round, kind, planned.has(slow_server, flood, lost_payments) ? 90 : 95);
+    const bool is_severe = planned.has(slow_server, flood, lost_payments);
+    coping.expect_share(round, kind,
+                        is_severe ? severe_incident_served_percent : incident_served_percent);
   }
-  if (planned.has(lost_payments)) coping.expect_share(round, Kind::sale, 80);
+  if (planned.has(lost_payments)) coping.expect_share(round, Kind::sale, min_sales_percent);
 
   // We don't check for fair sales if the store is down or capacity has dropped to a tenth, because
   // so few purchases get through that their share is a matter of luck.

@@ -27,8 +27,9 @@ class RandomSale {
     for (const NodeId id : world_.ids()) world_.skew_clock(id, one_in(random_, 4) ? 0 : drift);
 
     const std::uint64_t sold_earlier = log_uniform(random_, 2 * std::uint64_t{seats_per_section});
-    for (; next_seat_ < sold_earlier; ++next_seat_)
+    for (; next_seat_ < sold_earlier; ++next_seat_) {
       send_with_retries(world_, site_, new_order(next_seat_));
+    }
 
     site_.lose_payments(one_of<std::uint64_t>(random_, {0, 0, 50, 80}));
     site_.ledger().on_sale([this](const Buy& buy) { schedule_inspection(buy.section); });
@@ -65,7 +66,7 @@ class RandomSale {
       for (const NodeId id : Site::stores) site_.crash_store(id, time);
     });
     for (const NodeId id : Site::servers) {
-      sometimes([=, this](Duration time) { site_.delay_results(id, 50, time); });
+      sometimes([=, this](Duration time) { site_.delay_results(id, /*percent=*/50, time); });
     }
   }
 

@@ -11,8 +11,9 @@ constexpr int max_attempts = 20;
 
 template <class Item>
 std::vector<Item> sample_of(std::vector<Item> items, Random& random) {
+  constexpr std::size_t sample_size = 10;
   grading::shuffle(items, random);
-  items.resize(std::min<std::size_t>(items.size(), 10));
+  items.resize(std::min<std::size_t>(items.size(), sample_size));
   return items;
 }
 

@@ -38,8 +38,10 @@ class ScenarioBuilder {
   Scenario build() {
     choose_hardware();
 
-    day_.recovery_time = day_.has(long_outage, opening_night) ? 10s : 5s;
-
+    // The time that rule 8k.8 allows for recovery.
+    constexpr Duration usual_recovery = 5s;
+    constexpr Duration long_recovery = 10s;
+    day_.recovery_time = day_.has(long_outage, opening_night) ? long_recovery : usual_recovery;
     Duration begin = first_round_;
     for (Round& round : day_.rounds) {
       Duration length = {};
@@ -67,8 +69,9 @@ class ScenarioBuilder {
     // We try the extremes first: at a given capacity, more cores mean longer requests and fewer
     // mean longer queues.
     constexpr std::array<std::size_t, 3> cores = {4, 1, 2};
-    if (!day_.has(opening_night) && day_.schedule.deck.empty())
+    if (!day_.has(opening_night) && day_.schedule.deck.empty()) {
       day_.hardware.cores = cores.at(day_.day % cores.size());
+    }
 
     if (day_.has(dead_gateway)) day_.hardware.capacity = 200;  // the hardest case for one gateway
     // A solution loses a roughly fixed number of requests to a dead server. We fix the capacity so
@@ -120,9 +123,9 @@ class ScenarioBuilder {
 
     switch (incident) {
       case spike:
-        return add_crowd(time, strength(200, 400));
+        return add_crowd(time, strength(/*low=*/200, /*high=*/400));
       case opening_night:
-        return add_crowd(time, strength(130, 170));
+        return add_crowd(time, strength(/*low=*/130, /*high=*/170));
       case flood:
         return add_bots(time);
       case cold_caches:
@@ -131,7 +134,7 @@ class ScenarioBuilder {
                   site.stall_store(length);
                 }};
       case slow_server: {
-        const std::int64_t factor = strength(15, 40);
+        const std::int64_t factor = strength(/*low=*/15, /*high=*/40);
         return {fmt::format("server {} is {} times slower", server.value, factor),
                 [=](Site& site) { site.slow_down(server, factor, length); }, one_server};
       }
@@ -168,10 +171,11 @@ class ScenarioBuilder {
                 [=](Site& site) { site.fail_calls(/*odds=*/2, length); }};
       case late_results:
         return {fmt::format("store results reach {} late", server.value),
-                [=](Site& site) { site.delay_results(server, 100, length); }};
+                [=](Site& site) { site.delay_results(server, /*percent=*/100, length); }};
       case reordered_results:
         return {"half of all store results are late", [=](Site& site) {
-                  for (const NodeId each : Site::servers) site.delay_results(each, 50, length);
+                  for (const NodeId each : Site::servers)
+                    site.delay_results(each, /*percent=*/50, length);
                 }};
       case lost_payments:
         return {"first charges get no response",
@@ -201,7 +205,7 @@ class ScenarioBuilder {
     std::vector<std::uint64_t> bots(is_buying ? 1 : 3);
     for (std::uint64_t& bot : bots) bot = random_.next();
 
-    for (const Duration arrival : arrivals(time, 300)) {
+    for (const Duration arrival : arrivals(time, /*percent_of_capacity=*/300)) {
       const Operation operation = is_buying ? Operation(order) : Browse{popular(sections)};
       day_.users.push_back({arrival, grading::one_of(random_, bots), operation, /*attempts=*/1,
                             /*is_abusive=*/true});
@@ -261,8 +265,9 @@ class ScenarioBuilder {
 
 std::int64_t Scenario::capacity_at(Duration time) const {
   std::int64_t capacity = hardware.capacity;
-  for (const Episode& each : episodes)
+  for (const Episode& each : episodes) {
     capacity -= each.time.contains(time) ? each.lost_capacity : 0;
+  }
   return capacity;
 }
 

@@ -59,8 +59,9 @@ void simulate_users(const Scenario& scenario, const Play& play) {
   whole.play(world);
 
   if (report() != nullptr) report()->work += sim::work_so_far();
-  if (whole.options.keep_fingerprint && world.failure().empty())
+  if (whole.options.keep_fingerprint && world.failure().empty()) {
     report()->fingerprint = mix(report()->fingerprint ^ world.fingerprint());
+  }
   if (world.failure().empty()) return;
 
   for (const Episode& episode : scenario.episodes) {

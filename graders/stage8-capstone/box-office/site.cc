@@ -16,10 +16,16 @@ using service::grader::between;
 /// Receiving this many messages costs a server as much as the work for one request.
 constexpr int messages_per_request = 100;
 
+/// How long a late result of the store takes, counted from the call.
+constexpr Duration late_result_time = 9s;
+
 Hardware draw_hardware(std::uint64_t seed) {
   Random random(seed, "hardware");
-  return {grading::one_of<std::size_t>(random, {1, 2, 4}),
-          static_cast<std::int64_t>(140 + random.below(61))};
+  constexpr std::uint64_t min_capacity = 140;
+  constexpr std::uint64_t max_capacity = 200;
+  return {.cores = grading::one_of<std::size_t>(random, {1, 2, 4}),
+          .capacity = static_cast<std::int64_t>(min_capacity +
+                                                random.below(max_capacity - min_capacity + 1))};
 }
 
 Site::Site(sim::World& world, Hardware hardware)
@@ -139,7 +145,8 @@ void Site::slow_down(NodeId server, std::int64_t factor, Duration time) {
 }
 
 void Site::crash_store(NodeId id, Duration time) {
-  world_.crash(id).at(world_.now() + time, [=, this] { world_.restart(id); });
+  world_.crash(id);
+  world_.at(world_.now() + time, [=, this] { world_.restart(id); });
 }
 
 void Site::degrade_network(Duration time) {
@@ -155,11 +162,13 @@ void Site::cut_link(NodeId one, NodeId other, Duration time) {
 }
 
 void Site::pause(NodeId id, Duration time) {
-  world_.pause(id).at(world_.now() + time, [=, this] { world_.resume(id); });
+  world_.pause(id);
+  world_.at(world_.now() + time, [=, this] { world_.resume(id); });
 }
 
 void Site::take_down(NodeId id, Duration time) {
-  world_.crash(id).skew_clock(id, 1'000'000);  // the clock runs ahead while the node is down
+  world_.crash(id);
+  world_.skew_clock(id, 1'000'000);  // the clock runs ahead while the node is down
   world_.at(world_.now() + time,
             [=, this] { world_.skew_clock(id, 0).restart_with_empty_disk(id); });
 }
@@ -182,14 +191,19 @@ void Site::perform(Caller caller, const Work& work) {
 }
 
 void Site::perform(Caller caller, const Charge& charge) {
-  if (world_.now() < provider_down_until_) return ledger_.note_lost_charge(caller.server, charge);
+  if (world_.now() < provider_down_until_) {
+    ledger_.note_lost_charge(caller.server, charge);
+    return;
+  }
 
   std::vector<ChargeRecord>& charges = history_.charges[charge.order];
   const bool is_lost = random_.below(100) < payment_loss_percent_ ||
                        (charges.empty() && world_.now() < loses_first_charges_until_);
   charges.push_back({caller.server, world_.now(), is_lost});
-  if (is_lost && grading::one_in(random_, 2))
-    return ledger_.note_lost_charge(caller.server, charge);
+  if (is_lost && grading::one_in(random_, 2)) {
+    ledger_.note_lost_charge(caller.server, charge);
+    return;
+  }
 
   if (idempotency_keys_.insert(charge.idempotency_key).second) {
     ledger_.note_charge(caller.server, charge);
@@ -215,7 +229,10 @@ void Site::perform(Caller caller, const kv::Call& call) {
 
 void Site::call_store(const Caller& caller, const kv::Operation& operation) {
   if (world_.now() < fails_calls_until_ && grading::one_in(random_, call_failure_odds_)) {
-    if (grading::one_in(random_, 3)) return deliver(caller, kv::Failed{caller.number});
+    if (grading::one_in(random_, 3)) {
+      deliver(caller, kv::Failed{caller.number});
+      return;
+    }
     deliver(caller, kv::Unknown{caller.number});
     if (grading::one_in(random_, 2)) return;  // otherwise the call still takes effect
   } else {
@@ -237,9 +254,12 @@ void Site::on_store_result(kv::ClientOutput output) {
 
     const Machine& machine = machines_.at(caller.server);
     const bool is_late = stay.end < machine.late_until && random_.below(100) < machine.late_percent;
-    if (!is_late) return deliver(caller, result);
+    if (!is_late) {
+      deliver(caller, result);
+      return;
+    }
 
-    stay.end = std::clamp<Duration>(stay.begin + 9s, stay.end, machine.late_until);
+    stay.end = std::clamp<Duration>(stay.begin + late_result_time, stay.end, machine.late_until);
     world_.at(stay.end, [=, this] { deliver(caller, result); });
   };
   std::visit(pass_on, output);
@@ -252,12 +272,15 @@ void Site::deliver(const Caller& caller, const ServerInput& input) {
     ledger_.note_receipt(caller.server, *charged);
   } else if (!std::holds_alternative<Worked>(input)) {
     const Duration began = history_.store_calls[caller.record].begin;
-    if (world_.now() - began > user_timeout)
+    if (world_.now() - began > user_timeout) {
       ledger_.note_bad_call(caller.server, began, "returns late");
-    if (std::holds_alternative<kv::Failed>(input))
+    }
+    if (std::holds_alternative<kv::Failed>(input)) {
       ledger_.note_bad_call(caller.server, began, "ends as Failed");
-    if (std::holds_alternative<kv::Unknown>(input))
+    }
+    if (std::holds_alternative<kv::Unknown>(input)) {
       ledger_.note_bad_call(caller.server, began, "ends as Unknown");
+    }
   }
 
   world_.input(caller.server, input);

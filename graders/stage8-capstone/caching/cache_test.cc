@@ -272,8 +272,9 @@ GRADED_TEST(
       "one client waits for the English response and must get it, but it goes to {} clients (8f.1)",
       fetched.respond.size());
 
-  if (waits)
+  if (waits) {
     fixture.expect(request_in("fr"), "fetch", "only the English response is cached (8f.3)");
+  }
   fixture.complete_fetch(varying("bonjour"));
 
   fixture.expect(request_in("en"), drawn("hello"),

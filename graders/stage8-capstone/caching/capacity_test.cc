@@ -13,36 +13,42 @@ namespace {
 
 using namespace std::chrono_literals;
 
+constexpr std::size_t cache_bytes = 100'000;
+
+/// A full cache may evict more than it has to (8f.5), so we only require it to stay a quarter full.
+constexpr std::size_t min_kept_bytes = cache_bytes / 4;
+
 std::string long_target(int number) {
   return fmt::format("/{}?{}", number, std::string(8'000, 't'));
 }
 
 /// Measures the cache without trusting size(), by requesting every target and adding up the hits.
 void expect_to_fit(CacheFixture& fixture) {
+  constexpr std::size_t header_bytes = 5'000;
   std::size_t bytes = 0;
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
     const std::string body = fixture.look_up({.target = target});
-    if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
+    if (body.starts_with('x')) bytes += target.size() + body.size() + header_bytes;
   }
 
-  require(bytes <= 100'000,
+  require(bytes <= cache_bytes,
           "the cached responses add up to {} bytes, but max_bytes is 100,000 (8f.5)", bytes);
 }
 
 GRADED_TEST(Cache, BytesAreLimited, 2,
             "the cache evicts responses as needed to stay within max_bytes (8f.5)") {
-  CacheFixture fixture({.max_bytes = 100'000});
+  CacheFixture fixture({.max_bytes = cache_bytes});
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
     fixture.fill({.target = target}, with_header(page(body), "large", std::string(5'000, 'x')));
-    require(fixture.cache().size() <= 100'000,
+    require(fixture.cache().size() <= cache_bytes,
             "the cache has {} bytes; max_bytes is 100,000 (8f.5)", fixture.cache().size());
   }
 
   expect_to_fit(fixture);
-  require(fixture.cache().size() >= 25'000,
+  require(fixture.cache().size() >= min_kept_bytes,
           "the cache must keep what fits, but it is nearly empty (8f.5)");
 
   const std::string body = drawn("n") + std::string(20'000, 'n');
@@ -56,9 +62,9 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
           "even a response that is too large to cache must go to the one client waiting for it, "
           "but fetched() responds to {} clients (8f.1)",
           huge.respond.size());
-  require(fixture.cache().size() <= 100'000,
+  require(fixture.cache().size() <= cache_bytes,
           "a response of 120,000 bytes must not be cached (8f.5)");
-  require(fixture.cache().size() >= 25'000,
+  require(fixture.cache().size() >= min_kept_bytes,
           "a response that is too large to cache must not evict others (8f.5)");
 
   const std::string large(95'000, 'l');
@@ -76,7 +82,7 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
 
 GRADED_TEST(Cache, SpaceIsReclaimed, 1,
             "expired and invalidated responses free their space (8f.5)") {
-  CacheFixture fixture({.max_bytes = 100'000});
+  CacheFixture fixture({.max_bytes = cache_bytes});
   const std::string body = drawn("x") + std::string(30'000, 'x');
   for (int i = 0; i < 40; ++i) {
     fixture.expect({.target = "/top"}, "fetch",

@@ -36,8 +36,10 @@ struct RandomWorkload {
         fmt::format("client {} asks for {}: {}", fixture.caller, requester.page, got));
 
     // We allow the age to be measured from either the start or the end of the fetch.
-    const bool may_be_cached = fixture.now - completed_at[requester.page] <= 60s;
-    const bool may_be_stale = fixture.now - began_at[requester.page] > 53s;
+    constexpr Clock::duration max_age = 60s;
+    constexpr Clock::duration earliest_refresh = 53s;  // allows a refresh during the last tenth
+    const bool may_be_cached = fixture.now - completed_at[requester.page] <= max_age;
+    const bool may_be_stale = fixture.now - began_at[requester.page] > earliest_refresh;
     const bool is_hit = got != "fetch" && got != "wait";
     require(is_hit ? got == requester.page && may_be_cached : may_be_stale,
             "look_up() must return the current page \"{}\" while it is cached and fresh, and must "

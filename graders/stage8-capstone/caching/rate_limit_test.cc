@@ -24,7 +24,10 @@ GRADED_TEST(RateLimit, TimesMayArriveOutOfOrder, 1,
     admitted += limiter->admits("203.0.113.7", Clock::time_point(1h) - i % 2 * 1ms);
   }
 
-  require(admitted >= 18 && admitted <= 20,
+  // The bucket holds 20 tokens. A limiter may lose two by rounding against the client.
+  constexpr int min_admitted = 18;
+  constexpr int max_admitted = 20;
+  require(admitted >= min_admitted && admitted <= max_admitted,
           "calls alternate between two times 1 ms apart, and burst is 20, so about 20 requests "
           "must be admitted, but {} were (8f.6)",
           admitted);
@@ -50,11 +53,12 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
     if (limiter->admits("203.0.113.7", now)) admitted.push_back(now);
   }
 
+  constexpr double rounding_error = 1e-6;
   for (std::size_t begin = 0; begin < admitted.size(); ++begin) {
     for (std::size_t end = begin; end < admitted.size() && end < begin + 400; ++end) {
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
       const auto count = static_cast<double>(end - begin + 1);
-      require(count <= config.burst + config.per_second * seconds + 1e-6,
+      require(count <= config.burst + config.per_second * seconds + rounding_error,
               "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted "
               "(8f.6)",
               seconds, config.burst + config.per_second * seconds, count);
@@ -89,7 +93,10 @@ GRADED_TEST(RateLimit, PartialBucketsAreRemembered, 1,
 
       const double refilled = static_cast<double>(config.per_second * idle_ms) / 1'000;
       const double allowance = config.burst + std::min<double>(refilled, first);
-      require(admitted <= allowance + 1e-3 && admitted >= allowance - 1.001,
+      // A fraction of a token admits no request, so up to one token may go unused.
+      constexpr double rounding_error = 1e-3;
+      constexpr double max_unused = 1.001;
+      require(admitted <= allowance + rounding_error && admitted >= allowance - max_unused,
               "a client sends two batches of requests {} ms apart; with burst = {} and per_second "
               "= {}, {:.1f} requests in total must be admitted, but {} were (8f.6)",
               idle_ms, config.burst, config.per_second, allowance, admitted);
@@ -106,7 +113,11 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
     Clock::time_point now = Clock::time_point(1h);
     int admitted = 0;
     for (; now < Clock::time_point(1h) + 20s; now += pause) admitted += limiter->admits("a", now);
-    require(admitted >= 198 && admitted <= 206,
+
+    // The burst and 20 s of tokens make 205 (8f.6). Rounding may cost a few, or add one.
+    constexpr int min_admitted = 198;
+    constexpr int max_admitted = 206;
+    require(admitted >= min_admitted && admitted <= max_admitted,
             "a client sends a request every {} us for 20 s, so about 205 must be admitted, but {} "
             "were (8f.6)",
             pause / 1us, admitted);

@@ -48,8 +48,13 @@ class MonitorFixture {
 
       const bool is_served = primary() && is_up[*primary()];
       if (is_served || !is_majority_alive(0s)) unavailable_since_ = now;
+
+      // Rule 8g.6 states a time limit only for the default timeout.
+      constexpr Clock::duration default_timeout = 3s;
+      constexpr Clock::duration max_failover_time = 10s;
       require(
-          config_.failover_timeout != 3s || now - unavailable_since_ <= 10s,
+          config_.failover_timeout != default_timeout ||
+              now - unavailable_since_ <= max_failover_time,
           "a majority has been sending heartbeats for 10 s, but none of them has a lease (8g.6)");
     }
   }
@@ -167,7 +172,9 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
     if (unit > 0) databases.expect_majority_position();
   }
 
-  require(databases.failovers >= 2,
+  // A monitor that never fails over would pass every check above.
+  constexpr int min_failovers = 2;
+  require(databases.failovers >= min_failovers,
           "servers stopped and returned often, but the primary changed only {} times (8g.6)",
           databases.failovers);
 }
@@ -237,9 +244,9 @@ GRADED_TEST(Monitor, TheFirstPrimaryGetsTime, 1,
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 3,
             "a write is acknowledged once a majority has it, and the next primary is the most up "
             "to date of a majority (8g.7)") {
-  crash_and_restart({.servers = {5, 2, 9}}, 1);
-  crash_and_restart({.servers = {5, 2, 9, 7}}, 3);
-  crash_and_restart({.servers = {5, 2, 9, 7, 1}}, 1'000'000'007);
+  crash_and_restart({.servers = {5, 2, 9}}, /*unit=*/1);
+  crash_and_restart({.servers = {5, 2, 9, 7}}, /*unit=*/3);
+  crash_and_restart({.servers = {5, 2, 9, 7, 1}}, /*unit=*/1'000'000'007);
 }
 
 GRADED_TEST(Monitor, HeartbeatsMayBeReordered, 1,

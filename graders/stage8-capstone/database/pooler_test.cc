@@ -37,8 +37,9 @@ GRADED_TEST(Pooler, AnIdleSessionReleasesNothing, 1,
           "(8g.8)");
 
   expect_release(*small, 0, 7);
-  for (const SessionId idle : {0, 9})
+  for (const SessionId idle : {0, 9}) {
     expect_release(*small, idle, std::nullopt);  // neither holds a connection
+  }
 
   require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
   expect_release(*small, 9, std::nullopt);
@@ -63,7 +64,7 @@ void serve_all(AnyPooler& pooler, Random& random) {
 
   for (std::size_t i = staying_sessions; i < sessions; ++i) {
     expect_release(pooler, order[i], std::nullopt);
-    expect_acquire(pooler, order[i], false);
+    expect_acquire(pooler, order[i], /*is_granted=*/false);
   }
 
   std::vector<SessionId> served(order.begin(), order.begin() + connections);

@@ -12,6 +12,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/contains.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::grader {
@@ -49,8 +50,11 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
   }
 
   if (reads[NodeId(8)] == 1'000 && (written > 0 || statement != Statement::read)) return;
+
+  // An even spread gives each replica 250 reads, but rule 8g.1 doesn't require one.
+  constexpr int min_reads = 50;
   for (const NodeId replica : {3, 21, 5, 6}) {
-    require(reads[replica] >= 50,
+    require(reads[replica] >= min_reads,
             "the reads of 1,000 sessions must be spread over 4 up-to-date replicas, but server {} "
             "got only {} (8g.1)",
             replica.value, reads[replica]);
@@ -116,8 +120,8 @@ void run_random_workload(bool has_writes, bool has_failovers) {
       const auto statement = static_cast<Statement>(action % 4);
       const auto server = router->route(id, statement);
       const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
-      const bool can_read = server && std::ranges::count(current.replicas, *server) > 0 &&
-                            reports[*server] >= session.written;
+      const bool can_read =
+          server && contains(current.replicas, *server) && reports[*server] >= session.written;
       require(server == current.primary || (reads && can_read),
               "session {} needs the primary{}, but its statement goes to {} (8g.2, 8g.1, 8g.4)", id,
               reads ? " or a current replica that has the session's writes" : "",
@@ -141,8 +145,8 @@ GRADED_TEST(Router, ReadsAreSpread, 2,
 
 GRADED_TEST(Router, SessionsReadTheirWrites, 4,
             "a session only reads from servers that have its writes (8g.2)") {
-  run_random_workload(true, false);
-  run_random_workload(true, true);
+  run_random_workload(/*has_writes=*/true, /*has_failovers=*/false);
+  run_random_workload(/*has_writes=*/true, /*has_failovers=*/true);
 }
 
 GRADED_TEST(Router, TransactionsArePinned, 2,
@@ -157,7 +161,7 @@ GRADED_TEST(Router, TransactionsArePinned, 2,
     }
   }
 
-  run_random_workload(false, false);
+  run_random_workload(/*has_writes=*/false, /*has_failovers=*/false);
 }
 
 GRADED_TEST(
@@ -175,7 +179,7 @@ GRADED_TEST(
   expect_route(*router, 1, Statement::write, NodeId(21),
                "the session's lost transaction is over (8g.4)");
 
-  run_random_workload(false, true);
+  run_random_workload(/*has_writes=*/false, /*has_failovers=*/true);
 }
 
 }  // namespace

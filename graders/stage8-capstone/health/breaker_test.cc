@@ -109,7 +109,11 @@ void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
     fixture.finish(tickets[0], '-');
   }
 
-  require(failures >= 44 && failures <= 57,
+  // With an exact window, the 50th failure opens the breaker. The lesson allows results to be
+  // forgotten a tenth of the window too early or too late, which shifts that by about five.
+  constexpr int min_failures = 44;
+  constexpr int max_failures = 57;
+  require(failures >= min_failures && failures <= max_failures,
           "with 100 results per {} ms window, about 50 failures after a long run of successes must "
           "open the breaker, but it let {} requests fail (8b.5)",
           window / 1ms, failures);
@@ -166,6 +170,10 @@ GRADED_TEST(Breaker, AClientErrorFreesATrial, 1,
 /// results are failures. Before each check, we finish a request from an earlier state, which must
 /// have no effect.
 void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
+  // A breaker that counts in buckets may be off by a tenth of the window in either direction.
+  const Clock::duration surely_within_window = config.window * 89 / 100;
+  const Clock::duration surely_beyond_window = config.window * 111 / 100;
+
   BreakerFixture fixture(config);
   Random random(grading::seed(), "breaker");
   std::vector<Ticket> old;
@@ -188,10 +196,10 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
     grading::shuffle(results, random);
     std::vector<Ticket> slow = expect(100, "the breaker is closed (8b.5 to 8b.7)");
     fixture.run({results.begin(), results.end() - 1});
-    fixture.now += config.window * 89 / 100;
+    fixture.now += surely_within_window;
     expect(100, "the breaker has seen one result fewer than min_requests (8b.5 to 8b.7)");
     fixture.run({results.back()});
-    if (!opens) fixture.now += config.window * 111 / 100;
+    if (!opens) fixture.now += surely_beyond_window;
 
     for (bool is_open = opens; is_open;) {
       // 2. While open, the breaker rejects everything until open_time has passed.
@@ -254,11 +262,28 @@ GRADED_TEST(
 GRADED_TEST(Breaker, StaleResults, 2,
             "only the results of requests admitted in the current state open or close the breaker "
             "(8b.5 to 8b.7)") {
-  expect_rounds({}, 5);
-  expect_rounds({7, 30, 700ms, 1'900ms, 3}, 3);
-  expect_rounds({3, 100, 100h, 250ms, 1}, 3);
-  expect_rounds({1, 1, 3s, 2h, 5}, 1);
-  expect_rounds({300, 33, 45s, 7s, 4}, 99);
+  expect_rounds({}, /*threshold=*/5);
+  expect_rounds({.min_requests = 7,
+                 .failure_percent = 30,
+                 .window = 700ms,
+                 .open_time = 1'900ms,
+                 .trial_requests = 3},
+                /*threshold=*/3);
+  expect_rounds({.min_requests = 3,
+                 .failure_percent = 100,
+                 .window = 100h,
+                 .open_time = 250ms,
+                 .trial_requests = 1},
+                /*threshold=*/3);
+  expect_rounds(
+      {.min_requests = 1, .failure_percent = 1, .window = 3s, .open_time = 2h, .trial_requests = 5},
+      /*threshold=*/1);
+  expect_rounds({.min_requests = 300,
+                 .failure_percent = 33,
+                 .window = 45s,
+                 .open_time = 7s,
+                 .trial_requests = 4},
+                /*threshold=*/99);
 }
 
 }  // namespace

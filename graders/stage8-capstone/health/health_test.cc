@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <utility>
 #include <vector>
@@ -40,19 +39,19 @@ struct FlappingHost {
     health->set_hosts(hosts);
     for (int round = 0; round < rounds; ++round) {
       const bool by_checks = random.below(2) == 0;
-      if (random.below(2) == 0) fail(by_checks, false);
-      fail(by_checks, true);
+      if (random.below(2) == 0) fail(by_checks, /*is_ejected=*/false);
+      fail(by_checks, /*is_ejected=*/true);
 
-      if (random.below(2) == 0) pass(false);
+      if (random.below(2) == 0) pass(/*recovers=*/false);
       if (random.below(5) > 0) {
-        pass(true);
+        pass(/*recovers=*/true);
         continue;
       }
 
       grading::log_step("host 7 leaves the list, and joins it again");
       for (const auto& list : {std::vector<Host>(), hosts}) health->set_hosts(list);
       is_new = true;
-      expect_healthy(true);
+      expect_healthy(/*is_healthy=*/true);
     }
   }
 
@@ -72,8 +71,8 @@ struct FlappingHost {
   /// is false, the last check fails instead, so the host must stay ejected.
   void pass(bool recovers) {
     for (std::uint32_t i = 1; i <= config.rise; ++i) {
-      for (const bool succeeds : {true, config.fall == 1}) report(false, succeeds);
-      report(true, i < config.rise || recovers);
+      for (const bool succeeds : {true, config.fall == 1}) report(/*is_check=*/false, succeeds);
+      report(/*is_check=*/true, i < config.rise || recovers);
       expect_healthy(i == config.rise && recovers);
     }
   }
@@ -81,7 +80,10 @@ struct FlappingHost {
   void report(bool is_check, bool succeeds) {
     grading::log_step(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
                                   succeeds ? "succeeds" : "fails"));
-    if (!is_check) return health->responded(7, succeeds ? Outcome::success : Outcome::failure, now);
+    if (!is_check) {
+      health->responded(7, succeeds ? Outcome::success : Outcome::failure, now);
+      return;
+    }
 
     number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
     health->checked(7, number, succeeds, now);
@@ -121,15 +123,17 @@ GRADED_TEST(Health, ConsecutiveFailures, 4,
             "a host is ejected after `fall` consecutive failures and returns after `rise` "
             "consecutive passed checks (8b.1)") {
   for (const auto& [fall, rise] : {std::pair(3U, 2U), {1, 1}, {2, 5}, {4, 1}, {1, 3}, {300, 260}}) {
-    FlappingHost{{.fall = fall, .rise = rise, .min_healthy_percent = 0}}.run(300 / (fall + rise) +
-                                                                             2);
+    FlappingHost host{.config = {.fall = fall, .rise = rise, .min_healthy_percent = 0}};
+    host.run(/*rounds=*/300 / (fall + rise) + 2);
   }
 }
 
 GRADED_TEST(Health, LateResults, 1,
             "the result of a check is ignored if a newer one has already arrived (8b.2)") {
   for (const auto& [fall, rise] : {std::pair(2U, 2U), {1, 1}, {3, 4}}) {
-    FlappingHost{{.fall = fall, .rise = rise, .min_healthy_percent = 0}, true}.run(100);
+    FlappingHost host{.config = {.fall = fall, .rise = rise, .min_healthy_percent = 0},
+                      .has_late_results = true};
+    host.run(/*rounds=*/100);
   }
 }
 
@@ -193,15 +197,13 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
 
 GRADED_TEST(Health, PanicThreshold, 4,
             "when too few hosts are healthy, all hosts get requests (8b.3)") {
-  for (const auto& [size, percent, threshold] : {std::array{10U, 50U, 5U},
-                                                 {3, 50, 2},
-                                                 {1, 1, 1},
-                                                 {3, 0, 0},
-                                                 {3, 33, 1},
-                                                 {3, 67, 3},
-                                                 {5, 100, 5}}) {
-    expect_panic_threshold(size, percent, threshold);
-  }
+  expect_panic_threshold(/*size=*/10, /*percent=*/50, /*threshold=*/5);
+  expect_panic_threshold(/*size=*/3, /*percent=*/50, /*threshold=*/2);
+  expect_panic_threshold(/*size=*/1, /*percent=*/1, /*threshold=*/1);
+  expect_panic_threshold(/*size=*/3, /*percent=*/0, /*threshold=*/0);
+  expect_panic_threshold(/*size=*/3, /*percent=*/33, /*threshold=*/1);
+  expect_panic_threshold(/*size=*/3, /*percent=*/67, /*threshold=*/3);
+  expect_panic_threshold(/*size=*/5, /*percent=*/100, /*threshold=*/5);
 
   const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
   health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
@@ -214,29 +216,38 @@ GRADED_TEST(Health, PanicThreshold, 4,
 void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
   const auto health = make_health({.fall = 1, .rise = 1, .slow_start = time});
   const std::uint32_t full = 100 * weight;
+
+  // A host starts with at most a third of its weight, and has between a quarter and three quarters
+  // halfway through (8b.4).
+  const std::uint32_t max_at_start = full / 3 + 1;
+  const std::uint32_t min_halfway = full / 4;
+  const std::uint32_t max_halfway = full / 4 * 3;
+  constexpr int ramp_steps = 20;
+  constexpr int halfway = ramp_steps / 2;
+
   Clock::time_point now = start;
   std::uint64_t number = 0;
 
   for (const int steps : {16, 60, 20}) {
     health->set_hosts({{.id = 7, .weight = weight}, {.id = 2}});
-    health->checked(7, ++number, false, now);
+    health->checked(7, ++number, /*passed=*/false, now);
     now += time / 10;
 
-    for (int step = 0; step <= steps; ++step, now += time / 20) {
-      health->checked(7, ++number, true, now);
+    for (int step = 0; step <= steps; ++step, now += time / ramp_steps) {
+      health->checked(7, ++number, /*passed=*/true, now);
       health->responded(7, Outcome::success, now);
       health->set_hosts({{.id = 2}, {.id = 7, .weight = weight}});
 
       const std::uint32_t actual = weight_of(*health, 7, now);
-      const bool is_over = step >= 20 || time == 0s || weight == 0;
-      const std::uint32_t min_weight = is_over ? full : step >= 10 ? full / 4 : 1;
-      const std::uint32_t max_weight = is_over || step > 10 ? full
-                                       : step > 0           ? full / 4 * 3
-                                                            : full / 3 + 1;
+      const bool is_over = step >= ramp_steps || time == 0s || weight == 0;
+      const std::uint32_t min_weight = is_over ? full : step >= halfway ? min_halfway : 1;
+      const std::uint32_t max_weight = is_over || step > halfway ? full
+                                       : step > 0                ? max_halfway
+                                                                 : max_at_start;
       require(actual >= min_weight && actual <= max_weight,
               "{} ms into a slow start of {} ms, usable() must give a host of weight {} a scaled "
               "weight of {} to {}, but it gives {} (8b.4)",
-              time / 20 * step / 1ms, time / 1ms, weight, min_weight, max_weight, actual);
+              time / ramp_steps * step / 1ms, time / 1ms, weight, min_weight, max_weight, actual);
       require(weight_of(*health, 2, now) == 100,
               "a host that was never ejected must have its full weight (8b.4)");
     }
@@ -248,8 +259,8 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
 void log_slow_start_costs() {
   const auto health = make_health({.fall = 1, .rise = 1, .slow_start = 10s});
   health->set_hosts({{.id = 7}, {.id = 2}});
-  health->checked(7, 1, false, start);
-  health->checked(7, 2, true, start);
+  health->checked(7, 1, /*passed=*/false, start);
+  health->checked(7, 2, /*passed=*/true, start);
   grading::log_cost("initial_percent", weight_of(*health, 7, start));
 
   double used = 0;
@@ -260,8 +271,9 @@ void log_slow_start_costs() {
 GRADED_TEST(Health, SlowStart, 4,
             "a host that has recovered ramps up gradually to its full weight (8b.4)") {
   for (const Clock::duration time : {10'000ms, 0ms, 300ms, 7'200'000ms}) {
-    for (const std::uint32_t weight : {2U, 1U, 0U, drawn_weight(700)})
+    for (const std::uint32_t weight : {2U, 1U, 0U, drawn_weight(700)}) {
       expect_slow_starts(time, weight);
+    }
   }
   log_slow_start_costs();
 }

@@ -29,8 +29,9 @@ GRADED_TEST(
   std::vector<Clock::duration> exact;
   for (int server = 0; server < 3; ++server) {
     const auto one = make_histogram();
-    for (int i = 0; i < (server == 0 ? 30'000 : 500);
-         ++i) {  // servers 1 and 2 are slow and handle few requests
+    // Servers 1 and 2 are slow and handle few requests.
+    const int requests = server == 0 ? 30'000 : 500;
+    for (int i = 0; i < requests; ++i) {
       const double size = static_cast<double>(random.below(1'000'000)) / 1e6;
       const double shortest = server == 0 ? 2e4 : 5e8;
       exact.emplace_back(std::llround(shortest * std::pow(1e3, size * size)));
@@ -42,13 +43,14 @@ GRADED_TEST(
   require(all->count() == exact.size(),
           "{} durations were added, but the merged count is {} (8i.1)", exact.size(), all->count());
 
+  constexpr double max_ratio = 1.05;  // an estimate may be 5% too high (8i.2)
   std::ranges::sort(exact);
   for (const double percent : {1.0, 50.0, 90.0, 97.0, 99.0, 99.9, 100.0}) {
     const auto rank = std::ceil(static_cast<double>(exact.size()) * percent / 100);
     const Clock::duration expected = exact[static_cast<std::size_t>(rank) - 1];
     const Clock::duration estimate = all->percentile(percent);
     require(estimate >= expected && static_cast<double>(estimate.count()) <=
-                                        static_cast<double>(expected.count()) * 1.05 + 1,
+                                        static_cast<double>(expected.count()) * max_ratio + 1,
             "{}% of all requests take at most {} us, but the histogram says {} us (8i.2)", percent,
             expected / 1us, estimate / 1us);
   }
@@ -58,6 +60,8 @@ GRADED_TEST(
 /// more.
 GRADED_TEST(Histogram, MemoryIsBounded, 4,
             "a histogram of a million durations takes less than a megabyte (8i.2)") {
+  constexpr int max_bytes = 1'000'000;  // an eighth of what the durations themselves take
+
   const grading::SolutionMemory memory;
   const auto histogram = make_histogram();
   std::vector<Clock::duration> batch(1'001 + grading::seed() % 1'000);
@@ -68,18 +72,19 @@ GRADED_TEST(Histogram, MemoryIsBounded, 4,
   }
 
   EXPECT_EQ(histogram->count(), count) << "a histogram counts all durations (8i.1)";
-  EXPECT_LT(memory.taken(), 1'000'000 + grading::SolutionMemory::tolerance)
+  EXPECT_LT(memory.taken(), max_bytes + grading::SolutionMemory::tolerance)
       << "a histogram must not keep all durations (8i.2)";
 }
 
 GRADED_TEST(Histogram, EveryDurationAndRank, 1,
             "percentiles are accurate for every duration and rank, even with counts beyond 32 bits "
             "(8i.1, 8i.2)") {
+  constexpr int max_percent = 105;  // of the exact value (8i.2)
   for (Clock::duration next = 1us; next < 61min; next += next / 61) {
     const Clock::duration only = std::min<Clock::duration>(next, 1h);
     const auto one = make_histogram();
     one->add(only);
-    require(one->percentile(50) >= only && one->percentile(50) <= only * 105 / 100 + 1ns,
+    require(one->percentile(50) >= only && one->percentile(50) <= only * max_percent / 100 + 1ns,
             "the only request took {} ns, but the histogram says {} ns (8i.2)", only / 1ns,
             one->percentile(50) / 1ns);
   }
@@ -90,7 +95,7 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
   for (const Clock::duration duration : times) hundred->add(duration);
   const auto expect = [&](double percent, std::size_t rank) {
     const Clock::duration estimate = hundred->percentile(percent);
-    require(estimate >= times[rank - 1] && estimate < times[rank - 1] * 106 / 100,
+    require(estimate >= times[rank - 1] && estimate < times[rank - 1] * (max_percent + 1) / 100,
             "{} samples are spread evenly over 100 durations, so percentile {} is the duration of "
             "rank {}, which is {} us, but the histogram returned {} us (8i.1, 8i.2)",
             hundred->count(), percent, rank, times[rank - 1] / 1us, estimate / 1us);

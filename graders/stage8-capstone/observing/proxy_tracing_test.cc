@@ -134,7 +134,7 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
 GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
             "the proxy reports each attempt exactly once, however it ends (8i.4)") {
   ScriptedUpstream upstream("the upstream");
-  ScriptedUpstream down("the upstream that is down", true);
+  ScriptedUpstream down("the upstream that is down", /*is_down=*/true);
   ProxyControl control;
   const ProxyConfig config{.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 5s};
   ProxyProcess proxy(control.start({&upstream}, {&down}, config), {&upstream});

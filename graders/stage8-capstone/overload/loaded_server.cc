@@ -30,7 +30,7 @@ LoadedServer::Period LoadedServer::run(std::int64_t timeouts, std::int64_t load_
 
   for (Duration next = now_; (next += exponential(random_, mean_gap)) < end;) {
     run_until(next);
-    arrive(1);
+    arrive(/*attempt=*/1);
   }
 
   run_until(end);
@@ -41,7 +41,7 @@ LoadedServer::Period LoadedServer::run_bursts(std::int64_t timeouts, std::int64_
   const std::int64_t first = now_ / setup_.timeout;
   backlog_.resize(static_cast<std::size_t>(first + timeouts));
   for (std::int64_t burst = 0; burst < timeouts; ++burst) {
-    for (std::int64_t i = 0; i < requests; ++i) arrive(1);
+    for (std::int64_t i = 0; i < requests; ++i) arrive(/*attempt=*/1);
     run_until(now_ + setup_.timeout);
   }
   return {first, first + timeouts};
@@ -94,7 +94,8 @@ void LoadedServer::carry_out(const Admissions& admissions) {
           "request {} is waiting although all workers are idle, so no call to finished() will come "
           "to start it (8j.6)",
           oldest);
-  require(now_ - requests_[oldest - 1].arrival <= 2 * setup_.timeout,
+  constexpr int max_timeouts_waited = 2;  // 8j.6
+  require(now_ - requests_[oldest - 1].arrival <= max_timeouts_waited * setup_.timeout,
           "request {} has waited for more than twice its timeout of {} ms, but was neither started "
           "nor rejected (8j.6)",
           oldest, in_ms(setup_.timeout));
@@ -156,7 +157,7 @@ void LoadedServer::expect_served(Period period, std::int64_t percent, std::strin
 
 void LoadedServer::expect_goodput(Period period, std::int64_t percent,
                                   std::string_view rule) const {
-  constexpr std::int64_t window = 5;
+  constexpr std::int64_t window = 5;  // timeouts (8j.3)
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
   for (std::int64_t first = period.first; first + window <= period.last; first += window) {
     const std::int64_t share = 100 * sum(good, first, first + window) / (window * period.capacity);

@@ -98,7 +98,7 @@ GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
 /// If the connection was refused, no upstream has seen the request, which makes a retry safe.
 GRADED_TEST(Proxy, AnUnsentPostIsRetried, 2,
             "a POST whose connection was refused is retried at another upstream (8d.3)") {
-  ScriptedUpstream down("the upstream that is down", true);
+  ScriptedUpstream down("the upstream that is down", /*is_down=*/true);
   ScriptedUpstream up("the other upstream");
   ProxyProcess proxy({&down, &up}, {.check_interval = 1h});
   Wire client(proxy);
@@ -350,7 +350,7 @@ void expect_a_slow_attempt_to_survive(const Upstreams& later) {
 GRADED_TEST(Proxy, HedgingSurvivesUpstreamChanges, 1,
             "a slow attempt still completes if the upstreams change while its hedged request is "
             "pending (8d.8, 8d.9)") {
-  ScriptedUpstream down("an upstream that is down", true);
+  ScriptedUpstream down("an upstream that is down", /*is_down=*/true);
   for (const auto& later : {Upstreams{&down}, Upstreams{}}) expect_a_slow_attempt_to_survive(later);
 }
 

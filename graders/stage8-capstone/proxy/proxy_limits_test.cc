@@ -23,6 +23,9 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t megabyte = 1 << 20;
 
+/// A streaming proxy needs far less, whereas the tests offer it 30 to 64 MB to buffer (8d.6, 8d.7).
+constexpr std::size_t max_proxy_memory = 16 * megabyte;
+
 /// With a limit of two connections, we check after every action that the upstream has at most two
 /// open and that no request waits while a connection is available.
 GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
@@ -128,7 +131,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
 
 GRADED_TEST(Proxy, RefusedConnectionsDoNotCount, 1,
             "a connection that was refused does not count toward max_connections (8d.4)") {
-  ScriptedUpstream upstream("the upstream", true);
+  ScriptedUpstream upstream("the upstream", /*is_down=*/true);
   ProxyProcess proxy({&upstream}, {.retries = {.max_attempts = 1}, .max_connections = 2});
   for (int i = 0; i < 5; ++i) {
     Wire client(proxy);
@@ -223,7 +226,7 @@ GRADED_TEST(Proxy, UploadsAreStreamed, 4,
 
     const std::size_t sent = client.send_until_full(std::string_view(body).substr(5));
     const std::size_t memory = proxy.memory();
-    require(memory <= 16 * megabyte,
+    require(memory <= max_proxy_memory,
             "the proxy must stop reading an upload that the upstream is not reading, but its "
             "memory use grew to {} MB (8d.6)",
             memory / megabyte);
@@ -305,7 +308,7 @@ GRADED_TEST(Proxy, UnreadResponsesTakeLittleMemory, 1,
   for (auto asked = proxy.requests(); !asked.empty(); asked = proxy.requests(0)) {
     for (const Request& request : asked) send_until_full(proxy, request, head);
     const std::size_t memory = proxy.memory();
-    require(memory <= 16 * megabyte,
+    require(memory <= max_proxy_memory,
             "the proxy must stop serving a client that does not read its responses, but the "
             "proxy's memory use grew to {} MB (8d.7)",
             memory / megabyte);

@@ -44,7 +44,10 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
     client.receive_until(piece.starts_with("0") ? "\r\n\r\n" : piece.substr(piece.find('x'), 2));
   }
 
-  if (is_last) return client.expect_close();
+  if (is_last) {
+    client.expect_close();
+    return;
+  }
   proxy.expect_no_request("the only request has already been answered (8d.1)");
   require(exchange.method == "POST" || !request.is_closed(),
           "the proxy must keep the upstream connection open for reuse after a complete response, "
@@ -66,8 +69,8 @@ GRADED_TEST(Proxy, LengthsFollowTheRules, 3,
            {"POST", "503 Busy\r\nContent-Length: 2\r\n", {"x1"}},
            {"GET", "201 Created\r\n" + chunked, {"4\r\nx1", "x2\r\n", "0\r\n\r\n"}}}) {
     Wire last(proxy, {.name = "a client that wants one response"});
-    expect_to_pass(proxy, last, exchange, true);
-    expect_to_pass(proxy, client, exchange, false);
+    expect_to_pass(proxy, last, exchange, /*is_last=*/true);
+    expect_to_pass(proxy, client, exchange, /*is_last=*/false);
   }
 
   proxy.expect_served(client, "/next");
@@ -177,8 +180,9 @@ GRADED_TEST(Proxy, ClientConnectionsCloseWhenTheyMust, 1,
     http::Reader reader(http::Kind::responses);
     reader.feed(old.receive_until("done"));
     const std::string_view* const connection = reader.head().find("Connection");
-    if (*line == '\0' || connection == nullptr || !http::is_same(*connection, "keep-alive"))
+    if (*line == '\0' || connection == nullptr || !http::is_same(*connection, "keep-alive")) {
       old.expect_close();
+    }
   }
 
   Wire client(proxy);

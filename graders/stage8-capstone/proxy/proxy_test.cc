@@ -20,6 +20,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// A proxy that re-chunks a body may still send the CRLF that ends its last chunk.
+constexpr std::size_t max_trailing_bytes = 2;
+
 GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 2,
             "each response reaches the client that asked for it, whatever order the upstreams "
             "respond in (8d.1)") {
@@ -69,8 +72,8 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
   const std::string put = "PUT /2 HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\n\r\nbody";
   client.send(get("/1") + put + get("/3"));
 
-  for (std::size_t replied = 0;
-       replied < 3;) {  // the proxy can forward them one by one or together
+  // The proxy can forward the requests one by one or together.
+  for (std::size_t replied = 0; replied < 3;) {
     std::vector<Request> requests = proxy.requests();
     require(!requests.empty(), "only {} of 3 requests reach an upstream (8d.1)", replied);
     std::ranges::stable_partition(requests,
@@ -79,9 +82,10 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
     replied += requests.size();
   }
 
-  for (const char* const body : {"/1", "/2", "/3"})
+  for (const char* const body : {"/1", "/2", "/3"}) {
     EXPECT_EQ(expect_response(client, 200), body)
         << "responses must come in the order of their requests (8d.1)";
+  }
 }
 
 GRADED_TEST(Proxy, MessagesMayArriveInPieces, 1,
@@ -142,7 +146,7 @@ GRADED_TEST(Proxy, AStartedResponseIsNotRetried, 1,
     broken.close();
     proxy.advance(1s);
     proxy.expect_no_request("a response has begun, so its request must not be sent again (8d.1)");
-    require(client.receive_all().size() <= 2,  // allows a CRLF if the proxy re-chunks
+    require(client.receive_all().size() <= max_trailing_bytes,
             "after a truncated response, the proxy must close the client's connection, but it sent "
             "more bytes (8d.1)");
   }
@@ -161,7 +165,7 @@ GRADED_TEST(Proxy, AResetIsPassedOn, 1,
   broken.reset();
   proxy.advance(1s);
   const std::string rest = client.receive_all();
-  require(has_chunks ? rest.size() <= 2 : client.was_reset(),
+  require(has_chunks ? rest.size() <= max_trailing_bytes : client.was_reset(),
           "the upstream reset its connection mid-response, but the proxy ended the response "
           "normally, so the client cannot tell that it is truncated (8d.1)");
 }
@@ -175,7 +179,10 @@ GRADED_TEST(Proxy, ConnectionsAreReused, 5,
     client.close();
   }
 
-  require(proxy.upstream.accepted() <= 4,
+  // One connection is enough (8d.2), but health checks open their own, and the next request may
+  // arrive just before a connection returns to the pool.
+  constexpr std::size_t max_accepted = 4;
+  require(proxy.upstream.accepted() <= max_accepted,
           "20 requests, one after the other, need one connection to the upstream; the proxy has "
           "opened {} (8d.2)",
           proxy.upstream.accepted());
@@ -305,7 +312,8 @@ GRADED_TEST(Proxy, APutIsOnlyRetriedInFull, 1,
 
   for (const Request& second : proxy.requests(0)) {
     expect_long_body(proxy, second);
-    return expect_reply(second, client, "stored");
+    expect_reply(second, client, "stored");
+    return;
   }
   expect_response(client, 502);
 }

@@ -20,9 +20,12 @@ const ProxyConfig ten_second_deadline = {
     .health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s};
 
 void expect_time_left(const Request& request, long max_ms) {
+  // The tests skip a second to get past a retry's backoff, and the header is rounded down (8c.5).
+  constexpr long tolerance_ms = 1'100;
+
   const std::string left = request.header(time_left_header).value_or("nothing");
   const long number = std::strtol(left.c_str(), nullptr, 10);
-  require(number > max_ms - 1'100 && number <= max_ms,
+  require(number > max_ms - tolerance_ms && number <= max_ms,
           "a request has {} ms left, but the upstream is told \"{}: {}\" (8d.10)", max_ms,
           time_left_header, left);
 }
@@ -170,7 +173,11 @@ GRADED_TEST(Proxy, DeadlinesAreExact, 1,
     proxy.advance(2'290ms);
     client.expect_silence();
 
-    uploads ? client.send("half") : request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
+    if (uploads) {
+      client.send("half");
+    } else {
+      request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
+    }
     proxy.advance(110ms);
     expect_response(client, 504);
   }
@@ -184,8 +191,8 @@ GRADED_TEST(Proxy, DeadlinesAreExact, 1,
 GRADED_TEST(
     Proxy, HangingConnectsTimeOut, 1,
     "a connection attempt that hangs ends at the deadline, or when the proxy stops (8d.7, 8d.10)") {
-  ScriptedUpstream upstream("the upstream", true);
-  upstream.listen(0);
+  ScriptedUpstream upstream("the upstream", /*is_down=*/true);
+  upstream.listen(/*backlog=*/0);
   ProxyProcess proxy({&upstream}, {.health = {.fall = 100}, .check_interval = 1h});
 
   std::vector<Wire> clients;

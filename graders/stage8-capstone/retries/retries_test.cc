@@ -41,9 +41,11 @@ GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 4,
                         : "not be sent again, but it is (8c.1)");
   };
 
-  expect({.is_idempotent = true, .was_sent = true}, true, "the request is idempotent");
-  expect({.is_idempotent = false, .was_sent = false}, true, "no host has received the request");
-  expect({.is_idempotent = false, .was_sent = true}, false,
+  expect({.is_idempotent = true, .was_sent = true}, /*is_repeated=*/true,
+         "the request is idempotent");
+  expect({.is_idempotent = false, .was_sent = false}, /*is_repeated=*/true,
+         "no host has received the request");
+  expect({.is_idempotent = false, .was_sent = true}, /*is_repeated=*/false,
          "a host may have executed the request, which is not idempotent");
 
   for (const std::uint32_t limit : {3, 1, 2, drawn_up_to(600)}) {
@@ -51,9 +53,11 @@ GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 4,
     for (std::uint32_t number = 1; number <= limit + 1; ++number) {
       const std::string why = fmt::format("{} of {} attempts have failed", number, limit);
       for (const bool was_sent : {false, true}) {
-        expect({number, was_sent, was_sent}, number < limit, why);
+        expect({.number = number, .is_idempotent = was_sent, .was_sent = was_sent}, number < limit,
+               why);
       }
-      expect({.number = number, .was_sent = true}, false, "a host may have executed the request");
+      expect({.number = number, .was_sent = true}, /*is_repeated=*/false,
+             "a host may have executed the request");
     }
   }
 }
@@ -67,7 +71,9 @@ void expect_budget(std::uint32_t percent, std::uint32_t least) {
   std::uint32_t budget = 0;
   for (std::uint32_t i = 1; i <= 2'000; ++i) {
     policy->begin(now + i * 1s);
-    FailedAttempt attempt{1, i % 2 == 0, i % 2 == 0, later + i * 1s};
+    const bool was_sent = i % 2 == 0;
+    FailedAttempt attempt{
+        .number = 1, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later + i * 1s};
     for (; policy->retry(attempt, now + i * 1s); ++retries) {
       require(++attempt.number <= 5, "a request has more than max_attempts = 5 attempts (8c.1)");
     }
@@ -78,7 +84,9 @@ void expect_budget(std::uint32_t percent, std::uint32_t least) {
             i, budget, retries);
   }
 
-  require(retries >= budget * 9 / 10,
+  // A policy may lose a little of its budget by rounding, or by capping what it saves up (8c.2).
+  constexpr std::uint32_t min_used_percent = 90;
+  require(retries >= budget * min_used_percent / 100,
           "2,000 failing requests earn a budget of {} retries, but only {} were granted (8c.2)",
           budget, retries);
 }
@@ -154,7 +162,10 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
     Clock::duration sum = {};
     for (int i = 0; i < 1'000; ++i) {
       policy->begin(now);
-      const auto delay = policy->retry({number, number % 2 == 0, number % 2 == 0, later}, now);
+      const bool was_sent = number % 2 == 0;
+      const auto delay = policy->retry(
+          {.number = number, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later},
+          now);
       require(delay.has_value(), "the budget is large, so the request must be sent again (8c.2)");
       delays.push_back(*delay);
       sum += *delay;
@@ -167,12 +178,16 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
 
     // The probability that 1,000 uniform samples from [0, limit] average less than limit / 3 is
     // below exp(-2 * 1000 * (1/6)^2) = 1e-24 (Hoeffding).
+    const Clock::duration min_mean = limit / 3;  // 8c.3
     require(
-        sum / 1'000 >= limit / 3,
+        sum / 1'000 >= min_mean,
         "delays after attempt {} must range up to {} ms, but their average is only {} ms (8c.3)",
         number, limit / 1ms, sum / 1'000 / 1ms);
 
-    require(std::set(delays.begin(), delays.end()).size() >= 10 && greatest - least >= limit / 4,
+    const Clock::duration min_spread = limit / 4;  // 8c.3
+    constexpr std::size_t min_distinct = 10;       // coarse enough for whole milliseconds
+    require(std::set(delays.begin(), delays.end()).size() >= min_distinct &&
+                greatest - least >= min_spread,
             "1,000 clients that fail together must come back at different times, but after attempt "
             "{} all wait {} to {} ms (8c.3)",
             number, least / 1ms, greatest / 1ms);
@@ -217,8 +232,13 @@ void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left
   int repeated = 0;
   for (int i = 0; i < 2'000; ++i) {
     policy->begin(now);
-    short_enough += policy->retry({number, i % 2 == 0, i % 2 == 0, later}, now) < left;
-    const auto delay = policy->retry({number, i % 2 == 0, i % 2 == 0, now + left}, now);
+    const bool was_sent = i % 2 == 0;
+    FailedAttempt attempt{
+        .number = number, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later};
+    short_enough += policy->retry(attempt, now) < left;
+
+    attempt.deadline = now + left;
+    const auto delay = policy->retry(attempt, now);
     require(!delay || *delay < left,
             "a request has {} ms left, so it must not be sent again after {} ms (8c.4)", left / 1ms,
             delay.value_or(0s) / 1ms);
@@ -227,7 +247,8 @@ void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left
 
   // For a correct policy, the probability of a larger difference is below 2 * exp(-250^2 / 2000) =
   // 1e-13 (Hoeffding).
-  require(std::abs(repeated - short_enough) <= 250,
+  constexpr int tolerance = 250;
+  require(std::abs(repeated - short_enough) <= tolerance,
           "{} of 2,000 backoff delays are shorter than {} ms, so about as many of 2,000 requests "
           "with that much time left must be retried, but {} were (8c.3, 8c.4)",
           short_enough, left / 1ms, repeated);

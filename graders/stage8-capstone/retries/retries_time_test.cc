@@ -12,8 +12,11 @@ namespace {
 using namespace std::chrono_literals;
 
 void expect_hedge_after(const AnyRetryPolicy& policy, int percentile, Clock::duration unit) {
+  // Rule 8c.6 leaves open how a percentile is estimated, so we accept five points more or less.
+  constexpr int tolerance = 5;
+
   const Clock::duration after = policy.hedge_after().value_or(0s);
-  require(after >= (percentile - 5) * unit && after <= (percentile + 5) * unit,
+  require(after >= (percentile - tolerance) * unit && after <= (percentile + tolerance) * unit,
           "recent latencies are uniform up to {} us, and hedge_percentile is {}; an attempt must "
           "be hedged after about {} us, not {} (8c.6)",
           100 * unit / 1us, percentile, percentile * unit / 1us, after / 1us);
@@ -69,12 +72,14 @@ GRADED_TEST(Retries, HedgingFollowsRecentLatency, 1,
 
 /// Of each 100 responses, the first 5 are slow.
 void expect_rare_times_to_count(std::uint32_t percentile) {
+  constexpr Clock::duration tolerance = 100ms;  // for a policy that keeps a histogram
+
   const auto policy = make_retry_policy({.hedge_percentile = percentile}, grading::seed());
   for (int i = 0; i < 1'200; ++i) {
     policy->responded(i % 100 < 5 ? 1s : 1ms);
     if (i < 99) continue;
     const Clock::duration after = policy->hedge_after().value_or(0s);
-    require(after >= 900ms && after <= 1'100ms,
+    require(after >= 1s - tolerance && after <= 1s + tolerance,
             "5% of {} responses took 1 s, and hedge_percentile is {}; an attempt must be hedged "
             "after about 1,000 ms, not {} (8c.6)",
             i + 1, percentile, after / 1ms);

@@ -73,7 +73,13 @@ struct Tier {
 /// Applies an hour of load that requires `needed` servers at 50% utilization.
 void expect_to_grow(Tier& tier, std::uint32_t needed) {
   tier.run(1h, [&](auto) { return needed * 0.5 - 0.1; });
-  require(tier.running + 1 >= needed && tier.running <= needed + 2 && tier.max_seen <= needed + 4,
+
+  // Rule 8h.2 leaves room for a dead band and for ordering a few servers too many at first.
+  constexpr std::uint32_t max_shortage = 1;
+  constexpr std::uint32_t max_surplus = 2;
+  constexpr std::uint32_t max_overshoot = 4;
+  require(tier.running + max_shortage >= needed && tier.running <= needed + max_surplus &&
+              tier.max_seen <= needed + max_overshoot,
           "the load needs {} servers{}; the tier must settle near that size without overshooting "
           "much, but it ended at {} servers and peaked at {} (8h.2)",
           needed, tier.lossy ? ", and half of the servers do not report" : "", tier.running,
@@ -93,8 +99,10 @@ void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std
     tier.lossy = lossy;
     tier.run(2h, [&](auto) { return load; });
 
+    constexpr double dead_band = 0.1;       // as a fraction of the target
+    constexpr double rounding_error = 0.5;  // reports are whole percentages
     const bool is_tolerated =
-        std::abs(100 * load / tier.running - target) <= 0.1 * target + 0.5;  // reports are rounded
+        std::abs(100 * load / tier.running - target) <= dead_band * target + rounding_error;
     require(tier.running == needed || is_tolerated,
             "a load of {:.2f} needs {} servers that are {}% busy, but there are {} (8h.2)", load,
             needed, target, tier.running);
@@ -148,20 +156,20 @@ GRADED_TEST(Autoscaler, TargetUtilization, 3,
   }
 
   const std::uint32_t silent = between(random, 7, 12);
-  expect_silent_servers_to_count(silent, 20, silent + 1);
-  expect_silent_servers_to_count(silent, 90, (silent + 3) * 3 / 2);
+  expect_silent_servers_to_count(silent, /*busy=*/20, /*least=*/silent + 1);
+  expect_silent_servers_to_count(silent, /*busy=*/90, /*least=*/(silent + 3) * 3 / 2);
 }
 
 GRADED_TEST(Autoscaler, SettlesAtTheNeededSize, 1,
             "under a constant load, the tier settles at the size that meets the target utilization "
             "(8h.2)") {
-  expect_to_settle(4, 1.9, 25, 8);
-  expect_to_settle(2, 1.48, 60, 3);
-  expect_to_settle(4, 2.36, 60, 4);
-  expect_to_settle(19, 3.1, 60, 6);
-  expect_to_settle(4, 2.0, 75, 3);
-  expect_to_settle(9, 0, 90, 1);
-  expect_to_settle(2, 16.4, 70, 24);
+  expect_to_settle(/*from=*/4, /*load=*/1.9, /*target=*/25, /*needed=*/8);
+  expect_to_settle(/*from=*/2, /*load=*/1.48, /*target=*/60, /*needed=*/3);
+  expect_to_settle(/*from=*/4, /*load=*/2.36, /*target=*/60, /*needed=*/4);
+  expect_to_settle(/*from=*/19, /*load=*/3.1, /*target=*/60, /*needed=*/6);
+  expect_to_settle(/*from=*/4, /*load=*/2.0, /*target=*/75, /*needed=*/3);
+  expect_to_settle(/*from=*/9, /*load=*/0, /*target=*/90, /*needed=*/1);
+  expect_to_settle(/*from=*/2, /*load=*/16.4, /*target=*/70, /*needed=*/24);
 
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
@@ -231,7 +239,9 @@ GRADED_TEST(
     tier.run(30min, square_wave);
     tier.changes = 0;
     tier.run(3h, square_wave);
-    require(tier.changes <= 6,
+    // Following the load would take 180 changes. We allow one removal and addition per hour.
+    constexpr std::uint32_t max_changes = 6;
+    require(tier.changes <= max_changes,
             "the number of servers must stay steady while the load alternates every minute, but it "
             "changed {} times in three hours (8h.4)",
             tier.changes);

@@ -40,10 +40,10 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
   const std::vector<std::string> old = {"10.0.0.1", "10.0.0.2"};
   const std::vector<std::string> fresh = {"10.0.0.3"};
 
-  expect({}, true, "at first");
-  expect({}, false, "while the name server is being asked");
+  expect({}, /*should_query=*/true, "at first");
+  expect({}, /*should_query=*/false, "while the name server is being asked");
   resolver->answered(name, DnsAnswer{old, 30s}, now);
-  expect(old, false, "after the answer");
+  expect(old, /*should_query=*/false, "after the answer");
 
   const Resolved other = resolver->resolve("notes.example", now);
   require(other.addresses.empty() && other.should_query,
@@ -51,8 +51,8 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
           "a query (8h.1)");
 
   now += 31s;
-  expect(old, true, "31 s into a TTL of 30 s");
-  expect(old, false, "while the name server is being asked again");
+  expect(old, /*should_query=*/true, "31 s into a TTL of 30 s");
+  expect(old, /*should_query=*/false, "while the name server is being asked again");
 
   // Queries now fail or succeed at random, interleaved with queries for another name.
   Random random(grading::seed(), "answers");
@@ -60,9 +60,10 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
     resolver = make_resolver(retry_interval);
     std::vector<std::string> known;
     for (int round = 0; round < 200; ++round) {
-      expect(known, true, round == 0 ? "at first" : "after the TTL or retry interval");
+      expect(known, /*should_query=*/true,
+             round == 0 ? "at first" : "after the TTL or retry interval");
       now += random.below(300) * 1ms;
-      expect(known, false, "while the name server is being asked");
+      expect(known, /*should_query=*/false, "while the name server is being asked");
 
       const Clock::duration ttl =
           std::array{0ms, 2ms, 1'900ms, 60'000ms, 5'000'000'000ms}[random.below(5)];
@@ -84,7 +85,8 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
       }
 
       now += std::max<Clock::duration>(time - 1ms, 0ms);
-      if (time > 0ms) expect(known, false, "1 ms before the TTL or retry interval expires");
+      if (time > 0ms)
+        expect(known, /*should_query=*/false, "1 ms before the TTL or retry interval expires");
       now += 2ms + random.below(2) * 24h;
     }
   }

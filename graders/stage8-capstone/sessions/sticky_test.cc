@@ -15,6 +15,10 @@
 namespace octet::service::grader {
 namespace {
 
+// Rule 8e.3 states both limits, in characters.
+constexpr std::size_t max_cookie_size = 1'000;
+constexpr std::size_t min_cookie_difference = 6;
+
 SessionConfig config() {
   return {.secret = fmt::format("the balancers of this tier know {}", mix(grading::seed()))};
 }
@@ -99,7 +103,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
   const bool is_text = std::ranges::all_of(cookie, [](char c) {
     return c > ' ' && c < 127 && c != '"' && c != ',' && c != ';' && c != '\\';
   });
-  require(is_text && !cookie.empty() && cookie.size() <= 1'000,
+  require(is_text && !cookie.empty() && cookie.size() <= max_cookie_size,
           "a cookie must have 1 to 1,000 printable ASCII characters, with no spaces, quotes, "
           "commas, semicolons or backslashes (8e.3)");
 
@@ -174,7 +178,7 @@ GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
     most_changes = std::max(most_changes, changes);
   }
 
-  require(most_changes >= 6,
+  require(most_changes >= min_cookie_difference,
           "to be hard to guess, the cookies of different hosts must differ in at least 6 "
           "characters, but they differ in at most {} (8e.3)",
           most_changes);
@@ -191,7 +195,7 @@ GRADED_TEST(Sticky, TheSecretStaysSecret, 1,
   other->set_hosts(hosts(1, 9));
 
   const std::string cookie = sessions->cookie_for(5);
-  require(cookie.size() <= 1'000,
+  require(cookie.size() <= max_cookie_size,
           "a cookie may have 1,000 characters, but it has {} with a secret of 2,000 bytes; does it "
           "contain the secret? (8e.3)",
           cookie.size());
