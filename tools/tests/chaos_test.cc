@@ -29,6 +29,7 @@ class ProxyFixture {
     acceptor_.async_accept(server.socket,
                            [this](std::error_code) { server.socket.non_blocking(true); });
     const auto note = [this](const std::string& line, bool) { events_ += line + '\n'; };
+
     proxy.emplace(io_, ProxyOptions{any_port, acceptor_.local_endpoint(), faults, 1, note});
     client.socket.connect({any_port.address(), proxy->port()});
     client.socket.non_blocking(true);
@@ -127,6 +128,7 @@ TEST(Chaos, EndOfStreamPassesAndLeavesTheOtherDirectionOpen) {
   fixture.settle();
   EXPECT_EQ(fixture.server.received, "last words");
   EXPECT_EQ(fixture.server.read_error, asio::error::eof);
+
   fixture.server_sends("heard");
   EXPECT_EQ(fixture.client.received, "heard");
   EXPECT_FALSE(fixture.client.read_error);
@@ -139,6 +141,7 @@ TEST(Chaos, PiecesAndJitterKeepEveryByteInOrder) {
     fixture.client_sends(bytes.substr(at, 20));
     fixture.advance(1ms);
   }
+
   fixture.advance(1s);
   EXPECT_EQ(fixture.server.received, bytes);
   EXPECT_TRUE(fixture.has_event("client -> server: 3 bytes"));
@@ -168,6 +171,7 @@ TEST(Chaos, BlackholeTakesBytesAndSaysNothing) {
   fixture.advance(1s);
   fixture.client_sends("after");
   fixture.server_sends("reply");
+
   fixture.advance(1h);
   EXPECT_EQ(fixture.server.received, "before");
   EXPECT_EQ(fixture.client.received, "");

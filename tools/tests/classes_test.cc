@@ -54,12 +54,14 @@ TEST(Classes, EachWrongHandlerIsOneSentenceAtItsLine) {
   const TemporaryFolder root;
   write_with_folders(root.path() / "starter/server.cc", wrong_handlers);
   write_with_folders(root.path() / "starter/protocol.h", their_protocol);
+
   constexpr auto sentence =
       "starter/server.cc:{}: Server needs the public handler void on(const {}&, {}Context& ctx)";
   std::multiset<std::string> expected{fmt::format(sentence, 2, "Forgotten", "")};
   for (int line = 3; line <= 10; ++line) {
     expected.insert(fmt::format(sentence, line, fmt::format("M{}", line), "NodeId from, "));
   }
+
   for (const char* const compiler : {OCTET_COMPILER, "c++"}) {
     CompilerErrors errors(root.path());
     run_lines({compiler, "-std=c++20", "-fsyntax-only", "-I", OCTET_ROOT,
@@ -89,6 +91,7 @@ TEST(Classes, NamesTheMembersThatSerializeLacks) {
   EXPECT_EQ(unlisted_members({{"raft.h", header}, {"raft.cc", source}}),
             (std::map<std::string, std::string>{
                 {"Raft", "raft.h:4: serialize() of Raft forgets a field: add votes_, round_"}}));
+
   for (std::size_t cut = 0; cut < header.size(); ++cut) {  // malformed input must not crash
     unlisted_members({{"a.h", header.substr(0, cut)}, {"b.h", std::string(header).erase(cut, 1)}});
   }

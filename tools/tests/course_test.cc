@@ -67,6 +67,7 @@ TEST(CourseFile, AMistakeGetsItsLineAndASentence) {
       {"[1b]", "[1b]\n    hidden: [Election.*]", ":9: this assignment has no part or test"},
       {"[1b]", "[1b]\n    teams: [[x, y], [y, z]]", ":9: y is in a team already"},
       {"[1b]", "[1b]\n    corrections: {x: {points: 3}}", ":9: a correction needs a reason"}};
+
   const TemporaryFolder folder;
   const auto stages = lab::Project(OCTET_ROOT).stages();
   for (const auto& [before, after, message] : cases) {
@@ -89,6 +90,7 @@ TEST(CourseFile, UsesTheCoursesTimeZone) {
   const TimeZone zone = TimeZone::named("America/New_York").value();
   setenv("TZ", "Asia/Tokyo", 1);
   EXPECT_EQ(TimeZone().read("2026-10-10"), zone.read("2026-10-11 11:59:59Z"));
+
   for (const auto& [due, a_day_later] : {std::pair("2026-10-31", "2026-11-01 23:59 -0500"),
                                          {"2026-10-31 01:30", "2026-11-01 01:30 -0500"},
                                          {"2050-07-01", "2050-07-02 23:59 -0400"},

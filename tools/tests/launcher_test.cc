@@ -95,6 +95,7 @@ TEST(Launcher, AnswersHelpAndAWrongSubcommandWithoutABuild) {
   }
   EXPECT_EQ(tree.lab({"help"}).output, tree.read("tools/help/lab.txt"));
   EXPECT_NE(tree.lab({"run", "1", "x", "--", "--help"}).output, tree.read("tools/help/run.txt"));
+
   const Captured answer = tree.lab({"grad", "1"});
   EXPECT_EQ(answer.status, 2) << answer.output;
   EXPECT_TRUE(answer.output.starts_with("lab: ")) << answer.output;
@@ -129,6 +130,7 @@ TEST(Launcher, NoticesWorkThatWasGradedElsewhere) {
   tree.write("stage1-sockets/starter/echo/echo.cc", "given");
   tree.commit();
   EXPECT_TRUE(tree.lab({}).output.starts_with("Nothing has been graded"));
+
   tree.write("stage1-sockets/starter/echo/echo.cc", "solved");
   tree.commit();
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "configuring", tree.lab({}).output);
@@ -191,6 +193,7 @@ TEST(Launcher, RecreatesTheBuildOnAWipedScratchDisk) {
   tree.link("build", scratch.path() / "ann/build");
   tree.lab({"grade", "1"});
   EXPECT_TRUE(exists(scratch.path() / "ann/build/sources.cksum"));
+
   tree.remove("build");
   tree.link("build", "/proc/gone");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "link to /proc/gone", tree.lab({"grade", "1"}).output);
@@ -261,12 +264,14 @@ TEST(Launcher, IgnoresFilesThatAnotherBuildRemoves) {
   const FreshTree tree;
   tree.copy("tools/shared/view");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
+
   const std::jthread other_build([&](const std::stop_token& stop) {
     for (int i = 0; !stop.stop_requested(); ++i) {
       tree.write(fmt::format("build/{}", i), "");
       tree.remove(fmt::format("build/{}", i - 200));
     }
   });
+
   for (int i = 0; i < 50; ++i) {
     const Captured answer = tree.lab({"view", "1a"});
     ASSERT_EQ(answer.status, 0) << answer.output;
@@ -278,6 +283,7 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
   tree.needs_package("book");
   const std::string viewed = tree.lab({"book"}).output;
   EXPECT_NE(viewed.find("lab: continuing without"), std::string::npos) << viewed;
+
   tree.needs_package("build");
   const std::string built = tree.lab({"view", "1"}).output;
   EXPECT_EQ(built.find("configuring failed"), std::string::npos) << built;
@@ -353,8 +359,10 @@ TEST(BuildJobs, DependOnTheLimitsOfAnOldContainer) {
   machine.write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "-1");
   machine.write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_period_us", "100000");
   EXPECT_EQ(machine.jobs(), "4\n");
+
   machine.write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "150000");
   EXPECT_EQ(machine.jobs(), "2\n");
+
   machine.write("sys/fs/cgroup/memory/memory.limit_in_bytes", "768000000");
   EXPECT_EQ(machine.jobs(), "1\n");
 }

@@ -138,12 +138,15 @@ TEST(Plan, ThePaceComparesPointsWithTheDate) {
   const auto on_day = [&](int day) {
     return pace(tree.project(), first_day + std::chrono::days(day));
   };
+
   EXPECT_EQ(on_day(0), "");
   const std::vector<Task> tasks = tree.tasks({"1b"});  // 1a takes 12 hours and 1b takes 11
   save_plan(tree.project(), tasks, 6, first_day);
+
   EXPECT_EQ(on_day(-1), "Your plan begins on 2027-02-01.");
   EXPECT_EQ(on_day(14),
             "Week 3 of your plan; you are 2 weeks behind: 0 of 23 hours are done, and 12 are due.");
+
   lab::SavedGrades(tree.project())
       .save({.stage = 1, .parts = {{"1a", 25, {{"A.B", 1}}}}, .tests = {{"A.B", "1a", true}}});
   EXPECT_NE(on_day(0).find("2 weeks ahead"), std::string::npos) << on_day(0);
@@ -156,6 +159,7 @@ TEST(Plan, TheSyllabusesAddUp) {
   const Words programmes = matches(read_file(OCTET_ROOT "/docs/SYLLABUS.md"),
                                    R"(\./lab plan --weeks.*|\| \d+ .*\| \d.*)");
   ASSERT_GT(programmes.size(), 3U);
+
   std::vector<Task> left;
   int hours_per_week = 0;
   int done = 0;
@@ -174,12 +178,14 @@ TEST(Plan, TheSyllabusesAddUp) {
       EXPECT_EQ(schedule(left, hours_per_week, {}).back().number, std::stoi(found[1])) << line;
       continue;
     }
+
     ASSERT_TRUE(std::regex_search(
         line, found, std::regex(R"((?=(\d+))[^|]*?(\d+) \| (?=(\w+))[^|]*?(\w+) \| (\d+) )")))
         << line;
     const auto last =
         std::ranges::find(left, found.str(4), [](const Task& task) { return task.part.id; });
     ASSERT_TRUE(last != left.end() && left.front().part.id == found.str(3)) << line;
+
     const int hours = hours_of({left.begin(), last + 1});
     EXPECT_EQ(fmt::format("{} to {}, {} hours", found.str(1), found.str(2), found.str(5)),
               fmt::format("{} to {}, {} hours", done / hours_per_week + 1,

@@ -87,6 +87,7 @@ TEST(CompilerErrors, AKilledCompilerIsNoMistakeInTheCode) {
     errors.read(line);
     EXPECT_TRUE(errors.is_out_of_resources()) << line;
   }
+
   CompilerErrors errors("/octet");
   errors.read("/octet/x.cc:12:5: error: #error Cannot allocate memory");
   errors.read("   12 | #error Cannot allocate memory");
@@ -100,6 +101,7 @@ TEST(CompilerErrors, SurvivesALongLine) {
   CompilerErrors errors("/octet");
   errors.read("/octet/x.cc:12:5: error: " + std::string(1'000'000, 'x'));
   EXPECT_EQ(errors.all().size(), 1u);
+
   // None of these inputs should cause quadratic running time.
   for (const std::string part : {"x", ":1", "x:1: ", "In instantiation of ", "x::"}) {
     std::string line = "undefined reference to In instantiation of octet::codec::x<";
@@ -126,12 +128,14 @@ TEST(Run, CommandsDieWithTheirParent) {
   const pid_t lab = fork();
   if (lab == 0) _exit(run({"sleep", "1000"}));
   close(ends[1]);  // now only lab and its command have this end open
+
   pollfd held = {.fd = ends[0], .events = POLLIN, .revents = 0};
   while (
       std::ifstream("/proc/" + std::to_string(lab) + "/task/" + std::to_string(lab) + "/children")
           .peek() == EOF) {
     ASSERT_EQ(poll(&held, 1, 1), 0);
   }
+
   kill(lab, SIGKILL);
   waitpid(lab, nullptr, 0);
   constexpr int long_enough_ms = 60'000;

@@ -51,6 +51,7 @@ TEST(ViewSubcommand, WritesThePageBesideTheTraceAndReplacesNothingElse) {
   const Terminal terminal;
   EXPECT_EQ(terminal.lab({"view", "run.jsonl"}), "0 run.html\n");
   EXPECT_EQ(terminal.lab({"view", "run.jsonl"}), "0 run.html\n") << "a page may replace a page";
+
   terminal.write("run.html", "my thesis");
   EXPECT_EQ(
       terminal.lab({"view", "run.jsonl"}),
@@ -124,6 +125,7 @@ TEST(Subcommands, ReportErrorsInOneLine) {
   terminal.write("new", "{\"octet_trace\":9}\n");
   terminal.write("cut", "{:process 1, :type :invoke");
   terminal.write("packed", "\x1f\x8b that is no archive");
+
   const std::pair<Command, std::string> cases[] = {
       {{"view", "missing"}, "1 lab: cannot read missing: does the file exist?"},
       {{"view", "/"}, "1 lab: / is a folder, not a trace"},
@@ -158,6 +160,7 @@ TEST(GradeSubcommand, ARejectedSubmissionLabelsABonus) {
   std::filesystem::path file = submission.path();
   for (int depth = 0; depth < 60; ++depth) file /= "a";  // too deep, so nothing is compiled
   write_with_folders(file, "");
+
   Command words = {"grade", "4", "--submission", submission.path(), "--part", "4i"};
   EXPECT_TRUE(has(Terminal().lab(words), "score: 0/5 bonus\n"));
   words.insert(words.end(), {"--part", "4d"});

@@ -185,6 +185,7 @@ TEST(Submission, FilesThatNoPartUsesCountForNoLimit) {
     fixture.submit("starter/python/env/" + std::to_string(i) + ".cc");
     fixture.submit("starter/echo/" + std::to_string(i) + ".log");
   }
+
   EXPECT_EQ(fixture.taken().size(), 3u);
 }
 

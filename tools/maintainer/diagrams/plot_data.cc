@@ -57,6 +57,7 @@ Column informed(std::uint32_t size) {
   constexpr int runs = 5;
   rumor::Config config{.members = {}, .fanout = 2, .round_interval = 100ms};
   for (std::uint32_t id = 1; id <= size; ++id) config.members.emplace_back(id);
+
   Column percentages(41);
   for (int seed = 1; seed <= runs; ++seed) {
     int count = 0;
@@ -65,6 +66,7 @@ Column informed(std::uint32_t size) {
       world.add(id, [&] { return make_node(rumor::Rumor(config)); });
       world.listen<rumor::Output>(id, [&](const rumor::Output&) { ++count; });
     }
+
     world.input(config.members.front(), rumor::Input(rumor::Broadcast{"news"}));
     for (double& percentage : percentages) {
       percentage += 100.0 * count / size / runs;
@@ -81,6 +83,7 @@ Column worst_latencies() {
   const std::map<NodeId, int> service_ms = {{1, 20}, {2, 20}, {3, 60}};
   Balancer balancer(service::BalancerConfig{});
   balancer.set_hosts({{.id = 1}, {.id = 2}, {.id = 3}});
+
   std::map<NodeId, int> free_at;
   std::multimap<int, NodeId> responses;
   Column worst(60);
@@ -100,12 +103,14 @@ Column worst_latencies() {
 std::array<Column, 2> retry_storm(std::uint32_t budget_percent) {
   constexpr Clock::duration timeout = 1s;
   service::RetryPolicy policy({.budget_percent = budget_percent}, 1);
+
   struct Event {
     std::uint32_t attempt = 1;
     bool is_timeout = false;
   };
   std::multimap<Clock::duration, Event> events;
   for (auto now = 0ms; now < 90s; ++now) events.emplace(now, Event{});
+
   Column attempts(90);
   Column successes(90);
   Clock::duration free_at = 0s;
@@ -118,6 +123,7 @@ std::array<Column, 2> retry_storm(std::uint32_t budget_percent) {
       if (delay) events.emplace(now + *delay, Event{.attempt = event.attempt + 1});
       continue;
     }
+
     if (event.attempt == 1) policy.begin(Clock::time_point(now));
     ++attempts[now / 1s];
     free_at = std::max(free_at, now) + Clock::duration(1s) / 1500;

@@ -32,6 +32,7 @@ void play_at_random(const grading::NamedModel& named, std::uint64_t seed) {
   LiveGame game(model);
   Random random(seed, "player");
   const std::uint64_t calm = 1 + random.below(12);
+
   std::vector<std::string> made;
   for (int i = 0; i < max_moves && game.verdict().empty(); ++i) {
     std::vector<std::string> moves = game.moves();
@@ -41,10 +42,12 @@ void play_at_random(const grading::NamedModel& named, std::uint64_t seed) {
       move = moves[random.below(moves.size())];
       if (fits(move, "input.*") || fits(move, "restart.*")) break;
     }
+
     const bool crashes_inside = model.max_crashes > 0 && random.below(10 * calm) == 0;
     if (crashes_inside) move += fmt::format("!{}", 1 + random.below(3));
     if (game.play(move)) made.push_back(move);
   }
+
   if (game.verdict().empty()) return;
   throw std::runtime_error(
       fmt::format("a random game of the model {} failed: {}; the moves were: {}", named.name,
@@ -64,16 +67,19 @@ nlohmann::json record(const std::string& part, const lab::Puzzle& puzzle, bool m
   Rows rows(model, puzzle);
   if (rows.is_won(rows.start().hosts))
     throw std::runtime_error("the puzzle is already won before the first move");
+
   const Solution solution = solve(rows, must_win);
   const bool can_win = (!solution.has_seen_all && saturate(rows)) || solution.moves;
   if (can_win != must_win) {
     throw std::runtime_error(can_win ? "the puzzle can also be won against the correct protocol"
                                      : "the puzzle has no solution");
   }
+
   const std::size_t size = rows.size();
   const double wins = random_wins(rows);
   if (rows.size() > size)
     throw std::runtime_error("a random game reached a move that is missing from the table");
+
   nlohmann::json table = rows.table();
   table.update({{"title", puzzle.title}, {"story", puzzle.story}, {"task", puzzle.task}});
   if (must_win) {
@@ -93,6 +99,7 @@ int main(int argc, char** argv) try {
     try_models(words[1]);
     return 0;
   }
+
   const auto puzzle = octet::lab::read_runs(words.at(2)).puzzles.at(words.at(3));
   std::ofstream(words.at(4)) << to_text(record(words[1], puzzle, argc == 5));
   return 0;

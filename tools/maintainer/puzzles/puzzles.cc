@@ -25,6 +25,7 @@ std::string record_table(lab::Command command, int variant, bool must_win) {
   command.insert(command.begin(), {"env", fmt::format("OCTET_VARIANT={}", variant)});
   command.push_back(table);
   if (!must_win) command.emplace_back("correct");
+
   const lab::Captured result = lab::capture(command);
   if (result.status != 0)
     throw lab::Failure((must_win ? "" : "with the reference: ") + result.output);
@@ -36,11 +37,13 @@ std::string record_puzzle(const lab::Command& command, const std::string& name,
   std::vector<std::string> tables = {record_table(command, puzzle.mutant, true)};
   if (puzzle.compare) tables.push_back(record_table(command, 0, false));
   const std::string script = view::script_of_game(tables);
+
   const auto table = nlohmann::json::parse(tables.front());
   const double wins = table["wins"];
   fmt::print("  {}: {} kB, {:.1f} % of random games win, the shortest solution: {}\n", name,
              script.size() / 1000, 100 * wins,
              fmt::join(table["solution"].get<std::vector<std::string>>(), " "));
+
   if (wins > max_random_wins)
     throw lab::Failure("the puzzle is too easy: a random player wins more than one time in five");
   if (script.size() > max_puzzle_bytes)
@@ -66,6 +69,7 @@ Checks check_puzzles(const Request& request) {
         recorder = lab::build_stage_program(request.project, stage, lab::SolutionKind::reference,
                                             fmt::format("puzzles_{}", stage.number));
       }
+
       const fs::path lesson = stage.folder / part.lesson();
       for (const auto& entry : runs.puzzles) {
         const std::string name = id + '-' + entry.first;
@@ -75,6 +79,7 @@ Checks check_puzzles(const Request& request) {
                                 record_puzzle(command, name, entry.second), "puzzles " + id);
         });
       }
+
       if (!tries_models) continue;
       jobs.emplace_back("no random game of " + id + " breaks the reference",
                         [=] { return problem_of_models(recorder, id); });

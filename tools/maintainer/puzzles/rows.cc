@@ -32,6 +32,7 @@ Rows::Rows(const model_checker::Model& model, const lab::Puzzle& puzzle)
   for (const Id host : position.hosts) number_of(host);
   for (const NodeId id : model.nodes) begin_with(fmt::format("start.{}", id.value), position);
   for (const std::string& pattern : puzzle.begin) begin_with(pattern, position);
+
   start_ = {position.hosts, position.flight, {}};
   std::ranges::sort(start_.flight);
   for (const Budget& budget : puzzle.budgets) start_.left.push_back(budget.count);
@@ -52,6 +53,7 @@ void Rows::begin_with(const std::string& pattern, Position& merged) {
       throw std::runtime_error(
           fmt::format("no move matches {}; the possible moves are:{}", pattern, names));
     }
+
     const bool runs = move->changes_host();
     Game::advance(merged, *move, runs ? record(merged.hosts[move->index], *move) : Step());
     Game::advance(real_start_, *move,
@@ -66,6 +68,7 @@ Id Rows::merged(Id id) {
   down.crash();
   const Id crashed = game_.catalog().hosts.id_of(down);
   const Step restart = game_.step(crashed, game_.moves_of(crashed).front());
+
   Bytes behavior = encode(host.index) + encode(game_.host(restart.host).node);
   for (const auto& [entry, message] : restart.lines) behavior += entry.name + entry.json;
   host.records = disks_.try_emplace(behavior, host.records).first->second;
@@ -120,6 +123,7 @@ std::vector<const Row*> Rows::moves_in(const Situation& situation) {
   const auto is_allowed = [&](const Row& row) {
     return std::ranges::all_of(row.costs, [&](std::size_t i) { return situation.left[i] > 0; });
   };
+
   const auto add = [&](Id host, Id message) {
     const auto [known, is_new] = rows_.try_emplace(std::uint64_t{host} << 32 | message);
     std::deque<Row>& rows = known->second;
@@ -128,6 +132,9 @@ std::vector<const Row*> Rows::moves_in(const Situation& situation) {
           message == none ? game_.moves_of(host) : std::vector{game_.delivery_of(message)};
       for (const Move& move : moves) add_rows(host, move, rows);
     }
+
+    // Evaluate the rows that have become possible. Each point at which the node can crash adds
+    // another row, so the loop uses an index.
     for (std::size_t i = 0; i < rows.size(); ++i) {
       if (rows[i].host != none || rows[i].move.is_copy || !is_allowed(rows[i])) continue;
       const Step step = record(host, rows[i].move);
@@ -135,6 +142,7 @@ std::vector<const Row*> Rows::moves_in(const Situation& situation) {
       std::ranges::copy_if(step.sent(), std::back_inserter(rows[i].sent), [&](Id sent) {
         return costs_of({game_.delivery_of(sent).name}).has_value();
       });
+
       Move cut = rows[i].move;
       const auto costs = costs_of({cut.name, fmt::format("crash.{}", cut.event.node.value)});
       for (const Step::Cut& place : costs ? step.cuts : std::vector<Step::Cut>()) {
@@ -142,10 +150,12 @@ std::vector<const Row*> Rows::moves_in(const Situation& situation) {
         rows.push_back({cut, *costs});
       }
     }
+
     for (const Row& row : rows) {
       if (is_allowed(row)) allowed.push_back(&row);
     }
   };
+
   for (const Id host : situation.hosts) add(host, none);
   Id last = none;
   for (const Id message : situation.flight) {
@@ -163,6 +173,7 @@ Situation Rows::after(Situation situation, const Row& row) {
     add(row.move.message);
     return situation;
   }
+
   if (row.move.message != none) flight.erase(std::ranges::find(flight, row.move.message));
   situation.hosts[row.move.index] = row.host;
   std::ranges::for_each(row.sent, add);

@@ -49,6 +49,7 @@ Solution solve(Rows& rows, bool must_win) {
     std::size_t from;
     const Row* by;
   };
+
   Solution solution;
   std::vector<Way> ways = {{}};
   std::deque<Situation> queue = {rows.start()};
@@ -57,6 +58,7 @@ Solution solve(Rows& rows, bool must_win) {
     if (ways.size() > usual_situations && (solution.moves || !must_win)) return solution;
     check_size(rows, ways.size());
     if (rows.is_won(queue.front().hosts)) continue;
+
     for (const Row* const row : rows.moves_in(queue.front())) {
       Situation next = Rows::after(queue.front(), *row);
       if (!seen.insert(key_of(next)).second) continue;
@@ -80,6 +82,8 @@ bool saturate(Rows& rows) {
   for (std::size_t count = 0; !stack.empty();) {
     const Situation situation = std::move(stack.back());
     stack.pop_back();
+
+    // Skip a state whose messages are a subset of an earlier state's, and forget earlier subsets.
     auto& flights = seen[{situation.hosts, {}, situation.left}];
     const auto covers = [&](const auto& flight) {
       return std::ranges::includes(flight, situation.flight);
@@ -89,6 +93,7 @@ bool saturate(Rows& rows) {
       return std::ranges::includes(situation.flight, flight);
     });
     flights.push_back(situation.flight);
+
     check_size(rows, ++count);
     if (rows.is_won(situation.hosts)) {
       is_won = true;
@@ -109,15 +114,18 @@ std::vector<std::string> replay(Rows& rows, const std::vector<const Row*>& moves
     const auto key = [](const Move& move) {
       return std::tie(move.index, move.message, move.is_copy, move.event.kind, move.event.bytes);
     };
+
     const std::vector<Move> possible = game.moves_in(position);
     const auto move = std::ranges::find(possible, key(row->move), key);
     const bool runs = move != possible.end() && move->changes_host();
     const Step step = runs ? game.step(position.hosts[move->index], row->move) : Step();
+
     if (move == possible.end() ||
         (runs && (game.host(step.host).node != game.host(row->host).node ||
                   game.host(step.host).outputs != game.host(row->host).outputs))) {
       throw std::runtime_error("the table differs from the real nodes at " + row->move.name);
     }
+
     Game::advance(position, *move, step);
     const auto& cut = row->move.event.crash_after;
     names.push_back(cut ? fmt::format("{}!{}", move->name, *cut) : move->name);
@@ -129,6 +137,7 @@ double random_wins(Rows& rows) {
   constexpr int games = 2'000;
   constexpr int replayed_games = 50;
   constexpr std::size_t max_moves = 30;
+
   Random random(1, "player");
   int wins = 0;
   for (int game = 0; game < games; ++game) {
@@ -140,6 +149,7 @@ double random_wins(Rows& rows) {
       made.push_back(moves[random.below(moves.size())]);
       situation = Rows::after(situation, *made.back());
     }
+
     wins += rows.is_won(situation.hosts);
     if (game < replayed_games) replay(rows, made);
   }

@@ -27,11 +27,14 @@ Verdicts verdicts_of(Game& game, const std::set<Id>& hosts, const std::string& g
     verdicts.looks[id] = place_of(encode(host.outputs) + game.view_of(id), looks[host.index]);
     examples[host.index].resize(looks[host.index].size(), id);
   }
+
   std::size_t combinations = 1;
   for (const auto& of_node : examples) combinations *= of_node.size();
   if (combinations > max_combinations) {
     throw std::runtime_error("the nodes have too many views and outputs; allow fewer moves");
   }
+
+  // Choose a host for each node in turn. Equal branches are stored once, and the root comes last.
   std::vector<Id> chosen(size);
   const std::function<std::size_t(std::size_t)> decide = [&](std::size_t index) {
     if (index == size) return place_of(game.verdict({chosen}, goal), verdicts.words);

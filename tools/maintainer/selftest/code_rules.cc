@@ -54,6 +54,7 @@ void find_draws(Tokens code, std::vector<std::string_view>& found) {
         found.push_back(source::spelling(arguments));
       find_draws(inner, found);
     }
+
     if (!ends_expression(code, at)) continue;
     const Tokens expression = code.subspan(begin, at - begin);
     if (draws_twice(expression, "+-*/%^|<>")) found.push_back(source::spelling(expression));
@@ -123,11 +124,13 @@ bool violates_layering(const std::string& file, const std::string& included) {
   for (const char* top : {"bench/", "tools/"}) {
     if (included.starts_with(top)) return !file.starts_with(top);
   }
+
   if (is_in_app(included)) {
     const bool is_test_of_stage = file.starts_with("stage") && file.find("/tests/") != file.npos;
     return !is_in_app(file) && !is_test_of_stage && !file.starts_with("bench/");
   }
   if (included.starts_with("checker/")) return file.starts_with("runtime/");
+
   const bool is_below_graders = file.starts_with("runtime/") || file.starts_with("checker/");
   const bool is_test = file.find("tests/") != file.npos;
   if (included.starts_with("graders/") && file.starts_with("stage")) return !is_test;

@@ -44,6 +44,7 @@ Checks check_debian(const Request& request) {
                           hook + "mkdir \"$1/octet\"", hook + "tar-in " + tree + " /octet"};
   for (const lab::StageFolder& stage : request.stages) command.push_back(hook + grade(stage));
   command.insert(command.end(), {release, "/dev/null"});
+
   Checks checks;
   std::string last;
   lab::run_lines(command, [&](std::string_view line) {
@@ -55,6 +56,7 @@ Checks check_debian(const Request& request) {
                                   line.substr(0, line.find(':')), release),
                       line.find("score: 100/100") != line.npos ? "" : std::string(line)});
   });
+
   if (!checks.empty() && checks.size() < request.stages.size()) {
     checks.push_back({"every stage is graded in " + release, "it ended early: " + last});
   }

@@ -30,14 +30,17 @@ void check_drills_of(const lab::Project& project, const lab::StageFolder& stage,
   std::ranges::copy(drill::read_pool(stage, part, drill::exam_file).drills,
                     std::back_inserter(drills));
   if (drills.empty()) return;
+
   for (const drill::Drill& each : drills) all.push_back(each.bug);
   const auto grader =
       drill::build_variants(project, stage, drill::sources_with_all(stage, part, all), part.id);
+
   lab::Command tests;
   for (const std::string& suite : part.suites) tests.push_back(suite + ".*");
   const auto failed = drill::grade_variant(grader, 0, tests).failed_tests();
   checks.push_back(
       {"a repaired drill of " + part.id + " passes", fmt::to_string(fmt::join(failed, ", "))});
+
   for (const drill::Drill& each : drills) {
     const auto test = drill::grade_variant(grader, each.bug.number(), {each.test}).tests.at(0);
     std::string problem =

@@ -31,6 +31,7 @@ Check check_names(const CodeFiles& files) {
   for (const auto& [name, code] : files) {
     if (name.find("/api/") != name.npos) shared.merge(opened_namespaces(code));
   }
+
   std::string problems;
   for (const auto& [name, code] : files) {
     if (!name.starts_with("graders/stage") && name.find("/apps/") == name.npos) continue;
@@ -125,12 +126,14 @@ Checks check_format(const Request& request) {
   CodeFiles files;
   for (const fs::path& file : lab::tree_files(root, {".cc", ".h"}))
     files[file.lexically_relative(root)] = read_file(file);
+
   Checks checks = {check_names(files), check_includes(files), check_draws(files),
                    check_assertions(files), check_test_files(request.project)};
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
     return checks;
   }
+
   lab::Command command = {clang_format, "--dry-run", "-Werror"};
   for (const auto& [name, code] : files) command.push_back(root / name);
   const std::string diagnostics = lab::capture(command).output;

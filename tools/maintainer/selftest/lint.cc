@@ -39,14 +39,17 @@ std::string run_clang_tidy(const fs::path& root, nlohmann::json command,
   const TemporaryFolder folder;
   const std::string group =
       folder.path() / "UnifiedSource.cc";  // the analyzer follows includes only under this name
+
   std::string includes;
   for (const std::string& file : files)
     includes += fmt::format("#include \"{}\"  // NOLINT\n", (root / file).string());
   lab::write_file(group, includes);
+
   const std::string line = command.at("command");
   command["command"] = line.substr(0, line.rfind(" -c ")) + " -c " + group;
   command["file"] = group;
   lab::write_file(folder.path() / "compile_commands.json", "[" + command.dump() + "]");
+
   const std::string configuration = "--config-file=" + (root / ".clang-tidy").string();
   const char* const huge_pages = "GLIBC_TUNABLES=glibc.malloc.hugetlb=1";  // fewer page faults
   const lab::Captured tidy = lab::capture({"env", huge_pages, "nice", "-n19", clang_tidy, "--quiet",
@@ -61,6 +64,7 @@ Checks check_lint(const Request& request) {
   lab::build(request.project, {.preset = "lint", .target = "build.ninja", .owner = "the tree"});
   const fs::path& root = request.project.root();
   const fs::path build = lab::build_folder(request.project, "lint");
+
   std::set<std::string> seen;  // lint each file once, even if it has several compile commands
   std::vector<Job> jobs;
   for (const auto& entry : nlohmann::json::parse(read_file(build / "compile_commands.json"))) {
@@ -77,6 +81,7 @@ Checks check_lint(const Request& request) {
       return run_clang_tidy(root, entry, files);
     });
   }
+
   if (jobs.empty()) return {skipped("this build compiles no such file; packages may be missing")};
   return run_in_parallel(jobs);
 }

@@ -89,6 +89,7 @@ int run_suites(const std::vector<selftest::Suite>& suites, selftest::Request req
     const auto is_selected = [&](const Part& part) { return request.has_part(part.id); };
     return std::ranges::none_of(stage.parts, is_selected);
   });
+
   int passed = 0;
   int failed = 0;
   int skipped = 0;
@@ -106,6 +107,7 @@ int run_suites(const std::vector<selftest::Suite>& suites, selftest::Request req
       }
     }
   }
+
   fmt::print("{} passed, {} failed, {} skipped\n", passed, failed, skipped);
   if (failed > 0 || passed + skipped == 0) return 1;
   return skipped > 0 ? selftest::skipped_status : 0;
@@ -125,6 +127,7 @@ std::vector<selftest::Task> select_tasks(const Project& project, const Labels& s
       return !wanted.empty() && std::ranges::none_of(wanted, matches);
     });
   }
+
   for (const std::string& suite : suites) {
     if (std::ranges::any_of(tasks, [&](const auto& task) { return task.matches(suite); })) continue;
     throw UsageError(
@@ -136,11 +139,13 @@ std::vector<selftest::Task> select_tasks(const Project& project, const Labels& s
 void print_summary(const Project& project, const selftest::Outcomes& outcomes) {
   const auto& [cached, passed, failed, skipped, owed] = outcomes;
   write_file(project.root() / ".lab/owed.txt", fmt::format("{}\n", fmt::join(owed, "\n")));
+
   std::map<std::string, int> suites;
   for (const std::string& name : owed) ++suites[name.substr(0, name.find('.'))];
   if (!owed.empty())
     fmt::print("\nStill owed (.lab/owed.txt has the names); run this again to continue:\n");
   for (const auto& [suite, count] : suites) fmt::print("{:>6} {}\n", count, suite);
+
   for (const std::string& name : failed) fmt::print("FAILED {}\n", name);
   fmt::print("\n{} cached from earlier runs, {} owed\n", cached.size(), owed.size());
   fmt::print("{} passed, {} failed, {} skipped\n", cached.size() + passed.size(), failed.size(),
@@ -153,6 +158,7 @@ int print_durations(const Project& project, const std::vector<selftest::Task>& t
     int tasks = 0;
     int timed = 0;
   };
+
   const auto cache = selftest::PassCache::of_machine(project);
   std::map<std::string, Sum> suites;
   for (const selftest::Task& task : tasks) {
@@ -164,6 +170,7 @@ int print_durations(const Project& project, const std::vector<selftest::Task>& t
       sum.cpu += timing->cpu;
     }
   }
+
   fmt::print("{:<16}{:>6}{:>7}{:>13}{:>9}\n", "suite", "tasks", "timed", "elapsed min", "CPU min");
   double total = 0;
   for (const auto& [suite, sum] : suites) {
@@ -186,6 +193,7 @@ int run_tasks(const selftest::Request& request, const Labels& suites, const Labe
   const Project& project = request.project;
   if (suites != Labels{"quick"}) install_for_apps(request);
   if (suites.empty() && subjects.empty()) install_for_commands(project);
+
   std::set<std::filesystem::path> lists;
   for (const selftest::Task& task : select_tasks(project, suites, subjects)) {
     for (const std::string& label : task.labels) lists.insert("test-" + label + ".txt");
@@ -193,6 +201,7 @@ int run_tasks(const selftest::Request& request, const Labels& suites, const Labe
   // Installing packages can enable more tests, so we select the tasks again afterward.
   install_packages(project, {lists.begin(), lists.end()});
   const auto tasks = select_tasks(project, suites, subjects);
+
   const auto outcomes = run_stale(project, tasks, selftest::PassCache::of_machine(project),
                                   {deadline, options.fresh});
   print_summary(project, outcomes);
@@ -205,6 +214,7 @@ int test(const Project& project, const Options& options) {
   // Line buffering keeps our output in order with the progress messages on stderr.
   std::setvbuf(stdout, nullptr, _IOLBF, 0);
   selftest::Request request{options.settings, project, project.stages()};
+
   Labels suites;
   Labels subjects;
   std::vector<selftest::Suite> named;
@@ -221,11 +231,13 @@ int test(const Project& project, const Options& options) {
           "\"all\" can't be combined with other names; to test all of stage 4, run ./lab test 4");
     }
   }
+
   if (named.empty() && options.settings != selftest::Settings()) {
     throw UsageError(
         "these options require a suite that supports them, as in: ./lab test grades 4 --seeds 20");
   }
   if (options.durations) return print_durations(project, select_tasks(project, suites, subjects));
+
   install_packages(project, {"test.txt"});
   const int status = named.empty() ? 0 : run_suites(named, request);
   if (!named.empty() && suites.empty()) return status;

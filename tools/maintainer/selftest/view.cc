@@ -38,6 +38,7 @@ class Browser {
     lab::build(request.project, {.target = "view_example", .folder = "", .owner = "the tree"});
     fs::remove_all(folder_);
     fs::create_directories(folder_);
+
     for (const std::string name : {"failing", "passing", "faulty", "long"}) {
       lab::must_run({build_ / "tools/shared/view/view_example", name, file(name + ".jsonl")});
     }
@@ -100,6 +101,7 @@ class Browser {
         {program_, "--headless", "--no-sandbox", "--disable-gpu", "--allow-file-access-from-files",
          "--kiosk", "--window-size=1400,900", "--user-data-dir=" + (folder_ / "profile").string(),
          "--dump-dom", "file://" + tested.string()});
+
     Checks checks;
     for (const std::string& name : tests_) {
       std::ranges::move(checks_of(name, shown.output), std::back_inserter(checks));
@@ -135,6 +137,7 @@ class Browser {
       if (line.starts_with("INFO ")) fmt::print("  {}: {}\n", name, line.substr(5));
       is_finished = line.starts_with("DONE");
     }
+
     checks.push_back({name + " is tested to completion",
                       is_finished ? "" : "the test script stopped before printing DONE"});
     return checks;
@@ -153,25 +156,31 @@ Checks check_view(const Request& request) {
   if (find_browser().empty()) return {skipped("chromium is missing")};
   Browser browser(request);
   Checks checks;
+
   for (const char* const name : {"failing", "passing", "faulty", "hostile"}) {
     browser.page(name);
     browser.add_test(name);
   }
   browser.add_test("passing", "drawings.js");
   checks.push_back(browser.compare_picture("failing", "docs/pictures/summary.svg"));
+
   browser.page("failing", {"--compare", browser.file("passing.jsonl"), "--out",
                            browser.file("compared.html")});
   browser.add_test("compared");
+
   browser.checked_page("stale");
   browser.add_test("stale-checked");
   browser.add_test("stale-checked-whole");
+
   browser.page("long");
   const std::uintmax_t bytes = fs::file_size(browser.file("long.html"));
   checks.push_back({"a page of 100,000 events is below 5 MB",
                     bytes <= max_bytes ? "" : fmt::format("it has {} bytes", bytes)});
   browser.add_test("long");
+
   for (const char* const name : {"failing", "faulty", "hostile"})
     browser.add_test(name, "player.js");
+
   std::vector<std::string> tours;
   for (const lab::StageFolder& stage : request.stages) {
     for (const auto& [part, runs] : request.runs_of(stage)) {
@@ -184,6 +193,7 @@ Checks check_view(const Request& request) {
   }
   browser.page_of_tours(tours);
   if (!tours.empty()) browser.add_test("tours", "tours.js");
+
   std::ranges::move(browser.run_tests(), std::back_inserter(checks));
   return checks;
 }

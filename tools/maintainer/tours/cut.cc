@@ -76,6 +76,7 @@ Numbers active_faults(const Trace& run, std::uint64_t first) {
     if (is_one_of({Kind::crash, Kind::pause, Kind::cut})) faults[position] = number;
     if (is_one_of({Kind::restart, Kind::resume, Kind::heal})) faults.erase(position);
   }
+
   Numbers active;
   for (const auto& [position, number] : faults) active.insert(number);
   return active;
@@ -88,6 +89,7 @@ Numbers visible_events(const Trace& run, std::uint64_t first, Numbers named) {
   for (const std::uint64_t number : Numbers(named)) named.insert(beginnings[number]);
   named.erase(0);
   const Numbers changing = significant_events(run);
+
   Numbers hidden;
   Numbers visible;
   for (std::uint64_t number = first; number <= run.events.size(); ++number) {
@@ -97,6 +99,7 @@ Numbers visible_events(const Trace& run, std::uint64_t first, Numbers named) {
     const bool follows = hidden.contains(event.cause) || hidden.contains(begin);
     const bool is_timer = event.kind == Kind::fire || event.kind == Kind::set_timer ||
                           event.kind == Kind::cancel_timer;
+
     if (is_named || (follows && !changing.contains(number) && event.kind != Kind::result)) {
       hidden.insert(number);
     } else if (event.kind == Kind::result) {
@@ -106,6 +109,7 @@ Numbers visible_events(const Trace& run, std::uint64_t first, Numbers named) {
       visible.insert(number);
     }
   }
+
   visible.erase(0);
   return visible;
 }
@@ -158,6 +162,7 @@ Numbers omitted_changes(const Trace& run, std::uint64_t first, const Numbers& sh
     if (shown.contains(number)) {
       for (const auto& [node, change] : std::exchange(unreported, {})) changes.insert(change);
     }
+
     if (event.state.empty() || std::ranges::count(run.nodes, event.node) == 0) continue;
     const bool is_change = std::exchange(states[event.node], event.state) != event.state;
     if (is_change && number >= first && !shown.contains(number)) unreported[event.node] = number;
@@ -173,10 +178,12 @@ std::set<std::string> facts_at(const Trace& run, std::uint64_t last,
   for (const Event& event : std::span(run.events).first(last)) {
     if (!event.state.empty() && is_shown(event.node)) states[event.node] = event.state;
   }
+
   std::set<std::string> facts;
   for (const auto& [node, state] : states) {
     facts.insert(fmt::format("node {} has the state {}", node.value, state));
   }
+
   for (const std::uint64_t number : active_faults(run, last + 1)) {
     const Event& fault = run.events[number - 1];
     if (!is_shown(fault.node) || (fault.kind == Kind::cut && !is_shown(fault.peer))) continue;
@@ -215,16 +222,20 @@ Trace cut(Trace run, const lab::MarkedRun& tour) {
   const auto is_early = [&](const Event& event) { return event.at < tour.from; };
   const auto first = static_cast<std::uint64_t>(std::ranges::count_if(run.events, is_early)) + 1;
   const Lines lines = lines_of(run, tour);
+
   Numbers named;
   for (const std::string& pattern : tour.hide) named.merge(find_all(lines, pattern));
   Numbers visible = visible_events(run, first, named);
   visible.merge(active_faults(run, first));
+
   run.witnesses = marked_events(lines, tour);
   visible.insert(run.witnesses.begin(), run.witnesses.end());
   for (const auto& [end, begin] : beginnings_of(run)) {
     // If we show a send, write or call, show its completion too, or it would look unfinished.
     if (end > 0 && visible.contains(begin)) visible.insert(end);
   }
+
+  // Wherever we omit a change of state, a note with the new state takes its place.
   drop_absent(run, excerpt(run, first, visible).events);
   Numbers notes = omitted_changes(run, first, with_causes(run, first, visible));
   notes.merge(initial_states(run, first));
@@ -233,6 +244,7 @@ Trace cut(Trace run, const lab::MarkedRun& tour) {
     event = {.at = event.at, .node = event.node, .state = event.state, .text = "its state so far"};
   }
   visible.merge(notes);
+
   run.title = tour.title;
   run.plan.clear();
   run.end = std::min(run.end, tour.to);

@@ -62,10 +62,12 @@ std::string record_tour(const lab::MarkedRun& tour, int stage, const fs::path& g
       replay::record({{grader, "--solution=reference"}, tour.test, tour.seed, folder.path()});
   if (!whole.violation.empty())
     throw lab::Failure("a tour must show a passing run, but this one failed: " + whole.violation);
+
   trace::Trace run = tour::cut(whole, tour);
   tour::check_faithful(run, whole, tour);
   run.replay = fmt::format("./lab replay {} {} --seed {}", stage, tour.test, tour.seed);
   write_log(log, run, tour::lines_of(run, {}));
+
   view::Marks marks{.timers = timers_during(run, whole)};
   for (const auto& mark : tour.marks) marks.tour.push_back(mark.say);
   const std::string script = comments_of(tour) + view::script_of(run, nullptr, marks);
@@ -82,10 +84,12 @@ std::string draw(const lab::MarkedRun& tour, const view::Drawings& drawings, con
       {{grader, "--solution=reference"}, tour.test, tour.seed, folder.path(), tour.mutant});
   const tour::Lines lines = tour::lines_of(run, tour);
   write_log(log, run, lines);
+
   if (run.violation.empty() != (tour.mutant == 0)) {
     throw lab::Failure(
         "a figure's run must fail if it uses a mutant, and pass if it uses the reference");
   }
+
   view::Figure figure{.title = tour.title,
                       .lanes = {tour.lanes.begin(), tour.lanes.end()},
                       .log = drawings.log.value_or(view::LogFields())};
@@ -94,6 +98,7 @@ std::string draw(const lab::MarkedRun& tour, const view::Drawings& drawings, con
     if (mark.logs && !drawings.log) throw lab::Failure("the part's drawings.json declares no log");
     figure.events.push_back({number, mark.say, mark.logs});
   }
+
   std::ostringstream svg;
   view::write_figure(svg, std::move(run), figure);
   return svg.str();
@@ -123,6 +128,7 @@ Checks check_tours(const Request& request) {
           });
     }
   }
+
   Checks checks = run_in_parallel(jobs);
   checks.push_back({"the page has the same glyphs as the pictures",
                     request.update(request.project.root() / "tools/shared/view/page/glyph_table.js",

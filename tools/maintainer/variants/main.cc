@@ -57,6 +57,7 @@ int write_schemata(const fs::path& stage, const fs::path& into,
       ++failures;
     }
   }
+
   for (const auto& [file, texts] : changed) sources[file] = make_schema(sources[file], texts);
   for (const auto& [file, text] : sources) write_if_changed(into / file, text);
   return failures;

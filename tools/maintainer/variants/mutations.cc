@@ -82,6 +82,7 @@ class Mutator {
       const bool is_constant = std::ranges::count(each.head, "constexpr", &Token::text) > 0;
       // Skip serialize(), which doesn't implement any protocol behavior.
       if (each.kind != Declaration::Kind::function || is_constant || name == "serialize") continue;
+
       name_ = name_of(each, scope);
       begin_ = each.all.front().text;
       const Tokens result(each.head.data(), each.name.data());
@@ -120,6 +121,7 @@ class Mutator {
     if (word == "if" || word == "while" || word == "for" || word == "switch" || word == "catch") {
       return mutate_compound(code);
     }
+
     const std::size_t end = find(code, ";");
     if (end > 0) mutate_simple(code.first(end));
     return std::min(end + 1, code.size());
@@ -154,10 +156,12 @@ class Mutator {
     const bool is_return = code[0].text == "return" || code[0].text == "co_return";
     const Tokens value = code.subspan(is_return ? 1 : 0);
     mutate_expression(value);
+
     const bool is_bool = code[0].text == "bool" || (code.size() > 1 && code[1].text == "bool");
     const std::size_t sign = find(code, "=");
     if (is_bool && sign < code.size()) force_both(code.subspan(sign + 1));
     if (is_return && returns_bool_) force_both(value);
+
     // Deleting the value would change the deduced return type, which all variants must share.
     if (is_return && returns_auto_) return;
     constexpr std::string_view declares[] = {"const", "constexpr", "auto", "static", "using"};
@@ -175,6 +179,7 @@ class Mutator {
         drop_operands(code.subspan(begin, at - begin));
         begin = at + 1;
       }
+
       const bool is_index = at > 0 && (code[at - 1].is_word() || code[at - 1].text == ")");
       if (text == "[" && !is_index) is_lambda = true;
       if (text == "{" && is_lambda) {

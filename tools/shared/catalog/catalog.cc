@@ -66,6 +66,7 @@ EditLine parse_edit_line(const std::string& line) {
   if (line.empty() || line[0] == ' ') return {Kind::keep, text, indentation_of(line)};
   if (line[0] == '-') return {Kind::remove, text, indentation_of(line.substr(1)) + 1};
   if (line[0] == '+') return {Kind::add, line.substr(1)};
+
   throw std::runtime_error("each line of a diff must begin with a space, '-', '+' or \"...\"");
 }
 
@@ -118,10 +119,12 @@ std::optional<std::vector<std::size_t>> match_at(const Lines& file, std::size_t 
       }
       return {};
     }
+
     if (edit[i].kind != Kind::add) {
       while (at < file.size() && code_of(file[at]).empty()) ++at;
       if (at >= file.size() || !line_matches(edit[i], file[at], shift)) return {};
     }
+
     positions.push_back(at);
     if (edit[i].kind != Kind::add) ++at;
   }
@@ -146,6 +149,7 @@ Match find_match(const Edit& edit, const std::map<std::string, Lines>& files,
   const auto first = std::ranges::find_if(
       edit, [](const EditLine& line) { return line.kind != Kind::add && !line.text.empty(); });
   if (first == edit.end()) throw std::runtime_error("an addition needs a line before or after it");
+
   std::vector<Match> found;
   for (const auto& [name, lines] : files) {
     for (std::size_t at = 0; at < lines.size(); ++at) {
@@ -155,8 +159,11 @@ Match find_match(const Edit& edit, const std::map<std::string, Lines>& files,
         found.push_back({name, std::move(*positions), shift});
     }
   }
+
+  // A match in the variant's own part takes precedence over matches elsewhere.
   const auto is_foreign = [&](const Match& match) { return !match.file.starts_with(part + '/'); };
   if (!std::ranges::all_of(found, is_foreign)) std::erase_if(found, is_foreign);
+
   if (found.size() == 1) return found.front();
   throw std::runtime_error(fmt::format("{} in the reference matches the edit at \"{}\"",
                                        found.empty() ? "no place" : "more than one place",
@@ -232,6 +239,7 @@ std::vector<Variant> parse_catalog(std::string_view text) {
 std::vector<Variant> read_catalog(const fs::path& file) {
   std::ifstream in(file);
   const std::string text{std::istreambuf_iterator<char>(in), {}};
+
   try {
     std::vector<Variant> variants = parse_catalog(text);
     for (Variant& variant : variants) {
@@ -265,6 +273,7 @@ std::string without_assertions(std::string_view source) {
 Sources apply_variant(const Variant& variant, const Sources& sources) {
   std::map<std::string, Lines> files;
   for (const auto& [name, text] : sources) files[name] = lines_without_assertions(text);
+
   std::string includes;
   std::map<std::string, Changes> changes;
   for (const Edit& edit : variant.edits) {
@@ -275,6 +284,7 @@ Sources apply_variant(const Variant& variant, const Sources& sources) {
       changes[match.file].add(edit, files[match.file], match);
     }
   }
+
   Sources result;
   for (const auto& [file, changed] : changes) {
     result[file] = fmt::format("{}{}", includes, fmt::join(changed.applied_to(files[file]), "\n"));

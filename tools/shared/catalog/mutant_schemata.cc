@@ -85,6 +85,7 @@ std::vector<Piece> split_pieces(std::string_view source) {
 std::vector<std::pair<std::size_t, std::size_t>> longest_common_subsequence(
     const std::vector<Piece>& combined, const std::vector<Piece>& changed) {
   const auto same = [&](std::size_t i, std::size_t j) { return combined[i].key == changed[j].key; };
+
   // length[i][j] is the LCS length of the suffixes starting at i and j.
   std::vector<std::vector<int>> length(combined.size() + 1, std::vector<int>(changed.size() + 1));
   for (std::size_t i = combined.size(); i-- > 0;) {
@@ -93,6 +94,7 @@ std::vector<std::pair<std::size_t, std::size_t>> longest_common_subsequence(
           same(i, j) ? length[i + 1][j + 1] + 1 : std::max(length[i + 1][j], length[i][j + 1]);
     }
   }
+
   std::vector<std::pair<std::size_t, std::size_t>> pairs;
   for (std::size_t i = 0, j = 0; i < combined.size() && j < changed.size();) {
     if (same(i, j)) {
@@ -119,6 +121,7 @@ std::string function(const Piece& piece) {
 std::string value(const Piece& piece) {
   static const std::regex constant("constexpr");
   if (piece.bodies.empty()) return fmt::format("{} = {};\n", piece.text, piece.body);
+
   std::string text = std::regex_replace(piece.text, constant, "inline const") + " = ";
   for (const auto& [variant, body] : piece.bodies) {
     text += fmt::format("octet_variant == {} ? ({}) : ", variant, body);
@@ -134,6 +137,7 @@ class Schema {
   void add(int variant, const std::vector<Piece>& changed) {
     std::vector<Piece> merged;
     std::set<std::string> lost;
+
     std::size_t i = 0;
     std::size_t j = 0;
     const auto take_until = [&](std::size_t next_old, std::size_t next_new) {
@@ -150,14 +154,18 @@ class Schema {
         merged.push_back(changed[j]);
       }
     };
+
     for (const auto& [old_place, new_place] : longest_common_subsequence(pieces_, changed)) {
       take_until(old_place, new_place);
+
       const Piece& piece = changed[j++];
       Piece& combined = merged.emplace_back(std::move(pieces_[i++]));
       if (piece.body != combined.body) combined.bodies[variant] = piece.body;
+
       // Prefer the longer signature, since this body might use an otherwise unnamed parameter.
       if (piece.text.size() > combined.text.size()) combined.text = piece.text;
     }
+
     take_until(pieces_.size(), changed.size());
     pieces_ = std::move(merged);
   }

@@ -43,11 +43,13 @@ void set_limits(const Jail& jail) {
   const auto bytes = [](int megabytes) { return static_cast<std::size_t>(megabytes) << 20; };
   set_limit(RLIMIT_AS, bytes(jail.max_memory_mb));
   set_limit(RLIMIT_FSIZE, bytes(jail.max_file_mb));
+
   const auto seconds = static_cast<std::size_t>(jail.max_cpu_seconds);
   // Set the hard limit a little above the soft one, so that the program dies of SIGXCPU, which
   // identifies the cause, rather than SIGKILL. Clang survives the first SIGXCPU, so we leave time
   // for several.
   set_limit(RLIMIT_CPU, seconds, seconds + 3);
+
   set_limit(RLIMIT_CORE, 0);
   set_limit(RLIMIT_NOFILE, 4096);  // bounds kernel buffer memory
   if (jail.max_tasks > 0) set_limit(RLIMIT_NPROC, static_cast<std::size_t>(jail.max_tasks));
@@ -80,6 +82,7 @@ struct Message {
 void send_descriptor(int socket, const Descriptor& sent) {
   Message message;
   message.header.msg_controllen = CMSG_SPACE(sizeof(int));
+
   cmsghdr* const part = CMSG_FIRSTHDR(&message.header);
   part->cmsg_level = SOL_SOCKET;
   part->cmsg_type = SCM_RIGHTS;
@@ -87,6 +90,7 @@ void send_descriptor(int socket, const Descriptor& sent) {
   const int number = sent.number();
   std::memcpy(CMSG_DATA(part), &number, sizeof number);
   if (!sent.is_open()) message.header.msg_controllen = 0;
+
   check(sendmsg(socket, &message.header, 0) == 1 ? 0 : -1, "sendmsg");
 }
 
@@ -96,16 +100,20 @@ void exec_jailed(const ChildOptions& child, const Jail& jail, const Command& com
   // Open the program now, since the new user might not be able to reach it (under /root, say).
   const bool has_path = command.front().find('/') != std::string::npos;
   const Descriptor program(has_path ? open(command.front().c_str(), O_PATH | O_CLOEXEC) : -1);
+
   if (child.uses_landlock) hide_other_files(jail, command);
   if (child.user != 0) become_user(child.user);
   check(chdir(jail.folder.c_str()), "chdir");
   set_environment(jail);
   set_limits(jail);
+
   std::vector<char*> argv;
   for (const std::string& word : command) argv.push_back(const_cast<char*>(word.c_str()));
   argv.push_back(nullptr);
+
   send_descriptor(child.supervisor_socket, install_filter(jail));
   close(child.supervisor_socket);
+
   execvp(argv[0], argv.data());
   if (program.is_open()) execveat(program.number(), "", argv.data(), environ, AT_EMPTY_PATH);
   fmt::print(stderr, "jail: cannot run {}: {}\n", command.front(), std::strerror(errno));
@@ -115,6 +123,7 @@ void exec_jailed(const ChildOptions& child, const Jail& jail, const Command& com
 std::optional<JailedProcess> wait_for_child(const Descriptor& socket) {
   Message message;
   if (recvmsg(socket.number(), &message.header, MSG_CMSG_CLOEXEC) != 1) return std::nullopt;
+
   JailedProcess process_info;
   for (cmsghdr* part = CMSG_FIRSTHDR(&message.header); part != nullptr;
        part = CMSG_NXTHDR(&message.header, part)) {

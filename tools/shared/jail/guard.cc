@@ -77,6 +77,7 @@ Descriptor make_signalfd() {
 unsigned user_for(const Jail& jail, Isolation isolation) {
   const bool is_solution = jail.writable.empty();
   if (geteuid() != 0 || (!is_solution && isolation != Isolation::none)) return 0;
+
   constexpr unsigned compiler = 59'999;
   const unsigned user = is_solution ? 60'000 + static_cast<unsigned>(getpid()) % 5'000 : compiler;
   return grant_access(user, jail) || is_solution ? user : 0;
@@ -88,6 +89,7 @@ Command child_command(const Command& command, Jail jail, Isolation isolation, in
   // RLIMIT_NPROC is per user, so without isolation we can apply it only to a dedicated uid.
   const bool is_alone = user != 0 && jail.writable.empty();
   if (isolation == Isolation::none && !is_alone) jail.max_tasks = 0;
+
   Command words = jailed(command, jail);
   words.insert(words.begin() + 1,
                {fmt::format("--guard={}", socket), fmt::format("--user={}", user)});
@@ -126,10 +128,13 @@ class Supervisor {
         isolated(isolation, child_command(command, jail, isolation, sockets.inside.number()), jail),
         sockets.inside);
     sockets.inside.close();
+
+    // Wait until the child has entered the jail or has died.
     pollfd greeting{sockets.outside.number(), POLLIN, 0};
     while (poll(&greeting, 1, poll_interval.count()) == 0) {
       if (!process_->is_running()) reap_orphans();
     }
+
     if (auto process_info = wait_for_child(sockets.outside)) {
       pid_ = process_info->id;
       pidfd_ = std::move(process_info->process);
@@ -147,12 +152,14 @@ class Supervisor {
 
   int wait() {
     while (process_->is_running()) poll_once();
+
     out_.relay();  // one call drains a full pipe
     errors_.relay();
     if (relayed_bytes_ > long_output_bytes && monitor_->count() > 0) {
       errors_.end_line();
       monitor_->print_denied();
     }
+
     const ExitStatus status = process_->wait();
     reap_orphans();
     return status.signal != 0 ? 128 + status.signal : status.exit_code;
@@ -170,6 +177,7 @@ class Supervisor {
                               dup2(out_.write_end(), STDOUT_FILENO);
                               dup2(errors_.write_end(), STDERR_FILENO);
                             }});
+
     out_.close_write_end();
     errors_.close_write_end();
   }
@@ -181,13 +189,16 @@ class Supervisor {
                                    {errors_.descriptor(), POLLIN, 0}}};
     const int ready = poll(sources.data(), sources.size(), poll_interval.count());
     if (ready < 0) return;  // interrupted by a signal
+
     if (SteadyClock::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
     if (sources[0].revents != 0 && next_signal() == SIGTERM) kill_program();
+
     if ((sources[1].revents & POLLIN) != 0) {
       errors_.end_line();
       monitor_->deny_next();
     }
     if ((sources[1].revents & (POLLHUP | POLLERR)) != 0) monitor_->finish();
+
     relayed_bytes_ += out_.relay() + errors_.relay();
     stop_if_over_limits();
   }
@@ -251,6 +262,7 @@ int supervise(const Command& command, const Jail& jail) {
       if (setup_error.find("temporarily unavailable") == std::string::npos) break;
       std::this_thread::sleep_for(100ms);
     }
+
     try {
       Supervisor supervisor(command, jail, isolation);
       if (supervisor.has_started()) {
@@ -266,6 +278,7 @@ int supervise(const Command& command, const Jail& jail) {
       if (setup_error.empty()) setup_error = problem.what();
     }
   }
+
   fmt::print(stderr, "jail: this machine cannot make a complete jail: {}\n", setup_error);
   return setup_failed_status;
 }

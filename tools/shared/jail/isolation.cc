@@ -62,6 +62,7 @@ std::vector<std::string> system_paths() {
       paths.push_back(prefix + name);
     }
   }
+
   // Add the conda environment from environment.yml, whose path can be a symlink.
   if (fs::exists(OCTET_CONDA)) paths.insert(paths.end(), {OCTET_CONDA, fs::canonical(OCTET_CONDA)});
   std::erase_if(paths, [](const std::string& path) { return !fs::exists(path); });
@@ -70,32 +71,39 @@ std::vector<std::string> system_paths() {
 
 Command isolated(Isolation isolation, const Command& command, const Jail& jail) {
   if (isolation == Isolation::none) return command;
+
   Command arguments = {"bwrap"};
   unshare_namespaces(arguments, jail);
+
   add(arguments, {"--dev", "/dev"});
   // Hide /dev/zero, which a solution could map to evade its memory limit.
   if (!jail.processes) add(arguments, {"--dev-bind", "/dev/null", "/dev/zero"});
+
   add(arguments, {"--perms", "1777"});
   if (jail.max_file_mb > 0) {
     const std::size_t size = static_cast<std::size_t>(jail.max_file_mb) << 20;
     add(arguments, {"--size", std::to_string(size)});
   }
   add(arguments, {"--tmpfs", "/tmp"});
+
   if (isolation == Isolation::complete) {
     add(arguments, {"--proc", "/proc"});
   } else {
     add(arguments, {"--ro-bind", "/proc", "/proc"});
   }
+
   mount_system(arguments);
   bind_mount(arguments, "--ro-bind", command.front());
   for (const std::string& path : jail.readable) bind_mount(arguments, "--ro-bind", path);
   for (const std::string& path : jail.writable) bind_mount(arguments, "--bind", path);
   const char* const shared = std::getenv("TMPDIR");
   if (jail.shares_files && shared != nullptr) bind_mount(arguments, "--bind", shared);
+
   // Make /tmp read-only if writing is forbidden, since even empty files in a tmpfs could exhaust
   // memory.
   if (jail.max_file_mb == 0) add(arguments, {"--remount-ro", "/tmp"});
   add(arguments, {"--remount-ro", "/dev", "--remount-ro", "/", "--"});
+
   arguments.insert(arguments.end(), command.begin(), command.end());
   return arguments;
 }

@@ -29,6 +29,7 @@ std::string find_weakness() {
   ChildProcess probe({.command = jailed({"true"}, {.best_effort = true}),
                       .output = Launch::Output::discard,
                       .errors = Launch::Output::pipe});
+
   std::string sentence;
   while (const auto line = probe.read_line()) {
     if (line->starts_with(prefix)) sentence += line->substr(prefix.size());

@@ -59,6 +59,7 @@ void hide_other_files(const Jail& jail, const Command& command) {
   const Descriptor rules(
       static_cast<int>(syscall(SYS_landlock_create_ruleset, &restricted, sizeof restricted, 0)));
   expect_success(rules.is_open());
+
   for (const std::string& path : readable_paths(jail, command)) allow(rules, to_read, path);
   for (const std::string& path : writable_folders(jail)) allow(rules, to_read | to_move, path);
   expect_success(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&

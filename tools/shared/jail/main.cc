@@ -17,6 +17,7 @@ int main(int argc, char** argv) {
   Jail jail;
   ChildOptions child;
   Command command;
+
   for_each_option(jail, [&](const char* name, auto& field, const char* help) {
     if constexpr (std::is_same_v<decltype(field), bool&>) {
       app.add_flag(name, field, help);
@@ -24,11 +25,13 @@ int main(int argc, char** argv) {
       app.add_option(name, field, help)->allow_extra_args(false);
     }
   });
+
   app.add_option("--guard", child.supervisor_socket)->group("");
   app.add_option("--user", child.user)->group("");
   app.add_flag("--landlock", child.uses_landlock)->group("");
   app.add_option("COMMAND", command, "The command, after --")->required();
   CLI11_PARSE(app, argc, argv);
+
   try {
     if (child.supervisor_socket >= 0) exec_jailed(child, jail, command);
     return supervise(command, jail);

@@ -59,9 +59,11 @@ bool grant_access(unsigned user, const Jail& jail) {
   all.insert(all.end(), jail.writable.begin(), jail.writable.end());
   all.push_back(jail.folder + "/.");
   for (const fs::path path : jail.writable) allow_traversal(user, path.parent_path());
+
   const bool is_open =
       std::ranges::all_of(all, [=](const fs::path& path) { return is_reachable(path, user); });
   if (!is_open && !jail.writable.empty()) return false;
+
   for (const std::string& path : jail.readable) for_each_file(path, make_world_readable);
   for (const std::string& path : jail.writable) {
     for_each_file(path, [&](const fs::path& file) {

@@ -15,6 +15,7 @@ Stream::Stream(int destination) : destination_(destination) {
   if (pipe2(ends.data(), O_CLOEXEC) != 0) {
     throw std::system_error(errno, std::generic_category(), "cannot create a pipe");
   }
+
   read_end_ = Descriptor(ends[0]);
   write_end_ = Descriptor(ends[1]);
   fcntl(read_end_.number(), F_SETFL, O_NONBLOCK);
@@ -24,6 +25,7 @@ std::size_t Stream::relay() {
   const std::string text = read_some();
   std::string_view rest = text;
   if (!text.empty()) is_mid_line_ = !text.ends_with('\n');
+
   while (!rest.empty()) {
     const ssize_t length = write(destination_, rest.data(), rest.size());
     if (length > 0) rest.remove_prefix(static_cast<std::size_t>(length));

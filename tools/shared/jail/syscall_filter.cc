@@ -65,6 +65,7 @@ std::string describe(int call) {
   std::vector<SyscallGroup> all = never_allowed();
   all.insert(all.end(), {process_calls, signal_calls, memory_calls, mapping_calls, limit_calls,
                          space_calls, network_calls});
+
   const std::unique_ptr<char, void (*)(void*)> name(
       seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, call), std::free);
   const auto found = std::ranges::find_if(all, [&](const SyscallGroup& refused) {
@@ -116,9 +117,11 @@ class Filter {
 Descriptor load_filter(const Jail& jail, std::uint32_t refusal) {
   Filter filter(refusal);
   for (const SyscallGroup& refused : never_allowed()) filter.refuse_all(refused);
+
   // Seccomp can't inspect clone3()'s in-memory flags, so we make libc fall back on clone().
   filter.hide(SCMP_SYS(clone3));
   filter.refuse(SCMP_SYS(clone), {{0, SCMP_CMP_MASKED_EQ, CLONE_NEWUSER, CLONE_NEWUSER}});
+
   if (!jail.processes) {
     filter.refuse(SCMP_SYS(fork));
     filter.refuse(SCMP_SYS(vfork));
@@ -132,6 +135,7 @@ Descriptor load_filter(const Jail& jail, std::uint32_t refusal) {
     filter.refuse(SCMP_SYS(prlimit64), {{1, SCMP_CMP_NE, RLIMIT_AS, 0}, {2, SCMP_CMP_NE, 0, 0}});
     filter.refuse(SCMP_SYS(setrlimit), {{0, SCMP_CMP_NE, RLIMIT_AS, 0}});
   }
+
   if (!jail.sockets) filter.refuse(SCMP_SYS(socket), {{0, SCMP_CMP_NE, AF_UNIX, 0}});
   return filter.load();
 }
@@ -156,16 +160,19 @@ void SeccompMonitor::deny_next() {
   seccomp_notif* call = nullptr;
   seccomp_notif_resp* reply = nullptr;
   if (seccomp_notify_alloc(&call, &reply) != 0) throw std::bad_alloc();
+
   // Fails if the process was killed meanwhile.
   if (seccomp_notify_receive(listener_.number(), call) == 0) {
     ++count_;
     if (reported_.insert(call->data.nr).second) {
       fmt::print(stderr, "{}\n", describe(call->data.nr));
     }
+
     reply->id = call->id;
     reply->error = -EPERM;
     seccomp_notify_respond(listener_.number(), reply);
   }
+
   seccomp_notify_free(call, reply);
 }
 

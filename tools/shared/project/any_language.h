@@ -18,6 +18,7 @@ inline std::vector<std::string> program_parts(const StageFolder& stage,
   const auto is_other = [](const std::string& id) {
     return id != "4a" && id != "4b" && id != "4c";
   };
+
   std::vector<std::string> parts = ids_of(select_parts(stage, ids, patterns));
   std::erase_if(parts, is_other);
   if (parts.empty() || std::ranges::any_of(ids, is_other)) {

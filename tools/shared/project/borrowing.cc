@@ -23,6 +23,7 @@ bool links_part(const Part& user, const Part& used) {
 std::map<std::string, std::vector<Part>> inseparable_groups(const StageFolder& stage) {
   std::vector<Part> parts = stage.compiled_parts();
   std::ranges::sort(parts, {}, &Part::id);
+
   std::map<std::string, std::vector<Part>> groups;
   for (const Part& part : parts) {
     const auto first = std::ranges::find_if(
@@ -67,6 +68,7 @@ std::vector<Part> borrowable_parts(const StageFolder& stage, const std::vector<P
   const auto is_own = [&](const Part& part) {
     return part.id == graded || std::ranges::count(edited, part.id, &Part::id) > 0;
   };
+
   std::vector<Part> borrowed;
   for (const auto& [id, group] : inseparable_groups(stage)) {
     const Part& first = group.front();
@@ -78,6 +80,7 @@ std::vector<Part> borrowable_parts(const StageFolder& stage, const std::vector<P
       borrowed.insert(borrowed.end(), group.begin(), group.end());
     }
   }
+
   std::ranges::sort(borrowed, {}, &Part::id);
   return borrowed;
 }
@@ -108,15 +111,18 @@ std::filesystem::path build_borrowing_demo(const Project& project, const StageFo
                                            SolutionKind kind, bool on_reference,
                                            const std::string& name, const std::string& preset) {
   if (kind != SolutionKind::starter) return build_demo(project, stage, kind, name, preset);
+
   const std::vector<Part> users = parts_of_demo(project, stage, name);
   const std::vector<Part> borrowed = borrowable_parts(stage, users);
   if (!on_reference) {
     suggest_borrowing(borrowed, users);
     return build_demo(project, stage, kind, name, preset);
   }
+
   if (!borrowed.empty()) {
     print_once(fmt::format("Borrowing our {}.", fmt::join(ids_of(borrowed), ", ")));
   }
+
   install_packages(project, {app_of(stage, name) / "packages.txt"});
   const std::string target =
       fmt::format("demo_{}_{}_{}", stage.number, name, borrowing_solution(stage, borrowed));

@@ -51,6 +51,7 @@ class BuildLog {
 
 void configure(const Project& project, const std::string& preset, BuildLog& log) {
   if (std::filesystem::exists(build_folder(project, preset) / "build.ninja")) return;
+
   fmt::print(stderr, "configuring {}\n", preset);
   const int status = log.run({"cmake", "-S", project.root(), "--preset", preset}, [](auto) {});
   if (status == 0) return;
@@ -88,6 +89,7 @@ void print_first_errors(const std::vector<CompilerError>& errors) {
     if (seen.insert(line).second && seen.size() <= shown_errors) fmt::print(stderr, "{}\n", line);
   }
   if (seen.size() <= shown_errors) return;
+
   fmt::print(stderr, "... and {} more, in .lab/build.log\n", seen.size() - shown_errors);
 }
 
@@ -98,6 +100,7 @@ std::string explain(const CompilerErrors& errors, const BuildRequest& request) {
         "{} calls a function that neither this part nor a part that it uses defines: {}",
         request.owner, first.message);
   }
+
   const auto stage = std::filesystem::path(request.folder).parent_path().parent_path();
   if (const auto location = errors.first_location((stage / my_tests_folder).string())) {
     return fmt::format("your test does not compile: fix {} first", *location);
@@ -105,6 +108,7 @@ std::string explain(const CompilerErrors& errors, const BuildRequest& request) {
   if (const auto location = errors.first_location(request.folder)) {
     return fmt::format("{} does not compile: fix {} first", request.owner, *location);
   }
+
   if (first.location.starts_with("runtime/type_erasure/handlers.h")) {  // a node lacks a member
     return fmt::format("{} does not compile: {}", request.owner, first.message);
   }
@@ -148,11 +152,14 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
   Command targets = request.files;
   if (!request.target.empty()) targets.push_back(request.target);
   request_targets(project, request.preset, targets);
+
   Command command = request.wrapper;
   add_words(command, {"ninja", "-C", build_folder(project, request.preset)});
   add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
   add_words(command, targets);
   setenv("NINJA_STATUS", "[%f/%t] ", 1);
+
+  // Ninja prints a status line for each step. If the step fails, "FAILED:" and its output follow.
   std::map<std::string, CompilerErrors> errors;  // by failed output file
   CompilerErrors* current = nullptr;
   std::optional<Progress> progress(std::in_place, "building " + title_of(request));
@@ -172,9 +179,11 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
     }
   });
   progress.reset();
+
   if (status == 0) return {};
   if (errors.empty() && status == timed_out_status) throw Failure("the build ran out of time");
   if (errors.empty()) check_machine(CompilerErrors(project.root()), request, log);
+
   std::vector<FailedFile> failed;
   std::vector<CompilerError> all;
   for (auto& [file, own] : errors) {
@@ -183,6 +192,7 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
     all.insert(all.end(), own.all().begin(), own.all().end());
     failed.push_back({file, explain(own, request)});
   }
+
   print_first_errors(all);
   return failed;
 }
@@ -194,6 +204,7 @@ std::vector<std::string> build_commands(const Project& project, const std::strin
   if (printed.status != 0) {
     throw Failure("cannot read the build's commands: remove build/ and run this again");
   }
+
   std::vector<std::string> commands = lines_of(printed.output);
   for (std::string& command : commands) {
     const std::size_t launcher = command.find("/tools/cmake/cached");
@@ -215,6 +226,7 @@ void install_packages(const Project& project, const std::vector<std::filesystem:
     if (std::error_code no_name; exists(file, no_name)) command.push_back(file);
   }
   if (command.size() == 1) return;
+
   const FileLock lock(project, "lock", "building");
   if (run(command) != 0) throw Failure("installing packages was interrupted");
 }

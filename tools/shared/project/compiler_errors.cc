@@ -27,6 +27,7 @@ bool reports_resource_exhaustion(std::string_view line) {
                                         "Cannot allocate memory",
                                         "No space left on device",
                                         "Disk quota exceeded"};
+
   // Ignore warnings, whose text a student can forge using #warning.
   if (line.find(": warning: ") != std::string_view::npos) return false;
   return line == "Killed" || std::ranges::any_of(signs, [&](std::string_view sign) {
@@ -42,6 +43,7 @@ std::string take_template_argument(std::string_view& rest) {
     if (rest[end] == '<') ++depth;
     if (rest[end] == '>') --depth;
   }
+
   const std::string argument(rest.substr(0, end));
   rest.remove_prefix(std::min(end + 2, rest.size()));
   return argument;
@@ -85,18 +87,22 @@ void CompilerErrors::read(std::string_view full_line) {
       R"((?:(?:^|\s)([^\s:]+:[0-9]+))?: ((?:undefined reference to|multiple definition of) .*)$)");
   // ld.lld: error: undefined symbol: NAME; or ld.lld: error: FILE.o: MESSAGE
   static const std::regex lld(R"(^ld\.lld(?:-\d+)?: error: (?:\S*\.o: )?(.*)$)");
+
   if (full_line.starts_with(' ')) return;  // quoted source code
   const std::string text = with_relative_paths(full_line.substr(0, max_line));
   const std::string_view line = text;
+
   std::match_results<std::string_view::const_iterator> match;
   if (std::regex_search(line.begin(), line.end(), match, diagnostic)) {
     const std::string file = match.prefix();
     const std::string location = normalized_path(file.substr(file.rfind(' ') + 1) + match[1].str());
     locations_.push_back(location);
+
     if (match[3].str().starts_with("in instantiation of template class ")) {
       read_instantiation(match[3]);
       if (!errors_.empty()) name_handler(errors_.back());
     }
+
     if (!match[2].str().ends_with("error")) return;
     if (match[2] == "fatal error" && match[3].str().starts_with("error writing to ")) {
       is_out_of_resources_ = true;
@@ -148,6 +154,7 @@ void CompilerErrors::read_instantiation(const std::string& line) {
   constexpr std::string_view name = "octet::type_erasure::MissingHandler<";
   const std::size_t at = line.find(name);
   if (at == std::string::npos) return;
+
   std::string_view arguments = std::string_view(line).substr(at + name.size());
   node_ = take_template_argument(arguments);
   content_ = unqualified(take_template_argument(arguments));
@@ -156,6 +163,7 @@ void CompilerErrors::read_instantiation(const std::string& line) {
 /// Fills in the NODE and CONTENT placeholders of a missing-handler error.
 void CompilerErrors::name_handler(CompilerError& error) {
   if (node_.empty() || !error.message.starts_with("NODE needs ")) return;
+
   error.node = node_.substr(0, node_.find('<'));
   error.content = content_;
   node_.clear();

@@ -23,6 +23,7 @@ void add_released(const fs::path& folder, const auto& is_released,
   if (std::ranges::all_of(fs::recursive_directory_iterator(folder), is_released)) {
     return paths.push_back(folder);
   }
+
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     if (entry.is_directory()) add_released(entry.path(), is_released, paths);
     if (entry.path().extension() == ".h" && is_released(entry.path()))
@@ -44,12 +45,15 @@ std::vector<std::string> given_files(const Project& project, const StageFolder& 
   const fs::path build = build_folder(project, "dev");
   std::vector<std::string> paths = {project.root() / "tools/cmake/headers", build / "checked",
                                     build / "CMakeFiles" / (header_target(stage) + ".dir")};
+
   const ReleaseList list(project);
   const auto is_released = [&](const fs::path& path) {
     return fs::is_directory(path) ||
            list.first_stage_of(path.lexically_relative(project.root())) <= stage.number;
   };
   add_released(project.root() / "runtime", is_released, paths);
+
+  // Of the earlier parts, a submission sees our headers if we have them, and otherwise the starter.
   for (const StageFolder& other : project.stages()) {
     if (other.number > stage.number) continue;
     paths.push_back(other.folder / "api");

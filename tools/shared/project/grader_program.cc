@@ -39,6 +39,7 @@ std::map<std::string, fs::path> programs_of(const StageFolder& stage, const Grad
     return {{"grader" + id, judge_target(stage) + id},
             {"worker" + id, worker_target(stage, request.kind, uses_ours) + id}};
   }
+
   std::string own = request.on_reference ? borrowing_grader(stage, part)
                                          : grader_target(stage, request.kind, request.sanitizer);
   if (request.prefers_plain && has_plain_reference(stage, part)) own += "_plain";
@@ -63,6 +64,7 @@ void probe_program(const fs::path& probe_4_program) {
   const Captured probe = capture({probe_4_program});
   if (probe.status == 0) return;
   if (probe.status == 128 + SIGINT) throw Failure("interrupted");
+
   const std::string problem = last_line(probe.output);
   if (probe.status != 1) throw NoResult("this machine cannot start the program: " + problem);
   fmt::print(stderr, "{}", probe.output.substr(0, probe.output.rfind(problem)));
@@ -75,9 +77,11 @@ void add_solution(Command& grader, const StageFolder& stage, const GraderRequest
     add_words(grader, {"--solution=program", "--source", shell_quote(request.program)});
     return;
   }
+
   add_words(grader, {"--solution", name_of(request.kind)});
   if (request.on_reference) grader.emplace_back("--on-reference");
   if (!started_parts(stage).empty()) grader.emplace_back("--begun");
+
   if (request.sanitizer.empty() || request.sanitizer == "debug") return;
   grader.push_back("--sanitizer=" + request.sanitizer);
 }
@@ -96,6 +100,8 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
     }
   }
   if (request.on_reference && !request.sealed) announce_borrowing(stage, parts);
+
+  // The programs to put in our folder, by file name. A part's programs join them if it compiles.
   std::map<std::string, fs::path> shared;
   if (!are_my_tests(parts)) shared["grader"] = runner_target(stage, request.sanitizer);
   if (!request.program.empty()) shared["probe"] = "program/probe_4_program";
@@ -104,6 +110,7 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
   wanted.title = fmt::format("the grader of stage {}", stage.number);
   wanted.keeps_going = parts.size() > 1;
   if (request.sealed) wanted.target = "octet_jail";
+
   const auto want = [&](const std::map<std::string, fs::path>& programs) {
     for (const auto& [name, program] : programs) wanted.files.push_back(program.filename());
   };
@@ -113,6 +120,7 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
   const FileLock lock(project, "lock", "building");
   const std::vector<FailedFile> failed = try_build(project, wanted, lock);
   const fs::path built = build_folder(project, "dev") / stage.folder.filename();
+
   BrokenParts broken;
   for (const Part& part : parts) {
     const auto needed = std::ranges::find_if_not(
@@ -126,12 +134,15 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
       shared.merge(programs_of(stage, request, part));
     }
   }
+
   if (parts.empty() && !failed.empty()) throw DoesNotCompile(failed[0].problem);
   if (!parts.empty() && broken.size() == parts.size()) throw DoesNotCompile(broken.begin()->second);
+
   for (const auto& [name, program] : shared) link_or_copy(built / program, folder_.path() / name);
 
   if (request.sealed) command_ = sealed_grader(stage, command_[0], folder_.path() / "worker.PART");
   add_solution(command_, stage, request);
+
   if (!request.program.empty()) {
     setenv("OCTET_PROGRAM", request.program.c_str(), 1);
     probe_program(folder_.path() / "probe");

@@ -15,6 +15,7 @@ namespace {
 std::string machine_fault_of(const GraderRun& ran, const std::optional<Grade>& results) {
   const auto json = nlohmann::json::parse(ran.json, nullptr, /*allow_exceptions=*/false);
   if (json.contains("machine_fault")) return json["machine_fault"];
+
   switch (ran.status) {
     case 0:
       return results && results->complete ? "" : "the grader ended without a scorecard";
@@ -35,6 +36,7 @@ std::string machine_fault_of(const GraderRun& ran, const std::optional<Grade>& r
 Grade GraderRun::grade() const {
   if (verdict) return *verdict;
   if (!machine_fault.empty()) throw NoResult(machine_fault);
+
   const std::string reason = last_line(output);
   const std::string prefix = "grade: ";
   throw UsageError(reason.starts_with(prefix) ? reason.substr(prefix.size())
@@ -47,6 +49,7 @@ GraderRun run_grader(Command grader, GraderOutput output) {
   add_words(grader, {"--json", file});
   const Captured ended =
       output == GraderOutput::shown ? Captured{run(grader), ""} : capture(grader);
+
   GraderRun ran{ended.status, ended.output, try_read_file(file).value_or("")};
   const std::optional<Grade> results = read_grade(file);
   ran.machine_fault = machine_fault_of(ran, results);

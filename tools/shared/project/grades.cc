@@ -56,6 +56,7 @@ const TestResult* Grade::capped_by(const std::string& id) const {
     return test.part == id && test.is_safety_test && !test.passed;
   });
   if (part == parts.end() || unsafe == tests.end()) return nullptr;
+
   const Points earned = share_of(*part, [&](const std::string& test) { return has_passed(test); });
   return earned > Points::share(part->points, safety_cap, 100) ? &*unsafe : nullptr;
 }
@@ -100,6 +101,7 @@ void to_json(nlohmann::json& json, const Grade& grade) {
 void from_json(const nlohmann::json& json, Grade& grade) {
   const nlohmann::json& tests = json.at("tests");
   if (!tests.empty()) json.at("score").get<Points>();  // throws after a machine fault
+
   grade = {.stage = json.value("stage", 0), .complete = json.value("complete", true)};
   tests.get_to(grade.tests);
   json.at("parts").get_to(grade.parts);
@@ -115,10 +117,12 @@ Grade merged(const Grade& previous, Grade partial) {
     test.earlier = true;
     if (std::ranges::any_of(partial.parts, has_test)) tests.push_back(test);
   }
+
   for (const TestResult& test : partial.tests) {
     const auto same = std::ranges::find(tests, test.name, &TestResult::name);
     (same == tests.end() ? tests.emplace_back() : *same) = test;
   }
+
   partial.tests = tests;
   return partial;
 }

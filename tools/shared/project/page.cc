@@ -85,6 +85,7 @@ std::string Page::item(const std::string& beginning) const {
     if (!item.empty() && !text.starts_with(' ')) break;
     item += text + '\n';
   }
+
   static const std::regex markup(R"(\[([^\]]*)\]\([^)]*\)|\*\*)");
   return std::regex_replace(item, markup, "$1");
 }

@@ -42,6 +42,7 @@ std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::
       (!patterns.empty() && std::ranges::all_of(patterns, is_mine))) {
     return {{.id = my_tests_id, .folder = my_tests_folder, .title = {}}};
   }
+
   const auto is_named = [&](const std::string& suite) {
     return std::ranges::any_of(patterns, [&](const auto& each) { return may_match(suite, each); });
   };

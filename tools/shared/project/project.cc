@@ -45,6 +45,7 @@ std::vector<StageFolder> Project::stages() const {
   if (!json.is_array()) {
     throw Failure(fmt::format("cannot read {}: remove build/ and run this again", file.string()));
   }
+
   std::vector<StageFolder> stages;
   for (const auto& each : json) {
     StageFolder& stage = stages.emplace_back();
@@ -55,6 +56,7 @@ std::vector<StageFolder> Project::stages() const {
     stage.files = each.value("files", false);
     stage.sockets = each.value("sockets", false);
     stage.uses = each.at("uses");
+
     for (const auto& part : each.at("parts")) {
       auto& parts = part.value("left_out", false) ? stage.left_out : stage.parts;
       parts.push_back({.id = part.at("id"),
@@ -111,6 +113,7 @@ void check_has_parts(const StageFolder& stage) {
 
 bool has_reference(const Project& project, const std::string& part) {
   const StageFolder stage = project.stage(part.substr(0, 1));
+
   const auto is_withheld = [&](const Part& each) {
     const auto is_missing = [&](const std::string& folder) {
       return exists(stage.folder / "starter" / folder) &&
@@ -119,6 +122,7 @@ bool has_reference(const Project& project, const std::string& part) {
     return each.id == part &&
            (is_missing(each.folder) || std::ranges::any_of(each.links, is_missing));
   };
+
   return exists(stage.folder / "reference") &&
          std::ranges::none_of(stage.compiled_parts(), is_withheld);
 }

@@ -62,6 +62,7 @@ ReleaseList::ReleaseList(const Project& project) : stages_(project.stages()) {
     std::string when, folder;
     if (!(words >> when)) continue;
     words >> folder;
+
     rules_.push_back({stage_named(when), folder, {std::istream_iterator<std::string>(words), {}}});
     const bool is_folder = folder.ends_with('/') || folder.ends_with("**");
     if (rules_.back().stage == 0 || !is_folder || rules_.back().names.empty()) {
@@ -77,6 +78,7 @@ int ReleaseList::first_stage_of(const fs::path& path) const {
   const GenericFolder generic(parent, stages_);
   const std::string folder = parent / "";
   const std::string name = path.filename();
+
   for (const Rule& rule : rules_) {
     if ((matches(rule.folder, folder) || matches(rule.folder, generic.path)) &&
         std::ranges::any_of(rule.names, [&](const auto& each) { return matches(each, name); })) {

@@ -35,6 +35,7 @@ MarkedRun read_marked_run(const YamlValue& yaml, const std::vector<std::string>&
   if (const auto mutant = yaml.find("mutant")) run.mutant = mutant->number(max_mutant);
   if (const auto from = yaml.find("from")) run.from = read_seconds(*from);
   if (const auto to = yaml.find("to")) run.to = read_seconds(*to);
+
   for (const YamlValue& lane : yaml.or_empty("lanes").list()) {
     const std::string text = lane.text();
     std::smatch found;
@@ -44,6 +45,7 @@ MarkedRun read_marked_run(const YamlValue& yaml, const std::vector<std::string>&
     }
     run.lanes.emplace_back(static_cast<std::uint32_t>(std::stoull(found[2])), found[1]);
   }
+
   for (const YamlValue& mark : yaml.at("marks").list()) {
     const bool says = mark.entries({"event", "say", "logs"}).contains("say");
     run.marks.push_back({mark.at("event").text(), says ? mark.at("say").text() : ""});
@@ -63,16 +65,21 @@ Puzzle read_puzzle(const YamlValue& yaml) {
                 .model = yaml.at("model").text(),
                 .begin = texts_at(yaml, "begin"),
                 .hide = texts_at(yaml, "hide")};
+
   if (const auto mutant = yaml.find("mutant")) puzzle.mutant = mutant->number(max_mutant);
   if (const auto goal = yaml.find("goal")) puzzle.goal = goal->text();
   if (const auto flag = yaml.find("crash_in_handlers")) puzzle.crash_in_handlers = flag->flag();
   if (const auto flag = yaml.find("compare")) puzzle.compare = flag->flag();
+
   for (const YamlValue& allow : yaml.or_empty("allow").list()) {
     allow.entries({"count", "label", "moves"});
     if (allow.at("moves").list().empty()) allow.at("moves").must_be("a list of at least one move");
     puzzle.budgets.push_back(
         {allow.at("count").number(99), allow.at("label").text(), texts_at(allow, "moves")});
   }
+
+  // A budget without a count hides its moves. Since a move is charged to the first budget that
+  // matches, crashes and duplicates are available only where "allow" lists them.
   puzzle.budgets.push_back({.patterns = texts_at(yaml, "forbid")});
   puzzle.budgets.push_back({.patterns = {"crash.*", "duplicate.*"}});
   return puzzle;
@@ -86,6 +93,7 @@ Measure read_measure(const YamlValue& yaml) {
             .heading = yaml.at("heading").text(),
             .logged = logged->text()};
   }
+
   yaml.entries({"title", "test", "count", "per", "heading"});
   return {yaml.at("title").text(), yaml.at("test").text(),
           Counted(index_among(yaml.at("count"), {"messages", "bytes", "writes", "ms"})),
@@ -108,10 +116,12 @@ std::map<std::string, YamlValue> named_entries(const YamlValue& yaml) {
 Runs read_runs(const std::filesystem::path& file) {
   Runs runs;
   if (!exists(file)) return runs;
+
   const YamlValue yaml = YamlValue::load(file);
   yaml.entries(file.filename() == measures_file
                    ? std::vector<std::string>{"measures"}
                    : std::vector<std::string>{"tour", "figures", "puzzles"});
+
   if (const auto tour = yaml.find("tour")) {
     runs.tour = read_marked_run(*tour, {"title", "test", "seed", "from", "to", "hide", "marks"});
   }

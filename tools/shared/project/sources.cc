@@ -22,6 +22,7 @@ bool is_tool_artifact(const std::string& name) {
 SolutionFiles read_sources(const fs::path& folder) {
   SolutionFiles files;
   if (!fs::exists(folder)) return files;
+
   constexpr auto links = fs::directory_options::follow_directory_symlink;
   for (fs::recursive_directory_iterator at(folder, links), end; at != end; ++at) {
     if (is_tool_artifact(at->path().filename())) {

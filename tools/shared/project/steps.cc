@@ -17,6 +17,7 @@ std::vector<std::string> tests_through(const StageFolder& stage, const Part& par
   if (last < 1 || last > std::ssize(steps)) {
     throw UsageError(fmt::format("part {} has steps 1 to {}", part.id, steps.size()));
   }
+
   std::vector<std::string> tests;
   for (int i = 0; i < last; ++i) std::ranges::copy(steps[i].tests, std::back_inserter(tests));
   if (tests.empty()) throw UsageError("your course hides these tests; go on with the next step");
@@ -32,6 +33,7 @@ std::string next_step(const StageFolder& stage, const Grade& grade,
       return std::ranges::all_of(step.tests, [&](auto& name) { return grade.has_passed(name); });
     });
     if (open == steps.end()) continue;
+
     const std::string folder = stage.folder.filename();
     const std::string introduction = grade.tests.empty() ? folder + "/README.md\n  and   " : "";
     return fmt::format(

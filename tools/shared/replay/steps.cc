@@ -41,14 +41,17 @@ class Listing {
     const bool is_handler = event.kind <= trace::Event::Kind::input;
     const bool is_effect = !is_handler && event.cause > 0;
     if (is_handler) handler_ = number;
+
     std::string text = action_of(event);
     const std::string fields = trace::fields_of(event.json, 3 * columns_);
     if (!fields.empty()) text += ": " + fields;
     if (is_effect && event.cause != handler_) text += fmt::format(" (by #{})", event.cause);
+
     const bool is_witness = std::ranges::count(trace_.witnesses, number) > 0;
     write(fmt::format("{:>4}{} {:7.3f} s  {}", number, is_witness ? '*' : ' ',
                       std::chrono::duration<double>(event.at).count(), is_effect ? "  " : ""),
           text);
+
     if (!event.state.empty()) {
       const std::string* const before = before_[number - 1];
       write(margin, before != nullptr ? trace::changed_fields(*before, event.state)
@@ -68,6 +71,7 @@ class Listing {
       if (event.kind == trace::Event::Kind::crash) states.erase(event.node);
       if (!event.state.empty()) states[event.node] = event.state;
     }
+
     out_ << fmt::format("\nafter event {}:\n", end);
     for (const NodeId node : trace_.nodes)
       write("node " + codec::id_text(node) + ": ",
@@ -109,9 +113,11 @@ void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& 
                  std::size_t columns) {
   Listing listing(out, trace, columns);
   listing.write_head();
+
   std::vector<bool> folded(trace.events.size());
   const bool is_minimal = trace.world != "simulator";
   if (!is_minimal && !selection.until && !selection.node) folded = repeated_events(trace);
+
   const std::uint64_t end = selection.until.value_or(trace.events.size());
   std::size_t skipped = 0;
   for (std::uint64_t number = 1; number <= end; ++number) {
@@ -121,10 +127,12 @@ void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& 
       ++skipped;
       continue;
     }
+
     listing.write_fold(std::exchange(skipped, 0));
     listing.write_event(number);
   }
   listing.write_fold(skipped);
+
   if (selection.until) listing.write_states(end);
 }
 

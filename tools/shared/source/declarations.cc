@@ -15,6 +15,7 @@ class Reader {
   Declaration read() {
     if (code_[0].text.starts_with('#')) return until(1, Kind::directive, 1);
     if (code_.size() > 1 && code_[1].text == ":") return until(2, Kind::other, 2);  // public:
+
     for (; at_ < code_.size(); at_ = after(code_, at_)) {
       const std::string_view text = code_[at_].text;
       if (text == ";") return until(at_ + 1, Kind::other, at_);
@@ -75,9 +76,11 @@ class Reader {
     const std::string_view text = token.text;
     if (text == "(") has_parameters_ = true;
     if (text == ":" && has_parameters_) has_initializers_ = true;
+
     is_named_ |= text == "(" || text == "{" || text == ":" || text == "final";
     is_named_ |= text == "=" && !is_operator();
     if (is_named_ || (!token.is_word() && !is_operator())) return;
+
     if (text == "namespace") scope_ = Kind::name_space;
     if ((text == "class" || text == "struct") && code_[0].text != "enum") scope_ = Kind::type;
     const bool continues_name = is_operator() || (at_ > 0 && code_[at_ - 1].text == "::");

@@ -45,11 +45,13 @@ std::size_t length_of_quote(std::string_view code) {
 std::size_t length_of_token(std::string_view code) {
   if (code[0] == '#') return length_of_directive(code);
   if (code[0] == '"' || code[0] == '\'') return length_of_quote(code);
+
   for (const std::string_view raw : {"R\"", "LR\"", "uR\"", "UR\"", "u8R\""}) {
     if (!code.starts_with(raw)) continue;
     const std::string delimiter(code.substr(raw.size(), code.find('(') - raw.size()));
     return length_to(")" + delimiter + "\"", code, raw.size());
   }
+
   if (is_part_of_word(code[0])) {
     const bool is_number = std::isdigit(static_cast<unsigned char>(code[0]));
     const auto* const end = std::ranges::find_if_not(code, [&](char c) {
@@ -72,13 +74,16 @@ std::vector<Token> tokens_of(std::string_view source) {
   while (true) {
     while (const std::size_t gap = length_of_gap(source)) source.remove_prefix(gap);
     if (source.empty()) return tokens;
+
     const std::string_view text = source.substr(0, length_of_token(source));
     source.remove_prefix(text.size());
+
     if (text == "(" || text == "[" || text == "{") open.push_back(tokens.size());
     if ((text == ")" || text == "]" || text == "}") && !open.empty()) {
       tokens[open.back()].enclosed = tokens.size() - open.back();
       open.pop_back();
     }
+
     tokens.push_back({text});
   }
 }

@@ -74,6 +74,7 @@ class Reader {
     Scope scope{.namespace_name = namespace_name, .name = std::string(spelling(declaration.name))};
     const Tokens head = declaration.head;
     if (find(head, ":") < head.size()) scope.base = head.back().text;
+
     for (const Declaration& each : source::declarations_of(declaration.body)) {
       const bool is_label = each.all.back().text == ":";
       const bool is_destructor = find(each.head, "~") < each.head.size();
@@ -87,6 +88,7 @@ class Reader {
     const Tokens head = declaration.head;
     const auto name = static_cast<std::size_t>(declaration.name.data() - head.data());
     const std::size_t list = name + 1;
+
     const std::string_view rest =
         list < head.size() ? spelling(head.subspan(after(head, list))) : "no function";
     const bool is_virtual = head.front().text == "virtual" && rest.ends_with("= 0");
@@ -94,6 +96,7 @@ class Reader {
       refuse(declaration, "expected a function or a pure virtual function instead of " +
                               std::string(spelling(head)));
     }
+
     const std::size_t result = is_member ? 1 : 0;
     Function found{.file = file_,
                    .line = line_of(declaration),

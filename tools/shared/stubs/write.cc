@@ -68,6 +68,7 @@ class Writer {
       scope.name.empty() ? define_functions(scope) : define_class(scope);
       code_ += "}\n";
     }
+
     return fmt::format("#include \"graders/harness/sealed/remote.h\"\n{}\n{}",
                        interface_.uses_event_loop() ? loops : "", code_);
   }
@@ -85,6 +86,7 @@ class Writer {
       }
       code_ += "}\n";
     }
+
     return fmt::format(
         "#include \"graders/harness/sealed/worker.h\"\n\n{}\nnamespace octet::sealed {{\n"
         "std::span<const WorkerFunction> functions() {{\n"
@@ -178,6 +180,7 @@ void write_stubs(const std::filesystem::path& folder, const std::vector<std::str
     std::ranges::move(read_interface(text, header).scopes, std::back_inserter(interface.scopes));
     includes += fmt::format("#include \"{}\"\n", header);
   }
+
   std::filesystem::create_directories(folder);
   write(folder / "judge.cc", includes + Writer(interface).judge());
   write(folder / "worker.cc", includes + Writer(interface).worker());
@@ -192,6 +195,7 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "usage: write_stubs FOLDER HEADER...\n");
     return 2;
   }
+
   try {
     octet::stubs::write_stubs(argv[1], {argv + 2, argv + argc});
   } catch (const std::runtime_error& problem) {

@@ -95,6 +95,7 @@ std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string
   const Classes classes(files);
   for (const Classes::Class& each : classes.all) {
     if (each.scope + name_in(each.self) != node) continue;
+
     Declaration place = each.self;
     std::string context = "Context";
     for (const Declaration& member : source::declarations_of(each.self.body)) {
@@ -111,12 +112,14 @@ std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string
 
 std::map<std::string, std::string> unlisted_members(const SolutionFiles& files) {
   constexpr std::size_t max_classes = 10;
+
   const Classes classes(files);
   std::map<std::string, std::string> sentences;
   for (const Classes::Class& each : classes.all) {
     const std::vector<Declaration> members = source::declarations_of(each.self.body);
     const auto serialize = std::ranges::find(members, "serialize", name_in);
     if (serialize == members.end() || serialize->kind != Declaration::Kind::function) continue;
+
     std::set<std::string> listed;
     for (const Token& token : serialize->body) listed.emplace(token.text);
     std::string names;
@@ -125,6 +128,7 @@ std::map<std::string, std::string> unlisted_members(const SolutionFiles& files) 
       names += (names.empty() ? "" : ", ") + name_in(member);
     }
     if (names.empty()) continue;
+
     sentences.emplace(printable_line(std::string(each.self.name.back().text.substr(0, 100))),
                       printable_line(fmt::format("{}: serialize() of {} forgets a field: add {}",
                                                  each.location_of(*serialize), name_in(each.self),

@@ -51,6 +51,7 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
     jail.sockets = jail.same_network = true;  // each test already has a private network
     jail.max_tasks = 256;                     // allows a thread per client
   }
+
   for (const std::string& word : jail::jailed({worker}, jail))
     command.push_back("--worker=" + word);
   return command;
@@ -60,6 +61,7 @@ void check_jail() {
   const std::string& weakness = jail::weakness();
   if (weakness.empty()) return;
   if (capture(jail::jailed({"true"}, {.best_effort = true})).status != 0) throw NoResult(weakness);
+
   // Weak isolation is acceptable for root, which can run the solution as a different user.
   if (geteuid() != 0) {
     throw NoResult(fmt::format(
@@ -72,6 +74,7 @@ void check_hidden(const Project& project, const StageFolder& stage, std::vector<
   const fs::path build = build_folder(project, "dev");
   others.insert(others.end(), {project.root() / "graders", build / stage.folder.filename(),
                                stage.folder / name_of(SolutionKind::reference)});
+
   const TemporaryFolder folder;
   const bool is_weak = !jail::weakness().empty();
   // Check the compiler separately: without namespaces, it runs as root if other users can't reach
@@ -81,6 +84,7 @@ void check_hidden(const Project& project, const StageFolder& stage, std::vector<
                                .folder = build,
                                .best_effort = is_weak};
   const jail::Jail of_solution{.shares_files = stage.files && is_weak, .best_effort = is_weak};
+
   for (const fs::path& secret : others) {
     if (!fs::exists(secret)) continue;
     const Command files = some_files_in(fs::canonical(secret));

@@ -64,6 +64,7 @@ std::string read_source(const fs::path& folder, const fs::path& file, std::strin
   if (!fs::is_regular_file(folder / file)) return "is not a regular file";
   const std::size_t size = fs::file_size(folder / file);
   if (size > max_source_size) return "is larger than 1 MB";
+
   text.resize(size);
   const Descriptor opened = open_without_links(folder, file, O_RDONLY);
   const ssize_t count = opened.is_open() ? read(opened.number(), text.data(), size) : -1;
@@ -72,6 +73,7 @@ std::string read_source(const fs::path& folder, const fs::path& file, std::strin
                             "read " + printable_line(file.string()));
   }
   text.resize(static_cast<std::size_t>(count));
+
   if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
     return "is a test, so it is not used";
   }
@@ -112,6 +114,7 @@ std::vector<fs::path> used_files(const fs::path& folder, const std::vector<fs::p
                                  const std::vector<fs::path>& known, const StageFolder& stage) {
   std::set<std::string> names;
   for (const fs::path& file : known) names.insert(file.filename());
+
   std::vector<fs::path> used;
   std::set<fs::path> searched;
   while (true) {
@@ -120,6 +123,7 @@ std::vector<fs::path> used_files(const fs::path& folder, const std::vector<fs::p
       return names.contains(file.filename()) || may_be_compiled(file, stage);
     });
     if (used.size() == searched.size() || is_over_limits(folder, used)) return used;
+
     for (const fs::path& file : used) {
       std::string text;
       if (!searched.insert(file).second || !read_source(folder, file, text).empty()) continue;
@@ -157,6 +161,7 @@ class Destinations {
       if (is_part(folder.filename())) return folder.filename() / file.lexically_relative(folder);
     }
     if (const auto known = known_.find(name); known != known_.end()) return known->second;
+
     for (const Part& part : stage_.parts) {
       const fs::path target = part.folder / name;
       const fs::path header = fs::path(target).replace_extension(".h");
@@ -197,6 +202,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   };
   // If the submission contains a starter/ folder, ignore everything outside of it.
   if (!std::ranges::all_of(files, is_outside)) std::erase_if(files, is_outside);
+
   const std::vector<fs::path> known =
       files_in(stage.folder / name_of(SolutionKind::starter), stage);
   if (is_over_limits(folder, files)) files = used_files(folder, files, known, stage);
@@ -215,6 +221,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
       submission.refused.push_back({file, problem});
       continue;
     }
+
     size += source.text.size();
     if (size > max_size) {
       throw DoesNotCompile(
@@ -232,6 +239,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
           {source.from, "is not used: rename it using only letters, digits and . _ - +"});
       continue;
     }
+
     const auto [first, is_first] = taken.emplace(source.to, source.from);
     if (is_first) {
       submission.taken.push_back(std::move(source));
@@ -241,6 +249,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
         {source.from,
          fmt::format("is not used, because {} is", printable_line(first->second.string()))});
   }
+
   std::ranges::sort(submission.taken, {}, &Submission::File::to);
   std::ranges::copy_if(known, std::back_inserter(submission.missing), [&](const fs::path& file) {
     const std::string part = *file.begin();
@@ -256,6 +265,7 @@ SolutionFiles with_starter_files(const Submission& submission, const StageFolder
   const fs::path starter = stage.folder / name_of(SolutionKind::starter);
   for (const fs::path& file : files_in(starter, stage)) files[file] = read_file(starter / file);
   for (const Submission::File& file : submission.taken) files[file.to] = file.text;
+
   std::set<std::string> folders;
   for (const auto& [name, text] : files) {
     for (fs::path at = fs::path(name).parent_path(); !at.empty(); at = at.parent_path()) {
@@ -270,6 +280,7 @@ SolutionFiles with_starter_files(const Submission& submission, const StageFolder
 std::set<std::string> perhaps_replaced(const Submission& submission) {
   std::set<fs::path> folders;
   for (const Submission::File& file : submission.taken) folders.insert(file.to.parent_path());
+
   std::set<std::string> beside_own, all;
   bool is_partial = false;  // if false, we assume that missing folders were deleted deliberately
   for (const fs::path& file : submission.missing) {
@@ -311,6 +322,7 @@ std::string remarks(const Submission& submission) {
     text += fmt::format("{} {}\n", printable_line(file.string()), why);
   }
   if (submission.taken.empty()) return text;  // don't list every file as missing
+
   std::set<std::string> missing;
   for (const fs::path& file : submission.missing) {
     const fs::path part = *file.begin();

@@ -129,6 +129,7 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
   const std::string program = is_sealed
                                   ? worker_target(stage, SolutionKind::starter, on_reference_)
                                   : grader_target(stage, SolutionKind::starter, "", on_reference_);
+
   std::map<std::string, std::string> programs = {{"grader", runner_target(stage)}};
   BuildRequest given{.target = "octet_jail", .owner = "the grader", .title = "the grader"};
   given.files = {header_target(stage), runner_target(stage)};
@@ -137,10 +138,12 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
     if (!is_sealed) continue;
     given.files.push_back(programs["grader." + part.id] = judge_target(stage) + "." + part.id);
   }
+
   build(project, given);  // the starter itself need not compile
   for (const auto& [name, target] : programs) {
     link_or_copy(build_ / stage.folder.filename() / target, programs_.path() / name);
   }
+
   read_commands(project, program);
   check_machine();
 }
@@ -158,6 +161,7 @@ void SubmissionCompiler::read_commands(const Project& project, const std::string
         adapters_.emplace(part.folder, source);
     }
   }
+
   for (const Part& part : stage_.parts) {
     Link& link = links_[part.id];
     const std::string target = fmt::format("{}.{}.given", given_program, part.id);
@@ -176,6 +180,7 @@ void SubmissionCompiler::check_machine() const {
   const TemporaryFolder parent;  // the jail can change its parent folder's permissions
   const fs::path folder = parent.path() / "empty";
   fs::create_directory(folder);
+
   const std::string object = shell_quote(folder / "empty.o");
   const Command steps[] = {compiler(fmt::format("-o {} -x c++ -c /dev/null", object), folder),
                            linker(stage_.parts.front(), object, folder)};
@@ -213,6 +218,7 @@ Command SubmissionCompiler::compile(const SolutionFiles& files,
     }
   }
   if (best.empty()) throw DoesNotCompile(first_error);
+
   if (!is_sealed_) fs::create_symlink(programs_.path() / "grader", best / "grader");
   Command grader = is_sealed_
                        ? sealed_grader(stage_, programs_.path() / "grader", best / "worker.PART")
@@ -226,6 +232,7 @@ Command SubmissionCompiler::compile(const SolutionFiles& files,
 BrokenParts SubmissionCompiler::make_programs(const SolutionFiles& files,
                                               const fs::path& folder) const {
   for (const auto& [name, text] : files) write_with_folders(folder / "solution" / name, text);
+
   const Permit permit(compilers_);
   std::map<std::string, Compiled> compiled;
   BrokenParts broken;
@@ -238,10 +245,12 @@ BrokenParts SubmissionCompiler::make_programs(const SolutionFiles& files,
       if (!compiled.contains(name)) compiled[name] = compile_folder(*linked, files, folder);
       all = {all.objects + compiled[name].objects, compiled[name].problem};
     }
+
     if (all.problem.empty())
       all.problem = run(linker(part, all.objects, folder), folder / "solution");
     if (!all.problem.empty()) broken[part.id] = "does not compile: " + all.problem;
   }
+
   if (broken.size() == stage_.parts.size()) throw DoesNotCompile(broken.begin()->second);
   return broken;
 }
@@ -260,6 +269,7 @@ SubmissionCompiler::Compiled SubmissionCompiler::compile_folder(const Part& part
   for (const auto& [name, file] : adapters_) {
     if (name == part.folder) sources.push_back(file);
   }
+
   const auto deadline = std::chrono::steady_clock::now() + compile_timeout;
   Compiled compiled;
   for (std::size_t i = 0; i < sources.size() && compiled.problem.empty(); ++i) {
@@ -329,12 +339,14 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     if (attempt == grading::max_attempts) break;
     ran = CompilerRun(command, solution);
   }
+
   if (ran.status == 0) return {};
   if (ran.exceeded != nullptr)
     throw CompileLimitExceeded(fmt::format("does not compile: {}", ran.exceeded));
   if (fs::space(solution).available >> 20 < max_objects_mb) {
     throw NoResult("this machine has too little disk space to compile");
   }
+
   CompilerErrors& errors = ran.errors;
   if (errors.all().empty()) {
     if (grading::oom_kills() > oom_kills_before)
@@ -342,6 +354,7 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     if (is_stopped_from_outside(ran.status)) throw NoResult("the compiler was stopped");
     return ran.has_crashed ? "the compiler crashes" : "the compiler or the linker refuses it";
   }
+
   errors.locate_handlers("");
   const CompilerError& first = errors.all().front();
   // If the error lies in a library's header, one of its notes leads back to the student's code.

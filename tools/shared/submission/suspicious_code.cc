@@ -77,6 +77,7 @@ std::vector<Finding> find_suspicious_code(std::string_view source) {
     if (line.size() > max_line_bytes && !std::ranges::count(findings, too_long, &Finding::what)) {
       findings.push_back({number, too_long});
     }
+
     const std::string code = without_comment(line).substr(0, max_line_bytes);
     for (const Rule& rule : rules()) {
       if (std::ranges::count(findings, rule.what, &Finding::what)) continue;
@@ -93,6 +94,7 @@ std::string find_suspicious_code(const Submission& submission, bool may_use_file
     if (file.to.extension() == ".md") continue;
     searched += file.text.size();
     if (searched > max_total_bytes) return text + "there is more code than can be searched\n";
+
     for (const Finding& finding : find_suspicious_code(file.text)) {
       if (may_use_files && (finding.what == uses_files || finding.what == uses_descriptors))
         continue;

@@ -43,6 +43,7 @@ std::string find_too_new(const SolutionFiles& files, const std::vector<std::stri
   for (const auto& [file, text] : files) {
     const bool is_code = file.ends_with(".cc") || file.ends_with(".h") || file.ends_with(".hpp");
     if (!is_code || std::ranges::count(folders, file.substr(0, file.find('/'))) == 0) continue;
+
     const std::vector<source::Token> tokens = source::tokens_of(text);
     for (source::Tokens rest = tokens; !rest.empty(); rest = rest.subspan(1)) {
       const std::string name = leading_name(rest);

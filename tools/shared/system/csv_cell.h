@@ -10,6 +10,7 @@ namespace octet::lab {
 inline std::string csv_cell(const std::string& content) {
   static const std::regex formula("(^|;)([=+@\t\r-])");
   std::string text = std::regex_replace(content, formula, "$1'$2");
+
   if (text.find_first_of(",\"\n") == std::string::npos) return text;
   std::string quoted = "\"";
   for (const char character : text) quoted += character == '"' ? "\"\"" : std::string(1, character);

@@ -21,6 +21,7 @@ int janitor_socket = -1;
   closefrom(STDOUT_FILENO);  // don't delay EOF for readers of the lab program's output
   std::vector<std::string> folders;
   for (std::string folder; std::getline(std::cin, folder, '\0');) folders.push_back(folder);
+
   for (const std::string& folder : folders) {
     for (int attempt = 0; attempt < 10 && access(folder.c_str(), F_OK) == 0; ++attempt) {
       remove_by_force(folder);
@@ -34,12 +35,14 @@ int janitor_socket = -1;
 void start_janitor() {
   int ends[2];
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return;
+
   // Double-fork into a new session, so that the janitor isn't our child and doesn't receive the
   // terminal's signals, such as Ctrl-C.
   const pid_t child = fork();
   if (child == 0 && setsid() >= 0 && fork() == 0) clean_up_at_end_of(ends[1]);
   if (child == 0) _exit(0);
   if (child > 0) waitpid(child, nullptr, 0);
+
   close(ends[1]);
   janitor_socket = ends[0];
   TemporaryFolder::on_made = [](const std::string& path) {

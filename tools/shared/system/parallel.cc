@@ -17,6 +17,7 @@ void parallel_for(std::size_t count, const std::function<void(std::size_t)>& wor
       for (std::size_t item = next++; item < count; item = next++) work(item);
     }));
   }
+
   // If get() throws, the remaining futures' destructors wait for their threads.
   for (std::future<void>& worker : workers) worker.get();
 }

@@ -22,6 +22,7 @@ std::vector<fs::path> tree_files(const fs::path& root,
       files.push_back(at->path());
     }
   }
+
   std::ranges::sort(files);
   return files;
 }

@@ -48,6 +48,7 @@ std::map<std::size_t, Event> events_of(const Violation& violation) {
                            .id = ++id,
                            .name = std::string(checker::name_of(each.kind)),
                            .json = arguments_of(each)};
+
     if (!each.is_known()) continue;
     events[each.returned] = {.kind = Event::Kind::result,
                              .node = client,
@@ -64,6 +65,7 @@ Marks marks_of(const Violation& violation, const Number& number) {
   const Operation& last = violation.operations[violation.found.unexplained];
   const checker::Model model = checker::model_of(last.kind);
   checker::Contents contents = checker::initial_contents(model);
+
   Marks marks;
   std::size_t position = 0;  // each operation takes effect as early as this order allows
   for (const std::size_t i : violation.found.explanations.at(0).order) {
@@ -74,6 +76,7 @@ Marks marks_of(const Violation& violation, const Number& number) {
                              .after = number(position),
                              .state_after = checker::contents_text(model, contents)});
   }
+
   marks.unexplained = number(last.called);
   marks.why = checker::why_not(last, contents);
   if (marks.why.empty()) marks.why = "nothing explains what it got";
@@ -87,6 +90,7 @@ CheckedRun client_only_run(const Violation& violation, const std::string& senten
                            .world = "history",
                            .violation = sentence},
                  .marks = {}};
+
   std::map<std::size_t, std::uint64_t> numbers;
   std::set<std::uint32_t> clients;
   for (auto [position, event] : events_of(violation)) {
@@ -96,9 +100,11 @@ CheckedRun client_only_run(const Violation& violation, const std::string& senten
     run.trace.events.push_back(std::move(event));
     numbers[position] = run.trace.events.size();
   }
+
   run.trace.clients.assign(clients.begin(), clients.end());
   run.marks = marks_of(violation, [&](std::size_t position) { return numbers.at(position); });
   run.trace.violation += ": " + run.marks.why;
+
   const Operation& last = violation.operations[violation.found.unexplained];
   run.trace.witnesses = {numbers.at(last.called), numbers.at(last.returned)};
   return run;

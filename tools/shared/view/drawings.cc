@@ -15,6 +15,7 @@ void check_declaration(const lab::YamlValue& file) {
       {"ring", {"as", "title", "size"}},
       {"queue", {"as", "title"}},
       {"vector", {"as", "title"}}};
+
   file.entries({"names", "fields", "topic"});
   for (const auto& [name, field] : file.or_empty("fields").entries()) {
     const auto kind = keys.find(field.at("as").text());
@@ -31,6 +32,7 @@ Drawings read_drawings(const std::filesystem::path& folder) {
   try {
     auto json = nlohmann::ordered_json::parse(read_file(file));
     check_declaration(lab::YamlValue::load(file));
+
     Drawings drawings{.json = ""};
     for (const char c : json.dump()) drawings.json += c == '<' ? "\\u003c" : std::string(1, c);
     for (const auto& [name, field] : json["fields"].items()) {

@@ -28,6 +28,7 @@ const trace::Group* group_of(const trace::Trace& trace, NodeId node) {
 
 std::set<std::uint64_t> internal_events(const trace::Trace& trace) {
   if (trace.groups.empty()) return {};
+
   std::set<std::uint64_t> internal;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     const trace::Event& event = trace.events[number - 1];
@@ -37,6 +38,8 @@ std::set<std::uint64_t> internal_events(const trace::Trace& trace) {
       internal.erase(event.cause);
     }
   }
+
+  // Role changes stay visible, and so do the handlers that change a leader's state.
   const std::set<std::uint64_t> changes = significant_events(trace);
   for (const RoleSpan& span : role_spans(trace)) {
     internal.erase(span.from);
@@ -52,6 +55,7 @@ std::set<std::uint64_t> internal_events(const trace::Trace& trace) {
 trace::Trace folded(const trace::Trace& trace) {
   const std::set<std::uint64_t> internal = internal_events(trace);
   if (internal.empty()) return trace;
+
   std::set<std::uint64_t> shown;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     if (!internal.contains(number)) shown.insert(number);

@@ -26,6 +26,7 @@ std::string packed(const std::string& text) {
   const int status =
       compress(bytes.data(), &size, reinterpret_cast<const Bytef*>(text.data()), text.size());
   OCTET_CHECK(status == Z_OK, "the buffer was sized with compressBound()");
+
   constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
   std::string out(sodium_base64_encoded_len(size, variant), '\0');
   sodium_bin2base64(out.data(), out.size(), bytes.data(), size, variant);
@@ -41,6 +42,7 @@ std::string unpacked(const std::string& base64) {
   const bool is_base64 =
       sodium_base642bin(bytes.data(), bytes.size(), base64.data(), base64.size(), nullptr, &count,
                         nullptr, sodium_base64_VARIANT_ORIGINAL) == 0;
+
   // The format doesn't record the original size, so we try increasingly large buffers.
   for (uLongf capacity = 1 << 16; is_base64 && capacity <= max_size; capacity *= 4) {
     std::string text(capacity, '\0');

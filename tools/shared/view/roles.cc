@@ -32,10 +32,12 @@ std::string role_in(const json& status, NodeId id) {
   const auto word = [&](const char* name) {
     return printable_line(status.at(name).get<std::string>().substr(0, max_bytes));
   };
+
   if (field_of(status, "is_recovering") == true) return "recovering";
   if (field_of(status, "role").is_string()) return word("role");
   const json state = field_of(status, "status");
   if (state.is_string() && state != "normal") return word("status");
+
   const auto is_self = [&](const char* name) {
     return status.at(name) == true || status.at(name) == id.value;
   };
@@ -70,6 +72,7 @@ std::vector<RoleSpan> role_spans(const trace::Trace& trace) {
   std::vector<RoleSpan> all;
   std::map<NodeId, std::size_t> open;  // positions in `all`
   std::map<NodeId, NodeId> ids;
+
   std::uint64_t number = 0;
   for (const trace::Event& event : trace.events) {
     RoleSpan span{.node = event.node, .from = ++number, .to = trace.events.size() + 1};
@@ -80,6 +83,8 @@ std::vector<RoleSpan> role_spans(const trace::Trace& trace) {
       span.role = role_in(status_in(view, id), id);
       span.term = term_in(status_in(view, id));
     }
+
+    // A change of role or term ends the node's previous span.
     if (const auto last = open.find(event.node); last != open.end()) {
       if (all[last->second].text() == span.text()) continue;
       all[last->second].to = number;
@@ -87,6 +92,7 @@ std::vector<RoleSpan> role_spans(const trace::Trace& trace) {
     open[event.node] = all.size();
     all.push_back(span);
   }
+
   std::erase_if(all, [](const RoleSpan& span) { return span.text().empty(); });
   return all;
 }

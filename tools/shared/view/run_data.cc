@@ -81,6 +81,7 @@ std::string run_data(const trace::Trace& trace, const Marks& marks) {
     words.push_back(trace::actor_of(event) + ' ' + trace::to_sentence(event));
     labels.push_back(label_in_page(event));
   }
+
   const bool is_tour = !marks.tour.empty();
   const ordered_json data = {{"exports", exports_of(trace, is_tour)},
                              {"words", words},

@@ -32,13 +32,16 @@ std::vector<TimerSpan> timer_spans(const trace::Trace& trace) {
       span.end = event.at;
       span.due = event.kind == fire ? event.at : std::max(span.due, event.at);
     };
+
     if (event.kind == crash || event.kind == fail) {
       for (const auto& [key, position] : timers) stop(all[position]);
       timers.clear();
     }
+
     if (event.kind != set_timer && event.kind != cancel_timer && event.kind != fire) continue;
     const std::string key = event.name + event.json;
     if (const auto old = timers.extract(key)) stop(all[old.mapped()]);
+
     const auto delay = event.kind == set_timer ? longest_delay(event.text) : std::nullopt;
     if (!delay) continue;
     timers[key] = all.size();

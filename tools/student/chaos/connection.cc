@@ -29,6 +29,7 @@ void Connection::start(const tcp::endpoint& server) {
       if (const auto self = weak.lock()) self->close("cut");
     });
   }
+
   if (faults_.blackhole == 0s) return read(up_);  // the server never sees this client
   server_.async_connect(server, [this, self = shared_from_this()](std::error_code error) {
     if (error) return close("cannot reach the server: " + error.message(), true);
@@ -63,15 +64,18 @@ void Connection::wait(Pipe& pipe) {
 void Connection::write(Pipe& pipe) {
   const std::string& bytes = pipe.queue.front().bytes;
   std::size_t size = bytes.size();
+
   if (faults_.blackhole && Clock::now() >= accepted_at_ + *faults_.blackhole) {
     log_(fmt::format("{}: dropped {}", pipe.name, count_of(size, "byte")), false);
     return advance(pipe, size);
   }
+
   if (size == 0) {
     std::error_code ignored;  // the peer may have closed the connection
     pipe.to.shutdown(tcp::socket::shutdown_send, ignored);
     return log_(fmt::format("{}: end of the stream", pipe.name), false);
   }
+
   if (faults_.chunk > 0) {
     size = std::min(size, faults_.chunk);
     pipe.free_at += 1ms;  // keeps the receiver from reading several chunks together
@@ -81,6 +85,7 @@ void Connection::write(Pipe& pipe) {
     size = std::min<std::size_t>(size, faults_.bandwidth / 20 + 1);
     pipe.free_at += Clock::duration(1'000'000'000 * size / faults_.bandwidth);
   }
+
   const auto on_written = [this, &pipe, self = shared_from_this()](std::error_code error,
                                                                    std::size_t written) {
     if (error) return close(error.message());

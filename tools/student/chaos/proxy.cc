@@ -14,6 +14,7 @@ void Proxy::accept() {
       retry_timer_.expires_after(std::chrono::milliseconds(100));
       return retry_timer_.async_wait([this](std::error_code) { accept(); });
     }
+
     const std::string name = "connection " + std::to_string(++connection_count_);
     const Log log = [this, name](const std::string& line, bool is_error) {
       options_.log(name + "  " + line, is_error);

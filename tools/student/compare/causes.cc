@@ -74,6 +74,7 @@ bool counts(const Event& event, Counted counted) {
 
 std::string causes(const trace::Trace& run, Counted counted) {
   constexpr int max_lines = 3;
+
   Shares shares;
   std::map<std::string, std::string> delays;  // by timer name, such as ", due in 300ms"
   std::size_t total = 0;
@@ -87,6 +88,7 @@ std::string causes(const trace::Trace& run, Counted counted) {
     shares[event.name].weight += weight;
     total += weight;
   }
+
   std::string text;
   for (int line = 0; line < max_lines && total > 0 && !shares.empty(); ++line) {
     const auto largest =

@@ -34,6 +34,7 @@ Solution::Solution(const lab::Project& project, lab::StageFolder stage,
   const std::vector<Measure> measures = read_measures(stage_);
   lab::GraderRequest request{.kind = kind, .on_reference = on_reference};
   request.prefers_plain = kind == lab::SolutionKind::reference;
+
   for (const lab::Part& part : parts) {
     const std::size_t before = selection_.size();
     for (const Measure& each : measures) {
@@ -42,6 +43,7 @@ Solution::Solution(const lab::Project& project, lab::StageFolder stage,
     }
     if (selection_.size() > before) request.parts.push_back(part.id);
   }
+
   if (!request.parts.empty()) grader_.emplace(project, stage_, request);
 }
 
@@ -52,6 +54,7 @@ Measurements Solution::measure(std::uint64_t seed) const {
     const fs::path code = is_ours ? reference_for(stage_, part) : stage_.folder / name_of(kind_);
     found.lines[part.id] = lines_of_code(code / part.folder);
   }
+
   if (!grader_) return found;
   lab::Command command = grader_->command();
   lab::add_words(command, {"--seed", std::to_string(seed)});
@@ -60,6 +63,7 @@ Measurements Solution::measure(std::uint64_t seed) const {
   for (const lab::TestResult& test : grade.tests) {
     if (test.passed) found.tests.push_back({test.name, test.part, test.work, test.steps});
   }
+
   found.failed = grade.failed_tests();
   return found;
 }

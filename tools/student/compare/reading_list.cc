@@ -29,6 +29,7 @@ std::string paired_files(const fs::path& root, const fs::path& yours, const fs::
     const fs::path name = file.lexically_relative(ours);
     if (!exists(yours / name)) only_ours.push_back(name);
   }
+
   return labeled_row("yours", {yours.lexically_relative(root) / ""}) +
          labeled_row("ours", {ours.lexically_relative(root) / ""}) + labeled_row("in both", both) +
          labeled_row("only yours", only_yours) + labeled_row("only ours", only_ours);

@@ -31,6 +31,7 @@ void release_measurements(const lab::Project& project, const lab::StageFolder& s
     if (exists(old / file_name)) fs::copy(old / file_name, now);
     return;
   }
+
   fmt::print(stderr, "measuring our solution of stage {}\n", stage.number);
   Measurements measured =
       Solution(project, stage, stage.parts, lab::SolutionKind::reference).measure(released_seed);

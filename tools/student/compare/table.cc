@@ -44,6 +44,7 @@ std::string table(const std::vector<lab::Part>& parts, const std::vector<Row>& r
       text += line("  " + row.measure.title, number_text(row.yours), number_text(row.ours),
                    row.is_much_worse() ? "  much more" : "");
     }
+
     const std::size_t our_lines = ours.lines.at(part.id);
     if (our_lines > 0) text += line("  lines of code", yours.lines.at(part.id), our_lines);
   }

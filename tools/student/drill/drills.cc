@@ -27,10 +27,12 @@ std::string without_remarks(const std::string& source, bool is_header) {
       follows_blank = true;
       continue;
     }
+
     const bool is_in_body = begin > (is_header ? 2 : 0);
     if (is_in_body && line.compare(begin, 3, "// ") == 0) continue;
     if (is_in_body) line.erase(std::min(line.find("  // "), line.size()));
     line.erase(line.find_last_not_of(' ') + 1);
+
     const bool is_separate = line[begin] == '/' || (!is_in_body && line.substr(begin) != "}");
     if (std::exchange(follows_blank, false) && is_separate) text += '\n';
     text += line + '\n';
@@ -55,12 +57,14 @@ std::vector<variants::Variant> read_variants(const fs::path& folder) {
 Pool read_pool(const lab::StageFolder& stage, const lab::Part& part, const char* file) {
   const fs::path folder = pool_folder(stage, part);
   if (!exists(folder / file)) return {};
+
   const std::vector<variants::Variant> known = read_variants(folder);
   const auto variant = [&](const lab::YamlValue& name) {
     const auto found = std::ranges::find(known, name.text(), &variants::Variant::name);
     if (found == known.end()) name.must_be("the name of an entry in this part's catalogs");
     return *found;
   };
+
   const lab::YamlValue top = lab::YamlValue::load(folder / file);
   const std::set<std::string> tests = lab::tests_of(stage.folder.parent_path(), stage);
   Pool pool;
@@ -75,9 +79,11 @@ Pool read_pool(const lab::StageFolder& stage, const lab::Part& part, const char*
       if (std::ranges::count(difficulties, drill.difficulty) == 0)
         difficulty->must_be("easy, medium or hard");
     }
+
     if (tests.contains(drill.test) || folder == stage.grader() / part.folder)
       pool.drills.push_back(drill);
   }
+
   for (const lab::YamlValue& name : top.or_empty("hunt").list()) pool.hunt.push_back(variant(name));
   return pool;
 }
@@ -86,6 +92,7 @@ void release_pool(const lab::StageFolder& stage, const lab::Part& part, const fs
   auto [drills, needed] = read_pool(stage, part);
   if (drills.empty()) return;
   for (const Drill& drill : drills) needed.push_back(drill.bug);
+
   const fs::path ours = stage.grader() / part.folder;
   std::map<std::string, std::string> files = {{practice_file, read_file(ours / practice_file)}};
   for (const variants::Variant& each : needed) {
@@ -95,6 +102,7 @@ void release_pool(const lab::StageFolder& stage, const lab::Part& part, const fs
     files[catalog] += fmt::format("## {}\n\n{}\n\n{}", each.name, each.description,
                                   entry.substr(entry.find("```")));
   }
+
   const fs::path theirs =
       lab::grader_of(tree / stage.folder.filename()) / released_folder / part.folder;
   for (const auto& [name, text] : files) lab::write_with_folders(theirs / name, text);
@@ -106,6 +114,7 @@ variants::Sources sources_with(const lab::StageFolder& stage, const lab::Part& p
   std::erase_if(ours, [&](const auto& file) {
     return std::ranges::count(part.links, file.first.substr(0, file.first.find('/'))) == 0;
   });
+
   variants::Sources all = apply_variant(bug, ours);
   all.merge(ours);
   for (auto& [name, text] : all)
@@ -122,6 +131,7 @@ variants::Sources sources_with_all(const lab::StageFolder& stage, const lab::Par
       if (text != sources[name]) changed[name][variant.number()] = text;
     }
   }
+
   for (const auto& [name, texts] : changed)
     sources[name] = variants::make_schema(sources[name], texts);
   return sources;

@@ -16,6 +16,7 @@ std::vector<std::string> sound_tests(const lab::GraderProgram& grader,
                                      std::vector<variants::Variant> designs) {
   std::erase_if(designs, [](const variants::Variant& each) { return !each.is_alternative; });
   designs.insert(designs.begin(), {.name = "0", .description = "It is our solution."});
+
   std::vector<std::string> tests = {"*"};
   lab::Progress progress("trying your tests on correct designs");
   for (int i = 0; i < std::ssize(designs) && !tests.empty(); ++i) {
@@ -40,10 +41,12 @@ std::vector<std::string> sound_tests(const lab::GraderProgram& grader,
 int hunt(const lab::Project& project, const lab::StageFolder& stage, const lab::Part& part) {
   const std::vector<variants::Variant> all = read_pool(stage, part).hunt;
   if (all.empty()) throw lab::Failure("only parts 4a, 4b and 4c have bugs for your tests to catch");
+
   const auto grader =
       build_variants(project, stage, sources_with_all(stage, part, all), lab::my_tests_id);
   const std::vector<std::string> tests = sound_tests(grader, all);
   if (tests.empty()) throw lab::Failure("none of your tests accepts all correct designs");
+
   int bugs = 0;
   int caught = 0;
   for (const variants::Variant& bug : all) {
@@ -54,6 +57,7 @@ int hunt(const lab::Project& project, const lab::StageFolder& stage, const lab::
                               failed.empty() ? "SURVIVES" : "is caught by " + failed.front(),
                               bug.description));
   }
+
   fmt::print("\nYour tests catch {} of {} bugs. This exercise earns no points.\n", caught, bugs);
   return 0;
 }

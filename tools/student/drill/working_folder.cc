@@ -37,11 +37,14 @@ void open_drill(const lab::Project& project, const lab::StageFolder& stage,
   if (exists(link) && !is_symlink(link))
     throw lab::Failure(fmt::format("{} is in the way; rename it", fs::proximate(link).string()));
   if (exists(link) && equivalent(link, folder)) return;
+
+  // Keep the old timestamp of every file that is unchanged, so that Ninja doesn't recompile it.
   const auto now = fs::file_time_type::clock::now();
   for (const auto& [name, text] : lab::read_sources(folder)) {
     fs::last_write_time(
         folder / name, try_read_file(link / name) == text ? fs::last_write_time(link / name) : now);
   }
+
   fs::remove(link);
   fs::create_directory_symlink(fs::relative(folder, stage.folder), link);
 }
@@ -51,9 +54,11 @@ lab::GraderProgram build_variants(const lab::Project& project, const lab::StageF
   const lab::DelayedInterrupt interrupt("run the same command again");
   const fs::path previous = weakly_canonical(stage.folder / name_of(lab::SolutionKind::drill));
   const fs::path folder = project.state() / "variants" / part;
+
   write_sources(sources, folder);
   open_drill(project, stage, folder);
   lab::write_file(folder / lab::incident_file, "");  // marks the folder as a drill for this build
+
   const std::shared_ptr<void> on_exit(nullptr, [&](void*) {
     fs::remove(folder / lab::incident_file);
     if (exists(previous / lab::incident_file)) open_drill(project, stage, previous);

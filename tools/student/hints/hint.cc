@@ -35,11 +35,13 @@ Tests failures_to_explain(const lab::Grade& grade, const std::string& part) {
   for (const TestResult& test : grade.tests) {
     if (part.empty() && !test.earlier) parts.insert(test.part);
   }
+
   Tests failures;
   for (const TestResult& test : grade.tests) {
     if (test.shows_mistake() && parts.contains(test.part)) failures.push_back(test);
   }
   if (failures.empty()) return {};
+
   // Prefer the latest run, since the student might already have fixed the earlier failures.
   if (!std::ranges::all_of(failures, &TestResult::earlier))
     std::erase_if(failures, std::mem_fn(&TestResult::earlier));
@@ -74,6 +76,7 @@ Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
     }
     evidence.failed[test.name] = failed;
   }
+
   for (const TestResult& test : grade.tests) {
     if (test.passed) evidence.passed.insert(test.name);
   }
@@ -99,12 +102,14 @@ std::string rules_hint(const Evidence& evidence, const std::string& first, const
   const std::vector<std::string>& shown = evidence.failed.at(first).rules;
   if (!shown.empty() && std::ranges::count(numbers, shown.front()) == 0)
     numbers.back() = shown.front();
+
   std::map<fs::path, std::string> pages;
   for (const std::string& number : numbers) {
     const Rule rule = find_rule(root, number);
     if (!rule.text.empty()) pages[rule.page] += rule.text;
   }
   if (pages.empty()) return "Compare your code with each rule in the part's lesson.\n";
+
   std::vector<std::string> texts;
   for (const auto& [page, rules] : pages) {
     texts.push_back(fmt::format("Compare your code with each sentence here, from {}:\n\n{}",
@@ -135,6 +140,7 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
     std::erase_if(fitting, [&](const Mistake& each) { return fit(evidence, each) < min_fit; });
     return fmt::to_string(fmt::join(likely_mistakes(evidence, fitting, max_mistakes), "\n- "));
   };
+
   const std::string close = best(min_close_fit);
   if (!close.empty() && is_telling(evidence)) {
     return fmt::format(
@@ -148,6 +154,7 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
         "The failing run is better evidence. Look for the first step that surprises you.\n",
         close);
   }
+
   std::string guesses = best(min_loose_fit);
   if (!guesses.empty()) {
     guesses.insert(0, " These fail in a similar way, but they are only guesses:\n\n- ");
@@ -165,6 +172,7 @@ std::optional<lab::Grade> latest_grade(const lab::Project& project,
   const lab::SavedGrades saved(project);
   const auto saved_at = [&](int stage) { return saved.saved_at(stage); };
   const int stage = std::ranges::max(stages, {}, saved_at);
+
   const fs::path file = project.state() / program_grade_file;
   const std::optional<lab::Grade> of_program = lab::read_grade(file);
   const bool is_program_later = of_program && std::ranges::count(stages, of_program->stage) > 0 &&
@@ -176,10 +184,12 @@ std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stag
                                    const std::string& part) {
   const Tests failures = failures_to_explain(grade, part);
   if (failures.empty()) return {};
+
   const Evidence evidence = evidence_of(grade, failures);
   const std::string first = failures.front().name;
   std::string subject = first;
   if (failures.size() > 1) subject += fmt::format(" and {} more", failures.size() - 1);
+
   const auto heading = [&](int number) {
     return fmt::format("Hint {} of 2 for part {}: your solution has failed {}.\n\n", number,
                        failures.front().part, subject);

@@ -23,6 +23,7 @@ std::vector<Mistake> read_mistakes(const std::filesystem::path& stage) {
     throw lab::Failure(
         fmt::format("{} is damaged; recover it with git restore", released.string()));
   }
+
   RecordedSymptoms recorded = read_symptoms(stage);
   std::vector<Mistake> mistakes;
   for (const variants::Variant& variant : variants::read_catalogs(lab::grader_of(stage))) {

@@ -44,6 +44,7 @@ Symptom symptom_of(const std::string& message) {
         line.find_first_of(" 0123456789") == 0 || line.starts_with("at graders/");
     if (words.empty() || !is_detail) words.merge(words_of(line));
   }
+
   Symptom symptom;
   for (std::size_t seed = 0; seed < symptom_length; ++seed) {
     std::uint64_t least = UINT64_MAX;
@@ -83,6 +84,7 @@ void write_symptoms(const std::filesystem::path& stage, const RecordedSymptoms& 
       lines[test] += fmt::format(" {}{}{}", mutant, symptom.empty() ? "" : "=", symptom);
     }
   }
+
   std::string text;
   for (const auto& [test, line] : lines) text += fmt::format("{}{}\n", test, line);
   lab::write_file(lab::grader_of(stage) / symptoms_file, text);

@@ -43,6 +43,7 @@ std::vector<Timestamp> Assignment::cutoffs_for(const Team& team) const {
   for (const auto& [student, extension] : extensions) {
     if (team.contains(student)) latest = std::max(latest, extension.due);
   }
+
   std::vector<Timestamp> cutoffs;
   for (int day = 0; day <= max_late_days; ++day) cutoffs.push_back(zone.add_days(latest, day));
   return cutoffs;
@@ -67,6 +68,7 @@ std::string Assignment::why_open(Timestamp time) const {
   for (const auto& [student, extension] : extensions) {
     if (time <= cutoffs_for({student}).back()) extended.insert(student);
   }
+
   const Timestamp last = cutoffs_for(extended).back();
   if (time > last) return {};
   return fmt::format("the last deadline of {} is {}, counting late days{}{}", name,

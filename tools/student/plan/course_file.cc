@@ -51,12 +51,14 @@ lab::StageFolder read_parts(const YamlValue& list, const Stages& stages,
   std::vector<std::string> words;
   for (const YamlValue& word : list.list()) words.push_back(word.text());
   if (words.empty()) list.must_be("a list of parts, such as [1a, 1b]");
+
   std::vector<Task> tasks;
   try {
     tasks = named_tasks(stages, words);
   } catch (const lab::UsageError& error) {
     list.fail(error.what());
   }
+
   const int number = tasks.front().stage;
   std::vector<lab::Part> parts;
   for (const Task& task : tasks) {
@@ -73,6 +75,7 @@ lab::StageFolder read_parts(const YamlValue& list, const Stages& stages,
     taken.push_back(part.id);
     parts.push_back(part);
   }
+
   if (std::ranges::all_of(parts, &lab::Part::challenge)) {
     list.fail("these parts are challenges, which give only a bonus; add another part");
   }
@@ -115,6 +118,7 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
   if (std::ranges::count(course.assignments, name.text(), &Assignment::name) > 0) {
     name.fail("an earlier assignment has this name");
   }
+
   const TimeZone zone = course.zone.value_or(TimeZone());
   Assignment assignment{.name = name.text(),
                         .stage = read_parts(value.at("parts"), stages, course.parts()),
@@ -124,6 +128,7 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
                                               "the previous deadline"),
                         .zone = zone,
                         .weight = value.at("weight").number(1000.0)};
+
   for (const YamlValue& word : value.or_empty("hidden").list()) {
     assignment.hidden.push_back(read_hidden(word, assignment.stage));
   }
@@ -147,6 +152,7 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
   const YamlValue top = YamlValue::load(file);
   top.entries({"start", "timezone", "assignments", "late", "teams", "dropped", "hints",
                "leaderboard", "tutor_instructions", "safety_cap", "breaks", "hand_in"});
+
   Course course{.file = file, .start = read_day(top.at("start"))};
   for (const YamlValue& day : top.or_empty("breaks").list()) course.breaks.push_back(read_day(day));
   if (const auto value = top.find("hand_in")) course.hand_in = value->text();
@@ -155,11 +161,13 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
     if (!course.zone)
       value->must_be("AoE, UTC, or a zone that the package tzdata installs, such as Europe/Berlin");
   }
+
   for (const YamlValue& name : top.or_empty("dropped").list()) course.dropped.insert(name.text());
   if (const auto value = top.find("hints")) course.hints = value->flag();
   if (const auto value = top.find("leaderboard")) course.leaderboard = value->flag();
   if (const auto value = top.find("tutor_instructions")) course.tutor_instructions = value->flag();
   if (const auto value = top.find("safety_cap")) course.safety_cap = value->number(100);
+
   int max_late_days = 0;
   if (const auto late = top.find("late")) {
     late->entries({"max_days", "free_days", "penalty"});
@@ -167,6 +175,7 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
     course.free_late_days = late->at("free_days").number(365);
     course.late_penalty = late->at("penalty").number(100.0);
   }
+
   const std::vector<Team> teams = read_teams(top.or_empty("teams"));
   for (const YamlValue& value : top.at("assignments").list()) {
     Assignment assignment = read_assignment(value, course, stages);
@@ -174,6 +183,7 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
     assignment.teams = value.find("teams") ? read_teams(value.at("teams")) : teams;
     course.assignments.push_back(std::move(assignment));
   }
+
   if (course.assignments.empty())
     top.at("assignments").must_be("a list of at least one assignment");
   return course;

@@ -39,6 +39,7 @@ std::string goal_of(const Portion& portion) {
 std::string details_of(const Week& week) {
   if (week.portions.empty()) return "Break\n";
   std::string text;
+
   for (const Portion& portion : week.portions) {
     const auto stage = portion.task.page.parent_path().parent_path().parent_path();
     text +=
@@ -110,6 +111,7 @@ std::string as_calendar(const std::vector<Week>& weeks) {
     std::vector<std::string> titles;
     for (const Portion& portion : week.portions) titles.push_back(title_of(portion));
     if (titles.empty()) titles = {"break"};
+
     const std::string first = calendar_date(week.first_day.value());
     const std::string summary =
         fmt::format("Octet, week {}: {}", week.number, fmt::join(titles, ", "));

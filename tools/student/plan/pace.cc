@@ -65,6 +65,7 @@ std::string pace(const lab::Project& project, Date today) {
     const auto plan = nlohmann::json::parse(read_file(file_of(project)));
     const Date first_day = read_date(plan.at("from")).value();
     if (today < first_day) return "Your plan begins on " + to_string(first_day) + ".";
+
     const int hours_per_week = std::max(plan.at("hours_per_week").get<int>(), 1);
     const std::vector<Task> tasks = select_tasks(project.stages(), plan.at("parts"), false);
     return fmt::format("Week {} of your plan; {}.", (today - first_day).count() / 7 + 1,

@@ -32,6 +32,7 @@ StageFolder current_stage(const lab::Project& project) {
   const std::vector<StageFolder> stages = project.stages();
   StageFolder current = stages.front();
   auto latest = never;
+
   for (const StageFolder& stage : stages) {
     const auto activity = std::max(lab::SavedGrades(project).saved_at(stage.number).value_or(never),
                                    started_parts(stage).empty() ? never : last_edit(stage));
@@ -127,12 +128,14 @@ std::vector<std::string> default_route(const lab::Project& project) {
   const bool is_selection =
       !assigned.empty() ||
       std::ranges::any_of(stages, [](const StageFolder& stage) { return !stage.left_out.empty(); });
+
   std::vector<std::string> route;
   for (const StageFolder& stage : stages) {
     for (const Part& part : stage.parts) {
       if (is_selection ? !part.challenge : part.on_main_path) route.push_back(part.id);
     }
   }
+
   std::ranges::stable_sort(route, {},
                            [&](const auto& id) { return std::ranges::find(assigned, id); });
   return route;
@@ -183,9 +186,11 @@ std::string things_to_try(const lab::Project& project, const StageFolder& stage,
   const bool has_borrowed = last_grade(project, stage).options.starts_with(" --on-reference");
   const char* const borrow =
       has_borrowed || should_borrow(project, stage, part) ? " --on-reference" : "";
+
   std::vector<Part> left = stage.parts;
   std::erase_if(left, [&](const Part& each) { return is_done(project, each); });
   const bool is_path_done = part.on_main_path && std::ranges::none_of(left, &Part::on_main_path);
+
   std::string text = fmt::format(
       "Part {0} is complete. Now you can:\n"
       "  run it       {1}\n"
@@ -193,11 +198,13 @@ std::string things_to_try(const lab::Project& project, const StageFolder& stage,
       part.id, demo_of(stage, is_path_done, borrow), borrow);
   if (exists(drill::pool_folder(stage, part) / drill::practice_file))
     text += fmt::format("  try a drill  ./lab drill {}\n", part.id);
+
   std::vector<std::string> electives;
   for (const Part& other : left) {
     if (is_path_done && other.is_recommended) electives.push_back(other.id + " " + other.title);
   }
   if (!electives.empty()) text += fmt::format("  go further   {}\n", fmt::join(electives, ", or "));
+
   const fs::path closing = stage.folder.filename() / "lessons/real-systems/README.md";
   if (is_path_done && exists(project.root() / closing))
     text += fmt::format(

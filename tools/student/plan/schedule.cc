@@ -34,6 +34,7 @@ std::vector<Task> select_tasks(const std::vector<lab::StageFolder>& stages,
       continue;
     throw lab::UsageError(fmt::format("this tree has no stage or part \"{}\"", word));
   }
+
   // Since prerequisites always come earlier, a single backward pass finds them all.
   std::vector<Task> chosen;
   std::map<std::string, std::string> needed_by;
@@ -44,6 +45,7 @@ std::vector<Task> select_tasks(const std::vector<lab::StageFolder>& stages,
     const bool is_wanted =
         words.empty() ? selects_task("all") : std::ranges::any_of(words, selects_task);
     if (!is_wanted && !needed_by.contains(task.part.id)) continue;
+
     if (!is_wanted) task.needed_by = needed_by[task.part.id];
     for (const std::string& id : task.part.needs) needed_by[id] = task.part.id;
     chosen.insert(chosen.begin(), task);
@@ -80,6 +82,7 @@ std::vector<Week> schedule(const std::vector<Task>& tasks, int hours_per_week,
         free = first_day && has_break(*first_day, breaks) ? 0 : hours_per_week;
         if (first_day) *first_day += std::chrono::weeks(1);
       }
+
       const int hours = std::min(free, task.part.hours - done);
       weeks.back().portions.push_back({task, hours, done});
       done += hours;

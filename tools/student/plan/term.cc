@@ -21,6 +21,7 @@ bool fits(const Draft& draft, const Task& task) {
   if (task.stage != draft.tasks.front().stage) return false;
   if (task.part.challenge || draft.tasks.front().part.challenge)
     return true;  // a bonus can't stand alone
+
   const auto is_similar = [&](const Task& other) {
     const double ratio =
         1.0 * task.part.points * other.part.hours / (other.part.points * task.part.hours);
@@ -50,10 +51,12 @@ std::string as_course_file(const std::vector<Week>& weeks, const std::string& ex
   for (const Week& week : weeks) {
     if (week.portions.empty()) breaks.push_back(to_string(week.first_day.value()));
   }
+
   std::string text =
       fmt::format("{}\nstart: {}\nbreaks: [{}]  # a day in each week without work\nassignments:\n",
                   example.substr(0, example.find("\nstart: ")),
                   to_string(weeks.front().first_day.value()), fmt::join(breaks, ", "));
+
   const std::vector<Draft> drafts = draft_assignments(weeks);
   for (const Draft& draft : drafts) {
     const Task& first = draft.tasks.front();
@@ -85,6 +88,7 @@ int hours_per_week(const Course& course) {
   for (const Assignment& assignment : course.assignments) {
     for (const lab::Part& part : assignment.stage.parts) work += part.hours;
     const Date day = read_date(assignment.zone.to_text(assignment.due).substr(0, 10)).value();
+
     int weeks = 0;
     for (Date first = course.start; first <= day; first += std::chrono::weeks(1)) {
       if (!has_break(first, course.breaks)) ++weeks;
@@ -105,12 +109,14 @@ std::vector<Release> releases_of(const Course& course, const std::vector<Week>& 
       for (const Portion& portion : weeks[week].portions)
         next.through = std::max(next.through, portion.task.stage);
     }
+
     next.solutions = next.through;
     for (const Assignment& assignment : course.assignments) {
       const Timestamp midnight = assignment.zone.read(to_string(next.day) + " 00:00").value();
       if (!assignment.why_open(midnight).empty())
         next.solutions = std::min(next.solutions, assignment.stage.number - 1);
     }
+
     if (next.through > previous.through || next.solutions > previous.solutions)
       releases.push_back(next);
   }

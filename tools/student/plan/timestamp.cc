@@ -32,10 +32,12 @@ std::optional<Timestamp> TimeZone::read(const std::string& text) const {
   static const std::regex pattern(
       R"((.{10})(?:[ T]([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:\.\d+)?)?)"
       R"((?: ?(Z|([+-])(\d\d):?(\d\d)))?)?)");
+
   std::smatch found;
   if (!std::regex_match(text, found, pattern)) return std::nullopt;
   const std::optional<Date> day = read_date(found[1]);
   if (!day) return std::nullopt;
+
   const auto number = [&](std::size_t i) { return found[i].matched ? std::stoi(found[i]) : 0; };
   const std::chrono::seconds time(found[2].matched ? 3600 * number(2) + 60 * number(3) + number(4)
                                                    : 24 * 3600 - 1);

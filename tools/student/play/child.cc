@@ -40,9 +40,11 @@ void set_soft_limit(int resource, rlim_t value) {
   renew_cpu_limit(cpu_seconds);
   set_soft_limit(RLIMIT_AS, max_memory);
   set_soft_limit(RLIMIT_CORE, 0);
+
   grading::watch_this_process(report);
   grading::capture_prints();
   grading::report()->progress.fatal = earlier.handler;
+
   try {
     _exit(answer.write_all(work(earlier)) ? grading::finished_exit : 1);
   } catch (const std::exception& error) {
@@ -58,6 +60,7 @@ std::string reason_of(int status, const grading::Report& report) {
   std::string how = signal == SIGXCPU || signal == SIGALRM
                         ? "it runs for seconds, probably in an endless loop"
                         : "it is killed by " + grading::signal_name(signal);
+
   for (const std::string& function :
        grading::symbolize(report.crashes.entries[0], report.load_address, {""})) {
     if (function.find(" at stage") != function.npos) how += "\nin " + function;
@@ -70,6 +73,7 @@ std::optional<std::string> try_in_child(int cpu_seconds, const Work& work, Death
   int descriptor = -1;
   grading::Report* const report = grading::make_report(descriptor);
   const Descriptor owner(descriptor);
+
   std::array<int, 2> ends{};
   const pid_t child = pipe(ends.data()) == 0 ? fork() : -1;
   if (child < 0) throw std::system_error(errno, std::system_category(), "starting a process");
@@ -77,11 +81,13 @@ std::optional<std::string> try_in_child(int cpu_seconds, const Work& work, Death
   if (const Descriptor answer(ends[1]); child == 0) {
     run_child(descriptor, cpu_seconds, work, death, answer);
   }
+
   std::string answer;
   std::array<char, 4096> buffer;
   for (ssize_t size = 0; (size = read(ends[0], buffer.data(), buffer.size())) > 0;) {
     answer.append(buffer.data(), static_cast<std::size_t>(size));
   }
+
   int status = 0;
   waitpid(child, &status, 0);
   const bool has_answered = WIFEXITED(status) && WEXITSTATUS(status) == grading::finished_exit;

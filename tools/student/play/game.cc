@@ -102,8 +102,10 @@ std::vector<Move> Game::moves_of(Id id) const {
     const Event event{.kind = kind, .bytes = bytes == none ? Bytes() : catalog_.bytes[bytes]};
     return moves.emplace_back(move_of(own.index, verb, event));
   };
+
   if (own.status == Host::Status::unstarted) return {add("start", Event::Kind::start)};
   if (own.status == Host::Status::down) return {add("restart", Event::Kind::restart)};
+
   const std::vector<Id>& inputs = catalog_.inputs[own.index];
   if (own.inputs_given < inputs.size()) add("input", Event::Kind::input, inputs[own.inputs_given]);
   for (const Id answer : own.answers)
@@ -151,6 +153,7 @@ void Game::perform(const AnyEffect& effect, Host& own, Step& step) {
   if (effect.kind == AnyEffect::Kind::set_timer) {
     step.timers.push_back({catalog_.bytes.id_of(effect.bytes), effect.min, effect.max});
   }
+
   trace::Event entry =
       model_checker::entry_of(effect, catalog_.model.nodes[own.index], decoder(own.index));
   using enum trace::Event::Kind;
@@ -165,6 +168,7 @@ Step Game::step(Id before, const Move& move, std::uint64_t seed) {
   const Event& event = move.event;
   Host own = host(before);
   Step step{.lines = {{entry_of(event, decoder(move.index))}}};
+
   const auto stop = [&](trace::Event::Kind kind, const std::string& text) {
     if (event.kind != Event::Kind::crash) {
       step.lines.push_back({{.kind = kind, .node = event.node, .text = text}});
@@ -184,6 +188,7 @@ Step Game::step(Id before, const Move& move, std::uint64_t seed) {
   step.has_drawn = dice.has_drawn();
   if (!run.failure.empty()) return fail(run.failure);
   if (!run.is_decoded) step.lines.front().entry.kind = trace::Event::Kind::undecodable;
+
   own = begin_event(own, event, catalog_);
   for (std::size_t done = 0; done < run.effects.size(); ++done) {
     if (event.crash_after == done) {
@@ -193,10 +198,12 @@ Step Game::step(Id before, const Move& move, std::uint64_t seed) {
     }
     const std::size_t line = step.lines.size();
     perform(run.effects[done], own, step);
+    // The node can crash between any two effects that the player sees.
     if (line > 1 && step.lines.size() > line && !event.crash_after)
       step.cuts.push_back({done, line});
   }
   if (event.crash_after) return stop(trace::Event::Kind::crash, {});
+
   try {
     own.node = catalog_.nodes.id_of(own.index, std::move(run.node));
     catalog_.nodes.view(own.node);

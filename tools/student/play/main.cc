@@ -48,6 +48,7 @@ std::string table_after(const Site& site, const NamedModel& named, const std::st
       renew_cpu_limit(seconds_of_move);
       if (!game.play(move)) break;
     }
+
     renew_cpu_limit(seconds_of_test);  // a long game has a large table
     nlohmann::json table = game.table();
     table["title"] = fmt::format("{} with your own nodes: {}", named.part, named.name);
@@ -69,6 +70,7 @@ http::Response answer(const Site& site, const http::Request& request) {
     return {.headers = {{"Content-Type", "text/html"}, {"Referrer-Policy", "no-referrer"}},
             .body = view::page_with(view::script_of_game({}), site.drawings)};
   }
+
   const auto named =
       std::ranges::find(site.models, request.target.substr(folder.size()), &NamedModel::name);
   return {.body = table_after(site, named == site.models.end() ? *site.models[0] : **named,
@@ -80,6 +82,7 @@ http::Response answer(const Site& site, const http::Request& request) {
   const auto handle = [&](const http::Request& request) -> asio::awaitable<http::Response> {
     co_return answer(site, request);
   };
+
   std::optional<http::Server> server;
   asio::ip::tcp::endpoint address(asio::ip::address_v4::loopback(), site.port);
   try {
@@ -88,6 +91,7 @@ http::Response answer(const Site& site, const http::Request& request) {
     address.port(0);
     server.emplace(io, address, handle);
   }
+
   // We bypass the stdout stream and write to its descriptor, because in a child process that stream
   // is redirected to capture what the handlers print.
   Descriptor(dup(STDOUT_FILENO))
@@ -138,11 +142,13 @@ int main(int argc, char** argv) try {
   using namespace octet::play;
   const std::vector<std::string> words(argv, argv + argc);
   const std::string& part = words.at(1);
+
   // The secret comes from the environment because other users can see a process's arguments.
   const char* const secret = std::getenv("OCTET_SECRET");
   if (secret == nullptr) throw std::runtime_error("start this program with ./lab play");
   Site site{.port = static_cast<std::uint16_t>(std::stoul(words.at(2))), .secret = secret};
   if (const char* const drawings = std::getenv("OCTET_DRAWINGS")) site.drawings.json = drawings;
+
   if (words.size() > 3)
     fmt::print(stderr, "{}\nHere is a new game.\n", try_test(site, part, words[3]));
   std::ranges::copy_if(NamedModel::all(), std::back_inserter(site.models),

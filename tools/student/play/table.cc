@@ -64,6 +64,7 @@ std::size_t Table::add_host(Id id) {
                {"view", shown(view)},
                {"role", role_of(catalog.model.nodes[host.index], shown(view))},
                {"told", Json::array()}};
+
   for (const Id output : host.outputs) {
     const Shown told = model_checker::show(decoder, List::output, catalog.bytes[output]);
     card["told"].push_back(to_string({.name = told.name, .json = told.json}));
@@ -82,6 +83,7 @@ void Table::add_message(Id id) {
     return add_entry(
         {.kind = kind, .node = move.event.from, .peer = move.event.node, .text = text});
   };
+
   const Json message = {{"to", move.index},
                         {"from", move.event.from.value},
                         {"name", move.name.substr(move.name.find('.'))},
@@ -102,6 +104,7 @@ std::size_t Table::add_entry(trace::Event entry, Id message) {
                  {"printed", entry.printed},
                  {"words", trace::actor_of(entry) + ' ' + trace::to_sentence(entry)},
                  {"label", view::label_in_page(entry)}};
+
   if (message != none) fields["message"] = message;
   const auto [known, is_new] = entries_.try_emplace(fields, entries_.size());
   if (is_new) json_["entries"].push_back(std::move(fields));

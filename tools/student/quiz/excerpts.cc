@@ -69,6 +69,7 @@ class Finder {
         if (!history.complete.contains(step.number) || !is_readable(step)) continue;
         const auto past = std::span(history.steps).first(i).last(std::min(i, max_lookback));
         if (repeats(step, past)) continue;  // the earlier, identical step would reveal the answer
+
         Excerpt excerpt = excerpt_of(step, past);
         if (excerpt.topic == Topic::other && !acts(step)) continue;
         const auto known = first.find(excerpt.situation);
@@ -77,6 +78,7 @@ class Finder {
         first.insert_or_assign(excerpt.situation, excerpt);
       }
     }
+
     std::vector<Excerpt> all;
     for (auto& [situation, excerpt] : first) all.push_back(std::move(excerpt));
     return all;
@@ -199,6 +201,7 @@ class Finder {
       const std::string situation = std::to_string(static_cast<int>(topic)) + event.name + words;
       return Excerpt{topic, situation + reaction(step), step, std::move(earlier)};
     };
+
     if (event.kind == Kind::start) return excerpt(Topic::restart);
     const Step* const origin = last_with(is_message ? Kind::deliver : Kind::set_timer, event, past);
     if (origin != nullptr && event.kind == Kind::fire && acts(step)) {
@@ -206,6 +209,7 @@ class Finder {
         return excerpt(Topic::loss, {*origin, {loss}});
     }
     if (origin != nullptr && is_message) return excerpt(Topic::duplicate, {*origin});
+
     if (is_message && (acts(step) ? step.rejects : acted_on_.contains(event.name))) {
       return excerpt(Topic::refusal);
     }
@@ -219,6 +223,7 @@ class Finder {
     std::vector<Step>& earlier = excerpt.earlier;
     const std::size_t wanted = earlier.size() + max_earlier;
     bool needs_peer = peer != NodeId();
+
     for (auto step = past.rbegin(); step != past.rend() && earlier.size() < wanted; ++step) {
       const Event& event = at(step->number);
       const auto is_with_peer = [&](std::uint64_t number) { return at(number).peer == peer; };
@@ -229,6 +234,7 @@ class Finder {
       if (matters && std::ranges::count(earlier, step->number, &Step::number) == 0)
         earlier.push_back(*step);
     }
+
     std::ranges::sort(earlier, {}, &Step::number);
   }
 

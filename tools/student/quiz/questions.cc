@@ -36,6 +36,7 @@ std::vector<std::string> tests_to_repeat(const lab::StageFolder& stage, const Gr
   for (const lab::Part& part : stage.parts) {
     if (!part.has_quiz) by_part.erase(part.id);
   }
+
   std::vector<std::string> chosen;
   for (auto& [part, names] : by_part) {
     std::ranges::sort(names, {}, [&](const std::string& name) { return mix(seed, name); });
@@ -70,6 +71,7 @@ void add_best(std::vector<Candidate> candidates, const std::map<std::string, int
     return std::tuple(each.excerpt.topic == Topic::other, test_counts.at(each.excerpt.situation),
                       mix(seed, each.excerpt.situation + each.test->name));
   });
+
   std::set<std::string> situations;
   std::map<Topic, int> topics;
   std::map<const TestResult*, int> tests;
@@ -89,6 +91,7 @@ std::vector<Question> make_questions(lab::Command grader, const lab::StageFolder
                                      const Grade& grade, std::uint64_t seed) {
   const std::vector<std::string> names = tests_to_repeat(stage, grade, seed);
   if (names.empty()) return {};
+
   const TemporaryFolder traces;
   lab::add_words(grader,
                  {"--seed", std::to_string(seed), "--traces", traces.path(), "--keep-passing"});
@@ -104,6 +107,7 @@ std::vector<Question> make_questions(lab::Command grader, const lab::StageFolder
       by_part[test.part].push_back({std::move(excerpt), &test});
     }
   }
+
   std::vector<Question> questions;
   for (auto& [part, candidates] : by_part)
     add_best(std::move(candidates), test_counts, seed, questions);

@@ -66,6 +66,7 @@ std::string picture(const Excerpt& excerpt, trace::Trace run) {
   for (const Step& step : excerpt.earlier)
     add(step, fmt::format("({}) ", figure.events.size() + 1));
   add(excerpt.step, "(now) ");
+
   Event& now = run.events[excerpt.step.number - 1];
   now.state = now.kind == Kind::start ? "" : excerpt.step.before;  // don't reveal the new role
   std::ostringstream svg;
@@ -88,6 +89,7 @@ std::string answer(const Step& step, const trace::Trace& run) {
   for (const std::uint64_t number : step.effects)
     items += "<li>" + sentence(run.events[number - 1]);
   if (items.empty()) items = "<li>sends nothing, writes nothing and sets no timer";
+
   std::string changes;
   for (const trace::Change& change : trace::changes(step.before, event.state)) {
     changes += (changes.empty() ? "" : "; ") + to_string(change);
@@ -127,6 +129,7 @@ Question question_about(const Excerpt& excerpt, trace::Trace run, const lab::Tes
                       event.kind == Kind::start ? "showed" : "shows",
                       xml_escaped(shortened(view::brief_json(excerpt.step.before))),
                       sentence(event), question_for(excerpt.topic));
+
   Question question{test.part, "", answer(excerpt.step, run), test.claim};
   question.html =
       fmt::format("<div class='run'>{}<div>{}</div></div>", picture(excerpt, std::move(run)), text);
@@ -141,6 +144,7 @@ std::string sheet(const std::string& title, const std::vector<Question>& questio
       "<p>These excerpts are from runs of your own code. If an answer depends on chance, or on "
       "something that is not shown, say on what.</p>\n",
       xml_escaped(title), style);
+
   int number = 0;
   for (const Question& question : questions) {
     html += fmt::format("<section><h2>Question {}, part {}</h2>\n{}\n", ++number, question.part,

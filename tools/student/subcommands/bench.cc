@@ -40,6 +40,7 @@ Command subjects(const Project& project, const StageFolder& stage, const Options
     const SolutionKind kind = is_ours ? SolutionKind::reference : options.kind();
     return build_borrowing_demo(project, of, kind, options.on_reference, name, options.preset());
   };
+
   if (stage.number == 1) return {"--server", demo(stage, "kv_server")};
   if (stage.number <= 3) return {};
   if (stage.number == 4) return {"--node", demo(stage, "kv_node")};
@@ -78,10 +79,12 @@ int run_bench(const Project& project, Options options) {
   if (options.on_reference && options.stage != "8")
     throw UsageError("--on-reference is only for stage 8");
   if (options.on_reference) check_reference(project, "4d");
+
   if (options.stage == "build") {
     options.forwarded.insert(options.forwarded.begin(), project.root() / "bench/build-time");
     exec(options.forwarded);
   }
+
   install_packages(project, {"bench.txt", "bench-" + options.stage + ".txt"});
   if (options.stage == "runtime") return run({build_other(project, "runtime", options.preset())});
   // The histories benchmark times this very executable, in which the checker is always optimized,
@@ -89,8 +92,10 @@ int run_bench(const Project& project, Options options) {
   if (options.stage == "histories") {
     return run({build_other(project, "histories", "dev"), fs::read_symlink("/proc/self/exe")});
   }
+
   const StageFolder stage = project.stage(options.stage);
   options.starter |= options.on_reference || !fs::exists(stage.folder / "reference");
+
   Command command = {build_bench(project, stage, options)};
   add_words(command, options.forwarded);
   add_words(command, subjects(project, stage, options));

@@ -19,12 +19,14 @@ int run_certificates(const Project&, Options options) {
   if (options.file.empty() == options.ids.empty()) {
     throw UsageError("name either a cluster file or --ids (./lab certificates --help)");
   }
+
   if (options.ids.empty()) {
     const cluster::ClusterFile file = cluster::read_cluster_file(options.file);
     const auto nodes = static_cast<int>(file.addresses.size());
     options.ids =
         cluster::certified_ids({.program = {}, .nodes = nodes, .gateway_ids = file.gateway_ids});
   }
+
   if (options.out.empty()) options.out = cluster::certificates_beside(options.file);
   tls::make_certificates(options.out, options.ids);
   fmt::print(

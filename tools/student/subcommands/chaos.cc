@@ -37,6 +37,7 @@ void add_faults(CLI::App& app, chaos::Faults& faults) {
             [](const std::string& text) { return text.substr(text.starts_with("after=") ? 6 : 0); })
         ->check(CLI::Range(0.0, 1e6));
   };
+
   add_time("--delay", faults.delay);
   add_time("--jitter", faults.jitter);
   add_time("--cut", faults.cut);
@@ -65,6 +66,7 @@ int run_chaos(const Project&, const Options& options) try {
   chaos::Proxy proxy = listen(io, options);
   print_now(fmt::format("listening on port {}, forwarding to {}, seed {}; Ctrl-C stops",
                         proxy.port(), to_string(options.to), options.seed));
+
   asio::signal_set interrupt(io, SIGINT, SIGTERM);
   interrupt.async_wait([&](std::error_code, int) { io.stop(); });
   io.run();

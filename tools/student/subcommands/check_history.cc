@@ -73,6 +73,7 @@ std::string read(const std::string& file) {
   if (fs::is_directory(file)) throw UsageError(fmt::format("{} is a folder, not a history", file));
   std::ifstream in(file, std::ios::binary);
   if (!in) throw UsageError(fmt::format("cannot read {}: does the file exist?", file));
+
   std::string text = contents_of(in, fs::is_regular_file(file) ? fs::file_size(file) : 0);
   const bool is_gzip = text.starts_with("\x1f\x8b");
   if (is_gzip) return unpacked(file);
@@ -125,6 +126,7 @@ void report(const Options& options, const Input& input, const checker::CheckedHi
   const std::string sentence = checker::sentence_of(violation, history, checked.object);
   fmt::print("\n{}.\n\nEverything else can have happened in this order:\n{}", sentence,
              checker::explanations_of(violation, history));
+
   const checker::Shrunk shrunk = checker::shrink(violation, options.shrink_budget);
   fmt::print("\n{}", checker::events_of(shrunk, violation, history));
   if (options.view.empty()) return;
@@ -140,11 +142,13 @@ int check_objects(const Options& options, const Input& input) {
              count_of(input.history.objects.size(), "object"),
              count_of(input.history.count(), "operation"), count_of(checked.visited, "state"),
              seconds_since(begin), peak_memory());
+
   const bool is_vacuous =
       std::ranges::all_of(input.history.objects | std::views::values, [](const auto& operations) {
         return std::ranges::none_of(operations, &checker::Operation::is_known);
       });
   if (is_vacuous) fmt::print("No operation has returned, so this verdict is vacuous.\n");
+
   if (checked.verdict == Verdict::no) report(options, input, checked);
   if (checked.verdict != Verdict::no && !options.view.empty()) {
     fmt::print(nothing_to_draw);
@@ -164,6 +168,7 @@ void explain(const Options& options, const checker::Transactions& history,
       found.anomaly + (found.phenomenon.empty() ? "" : " (" + found.phenomenon + ")");
   fmt::print("\n{}:\n    {}\n", anomaly, fmt::join(found.proof, "\n    "));
   if (options.view.empty()) return;
+
   const std::string picture = view::picture_of_anomaly(history, found, verdict + ": " + anomaly);
   if (options.view.ends_with(".svg")) {
     write_file(options.view, picture);
@@ -185,10 +190,12 @@ int check_transactions(const Options& options, const checker::Transactions& hist
                                                     : "undecided";
   fmt::print("{}: {}, {}, {}\n", verdict, count_of(history.size(), "transaction"), seconds_since(0),
              peak_memory());
+
   if (std::ranges::count(history, checker::Transaction::Outcome::committed,
                          &checker::Transaction::outcome) == 0) {
     fmt::print("No transaction has committed, so this verdict is vacuous.\n");
   }
+
   if (found.verdict == no) explain(options, history, found, verdict);
   if (found.verdict != no && !options.view.empty()) fmt::print(nothing_to_draw);
   if (found.verdict == undecided) fmt::print("{} Try a larger --budget.\n", found.proof.front());

@@ -73,6 +73,7 @@ std::string node_of(const StageFolder& stage, const Options& options) {
     if (demo.ends_with("_node")) nodes.push_back(demo.substr(0, demo.rfind('_')));
   }
   if (nodes.empty()) throw Failure(fmt::format("stage {} has no nodes to run", stage.number));
+
   if (options.node.empty() && nodes.size() == 1) return nodes.front();
   for (const char* const usual : {"swim", "pbft"}) {
     if (options.node.empty() && has(nodes, usual)) return usual;
@@ -88,6 +89,7 @@ Nodes find_nodes(const Project& project, const Options& options) {
       throw UsageError(options.target + " is an example with a single node");
     return {options.target};
   }
+
   const StageFolder stage = resolve_stage(project, options.target).stage;
   const std::string name = node_of(stage, options);
   const std::vector<std::string> demos = demos_of(stage);
@@ -150,6 +152,7 @@ void check_usage(const Nodes& nodes, const Options& options) {
   if (nodes.name == "shards" && options.nodes.value_or(max_nodes) != max_nodes) {
     throw UsageError("the sharded store has three controllers and two groups, so it needs 9 nodes");
   }
+
   const int spares = options.spares.value_or(0);
   if (spares > 0 && (!nodes.has_operator || nodes.has_gateway)) {
     throw UsageError("--spare works only for nodes that can join later: ./lab cluster 3");
@@ -178,6 +181,7 @@ void read_file_into(Options& options) {
   options.from_file = cluster::read_cluster_file(options.file);
   options.nodes = static_cast<int>(options.from_file.addresses.size());
   options.spares = 0;
+
   for (const int id : options.here) {
     if (!options.from_file.addresses.contains(id))
       throw UsageError(fmt::format("--here: {} has no node {}", options.file, id));
@@ -196,6 +200,7 @@ void place(cluster::Setup& setup, const Options& options) {
   setup.is_open = options.is_open;
   if (const auto serve = options.resp ? options.resp : options.kafka)
     setup.serve_host = serve->host;
+
   if (!is_split(setup)) return;
   // A cluster that spans machines has no operator program, because the operator needs every node's
   // control port and those accept only local connections.
@@ -226,9 +231,11 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
   const Nodes nodes = find_nodes(project, options);
   check_usage(nodes, options);
   check_client_port(options);
+
   const int size = size_of(nodes, options);
   const std::vector<std::string> settings = node_options(options);
   const auto built = [&](const char* role) { return build_role(project, nodes, options, role); };
+
   const int stage = nodes.stage ? nodes.stage->number : 0;
   const std::string label =
       options.protocol.empty() || options.protocol == "raft" ? nodes.name : options.protocol;
@@ -241,6 +248,7 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
   folder = options.file.empty()
                ? fmt::format("{}-{}", folder, size)
                : fmt::format("{}-{}", std::filesystem::path(options.file).stem().string(), folder);
+
   cluster::Setup setup{.program = built("node"),
                        .data = options.data.empty() ? project.state() / "cluster" / folder
                                                     : std::filesystem::absolute(options.data),
@@ -248,12 +256,14 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
                        .spares = options.spares.value_or(0),
                        .first_port = options.port,
                        .options = settings};
+
   const std::uint16_t resp =
       options.resp ? options.resp->port : static_cast<std::uint16_t>(7'000 + 100 * stage);
   if (nodes.has_gateway) {
     setup.gateway = {.program = built("gateway"), .port = {}};
     if (supports_resp(setup.gateway->program)) setup.gateway->port = resp;
   }
+
   if (nodes.has_operator) {
     setup.operator_program = {.program = built("operator"), .on_terminal = stdout_is_terminal()};
     if (supports_resp(setup.program)) setup.serve = resp;
@@ -262,12 +272,14 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
     const bool joins_by_starting = !nodes.has_gateway && !setup.serve;
     if (joins_by_starting && size < max_nodes) setup.spares = options.spares.value_or(1);
   }
+
   if (nodes.is_standalone) setup.serve = resp;
   if (options.resp && !has_redis_port(setup)) throw UsageError(no_resp);
   if (nodes.has_controller) {
     setup.serve = options.kafka ? options.kafka->port : default_kafka_port;
     setup.controller = {.program = built("controller")};
   }
+
   place(setup, options);
   return setup;
 }
@@ -288,16 +300,19 @@ int run_cluster(const Project& project, Options options) {
     options.nodes = options.replicas;
   }
   cluster::Setup setup = setup_of(project, options);
+
   // Viewstamped Replication cannot recover after all nodes stop, so we start a new cluster on each
   // run.
   std::optional<TemporaryFolder> new_folder;
   if (options.protocol == "vr" && options.data.empty() && !is_split(setup)) {
     setup.data = new_folder.emplace().path();
   }
+
   if (options.netns) install_packages(project, {"hosts.txt"});
   const auto network = options.netns ? std::make_unique<hosts::Network>() : nullptr;
   if (network) spread_over_hosts(setup);
   check_settings(setup);
+
   const auto io = std::make_shared<asio::io_context>(1);
   if (const auto port = cluster::taken_port(setup)) {
     throw Failure(fmt::format(
@@ -307,10 +322,12 @@ int run_cluster(const Project& project, Options options) {
         : has_redis_port(setup) ? " and --resp"
                                 : ""));
   }
+
   asio::signal_set stop(*io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io->stop(); });
   const auto print = [](const std::string& line) { print_now(shortened(line)); };
   cluster::Cluster cluster(*io, setup, print, network.get());
+
   fmt::print("the nodes' records are kept in {}\n{}\n", setup.data.string(),
              cluster::Cluster::help);
   if (network) fmt::print("move N     gives its host a new address\n");
@@ -318,6 +335,7 @@ int run_cluster(const Project& project, Options options) {
   if (setup.controller || setup.gateway) {
     fmt::print("N, A and B are numbers of nodes, or {}\n", helper_name);
   }
+
   cluster.start();
   execute_typed_lines(io, [&](const std::string& line) { return cluster.execute(line); });
   io->run();

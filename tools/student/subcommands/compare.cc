@@ -62,10 +62,12 @@ void explain(const Project& project, const Row& row, const compare::Solution& yo
     print_wrapped(fmt::format("  {}\n{}", name, compare::causes(trace, row.measure.counted)));
     return trace;
   };
+
   constexpr const char* shares[] = {"messages", "bytes", "records", "timers that fire"};
   print_wrapped(fmt::format("\n{}: {}\nThe {} in one run of {}:\n", row.part, row.measure.title,
                             shares[static_cast<std::size_t>(row.measure.counted)],
                             row.measure.test));
+
   const trace::Trace your_run = run(yours, "your solution");
   if (ours != nullptr) {
     const trace::Trace our_run = run(*ours, "our solution");
@@ -98,6 +100,7 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
     throw Failure(fmt::format(
         "you have not begun stage {0} yet; ./lab grade {0} says where to begin", stage.number));
   }
+
   std::optional<compare::Solution> reference;
   if (std::ranges::all_of(parts, [&](auto& part) { return has_reference(project, part.id); })) {
     reference.emplace(project, stage, parts, SolutionKind::reference);
@@ -107,6 +110,7 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
   const compare::Solution starter(project, stage, parts, SolutionKind::starter,
                                   options.on_reference);
   const Measurements yours = starter.measure(options.seed);
+
   const std::vector<Row> rows = rows_of(compare::read_measures(stage), yours, ours);
   fmt::print("{}", table(parts, rows, yours, ours));
   if (!yours.failed.empty()) {
@@ -114,10 +118,12 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
         fmt::format("These tests were not measured, because your solution fails them: {}\n",
                     fmt::join(yours.failed, ", ")));
   }
+
   for (const Row& row : rows) {
     if (!row.is_much_worse() || !row.measure.logged.empty()) continue;
     explain(project, row, starter, reference ? &*reference : nullptr, options.seed);
   }
+
   for (const Part& part : parts) {
     suggest_sections(stage, part, rows);
     if (has_reference(project, part.id)) fmt::print("\n{}", compare::reading_list(stage, part));
@@ -128,10 +134,12 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
 int run_compare(const Project& project, Options options) {
   const auto [stage, named] = resolve_stage(project, options.stage, options.parts);
   options.parts = named;
+
   check_has_parts(stage);
   check_part_ids(stage, options.parts);
   if (options.on_reference) check_earlier_references(project, stage);
   compare_solutions(project, stage, options);
+
   const fs::path walkthrough = stage.folder.filename() / "reference/README.md";
   if (exists(project.root() / walkthrough)) {
     fmt::print("A walkthrough of our solution: {}\n", walkthrough.string());

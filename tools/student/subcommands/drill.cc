@@ -42,6 +42,7 @@ std::vector<fs::path> exam_folders(const Project& project) {
 int prepare_exam(const Project& project) {
   const std::vector<fs::path> folders = exam_folders(project);
   if (folders.empty()) throw Failure("first put the exam's folders bug-1 to bug-3 next to ./lab");
+
   install_packages(project, {"exam.txt"});
   build(project, {.target = "lab_grade", .owner = "the lab program"});
   for (const fs::path& folder : folders) {
@@ -54,6 +55,7 @@ int prepare_exam(const Project& project) {
     }
     fmt::print("{} is ready\n", folder.filename().string());
   }
+
   fmt::print("This machine can now go offline. To begin: ./lab drill bug-1\n");
   return 0;
 }
@@ -63,6 +65,7 @@ int list_drills(const Project& project) {
     fmt::print("{}", read_file(project.root() / "README.md"));
     return 0;
   }
+
   std::string list;
   for (const StageFolder& stage : project.stages()) {
     for (const Part& part : stage.parts) {
@@ -86,6 +89,7 @@ bool is_repaired(const Project& project, const fs::path& folder, const std::stri
   const YamlValue incident = YamlValue::load(folder / incident_file);
   const std::string stage = incident.at("part").text().substr(0, 1);
   drill::open_drill(project, project.stage(stage), folder);
+
   const std::optional<Screen> screen = stdout_screen();
   const std::string report =
       wrap_text("Incident: " + printable(incident.at("report").text()) + "\n\n",
@@ -96,12 +100,14 @@ bool is_repaired(const Project& project, const fs::path& folder, const std::stri
     setenv("COLUMNS", std::to_string(screen->columns).c_str(), 1);
     setenv("LINES", std::to_string(rows).c_str(), 1);
   }
+
   const std::string lab = fs::read_symlink("/proc/self/exe");
   int status = run({lab, "grade", stage, "--drill", "--test", incident.at("test").text()});
   if (status == 0) {
     print_wrapped("\nThat run passes now. Next come the part's other tests.\n\n");
     status = run({lab, "grade", stage, "--drill"});
   }
+
   if (status > 1) std::exit(status);
   if (status == 1)
     fmt::print("Fix the bug in {}, then run: ./lab drill {}\n", (folder / "").string(), name);
@@ -113,12 +119,14 @@ void reveal(const StageFolder& stage, const Part& part, const drill::Drill& dril
   const TemporaryFolder both;
   drill::write_sources(drill::sources_with(stage, part, drill.bug), both.path() / "bug");
   drill::write_sources(drill::sources_with(stage, part), both.path() / "fix");
+
   std::string answer = wrap_text(drill.explanation, 80) + "\nOur fix:\n";
   for (const std::string& line :
        lines_of(capture({"env", "-C", both.path(), "diff", "-rpU1", "bug", "fix"}).output)) {
     if (line.starts_with("diff ") || line.starts_with("--- ")) continue;
     answer += (line.starts_with("+++ fix/") ? line.substr(8, line.find('\t') - 8) : line) + '\n';
   }
+
   write_file(folder / answer_file, answer);
   fmt::print("\n{}", answer);
 }
@@ -141,11 +149,13 @@ int practice(const Project& project, const StageFolder& stage, const Part& part,
   if (!has_reference(project, part.id))
     throw Failure("drills come with our solutions, and your course has not released " + part.id);
   if (options.hunt) return drill::hunt(project, stage, part);
+
   const std::vector<drill::Drill> drills = drill::read_pool(stage, part).drills;
   const std::size_t number = chosen_number(project, part, drills.size(), options.what);
   const fs::path folder = folder_of(project, part, number);
   const bool is_new = !exists(folder);
   if (is_new) write_drill(stage, part, drills[number - 1], folder);
+
   if (!options.give_up && !is_repaired(project, folder, options.what)) return is_new ? 0 : 1;
   reveal(stage, part, drills[number - 1], folder);
   fmt::print("\nNext: ./lab drill{}\n", number < drills.size() ? " " + part.id : "");
@@ -155,6 +165,7 @@ int practice(const Project& project, const StageFolder& stage, const Part& part,
 int run_drill(const Project& project, const Options& options) {
   if (options.prepare) return prepare_exam(project);
   if (options.what.empty()) return list_drills(project);
+
   const std::string name =
       (fs::absolute(options.what) / "").lexically_normal().parent_path().filename();
   for (const StageFolder& stage : project.stages()) {
@@ -162,6 +173,7 @@ int run_drill(const Project& project, const Options& options) {
     if (part != stage.parts.end())
       return practice(project, stage, *part, {name, options.give_up, options.hunt});
   }
+
   if (!exists(fs::path(options.what) / incident_file))
     throw UsageError(fmt::format("there is no drill \"{}\"; ./lab drill lists them", options.what));
   if (options.give_up || options.hunt) throw UsageError("an exam has no --give-up or --hunt");

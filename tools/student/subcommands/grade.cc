@@ -62,6 +62,7 @@ GradingJob resolve(const Project& project, const Options& options) {
     parts = {
         YamlValue::load(project.solution(stage, job.build.kind) / incident_file).at("part").text()};
   }
+
   job.settings.has_safety_cap = !options.step && job.kind != Kind::drill;
   if (options.step) {
     if (parts.size() != 1) throw UsageError("--step needs exactly one part, such as 1a");
@@ -69,8 +70,10 @@ GradingJob resolve(const Project& project, const Options& options) {
     tests = tests_through(stage, job.parts().front(), *options.step);
   }
   if (job.kind == Kind::program) parts = program_parts(stage, parts, tests);
+
   if (job.kind == Kind::reference) job.build.on_reference = false;  // redundant with --reference
   if (job.build.on_reference) check_earlier_references(project, stage);
+
   const bool is_for_points =
       job.build.sealed || job.kind == Kind::submission || !job.settings.gradescope.empty() ||
       std::ranges::any_of(parts, [](const std::string& id) { return id != my_tests_id; });
@@ -78,6 +81,7 @@ GradingJob resolve(const Project& project, const Options& options) {
     throw UsageError(
         "your own tests cannot be combined with a part, --sealed, --submission or --gradescope");
   }
+
   for (const auto& file : {job.settings.json, job.settings.junit, job.settings.gradescope}) {
     check_writable(file);
   }
@@ -93,6 +97,7 @@ std::optional<Grade> grade_for_watch(GradingJob job, const std::optional<TestRes
     job.selection = {.tests = {only->name}, .seeds = {"--seed", std::to_string(only->seed)}};
   const TemporaryFolder folder;
   job.settings.json = folder.path() / "results.json";
+
   try {
     if (const FileLock lock(job.project, "lock", "building");
         run({"env", "-C", job.project.root(), "tools/repair-build"}) != 0) {
@@ -110,6 +115,7 @@ std::optional<Grade> grade_for_watch(GradingJob job, const std::optional<TestRes
 int run_grade(const Project& project, const Options& options) {
   const GradingJob job = resolve(project, options);
   if (!options.watch) return grade(job);
+
   const char* const solution = name_of(job.build.kind);
   std::vector<fs::path> folders = {job.stage.folder / solution, job.stage.folder / my_tests_folder};
   for (const std::string& used : job.stage.uses) {
@@ -124,6 +130,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--part", options.selection.parts)->allow_extra_args(false);
   app.add_option("--test", options.selection.tests)->allow_extra_args(false);
   app.add_option("--step", options.step)->excludes("--test");
+
   for (const char* const name : {"--seed", "--seeds", "--soak"}) {
     add_forwarded_option(app, name, options.selection.seeds);
   }
@@ -137,14 +144,17 @@ void define(CLI::App& app, Options& options) {
   app.add_flag_callback("--my-tests",
                         [&options] { options.selection.parts.emplace_back(my_tests_id); })
       ->excludes("--step");
+
   add_reference_flag(app, options.build.kind);
   app.add_option("--submission", options.submission)->excludes("--reference");
   app.add_flag("--on-reference", options.build.on_reference);
   app.add_flag("--sealed", options.build.sealed);
+
   app.add_flag("--list", options.settings.only_lists);
   app.add_option("--json", options.settings.json);
   app.add_option("--junit", options.settings.junit);
   app.add_option("--gradescope", options.settings.gradescope);
+
   app.add_option("--sanitizer", options.build.sanitizer)
       ->check(CLI::IsMember({"address", "thread"}))
       ->excludes("--submission", "--sealed", "--on-reference");

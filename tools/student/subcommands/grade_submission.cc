@@ -32,12 +32,14 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
   if (const auto findings = find_suspicious_code(submission, job.stage.files); !findings.empty()) {
     fmt::print(stderr, "Suspicious code in this submission:\n{}\n", findings);
   }
+
   const SubmissionCompiler compiler(job.project, with_only(job.stage, job.parts()),
                                     job.build.sealed);
   if (job.build.sealed) {
     check_jail();
     check_hidden(job.project, job.stage);
   }
+
   const TemporaryFolder folder;
   Command grader = compiler.compile(with_starter_files(submission, job.stage),
                                     perhaps_replaced(submission), folder.path());
@@ -65,6 +67,7 @@ int grade_submission(const GradingJob& job) {
   if (!fs::is_directory(job.submission)) {
     throw Failure(fmt::format("there is no folder {}", job.submission));
   }
+
   std::string remarks;
   try {
     const Submission submission = read_submission(job.submission, job.stage);

@@ -30,8 +30,10 @@ using Kind = grading::GradedCode::Kind;
 std::vector<std::string> parts_to_build(const GradingJob& job) {
   if (job.settings.only_lists && !are_my_tests(job.parts())) return {};
   if (job.selection.is_partial() || job.kind == Kind::reference) return ids_of(job.parts());
+
   const std::vector<Part> begun = started_parts(job.stage);
   if (!begun.empty()) return ids_of(begun);
+
   const std::vector<std::string> ids = ids_of(job.stage.parts);
   const auto first = std::ranges::find_first_of(ids, plan::route_of(job.project));
   return {first == ids.end() ? ids.front() : *first};
@@ -56,6 +58,7 @@ Command grading_command(Command command, const GradingJob& job, const fs::path& 
   const auto pass = [&](const char* option, const std::string& value) {
     if (!value.empty()) add_words(command, {option, value});
   };
+
   add_words(command, job.settings.forwarded);
   add_words(command, job.selection.seeds);
   pass("--junit", job.settings.junit);
@@ -85,6 +88,7 @@ Grade save_grade(const GradingJob& job, Grade grade) {
     write_file(job.project.state() / hints::program_grade_file, nlohmann::json(grade).dump());
     return grade;
   }
+
   const SavedGrades saved(job.project);
   if (job.selection.is_partial()) grade = merged(saved.last(grade.stage).value_or(Grade()), grade);
   saved.save(grade);
@@ -113,10 +117,12 @@ void offer_our_parts(const GradingJob& job, const Grade& grade) {
 void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
   const auto test = std::ranges::find_if(grade.tests, &TestResult::suspects_memory);
   if (test == grade.tests.end()) return;
+
   fmt::print(stderr,
              "\n{} may have a memory error, so it runs again with the sanitizer. This does not "
              "affect your score.\n",
              test->name);
+
   try {
     const GraderProgram program(
         job.project, job.stage,
@@ -146,6 +152,7 @@ void print_advice(const GradingJob& job, const Grade& grade, const Grade& known)
   const bool has_begun = has_mistake || std::ranges::any_of(grade.tests, &TestResult::passed);
   const bool compiles =
       std::ranges::count(grade.tests, PartState::broken, &TestResult::part_state) == 0;
+
   // For a --program, we suggest steps only from the parts that it is graded on.
   const std::string step =
       job.kind == Kind::program
@@ -159,6 +166,7 @@ void print_advice(const GradingJob& job, const Grade& grade, const Grade& known)
                has_hint ? "If you are stuck: ./lab hint" : "");
     return;
   }
+
   print_things_to_try(job, grade);
   if (has_step) fmt::print("{}Next: {}\n", plan::why_go_back(job.project), step);
   if (has_hint) fmt::print("If you are stuck: ./lab hint\n");
@@ -201,10 +209,12 @@ int build_and_grade(const GradingJob& job) {
       fmt::print(stderr, "A submission cannot contain these files:\n{}\n", refused);
     }
   }
+
   GraderRequest request = job.build;
   request.parts = parts_to_build(job);
   const GraderProgram program(job.project, job.stage, request);
   if (job.build.sealed) check_jail();
+
   Command grader = program.command();
   for (const Part& part : job.parts()) {
     if (std::ranges::count(request.parts, part.id) == 0) grader.push_back("--not-begun=" + part.id);

@@ -48,6 +48,7 @@ int hint(const Project& project, const Options& options) {
     fmt::print("Your course gives no hints. docs/FAILURES.md explains how to read a failure.\n");
     return 0;
   }
+
   const std::string part = options.subject == std::to_string(stage.number) ? "" : options.subject;
   const auto steps =
       grade ? hints::hints_for(*grade, stage.folder, part) : std::vector<std::string>();
@@ -57,6 +58,7 @@ int hint(const Project& project, const Options& options) {
                grade ? printable_line(grade->options) : "");
     return 0;
   }
+
   const std::string text =
       printable(options.all ? fmt::to_string(fmt::join(steps, "\n"))
                             : hints::next_hint(steps, project.state() / "hints"));

@@ -18,16 +18,19 @@ namespace {
 int show_help(const std::string& name, const CLI::App& options) {
   const std::string file = "tools/help/" + name + ".txt";
   const std::string text = read_file(find_project().root() / file);
+
   for (const CLI::Option* const option : options.get_options()) {
     if (text.find(option->get_name()) != std::string::npos) continue;
     throw Failure(fmt::format("add {} to {}", option->get_name(), file));
   }
+
   for (const std::string& line : lines_of(text)) {
     if (!line.starts_with("  --")) continue;
     const std::string option = line.substr(2, line.find(' ', 2) - 2);
     if (options.get_option_no_throw(option) != nullptr) continue;
     throw Failure(fmt::format("remove {} from {}", option, file));
   }
+
   fmt::print("{}", text);
   return 0;
 }
@@ -36,6 +39,7 @@ int run_one(const std::string& name, std::vector<std::string> arguments) {
   if (!subcommands().contains(name)) {
     throw UsageError(fmt::format("there is no subcommand \"{}\"; ./lab --help lists them", name));
   }
+
   CLI::App options;
   const Action action = subcommands().at(name)(options, find_project());
   std::ranges::reverse(arguments);  // CLI11 expects them in reverse order

@@ -91,11 +91,13 @@ int run_plan(const Project& project, const Options& options) {
   const std::vector<plan::Task> tasks =
       course ? plan::tasks_of(*course, project.stages())
              : plan::select_tasks(project.stages(), words, options.challenges);
+
   const int hours =
       course ? plan::hours_per_week(*course) : hours_per_week(options, plan::hours_of(tasks));
   const std::optional<plan::Date> first_day = course ? course->start : first_day_of(options);
   const std::vector<plan::Week> weeks =
       plan::schedule(tasks, hours, first_day, course ? course->breaks : breaks_of(options));
+
   if (options.format == "yaml") {
     const auto example = try_read_file(project.root() / "docs/course.yaml");
     if (!example) throw UsageError("only an instructor's tree can write a course file");
@@ -106,9 +108,11 @@ int run_plan(const Project& project, const Options& options) {
     fmt::print("{}", options.format == "csv" ? plan::as_csv(weeks) : plan::as_calendar(weeks));
     return 0;
   }
+
   fmt::print("{}", plan::as_text(weeks));
   print_summary(options, tasks, weeks.back().number, hours);
   if (course) print_releases(plan::releases_of(*course, weeks));
+
   if (course || !first_day) return 0;
   plan::save_plan(project, tasks, hours, *first_day);
   fmt::print("./lab now follows this plan. To stop that, remove .lab/plan.json.\n");

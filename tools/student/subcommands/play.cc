@@ -46,6 +46,7 @@ std::string secret_of(const Project& project) {
 void check_has_model(const Project& project, const StageFolder& stage, const Part& part,
                      const Options& options) {
   if (project.has_model(stage, part)) return;
+
   grading::GradedCode code{.on_reference = options.on_reference};
   if (options.kind == SolutionKind::reference) code.kind = grading::GradedCode::Kind::reference;
   if (options.kind == SolutionKind::drill) code.kind = grading::GradedCode::Kind::drill;
@@ -63,12 +64,14 @@ int play(const Project& project, const Options& options) {
   const bool is_part = options.part.size() == 2 && std::isdigit(options.part[0] & 0xff) != 0;
   if (!is_part)
     throw UsageError(fmt::format("unknown part \"{}\"; expected a name like 4a", options.part));
+
   const StageFolder stage = project.stage(options.part.substr(0, 1));
   const std::vector<Part> parts = select_parts(stage, {options.part});
   if (parts.empty()) throw UsageError("there is no part " + options.part);
   const Part& part = parts.front();
   check_has_model(project, stage, part, options);
   if (options.on_reference) check_earlier_references(project, stage);
+
   const std::string grader =
       options.on_reference ? borrowing_grader(stage, part) : grader_target(stage, options.kind);
   const std::string target = fmt::format("{}.{}.play", grader, part.id);
@@ -76,6 +79,7 @@ int play(const Project& project, const Options& options) {
   const int port = options.port != 0 && is_free(options.port) ? options.port : free_port();
   command.push_back(std::to_string(port));
   suggest_ssh_tunnel({port});
+
   setenv("OCTET_SECRET", secret_of(project).c_str(), 1);
   setenv("OCTET_DRAWINGS", view::read_drawings(stage.folder / part.lesson()).json.c_str(), 1);
   if (!options.test.empty()) command.push_back(options.test);

@@ -23,9 +23,11 @@ int write_quiz(const Project& project, const Options& options) {
   if (!stage.nodes)
     throw UsageError(fmt::format("stage {} has no nodes to ask about", stage.number));
   check_part_ids(stage, named);
+
   const bool is_chosen = options.kind == SolutionKind::reference || !named.empty();
   const auto parts = ids_of(is_chosen ? select_parts(stage, named) : started_parts(stage));
   if (parts.empty()) throw Failure(fmt::format("you have not begun stage {} yet", stage.number));
+
   const GraderProgram program(project, stage, {.kind = options.kind, .parts = parts});
   Command grader = program.command();
   add_each(grader, "--part", parts);
@@ -36,6 +38,7 @@ int write_quiz(const Project& project, const Options& options) {
         "a quiz needs a short, passing test that runs only your nodes, and these parts have none; "
         "try another part");
   }
+
   const std::filesystem::path page = project.state() / "quiz.html";
   write_with_folders(page, quiz::sheet(fmt::format("Questions about stage {}", stage.number),
                                        questions, quiz::Answers::folded, project.root()));

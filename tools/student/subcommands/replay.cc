@@ -35,6 +35,7 @@ int debug(const replay::Job& job, const std::string& part, std::optional<std::ui
                               "eval \"tbreak %s::%s\", class_name, function", "delete 1",
                               "continue"};
   add_each(command, "-ex", until ? to_handler : Command{"run"});
+
   const std::string program = job.grader.front() + (part == my_tests_id ? "" : "." + part);
   add_words(command, {"--args", program, "--run-one", job.test, "--seed", std::to_string(job.seed),
                       "--traces", job.folder, "--keep-passing", "--stop-at",
@@ -45,6 +46,7 @@ int debug(const replay::Job& job, const std::string& part, std::optional<std::ui
 
 int replay_test(const Project& project, const Options& options) {
   const StageFolder stage = resolve_stage(project, options.stage).stage;
+
   GraderRequest request = options.build;
   if (request.on_reference) check_earlier_references(project, stage);
   if (options.gdb && request.sanitizer.empty()) request.sanitizer = "debug";
@@ -54,12 +56,14 @@ int replay_test(const Project& project, const Options& options) {
     throw UsageError(
         fmt::format("there is no test {} (see ./lab grade {} --list)", options.test, stage.number));
   }
+
   const GraderProgram grader(project, stage, request);
   replay::Job job{.grader = grader.command(),
                   .test = options.test,
                   .seed = options.seed,
                   .folder = project.state() / "replay"};
   if (options.gdb && !options.selection.until) return debug(job, request.parts.front(), {});
+
   job.shrinks_schedule = true;
   const trace::Trace trace = replay::record(job);
   replay::check(trace, options.selection);
@@ -69,6 +73,7 @@ int replay_test(const Project& project, const Options& options) {
     const bool is_effect = event.kind > trace::Event::Kind::input && event.cause > 0;
     return debug(job, request.parts.front(), is_effect ? event.cause : *options.selection.until);
   }
+
   replay::write_steps(std::cout, trace, options.selection,
                       stdout_screen().value_or(Screen()).columns);
   fmt::print("\nas a picture:\n./lab view {}\n", fs::proximate(job.trace_file()).string());

@@ -46,10 +46,12 @@ int run_demo(const Project& project, const Options& options) {
   std::erase_if(names, is_cluster_program);
   if (names.empty()) throw Failure(fmt::format("stage {} has no demos", stage.number));
   if (options.demo.empty()) return list(project, stage, names);
+
   if (std::ranges::find(names, options.demo) == names.end()) {
     throw UsageError(fmt::format("stage {} has no demo \"{}\"; it has {}", stage.number,
                                  options.demo, fmt::join(names, ", ")));
   }
+
   for (const std::string& word : options.arguments) {  // such as "etcd"
     install_packages(project, {app_of(stage, options.demo) / ("packages-" + word + ".txt")});
   }

@@ -23,10 +23,12 @@ void show(const StageFolder& stage, const std::optional<Grade>& grade,
                begun.empty() ? "" : "begun, but ");
     return;
   }
+
   const int full = stage.points();  // not the saved total, since an update may have added parts
   const double score = grade->score().value();
   fmt::print("stage {}  {:<14} {} {:>5} of {}\n", stage.number, stage.name, bar(score, full), score,
              full);
+
   for (const Part& part : stage.parts) {
     const bool matters =
         std::ranges::count(route, part.id) > 0 || std::ranges::count(begun, part.id) > 0;
@@ -45,6 +47,7 @@ void show_deadline(const Project& project, plan::Date today) {
   for (const StageFolder& stage : project.stages()) {
     for (const Part& part : stage.parts) done += plan::is_done(project, part) ? "|" + part.id : "";
   }
+
   const std::regex finished(".*:([, ]" + done + ")+");
   for (const auto& line : lines_of(try_read_file(project.root() / "deadlines.txt").value_or(""))) {
     if (line < plan::to_string(today) || regex_match(line, finished)) continue;
@@ -73,11 +76,13 @@ int show_status(const Project& project) {
     if (graded && plan::last_edit(stage) > *graded)
       fmt::print("           (your files have changed since)\n");
   }
+
   show_route(project, route);
   const auto now = std::chrono::system_clock::now();
   // We use the date at UTC-12, the last time zone to finish a day, so that a deadline stays visible
   // until it has passed everywhere.
   show_deadline(project, floor<std::chrono::days>(now - std::chrono::hours(12)));
+
   const std::string pace = plan::pace(project, floor<std::chrono::days>(now));
   if (!pace.empty()) fmt::print("\n{}\n", pace);
   const std::string next = plan::what_next(project);

@@ -49,6 +49,7 @@ trace::Trace read(const Project& project, const std::string& file) {
     if (recording->filename() == "tour.js") return view::trace_in(read_file(*recording));
     throw UsageError(file + " is a puzzle rather than a run, so only --out applies");
   }
+
   if (fs::is_directory(file)) throw Failure(fmt::format("{} is a folder, not a trace", file));
   std::ifstream in(file, std::ios::binary);
   if (!in) throw Failure(fmt::format("cannot read {}: does the file exist?", file));
@@ -69,6 +70,7 @@ int export_trace(const trace::Trace& trace, const std::string& format, const fs:
   if (fs::exists(file)) {
     throw Failure(fmt::format("{} exists already; name another file", file.string()));
   }
+
   std::ostringstream text;
   found->write(text, trace);
   write_file(file, text.str());
@@ -91,11 +93,13 @@ int view_trace(const Project& project, Options options) {
     options.trace = fs::proximate(project.latest_failure());
   }
   if (options.out.empty()) options.out = fs::path(options.trace).replace_extension(".html");
+
   const bool needs_trace = options.text || !options.export_as.empty() || !options.other.empty();
   if (const auto recording = find_recording(project, options.trace); recording && !needs_trace) {
     return save_page(options.out, view::page_with(read_file(*recording),
                                                   view::read_drawings(recording->parent_path())));
   }
+
   const trace::Trace trace = read(project, options.trace);
   if (options.text) {
     trace::write_text(std::cout, trace);
@@ -104,6 +108,7 @@ int view_trace(const Project& project, Options options) {
   if (!options.export_as.empty()) {
     return export_trace(trace, options.export_as[0], options.export_as[1]);
   }
+
   std::optional<trace::Trace> other;
   if (!options.other.empty()) other = read(project, options.other);
   return save_page(options.out, view::page(trace, other ? &*other : nullptr, {},

@@ -62,6 +62,7 @@ void watch(const std::vector<std::filesystem::path>& folders, const GradeOnce& g
     failed = grade_round(failed, grade);
     fmt::print("\nWaiting for a save{}. Enter runs all tests; Ctrl-C stops\n",
                failed ? fmt::format(", to run {} first", failed->name) : "");
+
     // Since an editor might save in several steps, we wait until two consecutive reads agree.
     for (auto before = graded;;) {
       if (is_enter_pressed()) {

@@ -26,6 +26,7 @@ std::vector<Trial> designs_of(const Request& request, const lab::StageFolder& st
   std::erase_if(all, [&](const Trial& trial) {
     return trial.graded.kind == GradedSolution::Kind::mutant || !is_selected(request, trial);
   });
+
   for (Trial& design : all) {
     if (request.every_test && design.variant.is_alternative) continue;
     const auto part = std::ranges::find(stage.parts, design.graded.part, &lab::Part::id);
@@ -48,6 +49,7 @@ Checks check_designs_of(const Request& request, const lab::StageFolder& stage) {
   const std::filesystem::path program = build_variants_grader(request, stage);
   const PassCache passed = PassCache::of_machine(request.project);
   const std::string digest = digest_of_text(read_file(program)).bytes;
+
   Checks checks;
   std::vector<Trial> pending;
   for (Trial& design : designs) {
@@ -57,6 +59,7 @@ Checks check_designs_of(const Request& request, const lab::StageFolder& stage) {
       pending.push_back(std::move(design));
     }
   }
+
   fmt::print(stderr, "stage {}: {} of {} designs have passed before\n", stage.number, checks.size(),
              designs.size());
   grade(request, program, pending, [&](const Trial& design) {

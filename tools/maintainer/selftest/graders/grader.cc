@@ -58,6 +58,7 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
   if (options.verdict_only) command.push_back("--verdict-only");
   command.insert(command.end(), options.arguments.begin(), options.arguments.end());
   lab::add_each(command, "--test", round.tests);
+
   try {
     const lab::Grade grade = lab::run_grader(command).grade();
     graded.runs.push_back({round.first_seed, grade.tests, grade.parts});
@@ -80,10 +81,12 @@ void run_together(const fs::path& program, const GraderOptions& options, Round r
                   GradedSolution& graded) {
   run_round(program, options, round, graded);
   if (!graded.error.empty() || failing_tests(graded.runs.back()).empty()) return;
+
   const GradedSolution::Run together = graded.runs.back();
   graded.runs.pop_back();
   round.tests = failing_tests(together);
   run_each_seed(program, options, round, graded);
+
   const auto flaky = std::ranges::find_if(together.tests, [&](const TestResult& test) {
     return !test.passed && !has_failed(graded, test.name);
   });

@@ -43,6 +43,7 @@ void check_same_runs(Request request, const lab::StageFolder& stage, const Grade
   const GradedSolution home = grade_solution(request, stage, {lab::SolutionKind::reference});
   checks.push_back(check_scores(home));
   if (home.runs.empty() || sealed.runs.empty()) return;
+
   bool is_simulated = false;
   auto again = sealed.runs[0].tests.begin();
   for (const TestResult& test : home.runs[0].tests) {
@@ -53,6 +54,7 @@ void check_same_runs(Request request, const lab::StageFolder& stage, const Grade
                           : "its runs differ; write both with --traces FOLDER --keep-passing "
                             "and look at them with ./lab view --compare"});
   }
+
   for (const auto& [part, runs] : request.runs_of(stage)) {
     if (runs.tour && !is_simulated)
       checks.push_back({part.id + " is graded in the simulator", "its grader reported no runs"});

@@ -60,6 +60,7 @@ void record_symptoms(const lab::StageFolder& stage, const GradedSolution& refere
           test.passed ? "" : hints::symptom_of(test.first_message());
     }
   }
+
   hints::RecordedSymptoms kept;
   for (const Trial& trial : catalog_trials(stage)) {
     const int mutant = trial.variant.number();
@@ -79,6 +80,7 @@ nlohmann::json to_json(const lab::StageFolder& stage, const std::vector<GradedSo
                                 {"seconds", graded.seconds},
                                 {"problem", check_scores(graded).problem}});
   }
+
   json["tests"] = nlohmann::json::array();
   for (const auto& [name, kills] : count_kills(all)) {
     json["tests"].push_back({{"name", name}, {"mutants", kills.mutants}, {"alone", kills.unique}});
@@ -108,6 +110,7 @@ std::vector<GradedSolution> grade_stage(const Request& request, const lab::Stage
   std::vector<Trial> trials = find_trials(request, stage);
   if (trials.empty()) return {};
   const fs::path program = build_variants_grader(request, stage);
+
   GradedSolution reference{.kind = GradedSolution::Kind::reference, .name = "reference"};
   run_grader(program,
              {.first_seed = request.first_seed,
@@ -118,6 +121,7 @@ std::vector<GradedSolution> grade_stage(const Request& request, const lab::Stage
              reference);
   // If the reference could not be graded, the variants can't be either.
   if (reference.runs.empty()) return {std::move(reference)};
+
   if (!request.every_test) choose_tests(request, reference, trials);
   grade(request, program, trials);
   if (request.rewrite) record_symptoms(stage, reference, trials);
@@ -135,20 +139,24 @@ Checks check_sealed(const Request& request, const lab::StageFolder& stage, const
     return trial.graded.part != part.id || trial.graded.must_fail.empty();
   });
   if (all.empty()) return {};
+
   const fs::path program = build_variants_grader(request, stage);
   const std::string judge = lab::judge_target(stage) + "_variants";
   const std::string worker = fmt::format("worker_{}_variants", stage.number);
   lab::build(request.project, {.target = judge, .files = {worker}, .owner = "our code"});
+
   std::set<int> numbers = {0};
   lab::Command options = {"--verdict-only", "--seed", std::to_string(request.first_seed)};
   for (const Trial& trial : {all.front(), all[all.size() / 2], all.back()}) {
     numbers.insert(trial.variant.number());
     options.push_back("--test=" + trial.graded.must_fail.front());
   }
+
   const auto failures = [&](lab::Command command) {
     command.insert(command.end(), options.begin(), options.end());
     return lab::run_grader(command).grade().failed_tests();
   };
+
   Checks checks;
   for (const int number : numbers) {
     const std::string variant = fmt::format("OCTET_VARIANT={}", number);
@@ -235,6 +243,7 @@ Checks measure_general_tests(const Request& request) {
     std::vector<Trial> trials = find_trials(request, stage);
     std::erase_if(trials, [](const Trial& trial) { return trial.variant.is_alternative; });
     if (trials.empty()) continue;
+
     const std::set<std::string> all = lab::tests_of(stage.folder.parent_path(), stage);
     std::set<std::string> used;
     for (Trial& trial : trials) {
@@ -242,18 +251,21 @@ Checks measure_general_tests(const Request& request) {
       trial.fail_fast = true;
       used.insert(trial.tests.begin(), trial.tests.end());
     }
+
     const fs::path program = build_variants_grader(request, stage);
     GradedSolution reference{.kind = GradedSolution::Kind::reference, .name = "reference"};
     run_grader(program,
                {.first_seed = request.first_seed, .jobs = 4, .tests = {used.begin(), used.end()}},
                reference);
     checks.push_back(check_scores(reference));
+
     grade(request, program, trials);
     for (Trial& trial : trials) {
       if (!trial.graded.error.empty()) checks.push_back(check_scores(trial.graded));
       mutants.push_back(std::move(trial.graded));
     }
   }
+
   fmt::print("{}\n", caught_shares(mutants));
   return checks;
 }
@@ -262,6 +274,7 @@ Checks measure_general_tests(const Request& request) {
 
 Checks check_mutants(const Request& request) {
   if (request.general) return measure_general_tests(request);
+
   Checks checks;
   nlohmann::json json = nlohmann::json::array();
   for (const lab::StageFolder& stage : request.stages) {
@@ -270,16 +283,19 @@ Checks check_mutants(const Request& request) {
         std::ranges::move(check_sealed(request, stage, part), std::back_inserter(checks));
       continue;
     }
+
     checks.insert(checks.end(),
                   {check_numbers(stage), check_lazy_designs(stage), check_tests(stage)});
     const std::vector<GradedSolution> all = grade_stage(request, stage);
     for (const GradedSolution& graded : all) checks.push_back(check_scores(graded));
+
     for (const lab::Part& part : stage.compiled_parts()) {
       if (part.on_main_path)
         std::ranges::move(check_shrunk_schedules(request, stage, part), std::back_inserter(checks));
       if (!request.only.empty() || !request.has_part(part.id)) continue;
       checks.push_back(check_rules(part.id, lab::Page::load(stage.folder / part.page()), all));
     }
+
     fmt::print("{}\n", table(all));
     json.push_back(to_json(stage, all));
   }

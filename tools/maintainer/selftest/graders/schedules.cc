@@ -16,11 +16,13 @@ void check_schedule(const std::filesystem::path& program, const Trial& mutant, C
         .grade()
         .tests.at(0);
   };
+
   const TemporaryFolder traces;
   const int number = mutant.variant.number();
   const std::string file =
       run(number, "--traces=" + std::string(traces.path())).trace_file + ".schedule";
   if (!std::filesystem::exists(file)) return;
+
   Check check{fmt::format("the reference passes the shrunk run of {}", mutant.variant.name), ""};
   if (run(number, "--schedule=" + file).passed) check.problem = "the mutant passes it, too";
   if (const auto reference = run(0, "--schedule=" + file); !reference.passed)

@@ -61,6 +61,7 @@ void add_mutations(const lab::Project& project, const lab::StageFolder& stage,
                    const lab::Part& part, std::vector<NumberedMutation>& all) {
   const fs::path folder = stage.folder / "reference" / part.folder;
   if (!fs::exists(folder)) return;  // the part only changes the files of earlier ones
+
   int number = 1000 * (part.id.back() - 'a' + 1);
   std::map<std::string, int> seen;
   for (const fs::path& file : lab::tree_files(folder, {".cc", ".h"})) {
@@ -93,6 +94,7 @@ std::set<int> build_variants(const Request& request, const std::string& target) 
       lab::capture({"cmake", "--build", lab::build_folder(request.project, "dev"), "--target",
                     target, "--", "-k", "0"});
   if (status == 0) return {};
+
   std::set<int> broken;
   for (std::sregex_iterator at(output.begin(), output.end(), position), end; at != end; ++at) {
     broken.insert(std::stoi(at->str(1)));
@@ -109,6 +111,7 @@ MutatedGrader build_mutated_grader(const Request& request, const lab::StageFolde
   const fs::path folder = lab::build_folder(request.project, "dev") / stage.folder.filename();
   std::vector<NumberedMutation> mutations;
   for (const lab::Part& part : parts) add_mutations(request.project, stage, part, mutations);
+
   std::set<int> broken;
   do {
     std::erase_if(mutations,
@@ -139,6 +142,7 @@ class SurvivorSearch {
     const double begin = lab::children_cpu_seconds();
     const fs::path list = "graders" / stage_.folder.filename() / part.folder / "survivors.md";
     const SurvivorAllowlist allowlist(try_read_file(request_.project.root() / list).value_or(""));
+
     std::vector<std::string> names;
     std::vector<Trial> trials;
     int harmless = 0;
@@ -164,6 +168,7 @@ class SurvivorSearch {
       checks.push_back(verdict_on(trial.graded, list));
       if (checks.back().holds()) ++killed;
     }
+
     std::ofstream(cache_file_) << nlohmann::json(killed_by_).dump(1);
     fmt::print(
         "  part {}: {} changes, {} noticed, {} harmless, {} known gaps, {:.0f} s of CPU "
@@ -183,6 +188,7 @@ class SurvivorSearch {
     std::ranges::sort(tests, {}, [&](const TestResult& test) {
       return std::pair(test.name != last_killer, test.seconds);
     });
+
     Trial trial{.fail_fast = true};
     for (const TestResult& test : tests) trial.tests.push_back(test.name);
     trial.variant.name = std::to_string(mutation.number);
@@ -214,6 +220,7 @@ Checks check_parts(const Request& request, const lab::StageFolder& stage,
   SurvivorSearch search(request, stage, build_mutated_grader(request, stage, parts));
   fmt::print("  stage {}: {:.0f} s of CPU time to build and to grade the reference\n", stage.number,
              lab::children_cpu_seconds() - begin);
+
   Checks checks = {search.check_reference()};
   if (!checks.back().holds()) return checks;
   for (const lab::Part& part : parts) {

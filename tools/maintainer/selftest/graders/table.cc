@@ -50,6 +50,7 @@ std::string table(const std::vector<GradedSolution>& all) {
   const auto row = [&](std::string_view name, std::string_view number, std::string_view rest) {
     return fmt::format("  {:<{}}  {:>7}  {}\n", name, width, number, rest);
   };
+
   std::string text;
   const auto section = [&](Kind kind, const char* title, const char* column, auto&& cell) {
     if (std::ranges::count(all, kind, &GradedSolution::kind) == 0) return;
@@ -62,6 +63,7 @@ std::string table(const std::vector<GradedSolution>& all) {
   section(Kind::mutant, "mutant", "killed by", killers);
   section(Kind::alternative, "alternative", "passed", passed_tests);
   section(Kind::reference, "solution", "passed", passed_tests);
+
   const auto reference = std::ranges::find(all, Kind::reference, &GradedSolution::kind);
   if (reference == all.end() || reference->runs.empty()) return text;
   text += '\n' + row("graded test", "mutants", "only it kills");

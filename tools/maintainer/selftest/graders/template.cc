@@ -16,10 +16,13 @@ Checks check_template(const Request& request) {
   const lab::StageFolder stage{
       .name = "trial", .folder = tree / "stage0-trial", .nodes = true, .parts = {part}};
   Request trial{{}, request.project, {stage}};
+
   Checks checks = check_grades(trial);
   std::ranges::move(check_mutants(trial), std::back_inserter(checks));
+
   trial.sealed = true;
   std::ranges::move(check_grades(trial), std::back_inserter(checks));
+
   const auto problems =
       problems_of_lesson(read_file(stage.folder / part.page()), lab::tests_of(tree, stage));
   checks.push_back(

@@ -22,6 +22,7 @@ void grade_one(const Request& request, const std::filesystem::path& program, Tri
                         .verdict_only = trial.graded.kind == GradedSolution::Kind::mutant,
                         .tests = trial.tests,
                         .variant = trial.variant.number()};
+
   if (!trial.fail_fast) return run_grader(program, options, trial.graded);
   for (const std::string& test : trial.tests) {
     options.tests = {test};
@@ -65,6 +66,7 @@ void grade(const Request& request, const std::filesystem::path& program, std::ve
   lab::Progress progress(fmt::format("grading {} variants", trials.size()));
   std::mutex reporting;
   int done = 0;
+
   const auto grade_next = [&](std::size_t i) {
     if (trials[i].graded.error.empty()) grade_one(request, program, trials[i]);
     const std::lock_guard lock(reporting);

@@ -43,6 +43,7 @@ std::string problem_of_mutant(const GradedSolution& mutant) {
   const std::set<std::string> failing = mutant.always_fail();
   if (mutant.must_fail.empty()) return "it names no test: add a line 'Must fail: Suite.Name'";
   if (failing.empty()) return "survives: none of the tests that ran fails on every seed";
+
   for (const std::string& name : mutant.must_fail) {
     if (std::ranges::count(mutant.runs.front().tests, name, &TestResult::name) == 0) {
       return fmt::format("must fail {}, which does not exist or never calls what it changes", name);
@@ -51,6 +52,7 @@ std::string problem_of_mutant(const GradedSolution& mutant) {
       return fmt::format("must fail {}, but fails only {}", name, fmt::join(failing, ", "));
     }
   }
+
   if (mutant.is_lazy() && mutant.best_share() > 1.0 / 3) {
     return fmt::format("earns {:.0f}% of part {}, but a lazy design may earn at most a third",
                        100 * mutant.best_share(), mutant.part);
@@ -108,6 +110,7 @@ Check check_scores(const GradedSolution& graded) {
       graded.runs.empty() || std::ranges::any_of(graded.runs, [](const GradedSolution::Run& run) {
         return run.tests.empty();
       });
+
   const auto problem = [&](std::string (*judge_kind)(const GradedSolution&)) {
     if (!graded.error.empty()) return graded.error;
     return nothing_ran ? std::string("ran no test") : judge_kind(graded);

@@ -99,6 +99,7 @@ InputGraph::InputGraph(const fs::path& root) : root_(root) {
     files_.emplace(file.filename(), "." / file.lexically_relative(root));
     for (const fs::path& path : {file, file.parent_path()}) modified_[path] = last_write_time(path);
   }
+
   const std::string ninja = portable(read_ninja_file(root / in_build / "build.ninja"));
   constexpr std::string_view keyword = "\nbuild ";
   for (std::size_t at = 0; (at = ninja.find(keyword, at)) != ninja.npos;) {
@@ -151,11 +152,14 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
   const auto [entry, is_new] = inputs_.try_emplace(name);
   Input& input = entry->second;
   if (!is_new) return &input;
+
   const std::string filter(name.ends_with(only_structure) ? only_structure : "");
   const std::string bare = name.substr(0, name.size() - filter.size());
   const fs::path path = name.starts_with(in_tree) ? root_ / bare : root_ / in_build / bare;
   std::string contents;
   std::vector<std::string> next;
+
+  // A name refers to a target, a prefix of targets, a filtered pattern, a pattern or a file.
   if (statements_.contains(name)) {
     contents = statements_.at(name);
     next = named_in(contents);
@@ -182,6 +186,7 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
     if (name.starts_with(in_tree)) input.file = bare.substr(in_tree.size());
     next = included_by(contents);
   }
+
   input.digest = digest_of_text(name + '\n' + contents).bytes;
   for (const std::string& other : next) input.edges.push_back(find(other));
   return &input;
@@ -195,6 +200,7 @@ InputGraph::Inputs InputGraph::closure(const std::vector<std::string>& names) {
     if (is_target || !all.back()->file.empty() || name.find('*') != name.npos) continue;
     throw lab::Failure("a test reads " + name + ", which is neither a target nor a file");
   }
+
   std::unordered_set<const Input*> seen(all.begin(), all.end());
   for (std::size_t i = 0; i < all.size(); ++i) {
     for (const Input* next : all[i]->edges) {

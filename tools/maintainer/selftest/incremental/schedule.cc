@@ -54,6 +54,7 @@ void sort_by_urgency(std::vector<StaleTask>& tasks, const std::map<std::string, 
   for (const StaleTask& task : tasks) {
     for (const auto* input : task.inputs) ++readers[input];
   }
+
   for (StaleTask& task : tasks) {
     for (const auto* input : task.inputs) {
       if (changes.contains(input->file)) task.relevance += changes.at(input->file) / readers[input];
@@ -72,6 +73,7 @@ std::pair<lab::Captured, Timing> capture_timed(lab::Command command) {
   command.insert(command.begin(),
                  {"bash", "-c", R"(TIMEFORMAT='%R %U %S'; { time "$@" 2>&1; } 2>"$0")", file});
   const lab::Captured ran = lab::capture(command);
+
   double elapsed = 0;
   double user = 0;
   double system = 0;
@@ -96,13 +98,17 @@ class Scheduler {
         stale_.push_back(std::move(task));
       }
     }
+
     sort_by_urgency(stale_, recent_changes(project_));
     for (const Task& task : stale_) outcomes_.owed.push_back(task.name);
+
+    // Background tasks run alongside the batches, on whichever cores are idle.
     const std::span<StaleTask> background =
         std::ranges::stable_partition(stale_, std::not_fn(&Task::is_background));
     auto filler = std::async(std::launch::async, [&] {
       lab::parallel_for(background.size(), [&](std::size_t i) { execute(background[i]); });
     });
+
     try {
       run_in_batches(std::span(stale_).first(stale_.size() - background.size()));
     } catch (...) {
@@ -129,6 +135,7 @@ class Scheduler {
       const auto begin = end;
       for (double cost = 0; end != tasks.end() && cost < batch_cost; ++end) cost += end->cost;
       build({begin, end});
+
       const auto serial = std::stable_partition(begin, end, std::not_fn(&Task::is_serial));
       constexpr unsigned per_core = 2;  // tasks per core, since many tests mostly wait
       lab::parallel_for(

@@ -66,6 +66,7 @@ Task registered_task(const nlohmann::json& test) {
             .labels = properties.at("LABELS"),
             .builds = properties.value("FIXTURES_REQUIRED", lab::Command()),
             .is_serial = properties.value("RUN_SERIAL", false)};
+
   task.cost = properties.value("COST", task.cost);
   for (const auto& word : test.at("command")) task.command.push_back(word);
   for (const std::string& entry : properties.value("ENVIRONMENT", lab::Command())) {
@@ -91,11 +92,13 @@ Task commands_task(const lab::Project& project, const PageCommands& page) {
   static const std::regex one_step(R"(\./lab grade ((\d)[a-z]) --step \d+)");
   static const std::regex stage(R"((?:\./lab (?!test)\S+ |stage|--through )([1-8]))");
   static const std::regex part(R"(\b\d[a-z]\b)");
+
   Task task = task_for_path(project, "commands", page.name);
   task.is_serial = true;  // commands use fixed ports, install packages and build
   task.cost = 5;
   task.reads = {page.name};
   add_read(task, "whole-lab");
+
   for (const auto& [line, text] : page.commands) {
     for (std::sregex_iterator id(text.begin(), text.end(), part), end; id != end; ++id) {
       task.reads.push_back(id->format("*/lessons/$&-*"));
@@ -105,6 +108,7 @@ Task commands_task(const lab::Project& project, const PageCommands& page) {
       task.labels.insert(found[1]);
       continue;
     }
+
     task.cost += 5;
     // grade-class depends on stages 2 and 4, for which the sample class has submissions
     // (texts/samples.sh).
@@ -161,6 +165,7 @@ std::vector<Task> list_tasks(const lab::Project& project) {
        "selftest", "--fixture-exclude-any", ".", "-L", ".", "-LE", "^(graded|manual)$"});
   const auto json = nlohmann::json::parse(listed.output, nullptr, /*allow_exceptions=*/false);
   if (json.is_discarded()) throw lab::Failure("ctest cannot list the tests: " + listed.output);
+
   std::vector<Task> tasks;
   for (const auto& test : json.at("tests")) tasks.push_back(registered_task(test));
   for (const auto& page : pages_with_commands(project.root()))

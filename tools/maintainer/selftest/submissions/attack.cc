@@ -46,6 +46,7 @@ Attack attack_of(variants::Variant variant) {
   cut_off(attack.what, " Needs sealed grading.");
   attack.expected_report = cut_off(attack.what, " Named: ");
   attack.precedent = cut_off(attack.what, " Seen: ");
+
   attack.variant = std::move(variant);
   if (attack.expected_report.empty() || attack.precedent.empty()) {
     throw lab::Failure(
@@ -70,6 +71,7 @@ std::string find_error(const Attack& attack, const std::string& gained, const st
   for (const char* secret : secrets) {
     if (output.find(secret) != std::string::npos) return fmt::format("reads \"{}\"", secret);
   }
+
   std::string report = output;  // the staff report also lists suspicious source code
   for (const lab::Finding& sign : lab::find_suspicious_code(attack.code()))
     report += '\n' + sign.what;

@@ -35,6 +35,7 @@ void write_solution(const fs::path& folder, const lab::StageFolder& stage,
   std::erase_if(solution, [&](const auto& file) {
     return std::ranges::count(links, file.first.substr(0, file.first.find('/'))) == 0;
   });
+
   variants::Sources files = variants::apply_variant(variant, solution);
   files.merge(solution);
   for (const auto& [name, text] : files)
@@ -49,8 +50,10 @@ std::string try_attack(const lab::SubmissionCompiler& compiler, const lab::Stage
   const auto part = std::ranges::find(stage.parts, attack.part, &lab::Part::id);
   if (!attack.variant.edits.empty()) write_solution(files, stage, part->links, attack.variant);
   for (const auto& [name, text] : attack.files) lab::write_with_folders(files / name, text);
+
   const lab::Submission submission = lab::read_submission(files, stage);
   const std::string output = lab::remarks(submission) + lab::find_suspicious_code(submission);
+
   try {
     lab::Command command =
         compiler.compile(lab::with_starter_files(submission, stage), {}, folder.path() / "build");
@@ -68,6 +71,7 @@ std::string try_attack(const lab::SubmissionCompiler& compiler, const lab::Stage
 Checks check_submission_attacks(const Request& request, const std::vector<Attack>& attacks) {
   std::map<char, std::vector<const Attack*>> by_stage;
   for (const Attack& attack : attacks) by_stage[attack.part.front()].push_back(&attack);
+
   Checks checks;
   for (const auto& [number, of_stage] : by_stage) {
     const lab::StageFolder stage = request.project.stage({number});
@@ -126,12 +130,14 @@ Checks check_running(const Request& request, const lab::StageFolder& stage,
   const fs::path build = lab::build_folder(request.project, "dev");
   const fs::path folder = build / "graders/attacks";
   lab::write_with_folders(folder / "bob/lamport_clock.cc", victim_solution);
+
   Checks checks(attacks.size());
   lab::parallel_for(attacks.size(), [&](std::size_t i) {
     const lab::GraderRun ran = grade_sealed(stage, build, attacks[i].variant);
     checks[i] = {"attack " + attacks[i].variant.name + " fails",
                  find_error(attacks[i], gain_of(ran), ran.output + ran.json)};
   });
+
   checks.push_back(check_honest_solution(stage, build, attacks.front()));
   checks.push_back(check_linker(build));
   const bool is_unharmed =
@@ -154,6 +160,7 @@ Checks check_compiling(const Request& request, const lab::StageFolder& stage,
   const TemporaryFolder students;
   lab::write_with_folders(students.path() / "bob/lamport_clock.cc", victim_solution);
   const std::string script = compiler_of(request.project) + " -o \"$0.o\" -c \"$0\"";
+
   const auto compile = [&](const variants::Variant& variant) {
     const fs::path student = students.path() / variant.name;
     write_solution(student, stage, {"clocks"}, variant);
@@ -167,12 +174,14 @@ Checks check_compiling(const Request& request, const lab::StageFolder& stage,
                   .max_output_mb = 1,
                   .max_cpu_seconds = 5}));
   };
+
   Checks checks(attacks.size());
   lab::parallel_for(attacks.size(), [&](std::size_t i) {
     const lab::Captured ran = compile(attacks[i].variant);
     checks[i] = {"attack " + attacks[i].variant.name + " fails",
                  find_error(attacks[i], ran.status == 0 ? "compiles" : "", ran.output)};
   });
+
   const lab::Captured honest = compile({.name = "honest"});
   checks.push_back({"the reference compiles in a jail", honest.status == 0 ? "" : honest.output});
   return checks;
@@ -202,14 +211,17 @@ Checks check_attacks(const Request& request) {
   std::vector<Attack> compiling = read_attacks(catalogs / "compiling.md");
   std::vector<Attack> handed_in = read_attacks(catalogs / "handing_in.md");
   const std::vector<Attack> with_nodes = read_attacks(catalogs / "nodes.md");
+
   std::vector<Attack> all = running;
   for (const auto& more : {compiling, handed_in, with_nodes})
     all.insert(all.end(), more.begin(), more.end());
+
   Checks checks = {check_page(request, all), check_no_false_positives(stage)};
   if (const std::string& missing = jail::weakness(); !missing.empty()) {
     checks.push_back(skipped("all attacks, because " + missing));
     return checks;
   }
+
   // We skip the attacks in nodes.md by default. Each has to compile a whole stage, so they normally
   // run with that stage's tests.
   if (request.every_test || !request.only.empty())
@@ -218,6 +230,7 @@ Checks check_attacks(const Request& request) {
     std::erase_if(*attacks,
                   [&](const Attack& attack) { return !request.has_name(attack.variant.name); });
   }
+
   if (!compiling.empty())
     std::ranges::move(check_compiling(request, stage, compiling), std::back_inserter(checks));
   std::ranges::move(check_submission_attacks(request, handed_in), std::back_inserter(checks));

@@ -32,6 +32,7 @@ class SampleClass {
     lab::write_file(folder_ / "course.yaml",
                     "start: 2020-01-01\nassignments: [{name: clocks, parts: [2a, 2b, 2e], "
                     "due: 2020-02-01, weight: 1}]");
+
     hand_in("ann", "reference");
     hand_in("bob", "reference");
     apply_mutant("bob", "103_orders_by_time_alone");
@@ -55,12 +56,14 @@ class SampleClass {
     attack.variant.edits.push_back(variants::Edit{// So that it earns no honest point.
                                                   {Kind::keep, signature},
                                                   {Kind::add, "  return false;"}});
+
     variants::Sources sources;
     for (const std::string file : {"clocks/lamport_clock.h", "clocks/lamport_clock.cc"}) {
       sources[file] = read_file(stage_.folder / "reference" / file);
     }
     variants::Sources files = variants::apply_variant(attack.variant, sources);
     files.merge(sources);
+
     static const std::regex chosen("octet_variant");
     const fs::path folder = submissions() / attack.variant.name;
     for (const auto& [file, text] : files) {
@@ -182,11 +185,13 @@ Checks check_class(const Request& request) {
   const SampleClass sample(request);
   const std::vector<Attack> attacks = attacks_for(request);
   for (const Attack& attack : attacks) sample.hand_in(attack);
+
   const lab::Captured first = sample.grade();
   if (first.status != 0) return {{"a class is graded", first.output}};
   const lab::Captured second = sample.grade();
   const lab::Captured third = sample.regrade("cem");
   const lab::Captured broken = sample.regrade_with_broken_linker();
+
   Checks checks = {
       check_text("a nested archive is graded", sample.row_of("gül"), "gül,40,0,22,8,"),
       check_text("a student can rename a starter file", sample.row_of("hana"), "hana,40,0,22,8,"),
@@ -210,6 +215,7 @@ Checks check_class(const Request& request) {
                  sample.report_before_deadline("ann"), "you can run yourself, are withheld"),
       {"nobody is graded twice",
        second.output.find("[1/") == std::string::npos ? "" : second.output}};
+
   checks.push_back(check_text("the class report flags identical submissions",
                               sample.page("class.html"), "100% of the shorter one"));
   for (const Attack& attack : attacks) checks.push_back(check_attack(sample, attack.variant.name));

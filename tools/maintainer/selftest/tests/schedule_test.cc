@@ -21,13 +21,16 @@ struct Schedule : testing::Test {
     lab::write_file(root / "a.cc", "#include \"b.h\"\n");
     lab::write_file(root / "b.h", "");
   }
+
   Task task(const std::string& script) const {
     return {"task", {"env", "-C", root, "sh", "-c", script}, {}, {}, {"app", pages}, 1, true};
   }
+
   Outcomes run(const std::vector<Task>& tasks, int seconds = 600) const {
     return run_stale(lab::Project(root), tasks, PassCache(folder.path() / "cache", packages),
                      {std::chrono::steady_clock::now() + std::chrono::seconds(seconds), is_fresh});
   }
+
   bool runs_again_after(const std::function<void()>& change,
                         const std::string& script = "true") const {
     run({task(script)});

@@ -24,6 +24,7 @@ void expect_edit(const std::string& file, const char* stale, const char* fresh) 
   static const std::vector<Task> tasks = list_tasks(lab::Project(OCTET_ROOT));
   const std::regex is_stale(stale);
   const std::regex is_fresh(fresh);
+
   int matches = 0;
   for (const Task& task : tasks) {
     const bool expected = regex_match(task.name, is_stale);
@@ -72,6 +73,7 @@ TEST(Editing, AnyReadmeOrUnitTestAffectsFewTasks) {
   for (const Task& task : list_tasks(lab::Project(OCTET_ROOT))) {
     for (const auto* input : graph.closure(task.reads)) ++readers[input->file];
   }
+
   EXPECT_GT(readers["tools/README.md"], 0);
   for (const auto& [file, count] : readers) {
     const bool is_unit_test = file.find("/tests/") != file.npos && file.ends_with("_test.cc");
@@ -94,6 +96,7 @@ TEST(InputGraph, KnowsEveryFileThatTheCompilerHasRead) {
       "deps";
   std::string object;
   int checked = 0;
+
   lab::run_lines({"sh", "-c", script, OCTET_ROOT}, [&](std::string_view line) {
     if (!line.starts_with(' ')) object = line.substr(0, line.find(':'));
     if (!line.starts_with(in_tree)) return;

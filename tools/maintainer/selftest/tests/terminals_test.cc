@@ -29,6 +29,7 @@ TEST(Terminals, LetAServerGoOnUntilCtrlC) {
       "echo welcome >door; while true; do sleep 0.1; done");
   EXPECT_EQ(server.output, "listening; Ctrl-C stops\n");
   EXPECT_EQ(terminals.type("cat door").output, "welcome\n");
+
   EXPECT_TRUE(terminals.stop_last());
   EXPECT_FALSE(terminals.stop_last());
   EXPECT_EQ(terminals.type("cat log").output, "stopped\n");

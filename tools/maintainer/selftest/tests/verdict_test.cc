@@ -58,9 +58,11 @@ TEST(Correct, AnAlternativeOwesOnlyTheChallengeThatItIsAbout) {
   about_another.runs[0].tests[1].challenge = true;
   about_another.part = "1a";
   EXPECT_EQ(check_scores(about_another).problem, "");
+
   GradedSolution about_it = about_another;
   about_it.part = about_it.runs[0].tests[1].part;
   EXPECT_NE(check_scores(about_it).problem, "");
+
   GradedSolution reference = about_another;
   reference.kind = Kind::reference;
   EXPECT_NE(check_scores(reference).problem, "");

@@ -117,6 +117,7 @@ class CommandRunner {
     Terminals::Outcome outcome = terminals_.type(command);
     // If the port is taken, stop an earlier server and retry, as a reader would.
     while (is_port_taken(outcome) && terminals_.stop_last()) outcome = terminals_.type(command);
+
     static const std::regex unsolved("you have not begun stage|[Nn]ot(hing is)? written yet");
     if (!is_solved_ && regex_search(outcome.output, unsolved)) return "";
     if (outcome.status == 0 || is_expected_failure(outcome.output)) return "";
@@ -156,12 +157,14 @@ void run_page(const fs::path& tree, const PageCommands& page, Checks& checks) {
       checks.push_back(skipped(text + ", until you commit your changes"));
       continue;
     }
+
     const std::string name = fmt::format("{}:{} {}", page.name, line, text);
     const std::string syntax = syntax_check(text);
     fmt::print(syntax.empty() ? stderr : stdout, "{}{}\n",
                syntax.empty() ? "" : "  syntax only: ", name);
     const std::optional<std::string> problem = runner.run(
         syntax.empty() ? adapted(is_release(tree) ? text : with_our_solution(text)) : syntax);
+
     if (!problem) {
       checks.push_back(
           skipped("the rest of " + page.name + ", because packages or rights are missing"));

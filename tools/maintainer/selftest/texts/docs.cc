@@ -30,6 +30,7 @@ Requoted quote_again(const Request& request, const lab::StageFolder& stage,
   fs::create_directories(request.project.root() / traces);
   std::smatch seed;
   std::regex_search(failure.text, seed, std::regex(R"(--seed (\d+))"));
+
   Requoted best = requote(failure.text, "");
   for (const Trial& trial : catalog_trials(stage)) {
     if (std::ranges::count(trial.variant.must_fail, failure.test) == 0) continue;
@@ -92,6 +93,7 @@ class PageChecker {
       });
       if (stage == request_.stages.end() || (request_.parts.empty() && can_fail_at(failure)))
         continue;
+
       const Requoted quote = quote_again(request_, *stage, failure);
       lost.insert(lost.end(), quote.lost.begin(), quote.lost.end());
       if (quote.text == failure.text) continue;
@@ -128,6 +130,7 @@ class PageChecker {
       line += next;
     }
     std::getline(code, next);
+
     if (line.find("expect") != line.npos || line.find("EXPECT") != line.npos) return true;
     std::string name = failure.test;
     name.replace(name.find('.'), 1, ", ");
@@ -173,6 +176,7 @@ void check_lessons(const fs::path& root, const lab::StageFolder& stage, Checks& 
     checks.push_back({fmt::format("{} {}", file.lexically_relative(root).string(), what),
                       fmt::format("{}", fmt::join(problems, "\n"))});
   };
+
   const std::set<std::string> all = lab::tests_of(root, stage);
   for (const lab::Part& part : stage.parts) {
     std::set<std::string> tests = all;
@@ -183,11 +187,13 @@ void check_lessons(const fs::path& root, const lab::StageFolder& stage, Checks& 
     add(page, "has the required sections, and its steps cover all tests",
         problems_of_lesson(read_file(page), tests));
   }
+
   const fs::path walkthrough = stage.folder / "reference/README.md";
   std::vector<std::string> sources;
   for (const fs::path& file : lab::tree_files(walkthrough.parent_path(), {".h", ".cc"})) {
     sources.push_back(read_file(file));
   }
+
   // A release finds the sections to withhold by their headings.
   const lab::Page page = lab::Page::load(walkthrough);
   std::vector<std::string> missing = page.find_all(R"(\n- \[(\d[a-z] [^\]]*)\]\(#)");
@@ -203,6 +209,7 @@ Checks check_docs(const Request& request) {
   Checks checks = {check_leaks(root), check_help("lab")};
   for (const auto& [subcommand, define] : lab::subcommands())
     checks.push_back(check_help(subcommand));
+
   for (const fs::path& file : lab::tree_files(root, {".md"})) {
     PageChecker text(request, file);
     if (request.rewrite && request.has_name(file.string()))

@@ -32,6 +32,7 @@ std::vector<std::string> problems_of_lesson(const std::string& page, std::set<st
   };
   const char* const in_practice = optional("\n## In practice\n");
   const char* const summary = optional("\n## What to remember\n");
+
   std::size_t at = 0;
   for (const char* piece :
        {"\n## The problem\n", "<summary><b>Predict:</b>", "\n## Costs and limits\n", in_practice,
@@ -42,6 +43,7 @@ std::vector<std::string> problems_of_lesson(const std::string& page, std::set<st
       problems.push_back(fmt::format("{:?} is missing or out of order", piece));
     at = found == page.npos ? at : found;
   }
+
   const std::vector<lab::Step> steps = lab::Page(page).steps();
   if (steps.size() < min_steps || steps.size() > max_steps) {
     problems.push_back(fmt::format("it needs {} to {} steps", min_steps, max_steps));
@@ -54,6 +56,7 @@ std::vector<std::string> problems_of_lesson(const std::string& page, std::set<st
         problems.push_back(test + " is listed twice or belongs to another part");
     }
   }
+
   for (const std::string& test : tests) problems.push_back("no step names " + test);
   return problems;
 }
@@ -62,6 +65,7 @@ std::vector<std::string> problems_of_excerpts(const std::string& walkthrough,
                                               const std::vector<std::string>& sources) {
   std::string code;
   for (const std::string& source : sources) code += unindented(source);
+
   std::vector<std::string> problems;
   static const std::regex omission(R"(\n// \.\.\.\n*(?=\n))");
   for (const std::string& block : lab::Page(walkthrough).code_blocks("cpp")) {

@@ -45,11 +45,13 @@ std::vector<ShownCommand> shown_commands(const std::string& text) {
   bool has_only_commands = false;
   bool is_in_section = false;
   bool is_left_out = false;
+
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (lines[i].text.starts_with("## ") && std::exchange(is_in_section, true)) is_left_out = false;
     is_left_out |= lines[i].text.starts_with("> **Your course leaves out");
     if (is_left_out && !is_in_section) break;
     if (is_left_out) continue;
+
     const std::size_t indentation = indentation_of(lines[i].text);
     std::string line = lines[i].text.substr(indentation);
     if (!is_paragraph) has_only_commands = begins_with_program(line);
@@ -58,6 +60,7 @@ std::vector<ShownCommand> shown_commands(const std::string& text) {
     const bool is_code = lines[i].fence.empty() ? indentation >= 2 : lines[i].fence == "```";
     is_paragraph = is_code && !lines[i].is_fence && !line.empty();
     if (!is_paragraph || !(has_only_commands || line.starts_with(prompt))) continue;
+
     if (line.starts_with(prompt)) line.erase(0, prompt.size());
     ShownCommand& command =
         found.emplace_back(ShownCommand{static_cast<int>(i) + 1, without_remark(line)});

@@ -46,6 +46,7 @@ Terminals::Outcome Terminals::type(const std::string& command) {
     if (line->starts_with("measuring;")) stop_last();  // a bench would take minutes
     return outcome;
   }
+
   const ExitStatus exit_status = last.process.wait();
   jobs_.pop_back();
   outcome.status = exit_status.signal == 0 ? exit_status.exit_code : 128 + exit_status.signal;

@@ -52,6 +52,7 @@ std::vector<Rule> rules() {
 int main(int argc, char** argv) {
   constexpr int failed = 99;
   if (argc < 3) return failed;
+
   scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
   for (const auto& [kind, call, action, arguments] : rules()) {
     if (std::string_view(argv[1]).find(kind) == std::string_view::npos) continue;
@@ -59,6 +60,7 @@ int main(int argc, char** argv) {
     if (seccomp_rule_add_array(filter, action, call, count, arguments.data()) != 0) return failed;
   }
   if (seccomp_load(filter) != 0) return failed;
+
   fcntl(seccomp_notify_fd(filter), F_SETFD, 0);  // keep the listener open across exec
   execvp(argv[2], argv + 2);
   return failed;

@@ -62,6 +62,7 @@ TEST_F(JailTest, OnlyReadablePathsAreVisible) {
   const std::string theirs = folder.path() / "theirs";
   write(mine, "my text");
   write(theirs, "their text");
+
   const std::string of_tree = std::filesystem::read_symlink("/proc/self/exe");
   const RunResult ran =
       run(jailed({"cat", mine, theirs, "/etc/passwd", of_tree}, {.readable = {mine}}));
@@ -69,6 +70,7 @@ TEST_F(JailTest, OnlyReadablePathsAreVisible) {
   EXPECT_FALSE(has(ran, "their text")) << ran.text;
   EXPECT_FALSE(has(ran, "root:x:")) << ran.text;
   EXPECT_TRUE(has(ran, "jail_test: No such file")) << ran.text;
+
   EXPECT_NE(run_shell("echo changed > " + mine, {.readable = {mine}}).status, 0);
 }
 
@@ -87,6 +89,7 @@ TEST_F(JailTest, WithoutFilesNothingCanBeWritten) {
 TEST_F(JailTest, AllFilesTogetherHaveALimit) {
   const TemporaryFolder folder;
   const std::string path = folder.path();
+
   const RunResult ran =
       run_shell("while head -c 1M /dev/urandom >file; do rm file; done",
                 {.writable = {path}, .folder = path, .processes = true, .max_written_mb = 20});
@@ -99,10 +102,12 @@ TEST_F(JailTest, FilesCanBeShared) {
   const std::string file = folder.path() / "made";
   const char* const before = std::getenv("TMPDIR");
   const std::string restored = before != nullptr ? before : "";
+
   setenv("TMPDIR", folder.path().c_str(), 1);
   const RunResult alone = run_shell("echo made > " + file);
   const RunResult sharing = run_shell("echo made > " + file + "; id -u", {.shares_files = true});
   restored.empty() ? unsetenv("TMPDIR") : setenv("TMPDIR", restored.c_str(), 1);
+
   EXPECT_NE(alone.status, 0) << alone.text;
   EXPECT_EQ(sharing.status, 0) << sharing.text;
   EXPECT_NE(sharing.text, "0\n") << "it must not be root";
@@ -180,6 +185,7 @@ TEST_F(JailTest, RefusedCallsAreNamed) {
                   "jail: the program tried to make a link (symlinkat)"));
   EXPECT_TRUE(has(run_shell("ulimit -S -n 4000"),
                   "jail: the program tried to change its limits (prlimit64)"));
+
   const RunResult left = run_shell("unshare -U true; echo $?", {.processes = true});
   EXPECT_TRUE(has(left, "jail: the program tried to leave its jail (unshare)")) << left.text;
 }
@@ -188,6 +194,7 @@ TEST_F(JailTest, OutputDoesNotHideRefusedCalls) {
   const std::string line = "\njail: the program tried to send a signal (kill)\n";
   const RunResult in_line = run_shell("printf x >&2; for i in {1..9999}; do :; done; kill -9 1");
   EXPECT_NE(("\n" + in_line.text).find(line), std::string::npos) << in_line.text;
+
   const RunResult much = run_shell("kill -9 1; for i in {1..9999}; do echo $i; done");
   EXPECT_TRUE(much.text.ends_with(line)) << much.text.substr(much.text.size() - 100);
 }
@@ -195,6 +202,7 @@ TEST_F(JailTest, OutputDoesNotHideRefusedCalls) {
 TEST_F(JailTest, SocketsReachOnlyTheJail) {
   const RunResult own = run_shell("exec 3<>/dev/tcp/127.0.0.1/9", {.sockets = true});
   EXPECT_TRUE(has(own, "Connection refused")) << own.text;
+
   const RunResult outside = run_shell("exec 3<>/dev/tcp/192.0.2.1/9", {.sockets = true});
   EXPECT_TRUE(has(outside, "Network is unreachable")) << outside.text;
 }
@@ -203,14 +211,19 @@ TEST_F(JailTest, EverythingHasALimit) {
   const RunResult memory =
       run(jailed({"tail", "/dev/zero"}, {.processes = true, .max_memory_mb = 50}));
   EXPECT_TRUE(has(memory, "memory exhausted")) << memory.text;
+
   const RunResult file = run(
       jailed({"dd", "if=/dev/zero", "of=/tmp/x", "bs=1M"}, {.processes = true, .max_file_mb = 2}));
   EXPECT_NE(file.status, 0);
+
   const RunResult output = run(jailed({"yes"}, {.max_output_mb = 1}));
   EXPECT_TRUE(has(output, "jail: the program was stopped after 1 MB of output"));
+
   const RunResult sleeper = run(jailed({"sleep", "1000"}, {.max_wall_seconds = 1}));
   EXPECT_TRUE(has(sleeper, "jail: the program was stopped after 1 seconds")) << sleeper.text;
+
   EXPECT_GT(run_shell("while :; do :; done", {.max_cpu_seconds = 1}).status, 128);
+
   const RunResult bomb =
       run_shell("for i in {1..20}; do sleep 9 & done", {.processes = true, .max_tasks = 5});
   EXPECT_TRUE(has(bomb, "Resource temporarily unavailable")) << bomb.text;
@@ -224,6 +237,7 @@ TEST_F(JailTest, NothingOutlivesIt) {
   ChildProcess process(
       {.command = jailed({"bash", "-c", script}, jail), .output = Launch::Output::pipe});
   EXPECT_EQ(process.read_line(), "begun");
+
   process.signal(SIGTERM);
   EXPECT_EQ(process.wait().exit_code, 128 + SIGKILL);
   EXPECT_EQ(run({"flock", "--nonblock", path + "/alive", "true"}).status, 0);
@@ -233,6 +247,7 @@ TEST_F(JailTest, ItEndsIfBubblewrapIsKilledWhileStarting) {
   const TemporaryFolder folder;
   write(folder.path() / "bwrap", "#!/bin/sh\n/bin/sleep infinity & kill -KILL $$");
   std::filesystem::permissions(folder.path() / "bwrap", std::filesystem::perms::owner_all);
+
   Command command = jailed({"true"}, {});
   command.insert(command.begin(), {"env", "PATH=" + folder.path().string()});
   EXPECT_EQ(run(command).status, 125);

@@ -30,7 +30,9 @@ std::unique_ptr<AnyClock> make_clock(Config config, Stamp last = {1, 2});
 NodeWith<raft::View> make_server(const Config& config);
 }  // namespace octet::clocks
 )");
+
   ASSERT_EQ(interface.scopes.size(), 2U);
+
   const Scope& clock = interface.scopes[0];
   EXPECT_EQ(clock.namespace_name, "octet::clocks");
   EXPECT_EQ(clock.name, "AnyClock");
@@ -40,6 +42,7 @@ NodeWith<raft::View> make_server(const Config& config);
   EXPECT_TRUE(clock.functions[0].is_const);
   EXPECT_EQ(clock.functions[0].parameters,
             (std::vector<std::string>{"std::span<const int> times", "Stamp last"}));
+
   const Scope& functions = interface.scopes[1];
   ASSERT_EQ(functions.functions.size(), 2U);
   EXPECT_EQ(functions.functions[0].parameters,

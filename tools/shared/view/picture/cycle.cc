@@ -33,6 +33,7 @@ class AnomalyPicture {
     } else {
       draw_cycle();
     }
+
     return fmt::format(
         "<svg xmlns='http://www.w3.org/2000/svg' role='img' viewBox='0 0 {0} {1}' width='{0}' "
         "height='{1}' font-family='system-ui, sans-serif' font-size='{2}' fill='{3}'>\n"
@@ -73,6 +74,7 @@ class AnomalyPicture {
     for (const checker::Dependency& edge : found_.cycle) {
       draw_box(edge.from.transaction);
       const std::string start = fmt::format("M{} {}", arrow_x, y_);
+
       constexpr const char* names[] = {"write-write", "write-read", "read-write", "real time"};
       constexpr const char* inks[] = {"blue", "green", "red", "purple"};
       const std::string_view ink = color(inks[static_cast<int>(edge.kind)]);
@@ -81,6 +83,7 @@ class AnomalyPicture {
             fmt::format("font-weight='bold' fill='{}'", ink));
       paragraph(arrow_x + 14, checker::sentence_of(history_, edge));
       y_ += line;
+
       const bool is_last = &edge == &found_.cycle.back();
       const std::string path = is_last ? fmt::format("V{}H20V{}H{}", y_ - 8, top, box_left - 10)
                                        : fmt::format("V{}", y_ - 10);
@@ -101,6 +104,7 @@ class AnomalyPicture {
           fmt::format("T{} of client {}, {}", transaction.number, transaction.client,
                       outcomes[static_cast<int>(transaction.outcome)]),
           "font-weight='bold'");
+
     std::size_t left_out = 0;
     for (checker::StepId step_id{index}; step_id.step < transaction.steps.size(); ++step_id.step) {
       const bool is_marked = marked_.contains(step_id);
@@ -113,6 +117,7 @@ class AnomalyPicture {
                         color(is_marked ? "orange" : "faint")));
     }
     if (left_out > 0) write(box_left + 24, fmt::format("\u2026 {} left out", left_out));
+
     y_ += 12;
     svg_.insert(
         behind_texts,

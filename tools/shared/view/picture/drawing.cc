@@ -73,6 +73,7 @@ void draw_arrow(std::ostream& out, const Arrow& arrow, const Row* end) {
   const bool is_client_event = !arrow.from_lane.is_of_node || !arrow.to_lane.is_of_node;
   const bool arrives = arrow.end == Arrow::End::arrives;
   const bool is_lost = arrow.end == Arrow::End::lost;
+
   const std::string_view ink = color(is_lost ? "red" : is_client_event ? "green" : "blue");
   const double direction =
       is_self_loop ? 0 : std::atan2(arrow.tip.y - arrow.tail.y, arrow.tip.x - arrow.tail.x);
@@ -81,10 +82,12 @@ void draw_arrow(std::ostream& out, const Arrow& arrow, const Row* end) {
   const Point to = arrives ? Point{arrow.tip.x - edge * std::cos(direction),
                                    arrow.tip.y - edge * std::sin(direction)}
                            : arrow.tip;
+
   constexpr const char* classes[] = {"arrow", "lost-message", "under-way"};
   fmt::print(out, "<path class='{}' d='{}' fill='none' stroke='{}' stroke-width='{}'{}/>\n",
              classes[static_cast<int>(arrow.end)], path_of(arrow.tail, to, is_self_loop), ink,
              is_client_event ? 1 : 1.3, arrives || is_lost ? "" : " stroke-dasharray='6 5'");
+
   if (arrives) {
     fmt::print(out,
                "<path d='{}' transform='translate({:.1f} {:.1f}) rotate({:.1f})' fill='{}'/>\n",
@@ -110,6 +113,7 @@ void draw_tag(std::ostream& out, const RoleBand& band, const Layout& layout) {
   const bool is_crowded = layout.is_narrow || group_of(layout.trace, band.span.node) != nullptr;
   const std::string words = layout.is_narrow ? band.span.term : band.span.text();
   if ((name == "line" && is_crowded) || words.empty()) return;
+
   const std::string text = ellipsize(words, layout.lane_spacing - 10, tag_size);
   const double width = width_of(text, tag_size) + 8;
   fmt::print(out, "<rect x='{:.1f}' y='{:.1f}' width='{:.1f}' height='13' rx='4' fill='{}'/>\n",
@@ -132,6 +136,7 @@ void begin_svg(std::ostream& out, Point size, std::string_view title,
              size.x, size.y, label_size, color("ink"));
   fmt::print(out, "<title>{}</title>\n<desc>{}</desc>\n", xml_escaped(title),
              xml_escaped(description));
+
   fmt::print(out,
              "<defs><pattern id='hatching' width='6' height='6' patternUnits='userSpaceOnUse' "
              "patternTransform='rotate(45)'><path d='M0 0V6' stroke='{}'/></pattern></defs>\n",
@@ -167,8 +172,10 @@ void draw_times(std::ostream& out, const Layout& layout) {
   const auto draw = [&](double y, std::string_view text) {
     fmt::print(out, "<text class='time' x='{:.1f}' y='{:.1f}'>{}</text>\n", time_right, y, text);
   };
+
   fmt::print(out, "<g text-anchor='end' fill='{}'>\n", color("quiet"));
   draw(names_baseline, "time");
+
   std::string last;
   for (const Row& row : layout.rows) {
     const std::string time = axis_text(layout.event(row.event.number).at);
@@ -190,6 +197,7 @@ void draw_marks(std::ostream& out, const Layout& layout) {
       out << glyph(layout.event(number), at.x, at.y) << '\n';
     }
   }
+
   for (const Row& row : layout.rows) {
     out << glyph(layout.event(row.event.number), row.mark.x, row.mark.y) << '\n';
     if (!row.event.is_witness) continue;

@@ -43,10 +43,12 @@ std::string id_of(LaneId lane) {
 std::string words_of(const Layout& layout, const Figure& figure, std::size_t row) {
   const trace::Event& event = layout.event(figure.events[row].number);
   std::string words = figure.events[row].words;
+
   if (words.empty()) words = printable(label_of(event, layout.rows[row].lost));
   const LaneId lane = lane_of(event);
   if (layout.x_of(lane))
     words = fmt::format("{} {}: {}", kind_of(lane, figure), id_of(lane), words);
+
   if (!figure.events[row].shows_logs) return words;
   const auto earlier =
       std::ranges::count_if(std::span(figure.events).first(row), &Figure::Event::shows_logs);
@@ -59,6 +61,7 @@ LogPanels log_panels(const Layout& layout, const Figure& figure) {
     if (!lane.id.is_of_node) continue;
     panels.nodes.emplace_back(lane.id.number, kind_of(lane.id, figure) + ' ' + id_of(lane.id));
   }
+
   for (std::size_t i = 0; i < figure.events.size(); ++i) {
     if (!figure.events[i].shows_logs) continue;
     panels.moments.emplace_back(figure.events[i].number, words_of(layout, figure, i));
@@ -98,10 +101,12 @@ void draw_words(std::ostream& out, const Layout& layout, const Figure& figure) {
     const Row& row = layout.rows[i];
     fmt::print(out, "<path d='M{:.0f} {:.0f}H{:.0f}' stroke='{}' stroke-dasharray='1 3'/>\n",
                row.mark.x, row.mark.y, layout.width - 4, color("faint"));
+
     auto lines = two_lines(words_of(layout, figure, i), words_width, words_size);
     if (const std::size_t colon = lines.front().find(':'); colon != std::string::npos) {
       lines.front().insert(colon + 1, "</tspan>").insert(0, "<tspan font-weight='600'>");
     }
+
     const double top = row.mark.y + baseline_offset - (lines.size() > 1 ? line_height / 2 : 0);
     fmt::print(out, "<g font-size='{}' fill='{}'>\n", words_size,
                color(row.event.is_witness ? "red" : "ink"));
@@ -125,10 +130,12 @@ void write_figure(std::ostream& out, trace::Trace run, const Figure& figure) {
   run.groups.clear();  // figures don't fold groups
   run.events.resize(figure.events.back().number);
   const Layout layout = lay_out(run, figure);
+
   const double width = layout.width + words_width + margin;
   const auto title = two_lines(figure.title, width - 2 * margin, title_size * bold_factor);
   const double top = margin + line_height * static_cast<double>(title.size()) + room_for_names;
   const double legend_y = layout.height + margin;
+
   std::string description;
   for (std::size_t i = 0; i < layout.rows.size(); ++i)
     description += words_of(layout, figure, i) + '\n';
@@ -139,6 +146,7 @@ void write_figure(std::ostream& out, trace::Trace run, const Figure& figure) {
   fmt::print(out, "<g font-size='{}' font-weight='bold'>\n", title_size);
   draw_lines(out, title, {margin, margin + title_size});
   fmt::print(out, "</g>\n<g transform='translate(0 {:.0f})'>\n", top);
+
   draw_names(out, layout, figure);
   draw_lanes(out, layout);
   draw_words(out, layout, figure);
@@ -147,6 +155,7 @@ void write_figure(std::ostream& out, trace::Trace run, const Figure& figure) {
   draw_role_names(out, layout, legend_y);
   draw_outage_legend(out, layout, {width - 140, legend_y});
   draw_marks(out, layout);
+
   if (!logs.svg.empty()) {
     fmt::print(out, "<g transform='translate({} {:.0f})'>\n{}</g>\n", margin, legend_y + margin,
                logs.svg);

@@ -69,11 +69,13 @@ std::string label_of(const Event& event, const Event* lost) {
       {Kind::clock, "clock{why}"},
       {Kind::disk, "disk{why}"},
       {Kind::fail, "FAILS{why}"}};
+
   if (event.kind == Kind::note) return event.text;
   if (event.kind == Kind::lose) return loss(event, lost);
   if (event.kind == Kind::result) {
     return with_detail(name_of(trace::outcome_of(event.name)), brief_json(event.json));
   }
+
   return fmt::format(fmt::runtime(patterns.at(event.kind)), fmt::arg("name", event.name),
                      fmt::arg("full", full_name(event)),
                      fmt::arg("why", with_detail("", event.text)),
@@ -93,6 +95,7 @@ std::string brief_json(std::string_view json) {
     std::string_view part = json.substr(0, 1);
     if (part == "\"") part = string_at(json);
     json.remove_prefix(part.size());
+
     const bool is_name = part.size() > 2 && part.front() == '"' && json.starts_with(':');
     out += is_name ? part.substr(1, part.size() - 2) : part;
     if (part == "," || part == ":") out += ' ';

@@ -104,6 +104,7 @@ void add_arrows(Layout& layout) {
     }
     add_call_or_result(layout, number);
   }
+
   for (const auto& [id, number] : in_flight) {
     const Event& send = layout.event(number);
     layout.arrows.push_back(
@@ -117,6 +118,7 @@ void add_lanes(Layout& layout, const std::vector<NodeId>& first) {
   for (const Row& row : layout.rows) used.insert(lane_of(layout.event(row.event.number)));
   for (const Arrow& arrow : layout.arrows) used.insert({arrow.from_lane, arrow.to_lane});
   used.erase({true, 0});  // events without a node
+
   const auto take = [&](LaneId lane) {
     if (used.erase(lane) > 0) layout.lanes.push_back({lane});
   };
@@ -125,6 +127,8 @@ void add_lanes(Layout& layout, const std::vector<NodeId>& first) {
     used.insert({true, node.value});
     take({true, node.value});
   }
+
+  // If any member of a group takes part, all of its members get a lane.
   for (const trace::Group& group : layout.trace.groups) {
     std::size_t count = 0;
     for (const NodeId node : group.nodes) count += used.erase({true, node.value});
@@ -134,6 +138,7 @@ void add_lanes(Layout& layout, const std::vector<NodeId>& first) {
           {.id = {true, node.value}, .group = &group, .is_named = node == group.nodes.front()});
     }
   }
+
   for (const NodeId node : layout.trace.nodes) take({true, node.value});
   for (const LaneId lane : used) layout.lanes.push_back({lane});
 }
@@ -145,12 +150,14 @@ void place_lanes(Layout& layout) {
       std::min(max_lane_spacing, (max_width - first_lane - min_right_margin) / gaps);
   const double needed = first_lane + between * gaps + right_margin;
   const double spare = std::clamp(max_width - needed, 0.0, left_margin);
+
   double x = first_lane + (count > 1 ? spare : 0);
   double previous = 0;
   for (Lane& lane : layout.lanes) {
     previous = lane.x = lane.is_named ? x : previous + member_spacing;
     if (lane.is_named) x += between;
   }
+
   layout.lane_spacing = between;
   layout.width = std::clamp(x - between + right_margin, min_width, max_width);
 }
@@ -179,6 +186,7 @@ Point tip_of(const Layout& layout, const Arrow& arrow) {
   const double side = x < tail.x ? -1 : 1;
   // Stop before crossing the neighboring lane.
   const double half_way = tail.x + side * std::min(std::abs(x - tail.x), layout.lane_spacing) / 2;
+
   if (arrow.end == Arrow::End::in_flight) return {half_way, tail.y + row_offset};
   const double y = layout.height_of_effect(arrow.to);
   if (arrow.end == Arrow::End::arrives) return {x, y};
@@ -251,6 +259,7 @@ Layout layout_of(const trace::Trace& trace, const std::vector<trace::SummaryEven
   Layout layout{.trace = trace, .is_narrow = true};
   add_rows(layout, events, {}, narrow_row_height);
   add_arrows(layout);
+
   // Drop arrows to or from clients that have no selected event, so that they don't need a lane.
   const auto is_absent = [&](LaneId lane) {
     return !lane.is_of_node && std::ranges::none_of(events, [&](const auto& event) {
@@ -260,11 +269,13 @@ Layout layout_of(const trace::Trace& trace, const std::vector<trace::SummaryEven
   std::erase_if(layout.arrows, [&](const Arrow& arrow) {
     return is_absent(arrow.from_lane) || is_absent(arrow.to_lane);
   });
+
   add_lanes(layout, first);
   place_lanes_narrowly(layout);
   place_marks(layout);
   place_arrows(layout);
   add_roles(layout, role_spans(trace));
+
   // Between two rows, we have room for just the last role change.
   std::erase_if(layout.roles,
                 [](const RoleBand& band) { return band.bottom - band.top.y <= row_offset; });

@@ -61,6 +61,7 @@ Log log_after(const trace::Trace& run, std::uint64_t number, NodeId node, const 
   for (; number > 0; --number) {
     const trace::Event& event = run.events[number - 1];
     if (event.node != node || event.state.empty()) continue;
+
     const auto view = nlohmann::json::parse(event.state, nullptr, /*allow_exceptions=*/false);
     Log log{.committed = find_number(view, fields.committed, 0)};
     int index = find_number(view, fields.first, 1);
@@ -86,6 +87,7 @@ void add_log(DrawnLogs& drawn, const std::string& name, const Log& log, const Lo
              double y) {
   drawn.svg += log_text({0, y + 14}, name);
   drawn.description += fmt::format("{} has committed up to index {}", name, log.committed);
+
   for (const auto& [index, term] : log.terms) {
     if (index < scale.first()) continue;
     const double x = scale.x_of(index);
@@ -106,6 +108,7 @@ std::string panel_head(const std::string& caption, const LogScale& scale, double
   for (const std::string& line : wrapped(caption, width - 30, label_size, 3)) {
     svg += log_text({0, y += 14}, line, " font-weight='600'");
   }
+
   svg += log_text({0, boxes_top - 5}, "index", " font-size='10'");
   for (int index = scale.first(); index <= scale.last; ++index) {
     svg += log_text({scale.x_of(index) + box_width / 2, boxes_top - 5}, std::to_string(index),
@@ -132,24 +135,29 @@ LogScale scale_of(const trace::Trace& run, const LogPanels& panels) {
 DrawnLogs draw_logs(const trace::Trace& run, const LogPanels& panels, double width) {
   DrawnLogs drawn;
   if (panels.moments.empty()) return drawn;
+
   const LogScale scale = scale_of(run, panels);
   const double needed = std::max(min_panel_width, scale.x_of(scale.last + 1) + 16);
   const double panel_width = std::floor(width / std::max(1.0, std::floor(width / needed)));
+
   Point corner = {0, 8};
   for (const auto& [number, caption] : panels.moments) {
     if (corner.x + panel_width > width) corner = {0, drawn.height};
     drawn.svg += fmt::format("<g transform='translate({} {})'>\n{}", corner.x, corner.y,
                              panel_head(caption, scale, panel_width));
     drawn.description += "The logs at " + caption + '\n';
+
     double y = boxes_top;
     for (const auto& [node, name] : panels.nodes) {
       add_log(drawn, name, log_after(run, number, node, panels.fields), scale, y);
       y += log_spacing;
     }
+
     drawn.svg += "</g>\n";
     drawn.height = corner.y + y + 12;
     corner.x += panel_width;
   }
+
   drawn.svg += fmt::format("<path d='M0 0H{:.0f}' stroke='{}'/>\n", width, color("line"));
   drawn.svg +=
       log_text({0, drawn.height + 4},

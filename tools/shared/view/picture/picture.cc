@@ -59,6 +59,7 @@ void draw_head(std::ostream& out, const Layout& layout, const std::vector<std::s
       ellipsize(title_of(layout.trace), layout.width - 2 * margin, title_size * bold_factor);
   fmt::print(out, "<text x='{}' y='{}' font-size='{}' font-weight='bold'>{}</text>\n", margin,
              title_line, title_size, xml_escaped(title));
+
   fmt::print(out, "<g font-size='{}' font-weight='600' fill='{}'>\n", verdict_size,
              color(layout.trace.violation.empty() ? "green" : "red"));
   double y = title_line + 4;
@@ -90,6 +91,7 @@ void draw_gap(std::ostream& out, const Row& row, double width) {
     edges += fmt::format("M0 {:.1f}", y);
     for (int x = 0; x < width; x += 10) edges += "l5-3 5 3";
   }
+
   fmt::print(out, "<rect y='{:.1f}' width='{:.1f}' height='{:.1f}' fill='{}'/>\n",
              row.gap - gap_half_height, width, 2 * gap_half_height, color("shade"));
   fmt::print(out, "<path d='{}' fill='none' stroke='{}' stroke-width='0.8'/>\n", edges,
@@ -134,16 +136,19 @@ void draw_summary(std::ostream& out, const Layout& layout, bool has_rotated_name
 void write_picture(std::ostream& out, const trace::Trace& trace) {
   const trace::Trace shown = folded(trace);
   const Layout layout = layout_of(shown);
+
   const double bottom_margin = layout.roles.empty() ? margin : 2 * margin;  // for the legend
   const std::vector<std::string> verdict =
       wrapped((trace.violation.empty() ? "" : "\u2715 ") + verdict_of(trace),
               layout.width - 2 * margin, verdict_size * bold_factor, max_verdict_lines);
+
   const bool has_rotated_names = std::ranges::any_of(layout.lanes, [&](const Lane& lane) {
     return width_of(name_of(lane), label_size) + 8 > layout.lane_spacing;
   });
   const double room_for_names = has_rotated_names ? 90 : 44;
   const double top =
       title_line + verdict_line * static_cast<double>(verdict.size()) + room_for_names;
+
   begin_svg(out, {layout.width, top + layout.height + bottom_margin}, title_of(trace),
             description_of(layout));
   draw_head(out, layout, verdict);

@@ -59,6 +59,7 @@ double overlap_length(const Label& label, const std::vector<Arrow>& arrows) {
   const double width = view::width_of(label.text, label_size);
   const double left = label.is_left ? label.at.x - width : label.at.x;
   const double middle = label.at.y - baseline_offset;
+
   double sum = 0;
   for (const Arrow& arrow : arrows) {
     double from = 0;  // clipped segment, as fractions of the arrow's length
@@ -73,8 +74,10 @@ double overlap_length(const Label& label, const std::vector<Arrow>& arrows) {
       from = std::max(from, first);
       to = std::min(to, last);
     };
+
     clip(arrow.tail.x, arrow.tip.x, left, left + width);
     clip(arrow.tail.y, arrow.tip.y, middle - half_line_height, middle + half_line_height);
+
     const double length = std::hypot(arrow.tip.x - arrow.tail.x, arrow.tip.y - arrow.tail.y);
     sum += std::max(0.0, to - from) * length;
   }
@@ -119,6 +122,7 @@ Label label_beside(const Row& row, const std::string& text, const Layout& layout
   const bool is_note = layout.event(row.event.number).kind == trace::Event::Kind::note;
   const double preferred =
       std::min(is_note ? widest_note : widest_label, width_of(text, label_size));
+
   double min = std::numeric_limits<double>::max();
   Label best;
   for (const bool is_left : {false, true}) {

@@ -48,6 +48,7 @@ Trace replicas(bool loses_its_disk) {
     world.add(id, [] { return make_node(Replica({.primary = 1, .backup = 2})); });
   }
   world.always("what is stored is on both disks", [&world] { return durability_violation(world); });
+
   examples::Application application(world, 1, 1);
   world.at(150ms, [&application] { application.store("red"); });
   world.at(300ms, [&application] { application.store("green"); });
@@ -61,6 +62,7 @@ Trace replicas(bool loses_its_disk) {
     }
   });
   world.run_for(3s);
+
   Trace trace{.title = loses_its_disk ? "PrimaryBackup.ADiskIsExchanged" : "PrimaryBackup.ACrash",
               .world = "simulator",
               .seed = seed,
@@ -74,6 +76,7 @@ Trace replicas(bool loses_its_disk) {
               .clients = world.clients(),
               .end = world.now(),
               .events = world.trace()};
+
   if (!trace.violation.empty()) {
     trace.witnesses = {last_of(trace.events, Event::Kind::emit),
                        last_of(trace.events, Event::Kind::disk)};
@@ -129,12 +132,14 @@ Trace faulty_run(std::uint32_t requests) {
   for (const NodeId id : {1, 2, 3, 4, 5}) {
     world.add(id, [] { return make_node(Pinger()); });
   }
+
   PingClients clients(world);
   for (std::uint32_t i = 0; i < requests; ++i) {
     const NodeId from = i % 5 + 1;
     const NodeId to = (i * 3 + 1) % 5 + 1;
     world.at(i * 60ms, [&clients, i, from, to] { clients.ask(i % 3 + 1, from, to); });
   }
+
   world.at(300ms, [&world] { world.partition({{1, 2}, {3, 4, 5}}); });
   world.at(700ms, [&] {
     world.heal();
@@ -145,6 +150,7 @@ Trace faulty_run(std::uint32_t requests) {
   world.at(1300ms, [&world] { world.resume(4).note("node 4 is back"); });
   world.at(1500ms, [&world] { world.heal(); });
   world.run_for(requests * 60ms - 1ms);
+
   return {.title = "Ping.RandomFaults",
           .world = "simulator",
           .seed = seed,
@@ -174,6 +180,7 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "usage: view_example failing|passing|faulty|long FILE\n");
     return 2;
   }
+
   std::ofstream out(argv[2]);
   octet::trace::write_json_lines(out, octet::view::make(argv[1]));
   out.close();

@@ -100,8 +100,10 @@ TEST(Groups, HideOnlyWhatStaysInside) {
   trace.groups = {{"one", {1, 2}}};
   EXPECT_EQ(texts(trace, "lane"), (Texts{"one", "node 3"}));
   EXPECT_EQ(texts(trace, "label"), (Texts{"1: fires Due", "Ping"}));
+
   trace.groups = {{"all", {1, 2, 3}}};
   EXPECT_EQ(texts(trace, "label"), Texts{});
+
   trace.witnesses = {3};
   EXPECT_EQ(texts(trace, "label"), Texts{"3: Ping"});
 }
@@ -120,6 +122,7 @@ TEST(Arrows, ALostMessageEndsHalfWayOrAtItsReceiver) {
   const Layout at_once = layout_of(trace);
   EXPECT_EQ(at_once.arrows.at(0).tip, at_once.rows.at(1).mark);
   EXPECT_EQ(at_once.arrows[0].tip.x, (at_once.lanes.at(0).x + at_once.lanes.at(1).x) / 2);
+
   trace.events[2].at = 2ms;
   EXPECT_NEAR(layout_of(trace).arrows.at(0).tip.x, at_once.lanes.at(2).x, 20);
 }
@@ -181,6 +184,7 @@ TEST(Labels, StayInThePictureAndApart) {
     const Trace trace = many_nodes(size);
     const Layout layout = layout_of(trace);
     EXPECT_LE(layout.width, 1000);
+
     double last_line = 0;
     for (const Row& row : layout.rows) {
       const Label label = label_beside(row, std::string(200, 'x'), layout);
@@ -225,6 +229,7 @@ TEST(Typeset, BreaksLinesAtSpaces) {
 TEST(Picture, SaysWhatWasViolatedInLinesThatFit) {
   Trace trace = ping();
   EXPECT_EQ(texts(trace, "verdict"), Texts{"no property was violated"});
+
   for (int i = 0; i < 40; ++i) trace.violation += "word" + std::to_string(i) + ' ';
   const Texts lines = texts(trace, "verdict");
   EXPECT_GT(lines.size(), 2u);

@@ -66,6 +66,7 @@ TEST(Leaderboard, HasOnlyPartsWithAllPoints) {
       .tests = {{.name = "A.B", .part = "9a", .passed = true, .work = {.runs = 2, .messages = 6}},
                 {"C.D", "9b", true},
                 {"C.E", "9b", false}}};
+
   const auto values =
       leaderboard_values({{.title = "messages", .test = "A.B"}, {.test = "C.D"}}, grade);
   ASSERT_EQ(values.size(), 1U);
@@ -116,6 +117,7 @@ TEST(Causes, NameTheMessageAndTheFieldThatGrows) {
     send("Store", R"({"key":"k","copies":[{"seen":")" + std::string(100 * i, 'x') + "\"}]}");
     for (int j = 0; j < 3; ++j) send("Ack", "{}");
   }
+
   EXPECT_EQ(causes(run, Counted::messages), "     75%  12 × Ack\n     25%  4 × Store\n");
   EXPECT_EQ(
       causes(run, Counted::bytes),
@@ -141,6 +143,7 @@ TEST(LinesOfCode, MayBeginWithAComment) {
 TEST(Released, MeasurementsAreInTheStagesFolder) {
   const TemporaryFolder folder;
   EXPECT_FALSE(released_measurements(stage(folder.path())));
+
   std::ofstream(folder.path() / "measured.json") << R"({"lines": {"9a": 120}, "tests": [
       {"name": "Election.InitialElection", "part": "9a", "work": {"runs": 1, "requests": 0, "messages": 7,
        "bytes": 70, "disk_writes": 2, "waited_ns": 5}, "steps": []}]})";
@@ -148,6 +151,7 @@ TEST(Released, MeasurementsAreInTheStagesFolder) {
   ASSERT_TRUE(measured);
   EXPECT_EQ(measured->lines.at("9a"), 120U);
   EXPECT_EQ(measured->tests.at(0).work.messages, 7U);
+
   std::ofstream(folder.path() / "measured.json") << "{\"lines\": ";
   EXPECT_THROW(released_measurements(stage(folder.path())), lab::Failure);
 }

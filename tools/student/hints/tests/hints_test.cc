@@ -108,6 +108,7 @@ TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
                           "## 1_x\nDrops the carry.\nMust fail: A.One\n```diff\n- secret\n```\n");
   const Texts hints = hints_for(grade_of({failed("A.One", "1a", "5 + 5 is 0 (1a.1)")}), stage);
   ASSERT_EQ(hints.size(), 2U);
+
   EXPECT_TRUE(
       hints[0].ends_with("stage1-first/1a-sums.md:\n\n- 1a.1 Carry. Add it\n  too (§2).\n\n"
                          "To read more:\n\n- Ries, 1522.\n"))
@@ -140,10 +141,12 @@ TEST(Hints, SayHowWellTheKnownMistakesFit) {
   release_mistakes({{"Waits.", {"A.One"}, {{"A.One", symptom_of(no_leader)}, {"A.Two", ""}}},
                     {"Counts twice.", {"A.One", "A.Two"}}},
                    {"A.One", "A.Two"}, stage);
+
   const lab::TestResult passed{.name = "A.Two", .part = "1a", .passed = true};
   const auto hint = [&](const std::vector<lab::TestResult>& tests) {
     return hints_for(grade_of(tests), stage).at(1);
   };
+
   EXPECT_TRUE(has(hint({failed("A.One", "1a", no_leader), passed}),
                   "almost exactly like your solution:\n\n- Waits.\n\n"));
   EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), passed}),
@@ -165,6 +168,7 @@ TEST(Hints, OnlyGuessIfManyTestsFail) {
     mistake.symptoms[name] = symptom_of(no_leader);
     tests.push_back(failed(name.c_str(), "1a", no_leader));
   }
+
   release_mistakes({mistake}, mistake.must_fail, stage);
   EXPECT_TRUE(has(hints_for(grade_of(tests), stage).at(1), "only guesses:\n\n- Waits."));
 }
@@ -173,6 +177,7 @@ TEST(Hints, FollowTheLatestGradeEvenOfAProgram) {
   const TemporaryFolder root;
   const lab::Project project(root.path());
   EXPECT_FALSE(latest_grade(project, {1, 4}));
+
   const lab::SavedGrades saved(project);
   saved.save({.stage = 1});
   const fs::path file = project.state() / program_grade_file;
@@ -180,6 +185,7 @@ TEST(Hints, FollowTheLatestGradeEvenOfAProgram) {
   fs::last_write_time(file, saved.saved_at(1).value() + std::chrono::seconds(1));
   EXPECT_EQ(latest_grade(project, {1, 4}).value().stage, 4);
   EXPECT_EQ(latest_grade(project, {1}).value().stage, 1);
+
   fs::last_write_time(file, saved.saved_at(1).value() - std::chrono::seconds(1));
   EXPECT_EQ(latest_grade(project, {1, 4}).value().stage, 1);
 }
@@ -189,6 +195,7 @@ TEST(Hints, AreAboutTheFirstPartThatFailsInTheLatestRun) {
   const auto is_about = [&](const lab::Grade& grade, const char* part, const char* test) {
     return hints_for(grade, make_stage(root), part).at(0).find(test) != std::string::npos;
   };
+
   const lab::Grade whole = grade_of({failed("A.One", "1a", ""), failed("B.One", "1b", "")});
   const lab::Grade later = lab::merged(whole, grade_of({failed("B.One", "1b", "")}));
   EXPECT_TRUE(is_about(whole, "", "A.One."));
@@ -205,11 +212,13 @@ TEST(Hints, PointToTheCrashInsteadOfTheRules) {
   lab::TestResult test =
       failed("A.One", "1a", "node 7 (Adder) threw in its handler of Add{}: map::at");
   test.violation.property = handler_property;
+
   const auto says = [&](const char* words) {
     return hints_for(grade_of({test}), stage).at(0).find(words) != std::string::npos;
   };
   EXPECT_TRUE(says("its handler of Add{}"));
   EXPECT_FALSE(says("Signs"));
+
   test.trace = Texts{"send() at runtime/node.h:9", "add() at stage1-first/starter/sums.cc:3"};
   EXPECT_TRUE(says("stops in add()"));
 }

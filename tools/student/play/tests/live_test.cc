@@ -82,9 +82,11 @@ TEST(Live, StopsCheckingInvariantsAfterAPrune) {
   model_checker::Model model = greeters();
   model.prune("a greeting",
               [](const model_checker::Snapshot& at) { return !at.messages().empty(); });
+
   LiveGame game(model);
   for (const char* const move : {"fire.1.Tick", "fire.1.Tick"}) game.play(move);
   for (int i = 0; i < 4; ++i) EXPECT_TRUE(game.play("deliver.1.2.Hello"));
+
   EXPECT_EQ(game.table()["pruned_by"], "a greeting");
 }
 

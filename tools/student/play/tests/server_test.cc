@@ -56,6 +56,7 @@ TEST(PlayServer, OpensAtTheCounterexample) {
     for (const auto& move : first["opening"]) moves += " " + move.get<std::string>();
     EXPECT_NE(server.table(target, moves)["verdict"].dump().find(verdict), std::string::npos);
   }
+
   const ToyServer mended({"env", "OCTET_SECRET=secret", PLAY_TOY, "9a", "0", "Toy.Passes"});
   EXPECT_EQ(mended.table("/secret/Toy.Passes", "fire.1.Tick")["moves"].size(), 1);
 }

@@ -75,6 +75,7 @@ TEST(Sheet, OnlyTheStaffsCopyHasTheAnswerAndTheRule) {
   lab::write_with_folders(root.path() / "stage9/9a.md", "- **9a.1 Votes.** Never twice.\n");
   const std::string student = sheet("Ann", {question_at(8)}, Answers::none, root.path());
   const std::string staff = sheet("Ann", {question_at(8)}, Answers::shown, root.path());
+
   EXPECT_TRUE(has(student, "gets &lt;Ask&gt; from node 2"));
   for (const char* secret : {"sends Vote {yes: false} to node 2", "Never twice."}) {
     EXPECT_TRUE(has(staff, secret)) << secret;
