@@ -69,7 +69,7 @@ std::uint64_t Recorder::handler(const Host& host, const NodeEvent& event) {
   const bool is_new_twin = event.kind == Kind::start && host.id() != host.address();
   return add({.kind = event.kind,
               .node = host.address(),
-              .peer = event.from,
+              .peer = is_new_twin ? host.id() : event.from,
               .id = event.message,
               .name = std::move(what.name),
               .json = std::move(what.json),

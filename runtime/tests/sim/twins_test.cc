@@ -57,6 +57,7 @@ TEST(Twins, AreIntroducedInTheTrace) {
   add_twins(world, {});
   for (const trace::Event& event : world.trace()) {
     EXPECT_EQ(event.text, event.node == NodeId(9) ? "a twin of node 2" : "");
+    EXPECT_EQ(event.peer, NodeId(event.node == NodeId(9) ? 2 : 0));
   }
 }
 

@@ -57,12 +57,11 @@ std::string term_in(const json& status) {
   return {};
 }
 
-/// Returns the id that a node uses in the protocol. A twin shares another node's id, which we take
-/// from the last word of its start event ("a twin of node 1").
+/// Returns the id that a node uses in the protocol. A twin shares another node's id, which its
+/// start event records as the peer.
 NodeId identity(const trace::Event& first) {
-  if (first.kind != trace::Event::Kind::start) return first.node;
-  const json id = json::parse(first.text.substr(first.text.rfind(' ') + 1), nullptr, false);
-  return id.is_number_unsigned() ? NodeId(id.get<std::uint32_t>()) : first.node;
+  const bool is_twin = first.kind == trace::Event::Kind::start && first.peer != NodeId();
+  return is_twin ? first.peer : first.node;
 }
 
 }  // namespace

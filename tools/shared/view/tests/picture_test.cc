@@ -86,10 +86,10 @@ TEST(Roles, ComeFromTheNamesOfFields) {
 
 TEST(Roles, ATwinLeadsUntilItCrashes) {
   const std::string state = R"({"leader":1})";
-  const auto spans = role_spans(
-      {.events = {{.kind = Kind::start, .node = 9, .state = state, .text = "a twin of node 1"},
-                  {.kind = Kind::fire, .node = 9, .state = state},
-                  {.kind = Kind::crash, .node = 9}}});
+  const auto spans =
+      role_spans({.events = {{.kind = Kind::start, .node = 9, .peer = 1, .state = state},
+                             {.kind = Kind::fire, .node = 9, .state = state},
+                             {.kind = Kind::crash, .node = 9}}});
   ASSERT_EQ(spans.size(), 1u);
   EXPECT_EQ(spans[0].role, "leader");
   EXPECT_EQ(spans[0].to, 3u);
