@@ -29,19 +29,20 @@ Grade passing(const std::vector<std::string>& names) {
 TEST(NextStep, IsTheFirstWithATestThatHasNotPassed) {
   const TemporaryFolder tree;
   const StageFolder stage = two_steps(tree);
-  EXPECT_EQ(next_step(stage, passing({"A.One", "A.Three"}), stage.parts),
+  EXPECT_EQ(next_step(stage, passing({"A.One", "A.Three"}), stage.parts).value().text(),
             "part 1a, step 1 of 2: Count\n"
             "  read  stage1-x/lessons/1a-a/README.md\n"
             "  then  ./lab grade 1a --step 1");
-  EXPECT_TRUE(next_step(stage, passing({"A.One", "A.Two"}), stage.parts)
-                  .starts_with("part 1a, step 2 of 2"));
+  EXPECT_EQ(next_step(stage, passing({"A.One", "A.Two"}), stage.parts).value().headline,
+            "part 1a, step 2 of 2");
 }
 
 TEST(NextStep, KeepsTheOptionsOfASavedGrade) {
   const TemporaryFolder tree;
   const Grade saved = nlohmann::json(Grade{.options = " --on-reference"});
   const StageFolder stage = two_steps(tree);
-  EXPECT_TRUE(next_step(stage, saved, stage.parts).ends_with("--step 1 --on-reference"));
+  EXPECT_TRUE(
+      next_step(stage, saved, stage.parts).value().details.ends_with("--step 1 --on-reference"));
 }
 
 TEST(NextStep, AStepIncludesTheTestsOfEarlierOnes) {

@@ -38,7 +38,7 @@ class Route : public testing::Test {
     lab::SavedGrades(project).save(result);
   }
 
-  std::string next_part() const { return what_next(project).substr(0, 7); }
+  std::string next_part() const { return what_next(project).value().headline.substr(0, 7); }
 
   TemporaryFolder folder;
   lab::Project project{folder.path()};
@@ -80,13 +80,13 @@ TEST_F(Route, ACourseContinuesAfterASavedPlan) {
 
 TEST_F(Route, NoticesWorkThatWasNeverGraded) {
   lab::write_with_folders(project.stage("5").folder / "starter/swim/swim.cc", "int work;");
-  EXPECT_EQ(what_next(project), "grade your work so far: ./lab grade 5");
+  EXPECT_EQ(what_next(project).value().text(), "grade your work so far: ./lab grade 5");
 }
 
 TEST_F(Route, BorrowsASkippedPart) {
   grade({{"7a", true}, {"7b", true}});
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "./lab grade 8a --step 1 --on-reference",
-                      what_next(project));
+                      what_next(project).value().text());
 }
 
 TEST_F(Route, KeepsBorrowingWithinAStage) {
@@ -107,7 +107,8 @@ TEST_F(Route, ExplainsTheReturnToSkippedParts) {
 TEST_F(Route, EndsIfNothingWasSkipped) {
   save_plan(project, named_tasks(project.stages(), {"1a"}), 10, {});
   grade({{"1a", true}});
-  EXPECT_EQ(why_go_back(project) + what_next(project), "");
+  EXPECT_FALSE(what_next(project));
+  EXPECT_EQ(why_go_back(project), "");
 }
 
 }  // namespace

@@ -24,8 +24,8 @@ std::vector<std::string> tests_through(const StageFolder& stage, const Part& par
   return tests;
 }
 
-std::string next_step(const StageFolder& stage, const Grade& grade,
-                      const std::vector<Part>& parts) {
+std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
+                                  const std::vector<Part>& parts) {
   const std::string options = grade.options.substr(0, grade.options.find(" --sanitizer "));
   for (const Part& part : parts) {
     const std::vector<Step> steps = steps_of(stage, part);
@@ -36,14 +36,16 @@ std::string next_step(const StageFolder& stage, const Grade& grade,
 
     const std::string folder = stage.folder.filename();
     const std::string introduction = grade.tests.empty() ? folder + "/README.md\n  and   " : "";
-    return fmt::format(
-        "part {0}, step {1} of {2}: {3}\n"
-        "  read  {4}{5}/{6}\n"
-        "  then  ./lab grade {0} --step {1}{7}",
-        part.id, open - steps.begin() + 1, steps.size(), open->title, introduction, folder,
-        part.page(), options);
+    const auto number = open - steps.begin() + 1;
+    return NextStep{
+        .headline = fmt::format("part {}, step {} of {}", part.id, number, steps.size()),
+        .details =
+            fmt::format("{}\n"
+                        "  read  {}{}/{}\n"
+                        "  then  ./lab grade {} --step {}{}",
+                        open->title, introduction, folder, part.page(), part.id, number, options)};
   }
-  return "";
+  return std::nullopt;
 }
 
 }  // namespace octet::lab

@@ -17,8 +17,16 @@ std::vector<Step> steps_of(const StageFolder& stage, const Part& part);
 /// steps have no tests.
 std::vector<std::string> tests_through(const StageFolder& stage, const Part& part, int last);
 
-/// Describes what to read and run for the first unfinished step of `parts`. Returns "" if every
-/// step passes.
-std::string next_step(const StageFolder& stage, const Grade& grade, const std::vector<Part>& parts);
+/// Tells a student what to do next.
+struct NextStep {
+  std::string headline;  // "part 4a, step 2 of 5"
+  std::string details;   // the step's title, and what to read and run
+
+  std::string text() const { return headline + ": " + details; }
+};
+
+/// Describes the first unfinished step of `parts`. Returns nullopt if every step passes.
+std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
+                                  const std::vector<Part>& parts);
 
 }  // namespace octet::lab

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/project/steps.h"
 #include "tools/student/drill/drills.h"
 #include "tools/student/plan/pace.h"
 
@@ -19,7 +19,7 @@ using lab::Part;
 using lab::StageFolder;
 
 bool is_begun(const StageFolder& stage, const std::string& id) {
-  return std::ranges::count(started_parts(stage), id, &Part::id) > 0;
+  return contains(started_parts(stage), id, &Part::id);
 }
 
 lab::Grade last_grade(const lab::Project& project, const StageFolder& stage) {
@@ -64,28 +64,31 @@ std::vector<std::string> parts_in_progress(const StageFolder& stage, const lab::
 /// Whether the part builds on one that the student has skipped and whose reference she has.
 bool should_borrow(const lab::Project& project, const StageFolder& stage, const Part& part) {
   return std::ranges::any_of(part.needs, [&](const std::string& id) {
-    return std::ranges::count(stage.uses, id) > 0 &&
-           !is_begun(project.stage(id.substr(0, 1)), id) && has_reference(project, id);
+    return contains(stage.uses, id) && !is_begun(project.stage(id.substr(0, 1)), id) &&
+           has_reference(project, id);
   });
 }
 
-/// Returns "" if all of the part's steps pass.
-std::string next_in_part(const lab::Project& project, const StageFolder& stage, const Part& part) {
+/// Returns nullopt if all of the part's steps pass.
+std::optional<lab::NextStep> next_in_part(const lab::Project& project, const StageFolder& stage,
+                                          const Part& part) {
   lab::Grade grade = last_grade(project, stage);
   if (should_borrow(project, stage, part)) grade.options = " --on-reference";
-  if (grade.tests.empty() && is_begun(stage, part.id))
-    return fmt::format("grade your work so far: ./lab grade {}{}", stage.number, grade.options);
+  if (grade.tests.empty() && is_begun(stage, part.id)) {
+    return lab::NextStep{.headline = "grade your work so far",
+                         .details = fmt::format("./lab grade {}{}", stage.number, grade.options)};
+  }
   return next_step(stage, grade, {part});
 }
 
-/// Returns the next step of the first unfinished part, or "" if there is none.
-std::string next_in_parts(const lab::Project& project, const std::vector<std::string>& ids) {
+/// Returns the next step of the first unfinished part, if there is one.
+std::optional<lab::NextStep> next_in_parts(const lab::Project& project,
+                                           const std::vector<std::string>& ids) {
   for (const std::string& id : ids) {
     const StageFolder stage = project.stage(id.substr(0, 1));
-    std::string next = next_in_part(project, stage, select_parts(stage, {id}).front());
-    if (!next.empty()) return next;
+    if (auto next = next_in_part(project, stage, select_parts(stage, {id}).front())) return next;
   }
-  return "";
+  return std::nullopt;
 }
 
 /// Parts in the order that we suggest them. A student who has skipped ahead goes on from there, and
@@ -145,7 +148,7 @@ std::vector<std::string> route_of(const lab::Project& project) {
   std::vector<std::string> route = planned_parts(project);
   if (!route.empty() && !exists(project.root() / "deadlines.txt")) return route;
   for (const std::string& id : default_route(project)) {
-    if (std::ranges::count(route, id) == 0) route.push_back(id);
+    if (!contains(route, id)) route.push_back(id);
   }
   return route;
 }
@@ -164,17 +167,17 @@ fs::file_time_type last_edit(const StageFolder& stage) {
   return latest;
 }
 
-std::string what_next(const lab::Project& project) {
+std::optional<lab::NextStep> what_next(const lab::Project& project) {
   const Position position = position_on_route(project);
   for (const auto& ids : {position.in_progress, position.ahead, position.behind}) {
-    if (std::string next = next_in_parts(project, ids); !next.empty()) return next;
+    if (auto next = next_in_parts(project, ids)) return next;
   }
-  return "";
+  return std::nullopt;
 }
 
 std::string why_go_back(const lab::Project& project) {
   const auto [in_progress, ahead, behind] = position_on_route(project);
-  const auto all_pass = [&](const auto& ids) { return next_in_parts(project, ids).empty(); };
+  const auto all_pass = [&](const auto& ids) { return !next_in_parts(project, ids); };
   if (ahead.empty() || !all_pass(in_progress) || !all_pass(ahead) || all_pass(behind)) return "";
   return fmt::format(
       "Congratulations on finishing {}! All that remains on your path are the earlier\n"

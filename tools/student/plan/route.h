@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tools/shared/project/project.h"
+#include "tools/shared/project/steps.h"
 
 /// A route is the sequence of parts that a student intends to complete.
 namespace octet::plan {
@@ -23,8 +24,8 @@ bool is_done(const lab::Project& project, const lab::Part& part);
 std::filesystem::file_time_type last_edit(const lab::StageFolder& stage);
 
 /// Describes what to read and run next: the part that the student is working on or, once that is
-/// done, the next one on her route. Returns "" at the end of the route.
-std::string what_next(const lab::Project& project);
+/// done, the next one on her route. Returns nullopt at the end of the route.
+std::optional<lab::NextStep> what_next(const lab::Project& project);
 
 /// Explains why what_next() returns to an earlier stage after the route's last part. Returns "" in
 /// any other situation.

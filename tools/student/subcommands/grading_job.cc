@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/grader_run.h"
@@ -150,26 +151,61 @@ void print_things_to_try(const GradingJob& job, const Grade& grade) {
 void print_advice(const GradingJob& job, const Grade& grade, const Grade& known) {
   const bool has_mistake = std::ranges::any_of(grade.tests, &TestResult::shows_mistake);
   const bool has_begun = has_mistake || std::ranges::any_of(grade.tests, &TestResult::passed);
-  const bool compiles =
-      std::ranges::count(grade.tests, PartState::broken, &TestResult::part_state) == 0;
+  const bool compiles = !contains(grade.tests, PartState::broken, &TestResult::part_state);
 
   // For a --program, we suggest steps only from the parts that it is graded on.
-  const std::string step =
+  const std::optional<NextStep> step =
       job.kind == Kind::program
           ? next_step(job.stage, known, select_parts(job.stage, job.selection.parts))
           : plan::what_next(job.project);
-  const bool has_step = has_begun && compiles && !step.empty();
+  const bool has_step = has_begun && compiles && step.has_value();
   const bool has_hint = has_mistake && hints::has_hints(job.stage.folder);
+
   // A failure report can fill all but one row of the screen, so we keep the advice to one line.
   if (stdout_screen() && !grade.first_failure.empty()) {
-    fmt::print("{}{}\n", has_step ? "You are at " + step.substr(0, step.find(':')) + ". " : "",
+    fmt::print("{}{}\n", has_step ? "You are at " + step->headline + ". " : "",
                has_hint ? "If you are stuck: ./lab hint" : "");
     return;
   }
 
   print_things_to_try(job, grade);
-  if (has_step) fmt::print("{}Next: {}\n", plan::why_go_back(job.project), step);
+  if (has_step) fmt::print("{}Next: {}\n", plan::why_go_back(job.project), step->text());
   if (has_hint) fmt::print("If you are stuck: ./lab hint\n");
+}
+
+/// Runs the selected tests, showing the grader's output. Throws NoResult after a machine fault,
+/// unless the grader has reported that fault itself.
+GraderRun run_tests(const GradingJob& job, const Command& grader) {
+  const fs::path traces = job.project.state() / "traces" / std::to_string(job.stage.number);
+  fs::create_directories(traces);
+  GraderRun ran =
+      run_grader(grading_command(grader, job, fs::proximate(traces)), GraderOutput::shown);
+
+  const bool is_on_scorecard = ran.status == NoResult::exit_status;
+  if (!ran.machine_fault.empty() && !is_on_scorecard) throw NoResult(ran.machine_fault);
+  return ran;
+}
+
+/// Whether the job runs graded tests on the student's own solution, and thus shows her progress.
+bool tracks_progress(const GradingJob& job) {
+  return (job.kind == Kind::starter || job.kind == Kind::program) && !are_my_tests(job.parts());
+}
+
+/// Whether the build can compile the job's solution with a sanitizer.
+bool has_sanitizer(const GradingJob& job) {
+  return (job.kind == Kind::starter || job.kind == Kind::reference) && !job.build.sealed &&
+         !job.build.on_reference;
+}
+
+/// Records a complete grade, and then prints the advice that follows the scorecard.
+void follow_up(const GradingJob& job, const Grade& grade) {
+  gradescope::add_leaderboard(job.settings.gradescope, job.stage, grade);
+  std::optional<Grade> saved;
+  if (tracks_progress(job)) saved = save_grade(job, grade);
+
+  offer_our_parts(job, grade);
+  if (has_sanitizer(job)) repeat_with_sanitizer(job, grade);
+  if (saved) print_advice(job, grade, *saved);
 }
 
 }  // namespace
@@ -182,23 +218,10 @@ int grade_with(const GradingJob& job, Command grader) {
     grader.emplace_back("--list");
     return run(grader);
   }
-  const fs::path traces = job.project.state() / "traces" / std::to_string(job.stage.number);
-  fs::create_directories(traces);
-  const GraderRun ran =
-      run_grader(grading_command(grader, job, fs::proximate(traces)), GraderOutput::shown);
-  const bool is_on_scorecard = ran.status == NoResult::exit_status;
-  if (!ran.machine_fault.empty() && !is_on_scorecard) throw NoResult(ran.machine_fault);
+
+  const GraderRun ran = run_tests(job, grader);
   if (ran.verdict) link_latest_failure(job.project, *ran.verdict);
-  if (!ran.verdict || !ran.verdict->complete) return ran.status;
-  gradescope::add_leaderboard(job.settings.gradescope, job.stage, *ran.verdict);
-  const bool is_own =
-      (job.kind == Kind::starter || job.kind == Kind::program) && !are_my_tests(job.parts());
-  const Grade known = is_own ? save_grade(job, *ran.verdict) : Grade();
-  offer_our_parts(job, *ran.verdict);
-  const bool has_sanitizer = (job.kind == Kind::starter || job.kind == Kind::reference) &&
-                             !job.build.sealed && !job.build.on_reference;
-  if (has_sanitizer) repeat_with_sanitizer(job, *ran.verdict);
-  if (is_own) print_advice(job, *ran.verdict, known);
+  if (ran.verdict && ran.verdict->complete) follow_up(job, *ran.verdict);
   return ran.status;
 }
 
@@ -217,7 +240,7 @@ int build_and_grade(const GradingJob& job) {
 
   Command grader = program.command();
   for (const Part& part : job.parts()) {
-    if (std::ranges::count(request.parts, part.id) == 0) grader.push_back("--not-begun=" + part.id);
+    if (!contains(request.parts, part.id)) grader.push_back("--not-begun=" + part.id);
   }
   return grade_with(job, grader);
 }

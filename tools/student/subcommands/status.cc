@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/grades.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/files.h"
@@ -30,8 +31,7 @@ void show(const StageFolder& stage, const std::optional<Grade>& grade,
              full);
 
   for (const Part& part : stage.parts) {
-    const bool matters =
-        std::ranges::count(route, part.id) > 0 || std::ranges::count(begun, part.id) > 0;
+    const bool matters = contains(route, part.id) || contains(begun, part.id);
     if (!matters || !grade->has_tests_of(part.id)) continue;
     const double earned = grade->score_of(part.id).value();
     const Points hidden = grade->hidden_points(part.id);
@@ -51,7 +51,8 @@ void show_deadline(const Project& project, plan::Date today) {
   const std::regex finished(".*:([, ]" + done + ")+");
   for (const auto& line : lines_of(try_read_file(project.root() / "deadlines.txt").value_or(""))) {
     if (line < plan::to_string(today) || regex_match(line, finished)) continue;
-    return fmt::print("\nNext deadline: {}\n", line);
+    fmt::print("\nNext deadline: {}\n", line);
+    return;
   }
 }
 
@@ -85,9 +86,9 @@ int show_status(const Project& project) {
 
   const std::string pace = plan::pace(project, floor<std::chrono::days>(now));
   if (!pace.empty()) fmt::print("\n{}\n", pace);
-  const std::string next = plan::what_next(project);
+  const std::optional<NextStep> next = plan::what_next(project);
   fmt::print("\n{}Next: {}\nAll commands: ./lab --help\n", plan::why_go_back(project),
-             next.empty() ? "nothing; you have finished every part on your path" : next);
+             next ? next->text() : "nothing; you have finished every part on your path");
   return 0;
 }
 
