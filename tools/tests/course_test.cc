@@ -96,6 +96,7 @@ TEST(CourseFile, UsesTheCoursesTimeZone) {
                                          {"2050-07-01", "2050-07-02 23:59 -0400"},
                                          {"2027-03-13", "2027-03-14 23:59 -0400"},
                                          {"2027-03-13 02:30", "2027-03-14 03:30 -0400"}}) {
+    EXPECT_EQ(to_string(zone.date_of(zone.read(due).value())), std::string(due, 10));
     EXPECT_EQ(zone.to_text(zone.add_days(zone.read(due).value(), 1)), a_day_later);
   }
 }

@@ -10,7 +10,8 @@ namespace {
 /// A.Three.
 Grade grade_passing(const std::vector<std::string>& names, int hidden_weight = 0) {
   Grade grade{.parts = {{"1a", 10, {{"A.One", 1}, {"A.Two", 1}, {"A.Three", 1}}, hidden_weight}}};
-  for (const std::string& name : names) grade.tests.push_back({name, "1a", true});
+  for (const std::string& name : names)
+    grade.tests.push_back({.name = name, .part = "1a", .passed = true});
   return grade;
 }
 

@@ -59,7 +59,7 @@ TEST(Plan, IncludesPrerequisites) {
 TEST(Plan, EachPartNeedsOnlyEarlierOnesAndHasItsHoursAndAReadingOnItsPage) {
   const Tree tree;
   std::set<std::string> earlier;
-  for (const Task& task : tree.tasks({}, true)) {
+  for (const Task& task : tree.tasks({}, /*challenges=*/true)) {
     for (const std::string& id : task.part.needs) EXPECT_TRUE(earlier.contains(id)) << task.part.id;
     earlier.insert(task.part.id);
     const std::string page = read_file(task.page);
@@ -89,7 +89,7 @@ TEST(Plan, TheReadmeListsTheMainPathAndTheRecommendedElectives) {
 
 TEST(Plan, TheTablesOfTheStagesMarkTheMainPath) {
   const Tree tree;
-  for (const Task& task : tree.tasks({}, true)) {
+  for (const Task& task : tree.tasks({}, /*challenges=*/true)) {
     const char* const elective =
         task.part.is_recommended ? "| recommended elective |" : "| elective |";
     for (const auto& row : lab::lines_of(read_file(task.page.parent_path() / "../../README.md"))) {

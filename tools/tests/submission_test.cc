@@ -237,8 +237,10 @@ TEST(Submission, SourcesMayHaveBeenDeletedWithTheirFolder) {
 TEST(Submission, FilesAreNoSignOfAnAttackIfTheExerciseUsesThem) {
   const SubmissionFixture fixture;
   fixture.submit("client.cc", "std::ofstream out(path);\nclose(file);\ngetenv(name);\n");
-  EXPECT_EQ(find_suspicious_code(fixture.read(), true), "client.cc:3 uses the environment\n");
-  EXPECT_TRUE(find_suspicious_code(fixture.read(), false).starts_with("client.cc:1 uses files"));
+  EXPECT_EQ(find_suspicious_code(fixture.read(), /*may_use_files=*/true),
+            "client.cc:3 uses the environment\n");
+  EXPECT_TRUE(find_suspicious_code(fixture.read(), /*may_use_files=*/false)
+                  .starts_with("client.cc:1 uses files"));
 }
 
 TEST(Submission, SkippedPartsAreNotReportedMissing) {

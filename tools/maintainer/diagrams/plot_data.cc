@@ -158,7 +158,7 @@ std::map<std::string, std::string> tables() {
   const auto limited = retry_storm(20);
   return {{"stage1-sockets/lessons/1d-client/jitter.dat",
            table("second; attempts without and with jitter", 0.1,
-                 {reconnections(false), reconnections(true)})},
+                 {reconnections(/*has_jitter=*/false), reconnections(/*has_jitter=*/true)})},
           {"stage2-clocks-rpc/lessons/2g-gossip/spread.dat",
            table("round; percent informed of 10, 100 and 1,000", 0.25,
                  {informed(10), informed(100), informed(1000)})},

@@ -101,7 +101,7 @@ int main(int argc, char** argv) try {
   }
 
   const auto puzzle = octet::lab::read_runs(words.at(2)).puzzles.at(words.at(3));
-  std::ofstream(words.at(4)) << to_text(record(words[1], puzzle, argc == 5));
+  std::ofstream(words.at(4)) << to_text(record(words[1], puzzle, /*must_win=*/argc == 5));
   return 0;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());

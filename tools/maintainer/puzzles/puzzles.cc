@@ -34,8 +34,8 @@ std::string record_table(lab::Command command, int variant, bool must_win) {
 
 std::string record_puzzle(const lab::Command& command, const std::string& name,
                           const lab::Puzzle& puzzle) {
-  std::vector<std::string> tables = {record_table(command, puzzle.mutant, true)};
-  if (puzzle.compare) tables.push_back(record_table(command, 0, false));
+  std::vector<std::string> tables = {record_table(command, puzzle.mutant, /*must_win=*/true)};
+  if (puzzle.compare) tables.push_back(record_table(command, /*variant=*/0, /*must_win=*/false));
   const std::string script = view::script_of_game(tables);
 
   const auto table = nlohmann::json::parse(tables.front());

@@ -1,5 +1,6 @@
 #include <fmt/ranges.h>
 
+#include "runtime/contains.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/system/files.h"
 #include "tools/student/drill/working_folder.h"
@@ -18,7 +19,7 @@ std::string misformatted_line(const lab::Project& project, const variants::Sourc
     const std::vector<std::string> inconspicuous = lab::lines_of(
         correct.at(name) + lab::capture({"clang-format-19", folder.path() / name}).output);
     for (const std::string& line : lab::lines_of(text)) {
-      if (std::ranges::count(inconspicuous, line) == 0) return line;
+      if (!contains(inconspicuous, line)) return line;
     }
   }
   return "";

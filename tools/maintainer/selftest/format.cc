@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/code_rules.h"
 #include "tools/maintainer/selftest/suite.h"
@@ -93,7 +94,7 @@ bool is_home_of(const std::string& test, const fs::path& file, const lab::StageF
   return file.string().ends_with("_test.cc") &&
          std::ranges::any_of(stage.parts, [&](const lab::Part& part) {
            return file.parent_path() == stage.grader() / part.folder &&
-                  std::ranges::count(part.suites, test.substr(0, test.find('.'))) > 0;
+                  contains(part.suites, test.substr(0, test.find('.')));
          });
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "runtime/contains.h"
 #include "tools/maintainer/selftest/incremental/schedule.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/project/build.h"
@@ -30,7 +31,7 @@ struct Options {
 std::string select(const std::string& word, selftest::Request& request) {
   const std::string number = word.substr(0, word.find_first_not_of("0123456789"));
   const StageFolder stage = request.project.stage(number);
-  if (word != number && std::ranges::count(stage.parts, word, &Part::id) == 0) {
+  if (word != number && !contains(stage.parts, word, &Part::id)) {
     throw UsageError(fmt::format("stage {} has no part {}", number, word));
   }
   for (const Part& part : stage.parts) {

@@ -6,6 +6,7 @@
 #include <regex>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "tools/shared/catalog/catalog.h"
 #include "tools/shared/source/declarations.h"
 
@@ -79,15 +80,15 @@ class Mutator {
       const std::string name(spelling(each.name));
       if (each.kind == Declaration::Kind::name_space) mutate_functions("", each.body);
       if (each.kind == Declaration::Kind::type) mutate_functions(name + "::", each.body);
-      const bool is_constant = std::ranges::count(each.head, "constexpr", &Token::text) > 0;
+      const bool is_constant = contains(each.head, "constexpr", &Token::text);
       // Skip serialize(), which doesn't implement any protocol behavior.
       if (each.kind != Declaration::Kind::function || is_constant || name == "serialize") continue;
 
       name_ = name_of(each, scope);
       begin_ = each.all.front().text;
       const Tokens result(each.head.data(), each.name.data());
-      returns_bool_ = std::ranges::count(result, "bool", &Token::text) > 0;
-      returns_auto_ = std::ranges::count(result, "auto", &Token::text) > 0;
+      returns_bool_ = contains(result, "bool", &Token::text);
+      returns_auto_ = contains(result, "auto", &Token::text);
       mutate_block(each.body);
     }
   }
@@ -165,7 +166,7 @@ class Mutator {
     // Deleting the value would change the deduced return type, which all variants must share.
     if (is_return && returns_auto_) return;
     constexpr std::string_view declares[] = {"const", "constexpr", "auto", "static", "using"};
-    if (std::ranges::count(declares, code[0].text) == 0) remove(value.empty() ? code : value);
+    if (!contains(declares, code[0].text)) remove(value.empty() ? code : value);
   }
 
   /// Drops operands of && and || at any depth, and mutates the bodies of lambdas.
@@ -175,7 +176,7 @@ class Mutator {
     bool is_lambda = false;
     for (std::size_t at = 0; at < code.size(); at = after(code, at)) {
       const std::string_view text = code[at].text;
-      if (std::ranges::count(separators, text) > 0) {
+      if (contains(separators, text)) {
         drop_operands(code.subspan(begin, at - begin));
         begin = at + 1;
       }
@@ -183,7 +184,8 @@ class Mutator {
       const bool is_index = at > 0 && (code[at - 1].is_word() || code[at - 1].text == ")");
       if (text == "[" && !is_index) is_lambda = true;
       if (text == "{" && is_lambda) {
-        const bool returns_bool = std::exchange(returns_bool_, false);
+        const bool returns_bool = returns_bool_;
+        returns_bool_ = false;
         mutate_block(inside(code, at));
         returns_bool_ = returns_bool;
         is_lambda = false;

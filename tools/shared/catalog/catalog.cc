@@ -21,6 +21,7 @@ using Lines = std::vector<std::string>;
 
 constexpr std::string_view heading = "## ";
 constexpr std::string_view must_fail = "Must fail:";
+constexpr int first_alternative_number = 10'000;  // above the number of every mutant
 
 std::string_view trim(std::string_view text) {
   const auto begin = text.find_first_not_of(" \t\r");
@@ -203,7 +204,7 @@ struct Changes {
 }  // namespace
 
 int Variant::number() const {
-  return std::stoi(name) + (is_alternative ? 10'000 : 0);
+  return std::stoi(name) + (is_alternative ? first_alternative_number : 0);
 }
 
 std::vector<Variant> parse_catalog(std::string_view text) {

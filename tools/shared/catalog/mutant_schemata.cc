@@ -100,7 +100,12 @@ std::vector<std::pair<std::size_t, std::size_t>> longest_common_subsequence(
     if (same(i, j)) {
       pairs.emplace_back(i++, j++);
     } else {
-      (length[i + 1][j] >= length[i][j + 1] ? i : j) += 1;
+      const bool skips_combined = length[i + 1][j] >= length[i][j + 1];
+      if (skips_combined) {
+        ++i;
+      } else {
+        ++j;
+      }
     }
   }
   return pairs;
@@ -175,8 +180,10 @@ class Schema {
     for (const Piece& piece : pieces_) {
       if (piece.kind == Declaration::Kind::function) {
         text += function(piece);
+      } else if (piece.kind == Declaration::Kind::value) {
+        text += value(piece);
       } else {
-        text += piece.kind == Declaration::Kind::value ? value(piece) : piece.text + '\n';
+        text += piece.text + '\n';
       }
     }
     return text;

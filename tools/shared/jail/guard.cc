@@ -42,6 +42,10 @@ using SteadyClock = std::chrono::steady_clock;
 constexpr int setup_failed_status = 125;
 constexpr std::chrono::milliseconds poll_interval{200};
 constexpr int max_refusals = 1000;
+constexpr int max_silent_attempts = 3;
+// While the machine is out of processes, we keep trying to start a jail for about a minute.
+constexpr std::size_t max_setup_attempts = 600;
+constexpr auto setup_retry_interval = 100ms;
 // Output this long may be shortened in reports, so we repeat the denied calls at its end.
 constexpr std::size_t long_output_bytes = 10'000;
 
@@ -79,8 +83,12 @@ unsigned user_for(const Jail& jail, Isolation isolation) {
   if (geteuid() != 0 || (!is_solution && isolation != Isolation::none)) return 0;
 
   constexpr unsigned compiler = 59'999;
-  const unsigned user = is_solution ? 60'000 + static_cast<unsigned>(getpid()) % 5'000 : compiler;
-  return grant_access(user, jail) || is_solution ? user : 0;
+  constexpr unsigned first_solution = 60'000;
+  constexpr unsigned solution_users = 5'000;
+  const unsigned user =
+      is_solution ? first_solution + static_cast<unsigned>(getpid()) % solution_users : compiler;
+  const bool has_access = grant_access(user, jail);
+  return has_access || is_solution ? user : 0;
 }
 
 /// Builds the octet_jail command line to run inside the jail.
@@ -124,9 +132,8 @@ class Supervisor {
  public:
   Supervisor(const Command& command, const Jail& jail, Isolation isolation) : jail_(jail) {
     Sockets sockets = make_sockets();
-    start(
-        isolated(isolation, child_command(command, jail, isolation, sockets.inside.number()), jail),
-        sockets.inside);
+    const Command child = child_command(command, jail, isolation, sockets.inside.number());
+    start(isolated(isolation, child, jail), sockets.inside);
     sockets.inside.close();
 
     // Wait until the child has entered the jail or has died.
@@ -187,17 +194,18 @@ class Supervisor {
                                    {monitor_->descriptor(), POLLIN, 0},
                                    {out_.descriptor(), POLLIN, 0},
                                    {errors_.descriptor(), POLLIN, 0}}};
+    const auto& [signals, denied_calls, out, errors] = sources;
     const int ready = poll(sources.data(), sources.size(), poll_interval.count());
     if (ready < 0) return;  // interrupted by a signal
 
     if (SteadyClock::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
-    if (sources[0].revents != 0 && next_signal() == SIGTERM) kill_program();
+    if (signals.revents != 0 && next_signal() == SIGTERM) kill_program();
 
-    if ((sources[1].revents & POLLIN) != 0) {
+    if ((denied_calls.revents & POLLIN) != 0) {
       errors_.end_line();
       monitor_->deny_next();
     }
-    if ((sources[1].revents & (POLLHUP | POLLERR)) != 0) monitor_->finish();
+    if ((denied_calls.revents & (POLLHUP | POLLERR)) != 0) monitor_->finish();
 
     relayed_bytes_ += out_.relay() + errors_.relay();
     stop_if_over_limits();
@@ -251,16 +259,18 @@ class Supervisor {
 
 int supervise(const Command& command, const Jail& jail) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);  // adopt the jail's orphans so that we can reap them
-  std::string setup_error;
+
   std::vector<Isolation> attempts = {Isolation::complete, Isolation::shared_proc, Isolation::none};
-  if (!jail.best_effort) attempts.assign(600, Isolation::complete);
+  if (!jail.best_effort) attempts.assign(max_setup_attempts, Isolation::complete);
+
+  std::string setup_error;
   int silent_attempts = 0;  // failures without a message, as when bubblewrap is killed
   for (const Isolation isolation : attempts) {
-    if (setup_error.empty() && ++silent_attempts > 3) break;
+    if (setup_error.empty() && ++silent_attempts > max_silent_attempts) break;
     if (!setup_error.empty() && !jail.best_effort) {
       // Retry on EAGAIN, since other submissions might be using all available processes.
       if (setup_error.find("temporarily unavailable") == std::string::npos) break;
-      std::this_thread::sleep_for(100ms);
+      std::this_thread::sleep_for(setup_retry_interval);
     }
 
     try {

@@ -35,8 +35,10 @@ std::size_t Stream::relay() {
 }
 
 void Stream::end_line() {
-  if (std::exchange(is_mid_line_, false) && write(destination_, "\n", 1) < 0)
-    return;  // the reader is gone
+  if (!is_mid_line_) return;
+  is_mid_line_ = false;
+  // Writing fails only if the reader is gone, in which case nobody needs the newline.
+  [[maybe_unused]] const ssize_t written = write(destination_, "\n", 1);
 }
 
 std::string Stream::take_line() {
@@ -46,7 +48,9 @@ std::string Stream::take_line() {
 
 std::string Stream::read_some() {
   if (!read_end_.is_open()) return {};
-  std::string text(1 << 16, '\0');
+
+  constexpr std::size_t pipe_capacity = 1 << 16;
+  std::string text(pipe_capacity, '\0');
   const ssize_t length = read(read_end_.number(), text.data(), text.size());
   if (length == 0) read_end_.close();
   text.resize(length > 0 ? static_cast<std::size_t>(length) : 0);

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
@@ -15,7 +16,7 @@ namespace octet::lab {
 namespace {
 
 bool links_part(const Part& user, const Part& used) {
-  return std::ranges::count(user.links, used.folder) > 0;
+  return contains(user.links, used.folder);
 }
 
 /// Groups the parts by the first one that links them. A part links a later one only if the latter
@@ -54,7 +55,7 @@ void print_once(const std::string& notice) {
 void suggest_borrowing(std::vector<Part> missing, const std::vector<Part>& users) {
   // The electives that a part links are optional.
   std::erase_if(missing, [&](const Part& part) {
-    return !part.on_main_path && std::ranges::count(users, part.id, &Part::id) == 0;
+    return !part.on_main_path && !contains(users, part.id, &Part::id);
   });
   if (missing.empty()) return;
   print_once(fmt::format("You haven't begun {}. To borrow ours, add --on-reference.",
@@ -66,7 +67,7 @@ std::vector<Part> borrowable_parts(const StageFolder& stage, const std::vector<P
                                    const std::string& graded = "") {
   const std::vector<Part> edited = edited_parts(stage);
   const auto is_own = [&](const Part& part) {
-    return part.id == graded || std::ranges::count(edited, part.id, &Part::id) > 0;
+    return part.id == graded || contains(edited, part.id, &Part::id);
   };
 
   std::vector<Part> borrowed;
@@ -97,8 +98,7 @@ std::vector<Part> borrowable_for_tests(const StageFolder& stage, const Part& par
   if (part.id == my_tests_id) return borrowable_parts(stage, started_parts(stage));
   std::vector<Part> borrowed = borrowable_parts(stage, {part}, part.id);
   // The files of a part that this one extends would contain our solution to this one as well.
-  std::erase_if(borrowed,
-                [&](const Part& each) { return std::ranges::count(part.extends, each.id) > 0; });
+  std::erase_if(borrowed, [&](const Part& each) { return contains(part.extends, each.id); });
   return borrowed;
 }
 

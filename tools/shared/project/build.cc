@@ -172,8 +172,8 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
       current = nullptr;
     } else if (text.starts_with("FAILED: ")) {
       const std::string files = text.substr(0, text.find_last_not_of(' ') + 1);
-      current =
-          &errors.try_emplace(files.substr(files.rfind(' ') + 1), project.root()).first->second;
+      const std::string last_file = files.substr(files.rfind(' ') + 1);
+      current = &errors.try_emplace(last_file, project.root()).first->second;
     } else if (current != nullptr) {
       current->read(line);
     }
@@ -215,8 +215,9 @@ std::vector<std::string> build_commands(const Project& project, const std::strin
 
 int build_jobs() {
   const char* const jobs = std::getenv("CMAKE_BUILD_PARALLEL_LEVEL");  // the launcher sets it
-  return std::max(
-      1, jobs == nullptr ? static_cast<int>(std::thread::hardware_concurrency()) : std::atoi(jobs));
+  const int wanted =
+      jobs == nullptr ? static_cast<int>(std::thread::hardware_concurrency()) : std::atoi(jobs);
+  return std::max(1, wanted);
 }
 
 void install_packages(const Project& project, const std::vector<std::filesystem::path>& lists) {

@@ -60,8 +60,9 @@ void replace_first(std::string& text, std::string_view old, const std::string& b
 
 /// Strips the leading ../../ that results from compiling inside build/PRESET.
 std::string normalized_path(const std::string& path) {
+  constexpr std::string_view to_root = "../../";
   const std::string location = std::filesystem::path(path).lexically_normal();
-  return location.starts_with("../../") ? location.substr(6) : location;
+  return location.starts_with(to_root) ? location.substr(to_root.size()) : location;
 }
 
 /// Abbreviates std::string's full name and strips the boilerplate from static_assert failures.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/release_list.h"
 
@@ -21,7 +22,8 @@ void add_headers(const fs::path& folder, std::vector<std::string>& paths) {
 void add_released(const fs::path& folder, const auto& is_released,
                   std::vector<std::string>& paths) {
   if (std::ranges::all_of(fs::recursive_directory_iterator(folder), is_released)) {
-    return paths.push_back(folder);
+    paths.push_back(folder);
+    return;
   }
 
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
@@ -43,8 +45,11 @@ std::string header_target(const StageFolder& stage) {
 
 std::vector<std::string> given_files(const Project& project, const StageFolder& stage) {
   const fs::path build = build_folder(project, "dev");
+  // CMake has no public way to ask for the location of a precompiled header, so we rely on its
+  // convention of keeping a target's intermediate files in CMakeFiles/TARGET.dir.
+  const fs::path precompiled_header = build / "CMakeFiles" / (header_target(stage) + ".dir");
   std::vector<std::string> paths = {project.root() / "tools/cmake/headers", build / "checked",
-                                    build / "CMakeFiles" / (header_target(stage) + ".dir")};
+                                    precompiled_header};
 
   const ReleaseList list(project);
   const auto is_released = [&](const fs::path& path) {
@@ -58,7 +63,7 @@ std::vector<std::string> given_files(const Project& project, const StageFolder& 
     if (other.number > stage.number) continue;
     paths.push_back(other.folder / "api");
     for (const Part& part : other.compiled_parts()) {
-      if (std::ranges::count(stage.uses, part.id) == 0) continue;
+      if (!contains(stage.uses, part.id)) continue;
       if (has_reference(project, part.id)) {
         add_headers(other.folder / name_of(SolutionKind::reference) / part.folder, paths);
       } else {

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdlib>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
@@ -49,14 +50,15 @@ std::map<std::string, fs::path> programs_of(const StageFolder& stage, const Grad
 /// Whether a file that failed to build is irrelevant to `part`, being either another part's program
 /// or an object from a folder that `part` doesn't link.
 bool is_of_others(const std::string& file, const StageFolder& stage, const Part& part) {
-  return part.id != my_tests_id &&
-         std::ranges::any_of(stage.compiled_parts(), [&](const Part& other) {
-           const bool is_object =
-               file.find(fmt::format("CMakeFiles/stage{}_", stage.number)) != file.npos &&
-               file.find("." + other.folder + ".dir/") != file.npos;
-           return is_object ? std::ranges::count(part.links, other.folder) == 0
-                            : other.id != part.id && file.ends_with("." + other.id);
-         });
+  if (part.id == my_tests_id) return false;
+
+  return std::ranges::any_of(stage.compiled_parts(), [&](const Part& other) {
+    const bool is_object =
+        file.find(fmt::format("CMakeFiles/stage{}_", stage.number)) != file.npos &&
+        file.find("." + other.folder + ".dir/") != file.npos;
+    if (is_object) return !contains(part.links, other.folder);
+    return other.id != part.id && file.ends_with("." + other.id);
+  });
 }
 
 /// Checks that the --program command starts and responds.

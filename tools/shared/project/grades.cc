@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/harness/results/work_json.h"
+#include "runtime/contains.h"
 #include "tools/shared/system/files.h"
 
 namespace octet::lab {
@@ -33,10 +34,10 @@ Points share_of(const PartWeights& part, const auto& counts) {
   return Points::share(part.points, passed, total);
 }
 
-Points sum_of_parts(const Grade& grade, bool challenge) {
+Points sum_of_parts(const Grade& grade, bool of_challenges) {
   Points sum;
   for (const PartWeights& part : grade.parts) {
-    if (part.challenge == challenge) sum += grade.score_of(part.id);
+    if (part.challenge == of_challenges) sum += grade.score_of(part.id);
   }
   return sum;
 }
@@ -62,11 +63,11 @@ const TestResult* Grade::capped_by(const std::string& id) const {
 }
 
 Points Grade::score() const {
-  return sum_of_parts(*this, false);
+  return sum_of_parts(*this, /*of_challenges=*/false);
 }
 
 Points Grade::bonus() const {
-  return sum_of_parts(*this, true);
+  return sum_of_parts(*this, /*of_challenges=*/true);
 }
 
 Points Grade::hidden_points(const std::string& id) const {
@@ -76,7 +77,7 @@ Points Grade::hidden_points(const std::string& id) const {
 }
 
 bool Grade::has_tests_of(const std::string& part) const {
-  return std::ranges::count(tests, part, &TestResult::part) > 0;
+  return contains(tests, part, &TestResult::part);
 }
 
 bool Grade::has_passed(const std::string& name) const {
@@ -120,7 +121,11 @@ Grade merged(const Grade& previous, Grade partial) {
 
   for (const TestResult& test : partial.tests) {
     const auto same = std::ranges::find(tests, test.name, &TestResult::name);
-    (same == tests.end() ? tests.emplace_back() : *same) = test;
+    if (same == tests.end()) {
+      tests.push_back(test);
+    } else {
+      *same = test;
+    }
   }
 
   partial.tests = tests;

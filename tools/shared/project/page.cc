@@ -42,9 +42,12 @@ std::vector<std::string> Page::code_blocks(const std::string& language) const {
   bool is_open = false;
   for (const Line& line : lines_) {
     if (line.fence != "```" + language) continue;
-    if (line.is_fence && !is_open) blocks.emplace_back();
-    if (line.is_fence) is_open = !is_open;
-    if (!line.is_fence) blocks.back() += line.text + '\n';
+    if (line.is_fence) {
+      if (!is_open) blocks.emplace_back();
+      is_open = !is_open;
+    } else {
+      blocks.back() += line.text + '\n';
+    }
   }
   return blocks;
 }

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/read_file.h"
 #include "tools/shared/project/sources.h"
@@ -38,8 +39,7 @@ std::filesystem::path digests_file(const StageFolder& stage, const Part& part) {
 std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::string>& ids,
                                const std::vector<std::string>& patterns) {
   const auto is_mine = [](const std::string& pattern) { return pattern.starts_with("My."); };
-  if (std::ranges::count(ids, my_tests_id) > 0 ||
-      (!patterns.empty() && std::ranges::all_of(patterns, is_mine))) {
+  if (contains(ids, my_tests_id) || (!patterns.empty() && std::ranges::all_of(patterns, is_mine))) {
     return {{.id = my_tests_id, .folder = my_tests_folder, .title = {}}};
   }
 
@@ -48,7 +48,7 @@ std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::
   };
   std::vector<Part> parts;
   for (const Part& part : stage.parts) {
-    if (!ids.empty() && std::ranges::count(ids, part.id) == 0) continue;
+    if (!ids.empty() && !contains(ids, part.id)) continue;
     if (patterns.empty() || std::ranges::any_of(part.suites, is_named)) parts.push_back(part);
   }
   return parts;
@@ -56,7 +56,7 @@ std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::
 
 void check_part_ids(const StageFolder& stage, const std::vector<std::string>& ids) {
   for (const std::string& id : ids) {
-    if (std::ranges::count(stage.parts, id, &Part::id) > 0) continue;
+    if (contains(stage.parts, id, &Part::id)) continue;
     throw UsageError(fmt::format("stage {} has no part {}; it has {}", stage.number, id,
                                  fmt::join(ids_of(stage.parts), ", ")));
   }
@@ -90,7 +90,7 @@ std::vector<Part> started_parts(const StageFolder& stage) {
   std::vector<Part> begun;
   for (const Part& part : stage.parts) {
     const auto holds_its_code = [&](const Part& other) {
-      return other.id == part.id || std::ranges::count(part.extends, other.id) > 0;
+      return other.id == part.id || contains(part.extends, other.id);
     };
     if (std::ranges::any_of(edited, holds_its_code)) begun.push_back(part);
   }
@@ -101,7 +101,7 @@ StageFolder with_only(const StageFolder& whole, std::vector<Part> parts) {
   StageFolder stage = whole;
   stage.parts = std::move(parts);
   for (const Part& part : whole.parts) {
-    if (std::ranges::count(stage.parts, part.id, &Part::id) == 0) stage.left_out.push_back(part);
+    if (!contains(stage.parts, part.id, &Part::id)) stage.left_out.push_back(part);
   }
   return stage;
 }

@@ -8,6 +8,7 @@ namespace octet::lab {
 namespace {
 
 constexpr int max_mutant = 9'999;
+constexpr int max_budget = 99;
 
 std::vector<std::string> texts_at(const YamlValue& parent, const char* key) {
   std::vector<std::string> texts;
@@ -75,7 +76,7 @@ Puzzle read_puzzle(const YamlValue& yaml) {
     allow.entries({"count", "label", "moves"});
     if (allow.at("moves").list().empty()) allow.at("moves").must_be("a list of at least one move");
     puzzle.budgets.push_back(
-        {allow.at("count").number(99), allow.at("label").text(), texts_at(allow, "moves")});
+        {allow.at("count").number(max_budget), allow.at("label").text(), texts_at(allow, "moves")});
   }
 
   // A budget without a count hides its moves. Since a move is charged to the first budget that
@@ -95,9 +96,11 @@ Measure read_measure(const YamlValue& yaml) {
   }
 
   yaml.entries({"title", "test", "count", "per", "heading"});
-  return {yaml.at("title").text(), yaml.at("test").text(),
-          Counted(index_among(yaml.at("count"), {"messages", "bytes", "writes", "ms"})),
-          index_among(yaml.at("per"), {"run", "request"}) == 1, yaml.at("heading").text()};
+  return {.title = yaml.at("title").text(),
+          .test = yaml.at("test").text(),
+          .counted = Counted(index_among(yaml.at("count"), {"messages", "bytes", "writes", "ms"})),
+          .is_per_request = index_among(yaml.at("per"), {"run", "request"}) == 1,
+          .heading = yaml.at("heading").text()};
 }
 
 /// Validates figure and puzzle names, which we use as file names and ./lab view arguments.

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/count_of.h"
 #include "runtime/trace/clues.h"
@@ -47,7 +48,7 @@ class Listing {
     if (!fields.empty()) text += ": " + fields;
     if (is_effect && event.cause != handler_) text += fmt::format(" (by #{})", event.cause);
 
-    const bool is_witness = std::ranges::count(trace_.witnesses, number) > 0;
+    const bool is_witness = contains(trace_.witnesses, number);
     write(fmt::format("{:>4}{} {:7.3f} s  {}", number, is_witness ? '*' : ' ',
                       std::chrono::duration<double>(event.at).count(), is_effect ? "  " : ""),
           text);
@@ -101,7 +102,7 @@ void check(const trace::Trace& trace, const Selection& selection) {
     throw lab::UsageError(fmt::format("there is no event {}: this run has events 1 to {}",
                                       *selection.until, trace.events.size()));
   }
-  if (selection.node && std::ranges::count(trace.nodes, NodeId(*selection.node)) == 0) {
+  if (selection.node && !contains(trace.nodes, NodeId(*selection.node))) {
     std::vector<std::string> ids;
     for (const NodeId node : trace.nodes) ids.push_back(codec::id_text(node));
     throw lab::UsageError(fmt::format("there is no node {}: this run has nodes {}",

@@ -4,6 +4,8 @@
 #include <cctype>
 #include <string>
 
+#include "runtime/contains.h"
+
 namespace octet::source {
 namespace {
 
@@ -59,7 +61,7 @@ std::size_t length_of_token(std::string_view code) {
     });
     return static_cast<std::size_t>(end - code.begin());
   }
-  return std::ranges::count(two_char_operators, code.substr(0, 2)) > 0 ? 2 : 1;
+  return contains(two_char_operators, code.substr(0, 2)) ? 2 : 1;
 }
 
 }  // namespace

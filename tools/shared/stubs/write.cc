@@ -65,7 +65,11 @@ class Writer {
     for (const Scope& scope : interface_.scopes) declare(scope);
     for (const Scope& scope : interface_.scopes) {
       code_ += fmt::format("\nnamespace {} {{\n", scope.namespace_name);
-      scope.name.empty() ? define_functions(scope) : define_class(scope);
+      if (scope.name.empty()) {
+        define_functions(scope);
+      } else {
+        define_class(scope);
+      }
       code_ += "}\n";
     }
 

@@ -6,6 +6,7 @@
 #include <cctype>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/source/declarations.h"
 
@@ -16,12 +17,15 @@ using source::Declaration;
 using source::Token;
 using source::Tokens;
 
+/// We truncate the names in a student's code to this many bytes, which bounds our messages.
+constexpr std::size_t max_name_bytes = 100;
+
 bool has_token(Tokens code, std::string_view text) {
-  return std::ranges::count(code, text, &Token::text) > 0;
+  return contains(code, text, &Token::text);
 }
 
 std::string name_in(const Declaration& declaration) {
-  return std::string(source::spelling(declaration.name).substr(0, 100));
+  return std::string(source::spelling(declaration.name).substr(0, max_name_bytes));
 }
 
 /// Index of the classes in a set of untrusted files, which must outlive this object.
@@ -61,7 +65,7 @@ class Classes {
 
  private:
   void read(const SolutionFiles::value_type& file, Tokens code, const std::string& scope) {
-    if (scope.size() > 100) return;  // limits recursion into deeply nested scopes
+    if (scope.size() > max_name_bytes) return;  // limits recursion into deeply nested scopes
     for (const Declaration& each : source::declarations_of(code)) {
       if (each.name.empty()) continue;
       if (each.kind == Declaration::Kind::function) read_initializers(each);
@@ -102,7 +106,7 @@ std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string
       if (name_in(member) == "on" && has_token(member.head, content)) place = member;
       if (name_in(member) != "start") continue;
       for (const Token& token : member.head) {
-        if (token.text.ends_with("Context")) context = token.text.substr(0, 100);
+        if (token.text.ends_with("Context")) context = token.text.substr(0, max_name_bytes);
       }
     }
     return HandlerPlace{each.location_of(place), context};
@@ -129,10 +133,11 @@ std::map<std::string, std::string> unlisted_members(const SolutionFiles& files) 
     }
     if (names.empty()) continue;
 
-    sentences.emplace(printable_line(std::string(each.self.name.back().text.substr(0, 100))),
-                      printable_line(fmt::format("{}: serialize() of {} forgets a field: add {}",
-                                                 each.location_of(*serialize), name_in(each.self),
-                                                 names.substr(0, 200))));
+    sentences.emplace(
+        printable_line(std::string(each.self.name.back().text.substr(0, max_name_bytes))),
+        printable_line(fmt::format("{}: serialize() of {} forgets a field: add {}",
+                                   each.location_of(*serialize), name_in(each.self),
+                                   names.substr(0, 2 * max_name_bytes))));
     if (sentences.size() == max_classes) break;
   }
   return sentences;

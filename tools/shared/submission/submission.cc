@@ -11,6 +11,7 @@
 #include <sstream>
 #include <system_error>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/open_without_links.h"
 #include "runtime/text/untrusted_text.h"
@@ -57,8 +58,9 @@ std::vector<fs::path> files_in(const fs::path& folder, const StageFolder& stage)
   return files;
 }
 
-/// Reads a source file into `text`, returning "" on success or else the reason for rejecting it.
-std::string read_source(const fs::path& folder, const fs::path& file, std::string& text) {
+/// Reads a source file into `text`. If we reject the file, returns the reason.
+std::optional<std::string> read_source(const fs::path& folder, const fs::path& file,
+                                       std::string& text) {
   if (file.native().size() > max_path) return "has too long a path";
   if (fs::is_symlink(folder / file)) return "is a link";
   if (!fs::is_regular_file(folder / file)) return "is not a regular file";
@@ -77,7 +79,8 @@ std::string read_source(const fs::path& folder, const fs::path& file, std::strin
   if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
     return "is a test, so it is not used";
   }
-  return text.find('\0') == std::string::npos ? "" : "is not a text file";
+  if (text.find('\0') != std::string::npos) return "is not a text file";
+  return std::nullopt;
 }
 
 bool is_safe_character(char c) {
@@ -101,11 +104,10 @@ bool is_over_limits(const fs::path& folder, const std::vector<fs::path>& files) 
 
 /// Whether the build might compile this file as a translation unit.
 bool may_be_compiled(const fs::path& file, const StageFolder& stage) {
-  const auto starter = std::ranges::find(file, fs::path("starter"));
   if (file.extension() != ".cc") return false;
+  const auto starter = std::ranges::find(file, fs::path("starter"));
   return starter == file.end() ||
-         std::ranges::count(stage.compiled_parts(), std::next(starter)->string(), &Part::folder) >
-             0;
+         contains(stage.compiled_parts(), std::next(starter)->string(), &Part::folder);
 }
 
 /// Returns the files that a part might use: translation units, files named like `known` ones and,
@@ -126,7 +128,7 @@ std::vector<fs::path> used_files(const fs::path& folder, const std::vector<fs::p
 
     for (const fs::path& file : used) {
       std::string text;
-      if (!searched.insert(file).second || !read_source(folder, file, text).empty()) continue;
+      if (!searched.insert(file).second || read_source(folder, file, text).has_value()) continue;
       std::ranges::replace_if(text, std::not_fn(is_safe_character), ' ');
       std::istringstream words(text);
       names.insert(std::istream_iterator<std::string>(words), {});
@@ -173,7 +175,7 @@ class Destinations {
 
  private:
   bool is_part(const fs::path& folder) const {
-    return std::ranges::count(stage_.compiled_parts(), folder.string(), &Part::folder) > 0;
+    return contains(stage_.compiled_parts(), folder.string(), &Part::folder);
   }
 
   /// Excludes a student's scratch programs, which define main().
@@ -197,9 +199,7 @@ void check_depth(int depth) {
 Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   Submission submission;
   std::vector<fs::path> files = files_in(folder, stage);
-  const auto is_outside = [](const fs::path& file) {
-    return std::ranges::find(file, fs::path("starter")) == file.end();
-  };
+  const auto is_outside = [](const fs::path& file) { return !contains(file, fs::path("starter")); };
   // If the submission contains a starter/ folder, ignore everything outside of it.
   if (!std::ranges::all_of(files, is_outside)) std::erase_if(files, is_outside);
 
@@ -216,9 +216,8 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   std::size_t size = 0;
   for (const fs::path& file : files) {
     Submission::File source{.from = file};
-    const std::string problem = read_source(folder, file, source.text);
-    if (!problem.empty()) {
-      submission.refused.push_back({file, problem});
+    if (const auto problem = read_source(folder, file, source.text)) {
+      submission.refused.push_back({file, *problem});
       continue;
     }
 
@@ -254,7 +253,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   std::ranges::copy_if(known, std::back_inserter(submission.missing), [&](const fs::path& file) {
     const std::string part = *file.begin();
     if (part == "python") return false;  // used only with --program
-    return !taken.contains(file) && std::ranges::count(stage.left_out, part, &Part::folder) == 0;
+    return !taken.contains(file) && !contains(stage.left_out, part, &Part::folder);
   });
   std::ranges::sort(submission.missing);
   return submission;

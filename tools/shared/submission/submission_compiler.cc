@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "graders/harness/sandbox/machine/disturbance.h"
+#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/jail/jail.h"
@@ -25,6 +26,12 @@ namespace fs = std::filesystem;
 
 constexpr auto compile_timeout = std::chrono::minutes(30);  // last resort
 constexpr int max_objects_mb = 200;                         // per submission
+
+// The limits of one compiler run, which `limit_messages` quotes.
+constexpr int max_compiler_memory_mb = 4096;
+constexpr int max_compiler_cpu_seconds = 120;
+constexpr int max_compiler_output_mb = 4;
+constexpr int max_compiler_wall_seconds = 7200;  // generous, since the machine may be overloaded
 
 /// Maps a pattern in the compiler's output to a message about the exceeded limit.
 struct ExceededLimit {
@@ -61,7 +68,7 @@ std::string word_after(const std::string& command, const std::string& option) {
 bool is_stopped_from_outside(int status) {
   constexpr int no_jail = 125;
   constexpr int statuses[] = {no_jail, 128 + SIGINT, 128 + SIGTERM, 128 + SIGKILL};
-  return std::ranges::count(statuses, status) > 0;
+  return contains(statuses, status);
 }
 
 /// One run of a compiler or linker.
@@ -136,7 +143,9 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
   for (const Part& part : stage.parts) {
     given.files.push_back(fmt::format("{}.{}.given", program, part.id));
     if (!is_sealed) continue;
-    given.files.push_back(programs["grader." + part.id] = judge_target(stage) + "." + part.id);
+    const std::string judge = judge_target(stage) + "." + part.id;
+    programs["grader." + part.id] = judge;
+    given.files.push_back(judge);
   }
 
   build(project, given);  // the starter itself need not compile
@@ -319,11 +328,11 @@ Command SubmissionCompiler::in_jail(const std::string& command, const fs::path& 
                                               .folder = build_,
                                               .environment = {"TMPDIR=" + folder.string()},
                                               .processes = true,
-                                              .max_memory_mb = 4096,
+                                              .max_memory_mb = max_compiler_memory_mb,
                                               .max_file_mb = megabytes_left(folder),
-                                              .max_output_mb = 4,
-                                              .max_cpu_seconds = 120,
-                                              .max_wall_seconds = 7200,
+                                              .max_output_mb = max_compiler_output_mb,
+                                              .max_cpu_seconds = max_compiler_cpu_seconds,
+                                              .max_wall_seconds = max_compiler_wall_seconds,
                                               .best_effort = !jail::weakness().empty(),
                                               .quiet = true});
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/shared/source/tokens.h"
 
 namespace octet::lab {
@@ -42,7 +43,7 @@ std::string leading_name(source::Tokens code) {
 std::string find_too_new(const SolutionFiles& files, const std::vector<std::string>& folders) {
   for (const auto& [file, text] : files) {
     const bool is_code = file.ends_with(".cc") || file.ends_with(".h") || file.ends_with(".hpp");
-    if (!is_code || std::ranges::count(folders, file.substr(0, file.find('/'))) == 0) continue;
+    if (!is_code || !contains(folders, file.substr(0, file.find('/')))) continue;
 
     const std::vector<source::Token> tokens = source::tokens_of(text);
     for (source::Tokens rest = tokens; !rest.empty(); rest = rest.subspan(1)) {

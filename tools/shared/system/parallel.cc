@@ -12,7 +12,8 @@ void parallel_for(std::size_t count, const std::function<void(std::size_t)>& wor
                   unsigned per_core) {
   std::atomic<std::size_t> next = 0;
   std::vector<std::future<void>> workers;
-  for (unsigned i = 0; i < std::max(1U, std::thread::hardware_concurrency()) * per_core; ++i) {
+  const unsigned threads = std::max(1U, std::thread::hardware_concurrency()) * per_core;
+  for (unsigned i = 0; i < threads; ++i) {
     workers.push_back(std::async(std::launch::async, [&] {
       for (std::size_t item = next++; item < count; item = next++) work(item);
     }));

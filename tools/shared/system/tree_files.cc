@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/shared/system/subprocess.h"
 
 namespace octet::lab {
@@ -13,12 +14,11 @@ std::vector<fs::path> tree_files(const fs::path& root,
   constexpr std::string_view left_out[] = {".git", ".lab", ".cache", ".conda", "build", "drills"};
   std::vector<fs::path> files;
   for (fs::recursive_directory_iterator at(root), end; at != end; ++at) {
-    if (at->is_directory() && std::ranges::count(left_out, at->path().filename().string()) > 0) {
+    if (at->is_directory() && contains(left_out, at->path().filename().string())) {
       at.disable_recursion_pending();
     }
     const std::string extension = at->path().extension();
-    if (at->is_regular_file() &&
-        (extensions.size() == 0 || std::ranges::count(extensions, extension) > 0)) {
+    if (at->is_regular_file() && (extensions.size() == 0 || contains(extensions, extension))) {
       files.push_back(at->path());
     }
   }

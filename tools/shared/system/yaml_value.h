@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/system/errors.h"
 
@@ -73,7 +74,7 @@ class YamlValue {
     for (const auto& entry : node_) {
       const std::string key = entry.first.Scalar();
       const YamlValue value(entry.second, file_, key, entry.first.Mark().line);
-      if (!known.empty() && std::ranges::count(known, key) == 0) {
+      if (!known.empty() && !contains(known, key)) {
         value.fail(
             fmt::format("there is no key \"{}\" here, only {}", key, fmt::join(known, ", ")));
       }

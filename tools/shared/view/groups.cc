@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "runtime/trace/excerpt.h"
 #include "tools/shared/view/roles.h"
 
@@ -21,7 +22,7 @@ bool stays_in_group(const trace::Trace& trace, const trace::Event& event) {
 
 const trace::Group* group_of(const trace::Trace& trace, NodeId node) {
   for (const trace::Group& group : trace.groups) {
-    if (std::ranges::count(group.nodes, node) > 0) return &group;
+    if (contains(group.nodes, node)) return &group;
   }
   return nullptr;
 }
@@ -32,7 +33,7 @@ std::set<std::uint64_t> internal_events(const trace::Trace& trace) {
   std::set<std::uint64_t> internal;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     const trace::Event& event = trace.events[number - 1];
-    if (stays_in_group(trace, event) && std::ranges::count(trace.witnesses, number) == 0) {
+    if (stays_in_group(trace, event) && !contains(trace.witnesses, number)) {
       internal.insert(number);
     } else {
       internal.erase(event.cause);

@@ -92,7 +92,8 @@ std::string run_data(const trace::Trace& trace, const Marks& marks) {
                              {"timers", timers_of(is_tour ? marks.timers : timer_spans(trace))},
                              {"internal", internal_events(trace)},
                              {"marks", marks_of(marks)}};
-  return data.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
+  return data.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false,
+                   ordered_json::error_handler_t::replace);
 }
 
 }  // namespace octet::view

@@ -22,7 +22,7 @@ Connection::Connection(tcp::socket client, const Faults& faults, const Random& r
     : faults_(faults), random_(random), log_(std::move(log)), client_(std::move(client)) {}
 
 void Connection::start(const tcp::endpoint& server) {
-  log_("accepted", false);
+  log_("accepted", /*is_error=*/false);
   if (faults_.cut) {
     cut_timer_.expires_after(*faults_.cut);
     cut_timer_.async_wait([weak = weak_from_this()](std::error_code) {
@@ -30,9 +30,16 @@ void Connection::start(const tcp::endpoint& server) {
     });
   }
 
-  if (faults_.blackhole == 0s) return read(up_);  // the server never sees this client
+  if (faults_.blackhole == 0s) {  // the server never sees this client
+    read(up_);
+    return;
+  }
+
   server_.async_connect(server, [this, self = shared_from_this()](std::error_code error) {
-    if (error) return close("cannot reach the server: " + error.message(), true);
+    if (error) {
+      close("cannot reach the server: " + error.message(), /*is_error=*/true);
+      return;
+    }
     for (Pipe* const pipe : {&up_, &down_}) {
       pipe->to.set_option(tcp::no_delay(true), error);  // Nagle's algorithm would add delay
       read(*pipe);
@@ -43,7 +50,11 @@ void Connection::start(const tcp::endpoint& server) {
 void Connection::read(Pipe& pipe) {
   const auto on_read = [this, &pipe, self = shared_from_this()](std::error_code error,
                                                                 std::size_t size) {
-    if (error && error != asio::error::eof) return close(error.message());
+    if (error && error != asio::error::eof) {
+      close(error.message());
+      return;
+    }
+
     const Clock::duration jitter_offset(random_.below(2 * faults_.jitter.count() + 1));
     pipe.queue.push_back({{pipe.incoming.data(), size},
                           Clock::now() + faults_.delay - faults_.jitter + jitter_offset});
@@ -56,7 +67,10 @@ void Connection::read(Pipe& pipe) {
 void Connection::wait(Pipe& pipe) {
   pipe.free_at = std::max(pipe.free_at, pipe.queue.front().due);
   auto next = [this, &pipe, self = shared_from_this()](std::error_code = {}) { write(pipe); };
-  if (pipe.free_at <= Clock::now()) return asio::post(client_.get_executor(), next);
+  if (pipe.free_at <= Clock::now()) {
+    asio::post(client_.get_executor(), next);
+    return;
+  }
   pipe.timer.expires_at(pipe.free_at);
   pipe.timer.async_wait(next);
 }
@@ -66,14 +80,16 @@ void Connection::write(Pipe& pipe) {
   std::size_t size = bytes.size();
 
   if (faults_.blackhole && Clock::now() >= accepted_at_ + *faults_.blackhole) {
-    log_(fmt::format("{}: dropped {}", pipe.name, count_of(size, "byte")), false);
-    return advance(pipe, size);
+    log_(fmt::format("{}: dropped {}", pipe.name, count_of(size, "byte")), /*is_error=*/false);
+    advance(pipe, size);
+    return;
   }
 
   if (size == 0) {
     std::error_code ignored;  // the peer may have closed the connection
     pipe.to.shutdown(tcp::socket::shutdown_send, ignored);
-    return log_(fmt::format("{}: end of the stream", pipe.name), false);
+    log_(fmt::format("{}: end of the stream", pipe.name), /*is_error=*/false);
+    return;
   }
 
   if (faults_.chunk > 0) {
@@ -88,8 +104,11 @@ void Connection::write(Pipe& pipe) {
 
   const auto on_written = [this, &pipe, self = shared_from_this()](std::error_code error,
                                                                    std::size_t written) {
-    if (error) return close(error.message());
-    log_(fmt::format("{}: {}", pipe.name, count_of(written, "byte")), false);
+    if (error) {
+      close(error.message());
+      return;
+    }
+    log_(fmt::format("{}: {}", pipe.name, count_of(written, "byte")), /*is_error=*/false);
     advance(pipe, written);
   };
   asio::async_write(pipe.to, asio::buffer(bytes, size), on_written);

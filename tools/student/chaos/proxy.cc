@@ -10,9 +10,10 @@ Proxy::Proxy(asio::io_context& io, ProxyOptions options)
 void Proxy::accept() {
   acceptor_.async_accept([this](std::error_code error, asio::ip::tcp::socket client) {
     if (error) {  // probably out of descriptors
-      options_.log("cannot accept: " + error.message(), true);
+      options_.log("cannot accept: " + error.message(), /*is_error=*/true);
       retry_timer_.expires_after(std::chrono::milliseconds(100));
-      return retry_timer_.async_wait([this](std::error_code) { accept(); });
+      retry_timer_.async_wait([this](std::error_code) { accept(); });
+      return;
     }
 
     const std::string name = "connection " + std::to_string(++connection_count_);

@@ -84,7 +84,8 @@ std::string causes(const trace::Trace& run, Counted counted) {
     }
     if (!counts(event, counted)) continue;
     const std::size_t weight = counted == Counted::bytes ? event.json.size() : 1;
-    shares[event.name].contents.push_back(json::parse(event.json, nullptr, false));
+    shares[event.name].contents.push_back(
+        json::parse(event.json, nullptr, /*allow_exceptions=*/false));
     shares[event.name].weight += weight;
     total += weight;
   }

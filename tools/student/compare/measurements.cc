@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/source/tokens.h"
@@ -39,7 +40,7 @@ Solution::Solution(const lab::Project& project, lab::StageFolder stage,
     const std::size_t before = selection_.size();
     for (const Measure& each : measures) {
       const std::string suite = each.test.substr(0, each.test.find('.'));
-      if (std::ranges::count(part.suites, suite) > 0) selection_.push_back("--test=" + each.test);
+      if (contains(part.suites, suite)) selection_.push_back("--test=" + each.test);
     }
     if (selection_.size() > before) request.parts.push_back(part.id);
   }

@@ -1,5 +1,6 @@
 #include "tools/student/drill/drills.h"
 
+#include "runtime/contains.h"
 #include "tools/shared/catalog/mutant_schemata.h"
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/project/page.h"
@@ -34,7 +35,8 @@ std::string without_remarks(const std::string& source, bool is_header) {
     line.erase(line.find_last_not_of(' ') + 1);
 
     const bool is_separate = line[begin] == '/' || (!is_in_body && line.substr(begin) != "}");
-    if (std::exchange(follows_blank, false) && is_separate) text += '\n';
+    if (follows_blank && is_separate) text += '\n';
+    follows_blank = false;
     text += line + '\n';
   }
   return text;
@@ -70,14 +72,16 @@ Pool read_pool(const lab::StageFolder& stage, const lab::Part& part, const char*
   Pool pool;
   for (const lab::YamlValue& entry : top.or_empty("drills").list()) {
     entry.entries({"mutant", "difficulty", "test", "rule", "report", "explanation", "source"});
-    Drill drill{variant(entry.at("mutant")), entry.at("test").text(), "", entry.at("report").text(),
-                entry.at("explanation").text()};
+    Drill drill{.bug = variant(entry.at("mutant")),
+                .test = entry.at("test").text(),
+                .rule = "",
+                .report = entry.at("report").text(),
+                .explanation = entry.at("explanation").text()};
     if (const auto rule = entry.find("rule")) drill.rule = rule->text();
     if (const auto source = entry.find("source")) drill.explanation += "\n" + source->text();
     if (const auto difficulty = entry.find("difficulty")) {
       drill.difficulty = difficulty->text();
-      if (std::ranges::count(difficulties, drill.difficulty) == 0)
-        difficulty->must_be("easy, medium or hard");
+      if (!contains(difficulties, drill.difficulty)) difficulty->must_be("easy, medium or hard");
     }
 
     if (tests.contains(drill.test) || folder == stage.grader() / part.folder)
@@ -112,7 +116,7 @@ variants::Sources sources_with(const lab::StageFolder& stage, const lab::Part& p
                                const variants::Variant& bug) {
   variants::Sources ours = lab::read_sources(reference_for(stage, part));
   std::erase_if(ours, [&](const auto& file) {
-    return std::ranges::count(part.links, file.first.substr(0, file.first.find('/'))) == 0;
+    return !contains(part.links, file.first.substr(0, file.first.find('/')));
   });
 
   variants::Sources all = apply_variant(bug, ours);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
 #include "tools/shared/project/page.h"
@@ -100,8 +101,7 @@ std::string crash_hint(const Tests& failures) {
 std::string rules_hint(const Evidence& evidence, const std::string& first, const fs::path& root) {
   std::vector<std::string> numbers = likely_rules(evidence, max_rules);
   const std::vector<std::string>& shown = evidence.failed.at(first).rules;
-  if (!shown.empty() && std::ranges::count(numbers, shown.front()) == 0)
-    numbers.back() = shown.front();
+  if (!shown.empty() && !contains(numbers, shown.front())) numbers.back() = shown.front();
 
   std::map<fs::path, std::string> pages;
   for (const std::string& number : numbers) {
@@ -175,7 +175,7 @@ std::optional<lab::Grade> latest_grade(const lab::Project& project,
 
   const fs::path file = project.state() / program_grade_file;
   const std::optional<lab::Grade> of_program = lab::read_grade(file);
-  const bool is_program_later = of_program && std::ranges::count(stages, of_program->stage) > 0 &&
+  const bool is_program_later = of_program && contains(stages, of_program->stage) &&
                                 fs::last_write_time(file) > saved_at(stage);
   return is_program_later ? of_program : saved.last(stage);
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/yaml_value.h"
 #include "tools/student/plan/course.h"
@@ -14,6 +15,9 @@ namespace {
 using lab::YamlValue;
 
 using Stages = std::vector<lab::StageFolder>;
+
+constexpr int max_days_in_term = 365;
+constexpr std::size_t hash_digits = 40;
 
 Date read_day(const YamlValue& value) {
   const std::optional<Date> day = read_date(value.text());
@@ -65,11 +69,11 @@ lab::StageFolder read_parts(const YamlValue& list, const Stages& stages,
     const lab::Part& part = task.part;
     if (task.stage != number)
       list.fail("these parts belong to different stages; make an assignment for each");
-    if (std::ranges::count(taken, part.id) > 0) list.fail(part.id + " is assigned already");
+    if (contains(taken, part.id)) list.fail(part.id + " is assigned already");
     for (const std::string& id : part.needs) {
       // A prerequisite from an earlier stage need not be assigned, because our solution can stand
       // in for it. We leave it to ./lab release to verify that.
-      if (std::stoi(id) < number || std::ranges::count(taken, id) > 0) continue;
+      if (std::stoi(id) < number || contains(taken, id)) continue;
       list.fail(fmt::format("{} needs {}; add it here, or to an earlier assignment", part.id, id));
     }
     taken.push_back(part.id);
@@ -103,7 +107,8 @@ Correction read_correction(const std::string& student, const YamlValue& value, d
   Correction correction{
       .reason = value.at("reason").text(), .where = value.where(), .student = student};
   if (const auto points = value.find("points")) correction.points = points->number(max);
-  if (const auto days = value.find("late_days")) correction.late_days = days->number(365);
+  if (const auto days = value.find("late_days"))
+    correction.late_days = days->number(max_days_in_term);
   return correction;
 }
 
@@ -115,7 +120,7 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
   if (!std::regex_match(name.text(), std::regex(R"([A-Za-z][\w-]*)"))) {
     name.must_be("one word that begins with a letter, such as raft-1");
   }
-  if (std::ranges::count(course.assignments, name.text(), &Assignment::name) > 0) {
+  if (contains(course.assignments, name.text(), &Assignment::name)) {
     name.fail("an earlier assignment has this name");
   }
 
@@ -140,7 +145,8 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
     assignment.corrections[student] = read_correction(student, correction, assignment.max_points());
   }
   for (const YamlValue& hash : value.or_empty("accepted").list()) {
-    if (hash.text().size() != 40) hash.must_be("a full hash, as ./lab grade-class prints it");
+    if (hash.text().size() != hash_digits)
+      hash.must_be("a full hash, as ./lab grade-class prints it");
     assignment.accepted.insert(hash.text());
   }
   return assignment;
@@ -172,7 +178,7 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
   if (const auto late = top.find("late")) {
     late->entries({"max_days", "free_days", "penalty"});
     max_late_days = late->at("max_days").number(30);
-    course.free_late_days = late->at("free_days").number(365);
+    course.free_late_days = late->at("free_days").number(max_days_in_term);
     course.late_penalty = late->at("penalty").number(100.0);
   }
 

@@ -67,7 +67,8 @@ std::string pace(const lab::Project& project, Date today) {
     if (today < first_day) return "Your plan begins on " + to_string(first_day) + ".";
 
     const int hours_per_week = std::max(plan.at("hours_per_week").get<int>(), 1);
-    const std::vector<Task> tasks = select_tasks(project.stages(), plan.at("parts"), false);
+    const std::vector<Task> tasks =
+        select_tasks(project.stages(), plan.at("parts"), /*challenges=*/false);
     return fmt::format("Week {} of your plan; {}.", (today - first_day).count() / 7 + 1,
                        progress_text(hours_done(project, tasks), hours_of(tasks), hours_per_week,
                                      today - first_day));

@@ -29,9 +29,12 @@ std::vector<Task> select_tasks(const std::vector<lab::StageFolder>& stages,
       all.push_back({part, stage.number, stage.name, stage.folder / part.page()});
     }
   }
+
   for (const std::string& word : words) {
-    if (std::ranges::any_of(all, [&](const Task& task) { return selects(word, task, true); }))
-      continue;
+    const auto is_named = [&](const Task& task) {
+      return selects(word, task, /*challenges=*/true);
+    };
+    if (std::ranges::any_of(all, is_named)) continue;
     throw lab::UsageError(fmt::format("this tree has no stage or part \"{}\"", word));
   }
 

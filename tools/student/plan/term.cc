@@ -87,7 +87,7 @@ int hours_per_week(const Course& course) {
   int hours = 1;
   for (const Assignment& assignment : course.assignments) {
     for (const lab::Part& part : assignment.stage.parts) work += part.hours;
-    const Date day = read_date(assignment.zone.to_text(assignment.due).substr(0, 10)).value();
+    const Date day = assignment.zone.date_of(assignment.due);
 
     int weeks = 0;
     for (Date first = course.start; first <= day; first += std::chrono::weeks(1)) {

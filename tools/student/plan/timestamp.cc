@@ -50,6 +50,11 @@ std::string TimeZone::to_text(Timestamp time) const {
   return absl::FormatTime("%Y-%m-%d %H:%M %z", to_absl(time), zone_);
 }
 
+std::chrono::sys_days TimeZone::date_of(Timestamp time) const {
+  const std::chrono::seconds offset(zone_.At(to_absl(time)).offset);
+  return std::chrono::floor<std::chrono::days>(time + offset);
+}
+
 Timestamp TimeZone::add_days(Timestamp time, int count) const {
   if (count == 0) return time;
   const std::chrono::seconds shift = std::chrono::days(count);

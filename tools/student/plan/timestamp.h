@@ -30,6 +30,9 @@ class TimeZone {
   /// Formats `time` as "2027-02-14 23:59 +0100".
   std::string to_text(Timestamp time) const;
 
+  /// The date that a calendar in this zone shows at `time`.
+  std::chrono::sys_days date_of(Timestamp time) const;
+
   /// The same time of day, `count` calendar days later.
   Timestamp add_days(Timestamp time, int count) const;
 

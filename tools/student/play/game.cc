@@ -132,7 +132,7 @@ std::vector<Move> Game::moves_in(const Position& position) const {
     Move move = delivery_of(message);
     const std::string rest = move.name.substr(move.name.find('.'));
     if (host(position.hosts[move.index]).is_up()) moves.push_back(move);
-    moves.push_back({"duplicate" + rest, move.index, move.event, message, true});
+    moves.push_back({"duplicate" + rest, move.index, move.event, message, /*is_copy=*/true});
     move.event.kind = Event::Kind::lose;
     moves.push_back({"lose" + rest, move.index, move.event, message});
   }
@@ -215,7 +215,11 @@ Step Game::step(Id before, const Move& move, std::uint64_t seed) {
 }
 
 void Game::advance(Position& position, const Move& move, const Step& step) {
-  if (move.is_copy) return position.flight.push_back(move.message);
+  if (move.is_copy) {
+    position.flight.push_back(move.message);
+    return;
+  }
+
   if (move.message != none) position.flight.erase(std::ranges::find(position.flight, move.message));
   if (!move.changes_host()) return;
   position.hosts[move.index] = step.host;

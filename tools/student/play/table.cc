@@ -123,7 +123,7 @@ void Table::add_row(std::size_t from, const Move& move, std::string_view suffix,
 }
 
 std::string to_text(const Json& table) {
-  return table.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return table.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false, Json::error_handler_t::replace);
 }
 
 }  // namespace octet::play

@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 
 namespace octet::quiz {
@@ -231,8 +232,7 @@ class Finder {
           needs_peer && (event.peer == peer || std::ranges::any_of(step->effects, is_with_peer));
       if (has_peer) needs_peer = false;
       const bool matters = has_peer || event.kind == Kind::crash || step->before != event.state;
-      if (matters && std::ranges::count(earlier, step->number, &Step::number) == 0)
-        earlier.push_back(*step);
+      if (matters && !contains(earlier, step->number, &Step::number)) earlier.push_back(*step);
     }
 
     std::ranges::sort(earlier, {}, &Step::number);

@@ -21,9 +21,13 @@ constexpr std::size_t questions_per_part = 6;
 /// Whether a test is small enough for a quiz. Long tests inject faults at random, so their
 /// descriptions would not explain any single event.
 bool is_short(const TestResult& test) {
+  constexpr std::uint64_t max_runs = 50;
+  constexpr std::uint64_t max_events = 20'000;
+  constexpr std::uint64_t max_events_per_run = 1'500;
   const sim::Work work = test.work;
-  return work.runs > 0 && work.runs <= 50 && work.messages + work.requests <= 20'000 &&
-         work.messages + work.requests <= 1'500 * work.runs;
+  const std::uint64_t events = work.messages + work.requests;
+  return work.runs > 0 && work.runs <= max_runs && events <= max_events &&
+         events <= max_events_per_run * work.runs;
 }
 
 std::vector<std::string> tests_to_repeat(const lab::StageFolder& stage, const Grade& grade,

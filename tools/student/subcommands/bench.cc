@@ -115,7 +115,8 @@ void define(CLI::App& app, Options& options) {
       ->check(CLI::Range(1, 10'000))
       ->allow_extra_args();
   add_forwarded_option(app, "--only", options.forwarded);
-  add_forwarded_option(app, "--size", options.forwarded)->transform(CLI::AsSizeValue(false));
+  add_forwarded_option(app, "--size", options.forwarded)
+      ->transform(CLI::AsSizeValue(/*kb_is_1000=*/false));
   add_forwarded_option(app, "--typing", options.forwarded)
       ->check(CLI::ExistingFile)
       ->allow_extra_args();

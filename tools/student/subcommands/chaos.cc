@@ -42,8 +42,8 @@ void add_faults(CLI::App& app, chaos::Faults& faults) {
   add_time("--jitter", faults.jitter);
   add_time("--cut", faults.cut);
   add_time("--blackhole", faults.blackhole);
-  app.add_option("--chunk", faults.chunk)->transform(CLI::AsSizeValue(true));
-  app.add_option("--bandwidth", faults.bandwidth)->transform(CLI::AsSizeValue(true));
+  app.add_option("--chunk", faults.chunk)->transform(CLI::AsSizeValue(/*kb_is_1000=*/true));
+  app.add_option("--bandwidth", faults.bandwidth)->transform(CLI::AsSizeValue(/*kb_is_1000=*/true));
 }
 
 chaos::Proxy listen(asio::io_context& io, const Options& options) {

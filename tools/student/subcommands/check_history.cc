@@ -19,6 +19,7 @@
 #include "checker/transactions/isolation.h"
 #include "checker/transactions/jepsen_history.h"
 #include "checker/transactions/trace_history.h"
+#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/view/checked_run.h"
@@ -33,6 +34,7 @@ namespace {
 namespace fs = std::filesystem;
 using Verdict = checker::Linearizability::Verdict;
 
+constexpr int undecided_status = 3;  // the exit status if the checker gives up
 constexpr const char* nothing_to_draw = "No page was written: there is no violation to draw.\n";
 
 /// Maps each value of --level to an isolation level and the wording used in the verdict.
@@ -159,7 +161,8 @@ int check_objects(const Options& options, const Input& input) {
         "operations overlap.\n",
         checked.object, budget);
   }
-  return checked.verdict == Verdict::yes ? 0 : checked.verdict == Verdict::no ? 1 : 3;
+  if (checked.verdict == Verdict::undecided) return undecided_status;
+  return checked.verdict == Verdict::yes ? 0 : 1;
 }
 
 void explain(const Options& options, const checker::Transactions& history,
@@ -191,15 +194,16 @@ int check_transactions(const Options& options, const checker::Transactions& hist
   fmt::print("{}: {}, {}, {}\n", verdict, count_of(history.size(), "transaction"), seconds_since(0),
              peak_memory());
 
-  if (std::ranges::count(history, checker::Transaction::Outcome::committed,
-                         &checker::Transaction::outcome) == 0) {
+  if (!contains(history, checker::Transaction::Outcome::committed,
+                &checker::Transaction::outcome)) {
     fmt::print("No transaction has committed, so this verdict is vacuous.\n");
   }
 
   if (found.verdict == no) explain(options, history, found, verdict);
   if (found.verdict != no && !options.view.empty()) fmt::print(nothing_to_draw);
   if (found.verdict == undecided) fmt::print("{} Try a larger --budget.\n", found.proof.front());
-  return found.verdict == yes ? 0 : found.verdict == no ? 1 : 3;
+  if (found.verdict == undecided) return undecided_status;
+  return found.verdict == yes ? 0 : 1;
 }
 
 int check_run(const Options& options, std::string text) {

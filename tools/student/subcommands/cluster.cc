@@ -12,6 +12,7 @@
 
 #include "runtime/cluster/cluster.h"
 #include "runtime/cluster/cluster_file.h"
+#include "runtime/contains.h"
 #include "runtime/net/options.h"
 #include "runtime/temporary_folder.h"
 #include "tools/shared/project/borrowing.h"
@@ -62,10 +63,6 @@ struct Nodes {
   bool is_standalone = false;   // each node serves Redis clients directly
 };
 
-bool has(const std::vector<std::string>& names, const std::string& name) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 /// Returns the name of the requested node program, or the stage's default.
 std::string node_of(const StageFolder& stage, const Options& options) {
   std::vector<std::string> nodes;
@@ -76,15 +73,15 @@ std::string node_of(const StageFolder& stage, const Options& options) {
 
   if (options.node.empty() && nodes.size() == 1) return nodes.front();
   for (const char* const usual : {"swim", "pbft"}) {
-    if (options.node.empty() && has(nodes, usual)) return usual;
+    if (options.node.empty() && contains(nodes, usual)) return usual;
   }
-  if (has(nodes, options.node)) return options.node;
+  if (contains(nodes, options.node)) return options.node;
   throw UsageError(
       fmt::format("choose one of the nodes of stage {}: {}", stage.number, fmt::join(nodes, ", ")));
 }
 
 Nodes find_nodes(const Project& project, const Options& options) {
-  if (has(examples, options.target)) {
+  if (contains(examples, options.target)) {
     if (!options.node.empty())
       throw UsageError(options.target + " is an example with a single node");
     return {options.target};
@@ -95,9 +92,9 @@ Nodes find_nodes(const Project& project, const Options& options) {
   const std::vector<std::string> demos = demos_of(stage);
   return {.name = name,
           .stage = stage,
-          .has_gateway = has(demos, name + "_gateway"),
-          .has_operator = has(demos, name + "_operator"),
-          .has_controller = has(demos, name + "_controller"),
+          .has_gateway = contains(demos, name + "_gateway"),
+          .has_operator = contains(demos, name + "_operator"),
+          .has_controller = contains(demos, name + "_controller"),
           .is_standalone = name == "snapshots"};
 }
 
@@ -222,7 +219,7 @@ void check_client_port(const Options& options) try {
   if (options.netns && serve && *serve != net::loopback(serve->port)) {
     throw UsageError("with --netns, clients connect to 127.0.0.1; give only a port");
   }
-  if (serve && !options.is_open) check_open_port(*serve, false);
+  if (serve && !options.is_open) check_open_port(*serve, /*is_allowed=*/false);
 } catch (const std::invalid_argument& error) {
   throw UsageError(error.what());
 }

@@ -67,19 +67,21 @@ int list_drills(const Project& project) {
   }
 
   std::string list;
+  std::string first_part;
   for (const StageFolder& stage : project.stages()) {
     for (const Part& part : stage.parts) {
       const std::size_t count = drill::read_pool(stage, part).drills.size();
       std::size_t done = 0;
       for (std::size_t n = 1; n <= count; ++n)
         done += exists(folder_of(project, part, n) / answer_file);
-      if (count > 0)
-        list += fmt::format("  {}  {} of {} done  {}\n", part.id, done, count, part.title);
+      if (count == 0) continue;
+      list += fmt::format("  {}  {} of {} done  {}\n", part.id, done, count, part.title);
+      if (first_part.empty()) first_part = part.id;
     }
   }
   if (list.empty())
     throw Failure("drills come with our solutions, and your course has released none yet");
-  fmt::print("{}\nStart one: ./lab drill {}\n", list, list.substr(2, 2));
+  fmt::print("{}\nStart one: ./lab drill {}\n", list, first_part);
   return 0;
 }
 

@@ -53,9 +53,14 @@ Kind kind_of(const Options& options) {
 GradingJob resolve(const Project& project, const Options& options) {
   const auto [stage, named] = resolve_stage(project, options.stage, options.selection.parts);
   check_has_parts(stage);
-  GradingJob job{
-      project,           stage,           kind_of(options), options.submission, options.build,
-      options.selection, options.settings};
+  GradingJob job{.project = project,
+                 .stage = stage,
+                 .kind = kind_of(options),
+                 .submission = options.submission,
+                 .build = options.build,
+                 .selection = options.selection,
+                 .settings = options.settings};
+
   auto& [parts, tests, seeds] = job.selection;
   parts = named;
   if (job.kind == Kind::drill && parts.empty() && !are_my_tests(job.parts())) {

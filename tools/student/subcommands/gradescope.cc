@@ -16,7 +16,9 @@ void write(const std::string& file, Results results) {
   if (file.empty()) return;
   results["extra_data"]["version"] = octet_version;
   // We replace invalid UTF-8, which can occur in a student's file names.
-  write_file(file, results.dump(2, ' ', false, Results::error_handler_t::replace) + '\n');
+  write_file(file, results.dump(/*indent=*/2, ' ', /*ensure_ascii=*/false,
+                                Results::error_handler_t::replace) +
+                       '\n');
 }
 
 void add_remarks(const std::string& file, const std::string& remarks) {

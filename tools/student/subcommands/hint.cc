@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/student/hints/offer.h"
@@ -35,7 +36,7 @@ Grade read_results(const Project& project, const std::string& file, const std::v
   const std::optional<Grade> grade = read_grade(file);
   if (!grade) throw Failure(file + " does not contain results from ./lab grade --json");
   const StageFolder stage = project.stage(std::to_string(grade->stage));
-  if (std::ranges::count(named, stage.number) > 0) return *grade;
+  if (contains(named, stage.number)) return *grade;
   throw UsageError(fmt::format("{} has results of stage {}", file, stage.number));
 }
 

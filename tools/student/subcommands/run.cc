@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/build.h"
@@ -47,7 +48,7 @@ int run_demo(const Project& project, const Options& options) {
   if (names.empty()) throw Failure(fmt::format("stage {} has no demos", stage.number));
   if (options.demo.empty()) return list(project, stage, names);
 
-  if (std::ranges::find(names, options.demo) == names.end()) {
+  if (!contains(names, options.demo)) {
     throw UsageError(fmt::format("stage {} has no demo \"{}\"; it has {}", stage.number,
                                  options.demo, fmt::join(names, ", ")));
   }

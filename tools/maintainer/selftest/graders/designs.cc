@@ -12,6 +12,8 @@
 namespace octet::selftest {
 namespace {
 
+constexpr int default_design_seeds = 200;
+
 Trial reference_of(const lab::Part& part) {
   return {
       .variant = {.name = "0"},
@@ -75,7 +77,7 @@ Checks check_designs_of(const Request& request, const lab::StageFolder& stage) {
 
 Checks check_designs(const Request& request) {
   Request thorough = request;
-  if (thorough.seeds <= 0) thorough.seeds = 200;
+  if (thorough.seeds <= 0) thorough.seeds = default_design_seeds;
   Checks checks;
   for (const lab::StageFolder& stage : request.stages) {
     std::ranges::move(check_designs_of(thorough, stage), std::back_inserter(checks));

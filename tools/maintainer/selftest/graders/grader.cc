@@ -7,6 +7,8 @@
 #include <map>
 #include <set>
 
+#include "runtime/contains.h"
+
 namespace octet::selftest {
 namespace {
 
@@ -37,7 +39,7 @@ std::vector<std::string> failing_tests(const GradedSolution::Run& run) {
 
 bool has_failed(const GradedSolution& graded, const std::string& test) {
   return std::ranges::any_of(graded.runs, [&](const GradedSolution::Run& run) {
-    return std::ranges::count(failing_tests(run), test) > 0;
+    return contains(failing_tests(run), test);
   });
 }
 

@@ -128,8 +128,8 @@ class SurvivorSearch {
  public:
   SurvivorSearch(const Request& request, const lab::StageFolder& stage, MutatedGrader grader)
       : request_(request), stage_(stage), grader_(std::move(grader)) {
-    const auto earlier =
-        nlohmann::json::parse(try_read_file(cache_file_).value_or(""), nullptr, false);
+    const auto earlier = nlohmann::json::parse(try_read_file(cache_file_).value_or(""), nullptr,
+                                               /*allow_exceptions=*/false);
     if (earlier.is_object()) earlier.get_to(killed_by_);
     run_grader(grader_.program, {.jobs = 4}, reference_);
   }

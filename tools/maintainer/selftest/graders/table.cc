@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "runtime/contains.h"
+
 namespace octet::selftest {
 namespace {
 
@@ -53,7 +55,7 @@ std::string table(const std::vector<GradedSolution>& all) {
 
   std::string text;
   const auto section = [&](Kind kind, const char* title, const char* column, auto&& cell) {
-    if (std::ranges::count(all, kind, &GradedSolution::kind) == 0) return;
+    if (!contains(all, kind, &GradedSolution::kind)) return;
     text += '\n' + row(title, "seconds", column);
     for (const GradedSolution& graded : all) {
       if (graded.kind != kind) continue;

@@ -23,7 +23,11 @@ void grade_one(const Request& request, const std::filesystem::path& program, Tri
                         .tests = trial.tests,
                         .variant = trial.variant.number()};
 
-  if (!trial.fail_fast) return run_grader(program, options, trial.graded);
+  if (!trial.fail_fast) {
+    run_grader(program, options, trial.graded);
+    return;
+  }
+
   for (const std::string& test : trial.tests) {
     options.tests = {test};
     trial.graded.runs.clear();
@@ -76,7 +80,7 @@ void grade(const Request& request, const std::filesystem::path& program, std::ve
     }
     progress.at(++done, static_cast<int>(trials.size()));
   };
-  lab::parallel_for(trials.size(), grade_next, 3);
+  lab::parallel_for(trials.size(), grade_next, /*per_core=*/3);
 }
 
 }  // namespace octet::selftest

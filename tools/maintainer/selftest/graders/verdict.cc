@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/student/hints/pages.h"
 
 namespace octet::selftest {
@@ -45,7 +46,7 @@ std::string problem_of_mutant(const GradedSolution& mutant) {
   if (failing.empty()) return "survives: none of the tests that ran fails on every seed";
 
   for (const std::string& name : mutant.must_fail) {
-    if (std::ranges::count(mutant.runs.front().tests, name, &TestResult::name) == 0) {
+    if (!contains(mutant.runs.front().tests, name, &TestResult::name)) {
       return fmt::format("must fail {}, which does not exist or never calls what it changes", name);
     }
     if (!failing.contains(name)) {
@@ -62,11 +63,11 @@ std::string problem_of_mutant(const GradedSolution& mutant) {
 
 bool fails_because_of(const GradedSolution& mutant, const std::string& rule) {
   const auto cites_it = [&](const std::string& text) {
-    return std::ranges::count(hints::cited_rules(text), rule) > 0;
+    return contains(hints::cited_rules(text), rule);
   };
   if (mutant.runs.empty() || !cites_it(mutant.description)) return false;
   return std::ranges::any_of(mutant.runs.front().tests, [&](const TestResult& test) {
-    if (test.passed || std::ranges::count(mutant.must_fail, test.name) == 0) return false;
+    if (test.passed || !contains(mutant.must_fail, test.name)) return false;
     const std::string messages = fmt::to_string(fmt::join(test.messages, "\n"));
     return cites_it(hints::cited_rules(messages).empty() ? test.claim : messages);
   });

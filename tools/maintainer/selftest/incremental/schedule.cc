@@ -168,9 +168,13 @@ class Scheduler {
   void execute(const StaleTask& task) {
     if (!has_time()) return;
     const auto [ran, timing] = capture_timed(until_deadline(task.command));
-    if (!has_time()) return fmt::print("time ran out during {}\n", task.name);
+    if (!has_time()) {
+      fmt::print("time ran out during {}\n", task.name);
+      return;
+    }
     if (ran.status == 0 && graph_.has_changed(task.inputs)) {
-      return fmt::print("an input of {} has changed during this run\n", task.name);
+      fmt::print("an input of {} has changed during this run\n", task.name);
+      return;
     }
     if (ran.status == 0) {
       cache_.add(task.key);

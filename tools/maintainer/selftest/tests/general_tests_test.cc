@@ -5,6 +5,10 @@
 namespace octet::selftest {
 namespace {
 
+GradedSolution::Run run_that(bool passes) {
+  return {.tests = {{.name = "A.B", .part = "2c", .passed = passes}}};
+}
+
 TEST(GeneralTests, AreRecognizedByName) {
   for (const char* name : {"Rpc.RandomWorkloads", "Quorums.StrictRandomFaults", "Rpc.ModelCheck"})
     EXPECT_TRUE(is_general(name)) << name;
@@ -13,11 +17,10 @@ TEST(GeneralTests, AreRecognizedByName) {
 }
 
 TEST(GeneralTests, APartWithoutAnyCatchesNothing) {
-  EXPECT_EQ(
-      caught_shares({{.name = "1_caught", .part = "2c", .runs = {{1, {{"A.B", "2c", false}}}}},
-                     {.name = "2_passes", .part = "2c", .runs = {{1, {{"A.B", "2c", true}}}}},
-                     {.name = "3_untested", .part = "2d"}}),
-      R"(  2c     missed 2_passes
+  EXPECT_EQ(caught_shares({{.name = "1_caught", .part = "2c", .runs = {run_that(/*passes=*/false)}},
+                           {.name = "2_passes", .part = "2c", .runs = {run_that(/*passes=*/true)}},
+                           {.name = "3_untested", .part = "2d"}}),
+            R"(  2c     missed 2_passes
   2d     missed 3_untested
   2c      50% caught without directed tests (1 of 2)
   2d       0% caught without directed tests (0 of 1)

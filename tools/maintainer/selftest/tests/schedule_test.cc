@@ -23,7 +23,11 @@ struct Schedule : testing::Test {
   }
 
   Task task(const std::string& script) const {
-    return {"task", {"env", "-C", root, "sh", "-c", script}, {}, {}, {"app", pages}, 1, true};
+    return {.name = "task",
+            .command = {"env", "-C", root, "sh", "-c", script},
+            .reads = {"app", pages},
+            .cost = 1,
+            .is_serial = true};
   }
 
   Outcomes run(const std::vector<Task>& tasks, int seconds = 600) const {

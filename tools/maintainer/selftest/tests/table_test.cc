@@ -7,6 +7,9 @@ namespace {
 
 using Kind = GradedSolution::Kind;
 
+constexpr bool passing = true;
+constexpr bool failing = false;
+
 GradedSolution graded(Kind kind, const char* name, bool first, bool second) {
   return {.kind = kind,
           .name = name,
@@ -15,10 +18,10 @@ GradedSolution graded(Kind kind, const char* name, bool first, bool second) {
 }
 
 TEST(Table, ShowsMutantsAlternativesAndTests) {
-  EXPECT_EQ(table({graded(Kind::reference, "reference", true, true),
-                   graded(Kind::mutant, "01_forgets", false, true),
-                   graded(Kind::mutant, "02_lives", true, true),
-                   graded(Kind::alternative, "01_odd", true, false)}),
+  EXPECT_EQ(table({graded(Kind::reference, "reference", passing, passing),
+                   graded(Kind::mutant, "01_forgets", failing, passing),
+                   graded(Kind::mutant, "02_lives", passing, passing),
+                   graded(Kind::alternative, "01_odd", passing, failing)}),
             R"(
   mutant        seconds  killed by
   01_forgets        1.2  Suite.First

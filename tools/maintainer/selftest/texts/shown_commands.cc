@@ -47,7 +47,10 @@ std::vector<ShownCommand> shown_commands(const std::string& text) {
   bool is_left_out = false;
 
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (lines[i].text.starts_with("## ") && std::exchange(is_in_section, true)) is_left_out = false;
+    if (lines[i].text.starts_with("## ")) {
+      if (is_in_section) is_left_out = false;
+      is_in_section = true;
+    }
     is_left_out |= lines[i].text.starts_with("> **Your course leaves out");
     if (is_left_out && !is_in_section) break;
     if (is_left_out) continue;

@@ -106,7 +106,11 @@ TEST_F(JailTest, FilesCanBeShared) {
   setenv("TMPDIR", folder.path().c_str(), 1);
   const RunResult alone = run_shell("echo made > " + file);
   const RunResult sharing = run_shell("echo made > " + file + "; id -u", {.shares_files = true});
-  restored.empty() ? unsetenv("TMPDIR") : setenv("TMPDIR", restored.c_str(), 1);
+  if (restored.empty()) {
+    unsetenv("TMPDIR");
+  } else {
+    setenv("TMPDIR", restored.c_str(), 1);
+  }
 
   EXPECT_NE(alone.status, 0) << alone.text;
   EXPECT_EQ(sharing.status, 0) << sharing.text;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "checker/transactions/proof.h"
+#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/view/picture/glyphs.h"
 #include "tools/shared/view/picture/typeset.h"
@@ -63,7 +64,7 @@ class AnomalyPicture {
   void draw_steps() {
     std::vector<std::uint32_t> drawn;
     for (const checker::StepId step_id : found_.steps) {
-      if (std::ranges::count(drawn, step_id.transaction) > 0) continue;
+      if (contains(drawn, step_id.transaction)) continue;
       if (!drawn.empty()) y_ += line;
       draw_box(drawn.emplace_back(step_id.transaction));
     }

@@ -16,6 +16,11 @@ constexpr double narrowest_label = 140;  // anything narrower is useless
 constexpr double edge_margin = 14;       // space between a label and the picture's edge
 constexpr double half_line_height = 7;
 
+// What the drawbacks of a label's position cost, measured in the length of arrow that it covers.
+constexpr double shift_cost = 6;
+constexpr double left_cost = 3;
+constexpr double too_narrow_cost = 10'000;
+
 /// Approximates a character's width in ems, based on the wide font DejaVu Sans.
 double width_of(char32_t code) {
   const auto is_one_of = [code](std::string_view letters) {
@@ -134,8 +139,9 @@ Label label_beside(const Row& row, const std::string& text, const Layout& layout
           .is_left = is_left,
           .text = ellipsize(text, room, label_size)};
       // Prefer a label that is untruncated, level with the mark and to its right.
-      const double cost = overlap_length(label, layout.arrows) + (shift == 0 ? 0 : 6) +
-                          (is_left ? 3 : 0) + (preferred - room) / 2 + (is_too_narrow ? 10'000 : 0);
+      const double cost = overlap_length(label, layout.arrows) + (shift == 0 ? 0 : shift_cost) +
+                          (is_left ? left_cost : 0) + (preferred - room) / 2 +
+                          (is_too_narrow ? too_narrow_cost : 0);
       if (cost >= min) continue;
       min = cost;
       best = label;

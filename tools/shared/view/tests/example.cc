@@ -145,9 +145,20 @@ Trace faulty_run(std::uint32_t requests) {
     world.heal();
     clients.crash(3);
   });
-  world.at(800ms, [&world] { world.pause(4).skew_clock(1, 50'000).jump_clock(2, -1h); });
-  world.at(1000ms, [&world] { world.restart(3).cut_one_way(1, 5).slow_disk(5, 20ms); });
-  world.at(1300ms, [&world] { world.resume(4).note("node 4 is back"); });
+  world.at(800ms, [&world] {
+    world.pause(4);
+    world.skew_clock(1, 50'000);
+    world.jump_clock(2, -1h);
+  });
+  world.at(1000ms, [&world] {
+    world.restart(3);
+    world.cut_one_way(1, 5);
+    world.slow_disk(5, 20ms);
+  });
+  world.at(1300ms, [&world] {
+    world.resume(4);
+    world.note("node 4 is back");
+  });
   world.at(1500ms, [&world] { world.heal(); });
   world.run_for(requests * 60ms - 1ms);
 
@@ -164,8 +175,8 @@ Trace faulty_run(std::uint32_t requests) {
 }
 
 Trace make(std::string_view what) {
-  if (what == "failing") return replicas(true);
-  if (what == "passing") return replicas(false);
+  if (what == "failing") return replicas(/*loses_its_disk=*/true);
+  if (what == "passing") return replicas(/*loses_its_disk=*/false);
   if (what == "faulty") return faulty_run(30);
   Trace trace = faulty_run(10'000);
   trace.events.resize(100'000);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fstream>
 
+#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "tools/shared/project/page.h"
 #include "tools/shared/project/parts.h"
@@ -51,7 +52,7 @@ TEST(Measures, OfTheCourseNameRealTestsAndHeadings) {
       const lab::Part part = select_parts(each, {}, {measure.test}).at(0);
       const auto lesson = lab::Page::load(each.folder / part.page());
       const auto has_test = [&](const lab::Step& step) {
-        return std::ranges::count(step.tests, measure.test) > 0;
+        return contains(step.tests, measure.test);
       };
       EXPECT_TRUE(std::ranges::any_of(lesson.steps(), has_test)) << measure.test;
       EXPECT_NE(lesson.section(measure.heading).text(), "") << measure.test;
@@ -64,8 +65,8 @@ TEST(Measures, OfTheCourseNameRealTestsAndHeadings) {
 TEST(Leaderboard, HasOnlyPartsWithAllPoints) {
   const lab::Grade grade{
       .tests = {{.name = "A.B", .part = "9a", .passed = true, .work = {.runs = 2, .messages = 6}},
-                {"C.D", "9b", true},
-                {"C.E", "9b", false}}};
+                {.name = "C.D", .part = "9b", .passed = true},
+                {.name = "C.E", .part = "9b", .passed = false}}};
 
   const auto values =
       leaderboard_values({{.title = "messages", .test = "A.B"}, {.test = "C.D"}}, grade);
