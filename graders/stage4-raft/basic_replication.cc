@@ -35,6 +35,7 @@ void lead_twice(World& world, Duration replies_late_by) {
       << name(two)
       << " is still missing entries after ten heartbeats, although it is connected to the leader "
          "(4b.6)";
+
   world.run_for(50ms);
   is_late = false;
 
@@ -42,6 +43,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   cluster.elect(five, voters);
   cluster.connect_all();
   cluster.expect_agreement();
+
   EXPECT_FALSE(cluster.has_in_log(one, last))
       << name(one) << " still has " << quote(last)
       << ", which the new leader did not have and should have overwritten (4b.2)";
@@ -56,6 +58,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
   EXPECT_FALSE(cluster.is_committed(here))
       << quote(here) << " is committed, although only two of five servers have it (4b.5)";
+
   cluster.connect_all();
   cluster.expect_agreement();
 }
@@ -65,6 +68,7 @@ void lead_twice(World& world, Duration replies_late_by) {
 void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t size, int count) {
   const std::size_t commands = std::max<std::size_t>(max_bytes / size, 1);
   const std::size_t limit = commands * (size + overhead) + overhead;
+
   const auto check_size = [&](const AnyStep& step) {
     if (step.cause != AnyStep::Cause::message || step.bytes.size() <= limit) return;
     world.fail("messages are small",
@@ -73,18 +77,22 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
                         name(step.from), name(step.id), step.bytes.size(), max_bytes,
                         count_of(commands, "command"), size, limit));
   };
+
   Cluster cluster(world, 3, with_max_bytes(max_bytes), 0, [&](const Config& config) {
     return std::make_unique<WatchedNode<View>>(grading::audited<make_server, View>(config),
                                                check_size);
   });
+
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId away = cluster.others({leader}).back();
   cluster.connect({cluster.others({away})});
+
   const auto traffic = measure(world, cluster.servers());
   for (int i = 0; i < count; ++i) {
     cluster.propose(leader, std::string(size - 2, 'x') + std::to_string(10 + i));
   }
   world.run_for(cluster.heartbeats(50));
+
   cluster.connect_all();
   cluster.expect_agreement();
   EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count))
@@ -105,10 +113,12 @@ void expect_duplicates_to_cause_nothing() {
                                    .max_events = 50'000};
   simulate({.options = twice, .runs = 5}, [&](World& world) {
     Cluster cluster(world, 3);
+
     for (int i = 0; i < 5; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 5);
       world.run_for(cluster.heartbeats(3));
     }
+
     cluster.expect_agreement();
     EXPECT_GE(cluster.committed().size(), 15U)
         << "too few of 25 commands are committed, although no message was lost (4b.6)";
@@ -126,6 +136,7 @@ void expect_followers_to_refuse_proposals() {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     Cluster cluster(world, 5);
     const NodeId leader = cluster.wait_for_stable_leader();
+
     for (const NodeId id : cluster.others({leader})) {
       const std::string command = cluster.propose(id);
       world.run_for(cluster.heartbeats(20));
@@ -134,6 +145,7 @@ void expect_followers_to_refuse_proposals() {
           << "a proposal at " << name(id)
           << ", which does not lead, must be either rejected once or committed (4b.8)";
     }
+
     cluster.expect_agreement();
   });
 }

@@ -61,19 +61,23 @@ Description Figure3Checker::check_node(NodeId id) {
   const View now = world_.view<View>(id);
   const std::size_t common_prefix =
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
+
   Description violation = check_term(id, known, now);
   if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
   if (violation.empty()) violation = check_leader(id, now);
   if (!violation.empty()) return violation;
+
   const bool has_restarted = known.is_new;
   update(known, now, common_prefix);
+
   // Check that a restart has not lost a committed entry. Looking for the last one is enough,
   // because Log Matching then implies all earlier ones.
   const std::vector<Committed>& committed = agreement_.committed();
   const bool is_lost = has_restarted && !committed.empty() && !has(now, committed.back()) &&
                        !agreement_.is_on_majority(committed.back());
   if (is_lost) return lost_on_disk(id, committed.back());
+
   violation = check_log_matching(id, now, common_prefix);
   if (violation.empty() || !has_restarted) return violation;
   return describe("{} restarted with a log that it never had (4c.2, 4c.3): {}", name(id),
@@ -88,6 +92,7 @@ void Figure3Checker::update(Observed& known, const View& view, std::size_t commo
   known.term = view.term;
   known.commit_index = view.commit_index;
   known.first = view.first;
+
   known.log.resize(common_prefix);
   std::ranges::copy(view.log.subspan(common_prefix), std::back_inserter(known.log));
 }
@@ -123,6 +128,7 @@ Description Figure3Checker::check_truncation(NodeId id, const Observed& known, c
                                              std::size_t common_prefix) const {
   if (known.is_new || known.first != now.first) return "";
   if (common_prefix == known.log.size()) return check_term_order(id, now, common_prefix);
+
   const Description entry = describe("{} at index {}", to_string(known.log[common_prefix]),
                                      number(known.first + common_prefix));
   if (known.first + common_prefix <= known.commit_index) {
@@ -131,6 +137,7 @@ Description Figure3Checker::check_truncation(NodeId id, const Observed& known, c
         "(4b.2, §5.4)",
         name(id), entry);
   }
+
   const bool has_led = known.role == Role::leader && now.role == Role::leader;
   if (has_led && known.term == now.term) {
     return describe(
@@ -155,11 +162,13 @@ Description Figure3Checker::check_term_order(NodeId id, const View& now, std::si
 
 Description Figure3Checker::check_leader(NodeId id, const View& now) {
   if (now.role != Role::leader) return "";
+
   const auto [leader, is_new] = leaders_.emplace(now.term, id);
   if (leader->second != id) {
     return describe("{} and {} both lead in term {} (4a.1, Election Safety, §5.2)",
                     name(leader->second), name(id), number(now.term));
   }
+
   if (!is_new) return "";
   const auto missing =
       agreement_.first_missing(now.term, [&](const Committed& each) { return has(now, each); });
@@ -191,11 +200,13 @@ Description Figure3Checker::check_log_matching(NodeId id, const View& now,
   for (std::size_t at = common_prefix; at < now.log.size(); ++at) {
     const Entry& entry = now.log[at];
     const Index index = now.first + at;
+
     const auto before =
         at == 0 ? committed_term_at(index - 1) : std::optional(now.log[at - 1].term);
     Seen& seen = seen_.try_emplace({index, entry.term}, Seen{id, entry, before}).first->second;
     if (!seen.before) seen.before = before;
     if (seen.entry == entry && (!before || before == seen.before)) continue;
+
     if (seen.entry != entry) {
       const auto differ = std::ranges::mismatch(entry.command, seen.entry.command).in1;
       return describe(
@@ -204,6 +215,7 @@ Description Figure3Checker::check_log_matching(NodeId id, const View& now,
           number(index), name(seen.at), to_string(seen.entry), name(id), to_string(entry),
           count_of(static_cast<std::size_t>(differ - entry.command.begin()), "byte"));
     }
+
     return describe(
         "{} has an entry of term {} at index {}, where {} had one of term {}; the two logs must "
         "match there, because both have {} at index {} (4b.2, Log Matching, §5.3)",

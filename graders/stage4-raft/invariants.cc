@@ -25,6 +25,7 @@ void InvariantChecker::check_restart(const Change& step) {
   const HardState promised = server.durable;
   const State& now = step.after;
   const auto rule = "a server keeps its promises after a restart (4c.1 to 4c.3)";
+
   expect(now.term >= promised.term, step, rule,
          "restarts in an earlier term than one in which it has sent messages");
   expect(ExtraRule::durable_votes,
@@ -35,6 +36,7 @@ void InvariantChecker::check_restart(const Change& step) {
   expect(ExtraRule::durable_votes, !now.vote || voters_[{now.term, *now.vote}].contains(step.id),
          step, "a restarted server recovers the vote that it cast in its current term (4c.3)",
          "shows a vote that it never gave");
+
   const bool may_have_followed = !leaders_.empty() && now.term >= leaders_.begin()->first;
   server = {.state = {.term = now.term},
             .log = std::move(server.log),
@@ -52,6 +54,7 @@ void InvariantChecker::check_restart(const Change& step) {
 void InvariantChecker::check_crash_points(const Change& step, HardState before) {
   Server& server = step.server;
   if (world_.incarnation(step.id) > 1 || server.disk.issued() > 100) return;
+
   before.entries = std::min(before.entries, step.kept);
   bool has_written = false;
   for (const AnyEffect& effect : step.effects) {
@@ -60,6 +63,7 @@ void InvariantChecker::check_crash_points(const Change& step, HardState before) 
     server.disk.issue(effect);
     server.disk.complete_write();
   }
+
   const bool compacts =
       std::ranges::count(step.effects, AnyEffect::Kind::compact, &AnyEffect::kind) > 0;
   const HardState& after = server.exposed;
@@ -75,6 +79,7 @@ void InvariantChecker::check_recovery(const Change& step, const HardState& promi
   std::vector<AnyEffect> effects;
   host.node->start(step.server.disk.records(), host, effects);
   const auto view = std::any_cast<View>(host.node->view());
+
   const auto rule =
       "a server keeps its promises even if it crashes in or after this handler (4c.1)";
   expect(view.term >= promised.term, step, rule, "would restart in an earlier term");
@@ -89,16 +94,19 @@ void InvariantChecker::check_terms(const Change& step) {
   const Message& message = *step.message;
   const State& sender = message.sender;
   const State& before = step.server.state;
+
   expect(step.after.term >= before.term, step, "terms never decrease (4a.2)",
          "goes back to an earlier term");
   expect(!step.is_from_leader() || sender.term >= before.term || step.after == before, step,
          "messages of an earlier term change nothing (4a.2, 4g.3)",
          "changes its role, its term, its vote or its log");
+
   const bool may_ignore = before.role == Role::leader ||
                           step.now <= step.server.leader_seen_at + 3 * config_.election_timeout;
   expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
          "a server without a leader adopts the later term of a candidate (4a.2)",
          "stays in its earlier term");
+
   if (!only_replicates_) return;
   if (before.role == Role::leader && step.is_reply_to_leader() &&
       message.request->sender.term == before.term) {
@@ -106,6 +114,7 @@ void InvariantChecker::check_terms(const Change& step) {
            "a reply carries the term of its sender, and a leader adopts a later one (4a.2)",
            "stays in an earlier term than the server that replied");
   }
+
   const RoleState& role_state = step.server.role_state;
   if (role_state.requested_at && role_state.vote_requests.contains(message.request) &&
       message.request->is_pre_vote) {
@@ -115,6 +124,7 @@ void InvariantChecker::check_terms(const Change& step) {
            "a pre-candidate learns the current term from the responses (4f.3)",
            "stays in its earlier term");
   }
+
   if (!message.is_request || sender.term < before.term) return;
   expect(step.after.term >= sender.term, step, "a server adopts the later term of a leader (4a.2)",
          "stays in its earlier term");
@@ -131,12 +141,14 @@ void InvariantChecker::check_votes(const Change& step) {
          "a server without a leader must answer a pre-vote request if it can grant it or is in a "
          "later term (4f.2, 4f.3)",
          "does not answer");
+
   if (!step.votes) return;
   expect(sender.term >= step.after.term, step,
          "a server rejects a candidate of an earlier term (4a.2)", "votes for it");
   expect(step.after.end <= sender.end, step,
          "a server votes only for a log that is at least as up to date as its own (4a.5)",
          "votes for an older log");
+
   if (transfers_.contains(server.lease_term) ||
       transfers_.contains(Term{number(sender.term) - 1})) {
     server.lease_until = {};
@@ -155,9 +167,11 @@ void InvariantChecker::check_votes(const Change& step) {
 void InvariantChecker::check_vote_lasts(const Change& step) {
   if (!step.drops_vote) return;
   const State& now = step.after;
+
   std::optional<NodeId> winner;
   if (leaders_.contains(now.term)) winner = leaders_.at(now.term).first;
   if (now.role == Role::leader) winner = step.id;
+
   expect(ExtraRule::lasting_votes, now.vote.value_or(step.id) == winner, step,
          "a server keeps its one vote for the whole term (4a.3)",
          describe("voted for {} and now {}", name(*step.server.state.vote),
@@ -169,6 +183,7 @@ void InvariantChecker::check_election(const Change& step) {
   const State& before = step.server.state;
   const RoleState& role_state = step.server.role_state;
   const bool leads = step.after.role == Role::leader;
+
   if (leads && (before.role != Role::leader || step.campaigns)) {
     std::set<NodeId> voters = voters_[{step.after.term, step.id}];
     voters.erase(step.id);
@@ -177,6 +192,7 @@ void InvariantChecker::check_election(const Change& step) {
            step, "only a candidate with a majority of this term's votes becomes leader (4a.4)",
            "became leader without such a majority");
   }
+
   const auto yes = std::ranges::count_if(role_state.answers, [](auto each) { return each.second; });
   const bool is_campaigning =
       role_state.requested_at && step.now < *role_state.requested_at + min_timeout();
@@ -191,6 +207,7 @@ void InvariantChecker::check_election(const Change& step) {
          "a majority elects a candidate (4a.6, 4a.4), or lets a pre-candidate start an election "
          "(4f.2)",
          "makes no progress after receiving grants from a majority");
+
   if (!step.campaigns) return;
   if (transfers_.contains(before.term)) {
     return expect(ExtraRule::transfer,
@@ -198,10 +215,12 @@ void InvariantChecker::check_election(const Change& step) {
                   "a leader brings its target up to date first (4g.1)",
                   "is told to start an election while it lacks entries");
   }
+
   expect(ExtraRule::heartbeats,
          !role_state.leader_contact || step.now >= *role_state.leader_contact + min_timeout(), step,
          "a follower waits for election_timeout after each request of its leader (4a.6)",
          "starts an election earlier");
+
   std::set<NodeId> granted;
   for (const Message* request : role_state.vote_requests) {
     if (request->may_be_granted && request->to != step.id) granted.insert(request->to);
@@ -224,15 +243,18 @@ void InvariantChecker::check_log(const Change& step) {
            step, "a server removes entries only if they conflict with its leader's (4b.2)",
            "removes an entry without such a conflict");
   }
+
   if (step.after.role != Role::leader || step.committed <= committed_) return;
   const Term term = step.view.log[step.committed - 1].term;
   // We skip entries that no leader appended, which some solutions use to initialize the log.
   if (!leaders_.contains(term) || config_.servers.size() == 1) return;
+
   const auto rule = "a leader commits an entry of its own term when a majority has it (4b.5)";
   const bool is_safe =
       copies(step) + 1 == config_.servers.size() && !extra_.contains(ExtraRule::commits_own_term);
   expect(term == step.after.term || is_safe, step, rule,
          "commits up to an entry of an earlier term");
+
   if (is_majority(copies(step))) return;
   if (step.message && step.message->sender.term == step.after.term) {
     const std::vector<Term>& log = servers_.at(step.from).log;
@@ -249,22 +271,26 @@ void InvariantChecker::check_input(const Change& step) {
   const bool leads = server.state.role == Role::leader;
   Input input;
   decode(step.bytes, input);
+
   if (std::holds_alternative<Propose>(input)) {
     return expect(ExtraRule::transfer,
                   step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
                   "a leader rejects proposals during a transfer (4g.1)", "appends one");
   }
+
   only_replicates_ = false;
   if (const auto* read = std::get_if<Read>(&input)) {
     if (leads) server.reads[read->number] = {{steps_, step.now}, leaders_.rbegin()->first};
     return;
   }
+
   const NodeId to = std::get<Transfer>(input).to;
   if (!leads || to == step.id || !contains(config_.servers, to)) {
     return expect(ExtraRule::transfer, step.sends == 0 && step.after == server.state, step,
                   "only a leader acts on a Transfer, and only to another member (4g.2)",
                   "acts on a Transfer that it should ignore");
   }
+
   if (!role_state.transferred) role_state.refuses_until = step.now + min_timeout();
   role_state.transferred = server.active_time;
   transfers_.insert(server.state.term);
@@ -273,6 +299,7 @@ void InvariantChecker::check_input(const Change& step) {
 void InvariantChecker::check_output(const Change& step, const Output& output) {
   Server& server = step.server;
   const Term term = step.after.term;
+
   if (const auto* refused = std::get_if<NotLeader>(&output)) {
     const auto& since = server.role_state.transferred;
     expect(transfers_.empty() ? ExtraRule::refused_proposals : ExtraRule::transfer,
@@ -290,16 +317,19 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
            "NotLeader names only the leader of the current term (4b.8)",
            "names " + name(*refused->leader));
   }
+
   if (const auto* none = std::get_if<NoRead>(&output)) server.reads.erase(none->number);
   const auto* at = std::get_if<ReadAt>(&output);
   if (at == nullptr || !server.reads.contains(at->number)) return;
   const auto [arrived, latest_term] = server.reads.extract(at->number).mapped();
+
   std::size_t confirmed = 0;
   for (const auto& [id, answered] : server.role_state.acknowledged) {
     const bool is_leased = config_.reads == Reads::lease && answered.step > 0 &&
                            arrived.time <= answered.time + config_.election_timeout;
     confirmed += id != step.id && (answered.step >= arrived.step || is_leased);
   }
+
   const auto rule = "a leader needs a lease, or a majority's replies after the read (4e.1, 4e.4)";
   expect(is_majority(confirmed), step, rule, "answers a read with fewer replies");
   expect(latest_term <= server.state.term, step, rule,
@@ -315,6 +345,7 @@ void InvariantChecker::check_timers(const Change& step) {
     expect(ExtraRule::refused_reads, server.reads.empty() || has_time, step,
            "a leader that steps down rejects all waiting reads within election_timeout (4e.5)",
            "still has a read waiting");
+
     expect(!server.timers.empty(), step, "a server without a leader starts an election (4a.6)",
            "has no timer");
     const auto is_in_time = [&](const auto& timer) {
@@ -324,6 +355,7 @@ void InvariantChecker::check_timers(const Change& step) {
                   "a server starts an election within twice election_timeout (4a.6)",
                   "has no timer that is sure to fire by then");
   }
+
   for (const NodeId id : config_.servers) {
     const Duration sent = server.role_state.sent.try_emplace(id, server.active_time).first->second;
     expect(ExtraRule::heartbeats,

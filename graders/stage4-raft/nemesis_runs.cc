@@ -37,11 +37,13 @@ void expect_a_lasting_leader(World& world, Cluster& cluster, const std::vector<N
     const NodeId leader = cluster.leaders().front();
     const auto is_deposed = [&] { return cluster.status(leader).role != Role::leader; };
     if (world.run_until(is_deposed, 6 * cluster.election_timeout())) continue;
+
     const std::string command = cluster.propose(leader);
     world.run_until([&] { return cluster.is_committed(command) || is_deposed(); },
                     cluster.election_bound() + time_for_the_backlog(cluster, leader));
     if (cluster.is_committed(command)) return;
   }
+
   grading::fail(
       describe("expected a leader that stays in office and commits, because a majority ({}) is "
                "connected; there was none within 40 election timeouts (4f.5)",
@@ -65,6 +67,7 @@ grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& 
   grading::Nemesis nemesis = nemesis_of(world, cluster);
   nemesis.max_drift_ppm = config.max_drift_ppm;
   if (!options.crashes) nemesis.faults = grading::all_faults_except({crash, crash_in_handler});
+
   nemesis.expect_progress = [&, commit = nemesis.expect_progress](const auto& healthy) {
     wait_for_the_backlog(world, cluster, healthy);
     commit(healthy);
@@ -73,6 +76,7 @@ grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& 
     nemesis.workload.clear();
     nemesis.expect_progress = [&](const auto& healthy) { cluster.wait_for_stable_leader(healthy); };
   }
+
   if (config.reads != Reads::log) {
     nemesis.workload.insert(nemesis.workload.begin(), [&](NodeId at, Random&) { reader.read(at); });
     if (!grading::one_in(random, 3)) reader.read_at_leader_changes();
@@ -81,6 +85,7 @@ grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& 
       reader.expect_read(healthy);
     };
   }
+
   if (config.pre_vote) {
     nemesis.outsiders = grading::Outsiders::partly_connected;
     nemesis.expect_progress = [&, expect = nemesis.expect_progress](const auto& healthy) {
@@ -88,6 +93,7 @@ grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& 
                                    : expect_a_lasting_leader(world, cluster, healthy);
     };
   }
+
   if (options.transfers) {
     nemesis.workload.emplace_back([&](NodeId at, Random& draws) {
       const NodeId stranger = 1000;
@@ -103,6 +109,7 @@ void run_once(World& world, const NemesisRuns& options, bool rotates_leaders) {
   const Config config = draw_config(world, options, random);
   CheckedCluster cluster(world, config.servers.size(), config, options.extra);
   limit_the_links(world, config.heartbeat_interval);
+
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);
   if (!rotates_leaders) return run_nemesis(world, nemesis);
@@ -117,8 +124,10 @@ void run_aged(World& world, const NemesisRuns& options) {
   grading::DrawnWorkload workload(world.seed(), {.age = 511, .burst = 31, .bytes = 255});
   Config config = draw_config(world, options, random);
   config.max_bytes += bytes_for_a_quick_catch_up(workload);
+
   CheckedCluster cluster(world, config.servers.size(), config, options.extra);
   limit_the_links(world, config.heartbeat_interval);
+
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);
   nemesis.turns = 15;
@@ -142,6 +151,7 @@ void expect_the_log_to_spread(World& world, Cluster& cluster, const std::vector<
   const View view = cluster.view(leader);
   if (view.log.empty() || view.log.back().term != view.term || view.log.back().command.empty())
     return;
+
   const auto has_all = [&](NodeId id) {
     return cluster.status(id).last_index >= before.last_index;
   };
@@ -152,6 +162,7 @@ void expect_the_log_to_spread(World& world, Cluster& cluster, const std::vector<
   };
   if (world.run_until(is_over, cluster.election_bound() + time_for_the_backlog(cluster, leader)))
     return;
+
   grading::fail(
       describe("{} leads a connected majority ({}), but has not replicated and committed its log "
                "up to index {} (4b.6)",
@@ -173,10 +184,12 @@ void run_drawn(World& world, const NemesisRuns& options) {
   Config config = draw_config(world, options, random);
   config.max_bytes = grading::log_uniform(random, 100'000);
   if (!options.crashes && grading::one_in(random, 8)) config.servers.resize(1);
+
   CheckedCluster cluster(world, config.servers.size(), config, all_rules(options));
   limit_the_links(world, config.heartbeat_interval);
   const sim::Observation sizes = options.crashes ? nullptr : check_message_sizes(world, cluster);
   if (options.crashes) check_recovery_throughout(world, cluster, "4c.3");
+
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);
   nemesis.turns = 20;
@@ -189,6 +202,7 @@ void run_drawn(World& world, const NemesisRuns& options) {
       expect(healthy);
     };
   }
+
   run_nemesis(world, nemesis, workload);
   if (options.crashes || !world.failure().empty()) return;
   expect_a_quiet_cluster(world, cluster);

@@ -61,6 +61,7 @@ Term initial_term() {
   model_checker::Model model{.nodes = config.servers,
                              .make = [&](NodeId) { return make_server(config); }};
   Term term{};
+
   model.goal("the servers have started", [&](const Snapshot& at) {
     term = at.view<View>(config.servers.front())->term;
     return true;
@@ -81,6 +82,7 @@ model_checker::Model raft_servers(std::size_t size, Config config) {
   model_checker::Model model{.nodes = config.servers,
                              .make = [config](NodeId) { return make_server(config); },
                              .max_copies = 1};
+
   model.invariant("one leader in a term", check_election_safety);
   return model.invariant("one command at an index", check_state_machine_safety);
 }
@@ -91,6 +93,7 @@ model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Confi
   config.election_timeout = std::chrono::milliseconds(30);
   config.heartbeat_interval = std::chrono::milliseconds(10);
   model_checker::Model model = raft_servers(size, config);
+
   model.prune("a later term", [last = nth_term(last_term)](const Snapshot& at) {
     return std::ranges::any_of(at.nodes(), [&](NodeId id) {
       const View* const view = at.view<View>(id);
@@ -184,10 +187,12 @@ void expect_goals(const model_checker::Model& model, const model_checker::Result
                   std::string_view rule) {
   const auto missed = std::ranges::find(result.goals, false, &model_checker::Result::Goal::reached);
   if (missed == result.goals.end()) return;
+
   model_checker::Model start = model;
   start.goals = {{"the search begins", [](const Snapshot&) { return true; }}};
   model_checker::Result prepared =
       grading::model_check(start, {.max_choices = max_choices, .until_goals = true});
+
   prepared.violation = fmt::format(
       "after the run below, no order of events reaches this goal: {}. To get there, the test "
       "relies on this rule: {}.\n{}",

@@ -29,6 +29,7 @@ Script::Script(std::size_t size, std::vector<model_checker::GivenInput> inputs, 
 Script& Script::until(const Description& what, std::string_view rule, std::uint64_t last_term,
                       const Predicate& predicate) {
   model_checker::Model model = from_here(last_term);
+
   model.goal(what, [&](const Snapshot& at) {
     if (!predicate(at)) return false;
     in_flight_.clear();
@@ -40,6 +41,7 @@ Script& Script::until(const Description& what, std::string_view rule, std::uint6
     }
     return true;
   });
+
   const auto result = grading::model_check(
       model, {.max_states = 200'000, .max_choices = max_choices, .until_goals = true});
   expect_goals(model, result, rule);
@@ -86,6 +88,7 @@ model_checker::Model Script::from_here(std::uint64_t last_term) const {
   model.max_crashes = crashes_;
   model.max_losses = losses_;
   model.prefix = prefix_;
+
   model.prune("up again", [down = down_](const Snapshot& at) {
     return std::ranges::any_of(down, [&](NodeId id) { return at.is_up(id); });
   });

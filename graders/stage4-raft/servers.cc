@@ -11,6 +11,7 @@ std::shared_ptr<Traffic> measure_matching(
     sim::Observation observation;
   };
   const auto measurement = std::make_shared<Measurement>();
+
   measurement->observation =
       world.observe([counts, traffic = measurement.get()](const sim::SentMessage& sent) {
         if (!counts(sent)) return;

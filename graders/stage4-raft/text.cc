@@ -13,6 +13,7 @@ Description names(const std::set<NodeId>& ids) {
   Description text = ids.size() == 1 ? "server" : "servers";
   for (const NodeId id : ids) {
     const bool is_last = id == *ids.rbegin();
+
     text += id == *ids.begin() ? " " : is_last ? " and " : ", ";
     text += mention(id);
   }
@@ -30,6 +31,7 @@ void PrintTo(Role role, std::ostream* out) {
 Description to_string(const Entry& entry) {
   const std::string of_term = fmt::format("of term {}", number(entry.term));
   if (entry.command.empty()) return "an empty entry " + of_term;
+
   // Extract the test's "command 1", which a stage 5 solution can wrap in any encoding.
   const std::size_t begin = entry.command.find("command ");
   if (begin == std::string::npos) return in_quotes(entry.command) + " " + of_term;

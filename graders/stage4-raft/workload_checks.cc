@@ -26,10 +26,12 @@ Recovered recovered_from(const View& view) {
 /// Describes what has vanished from the disk although the running server still has it, if anything.
 Description lost_between(const Recovered& before, const Recovered& now, const View& running) {
   if (now.term < std::min(before.term, running.term)) return "its term";
+
   const bool owes_vote =
       before.vote && before.term == running.term && before.vote == running.voted_for;
   if (owes_vote && now.term == before.term && now.vote != before.vote)
     return describe("its vote for {} in term {}", name(*before.vote), number(before.term));
+
   if (now.end >= before.end) return "";
   const Committed last{
       .index = before.end - 1, .term = before.last_term.value_or(Term{}), .command = {}};
@@ -60,9 +62,11 @@ std::size_t commit_burst(World& world, Cluster& cluster, grading::DrawnWorkload&
                          std::size_t count, Random& random) {
   const NodeId leader = cluster.wait_for_leader();
   const std::size_t before = cluster.committed_at(leader);
+
   std::size_t bytes = 0;
   for (std::size_t i = 0; i < count; ++i)
     bytes += propose_drawn(cluster, leader, workload, random).size();
+
   const auto committed = [&] { return cluster.committed_at(leader) - before; };
   if (world.run_until([&] { return committed() >= count; },
                       cluster.heartbeats(10 * static_cast<int>(count))))
@@ -114,12 +118,14 @@ void check_recovery_throughout(World& world, const Cluster& cluster, std::string
   auto check = [&cluster, rule = std::move(rule), latest = std::map<NodeId, Recovered>()](
                    NodeId id, const AnyNode& shadow) mutable -> Description {
     const Recovered now = recovered_from(std::any_cast<View>(shadow.view()));
+
     const Description lost = lost_between(std::exchange(latest[id], now), now, cluster.view(id));
     if (lost.empty()) return "";
     return describe(
         "if {} crashed now, it would restart without {}, which was on its disk earlier ({})",
         name(id), lost, rule);
   };
+
   grading::check_shadow_restarts(world, cluster.servers(), make, std::move(check));
 }
 
@@ -141,14 +147,17 @@ void expect_a_quiet_cluster(World& world, Cluster& cluster) {
   const NodeId leader = wait_for_undisputed_leader(world, cluster);
   const Term term = cluster.status(leader).term;
   const std::vector<NodeId> followers = cluster.others({leader});
+
   const auto traffic = measure(world, cluster.servers());
   const auto requests = measure(world, followers, leader);
   world.run_for(cluster.heartbeats(intervals));
+
   EXPECT_TRUE(cluster.status(leader).role == Role::leader && cluster.status(leader).term == term)
       << name(leader) << " must remain the leader of term " << number(term)
       << ", because all faults have ended (4a.7)";
   EXPECT_GE(requests->messages, followers.size() * (intervals - 3))
       << name(leader) << " sent too few heartbeats during " << intervals << " intervals (4a.7)";
+
   if (cluster.committed().empty()) return;
   EXPECT_LE(traffic->messages, 3 * 2 * cluster.servers().size() * (intervals + 1))
       << "idle servers sent too many messages in " << intervals << " heartbeat intervals (4b.7)";
@@ -159,16 +168,19 @@ void expect_a_quiet_cluster(World& world, Cluster& cluster) {
 void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWorkload& workload) {
   constexpr std::uint64_t commands = 4;
   Random random(world.seed(), "steady replication");
+
   const auto traffic = measure(world, cluster.servers());
   const Duration begin = world.now();
   std::size_t bytes = 0;
   for (std::uint64_t i = 0; i < commands; ++i)
     bytes += commit_burst(world, cluster, workload, 1, random) + overhead;
+
   const auto intervals = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
   const std::uint64_t max_messages = 3 * 2 * cluster.servers().size() * (commands + intervals + 1);
   // With so few commands, we allow twice what 4b.7 allows on average.
   EXPECT_LE(traffic->bytes, 2 * 3 * cluster.servers().size() * bytes + max_messages * overhead)
       << "the servers sent too many bytes for " << commands << " commands (4b.7)";
+
   commit_burst(world, cluster, workload, workload.magnitudes().burst, random);
   expect_an_answer_to_a_proposal(world, cluster, grading::one_of(random, cluster.servers()));
 }

@@ -31,6 +31,7 @@ void AgreementChecker::on_output(NodeId id, const Committed& committed, Term ter
   const std::size_t position = committed_at(id);
   skip(id, position + 1);
   if (position >= committed_.size()) return add(id, committed, term);
+
   const Committed& agreed = committed_[position];
   if (agreed == committed) return;
   world_.fail("state machine safety",
@@ -42,11 +43,13 @@ void AgreementChecker::on_output(NodeId id, const Committed& committed, Term ter
 void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
   committed_.push_back(committed);
   committed_in_.push_back(term);
+
   if (!is_on_majority(committed)) {
     world_.fail("committed entries are on a majority",
                 describe("{} commits {}, but fewer than a majority of the servers have it ({})",
                          name(id), entry_at(committed), citations_.majority));
   }
+
   ++commit_counts_[committed.command];
   check_proposed(id, committed.command);
 }

@@ -12,15 +12,18 @@ void lose_and_wait(World& world, LogCluster& cluster, Lost lost, std::size_t com
   const NodeId leader = cluster.wait_for_committing_leader();
   const Term term = cluster.status(leader).term;
   const NodeId receiver = lost == Lost::requests_to_one ? cluster.others({leader}).back() : leader;
+
   world.run_for(cluster.heartbeats(2));
   world.drop(lost == Lost::requests ? sent_by(leader) : sent_to(receiver));
   cluster.propose_many(leader, commands - 1);
   const std::string last = cluster.propose(leader);
   world.run_for(lost == Lost::replies_for_long ? cluster.heartbeats(12) : 30ms).heal();
+
   const auto has_it = [&](NodeId id) { return cluster.has_executed(id, last); };
   world.run_until([&] { return std::ranges::all_of(cluster.servers(), has_it); }, within);
   if (cluster.leaders({leader}).empty() || cluster.status(leader).term != term) return;
   grading::mark("the leader stays after lost messages");
+
   for (const NodeId id : grading::joined({leader}, cluster.others({leader}))) {
     if (has_it(id)) continue;
     grading::fail(describe(

@@ -9,6 +9,7 @@ namespace {
 void split_into_pairs(World& world, CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
+
   cluster.connect({{leader, rest[0]}, {rest[1], rest[2]}});
   world.duplicate(every_message);
   cluster.propose(leader);
@@ -29,10 +30,12 @@ void commit_and_isolate(World& world, CheckedLogCluster& cluster, NodeId leader)
 /// 3. The third server joins the old leader, and together they must preserve that command.
 void overrule_a_longer_log(World& world, CheckedLogCluster& cluster) {
   const NodeId old = cluster.wait_for_stable_leader();
+
   world.isolate(old);
   cluster.propose_many(old, 3);
   const NodeId next = cluster.wait_for_leader(cluster.others({old}));
   commit_and_isolate(world, cluster, next);
+
   cluster.connect({cluster.others({next})});
   cluster.expect_to_catch_up(cluster.others({next}));
   cluster.expect_progress(cluster.others({next}));
@@ -49,6 +52,7 @@ void plan_a_crash(World& world, CheckedLogCluster& cluster, Crash how, int chose
     for (std::size_t i = 0; i < step.effects.size(); ++i) {
       if (is_write(step.effects[i])) writes.push_back(i);
     }
+
     if (writes.size() < (how == Crash::between_writes ? 2U : 1U) || chosen-- != 0) return;
     const std::size_t done = how == Crash::before_writes ? writes.front() : writes.back();
     world.crash_after_effects(step.id, how == Crash::after_all ? step.effects.size() : done);
@@ -64,17 +68,20 @@ void crash_during_failover(World& world, CheckedLogCluster& cluster, Crash how, 
   const NodeId leader = cluster.wait_for_leader();
   std::vector<NodeId> rest = {leader};
   world.run_for(50ms);
+
   if (cluster.servers().size() > 1) {
     rest = cluster.others({leader});
     world.cut_one_way(leader, rest[world.seed() % 2]);
     cluster.propose(leader);
     commit_and_isolate(world, cluster, leader);
   }
+
   plan_a_crash(world, cluster, how, chosen);
   const NodeId next = cluster.wait_for_leader(rest);
   world.run_for(25ms);
   cluster.propose(next);
   world.run_for(50ms);
+
   cluster.after_step = {};
   world.run_for(25ms).heal();
   cluster.expect_agreement();
@@ -109,6 +116,7 @@ void expect_to_survive_a_crash_in_each_step(MakeLog make) {
       });
     }
   };
+
   run_scenario(1, Crash::before_writes, 1, 1);
   run_scenario(3, Crash::before_writes, 8, 3);
   run_scenario(3, Crash::after_all, 8, 3);

@@ -46,12 +46,14 @@ model_checker::Model three_log_servers(MakeLogServer make, StatusIn status) {
                              .make = [=](NodeId) { return make(config); },
                              .max_crashes = 1,
                              .max_duplicates = 1};
+
   char letter = 'a';
   for (const NodeId id : config.servers) {
     for (int i = 0; i < 2; ++i) {
       model.inputs.push_back({id, encode(consensus::Input(Propose{std::string(1, letter++)}))});
     }
   }
+
   model.invariant("one leader in a term",
                   [=](const model_checker::Snapshot& at) { return second_leader(at, status); });
   return model.invariant("one command at an index", second_command);

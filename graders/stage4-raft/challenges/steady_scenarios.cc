@@ -9,6 +9,7 @@ void commit_without_faults(World& world, CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::size_t terms = cluster.terms();
   const std::size_t before = cluster.committed().size();
+
   const std::string bytes("\0\xff \n", 4);
   for (const std::string& command : {bytes, bytes, std::string(70'000, 'l')}) {
     for (const NodeId id : cluster.servers()) cluster.propose(id, command);  // followers reject it
@@ -17,6 +18,7 @@ void commit_without_faults(World& world, CheckedLogCluster& cluster) {
     cluster.propose_many(leader, 4);
     world.run_for(3ms);
   }
+
   cluster.wait_until_committed(cluster.propose(leader), cluster.servers(), cluster.heartbeats(10));
   world.run_for(10 * cluster.election_timeout());
   EXPECT_EQ(cluster.terms(), terms) << "the leader was replaced, although nothing failed (L4)";
@@ -40,6 +42,7 @@ void measure_cost(World& world, CheckedLogCluster& cluster) {
   constexpr std::size_t commands = 40;
   constexpr std::size_t bytes = 2'000;
   constexpr Duration every = 73ms;
+
   const NodeId leader = cluster.wait_for_committing_leader();
   const auto traffic = measure(world, cluster.servers());
   std::size_t fast = 0;
@@ -49,8 +52,10 @@ void measure_cost(World& world, CheckedLogCluster& cluster) {
     if (cluster.has_executed(leader, command)) ++fast;
     world.run_for(every - 3 * one_way);
   }
+
   EXPECT_GE(2 * fast, commands) << "the leader committed only " << fast << " of " << commands
                                 << " commands within one and a half round trips (L5)";
+
   const auto heartbeats = static_cast<std::size_t>(commands * every / cluster.heartbeats(1)) + 1;
   const std::size_t messages = 20 * commands + 20 * heartbeats;
   EXPECT_LE(traffic->messages, messages)
@@ -62,6 +67,7 @@ void measure_cost(World& world, CheckedLogCluster& cluster) {
 void measure_idle_cost(World& world, CheckedLogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   world.run_for(cluster.heartbeats(2));
+
   const auto traffic = measure(world, cluster.servers());
   const auto received = measure(world, {leader});
   const std::uint64_t handled = world.handled(leader);
@@ -78,6 +84,7 @@ void expect_all_to_report_the_same(MakeLog make) {
     simulate({.options = limited},
              [=](World& world) { commit_without_faults(world, *make(world, size, {})); });
   }
+
   simulate({.options = limited}, [=](World& world) { take_a_burst(*make(world, 3, {})); });
   const consensus::Config slow{.servers = {}, .election_timeout = 6s, .heartbeat_interval = 2s};
   simulate({.options = limited},
@@ -95,6 +102,7 @@ void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm) {
   // Test the protocol on its own first. Otherwise a store that ignores `algorithm` and always uses
   // Raft would pass.
   simulate({.options = limited}, [=](World& world) { make(world, 3, {})->expect_progress(); });
+
   const kv::grader::ScopedAlgorithm stores(algorithm);
   for (const grading::GradedTest& test : grading::graded_tests()) {
     if (test.suite != "Store" && test.suite != "Once" && test.suite != "Outcomes") continue;

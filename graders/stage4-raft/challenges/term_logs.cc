@@ -14,6 +14,7 @@ Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> lo
   const auto is_older = [=](const Entry& entry) { return entry.term < term; };
   const auto inherited = static_cast<std::size_t>(std::ranges::count_if(log, is_older));
   Log& known = terms_.try_emplace(term, Log{id, inherited}).first->second;
+
   const auto [own, other] = std::ranges::mismatch(log, known.entries);
   if (own != log.end() && other != known.entries.end()) {
     return describe("{} is in {} {} and has {} at index {}, but the log of that {} has {} ({})",
@@ -27,8 +28,10 @@ Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> lo
         name(known.first), vocabulary_.term, number(term), count_of(known.inherited, "command"),
         vocabulary_.term, name(id), vocabulary_.term, inherited, vocabulary_.one_log);
   }
+
   known.entries.insert(known.entries.end(), own, log.end());
   known.lengths[id] = std::max(known.lengths[id], log.size());
+
   std::vector<std::size_t> lengths;
   for (const auto& [server, length] : known.lengths) lengths.push_back(length);
   std::ranges::sort(lengths, std::greater());

@@ -31,6 +31,7 @@ void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
         describe("the commit index never decreases, but that of {} went from {} to {} (L1)",
                  name(step.id), number(before.commit_index), number(now.commit_index)));
   }
+
   if (!is_same_incarnation && before.role == Role::candidate) grading::mark("a candidate restarts");
   if (now.role == Role::leader && !leaders_.contains(now.term)) mark_new_leader(step.id);
   if (now.role == Role::leader) {
@@ -41,6 +42,7 @@ void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
                                 number(now.term)));
     }
   }
+
   check_outputs(step, before, now);
   check_nothing_is_lost(step.id);
 }
@@ -65,6 +67,7 @@ void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
     report_violation(describe("{} reports {} as committed, but its commit index is only {} (L1)",
                               name(step.id), entry_at(*reported), number(now.commit_index)));
   }
+
   const bool led = before.role == Role::leader;
   if (step.cause != AnyStep::Cause::input || led != (now.role == Role::leader) || led != refuses) {
     return;

@@ -14,15 +14,18 @@ GRADED_TEST(Election, ModelCheck, 2,
   const NodeId first = script.servers()[0];
   const NodeId second = script.servers()[1];
   const auto is_first = leads_in(first, 1);
+
   model_checker::Model model = script.from_here(2);
   model.max_duplicates = 1;
   model.goal("a server leads", is_first);
   check_model(model, 40'000, rules::election);
+
   model_checker::Model next =
       script.until("a server leads", rules::election, 1, is_first).from_here(2);
   next.max_duplicates = 1;
   next.goal("another leads after it", leads_in(second, 2));
   check_model(next, 40'000, rules::election);
+
   check_model(contest(1), 100'000, rules::election);
 }
 
@@ -32,6 +35,7 @@ Script campaign_again(bool vote_is_late) {
   const auto servers = servers_of_size(4);
   const NodeId one = servers[0];
   const NodeId two = servers[1];
+
   Script script(4, {});
   script.until("a server is a candidate", rules::campaign, 1, campaigns_in(one, 1))
       .until("another one has voted for it", rules::vote, 1,
@@ -39,10 +43,12 @@ Script campaign_again(bool vote_is_late) {
                return is_follower_in(at, two, 1) && is_in_flight_from(at, two);
              })
       .lose_all_but(two, one);
+
   if (!vote_is_late) {
     script.until("the vote arrives", rules::vote, 1,
                  [=](const Snapshot& at) { return !is_in_flight_from(at, two); });
   }
+
   script.until("the candidate starts its second election", rules::campaign, 2,
                [=](const Snapshot& at) {
                  return is_candidate_in(at, one, 2) && is_in_flight_from(at, two) == vote_is_late;
@@ -56,6 +62,7 @@ GRADED_TEST(Election, ModelCheckDelayedVotes, 2,
   for (const bool vote_is_late : {false, true}) {
     const Script script = campaign_again(vote_is_late);
     const NodeId one = script.servers()[0];
+
     model_checker::Model model = script.from_here(2);
     model.max_duplicates = 1;
     model.invariant("a majority elects", leader_without_quorum);

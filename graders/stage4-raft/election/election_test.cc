@@ -17,6 +17,7 @@ GRADED_TEST(
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       const NodeId leader = cluster.wait_for_stable_leader();
+
       for (const NodeId id : cluster.servers()) {
         const View now = cluster.view(id);
         EXPECT_EQ(now.role, id == leader ? Role::leader : Role::follower)
@@ -39,6 +40,7 @@ GRADED_TEST(Election, TheLeaderStays, 1,
       Cluster cluster(world, size);
       const NodeId leader = cluster.wait_for_stable_leader();
       const Term term = cluster.view(leader).term;
+
       world.run_for(120s);
       for (const NodeId id : cluster.servers()) {
         EXPECT_EQ(number(cluster.view(id).term), number(term))
@@ -56,15 +58,18 @@ GRADED_TEST(Election, AMajorityElects, 1,
   const auto split = [](std::size_t size, std::vector<std::size_t> groups, const Config& config) {
     simulate({.options = limited, .runs = 3}, [&](World& world) {
       Cluster cluster(world, size, config);
+
       std::vector<std::vector<NodeId>> parts;
       auto next = cluster.servers().begin();
       for (const std::size_t members : groups) {
         parts.emplace_back(next, next + static_cast<std::ptrdiff_t>(members));
         next += static_cast<std::ptrdiff_t>(members);
       }
+
       world.partition(parts).run_for(70 * config.election_timeout);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although none of them reached a majority (4a.4)";
+
       world.heal();
       cluster.wait_for_stable_leader();
     });
@@ -115,12 +120,15 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
             << name(leader)
             << " became leader, but not in a later term than its predecessor (4a.1)";
         last = cluster.view(leader).term;
+
         world.crash(leader);
         expect_no_early_election(world, cluster, last);
+
         // A wall-clock jump must not delay the election.
         for (const NodeId id : cluster.servers()) world.jump_clock(id, -1h);
         if (up > cluster.majority()) expect_an_election(world, cluster, last);
       }
+
       world.run_for(10s);
       EXPECT_EQ(cluster.leaders().size(), 0U)
           << "a server leads, although fewer than a majority are up (4a.4)";
@@ -135,11 +143,13 @@ GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
       Cluster cluster(world, size);
       const NodeId old = cluster.wait_for_stable_leader();
       const Term term = cluster.view(old).term;
+
       world.isolate(old);
       const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
       EXPECT_GT(number(cluster.view(leader).term), number(term))
           << name(leader)
           << " became leader, but not in a later term than the isolated leader (4a.1)";
+
       world.heal();
       const NodeId last = cluster.wait_for_stable_leader();
       EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{last})

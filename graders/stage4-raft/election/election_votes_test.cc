@@ -57,8 +57,10 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
     const NodeId one = cluster.servers()[1];
     const NodeId other = cluster.servers()[2];
     world.bridge(candidate, {one}, {other});
+
     // Run the voters' clocks at half speed so that the candidate times out first.
     for (const NodeId voter : {one, other}) world.skew_clock(voter, -500'000);
+
     // Deliver each request twice, 15 ms apart, and drop the first reply, which we recognize by the
     // preceding 60 ms of silence. This filter also drops the voters' own requests.
     world.duplicate(sent_by(candidate), 15ms);
@@ -69,6 +71,7 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
       last[message.from] = world.now();
       return is_first;
     });
+
     cluster.wait_for_leader();
   });
 }

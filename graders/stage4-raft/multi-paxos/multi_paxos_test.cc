@@ -34,12 +34,14 @@ void leave_a_hole(World& world, std::size_t missed) {
   const auto cluster = make_cluster(world, 3, {});
   const NodeId leader = cluster->wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster->others({leader});
+
   world.drop(sent_by(leader));
   cluster->propose_many(leader, missed);
   world.run_for(3ms).heal();
   for (const NodeId id : rest) world.cut_one_way(id, leader);
   const std::string last = cluster->propose(leader);
   world.run_for(15ms).crash(leader);
+
   const auto has_voted = [&](NodeId id) {
     const std::vector<Vote> votes = world.view<View>(id).votes;
     return std::ranges::any_of(votes, [&](const Vote& vote) { return vote.entry.command == last; });
@@ -50,6 +52,7 @@ void leave_a_hole(World& world, std::size_t missed) {
         << "a surviving server voted for " << in_quotes(last)
         << " in a slot after a hole, but no new leader has committed that command (4j.4)";
   }
+
   cluster->expect_progress(rest);
   world.heal().restart(leader);
   cluster->expect_agreement();
@@ -61,6 +64,7 @@ NodeId finish_a_learned_slot(LogCluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.election_bound());
+
   cluster.connect({rest});
   const NodeId next = cluster.wait_for_leader(rest);
   cluster.connect({{leader, next}});
@@ -74,11 +78,14 @@ NodeId finish_a_learned_slot(LogCluster& cluster) {
 void lead_again(World& world, std::size_t commands) {
   const auto cluster = make_cluster(world, 3, {});
   const NodeId first = cluster->wait_for_committing_leader();
+
   cluster->connect({cluster->others({first})});
   cluster->propose_many(first, commands);
   cluster->expect_progress(cluster->others({first}));
+
   cluster->connect_all();
   cluster->expect_agreement();
+
   for (int round = 0; round < 20; ++round) {
     if (finish_a_learned_slot(*cluster) == first) break;
   }
@@ -121,14 +128,17 @@ GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
     const std::vector<NodeId> rest = cluster.others({leader});
     const Duration late = 6s;
     const Duration again = world.now() + late;
+
     // 1. The leader's commands reach one follower, whose votes will be redelivered in 6 s.
     cluster.connect({{leader, rest[0]}});
     world.duplicate(sent_to(leader), late);
     cluster.propose_many(leader, 8);
     world.run_for(60ms).heal();
+
     // 2. The other three servers elect a leader and start overwriting those slots.
     cluster.connect({cluster.others({leader, rest[0]})});
     cluster.expect_progress(cluster.others({leader, rest[0]}));
+
     // 3. Re-elect the old leader by speeding up its clock and isolating any other winner.
     world.skew_clock(leader, 1'500'000);
     for (NodeId other = cluster.wait_for_leader(cluster.others({leader, rest[0]}));
@@ -139,6 +149,7 @@ GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
     }
     grading::mark("the old leader leads again");
     world.skew_clock(leader, 0).drop([&](const Envelope& sent) { return sent.from == rest[0]; });
+
     // 4. New commands reach a different follower. The stale votes must not complete a majority.
     cluster.connect({{leader, rest[1]}});
     cluster.propose_many(leader, 3);

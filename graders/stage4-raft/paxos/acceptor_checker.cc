@@ -38,15 +38,18 @@ Description AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, b
   for (const multi_paxos::Vote& vote : view.votes) {
     if (vote.slot > state.learned) state.votes[vote.slot] = {vote.ballot, vote.entry.command};
   }
+
   const State before = std::exchange(acceptor.now, std::move(state));
   const State& now = acceptor.now;
   acceptor.has_changed = true;
   acceptor.max_promised = std::max(acceptor.max_promised, now.promised);
   acceptor.max_learned = std::max(acceptor.max_learned, now.learned);
+
   if (has_restarted) {
     withdraw_lost_votes(id, now);
     return check_monotonic(id, acceptor.durable, now, "after its restart");
   }
+
   for (const auto& [slot, vote] : now.votes) {
     const auto old = before.votes.find(slot);
     if (old != before.votes.end() && old->second == vote) continue;
@@ -74,6 +77,7 @@ Description AcceptorChecker::check_monotonic(NodeId id, const State& before, con
     return describe("{} has promised ballot {}, but {} its promise is back at ballot {} ({})",
                     name(id), number(before.promised), when, number(now.promised), rules_.promises);
   }
+
   for (const auto& [slot, vote] : before.votes) {
     const auto kept = now.votes.find(slot);
     const bool has_one = kept != now.votes.end();
@@ -92,13 +96,16 @@ Description AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term 
   const auto votes_for = [&] {
     return describe("{} votes for {}", name(id), to_string(slot, vote));
   };
+
   if (vote.ballot < promised) {
     return fmt::format("{}, although it has promised ballot {} ({})", votes_for(), number(promised),
                        rules_.promises);
   }
+
   Tally& own = slots_[slot][vote];
   own.voters.insert(id);
   own.is_cast = true;
+
   for (const auto& [other, tally] : slots_[slot]) {
     if (!tally.is_cast || other.ballot > vote.ballot || other.value == vote.value) continue;
     if (other.ballot == vote.ballot) {

@@ -62,10 +62,12 @@ Description PaxosCluster::check_step(const StepOf<View>& step) {
   const bool starts = step.cause == AnyStep::Cause::start;
   Description violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
   if (!violation.empty() || !step.view.vote) return violation;
+
   const auto& [ballot, value] = *step.view.vote;
   if (starts) grading::mark("an acceptor restarts with a vote");
   const auto [last_ballot, last] = std::exchange(last_votes_[step.id], *step.view.vote);
   if (!last.empty() && last != value) grading::mark("an acceptor votes for another value");
+
   const auto send = std::ranges::find(step.effects, AnyEffect::Kind::send, &AnyEffect::kind);
   if (!starts && ballot != last_ballot && send < std::ranges::find_if(step.effects, is_write)) {
     return describe("{} reveals its vote in ballot {} before persisting it (4i.1)", name(step.id),
@@ -75,6 +77,7 @@ Description PaxosCluster::check_step(const StepOf<View>& step) {
     return describe("{} votes for {}, which nobody has proposed (4i.3)", name(step.id),
                     in_quotes(value));
   }
+
   const std::size_t promises = causality_.have_joined(step.id, ballot);
   if (ballot <= Ballot{1} || promises >= config_.majority()) return "";
   return describe(
@@ -118,6 +121,7 @@ void PaxosCluster::expect_a_choice(NodeId proposer) {
   const NodeId learner = config_.learners.front();
   world_.run_for(0ms).crash(learner).restart(learner);
   propose(proposer);
+
   // Propose again if necessary. The first proposal might only finish a ballot in progress, some of
   // whose votes the learners have missed.
   const auto have_all = [&] {

@@ -10,10 +10,12 @@ GRADED_TEST(Paxos, ModelCheck, 2,
             "no order of messages lets two proposers choose different values (4i.2)") {
   model_checker::Model model = rival_proposers("x", "y");
   model.fires_timers = false;
+
   for (const std::string value : {"x", "y"}) {
     model.goal(in_quotes(value) + " is chosen",
                [value](const model_checker::Snapshot& at) { return is_chosen_now(at, value); });
   }
+
   const model_checker::Result result =
       grading::model_check(model, {.max_states = 300'000, .max_choices = 1});
   for (const model_checker::Result::Goal& goal : result.goals) {

@@ -22,6 +22,7 @@ void choose_with_a_bare_majority(World& world, std::size_t size) {
   for (std::size_t i = 0; i < size - config.majority(); ++i) world.crash(config.acceptors[i]);
   cluster.propose(config.proposers.back());
   cluster.wait_until_learned(config.retry_timeout / 2);
+
   world.run_for(1s).crash(config.learners.front()).restart(config.learners.front());
   const auto traffic = measure(world, config.acceptors, config.proposers.back());
   // A proposer that keeps retrying passes the check below by sending during this wait.
@@ -39,6 +40,7 @@ void wait_for_a_majority(World& world, std::size_t size, int messages, Duration 
   PaxosCluster cluster(world, size, 130ms);
   const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
+
   const std::vector<NodeId> unreachable(
       config.acceptors.begin() + static_cast<int>(config.majority()) - 1, config.acceptors.end());
   std::map<NodeId, int> sent;
@@ -46,6 +48,7 @@ void wait_for_a_majority(World& world, std::size_t size, int messages, Duration 
   world.drop([&](const Envelope& each) {
     return each.from == proposer && contains(unreachable, each.to) && ++sent[each.to] > messages;
   });
+
   cluster.propose(proposer);
   world.run_for(time).heal();
   cluster.wait_until_learned(cluster.bound());
@@ -76,6 +79,7 @@ GRADED_TEST(Paxos, VotesCountPerBallot, 1,
   simulate({.options = limited, .runs = 10}, [](World& world) {
     PaxosCluster cluster(world, 3);
     const Config& config = cluster.config();
+
     std::map<NodeId, std::size_t> sent;
     world.drop([&](const Envelope& each) {
       if (!contains(config.acceptors, each.to)) return false;
@@ -84,6 +88,7 @@ GRADED_TEST(Paxos, VotesCountPerBallot, 1,
     });
     world.duplicate([&](const Envelope& each) { return contains(config.proposers, each.to); },
                     2 * config.retry_timeout);
+
     cluster.propose(config.proposers.front());
     world.run_for(6 * config.retry_timeout).heal();
     cluster.wait_until_learned(cluster.bound());
@@ -97,12 +102,14 @@ void compete(World& world, const std::set<FaultKind>& faults, int turns) {
   const auto retry_timeout = one_of<Duration>(draws, {130ms, 300ms, 5s, 5s});
   PaxosCluster cluster(world, one_of<std::size_t>(draws, {3, 3, 3, 4, 5}), retry_timeout);
   const Config& config = cluster.config();
+
   // Per link, a bitmask of the upcoming messages to drop, lowest bit first.
   std::map<std::pair<NodeId, NodeId>, std::uint64_t> lost;
   world.drop([&](const Envelope& sent) {
     std::uint64_t& bits = lost[{sent.from, sent.to}];
     return std::exchange(bits, bits / 2) % 2 == 1;
   });
+
   const auto propose = [&](NodeId, Random& random) {
     const NodeId proposer = one_of(random, config.proposers);
     for (const NodeId id : config.acceptors) {
@@ -111,6 +118,7 @@ void compete(World& world, const std::set<FaultKind>& faults, int turns) {
     cluster.propose(proposer);
     world.run_for(one_of<Duration>(random, {0ms, 8ms, 15ms, 30ms}));
   };
+
   const auto is_quorum = [&](const std::vector<NodeId>& nodes) {
     return without(config.proposers, nodes) != config.proposers &&
            2 * without(config.acceptors, nodes).size() < config.acceptors.size();
@@ -119,6 +127,7 @@ void compete(World& world, const std::set<FaultKind>& faults, int turns) {
     lost.clear();
     cluster.expect_a_choice(healthy.front());
   };
+
   grading::run_nemesis(world, {.nodes = grading::joined(config.proposers, config.acceptors),
                                .timeout = 60ms,
                                .turns = turns,
@@ -160,9 +169,11 @@ GRADED_TEST(Paxos, AChosenValueIsAdopted, 2,
     PaxosCluster cluster(world, 3);
     const Config& config = cluster.config();
     get_one_vote(world, cluster, config.proposers[2], config.acceptors[0]);
+
     world.isolate(config.acceptors[0]);
     cluster.propose(config.proposers[0]);
     cluster.wait_until_learned(cluster.bound());
+
     world.run_for(20ms)
         .heal()
         .isolate(config.acceptors[2])
@@ -187,13 +198,16 @@ void forget_a_ballot(World& world, bool has_tried_before) {
   PaxosCluster cluster(world, 3);
   const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
+
   if (has_tried_before) {
     world.isolate(proposer);
     cluster.propose(proposer);
     world.run_for(20ms).heal().crash(proposer).restart(proposer);
   }
+
   world.duplicate(sent_to(proposer), 100ms);
   get_one_vote(world, cluster, proposer, config.acceptors.front());
+
   world.heal().isolate(config.acceptors.front()).restart(proposer);
   cluster.propose(proposer);
   world.run_for(1s).heal();

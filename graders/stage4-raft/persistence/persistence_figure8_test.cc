@@ -25,6 +25,7 @@ Script set_up_figure_8() {
   const NodeId three = servers[2];
   Script script(3, {proposal(one, old_entry), proposal(one, "e"), proposal(three, "b")},
                 with_max_bytes(10));
+
   script.until("a server leads", rules::election, 1, leads_in(one, 1))
       .lose_all()
       .crash_with(one, old_entry, 1)

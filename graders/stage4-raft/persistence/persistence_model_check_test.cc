@@ -19,11 +19,13 @@ model_checker::Model after_the_winner_restarts() {
       .lose_all_but(rival, script.servers()[2])
       .crash(winner)
       .let_restart(winner);
+
   model_checker::Model model = script.from_here(2);
   ++model.max_crashes;
   model.prune("the rival has given up", [=](const Snapshot& at) {
     return !is_candidate_in(at, rival, 1) && !is_leader_in(at, rival, 1);
   });
+
   return model.invariant("one winner in a term", [=](const Snapshot& at) -> Description {
     if (!is_leader_in(at, rival, 1)) return "";
     return describe("{} leads in a term that {} has already won (4a.1, 4c.1)", name(rival),
@@ -40,10 +42,12 @@ GRADED_TEST(Persistence, ModelCheckOneCrash, 1,
   model.goal("a server leads, and another is down",
              [=](const Snapshot& at) { return is_leader_in(at, first, 1) && !at.is_up(second); });
   check_model(model, 100'000, rules::election);
+
   // We use term 2, which the third server can enter without having voted in it.
   model_checker::Model rivals = contest(2);
   rivals.max_crashes = 1;
   check_model(rivals, 40'000, rules::election);
+
   check_model(after_the_winner_restarts(), 20'000, rules::election);
 }
 
@@ -55,6 +59,7 @@ GRADED_TEST(Persistence, ModelCheckStateMachineSafety, 1,
   script.until("a server leads", rules::election, 1, leads_in(first, 1))
       .until("the command is applied", rules::commit, 1,
              [=](const Snapshot& at) { return count_committed(at, first) > 0; });
+
   model_checker::Model model = script.from_here(2);
   model.max_crashes = 1;
   model.invariant("committed entries stay", committed_without_quorum);

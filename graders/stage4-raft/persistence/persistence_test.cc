@@ -10,12 +10,14 @@ namespace {
 void restart_all(World& world, std::size_t size, std::size_t commands) {
   constexpr std::size_t rounds = 3;
   Cluster cluster(world, size);
+
   for (std::size_t round = 0; round < rounds; ++round) {
     cluster.propose_many(cluster.wait_for_stable_leader(), commands, 100);
     cluster.expect_progress();
     for (const NodeId id : cluster.servers()) world.crash(id);
     for (const NodeId id : cluster.servers()) world.restart(id);
   }
+
   cluster.expect_progress();
   EXPECT_GT(cluster.committed().size(), rounds * (commands + 1))
       << "commands are lost, although a leader accepted them long before the restart (4c.1, 4c.3)";
@@ -42,12 +44,15 @@ GRADED_TEST(
     Cluster cluster(world, 3);
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId down = cluster.others({leader}).front();
+
     world.crash(down);
     cluster.propose_many(leader, 20);
     cluster.expect_progress(cluster.others({down}));
+
     // Now the restarted server is needed for a majority.
     world.crash(leader).restart(down);
     cluster.expect_progress(cluster.others({leader}));
+
     world.restart(leader);
     cluster.expect_progress();
   });
@@ -59,13 +64,16 @@ GRADED_TEST(Persistence, TruncationIsDurable, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3);
     const NodeId old = cluster.wait_for_committing_leader();
+
     world.isolate(old);
     cluster.propose_many(old, 10);
     const std::string removed = cluster.propose(old);
     // The new leader appends fewer entries than the old leader will have to truncate.
     cluster.expect_progress(cluster.others({old}));
+
     world.heal();
     cluster.expect_progress();
+
     world.run_for(1s).crash(old).restart(old);
     EXPECT_FALSE(cluster.has_in_log(old, removed))
         << name(old) << " has " << quote(removed)
@@ -82,12 +90,14 @@ GRADED_TEST(
       Cluster cluster(world, size);
       const NodeId leader = cluster.wait_for_committing_leader();
       const std::vector<NodeId> followers = cluster.others({leader});
+
       for (const NodeId id : followers) world.slow_disk(id, 2s);
       const std::string command = cluster.propose(leader);
       world.run_for(1s);
       EXPECT_FALSE(cluster.is_committed(command))
           << quote(command) << " is committed, although it is only on the disk of " << name(leader)
           << " (4c.2)";
+
       for (const NodeId id : followers) {
         world.crash(id).slow_disk(id, 500us).restart(id);
       }

@@ -15,10 +15,12 @@ void request_second_vote_after_crash(World& world, bool crash_the_winner) {
   const NodeId winner = cluster.servers()[0];
   const NodeId late = cluster.servers()[1];
   const NodeId voter = cluster.servers()[2];
+
   world.skew_clock(voter, -500'000);  // half speed, so that the other two time out first
   world.slow_disk(winner, 40ms);      // records written on winning won't be durable yet
   world.cut_one_way(winner, late).cut_one_way(voter, late);
   world.delay(sent_by(late), 100ms);
+
   Duration campaigned_at{};
   const auto has_won = [&] {
     if (cluster.view(late).role == Role::candidate && campaigned_at == Duration())
@@ -27,16 +29,19 @@ void request_second_vote_after_crash(World& world, bool crash_the_winner) {
   };
   const auto has_voted = [&] { return has_won() || cluster.view(voter).voted_for == winner; };
   world.run_until(has_voted, 700ms);
+
   // Don't let the winner's new entries reach the voter, which would then reject `late` for having
   // an outdated log even if it had forgotten its vote.
   if (!crash_the_winner) world.cut_one_way(winner, voter);
   const bool is_won = world.run_until(has_won, 100ms);
   const bool is_still_asked = campaigned_at == Duration() || world.now() - campaigned_at < 90ms;
+
   if (is_won && is_still_asked) {
     const NodeId crashed = crash_the_winner ? winner : voter;
     world.skew_clock(crashed, -500'000).heal_one_way(crashed, late);
     for (const Duration up : {5ms, 500ms}) world.crash(crashed).restart(crashed).run_for(up);
   }
+
   // Restore the clocks, or the only electable servers might always be the last to time out.
   world.heal().skew_clock(winner, 0).skew_clock(voter, 0);
   cluster.expect_progress();

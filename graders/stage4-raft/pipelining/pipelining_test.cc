@@ -51,6 +51,7 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader})[window % 2];
   world.crash(cluster.others({leader, follower}).front()).run_for(cluster.heartbeats(2));
+
   std::deque<Duration> in_flight;  // when each request with entries was sent
   std::string requests;            // bytes sent since the last proposal
   bool is_lost = false;
@@ -67,19 +68,23 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
     });
     return false;
   });
+
   Random random(world.seed(), "bursts");
   for (int i = 0; i < 200; ++i) {
     if (random.below(12) == 0) world.run_for(std::chrono::milliseconds(random.below(400)));
     is_lost = loses_replies && random.below(3) == 0;
+
     const std::size_t before = in_flight.size();
     requests.clear();
     const std::string command = cluster.propose(leader);
     world.run_for(10ms);
+
     if (before >= window) continue;
     const bool is_sent = requests.find(command) != std::string::npos;
     ASSERT_TRUE(is_sent) << name(leader) << " must send a command to " << name(follower)
                          << " at once, because only " << before << " of " << window
                          << " requests with entries are in flight (4h.1)";
+
     if (loses_replies || random.below(8) > 0) continue;
     cluster.wait_until_committed(command, {leader}, 3 * round_trip / 2 - 10ms);
   }
@@ -91,6 +96,7 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
   simulate({.options = wan, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
     const NodeId leader = cluster.wait_for_stable_leader();
+
     const auto traffic = measure(world, cluster.others({leader}));
     const Duration begin = world.now();
     std::size_t before = cluster.committed().size();
@@ -100,8 +106,10 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
         if (cluster.committed().size() <= before + i) ++late;
       });
     }
+
     propose_one_by_one(world, cluster, leader, 10ms);
     world.run_for(2 * round_trip);
+
     EXPECT_EQ(late, 0U) << "of " << commands
                         << " commands took longer than one and a half round trips to commit (4h.1)";
     EXPECT_LE(traffic->bytes, 3 * 2 * commands * (length + overhead))
@@ -128,6 +136,7 @@ GRADED_TEST(
     Cluster cluster(world, 3, pipelined(8, 1'000));
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId away = cluster.others({leader}).back();
+
     cluster.connect({cluster.others({away})});
     std::string last;
     for (int i = 0; i < 100; ++i) {
@@ -135,6 +144,7 @@ GRADED_TEST(
       cluster.propose(leader, last);
     }
     cluster.wait_until_committed(last, {leader}, 200 * round_trip);
+
     cluster.connect_all();
     cluster.wait_until_committed(last, {away}, 50 * round_trip + cluster.heartbeats(2));
   });
@@ -149,17 +159,20 @@ void expect_a_full_window(World& world, std::size_t window) {
   Cluster cluster(world, 3, config);
   const NodeId leader = cluster.wait_for_committing_leader();
   world.run_for(cluster.heartbeats(5));
+
   const auto heartbeats = measure(world, cluster.others({leader}));
   world.run_until([&] { return heartbeats->messages > 0; }, cluster.heartbeats(1));
   std::map<NodeId, std::size_t> requests;
   const auto observation = world.observe([&](const Envelope& sent) {
     if (sent.bytes.find("command ") != std::string::npos) ++requests[sent.to];
   });
+
   for (const std::size_t trips : {1U, 2U}) {
     for (int i = 0; i < 12; ++i) {
       cluster.propose(leader);
       world.run_for(8ms);
     }
+
     for (const NodeId id : cluster.others({leader})) {
       EXPECT_TRUE(window <= requests[id] && requests[id] <= trips * window)
           << "expected " << window << " requests with entries in flight (4h.1, 4h.2); " << name(id)
@@ -174,6 +187,7 @@ GRADED_TEST(Pipelining, MaxInFlight, 2,
   for (const std::size_t window : {2U, 5U}) {
     simulate({.options = wan}, expect_a_full_window, window);
   }
+
   for (const bool is_silent : {true, false}) {
     simulate({.options = wan}, [=](World& world) {
       constexpr std::size_t window = 4;
@@ -182,16 +196,19 @@ GRADED_TEST(Pipelining, MaxInFlight, 2,
       const NodeId follower = cluster.others({leader}).front();
       if (is_silent) world.drop(sent_by(follower));
       const auto traffic = measure(world, {follower});
+
       std::string last;
       for (int i = 0; i < 300; ++i) {
         last = cluster.propose(leader);
         world.run_for(1ms);
       }
+
       // Allow window + 1 messages for each of three round trips and one heartbeat, doubled for
       // slack.
       EXPECT_LE(traffic->messages, 2 * (3 + 1) * (window + 1))
           << "too many messages to " << name(follower) << " while 300 commands are proposed, with "
           << window << " requests allowed in flight (4h.2)";
+
       cluster.wait_until_committed(last, {leader}, 3 * round_trip);
       world.heal();
       cluster.expect_agreement();
@@ -218,21 +235,25 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
         world.run_for(2ms);
       }
     };
+
     world.duplicate(sent_by(follower), 500ms);
     propose_for_300_ms();
     world.run_for(200ms);
+
     std::size_t requests = 0;
     world.drop([&](const Envelope& sent) {
       if (sent.to == follower && sent.bytes.find("command ") != std::string::npos) ++requests;
       return sent.from == follower;
     });
     propose_for_300_ms();
+
     EXPECT_GE(requests, window) << name(leader) << " sent too few requests with entries to "
                                 << name(follower) << ", with " << window
                                 << " allowed in flight (4h.1)";
     EXPECT_LE(requests, 6 * window)  // heartbeats may repeat all requests in flight
         << "too many requests with entries to " << name(follower) << ", with " << window
         << " allowed in flight; it has acknowledged none of them (4h.2)";
+
     world.heal();
     cluster.expect_agreement();
   });
@@ -249,6 +270,7 @@ GRADED_TEST(Pipelining, LossAndReordering, 2,
     const auto traffic = measure_including_lost(world, cluster.others({leader}));
     const std::string last = propose_one_by_one(world, cluster, leader, 3ms);
     cluster.wait_until_committed(last, {leader}, cluster.heartbeats(10));
+
     EXPECT_LE(traffic->messages, 4 * 2 * commands)
         << "too many messages for " << commands << " commands to 2 servers (4h.3)";
     EXPECT_LE(traffic->bytes, 6 * 2 * commands * (length + overhead))
@@ -264,6 +286,7 @@ GRADED_TEST(
   grading::expect_marks({"a follower truncates its log"});
   simulate_with_nemesis({.config = pipelined(2), .runs = 15});
   simulate_with_nemesis({.config = pipelined(8), .runs = 15, .drawn_runs = 12});
+
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, 3, pipelined(2));
     expect_retransmission(world, cluster, cluster.heartbeats(10));

@@ -10,15 +10,18 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
     Cluster cluster(world, size, with_pre_vote());
     const Leadership before = leadership(cluster);
     const auto& all = cluster.servers();
+
     world.partition({grading::first_of(all, together)});
     world.duplicate(every_message, 0ms);
     world.run_for(20s);
+
     expect_unchanged(cluster, before, "duplicated pre-votes from a minority");
     for (const NodeId id : all) {
       EXPECT_FALSE(cluster.view(id).voted_for) << name(id) << " voted during a pre-vote (4f.1)";
       EXPECT_LE(world.durable_records(id).size(), 5U)
           << name(id) << " persisted too many records during pre-votes (4f.1)";
     }
+
     world.heal();
     cluster.wait_for_stable_leader();
   });

@@ -19,6 +19,7 @@ void replace_leaders(std::size_t size) {
       last = cluster.view(leader).term;
       world.crash(leader);
     }
+
     for (const NodeId id : cluster.servers()) world.crash(id);
     for (const NodeId id : cluster.servers()) world.restart(id);
     cluster.wait_for_stable_leader();
@@ -52,13 +53,16 @@ void pre_vote_from_a_send_only_server(World& world, std::size_t size) {
   const auto heal_outbound = [&] {
     for (const NodeId id : others) world.heal_one_way(send_only, id);
   };
+
   cluster.connect({});
   heal_outbound();
   world.skew_clock(send_only, 1'000'000).run_for(10 * cluster.config().election_timeout);
+
   cluster.connect({others});
   heal_outbound();
   cluster.wait_for_stable_leader(others);
   cluster.expect_progress(others);
+
   world.heal().skew_clock(send_only, 0);
   expect_pre_vote(world, cluster);
 }

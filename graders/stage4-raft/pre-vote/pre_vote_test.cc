@@ -33,10 +33,12 @@ void lose_a_follower(std::size_t size, const std::string& what, const Fault& los
     const Leadership before = leadership(cluster);
     const std::size_t records = world.durable_records(away).size();
     const auto sent = measure(world, {other}, away);
+
     lose(world, cluster, leader, away);
     world.run_for(long_time);
     expect_unchanged(cluster, before, "a period in which " + what);
     expect_bounded_cost(world, away, records, sent->messages);
+
     // Commit a command so that the follower rejoins with an outdated log.
     cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.heartbeats(20));
     world.heal().resume(away).run_for(3s);
@@ -79,6 +81,7 @@ GRADED_TEST(PreVote, NoPreVoteWhileALeaderIsHeard, 1,
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId reachable = cluster.others({leader}).front();
     const Leadership before = leadership(cluster);
+
     world.cut_one_way(leader, cluster.others({leader}).back());
     for (int i = 0; i < 200; ++i) {
       world.cut_one_way(leader, reachable)
@@ -86,6 +89,7 @@ GRADED_TEST(PreVote, NoPreVoteWhileALeaderIsHeard, 1,
           .heal_one_way(leader, reachable)
           .run_for(250ms);
     }
+
     expect_unchanged(cluster, before, "brief outages, each shorter than election_timeout");
   });
 }
@@ -99,10 +103,12 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
   const auto has_it = others.begin() + static_cast<std::ptrdiff_t>(cluster.majority() - 1);
   const std::vector<NodeId> behind(has_it, others.end());
   const NodeId ahead = others.front();
+
   world.skew_clock(ahead, -500'000).run_for(1s);
   for (const NodeId id : behind) world.isolate(id);
   const std::string command = cluster.propose(leader);
   cluster.wait_until_committed(command, {leader, ahead}, cluster.heartbeats(20));
+
   const Term term = cluster.view(leader).term;
   world.always("no candidate with an old log", [=, &cluster, &world]() -> Description {
     for (const NodeId id : behind) {
@@ -115,11 +121,13 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
     }
     return "";
   });
+
   for (const NodeId id : cluster.others(behind)) {
     if (id != ahead) world.crash(id);
   }
   world.heal();
   cluster.wait_for_leader();
+
   for (const NodeId id : cluster.servers()) {
     if (!world.is_up(id)) world.restart(id);
   }

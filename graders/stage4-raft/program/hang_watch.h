@@ -23,13 +23,16 @@ class HangWatch {
   std::string problem() {
     if (Clock::now() < sampled_ + interval) return {};
     sampled_ = Clock::now();
+
     Sample sample;
     add(process_, sample);
+
     if (!first_cpu_) first_cpu_ = sample.cpu;
     if (sample.cpu - *first_cpu_ >= max_cpu_) {
       return fmt::format("used {} seconds of CPU time for one request: probably an endless loop",
                          max_cpu_.count());
     }
+
     if (!sample.is_working) asleep_ += interval;
     if (asleep_ < max_sleep) return {};
     return fmt::format("slept for {} seconds and did not respond: print a whole line, and flush it",

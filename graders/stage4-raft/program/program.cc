@@ -36,6 +36,7 @@ Launch launch_with(std::array<int, 3> standard_streams) {
   // We limit writable memory rather than address space, which Go and Java reserve in huge amounts.
   const rlimit memory{grading::Limits().memory, grading::Limits().memory};
   setrlimit(RLIMIT_DATA, &memory);
+
   // Make Python's set order deterministic, and keep bytecode caches out of starter/.
   return {
       .command = {"env", "PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1", "bash", "-c", command},
@@ -80,6 +81,7 @@ Program& Program::current() {
 
 std::string Program::ask(std::string_view request, std::string& printed) {
   HangWatch watch(child_.pid(), has_responded_ ? max_request_cpu : max_startup_cpu);
+
   std::size_t end = received_.find('\n');
   while (end == std::string::npos) {
     const std::size_t searched = received_.size();
@@ -91,6 +93,7 @@ std::string Program::ask(std::string_view request, std::string& printed) {
     }
     end = received_.find('\n', searched);
   }
+
   has_responded_ = true;
   std::string response = received_.substr(0, end);
   received_.erase(0, end + 1);
@@ -128,10 +131,12 @@ Program::Program()
 bool Program::transfer(std::string_view& unsent, std::string& printed) {
   const ssize_t written = write(input_.write.number(), unsent.data(), unsent.size());
   if (written > 0) unsent.remove_prefix(static_cast<std::size_t>(written));
+
   std::array<pollfd, 3> pipes{{{output_.read.number(), POLLIN, 0},
                                {errors_.read.number(), POLLIN, 0},
                                {unsent.empty() ? -1 : input_.write.number(), POLLOUT, 0}}};
   if (poll(pipes.data(), pipes.size(), HangWatch::interval.count()) == 0) return false;
+
   if (pipes[0].revents != 0) read_some(output_.read, received_);
   if (pipes[1].revents != 0) read_some(errors_.read, printed);
   if (printed.size() > max_printed_bytes) printed.erase(0, printed.size() - max_printed_bytes);
@@ -143,6 +148,7 @@ void Program::reject_in_handler(const std::string& problem, const std::string& p
   stop();
   const std::string sentence = "the program " + printable_line(problem);
   if (!printed.empty()) fmt::print(stderr, "{}\n", printable(grading::last_lines(printed, 30)));
+
   if (grading::report() == nullptr) {  // we are running in probe.cc rather than in a test
     fmt::print(stderr, "{}\n", sentence);
     std::_Exit(1);

@@ -112,6 +112,7 @@ class ProgramNode final : public AnyNode {
       read_event_response(known->second, effects, view_);
       return true;
     }
+
     std::string request =
         fmt::format(R"({},"now_ns":{})", event, at.now().time_since_epoch().count());
     bool is_repeatable = false;
@@ -126,6 +127,7 @@ class ProgramNode final : public AnyNode {
       // We don't cache events that print, because a replay has to show their output.
       if (is_repeatable && !has_printed) repeatable_.emplace(event, line);
     });
+
     if (is_repeatable) return true;
     events_.push_back(std::move(request));
     repeatable_.clear();

@@ -81,9 +81,11 @@ Bytes typed_in(const Json& effect, std::string_view name) {
 AnyEffect effect_of(const Json& effect) {
   using enum AnyEffect::Kind;
   const std::string kind = text_in(effect, "effect");
+
   if (kind == "send") {
     return {.kind = send, .to = id_in(effect, "to"), .bytes = typed_in(effect, "message")};
   }
+
   if (kind == "set_timer") {
     const std::uint64_t max = number_in(effect, "max_ns");
     return {.kind = set_timer,
@@ -91,13 +93,16 @@ AnyEffect effect_of(const Json& effect) {
             .max = Duration(max),
             .bytes = text_in(effect, "timer")};
   }
+
   if (kind == "cancel_timer") return {.kind = cancel_timer, .bytes = text_in(effect, "timer")};
   if (kind == "persist") return {.kind = persist, .bytes = typed_in(effect, "record")};
+
   if (kind == "committed") {
     const Committed committed{Index{number_in(effect, "index")}, Term{number_in(effect, "term")},
                               command_in(effect)};
     return {.kind = emit, .bytes = encode(Output(committed))};
   }
+
   if (kind != "not_leader") throw InvalidResponse("has the unknown effect \"" + kind + '"');
   const NotLeader refusal{command_in(effect), optional_id_in(effect, "leader")};
   return {.kind = emit, .bytes = encode(Output(refusal))};
@@ -137,8 +142,10 @@ Json parse_response(std::string& line) {
     response = {};
     JsonSplitter{.rest = line, .is_valid = true}.take_value(response);
   }
+
   if (!response.text.starts_with('{'))
     throw InvalidResponse("is not a JSON object (print debug output on stderr)");
+
   if (field(response, "error").is_null()) return response;
   const std::string error = text_in(response, "error");
   if (error.starts_with(missing_code_marker)) throw NotWritten(error);

@@ -15,17 +15,21 @@ void reply_to_an_old_incarnation(World& world, Reads reads) {
   reader.expect_read(cluster.servers());
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId follower = cluster.others({leader}).front();
+
   bool is_slow = true;
   world.delay([&](const Envelope& sent) { return is_slow && sent.to == follower; }, 3s);
   reader.read_many(follower, 3);
   world.run_for(80ms);
   is_slow = false;
+
   world.crash(follower).restart(follower).run_for(500ms);
   const std::string command = cluster.propose(leader);
   cluster.wait_until_committed(command, {leader}, cluster.heartbeats(20));
+
   for (const NodeId id : cluster.others({follower})) world.cut_one_way(follower, id);
   reader.read_many(follower, 3);
   world.run_for(4s);
+
   world.heal();
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -48,11 +52,13 @@ GRADED_TEST(Reads, FollowerReadsEndAfterAFailover, 1,
     Cluster cluster(world, 3, with_reads(Reads::index));
     Reader reader(world, cluster);
     const NodeId old = cluster.wait_for_committing_leader();
+
     world.delay(sent_by(old), 50ms);
     std::vector<Reader::Request> requests;
     for (const NodeId id : cluster.others({old})) {
       for (int i = 0; i < 2; ++i) requests.push_back(reader.read(id));
     }
+
     world.run_for(20ms).heal().skew_clock(old, -500'000).crash(old).restart(old);
     for (const Reader::Request& request : requests) {
       ASSERT_TRUE(

@@ -38,10 +38,12 @@ GRADED_TEST(
         cluster.propose(leader);
         world.run_for(2ms);
       }
+
       const auto request = reader.read(leader);
       world.isolate(leader).run_for(5ms).heal();
       if (reader.is_answered(request)) return;
     }
+
     ADD_FAILURE() << name(leader) << " must renew its lease while it replicates commands; it "
                   << "could not serve any read without contacting other servers (4e.5, 4e.4)";
   });
@@ -60,8 +62,10 @@ void lose_slow_leaders(World& world) {
     for (const NodeId id : cluster.servers()) world.skew_clock(id, id == leader ? -drift : drift);
     world.run_for(std::chrono::milliseconds(1'000 + random.below(100)));
     reader.read_for(leader, 5ms, 20ms);
+
     world.isolate(leader).jump_clock(leader, -1h);
     reader.read_during_failover(leader, 4ms, 600ms);
+
     world.heal();
     reader.expect_read(cluster.servers());
   }
@@ -86,10 +90,12 @@ void request_vote_during_lease(World& world, Cluster& cluster, Reader& reader, V
   // Prefer a voter that didn't vote in this term, since it has to honor the lease regardless.
   if (!cluster.view(candidate).voted_for) std::swap(voter, candidate);
   cluster.expect_agreement();
+
   cluster.connect({{leader, voter}, {voter, candidate}});
   const Term term = cluster.view(candidate).term;
   world.run_until([&] { return cluster.view(candidate).term != term; },
                   2 * cluster.config().election_timeout);
+
   world.isolate(leader);
   if (what == VoterFault::restarts) world.crash(voter).restart(voter);
   if (what == VoterFault::wall_clock_jumps) world.jump_clock(voter, 1h);
@@ -98,6 +104,7 @@ void request_vote_during_lease(World& world, Cluster& cluster, Reader& reader, V
     world.delay([&world, delay_until](const Envelope&) { return world.now() < delay_until; },
                 180ms);
   }
+
   reader.read_during_failover(leader, 4ms, 400ms);
   cluster.wait_for_leader({voter, candidate});
   cluster.connect_all();
@@ -111,11 +118,14 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   const NodeId voter = cluster.others({leader}).front();
   const NodeId third = cluster.others({leader}).back();
   cluster.expect_agreement();
+
   world.skew_clock(third, -500'000).run_for(200ms);  // keep it from starting an election
   cluster.connect({{leader, voter}, {voter, third}});
   world.run_for(2 * cluster.config().election_timeout + 10ms);
+
   world.isolate(leader).crash(voter).restart(voter);
   reader.read_during_failover(leader, 4ms, 400ms);
+
   world.skew_clock(third, 0);
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -133,19 +143,25 @@ void end_lease_with_a_rejection(World& world) {
   const NodeId candidate = cluster.wait_for_committing_leader();
   const NodeId voter = cluster.others({candidate}).front();
   const NodeId leader = cluster.others({candidate}).back();
+
   cluster.connect({{candidate, leader}});
   cluster.expect_progress({candidate, leader});
+
   cluster.elect(leader, {voter});
   cluster.connect({{candidate, leader}});
   const std::string command = cluster.propose(leader);
   world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(3));
+
   cluster.connect({{candidate, voter}});
   world.run_for(150ms).duplicate(sent_to(leader), 280ms);
+
   const auto replies = measure(world, {leader});
   cluster.connect({{candidate, voter}, {leader, voter}});
   world.run_until([&] { return replies->messages > 0; }, cluster.heartbeats(2));
+
   world.cut_one_way(leader, voter).drop(sent_to(leader));
   reader.read_during_failover(leader, 10ms, 1'400ms);
+
   world.heal();
   reader.expect_read(cluster.servers());
 }
@@ -192,7 +208,9 @@ GRADED_TEST(Reads, AStaleLeaderBlocksNoVotes, 1,
     Reader reader(world, cluster);
     const NodeId old = cluster.wait_for_stable_leader();
     const Duration bound = cluster.election_bound();
+
     world.duplicate(sent_by(old), 3 * bound).run_for(2 * bound).crash(old).run_for(bound);
+
     const NodeId next = cluster.wait_for_stable_leader();
     world.crash(next);
     reader.expect_read(cluster.others({old, next}));

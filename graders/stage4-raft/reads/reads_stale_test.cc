@@ -16,10 +16,12 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how)
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
+
   std::vector<NodeId> lost = {old};
   if (how == LeaderFault::with_a_follower) lost.push_back(cluster.others({old}).front());
   const auto others = cluster.others(lost);
   cluster.connect({lost, others});
+
   const auto at_once = reader.read(old);
   world.run_for(50ms);
   EXPECT_FALSE(reads == Reads::index && reader.is_answered(at_once))
@@ -31,8 +33,10 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how)
     if (how == LeaderFault::paused) continue;
     for (const NodeId id : lost) reader.read_for(id, 20ms, 200ms);
   }
+
   world.resume(old);
   for (const NodeId id : lost) reader.read_for(id, 20ms, 1s);
+
   const auto request = reader.read(old);
   cluster.connect_all();
   EXPECT_TRUE(world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))
@@ -49,10 +53,12 @@ void read_without_a_quorum(World& world, Reads reads) {
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
+
   const auto others = cluster.others({old});
   cluster.connect({others});
   cluster.expect_progress(others);
   reader.read_for(old, 3min, cluster.election_bound());
+
   cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
@@ -82,6 +88,7 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
+
   constexpr Duration late = 15s;
   bool is_early = true;
   const auto to_old = [&](const Envelope& sent) { return is_early && sent.to == old; };
@@ -96,6 +103,7 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   world.drop(sent_to(old));  // messages in flight still arrive
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
+
   world.heal();
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -119,6 +127,7 @@ void elect_with_a_stale_commit_index(World& world, Reads reads) {
   const NodeId next = cluster.others({old}).front();
   const NodeId behind = cluster.others({old}).back();
   reader.expect_read(cluster.servers());
+
   cluster.connect({{old, next}});
   cluster.propose_many(old, 3);
   world.run_for(cluster.heartbeats(1));
@@ -126,9 +135,11 @@ void elect_with_a_stale_commit_index(World& world, Reads reads) {
   const auto is_committed = [&] { return cluster.is_committed(last); };
   EXPECT_TRUE(world.run_until(is_committed, cluster.heartbeats(20)))
       << quote(last) << " is not committed, although its leader reaches a majority (4b.6)";
+
   cluster.connect({{next, behind}});
   EXPECT_EQ(cluster.wait_for_leader({next, behind}), next)
       << name(behind) << " must not win, because its log is shorter (4a.5)";
+
   reader.read_for(next, 1ms, 200ms);
   reader.expect_read({next, behind});
   cluster.connect_all();

@@ -20,17 +20,20 @@ bool have_ended(const Reader& reader, const std::vector<Reader::Request>& reques
 void read_under_faults(World& world, std::size_t size, Reads reads) {
   Cluster cluster(world, size, with_reads(reads));
   Reader reader(world, cluster);
+
   std::vector<Reader::Request> early;
   for (const NodeId id : cluster.servers()) early.push_back(reader.read(id));
   const NodeId leader = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   EXPECT_TRUE(world.run_until([&] { return have_ended(reader, early); }, 5s))
       << "some reads before the first election got no answer, although no message was lost (4e.5)";
+
   for (const NodeId id : cluster.servers()) {
     const auto requests = reader.read_many(id, 5);
     EXPECT_TRUE(world.run_until([&] { return have_ended(reader, requests); }, 5s))
         << "some reads at " << name(id) << " got no answer, although no message was lost (4e.5)";
   }
+
   const auto others = cluster.others({leader});
   for (std::size_t up = size; up > cluster.majority(); --up) world.crash(others[up - 2]);
   std::vector<NodeId> rest = cluster.servers();
@@ -69,20 +72,24 @@ void read_in_bulk(World& world, Reads reads) {
   const NodeId leader = cluster.wait_for_stable_leader();
   cluster.expect_agreement();
   world.run_for(cluster.heartbeats(10));
+
   const std::uint64_t before = entries_and_records(world, cluster);
   const std::size_t answered_before = reader.answered(leader);
   const auto traffic = measure(world, cluster.servers());
   const Duration begin = world.now();
+
   constexpr std::uint64_t count = 100;
   reader.read_many(leader, count);
   world.run_for(cluster.heartbeats(5));
   EXPECT_EQ(reader.answered(leader), answered_before + count)
       << "the leader did not answer all of 100 reads that arrived together (4e.5)";
+
   for (std::uint64_t i = 0; i < count; ++i) {
     const auto request = reader.read(leader);
     EXPECT_TRUE(world.run_until([&] { return reader.is_answered(request); }, 5s))
         << name(leader) << " does not answer a read, although it reaches all servers (4e.5)";
   }
+
   EXPECT_LE(entries_and_records(world, cluster), before)
       << "reads added entries to logs or records to disks (4e.5)";
   const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
@@ -135,8 +142,10 @@ void flood_with_reads(World& world, bool hears_the_follower) {
   Reader reader(world, cluster);
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
+
   cluster.connect({{leader, follower}});
   if (!hears_the_follower) world.cut_one_way(follower, leader);
+
   const std::size_t before = world.node(leader).state().size();
   for (const NodeId id : {follower, leader}) {
     std::vector<Reader::Request> waiting = reader.read_many(id, 1'000);
@@ -147,6 +156,7 @@ void flood_with_reads(World& world, bool hears_the_follower) {
     EXPECT_LE(world.node(leader).state().size(), before + 2'000)
         << "the leader's state grows with the number of reads at " << name(id) << " (4e.6)";
   }
+
   cluster.connect_all();
   reader.expect_read(cluster.servers());
 }

@@ -34,10 +34,12 @@ GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
           cluster.expect_value(cluster.clients().back(), "x", written);
         }
         cluster.expect_value(client, "y", "");
+
         const NodeId leader = cluster.wait_for_leader();
         const raft::Term term = cluster.view(leader).log.term;
         const std::size_t before = entries_at(cluster, leader);
         for (int i = 0; i < 20; ++i) cluster.expect_value(client, "x", written);
+
         const View after = cluster.view(leader);
         if (after.log.term != term) return;  // a new leader may append an entry
         grading::mark("the leader stays during twenty reads");
@@ -68,6 +70,7 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
         const NodeId leader = cluster.wait_for_leader();
         const NodeId follower = cluster.others(leader).front();
         cut(world, {reader}, cluster.others(follower));
+
         // In alternate rounds, the follower misses several writes and has to apply them together.
         const int writes = round % 2 == 0 ? 1 : 3;
         if (writes > 1) world.cut_one_way(leader, follower);
@@ -75,6 +78,7 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
           cluster.execute(writer, Append{"x", "a"});
           written += "a";
         }
+
         world.heal_one_way(leader, follower);
         const std::size_t read = cluster.call(reader, Get{"x"});
         world.run_for(1s).heal();

@@ -16,9 +16,11 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
     cluster.expect_agreement();
     world.run_for(cluster.heartbeats(10));
+
     const auto traffic = measure(world, cluster.servers());
     const auto requests = measure(world, cluster.others({leader}));
     world.run_for(cluster.heartbeats(100));
+
     EXPECT_GE(requests->messages, 4 * 90U) << "the leader sent its 4 followers too few heartbeats "
                                               "during 100 heartbeat intervals (4a.7)";
     // We allow for 101 intervals, since some replies answer requests sent before we began counting.
@@ -39,10 +41,12 @@ GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
     cluster.expect_agreement();
     world.run_for(cluster.heartbeats(10));
+
     const auto others = cluster.others({leader});
     const auto traffic = measure(world, others);
     world.crash(leader);
     cluster.wait_for_stable_leader(others);
+
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
         << "too many bytes in " << traffic->messages
         << " messages after an election, although all logs are equal (4b.7)";
@@ -56,6 +60,7 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
     const NodeId leader = cluster.wait_for_stable_leader();
     constexpr std::uint64_t commands = 30;
     constexpr std::uint64_t size = 1'000;
+
     const auto traffic = measure(world, cluster.servers());
     const Duration begin = world.now();
     for (std::uint64_t i = 0; i < commands; ++i) {
@@ -63,6 +68,7 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
       cluster.propose(leader, command);
       cluster.wait_until_committed(command, {leader}, cluster.heartbeats(10));
     }
+
     const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
     const std::uint64_t max_messages = 3 * 2 * 4 * (commands + beats + 1);
     EXPECT_LE(traffic->messages, max_messages)
@@ -78,16 +84,19 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
 Traffic sent_to_a_slow_follower(World& world, Cluster& cluster, bool is_down) {
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId slow = cluster.others({leader}).back();
+
   if (is_down) {
     world.drop([=](const Envelope& sent) { return sent.to == slow || sent.from == slow; });
   } else {
     world.delay(sent_by(slow), 2s);
   }
+
   const auto traffic = measure_including_lost(world, {slow});
   for (int i = 0; i < 100; ++i) {
     cluster.propose(leader, std::string(200, 'x') + std::to_string(i));
     world.run_for(50ms);
   }
+
   const Traffic sent = *traffic;
   world.heal();
   cluster.expect_agreement();
@@ -101,6 +110,7 @@ GRADED_TEST(
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, 3, with_max_bytes(2'000));
       const Traffic sent = sent_to_a_slow_follower(world, cluster, is_down);
+
       constexpr std::uint64_t beats = 50;
       constexpr std::uint64_t commands = 100;
       EXPECT_GE(sent.messages, beats / 2)
@@ -121,6 +131,7 @@ GRADED_TEST(
 void mix_long_and_short_commands(World& world) {
   Cluster cluster(world, 3, with_max_bytes(1'000));
   const NodeId leader = cluster.wait_for_stable_leader();
+
   std::ptrdiff_t too_many = 0;
   const auto observation = world.observe([&](const Envelope& sent) {
     const std::ptrdiff_t payload_bytes = std::ranges::count(sent.bytes, 'x');
@@ -128,10 +139,12 @@ void mix_long_and_short_commands(World& world) {
     if (payload_bytes > 1'030 && (payload_bytes < 3'000 || payload_bytes > 3'030))
       too_many = payload_bytes;
   });
+
   for (const std::size_t size :
        {90U, 3'000U, 90U, 500U, 3'000U, 3'000U, 990U, 90U, 500U, 500U, 90U}) {
     cluster.propose(leader, std::string(size, 'x'));
   }
+
   cluster.expect_agreement();
   EXPECT_EQ(too_many, 0)
       << "a message may carry at most 1000 bytes of commands, or a single command of 3000 "

@@ -27,11 +27,13 @@ GRADED_TEST(Replication, AnIsolatedFollowerCatchesUp, 1,
         const NodeId away = cluster.servers().back();
         const auto there = cluster.others({away});
         if (!from_the_start) cluster.expect_progress();
+
         cluster.connect({there});
         const NodeId leader = cluster.wait_for_stable_leader(there);
         for (int i = 1; i < commands; ++i) cluster.propose(leader);
         const std::string last = cluster.propose(leader);
         cluster.wait_until_committed(last, there, cluster.election_bound());
+
         cluster.connect_all();
         cluster.wait_until_committed(last, {away}, cluster.election_bound());
         cluster.expect_agreement();
@@ -48,6 +50,7 @@ void fill_logs(Cluster& cluster, const std::vector<NodeId>& pair, int terms,
   for (int i = 0; i < terms; ++i) {
     const NodeId leader = pair[static_cast<std::size_t>(i % 2)];
     const NodeId other = pair[static_cast<std::size_t>((i + 1) % 2)];
+
     cluster.elect(leader, voters);
     cluster.connect({pair});
     cluster.propose_many(leader, entries_each - 1);
@@ -64,12 +67,15 @@ void repair_logs(World& world, int terms, std::size_t entries_each, int max_hear
   cluster.expect_progress();
   const auto others = cluster.others({cluster.wait_for_stable_leader()});
   const std::vector<NodeId> pair = {others[0], others[2]};
+
   fill_logs(cluster, pair, terms, entries_each);
+
   const auto rest = cluster.others(pair);
   cluster.elect(rest[0], {rest[1], rest[2]});
   cluster.connect({rest});
   cluster.propose_many(rest[0], static_cast<std::size_t>(terms) * entries_each);
   cluster.expect_progress(rest);
+
   cluster.elect(rest[1], {rest[0], rest[2]});
   const std::string last = cluster.propose(rest[1]);
   cluster.connect_all();

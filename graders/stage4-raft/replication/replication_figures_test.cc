@@ -24,14 +24,18 @@ void rejoin_with_uncommitted_entries(World& world, std::size_t new_commands,
   const auto others = cluster.others({old});
   cluster.propose_many(old, 20);
   cluster.expect_agreement();
+
   cluster.connect({others});
   const std::string gone = cluster.propose(old);
   cluster.propose_many(old, 30);
+
   const NodeId leader = cluster.wait_for_stable_leader(others);
   cluster.propose_many(leader, new_commands);
   cluster.expect_progress(others);
+
   const NodeId next = cluster.others({old, leader}).front();
   if (with_a_new_leader) cluster.elect(next, {leader});
+
   cluster.connect_all();
   cluster.expect_agreement();
   for (const NodeId id : cluster.servers()) {
@@ -58,13 +62,16 @@ void miss_a_term(World& world) {
   Cluster cluster(world, 5, with_max_bytes(10));
   const auto s = leader_first(cluster, cluster.wait_for_committing_leader());
   cluster.expect_progress();
+
   cluster.connect({{s[0], s[1]}});
   cluster.wait_until_in_log(cluster.propose(s[0]), s[1], cluster.heartbeats(10));
+
   for (const NodeId leader : {s[4], s[0]}) {
     cluster.elect(leader, {s[2], s[3]});
     cluster.connect({cluster.others({s[1]})});
     cluster.expect_progress(cluster.others({s[1]}));
   }
+
   cluster.connect_all();
   cluster.expect_agreement();
 }
@@ -78,15 +85,18 @@ GRADED_TEST(
 /// Sets up Figure 8 (c), in which an entry from an earlier term is on a majority but not committed.
 void set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
   cluster.expect_progress();
+
   // 1. s[0] replicates an entry to s[1]. The entry exceeds max_bytes, so it is always sent alone.
   const std::string old_entry = "an entry of the first term";
   cluster.connect({{s[0], s[1]}});
   cluster.propose(s[0], old_entry);
   cluster.wait_until_in_log(old_entry, s[1], cluster.heartbeats(10));
+
   // 2. s[4] is elected and appends a conflicting entry without replicating it.
   cluster.elect(s[4], {s[2], s[3]});
   cluster.connect({});
   cluster.propose(s[4]);
+
   // 3. s[0] is re-elected. We stop when the old entry reaches s[2], before any newer entry does.
   cluster.elect(s[0], {s[1], s[2], s[3]});
   cluster.connect({{s[0], s[1]}, {s[0], s[2]}});
@@ -100,13 +110,16 @@ GRADED_TEST(Replication, Figure8, 2,
              Cluster cluster(world, 5, with_max_bytes(10));
              const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
              set_up_figure_8(cluster, s);
+
              // 4. s[0] receives the acknowledgments but can't send, and must not commit.
              world.cut_one_way(s[0], s[1]).cut_one_way(s[0], s[2]);
              world.run_for(50ms);
+
              // 5. s[4] can now win and overwrite the entry, as in Figure 8 (d).
              const std::vector<NodeId> rest = {s[2], s[3], s[4]};
              cluster.connect({rest});
              cluster.expect_progress(rest);
+
              cluster.connect_all();
              cluster.expect_agreement();
            }));

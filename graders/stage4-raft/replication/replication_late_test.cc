@@ -14,6 +14,7 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId reachable = cluster.others({leader}).front();
     cluster.connect({{leader, reachable}});
+
     // Delay the first request so that the second command can commit before it arrives.
     bool is_slow = true;
     world.delay([&](const Envelope& sent) { return is_slow && sent.to == reachable; }, 270ms);
@@ -22,12 +23,14 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
     is_slow = false;
     const std::string second = cluster.propose(leader);
     cluster.wait_until_committed(second, {leader}, cluster.heartbeats(20));
+
     const auto is_gone = [&] {
       return !cluster.has_in_log(reachable, first) || !cluster.has_in_log(reachable, second);
     };
     EXPECT_FALSE(world.run_until(is_gone, 500ms))
         << name(reachable)
         << " removed an entry that it had acknowledged, and its leader has counted the copy (4b.2)";
+
     cluster.connect({cluster.others({leader})});
     cluster.expect_progress(cluster.others({leader}));
     cluster.connect_all();

@@ -16,16 +16,19 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
       Cluster cluster(world, size, config);
       const NodeId leader = cluster.wait_for_committing_leader();
       const std::size_t before = cluster.committed().size();
+
       std::vector<NodeId> minority = {leader};
       for (const NodeId id : cluster.others({leader})) {
         if (minority.size() < size / 2) minority.push_back(id);
       }
+
       cluster.connect({minority});
       cluster.propose_many(leader, 5);
       world.run_for(cluster.election_bound());
       EXPECT_EQ(cluster.committed().size(), before)
           << "the leader committed commands that are on only " << minority.size() << " of " << size
           << " servers (4b.5)";
+
       cluster.connect_all();
       cluster.expect_agreement();
     });
@@ -43,13 +46,16 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId reachable = cluster.others({leader}).front();
     cluster.connect({{leader, reachable}});
+
     const std::string first = cluster.propose(leader);
     cluster.wait_until_in_log(first, reachable, cluster.heartbeats(10));
+
     world.cut_one_way(leader, reachable);
     const std::string second = cluster.propose(leader);
     world.run_for(cluster.heartbeats(2));
     EXPECT_FALSE(cluster.is_committed(second))
         << quote(second) << " is committed, although no other server has received it (4b.5)";
+
     cluster.connect_all();
     cluster.expect_agreement();
     EXPECT_TRUE(cluster.is_committed(first))
@@ -70,9 +76,11 @@ GRADED_TEST(Replication, AProposalBeforeTheFirstElection, 1,
     Cluster cluster(world, 3);
     std::vector<std::string> commands;
     for (const NodeId id : cluster.servers()) commands.push_back(cluster.propose(id));
+
     cluster.expect_agreement();
     if (cluster.figure3().leaders().size() > 1) return;  // a failover can legally lose entries
     world.run_for(cluster.heartbeats(20));
+
     std::map<std::string, int> ends;
     for (const NodeId id : cluster.servers()) {
       for (const NotLeader& refusal : refusals(world, id)) ++ends[refusal.command];

@@ -34,6 +34,7 @@ Script lead_twice() {
   const NodeId five = servers[4];
   Script script(5, {proposal(one, "a"), proposal(one, "b"), proposal(one, "c"), proposal(five, "d"),
                     proposal(one, "e")});
+
   script.until("a server is a candidate", rules::campaign, 1, campaigns_in(one, 1))
       .until("it leads", rules::election, 1, leads_in(one, 1))
       .lose_all()
@@ -82,6 +83,7 @@ Script delay_a_request() {
              return message.from == one && message.to == two;
            });
   };
+
   Script script(3, {proposal(one, "old"), proposal(two, "lost"), proposal(one, "new")},
                 with_max_bytes(1));
   script.until("a server leads", rules::election, 1, leads_in(one, 1))
@@ -113,11 +115,13 @@ GRADED_TEST(Replication, ModelCheck, 1,
       .until("it commits a command", rules::commit, 1,
              [=](const Snapshot& at) { return count_committed(at, first) == 1; })
       .until("another leads", rules::election, 2, leads_in(second, 2));
+
   model_checker::Model model = script.from_here(2);
   model.max_duplicates = 1;
   model.goal("both commands are committed",
              [=](const Snapshot& at) { return count_committed(at, second) == 2; });
   check_model(model, 100'000, rules::commit);
+
   check_model(
       delay_a_request().from_here(3).invariant("committed entries stay", committed_without_quorum),
       20'000, rules::commit);
@@ -127,6 +131,7 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
             "no order of messages lets a reply from an earlier term commit an entry (4b.5)") {
   const Script script = lead_twice();
   const NodeId one = script.servers()[0];
+
   // Look for "e" specifically, since some solutions commit the entry from `five` first.
   const auto has_committed_e = [=](const Snapshot& at) {
     return std::ranges::any_of(at.outputs<Output>(one), [](const Output& output) {
@@ -134,11 +139,14 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
       return committed != nullptr && committed->command == "e";
     });
   };
+
   const NodeId two = script.servers()[1];
   const NodeId three = script.servers()[2];
   const NodeId four = script.servers()[3];
+
   model_checker::Model model = script.from_here(3);
   model.max_duplicates = 1;
+
   // `two` and `five` are down, so "e" needs `three` and `four` for a majority.
   model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Description {
     if (!has_committed_e(at)) return "";
@@ -146,6 +154,7 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
     return name(one) +
            " commits \"e\", but fewer than a majority of the servers have it (4b.5, §5.3)";
   });
+
   model.goal(
       "the late reply has arrived, and the command is not committed", [=](const Snapshot& at) {
         return !is_in_flight_from(at, two) && is_leader_in(at, one, 3) && !has_committed_e(at);

@@ -25,10 +25,12 @@ GRADED_TEST(Replication, AllApplyTheSame, 1,
       Cluster cluster(world, size);
       constexpr std::size_t commands = 10;
       const NodeId leader = cluster.wait_for_stable_leader();
+
       for (std::size_t i = 0; i < commands; ++i) {
         const std::string command = cluster.propose(leader);
         cluster.wait_until_committed(command, cluster.servers(), cluster.heartbeats(10));
       }
+
       cluster.expect_agreement();
       EXPECT_GE(cluster.committed().size(), commands)
           << "commands are lost, although nothing failed (4b.6)";
@@ -41,15 +43,18 @@ GRADED_TEST(
     "a command may be any sequence of bytes, and proposing it again appends another entry (4b.8)") {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, 3, with_max_bytes(1'000));
+
     std::string every_byte;
     for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);
     const std::vector<std::string> commands = {
         every_byte, std::string(1, '\0'),   std::string("a\0b", 3), std::string("a\0c", 3),
         "\xff\xfe", std::string(5'000, 'x')};
+
     const NodeId leader = cluster.wait_for_stable_leader();
     for (const std::string& command : commands) {
       for (int i = 0; i < 3; ++i) cluster.propose(leader, command);
     }
+
     cluster.expect_agreement();
     for (const std::string& command : commands) {
       EXPECT_EQ(times_committed(cluster, command), 3)
@@ -67,9 +72,11 @@ GRADED_TEST(Replication, ConcurrentProposals, 1,
       Cluster cluster(world, size, with_max_bytes(200));
       constexpr std::size_t commands = 60;
       const NodeId leader = cluster.wait_for_stable_leader();
+
       cluster.propose_many(leader, commands);
       world.run_for(cluster.heartbeats(10));
       cluster.propose_many(leader, commands);
+
       cluster.expect_agreement();
       EXPECT_GE(cluster.committed().size(), 2 * commands)
           << "some of the commands that were proposed at once are lost, although nothing failed "

@@ -10,13 +10,17 @@ namespace {
 void elect_from_a_long_and_a_new_log(World& world) {
   Cluster cluster(world, 3);
   const NodeId old = cluster.wait_for_committing_leader();
+
   world.isolate(old);
   cluster.propose_many(old, 5);
+
   const std::vector<NodeId> others = cluster.others({old});
   const NodeId leader = cluster.wait_for_stable_leader(others);
   cluster.wait_until_committed(cluster.propose(leader), others, 2s);
+
   const NodeId newer = cluster.others({old, leader}).front();
   if (cluster.end_of_log(old) > cluster.end_of_log(newer)) grading::mark("the old log is longer");
+
   world.crash(leader).heal();
   const NodeId winner = cluster.wait_for_stable_leader({old, newer});
   EXPECT_EQ(winner, newer) << "the wrong server won the election: the log of " << name(old)
@@ -37,11 +41,13 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId behind = cluster.others({leader}).front();
   const NodeId ahead = cluster.others({leader, behind}).front();
+
   world.partition({{leader, ahead}});
   if (knows_it) cluster.propose_many(leader, 5);
   std::vector<NodeId> know = {leader};
   if (knows_it) know.push_back(ahead);
   cluster.wait_until_committed(cluster.propose(leader), know, 2s);
+
   world.crash(leader).heal();
   EXPECT_EQ(cluster.wait_for_stable_leader({behind, ahead}), ahead)
       << name(behind) << " has won, although it lacks committed entries (4a.5)";

@@ -22,9 +22,11 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
   cut(world, {server}, cluster.others(server));
   cut(world, {reader}, cluster.others(server));
   cut(world, {writer}, {server});
+
   cluster.execute(writer, Append{"x", "."});
   const std::size_t call = cluster.call(reader, Get{"x"});
   world.run_for(3s).heal();
+
   const Result read = read_beside_writes(world, cluster, call);
   EXPECT_EQ(read, read_beside_writes(world, cluster, cluster.call(writer, Get{"x"})))
       << "two clients read different values, although nobody wrote this key in between (4d.1)";

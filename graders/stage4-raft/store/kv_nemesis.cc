@@ -28,6 +28,7 @@ class RandomCalls {
     const std::string too_long(max_operation_bytes + 1, 'l');
     const auto odd = one_of<std::string>(random, {"", "", "", {'\0'}, too_long});
     const std::string value = one_in(random, 2) ? odd : new_value();
+
     const std::string expected = one_in(random, 2) ? "" : cluster_.view(server).values[key];
     call(one_of<Operation>(random, {Put{key, value}, Cas{key, expected, value}}), random);
   }
@@ -40,6 +41,7 @@ class RandomCalls {
       if (waits && encode(record.what).size() < max_operation_bytes) cluster_.wait_until_done(call);
       cluster_.wait_for_end(call);
     }
+
     for (std::uint64_t key = 0; key < first_key() + 2; ++key) {
       cluster_.get(cluster_.clients().front(), std::to_string(key));
     }
@@ -71,6 +73,7 @@ grading::Nemesis nemesis_of(World& world, KvCluster& cluster, const std::set<Fau
                            .faults = faults,
                            .clients = cluster.clients(),
                            .max_drift_ppm = cluster.raft().max_drift_ppm};
+
   if (!ScopedAlgorithm::has_disks()) {
     nemesis.faults.erase(FaultKind::crash_in_handler);
     nemesis.may_crash = [&](NodeId id) {
@@ -78,6 +81,7 @@ grading::Nemesis nemesis_of(World& world, KvCluster& cluster, const std::set<Fau
       return may_lose_state(world, id, cluster.servers(), status);
     };
   }
+
   nemesis.phase = [&](NodeId id) { return hash_of(encode(cluster.status(id).role)); };
   nemesis.leaders = [&] {
     std::vector<NodeId> leaders = cluster.servers();
@@ -85,6 +89,7 @@ grading::Nemesis nemesis_of(World& world, KvCluster& cluster, const std::set<Fau
                   [&](NodeId id) { return cluster.status(id).role != raft::Role::leader; });
     return leaders;
   };
+
   if (!faults.contains(FaultKind::partition)) return nemesis;
   nemesis.is_quorum = [&](std::vector<NodeId> servers) {
     std::erase_if(servers, [&](NodeId id) {
@@ -126,6 +131,7 @@ void run_store(World& world, const StoreRuns& options) {
   Random draws(world.seed(), "configuration");
   KvCluster cluster = draw_store(world, options.reads, draws);
   add_clients(cluster, max_operation_bytes, draws);
+
   RandomCalls calls(cluster);
   grading::Nemesis nemesis = nemesis_of(world, cluster, options.faults);
   nemesis.workload = {
@@ -136,6 +142,7 @@ void run_store(World& world, const StoreRuns& options) {
     nemesis.workload.emplace_back(
         [&](NodeId, Random& random) { restart_a_client(world, cluster, random); });
   }
+
   nemesis.expect_progress = [&](const auto&) { calls.expect_progress(); };
   run_nemesis(world, nemesis);
   cluster.expect_agreement();
@@ -174,6 +181,7 @@ class DrawnCalls {
       if (waits && !is_oversized(record.what)) cluster_.wait_until_done(call);
       cluster_.wait_for_end(call);
     }
+
     for (const auto& [key, calls] : calls_) {
       for (const std::size_t call : calls) check_outcome(cluster_.record(call));
       cluster_.get(cluster_.clients().front(), key);
@@ -205,6 +213,7 @@ class DrawnCalls {
     const auto is_undecided = [&](std::size_t call) {
       return !cluster_.is_done(call) && !is_oversized(cluster_.record(call).what);
     };
+
     std::vector<std::size_t>& calls = calls_[invocation_of(operation).key];
     if (std::ranges::count_if(cluster_.open_calls(), is_its) < 4 &&
         std::ranges::count_if(calls, is_undecided) < 6)
@@ -241,6 +250,7 @@ void run_drawn_store(World& world, const StoreRuns& options) {
   KvCluster cluster = draw_store(world, options.reads, draws);
   add_clients(cluster, checks_limits(cluster) ? 20 + 2 * workload.magnitudes().bytes : 1'000'000,
               draws);
+
   DrawnCalls calls(cluster, workload);
   grading::Nemesis nemesis = nemesis_of(world, cluster, options.faults);
   nemesis.workload = {[&](NodeId, Random& random) {
@@ -252,9 +262,11 @@ void run_drawn_store(World& world, const StoreRuns& options) {
                         one_in(random, 4) ? restart_a_client(world, cluster, random)
                                           : calls.get(random);
                       }};
+
   nemesis.expect_progress = [&](const auto&) { calls.expect_progress(); };
   run_nemesis(world, nemesis, workload);
   cluster.expect_agreement();
+
   if (!checks_limits(cluster)) return;
   for (const auto& [key, value] : cluster.view(cluster.servers().front()).values)
     EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty (4d.4)";

@@ -91,11 +91,13 @@ model_checker::Model store_model(std::size_t client_count, raft::Config config) 
     if (!raft::grader::contains(config.servers, id)) return make_kv_client({config.servers});
     return make_kv_server(config, consensus::Algorithm::raft);
   };
+
   for (const auto& [client, letter] : std::span(appenders).first(client_count)) {
     model.nodes.push_back(client);
     model.inputs.push_back({client, encode(ClientInput(Call{1, Append{"x", {letter}}}))});
     model.applications[client] = get_after_append;
   }
+
   model.invariant("a call takes effect once", append_executed_twice);
   model.invariant("no read is stale", get_misses_append);
   return model.invariant("replicas agree", replicas_differ);

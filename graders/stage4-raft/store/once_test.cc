@@ -43,11 +43,13 @@ GRADED_TEST(Once, ALostReply, 2,
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
+
     const NodeId leader = cluster.wait_for_leader();
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
     world.jump_clock(leader, 24h).run_for(2s).heal();
     cluster.wait_until_done(call);
     cluster.expect_value(client, "x", "ab");
+
     const std::size_t swap = call_without_answer(world, cluster, Cas{"x", "ab", "c"}, "c");
     world.run_for(2s).heal();
     EXPECT_EQ(cluster.wait_until_done(swap), Result(Swapped{true}))
@@ -68,9 +70,11 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
+
     world.duplicate(sent_by(client), 1min);
     cluster.execute(client, Append{"x", "a"});
     world.heal();
+
     for (int i = 0; i < 150; ++i) cluster.execute(client, Put{"y", std::to_string(i)});
     world.run_for(1min);
     cluster.expect_value(client, "x", "a");
@@ -83,8 +87,10 @@ GRADED_TEST(Once, ADuplicateHoursLater, 1,
     KvCluster cluster(world, 3, 2, with_long_timeouts());
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
+
     world.duplicate(sent_by(client), 5h);
     cluster.execute(client, Append{"x", "a"});
+
     run_without_clients(world.heal(), cluster, 6h);
     cluster.expect_value(cluster.clients().back(), "x", "a");
   });
@@ -97,15 +103,18 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
   grading::simulate_untraced(limited, [](World& world) {
     KvCluster cluster(world, 1, 1, with_long_timeouts());
     const NodeId server = cluster.wait_for_leader();
+
     world.duplicate(sent_by(cluster.clients().front()), 20h);
     cluster.execute(cluster.clients().front(), Append{"x", "a"});
     world.heal();
+
     for (int i = 0; i < over_a_thousand; ++i) {
       const NodeId client =
           cluster.add_client({.servers = {}, .retry_interval = 1min, .request_timeout = 1h});
       cluster.execute(client, Put{std::to_string(i), ""});
       world.crash(client);
     }
+
     // Pause the server, which might otherwise keep sending to all those clients.
     run_without_clients(world.pause(server), cluster, 20h);
     world.resume(server);
@@ -124,8 +133,10 @@ GRADED_TEST(Once, RetryAtANewLeader, 3,
       for (int round = 0; round < 3; ++round) {
         cluster.execute(client, Put{"y", "."});
         const NodeId leader = cluster.wait_for_leader();
+
         written += "a";
         const std::size_t call = call_without_answer(world, cluster, Append{"x", "a"}, written);
+
         world.crash(leader).heal();
         cluster.wait_until_done(call);
         cluster.expect_value(cluster.clients().back(), "x", written);
@@ -142,6 +153,7 @@ GRADED_TEST(Once, AllServersRestart, 1,
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
+
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
     for (const NodeId id : cluster.servers()) {
       world.crash(id);
@@ -149,6 +161,7 @@ GRADED_TEST(Once, AllServersRestart, 1,
     }
     for (const NodeId id : cluster.servers()) world.restart(id);
     world.heal();
+
     cluster.wait_until_done(call);
     cluster.expect_value(client, "x", "ab");
   });
@@ -163,11 +176,14 @@ GRADED_TEST(Once, AClientRestarts, 1,
     const NodeId client = cluster.clients().front();
     world.jump_clock(client, 2h);
     cluster.restart(client);
+
     world.duplicate(sent_by(client), 1s);
     for (const char* part : {"a", "b", "c"}) cluster.execute(client, Append{"x", part});
+
     world.heal().jump_clock(client, -1h);
     cluster.restart(client);
     cluster.execute(client, Append{"x", "d"});
+
     world.run_for(2s);
     cluster.expect_value(client, "x", "abcd");
   });
@@ -181,11 +197,13 @@ GRADED_TEST(Once, AClientCrashesDuringItsFirstCall, 1,
     KvCluster cluster(world, 1, 1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
+
     cluster.restart(client);
     world.run_for(1ms);
     cluster.call(client, Append{"x", "b"});
     cluster.restart(client);
     world.run_for(100ms);  // lets the first call arrive before the next one
+
     cluster.execute(client, Append{"x", "c"});
     const std::string value = cluster.get(client, "x");
     EXPECT_TRUE(value == "ac" || value == "abc")
@@ -204,12 +222,14 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
         KvCluster cluster(world, 3, 2);
         const NodeId client = cluster.clients().front();
         cluster.wait_for_leader();
+
         world.duplicate(sent_by(client), 3s);
         cluster.execute(client, operation);
         if (restarts) {
           cluster.restart(client);
           cluster.execute(client, Put{"y", "."});
         }
+
         cluster.execute(cluster.clients().back(), Put{"x", "b"});
         world.run_for(4s);
         cluster.expect_value(cluster.clients().back(), "x", "b");
@@ -225,10 +245,12 @@ void lose_many_answers(World& world, int count) {
   KvCluster cluster(world, 1, 1, {}, 1h);
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", ""});
+
   drop_replies(world, cluster);
   std::vector<std::size_t> calls;
   for (int i = 0; i < count; ++i)
     calls.push_back(cluster.call(client, Cas{std::to_string(i), "", "a"}));
+
   world.run_for(100ms).heal();
   for (const std::size_t call : calls) cluster.wait_until_done(call);
 }
@@ -240,15 +262,18 @@ GRADED_TEST(Once, ReorderedCalls, 1,
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", ""});
+
     auto messages = std::make_shared<int>(0);
     world.delay(
         [=](const Envelope& message) { return message.from == client && (*messages)++ % 2 == 0; },
         50ms);
+
     std::vector<std::size_t> calls;
     for (const char* part : {"a", "b", "c", "d", "e", "f"}) {
       calls.push_back(cluster.call(client, Append{"x", part}));
     }
     for (const std::size_t call : calls) cluster.wait_until_done(call);
+
     world.heal();
     const std::string value = cluster.get(client, "x");
     EXPECT_EQ(value.size(), calls.size())

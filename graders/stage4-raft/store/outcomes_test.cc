@@ -12,10 +12,12 @@ void retry_until_the_deadline(World& world, Duration request_timeout) {
   KvCluster cluster(world, 3, 1, {}, request_timeout);
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", "a"});
+
   world.drop(sent_by(client));
   const Duration begin = world.now();
   const CallRecord& record = cluster.wait_for_end(cluster.call(client, Append{"x", "b"}));
   const Duration took = world.now() - begin;
+
   const Duration retry_interval = cluster.client_config(client).retry_interval;
   EXPECT_TRUE(std::holds_alternative<Unknown>(*record.end))
       << "a call without a response must end as Unknown (4d.5)";
@@ -32,11 +34,13 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
     KvCluster cluster(world, 3, 2, {}, request_timeout);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
+
     const NodeId leader = cluster.wait_for_leader();
     world.partition({{leader, client}, {cluster.others(leader).front()}});
     const Duration begin = world.now();
     const std::vector<std::size_t> calls = {cluster.call(client, Append{"x", "b"}),
                                             cluster.call(client, Append{"y", "b"})};
+
     for (const std::size_t call : calls) {
       cluster.wait_for_end(call);
       EXPECT_FALSE(cluster.is_done(call))
@@ -44,6 +48,7 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
     }
     EXPECT_LE(world.now() - begin, request_timeout)
         << "a call took longer than request_timeout (4d.6)";
+
     world.heal();
     const std::string value = cluster.get(cluster.clients().back(), "x");
     EXPECT_TRUE(value == "a" || value == "ab")
@@ -70,6 +75,7 @@ GRADED_TEST(
       const NodeId other = cluster.clients().back();
       cluster.execute(one, Put{"x", "a"});
       const NodeId leader = cluster.wait_for_leader();
+
       // 1. An isolated leader accepts a call, while a successor commits others at the same index.
       cut(world, {leader}, cluster.others(leader));
       cut(world, {one}, cluster.others(leader));
@@ -77,11 +83,13 @@ GRADED_TEST(
       world.run_for(100ms);
       cluster.wait_for_leader(cluster.others(leader));
       for (int i = 0; i < 5; ++i) cluster.execute(other, Append{"y", "."});
+
       // 2. The old leader applies those entries, and must not report success to its waiting client.
       world.heal();
       cut(world, {one}, cluster.others(leader));
       world.run_for(3s);
       cluster.get(other, "x");
+
       world.heal();
       cluster.wait_until_done(call);
       cluster.expect_value(other, "x", "alost");
@@ -98,13 +106,16 @@ void refuse_a_replicated_call(World& world, Duration request_timeout) {
   KvCluster cluster(world, 3, 2, {}, request_timeout);
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", "a"});
+
   const NodeId leader = cluster.wait_for_leader();
   for (const NodeId follower : cluster.others(leader)) world.cut_one_way(follower, leader);
   const std::size_t call = cluster.call(client, Append{"x", "b"});
   world.run_for(200ms);
+
   for (const NodeId server : cluster.servers()) cut(world, {server}, cluster.others(server));
   cut(world, {client}, {leader});
   cluster.wait_for_end(call);
+
   world.heal();
   cluster.get(cluster.clients().back(), "x");  // the history shows whether the call took effect
 }

@@ -19,6 +19,7 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
     store.processes().kill(servers);
     return store.processes().run_for(50ms);
   }
+
   const std::vector<NodeId> chosen = sample_nodes(servers, 2 + random.below(3), random);
   if (round % 6 == 1) {
     store.processes().pause(chosen);
@@ -28,6 +29,7 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
   } else {
     store.processes().cut(chosen, grading::without(servers, chosen));
   }
+
   store.processes().run_for(350ms);
 }
 

@@ -49,10 +49,12 @@ Description ReplicaChecker::check_node(NodeId server) {
   const bool is_same_incarnation = known.incarnation == world_.incarnation(server);
   const Index before = known.applied;
   known = {world_.handled(server), world_.incarnation(server), now.applied, now.log};
+
   if (is_same_incarnation && now.applied < before) {
     return describe("View::applied of {} went back from {} to {} (4d.4)", name(server),
                     raft::grader::number(before), raft::grader::number(now.applied));
   }
+
   if (now.log.role == consensus::Role::leader) {
     const NodeId first = leaders_.try_emplace(now.log.term, server).first->second;
     if (first != server) {
@@ -60,6 +62,7 @@ Description ReplicaChecker::check_node(NodeId server) {
                       name(server), raft::grader::number(now.log.term));
     }
   }
+
   return compare(server, std::move(now));
 }
 
@@ -69,6 +72,7 @@ Description ReplicaChecker::compare(NodeId server, View now) {
   const auto& [other, values] = first->second;
   if (other != server) grading::mark("two servers have applied the same index");
   if (values == now.values) return "";
+
   const std::string key = key_that_differs(values, now.values);
   const auto [there, here] =
       checker::diff_excerpts(value_of(values, key), value_of(now.values, key));

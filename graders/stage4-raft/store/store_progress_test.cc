@@ -12,6 +12,7 @@ GRADED_TEST(
       KvCluster cluster(world, size, 2);
       world.run_for(1ms);  // let the servers' startup records become durable
       std::string written;
+
       for (const NodeId down : cluster.servers()) {
         world.crash(down);
         for (const NodeId client : cluster.clients()) {
@@ -33,12 +34,14 @@ GRADED_TEST(Store, LeaderFailover, 1,
     const NodeId client = cluster.clients().front();
     for (std::size_t i = 0; i < 4; ++i) {
       cluster.execute(client, Append{"x", "."});
+
       const NodeId leader = cluster.wait_for_leader();
       const NodeId follower = cluster.others(leader)[i];
       cut(world, {leader, follower}, without(cluster.servers(), {leader, follower}));
       cluster.execute(client, Append{"x", "."});
       world.heal();
     }
+
     cluster.expect_value(client, "x", "........");
   });
 }
@@ -52,6 +55,7 @@ GRADED_TEST(
     const NodeId other = cluster.clients().back();
     cluster.execute(client, Put{"x", "a"});
     const NodeId old = cluster.wait_for_leader();
+
     // 1. An isolated leader accepts the call, and a new leader fills that index with another entry.
     cut(world, {old, client}, cluster.others(old));
     const std::size_t call = cluster.call(client, Append{"x", "b"});
@@ -59,6 +63,7 @@ GRADED_TEST(
     cut(world, {client}, {old});
     const NodeId next = cluster.wait_for_leader(cluster.others(old));
     cluster.execute(other, Put{"y", "1"});
+
     // 2. Repair the old leader's log while the third server misses an entry.
     world.heal();
     cut(world, {client}, cluster.servers());
@@ -66,6 +71,7 @@ GRADED_TEST(
     cluster.execute(other, Put{"y", "2"});
     world.heal();
     cut(world, {client}, cluster.servers());
+
     // 3. Without `next`, only the old leader can win. Once it has, we let the client retry.
     cut(world, {next}, cluster.others(next));
     cluster.wait_for_leader(cluster.others(next));

@@ -21,9 +21,11 @@ GRADED_TEST(Store, NoWriteIsJudgedByStaleState, 1,
       const NodeId client = cluster.clients().front();
       const NodeId other = cluster.clients().back();
       cluster.execute(client, Put{"x", "old"});
+
       world.cut_off({cluster.wait_for_leader(), client});
       cluster.execute(other, Put{"x", "new"});
       const std::size_t call = cluster.call(client, operation);
+
       world.run_for(1s).heal();
       cluster.wait_until_done(call);
       cluster.expect_value(other, "x", "old");

@@ -18,6 +18,7 @@ GRADED_TEST(Store, SequentialCalls, 2,
     simulate({.options = limited}, [=](World& world) {
       KvCluster cluster(world, size, 1);
       const NodeId client = cluster.clients().front();
+
       for (const std::string& key : {std::string("x"), binary, std::string()}) {
         cluster.expect_value(client, key, "");
         cluster.expect_result(client, Cas{key, "other", "a"}, Swapped{false});
@@ -32,11 +33,13 @@ GRADED_TEST(Store, SequentialCalls, 2,
         cluster.expect_result(client, Append{key, "c"}, Stored{});
         cluster.expect_value(client, key, "c");
       }
+
       cluster.execute(client, Put{"x", ""});
       cluster.execute(client, Append{"y", ""});
       cluster.execute(client, Cas{"", "c", ""});
       cluster.execute(client, Cas{"z", "other", "a"});
       cluster.get(client, "never written");
+
       cluster.expect_agreement();
       for (const auto& [key, value] : cluster.view(cluster.servers().front()).values) {
         EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty (4d.4)";
@@ -53,14 +56,17 @@ GRADED_TEST(Store, LongValues, 1,
     KvCluster cluster(world, 3, 0, with_max_bytes(1'000));
     const NodeId client =
         cluster.add_client({.servers = {}, .request_timeout = 1min, .max_bytes = max_bytes});
+
     const std::string longer(5'000, 'l');
     cluster.execute(client, Put{"x", longer});
     cluster.expect_value(client, "x", longer);
+
     const std::string longest(max_bytes - 1, 'm');
     cluster.execute(client, Put{"y", longest});
     cluster.execute(client, Append{"y", longer});  // the limit is on operations, not stored values
     const std::string half(max_bytes / 2, 'n');
     cluster.execute(client, Cas{"", half, half});
+
     const std::vector<Operation> too_long = {Put{"y", half + half}, Append{"y", half + half},
                                              Cas{"y", half, half}, Get{"y" + half + half}};
     for (const Operation& operation : too_long) {
@@ -73,6 +79,7 @@ GRADED_TEST(Store, LongValues, 1,
           << "an oversized operation must fail immediately, but the client waited (4d.7)";
       world.run_for(1s);  // time to take effect, if it was sent
     }
+
     cluster.expect_value(client, "y", longest + longer);
   });
 }
@@ -86,10 +93,12 @@ GRADED_TEST(
     KvCluster cluster(world, 2, 1);
     cluster.execute(cluster.clients().front(), Put{"x", "a"});
     const NodeId leader = cluster.wait_for_leader();
+
     const auto traffic = measure(world, cluster.others(leader), leader);
     for (int i = 0; i < 14; ++i) {
       cluster.call(cluster.clients().front(), Cas{std::to_string(i), "a", std::string(bytes, 'l')});
     }
+
     for (const std::size_t call : cluster.open_calls()) cluster.wait_until_done(call);
     EXPECT_LE(traffic->largest, 13 * bytes)
         << "too many large requests were batched into one command (4d.7)";

@@ -19,6 +19,7 @@ void expect_to_resume(World& world, Cluster& cluster, NodeId leader, Duration wi
   EXPECT_TRUE(is_taken) << "the leader must accept proposals again after a failed transfer, but "
                         << name(leader) << " has committed none of them in " << within / 1ms
                         << " ms (4g.2)";
+
   EXPECT_EQ(cluster.view(leader).role, Role::leader)
       << name(leader) << " has stepped down after a failed transfer (4g.2)";
   EXPECT_EQ(number(cluster.view(leader).term), number(term))
@@ -38,11 +39,13 @@ void abort_a_transfer(std::size_t size, const Fault& lose) {
       const NodeId leader = cluster.wait_for_committing_leader();
       const NodeId target = cluster.others({leader}).front();
       const NodeId other = cluster.others({leader}).back();
+
       lose(world, cluster, target);
       for (int i = 0; i < 2; ++i) {
         transfer(world, leader, target);
         expect_to_resume(world, cluster, leader, 5 * config.election_timeout);
       }
+
       expect_transfer(world, cluster, leader, other);
       world.heal().restart(target).run_for(1s);
       const NodeId last = cluster.wait_for_committing_leader();
@@ -72,10 +75,12 @@ GRADED_TEST(Transfer, ASlowTransferTimesOut, 1,
     CheckedCluster cluster(world, 3, with_max_bytes(1), {ExtraRule::transfer});
     const NodeId leader = cluster.wait_for_committing_leader();
     cluster.propose_many(leader, 250);
+
     const auto observation = world.observe([](const Envelope& sent) {
       EXPECT_TRUE(sent.bytes.find("command ") == sent.bytes.rfind("command "))
           << name(sent.from) << " exceeded max_bytes with several commands in one message (4g.1)";
     });
+
     transfer(world, leader, cluster.others({leader}).front());
     for (const NodeId invalid : {leader, NodeId(1000)}) transfer(world, leader, invalid);
     for (int i = 0; i < 20; ++i) {

@@ -19,11 +19,13 @@ void isolate_during_a_transfer(World& world, Cluster& cluster, Reader& reader, R
   const NodeId old = cluster.wait_for_stable_leader();
   const NodeId target = cluster.others({old}).front();
   reader.read_for(old, 5ms, 20ms);
+
   const bool lags = cluster.servers().size() > 3;  // makes TimeoutNow wait for an acknowledgment
   if (lags) cluster.propose(old);
   transfer(world, old, target);
   if (lags) world.run_until([&] { return cluster.view(target).role != Role::follower; }, 200ms);
   if (!lags) reader.read_during_failover(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
+
   isolate_except_to(world, old, target);
   reader.read_during_failover(old, 2ms, 500ms);
 }
@@ -34,13 +36,16 @@ void isolate_during_a_transfer(World& world, Cluster& cluster, Reader& reader, R
 void delay_timeout_now(World& world, Cluster& cluster, Reader& reader, Random& random) {
   const NodeId old = cluster.wait_for_stable_leader();
   const NodeId target = cluster.others({old}).front();
+
   const Duration late = cluster.config().election_timeout * 4 / 3;
   world.delay(sent_from_to(old, target), late);
   world.skew_clock(target, -500'000).run_for(1s);  // keep it from timing out on its own
   world.skew_clock(target, 0);
+
   reader.read_for(old, 5ms, 20ms);
   transfer(world, old, target);
   reader.read_during_failover(old, 2ms, late - std::chrono::milliseconds(1 + random.below(6)));
+
   isolate_except_to(world, old, target);
   reader.read_during_failover(old, 2ms, 500ms);
 }
@@ -52,22 +57,27 @@ void replay_timeout_now(World& world, bool misses_a_command) {
   const NodeId old = cluster.wait_for_committing_leader();
   const NodeId target = cluster.others({old}).front();
   const NodeId away = cluster.others({old}).back();
+
   world.isolate(away).skew_clock(target, -500'000);  // half speed, to keep it from timing out
   cluster.expect_progress(cluster.others({away}));
+
   // 1. At 0 s, start a transfer whose TimeoutNow is lost, except for a duplicate due at 5 s.
   world.run_for(1s).duplicate(sent_to(target), 5s);
   transfer(world, old, target);
   world.cut_one_way(old, target).run_for(350ms).heal_one_way(old, target).run_for(650ms);
+
   // 2. At 1 s, start a transfer to an isolated server, which is too far behind to be sent
   //    TimeoutNow.
   transfer(world, old, away);
   world.run_for(3'800ms);
+
   // 3. At 4.8 s, commit a command. At 5 s, isolate the leader and read as the duplicate arrives.
   if (misses_a_command) world.drop(sent_from_to(old, target));
   cluster.propose(old);
   world.run_for(200ms);
   isolate_except_to(world, old, target);
   reader.read_during_failover(old, 2ms, 500ms);
+
   world.heal().skew_clock(target, 0).run_for(6s);  // until the last duplicate has arrived
   expect_some_transfer(world, cluster);
 }
@@ -81,12 +91,14 @@ void run_scenario(std::size_t size, bool pre_vote, const Scenario& scenario) {
     Cluster cluster(world, size, config);
     Reader reader(world, cluster, "4g.4, 4e.1");
     Random random(world.seed(), "moments");
+
     for (int i = 0; i < 5; ++i) {
       reader.expect_read(cluster.servers());
       scenario(world, cluster, reader, random);
       world.heal();
       cluster.connect_all();
     }
+
     reader.expect_read(cluster.servers());
     expect_some_transfer(world, cluster);
     reader.expect_read(cluster.servers());

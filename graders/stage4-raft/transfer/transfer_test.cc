@@ -29,11 +29,14 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
   for (int i = 0; i < 4; ++i) {
     const auto others = cluster.others({leader});
     const NodeId to = others[static_cast<std::size_t>(i) % others.size()];
+
     proposals.propose(leader, 3);
     proposals.keep_proposing(leader, 2ms, world.now() + 400ms);
     if (config.reads != Reads::log) reader.keep_reading(5ms, world.now() + 400ms);
+
     expect_transfer(world, cluster, leader, to);
     const Term term = cluster.view(to).term;
+
     transfer(world, leader, to);  // must be ignored, since `leader` has been replaced
     world.run_for(2s);
     for (const NodeId id : cluster.servers()) {
@@ -43,6 +46,7 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
     }
     EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{to})
         << name(to) << " is not the only leader 2 s after it took over (4g.1)";
+
     cluster.expect_progress();
     leader = to;
   }
@@ -54,9 +58,11 @@ void transfer_back(World& world, const Config& config) {
   Cluster cluster(world, 3, config);
   const NodeId first = cluster.wait_for_committing_leader();
   const NodeId second = cluster.others({first}).front();
+
   expect_transfer(world, cluster, first, second);
   cluster.wait_until_committed(cluster.propose(second), {second}, cluster.election_bound());
   expect_transfer(world, cluster, second, first);
+
   const Term term = cluster.view(first).term;
   const std::string command = cluster.propose(first);
   world.run_for(2s);
@@ -94,10 +100,12 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
   const NodeId to = cluster.others({leader}).front();
   const Term term = cluster.view(leader).term;
   const std::size_t leaders = cluster.figure3().leaders().size();
+
   world.skew_clock(to, -500'000);  // half speed, to keep it from timing out
   world.cut_one_way(leader, to);
   proposals.propose(leader, 50);
   world.run_for(150ms).heal();
+
   proposals.keep_proposing(leader, 2ms, world.now() + 6s);
   const auto has_changed = [&] { return cluster.leaders() != std::vector<NodeId>{leader}; };
   for (int i = 0; i < 10 && !has_changed(); ++i) {
@@ -107,6 +115,7 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
   }
   cluster.wait_for_leader();
   world.run_for(1s);
+
   EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{to})
       << name(to)
       << " started out with missing entries, and is not the only leader after a transfer to it "
@@ -116,6 +125,7 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
       << " needed several elections: it was told to start one while it lacked entries (4g.1)";
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders + 1)
       << "another server led before " << name(to) << " (4g.1)";
+
   world.run_for(6s);
   cluster.expect_progress();
   proposals.expect_ended();

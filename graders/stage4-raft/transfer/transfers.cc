@@ -13,6 +13,7 @@ void transfer(sim::World& world, NodeId from, NodeId to) {
 void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to) {
   const Term before = cluster.view(from).term;
   const std::size_t leaders = cluster.figure3().leaders().size();
+
   transfer(world, from, to);
   const auto leads = [&] {
     const View now = cluster.view(to);
@@ -24,6 +25,7 @@ void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to
                   ", because both belong to a connected majority; " + name(to) +
                   " does not lead (4g.1)");
   }
+
   EXPECT_EQ(number(cluster.view(to).term), number(before) + 1)
       << name(to) << " leads, but not in the term after that of " << name(from) << " (4g.1)";
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders + 1)

@@ -15,12 +15,15 @@ void recover_beside_an_old_primary(World& world, std::size_t size) {
   const std::vector<NodeId> replicas = cluster.wait_for_a_view();
   std::vector<NodeId> old = {replicas[0]};
   if (size == 5) old.push_back(replicas[4]);
+
   cluster.connect({old, cluster.others(old)});
   cluster.expect_progress(cluster.others(old));
+
   for (const NodeId id : without(cluster.others(old), {replicas[1]})) {
     cluster.restart(id);
     old.push_back(id);
   }
+
   cluster.connect({old});
   world.run_for(5 * cluster.election_timeout()).heal();
   cluster.expect_agreement();
@@ -48,9 +51,11 @@ void forget_a_view_change(World& world) {
   VrCluster cluster(world, 3);
   const std::vector<NodeId> replicas = cluster.wait_for_a_view();
   const Term view = cluster.status(replicas[0]).term;
+
   world.cut_one_way(replicas[0], replicas[1]);
   leave_and_forget(world, cluster, replicas[1], replicas[2], view);
   leave_and_forget(world, cluster, replicas[2], replicas[1], view);
+
   world.drop([&](const Envelope& sent) { return sent.from == replicas[1]; }).run_for(3s).heal();
   cluster.expect_agreement();
 }
@@ -64,19 +69,23 @@ void forget_a_view_change_unobserved(World& world) {
   const std::vector<NodeId> replicas = cluster.wait_for_a_view();
   const Term view = cluster.status(replicas[0]).term;
   const NodeId next = replicas[1];
+
   for (const NodeId id : cluster.others({next})) world.cut_one_way(next, id);
   const auto leave_view_unobserved = [&](NodeId id) {
     cut(world, {id}, cluster.others({next}));
     wait_until_it_leaves(world, cluster, id, view);
     world.run_for(10ms);
   };
+
   leave_view_unobserved(replicas[2]);
   cluster.restart(replicas[2]);
   cluster.connect({cluster.others({next})});
   world.pause(next);
   cluster.wait_until_recovered(replicas[2]);
+
   world.heal_one_way(replicas[3], next);
   leave_view_unobserved(replicas[3]);
+
   world.resume(next).run_for(50ms).heal();
   cluster.expect_agreement();
 }
@@ -89,6 +98,7 @@ GRADED_TEST(Viewstamped, Recovery, 3,
     for (const NodeId id : cluster.wait_for_a_view()) {
       cluster.propose_many(cluster.wait_for_leader(), 5);
       cluster.expect_progress();
+
       cluster.restart(id);
       const auto is_early = [&, end = world.now() + 1s](const Envelope&) {
         return world.now() < end;
@@ -115,12 +125,15 @@ GRADED_TEST(Viewstamped, RecoveryWaitsForThePrimary, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     VrCluster cluster(world, 5);
     const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+
     cluster.connect({{replicas[0], replicas[1]}});
     cluster.propose(replicas[0]);
     world.run_for(25ms);
+
     cluster.restart(replicas[1]);
     cluster.connect({cluster.others({replicas[0]})});
     world.run_for(50ms);
+
     cluster.connect({{replicas[0], replicas[2]}});
     world.run_for(200ms).heal();
     cluster.expect_agreement();
@@ -136,14 +149,17 @@ GRADED_TEST(Viewstamped, StaleRecoveryResponsesAreIgnored, 1,
     VrCluster cluster(world, 3);
     const std::vector<NodeId> replicas = cluster.wait_for_a_view();
     const auto is_to_recovering = [&](const Envelope& sent) { return sent.to == replicas[1]; };
+
     const Duration again = world.now() + 2s;
     world.duplicate(is_to_recovering, 2s);
     cluster.restart(replicas[1]);
     cluster.wait_until_recovered(replicas[1]);
     world.heal().run_for(again - 100ms - world.now());
+
     world.cut_one_way(replicas[0], replicas[2]);
     cluster.propose(replicas[0]);
     world.run_for(50ms).drop(is_to_recovering);
+
     cluster.restart(replicas[1]);
     world.run_for(1s).heal();
     cluster.expect_agreement();

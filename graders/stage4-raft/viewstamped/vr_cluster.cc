@@ -39,11 +39,13 @@ bool VrCluster::holds(NodeId id, const Committed& committed) const {
 void VrCluster::observe(const StepOf<View>& step) {
   const Status& now = step.view.status;
   check_disk(step);
+
   if (step.cause == AnyStep::Cause::start && status(step.id).is_recovering)
     grading::mark("a replica restarts during its recovery");
   if (now.is_recovering && now.role != Role::follower) {
     report_violation(describe("{} takes part in a view while it recovers (4k.5)", name(step.id)));
   }
+
   if (!now.is_recovering) {
     copy_changes(step.view.log, logs_[step.id]);
     if (now.role != Role::candidate) {
@@ -57,6 +59,7 @@ void VrCluster::observe(const StepOf<View>& step) {
     }
     check_earlier_views(step.id, now);
   }
+
   logs_.try_emplace(step.id);
   report_violation(views_.check_commit_index(step.id, now.commit_index));
 }
@@ -67,6 +70,7 @@ void VrCluster::check_disk(const StepOf<View>& step) {
     report_violation(describe("{} writes to its disk, which it may do only once, in start() (4k.1)",
                               name(step.id)));
   }
+
   if (!starts) return;
   const Status& now = step.view.status;
   const bool is_first = world_.incarnation(step.id) == 1;
@@ -88,6 +92,7 @@ void VrCluster::check_primary(NodeId id, const Status& now) {
                               number(now.term), name(primary), name(id),
                               now.role == Role::leader ? "primary" : "backup"));
   }
+
   if (now.role != Role::leader) return;
   check_leader_completeness(id, now.term, "4k.3");
   latest_ = std::max(latest_.value_or(now.term), now.term);

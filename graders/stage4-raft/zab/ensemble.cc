@@ -27,13 +27,16 @@ void Ensemble::observe(const StepOf<View>& step) {
   check_epochs(step, known);
   if (now.current_epoch > known.now.current)
     check_elected(step.id, now.current_epoch, "accepts the history of");
+
   known.now = {now.status.term, now.current_epoch};
   copy_changes(now.history, known.history);
+
   // Skip servers that have promised a later epoch, which might hold part of the new leader's
   // history.
   if (now.current_epoch == now.status.term) {
     report_violation(epochs_.join(step.id, now.current_epoch, now.history));
   }
+
   check_broadcast(step);
   report_violation(epochs_.check_commit_index(step.id, now.status.commit_index));
 }
@@ -49,6 +52,7 @@ void Ensemble::check_epochs(const StepOf<View>& step, const Observed& known) {
         name(step.id), number(before.promised), number(before.current),
         starts ? "after its restart" : "now", number(now.promised), number(now.current)));
   }
+
   if (now.current > now.promised) {
     report_violation(
         fmt::format("{} has the history of epoch {}, but has promised only epoch {} (4l.1)",
@@ -66,6 +70,7 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
         "{} {} epoch {}, although no majority has accepted the history of that epoch (4l.3)",
         name(step.id), leads ? "broadcasts in" : "has a transaction of", number(broadcast)));
   }
+
   if (!leads) return;
   check_leader_completeness(step.id, now.term, "4l.2");
   if (number(now.commit_index) < epochs_.inherited(now.term)) {
@@ -74,6 +79,7 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
         "epochs in its history (4l.4)",
         name(step.id), number(now.term), number(now.commit_index), epochs_.inherited(now.term)));
   }
+
   if (step.cause != AnyStep::Cause::input) return;
   Input input;
   decode(step.bytes, input);
@@ -84,6 +90,7 @@ void Ensemble::on_output(NodeId id, const Bytes& bytes) {
   const std::size_t before = committed().size();
   LogCluster::on_output(id, bytes);
   if (committed().size() == before) return;
+
   const Committed& delivered = committed().back();
   std::deque<std::string>& undelivered = undelivered_[delivered.term];
   if (!undelivered.empty() && undelivered.front() == delivered.command)

@@ -50,10 +50,12 @@ void delay_an_old_history(World& world) {
   const auto cluster = make_cluster(world, 3, {});
   const NodeId old = cluster->wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster->others({old});
+
   cluster->connect({{old, rest.front()}});
   world.delay([](const Envelope& sent) { return sent.bytes.find("late") != sent.bytes.npos; }, 3s);
   cluster->propose(old, "late");
   world.run_for(2 * cluster->election_timeout() + 50ms).crash(old).heal();
+
   cluster->expect_progress(rest);
   world.run_for(3s);
   cluster->expect_progress(rest);

@@ -28,6 +28,7 @@ GRADED_TEST(Atomic, StepsHappenInTheirOrder, 3,
       const std::string x = store.key(shards[0], 0);
       const std::string y = store.key(shards[1], 1);
       const std::string z = store.key(shards[2], 2);
+
       expect_result(store, {.steps = {Put{x, "1"}, Put{y, "2"}}}, Committed{{Stored{}, Stored{}}});
       expect_result(store, {.steps = {Get{y}, Get{x}, Get{z}}},
                     Committed{{Value{"2"}, Value{"1"}, Value{""}}});
@@ -36,6 +37,7 @@ GRADED_TEST(Atomic, StepsHappenInTheirOrder, 3,
                                Cas{z, "none", "6"}, Cas{y, "23", ""}, Get{x}, Get{y}}},
                     Committed{{Value{"1"}, Stored{}, Stored{}, Value{"23"}, Stored{},
                                Swapped{false}, Swapped{true}, Value{"145"}, Value{""}}});
+
       expect_result(store, {.steps = {Get{x}}}, Committed{{Value{"145"}}});
       const std::string of_z = store.get(bob, z);
       EXPECT_EQ(store.get(bob, y) + of_z, "") << "two keys must be empty: a Cas has emptied one, "
@@ -54,6 +56,7 @@ GRADED_TEST(Atomic, AllOrNothing, 3,
       const std::string y = store.key(shards[1], 1);
       const std::string z = store.key(shards[2], 2);
       const std::vector<kv::Operation> steps = {Append{x, "+"}, Append{y, "+"}};
+
       store.execute(bob, Put{z, "1"});
       expect_result(store, {{{x, "2"}, {z, "1"}}, steps}, Rejected{x, ""});
       expect_result(store, {{{x, ""}, {y, "+"}}, steps}, Rejected{y, ""});
@@ -78,10 +81,12 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 2,
       const std::string y = store.key(1);
       const std::string z = store.key(1, 1);
       store.execute(alice, Transaction{.steps = {kv::Get{x}, kv::Get{y}}});
+
       drop_replies_to(world, alice);
       store.call(alice, Transaction{.steps = {workload.append(x), workload.append(y), kv::Get{x}}});
       store.call(alice, Transaction{{{z, ""}}, {workload.append(x), workload.append(z)}});
       world.run_for(1s).heal().isolate(alice);
+
       store.execute(admin, change);
       world.run_for(1s);
       store.restart(all_servers(store.config()));
@@ -101,6 +106,7 @@ GRADED_TEST(Atomic, ARejectionIsFinal, 1,
     const std::string y = store.key(1);
     log_step("a copy of a rejected transaction arrives when its condition holds");
     replay_after(world, 2s);
+
     const kv::Operation awaited = workload.append(y);
     store.execute(alice,
                   Transaction{{{y, std::get<kv::Append>(awaited).value}}, {workload.append(x)}});

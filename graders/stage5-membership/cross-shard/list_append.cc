@@ -45,6 +45,7 @@ Operation ListAppend::random_operation(const std::vector<std::string>& keys,
   const auto key = [&] { return keys[random.below(keys.size())]; };
   const auto step = [&] { return random.below(2) == 0 ? append(key()) : kv::Get{key()}; };
   if (random.below(4) == 0) return step();
+
   Transaction transaction;
   if (const std::string guard = key(); random.below(3) == 0) {
     transaction.expected[guard] = random.below(2) == 0 ? seen_[guard] : predicted_[guard];
@@ -74,10 +75,12 @@ void ListAppend::on_complete(std::size_t call, const Result& result) {
   ended.outcome = checker::Transaction::Outcome::committed;
   ended.returned = ++events_;
   ended.steps.clear();
+
   if (const auto* rejected = std::get_if<Rejected>(&result)) {
     ended.steps.push_back(read(rejected->key, rejected->value));
     return check(false);
   }
+
   const auto [expected, steps] = as_transaction(store_.calls()[call].what);
   for (const auto& [key, value] : expected) ended.steps.push_back(read(key, value));
   const auto* single = std::get_if<kv::Result>(&result);
@@ -107,8 +110,10 @@ Step ListAppend::read(const std::string& key, const std::string& value) {
 void ListAppend::check(bool is_complete) {
   if (!is_complete && events_ < next_check_) return;
   next_check_ = events_ + history_.size() / 4;
+
   const auto found = checker::check_isolation(history_, checker::Level::strict_serializable);
   const std::string proof = fmt::format("{}", fmt::join(found.proof, "\n"));
+
   if (found.verdict == checker::Isolation::Verdict::no) {
     const bool is_extra =
         found.anomaly.starts_with("duplicate") || found.anomaly.starts_with("garbage");
@@ -118,6 +123,7 @@ void ListAppend::check(bool is_complete) {
     store_.world().fail("strict serializability (5i.2)",
                         found.anomaly + rules + proof + legend_of(proof));
   }
+
   if (found.verdict == checker::Isolation::Verdict::undecided && is_complete) {
     throw std::logic_error("the checker could not decide whether this history is serializable: " +
                            proof);

@@ -76,9 +76,11 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 2,
             return std::minmax({group_of(message.from), group_of(message.to)}) ==
                    std::pair(one, three);
           });
+
           world.isolate(alice);
           store.call(admin, change);
           world.run_for(700ms);
+
           store.call(bob, kv::Get{store.key(1)});
           store.call(bob, workload.append(store.key(0)));
           store.call(carol,
@@ -97,15 +99,18 @@ GRADED_TEST(
     std::string large(store.config().raft.max_bytes, 'k');
     while (shard_of(store.map(), large) != Shard{0}) large += std::to_string(large.size());
     store.execute(alice, workload.append(large));
+
     grading::cut(world, servers_of(one), servers_of(four));
     grading::cut(world, grading::joined(servers_of(three), {alice, bob, carol}), controllers);
     store.call(admin, Move{Shard{0}, four});
     const std::vector<std::string> keys = {store.key(0), store.key(1)};
     world.delay(crosses_groups, 60ms).run_for(1s);
+
     store.call(bob, append_to_two(store, workload));
     store.call(alice, Transaction{.steps = {workload.append(keys[1]), workload.append(keys[0])}});
     schedule_calls(store, 30ms, 3s,
                    [&](Random& random) { return workload.random_operation(keys, random); });
+
     world.run_for(2s).heal().run_for(1s);
     workload.finish();
   });
@@ -122,10 +127,12 @@ GRADED_TEST(
     world.drop([](const Envelope& message) {
       return group_of(message.from) == four && group_of(message.to) == three;
     });
+
     store.call(admin, Move{Shard{1}, four});
     world.run_for(700ms);
     store.call(bob, workload.append(store.key(1)));
     world.run_for(500ms);
+
     store.call(alice, Transaction{.steps = {workload.append(store.key(0)), kv::Get{store.key(1)}}});
     store.call(carol, append_to_two(store, workload));
     world.run_for(700ms);
@@ -141,6 +148,7 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 2,
       ListAppend workload(store);
       const std::string x = store.key(0);
       const std::string y = store.key(1);
+
       replay_after(world, delay);
       store.execute(alice, append_to_two(store, workload));
       store.execute(alice, Transaction{{{x, "1,2,3,"}}, {workload.append(y), workload.append(x)}});
@@ -150,10 +158,12 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 2,
         store.call(bob, Transaction{.steps = {workload.append(y), workload.append(x), kv::Get{x}}});
         store.wait_for_all();
       }
+
       store.move(1, four);
       store.move(1, three);
       store.restart(servers_of(three));
       world.heal().run_for(delay);
+
       store.execute(carol, append_to_two(store, workload));
       workload.finish();
     });
@@ -194,6 +204,7 @@ GRADED_TEST(Resilient, RandomFaults, 3,
     run_nemesis(store, [&](Random& random) { return workload.random_operation(keys, random); });
     workload.finish();
   });
+
   with_random_layouts(10, [](Store& store) {
     ListAppend workload(store);
     const grading::DrawnWorkload drawn(store.world().seed(), {.age = 255, .burst = 7, .keys = 63});

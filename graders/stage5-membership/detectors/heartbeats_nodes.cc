@@ -70,6 +70,7 @@ void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Descr
     if (!world_.is_up(id)) continue;
     std::set<NodeId> expected = nodes;
     expected.erase(id);
+
     const std::set<NodeId> shown = world_.view<HeartbeatView>(id).suspected;
     if (shown != expected) {
       grading::fail(describe("node {} must suspect {}, because {}; but it suspects {}", id,

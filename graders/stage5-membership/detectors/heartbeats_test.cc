@@ -31,9 +31,11 @@ GRADED_TEST(
         HeartbeatNodes nodes(world, size, config);
         world.run_for(10 * config.heartbeat_interval);
         nodes.expect_suspected({}, "all nodes are up (5a.2)");
+
         const NodeId crashed = nodes.ids()[1];
         world.crash(crashed).run_for(config.timeout - config.heartbeat_interval);
         nodes.expect_suspected({}, "no node has been silent for `timeout` (5a.1)");
+
         world.run_for(4 * config.heartbeat_interval + 10ms);  // 10 ms for a heartbeat in flight
         nodes.expect_suspected({crashed}, describe("node {} has crashed (5a.1)", crashed));
         world.run_for(5 * config.timeout);
@@ -51,15 +53,18 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
     HeartbeatNodes nodes(world, 3, config, true);
     const NodeId absent = nodes.ids().back();
     const Description why = describe("node {} has never sent anything (5a.1)", absent);
+
     world.run_for(config.timeout - 1ns);
     nodes.expect_suspected({}, "all nodes started less than `timeout` ago (5a.1)");
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({absent}, why);
+
     const NodeId restarted = nodes.ids()[0];
     world.crash(restarted).restart(restarted).run_for(config.timeout - 1ns);
     EXPECT_TRUE(world.view<HeartbeatView>(restarted).suspected.empty())
         << "node " << mention(restarted)
         << " must not suspect any node, because it restarted less than `timeout` ago (5a.1)";
+
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({absent}, why);
   });
@@ -92,6 +97,7 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
       world.run_for(100ms);
       nodes.expect_suspected({}, "all heartbeats arrive in time (5a.2)");
     }
+
     world.crash(nodes.ids()[2]).run_for(nodes.detection_bound() + 390ms);
     nodes.expect_suspected({nodes.ids()[2]}, "the latter has crashed (5a.1)");
   });
@@ -110,8 +116,10 @@ GRADED_TEST(
       world.heal().run_for(300ms);
       nodes.expect_suspected({}, "the nodes hear each other again (5a.3)");
     }
+
     world.crash(one).run_for(nodes.detection_bound() + 10ms);  // 10 ms for a heartbeat in flight
     nodes.expect_suspected({one}, "the latter has crashed (5a.1)");
+
     world.restart(one).run_for(300ms);
     nodes.expect_suspected({}, "the crashed node has restarted (5a.3)");
   });
@@ -125,17 +133,21 @@ GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,
     HeartbeatNodes nodes(world, 2, config);
     const NodeId crashed = nodes.ids()[1];
     world.run_for(1s);
+
     bool is_sent = false;  // whether the final, delayed heartbeat has been sent
     const auto delayed = [&](const sim::Envelope& sent) {
       return sent.from == crashed && !std::exchange(is_sent, true);
     };
     world.delay(delayed, 2s).run_until([&] { return is_sent; }, 150ms);
+
     world.crash(crashed).run_for(1s);
     EXPECT_TRUE(is_sent) << "a live node must send heartbeats (5a.2)";
+
     const std::uint64_t before = world.delivered();
     world.run_until([&] { return world.delivered() > before; }, 2s);
     world.run_for(config.timeout - 1ns);
     nodes.expect_suspected({}, "its peer's last heartbeat arrived less than `timeout` ago (5a.1)");
+
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({crashed},
                            "that peer has been silent since its delayed last heartbeat (5a.1)");
@@ -151,6 +163,7 @@ GRADED_TEST(Heartbeats, RandomFaults, 2,
     const Duration interval = timeout / grading::one_of<int>(random, {2, 3, 7});
     HeartbeatNodes nodes(world, grading::one_of<std::size_t>(random, {2, 2, 3, 4, 6}),
                          {.heartbeat_interval = interval, .timeout = timeout});
+
     grading::Nemesis nemesis{.nodes = nodes.ids(), .timeout = timeout};
     nemesis.is_quorum = grading::at_least(1 + random.below(2));
     nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
@@ -174,6 +187,7 @@ GRADED_TEST(Heartbeats, WallClockJumps, 1,
         world.run_for(10ms);
         nodes.expect_suspected({}, "only the wall clock has changed (5a.4)");
       }
+
       const NodeId crashed = nodes.ids()[0];
       world.crash(crashed).run_for(20ms);  // let the last heartbeats arrive
       for (const NodeId id : nodes.ids()) world.jump_clock(id, jump);

@@ -18,6 +18,7 @@ Description check_suspicions(const model_checker::Snapshot& at) {
       return describe("node {} reports a change for node {} although nothing has changed (5a.3)",
                       id, peer);
     }
+
     const auto* const view = at.view<HeartbeatView>(id);
     if (view == nullptr || view->suspected == reported) continue;
     return describe(

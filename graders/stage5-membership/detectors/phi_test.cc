@@ -48,6 +48,7 @@ void expect_growth(const MonitoredNode& node, Duration mean, const char* descrip
         << codec::duration_text(silence) << " (5a.5)";
     last = phi;
   }
+
   EXPECT_GE(node.phi_after(5 * mean), 1)
       << "phi must reach 1 when " << description << " has been silent for 5 usual intervals (5a.5)";
   EXPECT_GE(node.phi_after(25 * mean), 8) << "phi must reach 8 when " << description
@@ -60,15 +61,19 @@ GRADED_TEST(Phi, SilenceIsSuspicious, 1,
   MonitoredNode regular;
   regular.beat(30, 100ms);
   expect_growth(regular, 100ms, "a regular node");
+
   MonitoredNode irregular;
   for (int i = 0; i < 30; ++i) irregular.beat_after(i % 3 == 0 ? 250ms : 25ms);
   expect_growth(irregular, 100ms, "an irregular node");
+
   MonitoredNode slow({.window = 20});
   slow.beat(30, 1min);
   expect_growth(slow, 1min, "a slow node");
+
   MonitoredNode duplicated;
   for (int i = 0; i < 30; ++i) duplicated.beat_after(i % 2 == 0 ? 0ms : 100ms);
   expect_growth(duplicated, 100ms, "a node whose heartbeats are duplicated");
+
   MonitoredNode repeated({.window = 1});
   repeated.beat(2, 100ms);
   repeated.beat_after(0ms);
@@ -92,6 +97,7 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
     for (const std::size_t window : {1U, 3U, 100U}) {
       MonitoredNode node({.window = window, .min_deviation = deviation});
       node.beat(300, interval);
+
       const std::string description = "a node with intervals of " + codec::duration_text(interval);
       const std::string too_high = "phi is too high when " + description;
       ASSERT_LE(node.phi_after(interval), 0.6) << too_high << " is exactly on time (5a.6)";
@@ -123,6 +129,7 @@ GRADED_TEST(Phi, TheWholeWindowCounts, 2,
             "phi is based on all intervals in the window, even before the window is full (5a.7)") {
   expect_whole_window_used(1, 2);
   expect_whole_window_used(600, 1'000);
+
   MonitoredNode small({.window = 30, .first_interval = 1s});
   MonitoredNode large({.window = 500, .first_interval = 1s});
   for (MonitoredNode* const node : {&small, &large}) node->beat(20, 100ms);
@@ -139,8 +146,10 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 2,
     MonitoredNode other({.window = size, .first_interval = 20s});
     node.beat(1'000, 100ms);
     other.beat(7, 20s);
+
     node.beat(window, 1s);
     other.beat(window, 1s);
+
     EXPECT_LE(node.phi_after(1s), 1)
         << "phi must be at most 1 after 1 s of silence, because each of the latest " << window
         << " intervals took 1 s (5a.7)";
@@ -169,6 +178,7 @@ void expect_few_suspicions(Duration mean) {
     over_two += phi >= 2 ? 1 : 0;
     node.beat_after(interval);
   }
+
   EXPECT_LE(over_one, beats / 5)
       << "phi reached 1 in more than a fifth of a live node's heartbeat intervals (5a.8)";
   EXPECT_LE(over_two, beats / 20)

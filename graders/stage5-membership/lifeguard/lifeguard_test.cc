@@ -16,10 +16,12 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, 8, {.lifeguard = true});
     const NodeId slow = group.ids()[3];
+
     world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 3s);
     world.run_for(group.periods(30));
     const std::size_t before = group.reports().size();
     world.run_for(group.periods(90));
+
     const auto accusations =
         std::count_if(group.reports().begin() + static_cast<std::ptrdiff_t>(before),
                       group.reports().end(), [=](const Group::Report& report) {
@@ -28,6 +30,7 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
     EXPECT_LE(accusations, 30)
         << name(slow)
         << " gets all messages late, so it must report at most 30 suspicions in 90 periods (5g.1)";
+
     world.heal();
     group.expect_convergence(group.rejoin_time(), "5b.8");
   });
@@ -44,10 +47,12 @@ void check_suspicion_timeout(std::size_t survivors, std::size_t min_periods,
                              std::size_t max_periods) {
   simulate({.options = limited}, [=](World& world) {
     ConvergedGroup group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
+
     const Duration crash = world.now();
     for (std::size_t i = survivors; i < 7; ++i) world.crash(group.ids()[i]);
     NodeId first = group.ids().back();
     group.expect_failed(first, group.periods(800));
+
     world.run_for(10ms);  // allow time for outputs that are waiting for a disk write
     for (const Group::Report& report : std::views::reverse(group.reports())) {
       if (report.change.status == Status::failed) first = report.change.node;
@@ -72,6 +77,7 @@ void accuse_again(World& world, bool duplicates) {
   world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
   world.run_for(group.periods(12)).heal();
   group.expect_convergence(group.rejoin_time(), "5b.8");
+
   const Duration crash = world.now();
   world.crash(group.ids()[1]).crash(victim);
   group.expect_failed(victim, group.periods(200));
@@ -165,18 +171,22 @@ GRADED_TEST(Lifeguard, BuddySystem, 3,
     ConvergedGroup group(world, 6, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId suspect = group.ids().back();
     const std::uint64_t number = group.own_incarnation(suspect);
+
     world.isolate(suspect);
     world.run_for(group.periods(200));
     for (const NodeId id : group.ids()) world.heal_one_way(id, suspect);
+
     bool is_probed = false;
     const sim::Observation observation = world.observe(
         [&](const sim::SentMessage& message) { is_probed = is_probed || message.to == suspect; });
     ASSERT_TRUE(world.run_until([&] { return is_probed; }, group.periods(100)))
         << "the others must keep probing " << name(suspect) << " while they suspect it (5b.1)";
+
     world.run_for(20ms);
     EXPECT_GT(group.own_incarnation(suspect), number)
         << name(suspect) << " must refute at once, because a member that suspects it has just "
         << "probed it (5g.3)";
+
     world.heal();
     group.expect_convergence(group.rejoin_time(), "5b.8");
   });

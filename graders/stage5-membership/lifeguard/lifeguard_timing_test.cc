@@ -55,11 +55,13 @@ GRADED_TEST(
     const NodeId member = group.ids().front();
     world.drop([=](const sim::Envelope& message) { return message.to == member; });
     world.run_for(group.periods(45));
+
     std::set<Duration> sent;
     const sim::Observation observation = world.observe([&](const sim::SentMessage& message) {
       if (message.from == member) sent.insert(world.now());
     });
     world.run_for(group.periods(30));
+
     expect_idle_periods(member, sent, 30);
     const auto is_followed = [&](Duration at) { return has_sent_at(sent, at + 1'800ms); };
     EXPECT_TRUE(std::ranges::any_of(sent, is_followed))
@@ -77,12 +79,14 @@ GRADED_TEST(Lifeguard, ThePeriodGrows, 1,
     const NodeId member = group.ids().front();
     world.run_for(group.periods(20)).duplicate([](const sim::Envelope&) { return true; });
     world.pause(member).run_for(group.periods(15));
+
     std::set<Duration> sent;
     world.drop([&](const sim::Envelope& message) {
       if (message.from == member) sent.insert(world.now());
       return true;
     });
     world.resume(member).run_for(group.periods(70));
+
     expect_idle_periods(member, sent, 70);
     const auto starts_backoff = [&](Duration at) {
       return std::ranges::all_of(std::array{5U, 6U, 7U, 8U, 9U, 9U}, [&](std::size_t pause) {
@@ -104,15 +108,18 @@ GRADED_TEST(
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
+
     std::set<Duration> sent;
     world.run_for(group.periods(20)).isolate(member);
     const sim::Observation observation = world.observe([&](const sim::SentMessage& message) {
       if (message.from == member) sent.insert(world.now());
     });
+
     const std::uint64_t number = group.own_incarnation(member);
     world.run_for(group.periods(8)).heal_one_way(group.ids().back(), member);
     ASSERT_TRUE(world.run_until([&] { return group.own_incarnation(member) > number; }, 20s))
         << name(member) << " must refute once it receives probes again, but it does not (5g.3)";
+
     world.isolate(member).run_for(group.periods(50));
     const auto skips_no_step = [&](Duration at) {
       return std::ranges::all_of(std::array{3U, 4U, 5U, 6U, 7U, 8U}, [&](std::size_t pause) {

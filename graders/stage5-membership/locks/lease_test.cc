@@ -28,10 +28,12 @@ GRADED_TEST(Lease, CountsFromTheRequest, 3,
     grading::fail("the lease must not be valid before the service has responded (5f.8)");
   lease->answered(1, 10s);
   expect_expiry(*lease, 110s, "a request was sent at 100 s, and the service grants 10 s");
+
   lease->sent(2, Time(105s));
   expect_expiry(*lease, 110s, "the request sent at 105 s has had no response");
   lease->answered(2, 10s);
   expect_expiry(*lease, 115s, "the request sent at 105 s was answered");
+
   lease->sent(3, Time(200s));
   lease->answered(3, 10s);
   expect_expiry(*lease, 210s, "the lease was over, and the request sent at 200 s was answered");
@@ -43,10 +45,12 @@ GRADED_TEST(Lease, AShorterLeaseReplacesALongerOne, 1,
   const auto lease = make_lease();
   lease->sent(3, Time(200s));
   lease->answered(3, 10s);
+
   lease->sent(4, Time(203s));
   lease->answered(4, 2s);
   expect_expiry(*lease, 205s,
                 "the request sent at 203 s was answered, and now the service grants 2 s", 2s);
+
   lease->answered(3, 10s);
   expect_expiry(*lease, 205s, "a duplicate of an older response arrived after the shorter lease",
                 2s);
@@ -71,17 +75,21 @@ GRADED_TEST(Lease, AnswersAreLostAndLate, 2,
   for (std::uint64_t request = 1; request <= 5; ++request) {
     lease->sent(request, Time(request * 1s));
   }
+
   lease->sent(4, Time(8s));  // a retry
   lease->answered(2, 10s);
   expect_expiry(*lease, 12s, "only the request sent at 2 s was answered");
+
   lease->answered(4, 10s);
   expect_expiry(*lease, 14s,
                 "the response to the request sent at 4 s may belong to its first attempt");
+
   lease->answered(3, 10s);
   lease->answered(4, 10s);
   lease->answered(2, 10s);
   expect_expiry(*lease, 14s,
                 "only older and duplicated responses followed the one for the request sent at 4 s");
+
   lease->sent(6, Time(9s));
   lease->answered(6, 10s);
   expect_expiry(*lease, 19s, "the request sent at 9 s was answered");
@@ -95,10 +103,12 @@ GRADED_TEST(Lease, ALateRetryExtendsNothing, 1,
   lease->sent(6, Time(9s));
   lease->answered(6, 10s);
   expect_expiry(*lease, 19s, "the request sent at 9 s was answered");
+
   lease->sent(5, Time(20s));  // a late retry
   lease->answered(5, 10s);
   expect_expiry(*lease, 19s,
                 "the request sent at 5 s was retried after a newer one had been answered");
+
   lease->sent(6, Time(21s));
   lease->answered(6, 10s);
   expect_expiry(*lease, 19s, "the request sent at 9 s was retried after it had been answered");

@@ -76,7 +76,9 @@ class RandomWorkload {
     const auto& [session, name, request] = lock.requests[number];
     std::vector<Event> expected;
     if (number == lock.finished) expected = {Granted{session, name, request}};
+
     if (!open_.contains(session)) expected = {NoSession{session}};
+
     if (number < lock.finished && random_.below(2) == 0)
       service_.run(Release{session, name, request}, expected);
     if (random_.below(3) == 0)
@@ -105,10 +107,13 @@ class RandomWorkload {
       const Acquire& next = lock.requests[lock.finished];
       expected = {Granted{next.session, name, next.request}};
     }
+
     if (session <= long_lived) return service_.run(Release{session, name, request}, expected);
+
     renew_all();
     open_.erase(session);
     if (random_.below(2) == 0) return service_.run(Close{session}, expected);
+
     service_.advance_clock(5s);
     renew_all();
     service_.advance_clock(5s);

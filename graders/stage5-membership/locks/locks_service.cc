@@ -58,16 +58,19 @@ LockService::LockService() : table_(make_lock_table()) {
 void LockService::run(Operation operation, std::vector<Event> expected) {
   operation = renumbered(operation);
   for (Event& event : expected) event = renumbered(event);
+
   const Command command{now_, operation};
   grading::log_step(fmt::format("at {} the log has {}",
                                 codec::duration_text(now_.time_since_epoch()), shown(operation)));
   const std::vector<Event> events = table_->apply(command);
   log_.emplace_back(command, events);
+
   std::vector<Event> actual;
   for (const Event& event : events) {
     grading::log_step("the table answers " + shown(event));
     actual.push_back(without_token(event));
   }
+
   const std::string problem = grading::mismatch(actual, expected, to_string);
   const bool grants_wrongly = std::ranges::any_of(actual, [&](const Event& event) {
     return std::holds_alternative<Granted>(event) && std::ranges::count(expected, event) == 0;
@@ -77,6 +80,7 @@ void LockService::run(Operation operation, std::vector<Event> expected) {
   if (!problem.empty())
     fail(fmt::format("after {}, the table {}{}", shown(operation), problem,
                      grants_wrongly ? rules : ""));
+
   for (const Event& event : events) {
     if (const auto* const granted = std::get_if<Granted>(&event)) check_token(*granted);
   }
@@ -93,6 +97,7 @@ void LockService::check_token(const Granted& granted) {
     fail(fmt::format("a retried Acquire gets token {}, but the original grant had token {} (5f.6)",
                      granted.token, known->token));
   }
+
   if (granted.token <= last_token(granted.lock)) {
     fail(
         fmt::format("session {} gets lock \"{}\" with token {}, but an earlier grant had token {} "

@@ -28,14 +28,17 @@ GRADED_TEST(
     open_sessions(service, {session});
     service.run(Acquire{session, "a", 1});
   }
+
   service.run(Acquire{7, "b", 2}, {Granted{7, "b", 2}});  // another lock is free
   service.run(Release{20, "a", 1});                       // leaves the queue
+
   for (SessionId session = 1; session < last; ++session) {
     const SessionId next = session == 19 ? 21 : session + 1;
     if (session != 20) service.run(Release{session, "a", 1}, {Granted{next, "a", 1}});
   }
   service.run(Release{last, "a", 1});
   service.run(Acquire{20, "a", 2}, {Granted{20, "a", 2}});
+
   constexpr SessionId largest = std::numeric_limits<SessionId>::max();
   for (const SessionId session : {SessionId{0}, largest}) {
     open_sessions(service, {session});
@@ -74,6 +77,7 @@ GRADED_TEST(
   open_sessions(service, {1, 2, 3, 4});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   for (const SessionId session : {2U, 3U, 4U}) service.run(Acquire{session, "a", 1});
+
   service.advance_clock(9s);
   service.run(Acquire{2, "b", 2}, {Granted{2, "b", 2}});  // doesn't renew the lease
   service.run(Renew{4});
@@ -81,15 +85,18 @@ GRADED_TEST(
   service.run(Tick{});
   service.advance_clock(1ns);
   service.run(Tick{}, {Expired{1}, Expired{2}, Expired{3}, Granted{4, "a", 1}});
+
   for (int i = 0; i < 10; ++i) {
     service.run(Renew{4});
     service.advance_clock(9s);
   }
+
   service.run(Open{5, 1min});
   service.run(Acquire{5, "a", 1});
   service.advance_clock(10s);
   service.run(Renew{4}, {Expired{4}, Granted{5, "a", 1}, NoSession{4}});
   service.run(Acquire{4, "b", 2}, {NoSession{4}});
+
   service.advance_clock(50s - 1ns);
   service.run(Tick{});
   service.advance_clock(1ns);
@@ -128,9 +135,11 @@ void expire_after_a_grant(const LockService::Operation& operation, Duration hold
   service.run(Open{2, lease});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   service.run(Acquire{2, "a", 1});
+
   service.advance_clock(3s);
   expected.emplace_back(Granted{2, "a", 1});
   service.run(operation, expected);
+
   service.advance_clock(lease - 3s - 1ns);
   service.run(Acquire{2, "a", 1}, {Granted{2, "a", 1}});
   service.advance_clock(1ns);
@@ -153,12 +162,15 @@ GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 3,
     service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
     service.run(Acquire{2, "a", 1});
     service.run(Acquire{3, "a", 1});
+
     service.advance_clock(9s);
     service.elect(Time(clock));
     service.advance_clock(9s);
     service.run(Renew{2});
+
     service.advance_clock(1s);
     service.run(Tick{}, {Expired{1}, Expired{3}, Granted{2, "a", 1}});
+
     service.advance_clock(9s);
     service.run(Tick{}, {Expired{2}});
     open_sessions(service, {4});
@@ -172,11 +184,13 @@ GRADED_TEST(
   LockService service;
   service.run(Open{1, 1min});
   service.run(Open{2, 3s});
+
   service.elect(Time(7h));
   service.advance_clock(2s);
   service.run(Renew{2});
   service.advance_clock(3s);
   service.run(Tick{}, {Expired{2}});
+
   service.advance_clock(54s);
   service.run(Renew{1});
   service.advance_clock(59s);
@@ -191,10 +205,12 @@ GRADED_TEST(Locks, StaleReleases, 2,
   open_sessions(service, {1, 2});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   service.run(Release{1, "a", 1});
+
   service.run(Acquire{1, "a", 2}, {Granted{1, "a", 2}});
   service.run(Acquire{2, "a", 1});
   service.run(Release{1, "a", 1});  // a duplicate
   service.run(Release{1, "a", 2}, {Granted{2, "a", 1}});
+
   service.run(Release{1, "a", 2});
   service.run(Acquire{1, "a", 3});
   service.run(Release{1, "a", 2});
@@ -210,21 +226,26 @@ GRADED_TEST(Locks, Retries, 2,
     service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
     service.run(Acquire{2, "a", 1});
   }
+
   service.advance_clock(6s);
   service.run(Open{1, 10s});
   service.run(Renew{2});
   service.run(Renew{3});
   service.advance_clock(6s);
+
   service.run(Release{1, "a", 1}, {Granted{2, "a", 1}});
   service.run(Acquire{1, "a", 1});  // a late duplicate
   service.run(Release{2, "a", 1});
   service.run(Acquire{1, "a", 1});
+
   service.run(Acquire{3, "b", 2}, {Granted{3, "b", 2}});
   service.run(Release{3, "b", 2});
   service.run(Acquire{3, "a", 1}, {Granted{3, "a", 1}});  // the first attempt was lost
-  service.run(Release{1, "a", 2});                        // overtakes its Acquire
+
+  service.run(Release{1, "a", 2});  // overtakes its Acquire
   service.run(Acquire{1, "a", 2});
   service.run(Release{3, "a", 1});
+
   service.run(Acquire{2, "a", 2}, {Granted{2, "a", 2}});
   for (const std::uint64_t request : {3U, 4U}) service.run(Acquire{3, "a", request});
   service.run(Release{3, "a", 3});  // overtaken by request 4
@@ -248,17 +269,20 @@ GRADED_TEST(Locks, ASessionOpensOnlyOnce, 1,
             "new one (5f.6)") {
   LockService service;
   open_sessions(service, {1, 2, 3});
+
   service.run(Close{3});
   service.run(Open{3, 10s}, {NoSession{3}});         // a late duplicate
   service.run(Renew{8}, {NoSession{8}});             // overtakes its Open
   open_sessions(service, {9, 8, 0, 0x1'0000'0003});  // IDs don't have to increase
   service.run(Acquire{8, "c", 1}, {Granted{8, "c", 1}});
+
   for (SessionId session = 10; session < 1'200; ++session) {
     open_sessions(service, {session});
     service.run(Close{session});
   }
   for (const SessionId session : std::vector<SessionId>{1, 2, 9, 8, 0, 0x1'0000'0003})
     service.run(Close{session});
+
   for (const Duration silence : {0h, 1'000h}) {
     service.advance_clock(silence);
     for (const SessionId session : {3U, 10U}) service.run(Open{session}, {NoSession{session}});
@@ -273,22 +297,27 @@ GRADED_TEST(Locks, ClosingFreesEverything, 2,
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   service.run(Acquire{1, "b", 2}, {Granted{1, "b", 2}});
   service.run(Acquire{1, "c", 3}, {Granted{1, "c", 3}});
+
   for (const SessionId session : {2U, 3U}) {
     service.run(Acquire{session, "a", 1});
     service.run(Acquire{session, "b", 2});
     service.run(Acquire{session, "c", 3});
   }
+
   service.run(Acquire{2, "a", 4});  // overtakes the release of request 1
   service.run(Close{2});
   service.run(Close{1}, {Granted{3, "a", 1}, Granted{3, "b", 2}, Granted{3, "c", 3}});
+
   service.run(Acquire{1, "d", 4}, {NoSession{1}});
   for (const SessionId session : {1U, 99U}) service.run(Close{session}, {NoSession{session}});
   service.run(Close{3});
+
   open_sessions(service, {4, 5, 6});
   service.run(Acquire{4, "a", 1}, {Granted{4, "a", 1}});
   service.run(Acquire{4, "b", 2}, {Granted{4, "b", 2}});
   service.run(Acquire{4, "c", 3}, {Granted{4, "c", 3}});
   service.run(Acquire{4, "d", 4}, {Granted{4, "d", 4}});
+
   service.run(Release{4, "a", 1});
   service.run(Acquire{5, "a", 1}, {Granted{5, "a", 1}});
   service.run(Acquire{6, "a", 1});

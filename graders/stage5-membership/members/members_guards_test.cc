@@ -17,12 +17,14 @@ GRADED_TEST(Members, OnlyMembersCount, 2,
     const NodeId spare = cluster.servers().back();
     const NodeId leader = cluster.wait_for_committing_leader();
     const std::vector<NodeId> others = cluster.others({leader, spare});
+
     cluster.connect({{leader, spare}, others});
     members.insert(spare);
     cluster.request_change(members, leader);
     cluster.propose(leader);
     cluster.expect_progress(others);
     world.run_for(1s);
+
     cluster.reconnect_and_expect_progress();
   });
 }
@@ -35,12 +37,14 @@ void add_two(World& world, bool at_once) {
   const std::vector<NodeId> spares = cluster.spares();
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> others = cluster.others({leader, spares[0], spares[1]});
+
   cluster.connect({{leader, spares[0], spares[1]}, others});
   for (const NodeId id : spares) {
     members.insert(id);
     if (at_once && id == spares[0]) continue;
     cluster.begin_change(members, leader, leader);
   }
+
   cluster.propose(leader);
   cluster.expect_progress(others);
   world.run_for(1s);
@@ -63,9 +67,11 @@ void change_to_three(World& world, const Setup& setup, bool at_once) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId peer = cluster.others({leader}).back();
   const std::vector<NodeId> others = cluster.others({leader, peer});
+
   cluster.connect({{leader, peer}, others});
   if (!at_once) cluster.begin_change({leader, peer, others[0], others[1]}, leader, peer);
   cluster.begin_change({leader, peer, others.front()}, leader, peer);
+
   cluster.propose(leader);
   cluster.expect_progress(others);
   world.run_for(1s);
@@ -90,17 +96,20 @@ void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>
   const Term term = cluster.view(leader).term;
   std::vector<NodeId> servers = cluster.others({leader});
   servers.insert(servers.begin(), leader);
+
   std::vector<std::set<NodeId>> changes;
   for (const std::vector<std::size_t>& change : positions) {
     changes.emplace_back();
     for (const std::size_t position : change) changes.back().insert(servers[position]);
     cluster.request_change(changes.back(), leader);
   }
+
   const auto is_answered = [&](const auto& change) { return cluster.is_answered(change); };
   world.run_until([&] { return std::ranges::all_of(changes, is_answered); },
                   2 * cluster.election_bound());
   world.run_for(1s);
   if (cluster.view(leader).term != term) return;  // a deposed leader doesn't have to respond
+
   grading::mark("a leader outlasts two changes");
   for (const std::set<NodeId>& change : changes) {
     EXPECT_TRUE(cluster.is_answered(change))
@@ -108,6 +117,7 @@ void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>
         << " must commit or reject each change, but it does neither for the change to "
         << names(change) << " (5d.2)";
   }
+
   const std::size_t committed = cluster.changes().size();
   for (const NodeId id : {servers[0], servers[1], servers[2]}) {
     if (!changes[0].contains(id) || !changes[1].contains(id)) continue;
@@ -182,14 +192,17 @@ GRADED_TEST(
     SnapshotCluster cluster(world, {.members = 4});
     const NodeId old = cluster.wait_for_committing_leader();
     const std::vector<NodeId> rest = cluster.others({old});
+
     world.crash(old);
     const NodeId leader = cluster.wait_for_leader(rest);
     cluster.connect({{leader, cluster.others({old, leader}).front()}});
+
     cluster.request_change({rest.begin(), rest.end()}, leader);
     EXPECT_FALSE(world.run_until([&] { return !cluster.changes().empty(); }, 2s))
         << name(leader)
         << " must first commit an entry of its term on 3 of the 4 members, but it changes the "
            "membership with only 2 (5d.4)";
+
     cluster.connect_all();
     cluster.change_to({rest.begin(), rest.end()}, rest);
   });
@@ -205,15 +218,18 @@ GRADED_TEST(Members, RepliesFromAnEarlierAttempt, 1,
     const NodeId old = cluster.wait_for_committing_leader();
     const std::vector<NodeId> rest = cluster.others({old});
     for (int i = 0; i < 12; ++i) cluster.expect_progress();
+
     world.isolate(old);
     cluster.propose(old);
     world.run_for(cluster.heartbeats(2)).crash(old).heal();
     cluster.change_to({rest.begin(), rest.end()}, rest);
+
     const NodeId leader = cluster.wait_for_stable_leader();
     world.restart(old);
     cluster.request_change(all, leader);
     world.run_for(50ms).delay(sent_by(old), 700ms).run_for(690ms);
     if (cluster.members() != all) cluster.request_change(all, leader);
+
     world.run_for(200ms).heal();
     cluster.change_to(all);
   });

@@ -60,13 +60,16 @@ GRADED_TEST(Members, ALearnerKeepsNoLeaderInOffice, 1,
     const NodeId leader = cluster.wait_for_stable_leader();
     cluster.propose_many(leader, 40, 100);
     cluster.expect_progress();
+
     cluster.connect({{leader, spare}});
     world.delay(sent_to(spare), 50ms);
     cluster.request_change(all, leader);
     world.run_for(3 * cluster.election_timeout());
+
     EXPECT_NE(cluster.view(leader).role, Role::leader)
         << name(leader) << " still leads, although only the new " << name(spare)
         << " has replied to it for 3 election timeouts (5d.7)";
+
     world.heal();
     cluster.change_to(all);
   });
@@ -79,17 +82,20 @@ GRADED_TEST(Members, TheLeaderLeaves, 2,
     SnapshotCluster cluster(world, {.members = 3});
     const NodeId leader = cluster.wait_for_committing_leader();
     const std::vector<NodeId> rest = cluster.others({leader});
+
     cluster.propose(leader);  // this entry is committed first
     cluster.request_change({rest.begin(), rest.end()}, leader);
     world.run_for(200ms);
     EXPECT_TRUE(cluster.view(leader).role == Role::leader || !cluster.changes().empty())
         << name(leader)
         << " must lead until its removal is committed; it stepped down before (5d.5)";
+
     cluster.change_to({rest.begin(), rest.end()});
     cluster.expect_progress();
     world.run_for(2s);
     EXPECT_FALSE(cluster.view(leader).role == Role::leader)
         << name(leader) << " is still the leader, although it is no longer a member (5d.5)";
+
     world.crash(leader);
     cluster.expect_progress();
   });
@@ -106,20 +112,24 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
     cluster.change_to({all.begin(), last + 1});
   cluster.change_to({all.begin() + 1, all.end()});
   world.run_for(1s).crash(all.front());
+
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader, all.front()});
+
   cluster.connect({});
   cluster.request_change({rest.begin(), rest.end()}, leader);
   world.run_for(100ms);
   EXPECT_TRUE(cluster.members().contains(leader))
       << name(leader)
       << " has committed its own removal, but no other member has a copy of it (5d.3)";
+
   const std::size_t leaders = cluster.figure3().leaders().size();
   if (size == 4) cluster.connect({{leader, rest.front()}});
   world.crash(leader).restart(leader).run_for(isolation_time);
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders)
       << "a server was elected without a majority of the members; the vote of " << name(leader)
       << " does not count after its removal (5d.3)";
+
   cluster.connect_all();
   if (size == 4) cluster.change_to({rest.begin(), rest.end()});
   cluster.expect_progress(rest);
@@ -142,18 +152,22 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
   SnapshotCluster cluster(world, {.members = size, .spares = 4 - size});
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
+
   std::set<NodeId> members = cluster.members();
   const NodeId server = changed == 0 ? leader : rest[changed - 1];
   if (members.erase(server) == 0) members.insert(server);
+
   cluster.begin_change(members, leader, leader);
   for (const NodeId id : rest) world.cut_one_way(id, leader);
   world.cut_one_way(leader, rest[missed - 1]).run_for(150ms).isolate(leader);
+
   const auto is_done = [&] { return cluster.members() == members; };
   for (int i = 0; i < 12 && !world.run_until(is_done, 2s); ++i) {
     for (const NodeId id : cluster.leaders(rest)) cluster.request_change(members, id);
   }
   ASSERT_TRUE(is_done()) << "expected a change to " << names(members) << ", because only "
                          << name(leader) << " is isolated; it is not committed (5d.1)";
+
   world.heal().run_for(1s);
   cluster.expect_progress();
 }
@@ -203,11 +217,13 @@ void run_with_changes(World& world, bool draws_workload) {
   Setup setup = random_setup(random);
   setup.spares = setup.members < 4 ? 1 + random.below(2) : 1;
   setup.snapshot_interval *= random.below(3);
+
   if (draws_workload) {
     setup.max_bytes += bytes_for_a_quick_catch_up(workload);
     setup.state_bytes = random.below(10 * setup.max_bytes);
     setup.snapshot_interval *= grading::log_uniform(random, 15);
   }
+
   SnapshotCluster cluster(world, setup, randomized(Config(), random));
   grading::Nemesis nemesis = nemesis_of(world, cluster);
   nemesis.workload.insert(nemesis.workload.begin(),
@@ -216,10 +232,12 @@ void run_with_changes(World& world, bool draws_workload) {
   nemesis.leaders = [&] { return cluster.leaders(cluster.servers()); };
   nemesis.is_quorum = [&](const auto& servers) { return cluster.is_quorum(servers); };
   nemesis.expect_progress = [&](const auto& healthy) { expect_a_commit(world, cluster, healthy); };
+
   const auto draw = grading::one_in(random, 3) ? grading::draw_rotating_swarm : grading::draw_swarm;
   draws_workload ? run_with_drawn_commands(world, cluster, nemesis, workload)
                  : run_nemesis(world, nemesis, draw(nemesis, random));
   cluster.expect_progress();
+
   const std::size_t before = cluster.changes().size();
   for (int i = 0; i < 200 && cluster.changes().size() == before; ++i) {
     request_a_change(cluster, cluster.wait_for_leader(), random);

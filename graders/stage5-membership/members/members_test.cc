@@ -25,15 +25,18 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 3,
       world.run_for(1s);
       EXPECT_TRUE(cluster.view(id).term <= term)
           << name(id) << " must not start elections before it is added (5d.1)";
+
       members.insert(id);
       cluster.change_to(members);
       cluster.expect_progress();
     }
+
     while (members.size() > 1) {
       members.erase(members.begin());
       cluster.change_to(members);
       cluster.expect_progress();
     }
+
     cluster.request_change({}, cluster.wait_for_committing_leader());
     world.run_for(1s);
     EXPECT_TRUE(cluster.is_answered({}) && cluster.members() == members)
@@ -54,6 +57,7 @@ GRADED_TEST(
     const NodeId leader = cluster.wait_for_committing_leader();
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
     const NodeId spare = cluster.servers().back();
+
     world.run_for(1s).delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
     cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
@@ -71,11 +75,14 @@ void abandon_a_new_server(World& world, std::size_t initial_members) {
   const NodeId spare = cluster.servers().back();
   const NodeId leader = cluster.wait_for_committing_leader();
   const Index part = cluster.end_of_log(leader);
+
   cluster.propose_many(leader, 20, 100);
   cluster.expect_progress();
+
   cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
   world.run_until([&] { return cluster.end_of_log(spare) > part; }, cluster.election_bound());
   world.isolate(spare);
+
   const Term term = cluster.view(spare).term;
   for (const char* const when : {"while it catches up", "after a restart"}) {
     world.run_for(1s);
@@ -172,18 +179,21 @@ void roll_back_a_change(World& world, std::size_t initial_members, Compacts comp
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId spare = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({leader, spare});
+
   // 1. The leader adds a fourth server while partitioned from the other members.
   cluster.connect({{leader, spare}});
   if (initial_members == 2) cluster.propose(leader);  // truncation starts before the change
   if (compacts == Compacts::next_leader) cluster.propose_many(leader, 30);
   cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
   if (compacts == Compacts::old_leader) cluster.save(leader, cluster.snapshot_of(leader));
+
   // 2. A new leader overwrites that entry.
   cluster.connect({others});
   cluster.expect_progress(others);
   if (compacts == Compacts::next_leader) isolate_and_compact(world, cluster, leader);
   cluster.connect({{members.begin(), members.end()}});
   cluster.expect_progress();
+
   // 3. The old leader commits an entry that others[1] lacks, so it alone can win the final
   //    election, which requires having reverted to three members.
   cluster.connect({{leader, others[0]}});
@@ -213,13 +223,16 @@ GRADED_TEST(
     const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
     const std::vector<NodeId> spares = cluster.spares();
     const std::vector<NodeId> ahead = cluster.others({behind, spares[0]});
+
     isolate_and_compact(world.crash(behind), cluster, behind);
     const NodeId leader = cluster.wait_for_leader(ahead);
     const NodeId other = without(ahead, {leader}).front();
+
     cluster.connect({{leader, spares[0]}});
     cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
     cluster.connect({{leader, behind}});
     world.restart(behind).run_until([&] { return cluster.view(behind).first > Index{1}; }, 1s);
+
     // The follower also received the change, so this run can't test anything.
     if (cluster.end_of_log(behind) > cluster.end_of_log(other)) return;
     grading::mark("a snapshot ends before a change");
@@ -268,19 +281,23 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId down = cluster.others({leader}).front();
       const NodeId spare = cluster.servers().back();
+
       for (int i = 0; i < 10; ++i) {
         cluster.propose_many(leader, 30, 100);
         world.run_for(300ms);
       }
       cluster.expect_progress();
+
       world.crash(down);
       if (is_dead) world.crash(spare);
       members.insert(spare);
       const Term term = cluster.view(leader).term;
       cluster.request_change(members, leader);
+
       expect_quick_commits(world, cluster, leader, 30,
                            describe("{} is to be added, and {}", name(spare),
                                     is_dead ? "is down" : "has an empty log"));
+
       world.restart(down).restart(spare);
       expect_eventually_added(world, cluster, leader, term);
     });
@@ -297,11 +314,13 @@ GRADED_TEST(Members, ASlowServerCatchesUp, 1,
     const NodeId spare = cluster.servers().back();
     cluster.propose_many(leader, 100, 100);
     cluster.expect_progress();
+
     world.crash(cluster.others({leader}).front());
     world.delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
     for (int i = 0; i < 60; ++i) {
       world.at(world.now() + i * 100ms, [&cluster, leader] { cluster.propose(leader, 100); });
     }
+
     cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
     expect_quick_commits(world, cluster, leader, 60, name(spare) + " is to be added, and is slow");
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
@@ -346,6 +365,7 @@ GRADED_TEST(Members, ADistantServerIsAddedOrRejected, 1,
     const NodeId spare = cluster.servers().back();
     cluster.expect_progress();
     const Term term = cluster.view(leader).term;
+
     world.delay([=](const Envelope& sent) { return sent.from == spare; },
                 7 * cluster.election_timeout() / 4);
     cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
@@ -353,6 +373,7 @@ GRADED_TEST(Members, ADistantServerIsAddedOrRejected, 1,
       cluster.propose(leader);
       world.run_for(cluster.election_timeout() / 3);
     }
+
     expect_eventually_added(world.heal(), cluster, leader, term);
   });
 }
@@ -367,9 +388,11 @@ GRADED_TEST(Members, ALaggingServerIsNotAdded, 1,
     const NodeId spare = cluster.servers().back();
     cluster.propose_many(leader, 40, 100);
     cluster.expect_progress();
+
     world.crash(cluster.others({leader}).front());
     world.delay([=](const Envelope& sent) { return sent.to == spare; }, 100ms);
     cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
+
     const auto is_far_behind = [&] {
       return cluster.status(spare).last_index + 20 < cluster.status(leader).last_index;
     };

@@ -13,6 +13,7 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 3,
     Store store(world);
     const std::vector<std::string> keys = {store.key(0), store.key(1), store.key(2),
                                            store.key(3), "",           std::string("\0\xff", 2)};
+
     for (const std::string& key : keys) {
       store.execute(alice, kv::Put{key, "1"});
       store.call(bob, kv::Append{key, std::string("2\0", 2)});
@@ -21,6 +22,7 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 3,
       store.call(alice, kv::Get{key});
       store.wait_for_all();
     }
+
     store.wait_for_moves();
 
     log_step("group 3 and the controllers crash");
@@ -28,6 +30,7 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 3,
     store.crash(controllers);
     store.call(alice, kv::Append{store.key(1), "5"});
     store.wait_for(store.call(alice, kv::Append{store.key(0), "6"}), "its group is up (5h.7)");
+
     store.restart(servers_of(one));
     store.wait_for(store.call(bob, kv::Get{store.key(0)}), "its group is up again (5h.7)");
     store.finish();
@@ -40,12 +43,14 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 2,
   simulate({}, [](World& world) {
     Store store(world, {.request_timeout = 10050ms});
     const std::string key = store.key(0);
+
     replay_after(world, 2s);
     for (const char* value : {"1,", "2,", "3,"}) {
       store.execute(alice, kv::Append{key, value});
       store.execute(alice, kv::Get{key});
       store.restart({alice});
     }
+
     log_step("a response to the client's previous incarnation arrives in its next one");
     world.delay([](const Envelope& message) { return message.to == alice; }, 300ms);
     store.call(alice, kv::Get{key});
@@ -74,13 +79,16 @@ GRADED_TEST(Groups, NoStaleReads, 1, "a deposed leader never returns a stale val
     simulate({}, [&](World& world) {
       Store store(world);
       const std::string key = store.key(0);
+
       store.execute(alice, kv::Put{key, "old"});
       const NodeId leader = store.leader_of(servers_of(one));
+
       // Duplicates of old replies keep CheckQuorum from deposing the isolated leader.
       world.duplicate([=](const Envelope& sent) { return sent.to == leader; }, 4s).run_for(4s);
       const auto is_isolated = [=](NodeId id) { return id == leader || id == alice; };
       world.drop(
           [=](const Envelope& sent) { return is_isolated(sent.from) != is_isolated(sent.to); });
+
       if (writes_too) store.call(alice, kv::Append{key, ", late"});
       store.execute(bob, kv::Put{key, "new"});
       store.call(alice, kv::Get{key});

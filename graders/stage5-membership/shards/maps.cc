@@ -23,6 +23,7 @@ std::string violated_rule(const SetGroups& request, const Map& before, const Map
     if (share < min_share || share > min_share + 1)
       return "the groups' shard counts must differ by at most one";
   }
+
   for (std::size_t shard = 0; shard < after.owners.size(); ++shard) {
     const Group from = before.owners[shard];
     const Group to = after.owners[shard];
@@ -47,6 +48,7 @@ std::string check_map_change(const Change& change, const Map& before, const Map&
     rule = std::visit([&](const auto& request) { return violated_rule(request, before, after); },
                       change);
   }
+
   if (rule.empty()) return "";
   return fmt::format("starting from {}, {} returns {}, but {}", to_string(Result(before)),
                      to_string(Operation(change)), to_string(Result(after)), rule);

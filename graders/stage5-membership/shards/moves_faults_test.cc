@@ -35,9 +35,11 @@ GRADED_TEST(
       store.execute(alice, kv::Append{store.key(0), "1,"});
       store.call(admin, Move{Shard{0}, three});
       reach_step();
+
       fault(store);
       store.call(alice, kv::Append{store.key(0), "2,"});
       store.world().run_for(300ms);
+
       log_step("the map changes again before the fault is over");
       store.call(admin, Move{Shard{0}, four});
       store.call(bob, kv::Append{store.key(0), "3,"});
@@ -54,10 +56,12 @@ GRADED_TEST(Moves, AShardReturnsUnacknowledged, 1,
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     store.execute(alice, kv::Append{store.key(0), "1,"});
+
     cut_one_way(world, three, servers_of(one));
     store.call(admin, Move{Shard{0}, three});
     store.call(bob, kv::Append{store.key(0), "2,"});
     world.run_for(700ms);
+
     store.call(bob, kv::Append{store.key(0), "3,"});
     cut_one_way(world, one, servers_of(three));
     cut_one_way(world.run_for(300ms).heal(), one, servers_of(three));
@@ -72,12 +76,14 @@ GRADED_TEST(Moves, CallsRaceWithTheHandover, 1,
             "twice (5h.4, 5h.5)") {
   simulate({}, [](World& world) {
     Store store(world, two_shards);
+
     log_step("the old owner's log is slow, so calls enter it while it gives the shard away");
     store.execute(alice, kv::Append{store.key(0), "0,"});
     for (const NodeId server : servers_of(one)) world.slow_disk(server, 40ms);
     schedule_calls(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
       return Operation(kv::Append{store.key(0), fmt::format("{},", ++count)});
     });
+
     store.call(admin, Move{Shard{0}, three});
     world.run_for(900ms);
     store.finish();
@@ -88,14 +94,17 @@ GRADED_TEST(Moves, CallsRaceWithTheHandover, 1,
 /// original or the reverse order.
 void move_and_replay(World& world, const std::vector<Group>& route, bool is_backwards) {
   Store store(world, {.owners = {one, one}, .others = {three, four}});
+
   Duration replay_time = 7s;
   const auto execute = [&](NodeId client, const Operation& operation) {
     replay_time += is_backwards ? -50ms : 50ms;
     replay_after(world, std::max(replay_time - world.now(), Duration::zero()));
     store.execute(client, operation);
   };
+
   const std::string x = store.key(0);
   const std::string y = store.key(1);  // this shard is empty during the moves
+
   // 1. Move the shards, scheduling duplicates of each call's messages to arrive at about 7 s.
   execute(alice, kv::Append{x, "1,"});
   execute(alice, kv::Append{x, "2,"});
@@ -109,17 +118,20 @@ void move_and_replay(World& world, const std::vector<Group>& route, bool is_back
   execute(admin, SetGroups{{route.back()}});
   world.heal();
   for (int put = 0; put < 5; ++put) store.execute(bob, kv::Put{y, "later"});  // force a snapshot
+
   // 2. Restart all servers and let the duplicates arrive.
   store.restart(all_servers(store.config()));
   drop_replies_to(world, bob);  // bob receives just the duplicates
   world.run_for(std::max(Duration(8s) - world.now(), Duration::zero()));
   world.heal();
+
   // 3. Check that Bob has not adopted a stale map, by letting him reach only the final owner. We
   //    skip the partition if that is also the initial owner, since he might never have needed a
   //    newer map.
   if (route.back() != one) world.cut_off(grading::joined({bob}, servers_of(route.back())));
   store.wait_for(store.call(bob, kv::Get{y}),
                  "the client can still reach the group that it last used (5h.7)");
+
   world.heal();
   store.execute(admin, SetGroups{{route.back()}});
   store.finish();
@@ -141,10 +153,12 @@ GRADED_TEST(Moves, AnOldAcknowledgmentDeletesNothing, 1,
             "same shard (5h.6)") {
   simulate({}, [](World& world) {
     Store store(world, two_shards);
+
     replay_after(world, 4s);
     store.move(0, three);
     store.move(0, one);
     store.execute(alice, kv::Append{store.key(0), "1,"});
+
     log_step("old acknowledgments of the first move arrive while the shard repeats that move");
     world.heal();
     cut_one_way(world, one, servers_of(three));
@@ -160,6 +174,7 @@ GRADED_TEST(Moves, TheMapArrivesLate, 1,
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     store.execute(alice, kv::Append{store.key(0), "1,"});
+
     log_step("the new owner learns the map late, and one of the old owner's servers much later");
     grading::cut(world, servers_of(three), controllers);
     world.isolate(servers_of(one).front());
@@ -189,6 +204,7 @@ GRADED_TEST(Moves, RandomFaults, 3,
     });
     store.finish();
   });
+
   with_random_layouts(15, [](Store& store) {
     grading::DrawnWorkload drawn(store.world().seed(),
                                  {.age = 255, .burst = 7, .keys = 255, .bytes = 1'000});

@@ -21,12 +21,14 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 3,
   simulate({}, [](World& world) {
     Store store(world, six_shards);
     append_to_each_shard(store, alice, "1,");
+
     store.execute(alice, kv::Put{store.key(0, 1), "emptied elsewhere"});
     store.move(0, three);
     store.execute(bob, kv::Put{store.key(0, 1), ""});
     store.move(0, three);
     store.move(0, one);
     store.move(3, one);
+
     store.execute(admin, SetGroups{{one, three}});
     for (const SetGroups& request :
          {SetGroups{{one, three, four}}, SetGroups{{one, three, four, seven}},
@@ -62,6 +64,7 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 2,
     simulate({}, [&](World& world) {
       Store store(world);
       store.execute(alice, kv::Append{store.key(1), "0,"});
+
       log_step("group 1 executes calls, but its responses are lost");
       world.drop([](const Envelope& message) {
         return message.to == alice && group_of(message.from) == one;
@@ -70,6 +73,7 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 2,
       store.call(alice, kv::Cas{store.key(0, 1), "", "swapped"});
       store.call(alice, kv::Append{store.key(2), "2,"});
       store.execute(alice, kv::Append{store.key(1), "3,"});
+
       world.run_for(500ms).heal().isolate(alice);
       for (const Group group : route) {
         store.move(0, group);
@@ -107,18 +111,21 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
                           .others = {four, seven}});
       append_to_each_shard(store, alice, "1,");
       const Map before = store.map();
+
       store.crash(servers_of(down));
       log_step("messages between groups are lost at first, so the groups must retry");
       world.drop([](const Envelope& message) {
         return crosses_groups(message) && std::max(message.from, message.to) < controllers.front();
       });
       store.execute(admin, SetGroups{{one, three, four, seven}});
+
       std::vector<std::size_t> calls;
       world.isolate(bob);
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
         calls.push_back(store.call(bob, kv::Append{store.key(shard), "2,"}));
       }
       world.run_for(500ms).heal();
+
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
         const Group from = before.owners[shard];
         const Group to = store.map().owners[shard];
@@ -146,8 +153,10 @@ GRADED_TEST(Moves, ACallTimesOutDuringAMove, 1,
     Store store(world, {.others = {four, seven}, .request_timeout = 5s});
     store.move(0, four);
     store.execute(alice, kv::Append{store.key(0), "1,"});
+
     store.crash(servers_of(three));
     store.crash(servers_of(seven));
+
     log_step(
         "a call times out while its shard gets a new owner, and then the controllers crash, too");
     const std::size_t stuck = store.call(alice, kv::Append{store.key(1), "2,"});
@@ -157,6 +166,7 @@ GRADED_TEST(Moves, ACallTimesOutDuringAMove, 1,
     store.crash(controllers);
     store.crash(servers_of(one));
     world.run_for(3s);
+
     store.wait_for(store.call(alice, kv::Get{store.key(0)}), "its group is up (5h.7)");
     EXPECT_TRUE(store.has_ended(stuck)) << "a call must end within request_timeout (5h.2)";
   });
@@ -168,6 +178,7 @@ GRADED_TEST(
   simulate({.runs = 24}, [](World& world) {
     Store store(world, six_shards);
     append_to_each_shard(store, alice, "0,");
+
     store.listen([&](std::size_t index) {
       const Calls::Call& call = store.calls()[index];
       if (!call.end || call.node == admin) return;
@@ -180,11 +191,13 @@ GRADED_TEST(
           fmt::format("{} takes {}, although shard {} is served all that time",
                       to_string(call.what), codec::duration_text(latency), slots::number(shard)));
     });
+
     schedule_calls(store, 20ms, 4s, [&store, count = 0](grading::Random& random) mutable {
       const std::string key = store.key(static_cast<std::uint32_t>(random.below(6)));
       if (random.below(3) == 0) return Operation(kv::Get{key});
       return Operation(kv::Append{key, fmt::format("{},", ++count)});
     });
+
     schedule_map_changes(store, 500ms, 3s);
     world.run_for(3s);
     schedule_map_changes(store, 40ms, 240ms);

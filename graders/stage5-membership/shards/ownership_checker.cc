@@ -49,14 +49,17 @@ std::string OwnershipChecker::check() {
 std::string OwnershipChecker::observe(Group group, View view) {
   const auto [known, is_first] = latest_.try_emplace(group);
   if (!is_first && view.applied <= known->second.applied) return "";
+
   const View before = std::exchange(known->second, std::move(view));
   ++steps_;
   if (group == controller_group) return "";
+
   const View& after = known->second;
   for (const auto& [shard, held] : before.held) {
     if (held.serves && !is_serving(after, shard)) note(group, "stops serving", shard);
     if (!after.held.contains(shard)) note(group, "deletes", shard);
   }
+
   for (const auto& [shard, held] : after.held) {
     if (!held.serves || is_serving(before, shard)) continue;
     if (std::string problem = begin_to_serve(group, shard); !problem.empty()) return problem;
@@ -68,11 +71,13 @@ std::string OwnershipChecker::begin_to_serve(Group group, Shard shard) {
   note(group, "begins to serve", shard);
   ShardLog& log = shard_logs_[shard];
   log.since = world_.now();
+
   if (!log.groups.empty() && log.groups.back() == group) return "";
   if (!log.groups.empty() && serves(log.groups.back(), shard) && !has_missed_a_view_) {
     return fmt::format("groups {} and {} both serve shard {} (5h.4){}", log.groups.back().value,
                        group.value, slots::number(shard), recent_events(shard));
   }
+
   if (std::ranges::count(log.groups, group) > 0) grading::mark("a shard returns to a group");
   log.groups.push_back(group);
   return "";
@@ -109,12 +114,14 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
     if (slots::number(shard) >= maps.front().owners.size()) {
       return fmt::format("a group serves shard {}, which is in no map", slots::number(shard));
     }
+
     std::vector<Group> owners;
     std::size_t passed = 0;
     for (const Map& map : maps) {
       owners.push_back(slots::owner_of(map, shard));
       if (passed < log.groups.size() && log.groups[passed] == owners.back()) ++passed;
     }
+
     if (passed == log.groups.size()) continue;
     return fmt::format(
         "the successive maps assign shard {} to groups {}, but it was served by groups {}, in that "
@@ -128,6 +135,7 @@ Description OwnershipChecker::mismatch_with(const Map& map, const Nodes& ignored
   for (const Server& server : servers_) {
     if (std::ranges::count(ignored, server.id) > 0) continue;
     if (server.group == controller_group || !world_.is_up(server.id)) continue;
+
     const View view = world_.view<View>(server.id);
     for (std::uint32_t number = 0; number < map.owners.size(); ++number) {
       const bool owns = map.owners[number] == server.group;

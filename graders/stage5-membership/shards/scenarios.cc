@@ -92,16 +92,19 @@ grading::Nemesis nemesis_of(Store& store) {
                            .turns = 10,
                            .clients = {admin, alice, bob, carol},
                            .groups = {controllers}};
+
   for (const auto& [group, servers] : store.config().groups) nemesis.groups.push_back(servers);
   nemesis.leaders = [&store, groups = nemesis.groups] {
     Nodes leaders;
     for (const Nodes& group : groups) leaders.push_back(store.leader_of(group));
     return leaders;
   };
+
   nemesis.is_quorum = [groups = nemesis.groups](const Nodes& healthy) {
     return std::ranges::all_of(
         groups, [&](const Nodes& group) { return grading::without(group, healthy).size() <= 1; });
   };
+
   nemesis.expect_progress = [&](const Nodes& healthy) {
     for (const std::size_t call : store.calls().open())
       store.wait_for(call, "most servers of each group reach each other");
@@ -115,6 +118,7 @@ void run_nemesis(Store& store, const std::function<Operation(Random&)>& generate
   grading::Nemesis nemesis = nemesis_of(store);
   int changes = 0;
   std::size_t calls = 0;
+
   nemesis.workload = {[&](NodeId, Random& random) {
     if (drawn != nullptr && ++calls < drawn->magnitudes().age)
       return call_unless_busy(store, generate(random), random);

@@ -14,14 +14,17 @@ GRADED_TEST(Controllers, Failover, 2,
       World& world = store.world();
       store.execute(alice, kv::Append{store.key(0), "1,"});
       const std::size_t change = store.call(admin, Move{Shard{0}, three});
+
       reach_step();
       const NodeId first = store.leader_of(controllers);
       wakes_up ? world.pause(first) : world.crash(first);
+
       store.wait_for(change, "two of three controllers are up (5h.9)");
       store.wait_for_moves();
       store.execute(alice, kv::Append{store.key(0), "2,"});
       store.move(0, four);
       store.execute(alice, kv::Append{store.key(0), "3,"});
+
       world.resume(first).run_for(500ms);
       store.finish();
     });
@@ -33,10 +36,12 @@ GRADED_TEST(Controllers, ARetriedChangeTakesEffectOnce, 1,
             "(5h.3)") {
   simulate({}, [](World& world) {
     Store store(world, two_owners);
+
     log_step("a change is retried while another client changes the map again");
     drop_replies_to(world, bob);
     store.call(bob, Move{Shard{0}, three});
     world.run_for(1s).heal().isolate(bob);
+
     for (const Group to : {four, one, four, one, four}) store.execute(admin, Move{Shard{0}, to});
     store.restart(controllers);
     store.finish();

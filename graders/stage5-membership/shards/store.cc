@@ -40,6 +40,7 @@ Store::Store(World& world, const Layout& layout)
   for (const NodeId id : controllers) {
     world.add(id, [config = config_] { return grading::audited<make_controller, View>(config); });
   }
+
   for (const auto& [group, servers] : config_.groups) {
     world.add_group({fmt::format("group {}", group.value), servers});
     for (const NodeId id : servers) {
@@ -48,11 +49,13 @@ Store::Store(World& world, const Layout& layout)
       });
     }
   }
+
   for (const NodeId id : {admin, alice, bob, carol}) {
     world.add(id, [config = config_] { return grading::audited<make_store_client>(config); });
     world.listen<ClientOutput>(id,
                                [this, id](const ClientOutput& output) { on_output(id, output); });
   }
+
   world.run_for(700ms);
 }
 
@@ -76,6 +79,7 @@ std::size_t Store::call(NodeId client, const Operation& operation) {
   const std::uint32_t lane = free_lane(client);
   const std::uint64_t number = calls_.next_number(client);
   const ClientInput input = Call{number, operation};
+
   std::uint64_t operation_id = 0;
   if (std::holds_alternative<Change>(operation)) {
     changes_.push_back(call);
@@ -83,10 +87,12 @@ std::size_t Store::call(NodeId client, const Operation& operation) {
   } else {
     operation_id = world_.call(trace::ClientId(lane), client, input, operation);
   }
+
   if (std::holds_alternative<Transaction>(operation)) history_.reset();
   if (const auto* single = std::get_if<kv::Operation>(&operation); single != nullptr && history_) {
     history_index_[call] = history_->invoke(lane, kv::grader::invocation_of(*single));
   }
+
   lanes_[lane] = calls_.begin(client, number, operation, operation_id);
   listener_(call);
   return call;
@@ -127,6 +133,7 @@ void Store::end(std::size_t call, const ClientOutput& output) {
     const auto* single = std::get_if<kv::Result>(&done->result);
     single != nullptr ? std::visit(show, *single) : std::visit(show, done->result);
   }
+
   const Duration took = record.ended_at - record.at;
   // Allow 5 ms for the output to wait for the client's disk.
   if (took > config_.request_timeout + 5ms || (done == nullptr && took < config_.request_timeout)) {
@@ -135,10 +142,12 @@ void Store::end(std::size_t call, const ClientOutput& output) {
                             codec::duration_text(config_.request_timeout), to_string(record.what),
                             codec::duration_text(took)));
   }
+
   for (const std::string& key : keys_of(record.what)) {
     if (ownership_.served_since(shard_of(map(), key)) > record.at)
       grading::mark("a shard arrives during a call");
   }
+
   if (done != nullptr) check_result(call, done->result);
   if (world_.failure().empty()) listener_(call);
 }
@@ -169,6 +178,7 @@ void Store::check_result(std::size_t call, const Result& result) {
 /// by epoch.
 void Store::check_changes() {
   if (!std::ranges::all_of(changes_, [this](std::size_t call) { return result_of(call); })) return;
+
   const auto map_of = [this](std::size_t call) { return std::get<Map>(*result_of(call)); };
   std::ranges::stable_sort(changes_, {}, [&](std::size_t call) { return map_of(call).epoch; });
   for (const std::size_t call : std::exchange(changes_, {})) {
@@ -177,6 +187,7 @@ void Store::check_changes() {
     if (!problem.empty()) return (void)world_.fail("a change makes the next map (5h.3)", problem);
     maps_.push_back(map_of(call));
   }
+
   const std::string violation = ownership_.check_owner_order(maps_);
   if (!violation.empty()) world_.fail("shards follow the maps (5h.4)", violation);
 }
@@ -229,10 +240,12 @@ void Store::finish() {
   for (const NodeId id : world_.ids()) world_.resume(id).restart(id);
   wait_for_all();
   wait_for_moves();
+
   std::set<std::string> keys;
   for (const Calls::Call& record : calls_.all()) {
     for (const std::string& key : keys_of(record.what)) keys.insert(key);
   }
+
   std::vector<std::size_t> reads;
   constexpr std::size_t max_open_calls = 10;  // as 5i.4 promises
   for (const std::string& key : keys) {

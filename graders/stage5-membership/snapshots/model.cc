@@ -85,7 +85,9 @@ model_checker::Model saving_servers(std::size_t spares, Config config) {
   model_checker::Model model = raft_servers(3, std::move(config));
   model.nodes = servers_of_size(3 + spares);
   model.max_duplicates = 1;
+
   for (const NodeId id : model.nodes) model.applications[id] = save_after_a_command;
+
   // The other invariants of stage 4 cannot read the outputs of this stage.
   std::erase_if(model.invariants,
                 [](const auto& check) { return check.name != "one leader in a term"; });

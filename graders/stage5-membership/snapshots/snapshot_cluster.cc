@@ -57,12 +57,14 @@ void SnapshotCluster::begin_change(const std::set<NodeId>& members, NodeId leade
 
 void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vector<NodeId>& among) {
   constexpr int tries = 40;
+
   const auto is_done = [&] { return this->members() == members; };
   for (int i = 0; i < tries; ++i) {
     if (is_done()) return;
     request_change(members, wait_for_leader(among));
     world_.run_until(is_done, election_bound() / tries);
   }
+
   grading::fail(
       describe("the membership did not change from {} to {}, although all of them are connected "
                "and we asked the leader {} times (5d.1)",
@@ -76,6 +78,7 @@ bool SnapshotCluster::is_quorum(std::vector<NodeId> servers) const {
   for (const auto& [members, open] : pending_changes_) {
     if (open > 0) sets.push_back(members);
   }
+
   for (const auto& set : sets) std::erase_if(servers, [&](NodeId id) { return !set.contains(id); });
   return std::ranges::all_of(sets,
                              [&](const auto& set) { return 2 * servers.size() > set.size(); });
@@ -94,8 +97,10 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
   Application& application = applications_[id];
   if (application.incarnation != world_.incarnation(id))
     application = {.incarnation = world_.incarnation(id)};
+
   AnyOutput output;
   decode(bytes, output);
+
   if (const auto* next = std::get_if<Committed>(&output);
       next && application.last_applied == Index{0} && !committed().empty() &&
       next->index > committed().front().index && !saved_.empty() && world_.incarnation(id) > 1) {
@@ -104,12 +109,14 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
                          "begins with the command at index {} (5c.2)",
                          name(id), number(next->index)));
   }
+
   if (output.index() < std::variant_size_v<Output>)
     Cluster::on_output(id, bytes);  // an output defined in stage 4
   if (const auto* committed = std::get_if<Committed>(&output)) {
     application.last_applied = committed->index;
     take_snapshot_if_due(id, application);
   }
+
   Description violation;
   if (const auto* install = std::get_if<Install>(&output)) violation = check_output(id, *install);
   if (const auto* change = std::get_if<MembersChanged>(&output))
@@ -122,16 +129,19 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
 void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) {
   const std::size_t executed = agreement_.committed_at(id);
   const std::size_t interval = setup_.snapshot_interval;
+
   if (const auto bytes = std::exchange(application.extra_bytes, std::nullopt))
     save(id, {application.last_applied, write_state(id, executed, *bytes)});
   if (interval > 0 && executed % interval == 0) {
     application.pending = snapshot_of(id);
     application.due = executed + setup_.snapshot_delay;
   }
+
   if (!application.pending || executed < application.due) return;
   const std::uint64_t handled = world_.handled(id);
   const SaveSnapshot snapshot = *std::exchange(application.pending, std::nullopt);
   save(id, snapshot);
+
   if (!setup_.expects_short_logs) return;
   if (!world_.is_up(id) || world_.handled(id) == handled) return;  // crashed or paused
   const Index first = view(id).first;
@@ -166,18 +176,21 @@ Description SnapshotCluster::check_output(NodeId id, const Install& install) {
         name(id), count_of(install.state.size(), "byte"), number(install.index),
         count_of(matching_prefix(install), "byte"));
   }
+
   std::size_t executed = 0;
   for (const Committed& entry : agreement_.committed()) {
     if (entry.index > install.index) break;
     executed_[entry.command].insert(id);
     ++executed;
   }
+
   if (install.index <= last_applied) {
     return describe(
         "{} tells its application to install the state after {}, although the application has "
         "already executed {} (5c.7)",
         name(id), count_of(executed, "command"), agreement_.committed_at(id));
   }
+
   if (last_applied > Index{0} && install.state.size() > setup_.max_bytes)
     grading::mark("a snapshot arrives in several chunks");
   if (last_applied > Index{0} && status(id).last_index > install.index)
@@ -192,14 +205,17 @@ Description SnapshotCluster::check_output(NodeId id, const MembersChanged& chang
         "{} reports a membership change at index {}, but that entry is a command (5d.1)", name(id),
         number(change.index));
   }
+
   const auto [agreed, is_new] = changes_.emplace(change.index, change.members);
   if (agreed->second != change.members) {
     return describe("the members from index {} on are {}, but {} reports {} (5d.1)",
                     number(change.index), names(agreed->second), name(id), names(change.members));
   }
+
   members_.assign(changes_.rbegin()->second.begin(), changes_.rbegin()->second.end());
   if (is_new)
     grading::mark(change.members.contains(id) ? "the members change" : "a leader removes itself");
+
   if (!is_new || --pending_changes_[change.members] >= 0) return "";
   return describe(
       "{} reports a change to {} at index {}, but the application has not asked for it, or the "
@@ -227,6 +243,7 @@ void run_with_snapshots(World& world, Focus focus) {
   Setup setup = random_setup(random);
   setup.expects_short_logs = focus == Focus::short_logs;
   SnapshotCluster cluster(world, setup, randomized(Config(), random));
+
   grading::Nemesis nemesis = nemesis_of(world, cluster);
   const bool is_busy = focus == Focus::faulty_links;
   nemesis.turns = is_busy ? 3 : 20;
@@ -234,12 +251,14 @@ void run_with_snapshots(World& world, Focus focus) {
     cluster.save_soon(at, draws.below(6 * setup.max_bytes));
     cluster.propose(at);
   });
+
   // Stop taking snapshots during the progress check, since a new one could mask a stuck transfer.
   nemesis.expect_progress = [&, expect = nemesis.expect_progress](const auto& healthy) {
     if (!setup.expects_short_logs) cluster.set_snapshot_interval(0);
     expect(healthy);
     cluster.set_snapshot_interval(setup.snapshot_interval);
   };
+
   run_nemesis(world, nemesis,
               is_busy ? draw_busy_swarm(nemesis, random) : draw_swarm(nemesis, random));
 }

@@ -12,10 +12,12 @@ void catch_up_and_restart(World& world, const Setup& setup) {
   SnapshotCluster cluster(world, setup);
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId behind = cluster.others({leader}).front();
+
   isolate_and_compact(world, cluster, behind);
   cluster.connect_all();
   expect_to_catch_up(world, cluster, behind);
   cluster.expect_progress();
+
   world.run_for(1s).crash(behind).restart(behind).crash(leader);
   cluster.expect_progress(cluster.others({leader}));
   world.restart(leader);
@@ -29,6 +31,7 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 3,
     simulate({.options = limited}, catch_up_and_restart,
              Setup{.state_bytes = bytes, .max_bytes = 100});
   }
+
   // Over a thousand chunks, which can take minutes of simulated time.
   const sim::WorldOptions slow = {.network = {.min_latency = 40ms, .max_latency = 40ms},
                                   .max_events = 500'000};
@@ -45,9 +48,11 @@ GRADED_TEST(Snapshots, ChunksAreSmall, 2,
       SnapshotCluster cluster(world, setup);
       const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
       isolate_and_compact(world, cluster, behind);
+
       const auto traffic = measure(world, cluster.servers());
       cluster.connect_all();
       expect_to_catch_up(world, cluster, behind);
+
       EXPECT_LE(traffic->largest, setup.max_bytes + 400)
           << "a message is too large: it may carry max_bytes = " << setup.max_bytes
           << " bytes of a snapshot, plus 400 bytes "
@@ -83,6 +88,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 2,
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       world.run_for(1s);
       const Index known = cluster.view(behind).commit_index;
+
       // Crash the follower, since an isolated one would advance its term and reject the first
       // chunk.
       world.crash(behind);
@@ -91,6 +97,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 2,
       send_until(world, cluster, [=](const Envelope& message) {
         return message.to == behind && is_first_chunk(message);
       });
+
       world.crash_after_effects(behind, effects).run_for(1s).restart(behind);
       EXPECT_TRUE(cluster.end_of_log(behind) > known)
           << name(behind) << " has lost entries that it knew to be committed, because it crashed "
@@ -117,6 +124,7 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 2,
       SnapshotCluster cluster(world, chunked_setup);
       const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId behind = cluster.others({leader}).front();
+
       begin_a_transfer(world, cluster, behind, chunks);
       world.isolate(leader);
       expect_to_catch_up(world, cluster, behind);
@@ -150,16 +158,19 @@ GRADED_TEST(
     const NodeId old = cluster.wait_for_stable_leader();
     const NodeId behind = cluster.others({old}).front();
     isolate_and_compact(world.crash(behind), cluster, behind);
+
     // 1. Start a transfer and drop the replies, collecting 5 s of duplicates.
     world.skew_clock(behind, -500'000).restart(behind);
     send_until(world, cluster, is_first_chunk);
     world.run_for(30ms).cut_one_way(behind, old);
     world.duplicate(sent_from_to(old, behind), 5s).run_for(5s);
+
     // 2. Isolate both servers until the receiver campaigns in a new term, which another server
     //    wins.
     const Term term = cluster.view(old).term;
     cluster.connect({cluster.others({old, behind})});
     world.run_until([&] { return cluster.view(behind).term > term; }, 2s);
+
     // 3. Deliver both leaders' chunks, delaying replies to prolong the transfer.
     cluster.connect({cluster.others({old})});
     world.heal_one_way(old, behind);

@@ -15,16 +15,19 @@ void send_a_redundant_snapshot(World& world, int later, bool restarts) {
   SnapshotCluster cluster(world, {});
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
+
   world.cut_one_way(follower, leader);
   std::vector<SaveSnapshot> snapshots;
   for (int i = 0; i < 2 + later; ++i) {
     cluster.expect_progress(cluster.others({follower}));
     if (i < 2) snapshots.push_back(cluster.snapshot_of(leader));
   }
+
   world.run_for(500ms);
   const Index end = cluster.end_of_log(follower);
   const std::optional<NodeId> vote = cluster.view(follower).voted_for;
   for (const SaveSnapshot& snapshot : snapshots) cluster.save(leader, snapshot);
+
   for (int i = 0; i < 2; ++i) {
     world.run_for(250ms);
     if (restarts) world.crash(follower).restart(follower);
@@ -36,6 +39,7 @@ void send_a_redundant_snapshot(World& world, int later, bool restarts) {
                 cluster.view(follower).term > cluster.view(leader).term)
         << name(follower) << " lost its vote after receiving a snapshot (5c.3)";
   }
+
   world.heal();
   cluster.expect_progress();
 }

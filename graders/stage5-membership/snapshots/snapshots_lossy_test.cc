@@ -22,6 +22,7 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 2,
       SnapshotCluster cluster(world, chunked_setup);
       const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
       isolate_and_compact(world, cluster, behind);
+
       cluster.connect_all();
       world.run_for(1500ms).crash(behind).restart(behind);
       expect_to_catch_up(world, cluster, behind);
@@ -39,6 +40,7 @@ GRADED_TEST(Snapshots, DuplicatedRepliesCauseNoFlood, 1,
     SnapshotCluster cluster(world, {.max_bytes = 100});
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId behind = cluster.others({leader}).front();
+
     world.crash(behind);
     cluster.propose_many(leader, 60, 100);
     world.run_for(1s).restart(behind);
@@ -55,6 +57,7 @@ void inject_at_each_step(World& world, FaultKind fault) {
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
     isolate_and_compact(world.crash(behind), cluster, behind);
+
     const auto sent = std::make_shared<int>(0);
     const auto is_hit = [=](const Envelope& message) {
       return (message.from == behind || message.to == behind) && ++*sent == step;
@@ -62,11 +65,13 @@ void inject_at_each_step(World& world, FaultKind fault) {
     if (fault == FaultKind::late) world.delay(is_hit, 130ms);
     if (fault == FaultKind::repeated) world.duplicate(is_hit, 15ms);
     if (fault != FaultKind::late && fault != FaultKind::repeated) world.drop(is_hit);
+
     world.restart(behind);
     cluster.connect_all();
     world.run_until([&] { return *sent >= step; }, 2s);
     if (fault == FaultKind::restart) world.run_for(1us).crash(behind);
     world.restart(behind);
+
     expect_to_catch_up(world, cluster, behind);
     cluster.expect_progress();
     world.heal();

@@ -31,10 +31,12 @@ void propose_without_a_follower(World& world) {
   SnapshotCluster cluster(world, {.max_bytes = 20'000});
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId down = cluster.others({leader}).front();
+
   const auto traffic = measure(world.crash(down), {down}, leader);
   cluster.propose(leader, 20'000);
   cluster.propose_many(leader, 40);
   world.run_for(cluster.heartbeats(1));
+
   EXPECT_LE(traffic->bytes, 15 * 20'000U)
       << "the leader sends too many bytes to " << name(down) << ", which is down, in one "
       << "heartbeat_interval; the new commands total only about 20000 bytes (4b.7)";

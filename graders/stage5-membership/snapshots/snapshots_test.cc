@@ -30,6 +30,7 @@ GRADED_TEST(
     for (int i = 0; i < 80; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 9, command);
       cluster.expect_progress();
+
       for (const NodeId id : cluster.servers()) {
         EXPECT_LE(cluster.view(id).log.size(), 3 * interval)
             << name(id)
@@ -57,6 +58,7 @@ void expect_free_memory(World& world) {
   constexpr NodeId id = 21;
   const Config config{.servers = {id}};
   world.add(id, [config] { return make_server(config); });
+
   int commits = 0;
   world.listen<AnyOutput>(id, [&](const AnyOutput& output) {
     const auto* const committed = std::get_if<Committed>(&output);
@@ -65,11 +67,13 @@ void expect_free_memory(World& world) {
     world.input(id, AnyInput(SaveSnapshot{committed->index, "a state"}));
   });
   world.run_for(2s);
+
   const grading::SolutionMemory memory;
   constexpr int entries = 600;
   for (int i = 0; i < entries; ++i) {
     world.input(id, Input(Propose{std::string(100'000, 'x')})).run_for(5ms);
   }
+
   EXPECT_LT(memory.taken(), 20'000'000U) << name(id) << " must free the memory of " << entries
                                          << " entries of 100 kB once a snapshot covers them (5c.1)";
   EXPECT_TRUE(world.run_until([&] { return commits >= entries; }, 10s))
@@ -105,6 +109,7 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
       SnapshotCluster cluster(world, {.members = members, .snapshot_interval = 10});
       cluster.wait_for_stable_leader();
       restart_all_with_their_votes(world, cluster);  // without a snapshot
+
       for (int round = 0; round < 3; ++round) {
         cluster.propose_many(cluster.wait_for_stable_leader(), 15);
         cluster.expect_progress();
@@ -112,8 +117,10 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
         restart_all_with_their_votes(world, cluster);
         cluster.expect_progress();
       }
+
       EXPECT_GE(cluster.committed().size(), 51U)
           << "a leader must commit all commands that it gets while nothing fails (4b.6)";
+
       cluster.connect({});  // force elections that no server can win
       world.run_for(1s);
       for (const NodeId id : cluster.servers()) cluster.save(id, cluster.snapshot_of(id));
@@ -133,12 +140,14 @@ GRADED_TEST(
     for (int round = 0; round < 3; ++round) {
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
+
       const NodeId leader = cluster.wait_for_stable_leader();
       world.crash(leader);
       const std::vector<NodeId> others = cluster.others({leader});
       for (int i = 0; i < 5; ++i) cluster.expect_progress(others);
       world.restart(leader);
     }
+
     cluster.expect_progress();
   });
   expect_compaction();
@@ -151,17 +160,21 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   SnapshotCluster cluster(world, {});
   const NodeId first = cluster.wait_for_committing_leader();
   const NodeId old = has_led ? first : cluster.others({first}).back();
+
   cluster.connect({cluster.others({old})});
   if (has_led) cluster.propose_many(old, 10);
   cluster.expect_progress(cluster.others({old}));
   if (has_led) world.crash(old).restart(old);  // so that `old` campaigns
   world.run_for(1s);
+
   const NodeId leader = cluster.wait_for_leader(cluster.others({old}));
   const NodeId voter = cluster.others({old, leader}).front();
   cluster.save(voter, cluster.snapshot_of(voter));
   if (!has_led) cluster.save(old, cluster.snapshot_of(old));
+
   world.crash(leader).skew_clock(voter, -500'000);  // slow clock, so `old` campaigns first
   cluster.connect_all();
+
   const Term term = cluster.view(voter).term;
   const auto has_voted = [&] {
     return cluster.view(voter).term > term && cluster.view(voter).voted_for == old;
@@ -171,6 +184,7 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   EXPECT_FALSE(has_voted())
       << name(voter) << " must reject " << name(old)
       << ", whose log is less up to date than the voter's snapshot, but it grants its vote (5c.4)";
+
   world.skew_clock(voter, 0);  // now the voter must win
   cluster.expect_progress({voter, old});
   world.restart(leader);
@@ -199,6 +213,7 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 2,
           const NodeId server = round % 2 == 0 ? leader : cluster.servers().back();
           const SaveSnapshot snapshot = cluster.snapshot_of(server);
           cluster.expect_progress();
+
           world.crash_after_effects(server, effects);
           cluster.save(server, snapshot);
           world.run_for(1s).restart(server);
@@ -215,11 +230,13 @@ GRADED_TEST(Snapshots, AStaleSaveIsIgnored, 1,
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1});
     const NodeId id = cluster.wait_for_committing_leader();
+
     std::vector<SaveSnapshot> saves;
     for (int i = 0; i < 3; ++i) {
       cluster.expect_progress();
       cluster.save(id, saves.emplace_back(cluster.snapshot_of(id)));
     }
+
     for (const SaveSnapshot& stale : saves) {
       cluster.save(id, {stale.index, "a stale state"});
       for (const Bytes& record : world.run_for(1s).durable_records(id)) {
@@ -228,6 +245,7 @@ GRADED_TEST(Snapshots, AStaleSaveIsIgnored, 1,
             << ", but writes it to disk (5c.1)";
       }
     }
+
     world.crash(id).restart(id);
     cluster.expect_progress();
   });

@@ -38,15 +38,18 @@ void expect_progress_after_transfers(World& world, SnapshotCluster& cluster,
   const std::size_t before = cluster.committed().size();
   const auto has_advanced = [&](NodeId id) { return cluster.committed_at(id) > before; };
   const std::size_t entries = cluster.view(cluster.wait_for_leader(healthy)).log.size();
+
   const Duration deadline =
       world.now() + 2 * cluster.election_bound() +
       cluster.heartbeats(3 * static_cast<int>(3 * cluster.chunk_count() + entries));
+
   while (world.now() < deadline && world.failure().empty()) {
     cluster.propose(cluster.wait_for_leader(healthy));
     if (world.run_until([&] { return std::ranges::all_of(healthy, has_advanced); },
                         cluster.election_bound() / 4))
       return;
   }
+
   grading::fail(
       describe("a majority ({}) is connected and had time to transfer a snapshot of {} chunks, but "
                "not all of these servers have applied a new command (5c.5, 4a.7)",
@@ -57,11 +60,13 @@ void expect_progress_after_transfers(World& world, SnapshotCluster& cluster,
 void expect_a_small_disk(World& world, SnapshotCluster& cluster, const Setup& setup) {
   const NodeId leader = cluster.wait_for_stable_leader();
   const std::size_t max_entries = 3 * setup.snapshot_interval;
+
   cluster.propose_many(leader, max_entries);
   const std::string last = cluster.propose(leader);
   if (!world.run_until([&] { return cluster.has_executed(leader, last); },
                        cluster.election_bound()))
     return;
+
   std::size_t bytes = 0;
   for (const Bytes& record : world.run_for(50ms).durable_records(leader)) bytes += record.size();
   EXPECT_LE(bytes, 3 * (setup.state_bytes + 400) + max_entries * (last.size() + overhead))
@@ -75,8 +80,10 @@ void run_drawn_snapshots(World& world) {
   grading::DrawnWorkload workload(world.seed(), {.age = 127, .burst = 15, .bytes = 200});
   const Setup setup = draw_setup(random);
   SnapshotCluster cluster(world, setup, randomized(Config(), random));
+
   check_recovery_throughout(world, cluster, "5c.3");
   const sim::Observation sizes = check_chunk_sizes(world, setup.max_bytes);
+
   grading::Nemesis nemesis = nemesis_of(world, cluster);
   nemesis.turns = 15;
   nemesis.workload = {
@@ -86,6 +93,7 @@ void run_drawn_snapshots(World& world) {
     expect_progress_after_transfers(world, cluster, healthy);
     cluster.set_snapshot_interval(setup.snapshot_interval);
   };
+
   run_nemesis(world, nemesis, workload);
   if (world.failure().empty()) expect_a_small_disk(world, cluster, setup);
 }

@@ -14,6 +14,7 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
       ConvergedGroup group(world, size, {.suspicion_periods = 20});
       const NodeId member = group.ids()[1];
       const std::uint64_t number = group.own_incarnation(member);
+
       world.isolate(member);
       const auto violation = [&] {
         return group.first_report({member, Status::suspect}) ? "" : "nobody does";
@@ -21,10 +22,12 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
       group.wait_until(
           violation, group.periods(2 * size + 2),
           "some member must suspect " + name(member) + ", because it is isolated (5b.1, 5b.2)");
+
       world.heal();
       group.expect_convergence(group.periods(20), "5b.3");
       EXPECT_GT(group.own_incarnation(member), number)
           << name(member) << " must refute with a higher incarnation number (5b.4)";
+
       world.run_for(group.periods(30));
       if (const auto failed = group.first_report({member, Status::failed})) {
         grading::fail(
@@ -58,11 +61,13 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   world.duplicate([](const sim::Envelope&) { return true; }, 60s);
   Group group(world, size);
   world.run_for(end);  // if `end` is 20 s, the victim's duplicated join has yet to arrive
+
   const NodeId victim = group.ids().back();
   if (leaves) {
     group.leave(victim);
     group.expect_convergence(group.dissemination_time(), "5b.9");
   }
+
   world.crash(victim);
   group.expect_failed(victim, group.detection_time());
   expect_no_resurrection(world, group, victim, leaves ? "left" : "failed");
@@ -92,9 +97,11 @@ GRADED_TEST(Swim, AMemberFailsTwice, 1,
     const NodeId paused = group.ids()[1];
     const NodeId victim = group.ids()[2];
     const auto to_paused = [=](const sim::Envelope& sent) { return sent.to == paused; };
+
     // 1. All members see the first failure.
     world.crash(victim);
     group.expect_failed(victim, group.detection_time());
+
     // 2. The victim rejoins, but the news to `paused` is delayed by 60 s.
     world.pause(paused).delay(to_paused, 60s);
     group.restart(victim);
@@ -104,6 +111,7 @@ GRADED_TEST(Swim, AMemberFailsTwice, 1,
     if (!shown.contains(victim) || shown.at(victim) != alive)
       return;  // a correct member can take longer to rejoin
     grading::mark("a member fails twice");
+
     // 3. `paused` learns of the second failure before the delayed news arrives.
     world.crash(victim).drop(to_paused);
     group.expect_failed(victim, group.detection_time());

@@ -83,6 +83,7 @@ void Group::restart(NodeId id) {
 void Group::on_output(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
   if (listener_) listener_(by, change);
+
   auto& reported = reported_[{by, world_.incarnation(by)}];
   // We allow repeated reports of departed members, which can be forgotten and rediscovered.
   if (is_present(change.status) && reported.contains(change.node) &&
@@ -92,10 +93,12 @@ void Group::on_output(NodeId by, const Changed& change) {
                          "(5b.10)",
                          name(by), describe_status(change.status, change.node)));
   }
+
   if (is_present(change.status) && reported.contains(change.node)) {
     if (reported.at(change.node) == Status::failed) grading::mark("a failed member returns");
     if (reported.at(change.node) == Status::left) grading::mark("a member that has left returns");
   }
+
   reported[change.node] = change.status;
   unreported_.erase({by, world_.incarnation(by), change.node});
 }
@@ -145,10 +148,12 @@ Description Group::check_view(NodeId at) const {
   const auto reports = reported_.find({at, world_.incarnation(at)});
   for (const NodeId id : ids_) {
     if (id == at) continue;
+
     const auto known = view.members.find(id);
     std::optional<Status> shown;
     if (known != view.members.end()) shown = known->second.status;
     if (is_active(id) ? shown != Status::alive : is_present(shown)) return wrong_belief(at, id);
+
     std::optional<Status> reported;
     if (reports != reported_.end() && reports->second.contains(id)) {
       reported = reports->second.at(id);
@@ -195,6 +200,7 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_
                  "(5b.10)",
                  name(id)));
   }
+
   const Duration time = failed->at - suspected->at;
   // Allow one period of slack for members that count whole periods, plus 10 ms for the disk.
   const bool is_early = time <= periods(min_periods - 1);
@@ -221,6 +227,7 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
   for (const auto& [id, current] : view.members) {
     const auto [status, number] = current;
     if (id == at || (before.contains(id) && before.at(id) == current)) continue;
+
     if (!reported.contains(id) || reported.at(id) != status) {
       unreported_.try_emplace({at, world_.incarnation(at), id}, world_.now());
     }
@@ -229,11 +236,13 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
           "{} left with incarnation number {}, but later {} {}, with incarnation number {} (5b.9)",
           name(id), left_.at(id), name(at), describe_status(status, id), number);
     }
+
     if (!before.contains(id)) continue;
     const MemberState previous = before.at(id);
     if (number > previous.incarnation ||
         (number == previous.incarnation && status >= previous.status))
       continue;
+
     const auto gone =
         is_present(previous.status) ? std::nullopt : first_report({id, previous.status});
     if (gone && world_.now() > gone->at + periods(99)) continue;  // old enough to be forgotten
@@ -267,6 +276,7 @@ Description Group::check_incarnations() {
         std::exchange(handled_[id], world_.handled(id)) == world_.handled(id)) {
       continue;
     }
+
     last_active_[id] = world_.now();
     SwimView view = world_.view<SwimView>(id);
     if (!view.members.contains(id)) return name(id) + " must show itself in its view (5b.10)";
@@ -274,6 +284,7 @@ Description Group::check_incarnations() {
     max_incarnations_[id] = std::max(max_incarnations_[id], view.members.at(id).incarnation);
     changed.emplace_back(id, std::move(view));
   }
+
   for (const auto& [at, view] : changed) {
     if (Description what = check_transition(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
@@ -293,6 +304,7 @@ void expect_probing() {
     const std::size_t periods = 10;
     const ConvergedGroup group(world, size);
     world.run_for(group.periods(periods));
+
     std::map<std::pair<NodeId, NodeId>, Duration> ack_deadlines;
     std::size_t messages = 0;
     std::size_t acks = 0;
@@ -302,6 +314,7 @@ void expect_probing() {
       ack_deadlines[{sent.to, sent.from}] = world.now() + SwimConfig().ping_timeout;
     });
     world.run_for(group.periods(periods));
+
     if (messages <= 6 * size * periods && 2 * acks >= size * periods) return;
     fail(
         fmt::format("this test counts only if each member probes one peer per period and sends at "
@@ -322,6 +335,7 @@ void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
     config.suspicion_periods = grading::one_of<std::uint32_t>(random, {3, 5, 8});
     const auto first = grading::one_of<NodeId>(random, {1, 3, 0xffff'ffff - 37, 0xffff'ffff});
     Group group(world, 2 + random.below(5), config, first);
+
     const auto leave_and_return = [&](NodeId at, Random& draws) {
       if (!grading::one_in(draws, 50)) return;
       world.input(at, SwimInput(Leave{}))
@@ -329,14 +343,17 @@ void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
           .crash(at)
           .restart(at);
     };
+
     grading::run_nemesis(world,
                          {.nodes = group.ids(),
                           .timeout = group.periods(2),
                           .turns = 25,
                           .faults = grading::all_faults_except({crash_in_handler, slow_disk}),
                           .workload = {leave_and_return}});
+
     const Duration limit = (lifeguard ? 9 : 3) * group.rejoin_time();
     group.expect_convergence(limit, "5b.8");
+
     const NodeId victim = grading::one_of(random, group.ids());
     world.crash(victim);
     group.expect_failed(victim, limit);

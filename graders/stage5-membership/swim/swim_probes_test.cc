@@ -22,10 +22,12 @@ GRADED_TEST(Swim, IndirectProbes, 4,
         ConvergedGroup group(world, size);
         const NodeId one = group.ids()[0];
         const NodeId other = group.ids()[1];
+
         world.cut_one_way(one, other);
         if (is_symmetric) world.cut_one_way(other, one);
         group.expect_no_change(group.periods(50), "only the link between " + name(one) + " and " +
                                                       name(other) + " is broken (5b.2)");
+
         world.crash(group.ids()[2]);
         group.expect_failed(group.ids()[2], group.detection_time() + group.dissemination_time());
       });
@@ -60,11 +62,13 @@ GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
             "members that have failed or left are not chosen as relays (5b.2)") {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, 6, {.relays = 1});
+
     group.leave(group.ids()[5]);
     group.expect_convergence(group.dissemination_time(), "5b.9");
     for (std::size_t i = 3; i < 6; ++i) world.crash(group.ids()[i]);
     group.expect_convergence(group.detection_time() + group.periods(2 * 6), "5b.5");
     world.run_for(group.periods(20));
+
     cut(world, {group.ids()[1]}, {group.ids()[2]});
     group.expect_no_change(
         group.periods(40),
@@ -92,6 +96,7 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it s
   simulate({.options = with_latency(1ms), .runs = 3}, [](World& world) {
     ConvergedGroup group(world, 3, {.suspicion_periods = 1'000});
     const NodeId target = group.ids().back();
+
     std::map<NodeId, Duration> asked;
     bool is_relayed = false;
     world.crash(target).run_for(group.periods(20));
@@ -99,6 +104,7 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it s
       asked[sent.to] = world.now();
       is_relayed |= sent.to == target && world.now() < asked[sent.from] + 10ms;
     });
+
     EXPECT_TRUE(world.run_until([&] { return is_relayed; }, group.periods(20)))
         << "a relay must ping the suspected " << name(target) << " on request; none does (5b.2)";
   });
@@ -112,9 +118,11 @@ GRADED_TEST(Swim, ARelayServesManyProbes, 1,
             "(5b.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, 12, {.relays = 10});
+
     const std::vector<NodeId> disconnected(group.ids().begin() + 2, group.ids().end());
     cut(world, disconnected, disconnected);
     group.expect_no_change(group.periods(10), "two relays reach all members (5b.2)");
+
     const NodeId victim = disconnected.back();
     world.crash(victim);
     const auto violation = [&] {
@@ -136,6 +144,7 @@ void watch_probes(World& world, const Group& group, std::size_t n,
   for (const NodeId prober : probers) {
     for (const NodeId target : targets) probed[{prober, target}] = world.now();
   }
+
   const auto note_probe = [&](NodeId prober, NodeId target) {
     const Duration pause = world.now() - std::exchange(probed.at({prober, target}), world.now());
     if (pause <= group.periods(2 * n - 1)) return;
@@ -147,6 +156,7 @@ void watch_probes(World& world, const Group& group, std::size_t n,
   const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
     if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);
   });
+
   run_scenario();
   for (const auto& [link, last] : probed) note_probe(link.first, link.second);
 }
@@ -177,6 +187,7 @@ GRADED_TEST(
     const std::vector<NodeId> probers(group.ids().begin(), group.ids().begin() + 4);
     const NodeId leaver = group.ids()[4];
     const std::vector<NodeId> victims(group.ids().begin() + 5, group.ids().end());
+
     for (const NodeId victim : victims) world.crash(victim);
     watch_probes(world, group, 10, probers, victims, [&] {
       for (int i = 0; i < 10; ++i) {
@@ -193,6 +204,7 @@ GRADED_TEST(
 /// Reduces ten members to two, which must not waste periods probing the departed ones.
 void probe_the_last_one(World& world, bool have_left) {
   ConvergedGroup group(world, 10, {.relays = 0});
+
   for (std::size_t i = 9; i >= 2; --i) {
     if (have_left) {
       group.leave(group.ids()[i]);
@@ -200,6 +212,7 @@ void probe_the_last_one(World& world, bool have_left) {
     }
     world.crash(group.ids()[i]);
   }
+
   group.expect_convergence(group.detection_time() + group.periods(2 * 10), "5b.5");
   world.run_for(group.periods(10));
   watch_probes(world, group, 2, {group.ids()[0]}, {group.ids()[1]},
@@ -221,13 +234,16 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
   const NodeId prober = group.ids()[0];
   const std::vector<NodeId> victims = {group.ids()[1], group.ids()[2]};
   const std::vector<NodeId> leavers(group.ids().begin() + 3, group.ids().end());
+
   world.run_for(group.periods(wait)).crash(victims[0]).crash(victims[1]);
   for (const NodeId id : leavers) group.leave(id);
+
   const auto is_known = [&](NodeId id) { return group.status(prober, id) == Status::left; };
   const auto knows_all = [&] { return std::ranges::all_of(leavers, is_known); };
   // A view may omit members that have left, in which case we skip the rest.
   if (!world.run_until(knows_all, group.dissemination_time())) return;
   watch_probes(world, group, 3, {prober}, victims, [&] { world.run_for(group.periods(15)); });
+
   for (const NodeId id : leavers) world.crash(id);
   const NodeId joiner = group.add();
   const auto has_joined = [&] { return group.status(joiner, victims[0]).has_value(); };

@@ -29,9 +29,11 @@ GRADED_TEST(Swim, TheSeedStartsLate, 1,
   simulate({.options = limited}, [](World& world) {
     Group group(world, 1);
     const NodeId seed = group.ids().front();
+
     world.crash(seed);
     for (int i = 0; i < 3; ++i) group.add();
     world.run_for(group.periods(10));
+
     group.restart(seed);
     group.expect_convergence(group.rejoin_time(), "5b.8");
   });
@@ -94,10 +96,12 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
     const NodeId second = group.add({NodeId(1'000)});  // a seed that does not exist
     for (int i = 0; i < 3; ++i) group.add({second});
     world.run_for(group.periods(40));
+
     EXPECT_FALSE(group.status(second, group.ids()[0]))
         << name(second)
         << " knows a member of a separate group, which it can't have discovered through its seeds "
            "(5b.7)";
+
     group.add({NodeId(1'000), group.ids()[0], second});
     group.expect_convergence(group.rejoin_time(), "5b.7");
   });

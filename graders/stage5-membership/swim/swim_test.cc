@@ -17,8 +17,10 @@ GRADED_TEST(Swim, JoinThroughASeed, 4,
     simulate({.options = limited}, [=](World& world) {
       ConvergedGroup group(world, size);
       group.expect_no_change(group.periods(30), "all members are up and respond in time (5b.2)");
+
       group.add();
       group.expect_convergence(group.dissemination_time(), "5b.5");
+
       for (const NodeId id : group.ids()) {
         for (const SwimOutput& output : world.outputs<SwimOutput>(id)) {
           EXPECT_FALSE(std::get<Changed>(output).node == id)
@@ -33,6 +35,7 @@ GRADED_TEST(Swim, JoinThroughASeed, 4,
 void crash_one(World& world, std::size_t size, const SwimConfig& config) {
   ConvergedGroup group(world, size, config);
   const Duration crash = world.now();
+
   const NodeId victim = group.ids().back();
   world.crash(victim);
   group.expect_failed(victim, group.detection_time());
@@ -63,9 +66,11 @@ GRADED_TEST(
     const NodeId witness = group.ids()[0];
     const NodeId accuser = group.ids()[1];
     const NodeId victim = group.ids()[2];
+
     world.cut_one_way(accuser, victim).cut_one_way(victim, accuser);
     world.run_until([&] { return group.status(witness, victim) == Status::suspect; },
                     group.detection_time());
+
     world.crash(accuser).crash(victim);
     group.expect_failed(victim, group.detection_time());
   });
@@ -79,8 +84,10 @@ GRADED_TEST(
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, 2, {.suspicion_periods = 40});
     const NodeId victim = group.ids().back();
+
     world.isolate(victim).run_for(group.periods(6)).heal().run_for(group.periods(10));
     group.expect_convergence(group.dissemination_time(), "5b.5");
+
     const Duration crash = world.now();
     world.crash(victim);
     group.expect_failed(victim, group.detection_time());
@@ -95,9 +102,11 @@ GRADED_TEST(Swim, Dissemination, 4,
     ConvergedGroup group(world, 50);
     // After 100 periods, every member has started a round that includes all peers.
     group.expect_no_change(group.periods(100), "all members are up and respond in time (5b.2)");
+
     const NodeId victim = group.ids()[20];
     world.crash(victim);
     group.expect_failed(victim, group.detection_time());
+
     group.add();
     group.expect_convergence(group.dissemination_time(), "5b.5");
   });
@@ -111,6 +120,7 @@ GRADED_TEST(Swim, GracefulLeave, 2,
       simulate({.options = limited}, [=](World& world) {
         ConvergedGroup group(world, size);
         const NodeId leaver = group.ids()[index];
+
         group.leave(leaver);
         group.expect_convergence(group.dissemination_time(), "5b.9");
         world.crash(leaver).run_for(group.detection_time());
@@ -118,8 +128,10 @@ GRADED_TEST(Swim, GracefulLeave, 2,
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
                         " reports that it has failed (5b.9)");
         }
+
         group.restart(leaver);
         group.expect_convergence(group.rejoin_time(), "5b.8");
+
         world.crash(leaver).restart(leaver);
         group.leave(leaver);  // before learning of its earlier incarnation
         world.run_for(group.periods(5));

@@ -7,6 +7,7 @@ namespace {
 void measure_the_load(World& world, std::size_t size, const SwimConfig& config) {
   ConvergedGroup group(world, size, config);
   world.run_for(group.periods(40));
+
   const std::size_t periods = 20;
   double messages = 0;
   double bytes = 0;
@@ -15,6 +16,7 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
     bytes += static_cast<double>(message.bytes.size());
   });
   group.expect_no_change(group.periods(periods), "all members are up and respond in time (5b.2)");
+
   const auto member_periods = static_cast<double>(periods * size);
   EXPECT_GE(messages / member_periods, 1)
       << "a member must probe another one in each period (5b.1)";

@@ -34,6 +34,7 @@ class Churn {
   void run(std::size_t change_count) {
     std::vector changes = {&Churn::rest, &Churn::crash, &Churn::leave, &Churn::break_links};
     has_duplicates_ = one_in(random_, 4);
+
     if (has_duplicates_) {
       // An old message can be news to a member that has missed something, so none does.
       world_.duplicate(grading::every_message, group_.periods(10 + random_.below(50)));
@@ -41,6 +42,7 @@ class Churn {
       changes.insert(changes.end(), {&Churn::join, &Churn::restart, &Churn::delay,
                                      &Churn::leave_late, &Churn::split});
     }
+
     converge("5b.5");
     for (auto left = change_count; left > 0 && members_.size() > 1; --left) {
       if (!world_.failure().empty()) return;
@@ -49,6 +51,7 @@ class Churn {
       if (one_in(random_, 3)) std::ranges::sort(members_, std::greater());
       (this->*one_of(random_, changes))();
     }
+
     if (!has_duplicates_) restart();
   }
 
@@ -56,6 +59,7 @@ class Churn {
     constexpr std::size_t periods = 20;
     converge("5b.5");
     expect_stability(40, "all members respond in time");
+
     std::size_t messages = 0;
     std::size_t bytes = 0;
     const sim::Observation observation = world_.observe([&](const sim::Envelope& sent) {
@@ -63,6 +67,7 @@ class Churn {
       bytes += sent.bytes.size();
     });
     expect_stability(periods, "all members respond in time");
+
     if (has_duplicates_ || members_.size() < group_.ids().size()) return;
     EXPECT_LE(messages, 6 * periods * members_.size())
         << "a member may send at most 6 messages per period (5b.6)";
@@ -78,6 +83,7 @@ class Churn {
     for (const NodeId id : victims) world_.crash(id);
     for (const NodeId id : victims)
       group_.expect_failed(id, 2 * group_.detection_time() + group_.periods(2 * victims.size()));
+
     converge("5b.5");
     for (const NodeId id : victims)
       group_.expect_suspicion_timeout(id, begin, config_.suspicion_periods,
@@ -99,10 +105,12 @@ class Churn {
   void leave_late() {
     const NodeId leaver = members_.back();
     members_.pop_back();
+
     const Duration delay = group_.periods(1 + random_.below(40));
     world_.delay(grading::sent_by(leaver), delay);
     group_.leave(leaver);
     world_.run_for(delay + group_.dissemination_time());
+
     const auto has_missed_it = [&](NodeId id) {
       return group_.status(id, leaver) == Status::failed;
     };
@@ -110,6 +118,7 @@ class Churn {
         << name(leaver)
         << " has left and its messages have arrived, but all its peers still consider it failed "
            "(5b.4, 5b.9)";
+
     world_.crash(leaver).heal().run_for(delay);
     restart();
   }
@@ -129,6 +138,7 @@ class Churn {
     // Long outages are cheap to simulate when few members are running.
     if (members_.size() <= 2 && one_in(random_, 2))
       world_.run_for(group_.periods(grading::large_count));
+
     for (const NodeId id : grading::without(group_.ids(), members_)) {
       group_.restart(id);
       if (!one_in(random_, 4)) continue;
@@ -136,6 +146,7 @@ class Churn {
       world_.run_for(group_.periods(random_.below(5))).crash(id);
       group_.restart(id);
     }
+
     members_ = group_.ids();
     converge("5b.8");
   }
@@ -193,6 +204,7 @@ class Churn {
       }
       return false;
     };
+
     if (!world_.run_until(has_wrong_report, group_.periods(periods))) return;
     const Group::Report& report = group_.reports()[seen];
     grading::fail(describe(
@@ -217,8 +229,10 @@ void overlap_changes(World& world) {
   // Both of these make a missing probe easier to see.
   if (one_in(random, 2)) config.relays = 0;
   if (one_in(random, 2)) config.suspicion_periods = 10'000;
+
   Group group(world, 3 + random.below(10), config);
   TimingChecker timing(world, group);
+
   const std::vector<std::function<void(NodeId)>> changes = {
       [&](NodeId id) { world.crash(id); },
       [&](NodeId id) {
@@ -231,6 +245,7 @@ void overlap_changes(World& world) {
       [&](NodeId id) {
         grading::cut(world, {id}, {one_of(random, grading::without(group.ids(), {id}))});
       }};
+
   group.expect_convergence(group.rejoin_time(), "5b.5");
   std::vector<NodeId> ids = group.ids();
   for (int left = 12; left > 0; --left) {
@@ -238,6 +253,7 @@ void overlap_changes(World& world) {
     const auto change = one_of(random, changes);
     std::ranges::for_each(grading::first_of(ids, log_uniform(random, ids.size() - 1)), change);
     if (one_in(random, 6)) ids.push_back(group.add({ids.back()}));
+
     // Properties are checked after events, and must see a new member before it can crash.
     world.at(world.now(), [] {});
     world.run_for(1us);

@@ -25,10 +25,12 @@ void TimingChecker::on_report(NodeId id, const Changed& change) {
   if (change.node == id)
     world_.fail("a member reports changes",
                 name(id) + " must not emit Changed about itself (5b.10)");
+
   auto& deadlines = observed(id).probe_deadlines;
   const bool is_gone = change.status >= Status::failed;
   const bool is_new = !is_gone && deadlines.try_emplace(change.node).second;
   if (is_gone) deadlines.erase(change.node);
+
   const Duration next = next_probe_deadline(id);
   for (auto& [peer, deadline] : deadlines) deadline = is_new ? next : std::min(deadline, next);
 }
@@ -47,14 +49,17 @@ void TimingChecker::count_relays(const sim::Envelope& sent) {
   Observed& member = observed(sent.from);
   const Duration now = world_.now();
   if (now < last_report_ + group_.dissemination_time() || !member.suspected_since.empty()) return;
+
   const Duration pinged_at = now - group_.config().ping_timeout;
   Batches& batches = member.batches;
   batches.erase(batches.begin(), batches.lower_bound(pinged_at));
   batches[now].insert(sent.to);
   if (!batches.contains(pinged_at)) return;
+
   const auto relays = std::ranges::count_if(
       batches[now], [&](NodeId peer) { return !batches[pinged_at].contains(peer); });
   if (std::cmp_less_equal(relays, group_.config().relays)) return;
+
   excess_relays_.insert(now);
   if (excess_relays_.size() <= 2) return;
   world_.fail("few relays are asked",

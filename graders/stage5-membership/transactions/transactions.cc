@@ -49,11 +49,13 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
       config_{.coordinator = coordinator, .timeout = timeout, .three_phase = three_phase} {
   const std::vector<NodeId> pool = {41, 4, 9, 1, 0xffff'ffff};
   participants_ = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(participants)};
+
   const Config config = config_;
   world.add(coordinator, [config] { return grading::audited<make_coordinator>(config); });
   for (const NodeId id : participants_) {
     world.add(id, [config] { return grading::audited<make_participant, ParticipantView>(config); });
   }
+
   const auto on_output = [this](NodeId id, const Decided& decided) {
     reported_.emplace(id, decided.number);
     const Description problem = record_decision(id, decided);
@@ -108,6 +110,7 @@ Description Transactions::record_decision(NodeId by, const Decided& decided) {
   if (!transactions_.contains(number)) {
     return describe("{} decides transaction {}, which never began (5e.1)", name(by), number);
   }
+
   const auto [found, is_new] = decisions_.try_emplace(number, Decision{committed, {}});
   Decision& decision = found->second;
   if (decision.committed != committed) {
@@ -119,6 +122,7 @@ Description Transactions::record_decision(NodeId by, const Decided& decided) {
                     : has_restarted     ? ", 5e.2"
                                         : "");
   }
+
   if (std::ranges::count(decision.by, by) != 0) return "";
   if (by != coordinator && transactions_.at(number).incarnation != world_.incarnation(coordinator))
     grading::mark(committed ? "a commit outlives its coordinator"
@@ -146,6 +150,7 @@ Description Transactions::check_value(NodeId participant, const std::string& key
   std::vector<std::string>& shown = value_history_[participant][key];
   if (!shown.empty() && shown.back() == value) return "";
   if (participant != participants_[0] && drawn_values_.contains(value)) return "";
+
   const std::uint64_t number = transaction_of(value);
   const auto info = transactions_.find(number);
   if (info == transactions_.end() || info->second.key != key) {
@@ -156,6 +161,7 @@ Description Transactions::check_value(NodeId participant, const std::string& key
     return describe("{} shows {} as the value of {} again, although {} has replaced it (5e.5)",
                     name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back()));
   }
+
   shown.push_back(value);
   return record_decision(participant, {number, true});
 }
@@ -185,6 +191,7 @@ Description Transactions::unfinished(const std::vector<NodeId>& cut_off) const {
     const auto locked = world_.view<ParticipantView>(id).locked;
     if (!locked.empty()) return describe("{} still locks {}", name(id), in_quotes(*locked.begin()));
   }
+
   for (const auto& [number, info] : transactions_) {
     if (!world_.is_up(coordinator) || info.incarnation != world_.incarnation(coordinator)) continue;
     // We allow the coordinator to delay reporting until every participant has acknowledged.
@@ -224,6 +231,7 @@ void Transactions::expect_committed(std::uint64_t transaction, const Description
     fail(describe("expected transaction {} to commit, because {}; it has aborted (5e.6)",
                   transaction, why));
   }
+
   for (const auto& [id, key, written, expected] : transactions_.at(transaction).writes) {
     // We don't require Decided from a restarted participant, which could have crashed between
     // persisting the outcome and emitting it.
@@ -250,6 +258,7 @@ void Transactions::expect_atomic_outcomes() {
   wait_until_decided();
   // Recheck, in case a participant has restarted since the last event.
   if (const Description problem = check_values(); !problem.empty()) fail(problem);
+
   std::set<std::tuple<NodeId, std::string, std::string>> replaced;
   for (const auto& [number, info] : transactions_) {
     if (!is_committed(number)) continue;
@@ -257,6 +266,7 @@ void Transactions::expect_atomic_outcomes() {
       if (expected && !replaced.emplace(id, key, *expected).second)
         expect_aborted(number,
                        "another transaction has replaced the same expected value at " + name(id));
+
       // We check only that the value has changed since Begin, because a later write can replace
       // this one. A restarted participant might also have lost its Decided output in the crash.
       const bool has_changed =
@@ -283,13 +293,16 @@ grading::Nemesis Transactions::nemesis() {
                   [&](NodeId id) { return id != participants_[0] && grading::one_in(random, 3); });
     write(std::string(random.below(4), 'a'), some);
   };
+
   grading::Nemesis nemesis{.nodes = world_.ids(), .timeout = config_.timeout};
   nemesis.workload = {write_at_some, write_at_some, [this](NodeId at, Random&) {
                         write_if("a", at, at == coordinator ? "" : value(at, "a"));
                       }};
+
   nemesis.phase = [this](NodeId id) -> std::uint64_t {
     return id == coordinator ? decisions_.size() : world_.view<ParticipantView>(id).locked.size();
   };
+
   nemesis.expect_progress = [this](const std::vector<NodeId>& healthy) {
     const std::vector<NodeId> cut_off = grading::without(participants_, healthy);
     cut_off.empty() ? expect_atomic_outcomes() : wait_until_decided(cut_off);
@@ -307,6 +320,7 @@ Description Transactions::check_shadow(NodeId participant, const ParticipantView
     return describe("if {} crashed now, it would restart without {} {} (5e.2, 5e.4)",
                     name(participant), what, in_quotes(key));
   };
+
   for (const std::string& key : running.locked) {
     if (!shadow.locked.contains(key)) return loss("its lock on", key);
   }
@@ -328,6 +342,7 @@ void Transactions::run_drawn_workload(grading::Nemesis nemesis) {
           return check_shadow(id, std::any_cast<ParticipantView>(shadow.view()));
         });
   }
+
   nemesis.workload = {[&](NodeId at, Random& random) {
     const std::string key = workload.key(random);
     std::vector<Write> writes = {{first, key, {}}};
@@ -341,6 +356,7 @@ void Transactions::run_drawn_workload(grading::Nemesis nemesis) {
     }
     begin(key, std::move(writes));
   }};
+
   run_nemesis(world_, nemesis, workload);
   if (!world_.failure().empty()) return;
   for (const auto& [key, value] : world_.view<ParticipantView>(first).values)

@@ -21,6 +21,7 @@ void crash_after_the_decision(World& world, Duration delay) {
     world.run_until([&] { return transactions.is_committed(transaction); },
                     transactions.liveness_bound());
     grading::cut(world, {victim}, transactions.others(victim));
+
     world.run_for(delay).crash(victim).slow_disk(victim, 500us).restart(victim);
     world.run_for(transactions.liveness_bound()).heal();
     transactions.wait_until_decided();
@@ -62,10 +63,13 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 3,
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Transactions transactions(world, 3);
     const NodeId late = transactions.participants()[1];
+
     world.slow_disk(coordinator, 40ms);  // slow, but several writes still fit in the timeout
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
+
     world.crash(coordinator).slow_disk(coordinator, 500us).restart(coordinator);
     world.heal_one_way(coordinator, late).run_for(transactions.liveness_bound()).heal();
+
     transactions.wait_until_decided();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
@@ -79,13 +83,16 @@ GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 3,
     Transactions transactions(world, 3);
     const NodeId late = transactions.participants()[1];
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
+
     for (int i = 0; i < 3; ++i) {
       world.run_for(2s).crash(late).crash(coordinator).restart(coordinator);
     }
     transactions.write("c", transactions.others(late));  // completes while `both` remain open
+
     world.run_for(2s).crash(coordinator).restart(coordinator);
     world.heal_one_way(coordinator, late).restart(late);
     world.run_for(transactions.liveness_bound()).heal();
+
     transactions.wait_until_decided();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
@@ -98,16 +105,19 @@ GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
     Transactions transactions(world, 3);
     transactions.write("a");
     transactions.wait_until_locked("a", transactions.participants());
+
     for (const NodeId id : transactions.participants()) world.cut_one_way(coordinator, id);
     world.run_for(100ms).crash(coordinator).heal().run_for(60s);
     const NodeId restarted = transactions.participants()[1];
     world.crash(restarted).restart(restarted);
+
     for (const NodeId id : transactions.participants()) {
       if (transactions.is_locked(id, "a")) continue;
       fail("expected " + name(id) +
            " to wait for the coordinator with a locked key, because all have voted yes; the key is "
            "free (5e.4, 5e.7)");
     }
+
     world.restart(coordinator);
     transactions.wait_until_decided();
     transactions.expect_progress("a");
@@ -146,9 +156,11 @@ GRADED_TEST(
     Transactions transactions(world, 2);
     const std::vector<NodeId>& both = transactions.participants();
     const std::string same = Transactions::value_of(transactions.expect_progress("a"));
+
     transactions.begin("a", {{both[0], "a", same}, {both[1], "a", same}});
     for (const NodeId id : both) world.cut_one_way(id, coordinator);
     transactions.wait_until_locked("a", both);
+
     world.run_for(20ms).crash(both[0]).restart(both[0]);
     EXPECT_TRUE(transactions.is_locked(both[0], "a"))
         << name(both[0]) << " has voted yes, but its key is free after a restart (5e.2, 5e.4)";

@@ -12,15 +12,18 @@ void commit_with_faults(World& world, bool draws_workload) {
   const auto size = grading::one_of<std::size_t>(random, {1, 2, 2, 2, 2, 3, 3, 3, 5});
   Transactions transactions(world, size, false, timeout);
   transactions.skip_numbers(random.below(2) * 0xffff'fff0);
+
   grading::Nemesis nemesis = transactions.nemesis();
   nemesis.turns = 20;
   nemesis.groups = {{coordinator}};
   nemesis.is_quorum = [](const std::vector<NodeId>& nodes) {
     return nodes.size() > 1 && std::ranges::count(nodes, coordinator) > 0;
   };
+
   const auto draw = grading::one_in(random, 3) ? grading::draw_swarm : grading::draw_busy_swarm;
   draws_workload ? transactions.run_drawn_workload(nemesis)
                  : run_nemesis(world, nemesis, draw(nemesis, random));
+
   const std::uint64_t messages = world.run_for(transactions.liveness_bound()).delivered();
   EXPECT_EQ(world.run_for(transactions.liveness_bound()).delivered(), messages)
       << "the nodes must eventually go quiet, but they are still sending messages long after all "

@@ -18,6 +18,7 @@ GRADED_TEST(
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Transactions transactions(world, size);
       for (const char* const key : {"a", "b", "a", ""}) transactions.expect_progress(key);
+
       const std::uint64_t one = transactions.write("a");
       transactions.skip_numbers(0xffff'ffff);  // both numbers share their lower 32 bits
       const std::uint64_t other = transactions.write("ab");
@@ -64,9 +65,11 @@ GRADED_TEST(TwoPhase, OneVotesNo, 3,
           transactions.write_if("new at " + name(no_voter), no_voter, "a value");
       transactions.wait_until_decided();
       transactions.expect_aborted(early, "the key was never written");
+
       const std::uint64_t first = transactions.write_if("new at " + name(no_voter), no_voter, "");
       transactions.wait_until_decided();
       transactions.expect_committed(first, "a key that was never written has the empty value");
+
       const std::uint64_t last = transactions.expect_progress("a");
       const Description why = name(no_voter) + " does not have the expected value";
       for (const std::string& wrong_value :
@@ -75,9 +78,11 @@ GRADED_TEST(TwoPhase, OneVotesNo, 3,
         transactions.wait_until_decided();
         transactions.expect_aborted(refused, why);
       }
+
       const std::uint64_t next = transactions.write_if("a", no_voter, Transactions::value_of(last));
       transactions.wait_until_decided();
       transactions.expect_committed(next, name(no_voter) + " has the expected value");
+
       const std::uint64_t same =
           transactions.begin("a", {{no_voter, "a", Transactions::value_of(next), "old"}});
       transactions.wait_until_decided();
@@ -93,10 +98,12 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
     const std::uint64_t old = transactions.expect_progress("a");
     const NodeId silent = transactions.participants()[0];
     const std::vector<NodeId> others = transactions.others(silent);
+
     world.cut_one_way(silent, coordinator);
     const std::uint64_t in_doubt = transactions.write("a");
     transactions.write("b");
     for (const char* const key : {"a", "b"}) transactions.wait_until_locked(key, others);
+
     for (const NodeId id : others) {
       EXPECT_TRUE(transactions.is_locked(id, "a") && transactions.is_locked(id, "b"))
           << name(id) << " must show the keys of both open transactions in View::locked (5e.4)";
@@ -104,13 +111,16 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
           << name(id) << " shows the value of transaction " << in_doubt << ", although the vote of "
           << name(silent) << " is missing (5e.4)";
     }
+
     const std::uint64_t refused = transactions.write("a", {others[0]});
     world.run_for(100ms);  // the coordinator still waits for the missing vote
     EXPECT_TRUE(transactions.is_locked(others[0], "a"))
         << name(others[0]) << " must keep the lock of transaction " << in_doubt
         << ", even after rejecting another one (5e.4)";
+
     transactions.wait_until_decided();
     transactions.expect_aborted(refused, name(others[0]) + " had locked the key");
+
     world.heal();
     transactions.wait_until_decided();
     for (const NodeId id : others) {
@@ -126,18 +136,22 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
 void repeat_a_refused_request(World& world, bool restarts, int later) {
   Transactions transactions(world, restarts ? 2 : 1);
   const NodeId voter = transactions.participants().front();
+
   world.duplicate([](const sim::Envelope&) { return true; }, 3s + later * 5ms);
   world.delay([](const sim::Envelope& message) { return message.to == coordinator; }, 50ms);
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
+
   const auto refused = {transactions.write("a"), transactions.write_if("a", voter, "")};
   transactions.wait_until_decided();
   for (const std::uint64_t each : refused) transactions.expect_aborted(each, "the key was locked");
+
   world.heal();
   for (int i = 0; i < later; ++i) {
     transactions.write("b");
     world.run_for(5ms);
   }
+
   if (restarts) world.crash(voter).restart(voter).run_for(10ms).crash(voter).restart(voter);
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
   fail(name(voter) + " has voted before, but locks the key when the request arrives again (5e.5)");

@@ -26,6 +26,7 @@ void after_every_crash(
         transactions.expect_progress("a");
         const std::uint64_t transaction = transactions.write("b");
         world.run_for(moment);
+
         std::vector<NodeId> missed;
         for (unsigned i = 0; i < 3; ++i) {
           if ((unreached & (1U << i)) != 0) missed.push_back(transactions.participants()[i]);
@@ -80,8 +81,10 @@ void crash_at_random(World& world, bool coordinator_restarts) {
   Random random(world.seed(), "setup");
   Transactions transactions(world, 2 + random.below(3), true);
   const std::vector<NodeId>& all = transactions.participants();
+
   grading::Nemesis nemesis = crashing_nemesis(transactions);
   if (coordinator_restarts) return run_nemesis(world, nemesis);
+
   world.at(random.below(1'000) * 1ms, [&] { crash_while_sending(world, coordinator, {all[1]}); });
   nemesis.nodes = all;
   nemesis.turns = 10;
@@ -106,10 +109,12 @@ GRADED_TEST(
     const auto has_decided = [&](NodeId id) { return transactions.has_decided(id, transaction); };
     world.run_until([&] { return std::ranges::any_of(all, has_decided); },
                     transactions.liveness_bound());
+
     for (const NodeId id : all) {
       if (has_decided(id)) crash_while_sending(world, id, transactions.others(id));
     }
     transactions.wait_until_decided();
+
     world.heal();
     for (const NodeId id : world.ids()) world.restart(id);
     transactions.expect_atomic_outcomes();
@@ -136,6 +141,7 @@ GRADED_TEST(ThreePhase, AParticipantRestarts, 1,
       transactions.expect_progress("a");
       transactions.write("b");
       const NodeId down = transactions.participants()[1];
+
       world.run_for(moment).crash(down);
       transactions.wait_until_decided();  // without the crashed participant
       world.restart(down);
@@ -149,12 +155,15 @@ void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t dow
   const NodeId ahead = transactions.participants()[which];
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
+
   // 1. The precommit reaches just `ahead`, which then crashes along with the coordinator.
   for (const NodeId id : transactions.others(ahead)) world.cut_one_way(coordinator, id);
   world.run_for(30ms).crash(coordinator).crash(ahead);
+
   // 2. The other two participants decide.
   transactions.wait_until_decided();
   const NodeId last = transactions.others(ahead)[down];
+
   // 3. `ahead` restarts and has to adopt the decision from the single survivor.
   world.crash(last).restart(ahead);
   transactions.wait_until_decided();
@@ -180,6 +189,7 @@ void restart_after_the_commit(World& world, std::size_t survivor) {
   const std::uint64_t transaction = transactions.write("a");
   world.run_until([&] { return transactions.is_committed(transaction); },
                   transactions.liveness_bound());
+
   crash_while_sending(world, coordinator, all);
   for (const NodeId id : transactions.others(all[survivor])) world.crash(id).restart(id);
   transactions.wait_until_decided();
@@ -202,6 +212,7 @@ void restart_with_two(World& world, Duration earlier, Duration down) {
   world.run_for(earlier);
   const std::uint64_t second = transactions.write("b");
   world.run_until([&] { return transactions.is_committed(second); }, transactions.liveness_bound());
+
   crash_while_sending(world, coordinator, transactions.participants());
   world.run_for(down).heal().restart(coordinator);
   transactions.expect_atomic_outcomes();

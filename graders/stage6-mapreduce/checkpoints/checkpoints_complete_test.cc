@@ -36,11 +36,13 @@ GRADED_TEST(Checkpoints, EveryTaskConfirms, 1,
             "a checkpoint is complete when every task has confirmed that checkpoint (6f.5)") {
   const auto checkpoints = make_checkpoint_coordinator(tasks);
   expect_latest(*checkpoints, 0, "no checkpoint has begun");
+
   std::uint64_t latest = 0;
   std::uint64_t next = begin_after(*checkpoints, 0);
   for (const std::string& last : tasks) {
     const std::uint64_t checkpoint = next;
     next = begin_after(*checkpoints, checkpoint);
+
     for (const std::string& task : tasks) {
       if (task == last) continue;
       checkpoints->confirmed(task, checkpoint);
@@ -49,6 +51,7 @@ GRADED_TEST(Checkpoints, EveryTaskConfirms, 1,
     }
     expect_latest(*checkpoints, latest,
                   fmt::format("{} has not confirmed checkpoint {}", last, checkpoint));
+
     checkpoints->confirmed(last, checkpoint);
     latest = checkpoint;
     expect_latest(*checkpoints, latest,
@@ -64,6 +67,7 @@ void confirm_at_random(std::size_t task_count, grading::Random& random) {
   const auto checkpoints = make_checkpoint_coordinator(names);
   std::uint64_t last = 0;
   std::uint64_t latest = 0;
+
   for (int round = 0; round < 3; ++round) {
     std::vector<std::pair<std::string, std::uint64_t>> sent;
     std::vector<std::pair<std::string, std::uint64_t>> late;
@@ -78,12 +82,14 @@ void confirm_at_random(std::size_t task_count, grading::Random& random) {
       }
       if (completes) latest = last;
     }
+
     grading::shuffle(sent, random);
     for (const auto& [name, checkpoint] : sent) checkpoints->confirmed(name, checkpoint);
     expect_latest(*checkpoints, latest,
                   fmt::format("checkpoints up to {} have begun, but each one after {} is missing "
                               "one of its {} confirmations",
                               last, latest, task_count));
+
     if (random.below(2) == 0) continue;
     checkpoints->restarted();
     late.insert(late.end(), sent.begin(), sent.end());

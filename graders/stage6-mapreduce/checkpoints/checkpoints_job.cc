@@ -20,18 +20,21 @@ Job::Job(std::uint64_t seed) : random_(seed, "job") {
   const std::size_t sources = 1 + random_.below(3);
   const std::size_t counters = 1 + random_.below(3);
   std::set<std::string> names = {"sink"};
+
   for (std::size_t source = 0; source < sources; ++source) {
     Worker worker{.name = fmt::format("source {}", source + 1)};
     for (std::size_t i = 0; i < counters; ++i) worker.outputs.emplace_back(sources + i, source);
     for (int i = 0; i < 100; ++i) worker.log += static_cast<char>('a' + random_.below(5));
     workers_.push_back(std::move(worker));
   }
+
   for (std::size_t counter = 0; counter < counters; ++counter) {
     workers_.push_back({.name = fmt::format("counter {}", counter + 1),
                         .inputs = sources,
                         .outputs = {{sources + counters, counter}}});
   }
   workers_.push_back({.name = "sink", .inputs = counters});
+
   for (const Worker& worker : workers_) names.insert(worker.name);
   grading::log_step(fmt::format("--- a new job: {}", fmt::join(names, ", ")));
   checkpoints_ = make_checkpoint_coordinator(names);
@@ -58,15 +61,18 @@ void Job::run_with_crashes(int events) {
 void Job::finish() {
   while (work()) continue;
   expect_drained();
+
   begin_checkpoint();
   while (work()) continue;
   expect_drained();
+
   while (latest_ < last_triggered_ && !confirmations_.empty()) deliver_confirmation();
   if (latest_ < last_triggered_) {
     grading::fail(fmt::format(
         "all confirmations have arrived, so latest() must be {}, but it is {} (6f.4, 6f.5)",
         last_triggered_, latest_));
   }
+
   external_.write(sink_->completed(latest_));
   expect_each_letter_once();
 }
@@ -135,11 +141,13 @@ void Job::check_latest() {
         "was canceled by a crash, or was never started (6f.5)",
         latest_, latest));
   }
+
   for (const Worker& worker : workers_) {
     if (snapshots_.contains({latest, worker.name})) continue;
     grading::fail(fmt::format("latest() is {}, but {} has not saved its state for it (6f.5)",
                               latest, worker.name));
   }
+
   latest_ = latest;
   pending_.erase(pending_.begin(), pending_.upper_bound(latest));
   grading::log_step(fmt::format("checkpoint {} is complete", latest));
@@ -175,10 +183,12 @@ bool Job::read(Worker& worker) {
   if (worker.channels[0].empty() && worker.fetched < worker.log.size()) {
     worker.channels[0].emplace_back(std::string(1, worker.log[worker.fetched++]));
   }
+
   const std::size_t first = random_.below(worker.inputs);
   for (std::size_t i = 0; i < worker.inputs; ++i) {
     const std::size_t input = (first + i) % worker.inputs;
     if (worker.channels[input].empty() || !worker.task->reads(input)) continue;
+
     const StreamElement next = worker.channels[input].front();
     worker.channels[input].pop_front();
     const auto* const item = std::get_if<std::string>(&next);
@@ -263,6 +273,7 @@ void Job::expect_each_letter_once() const {
           line, lines[line]));
     }
   }
+
   std::size_t records = 0;
   for (const Worker& worker : workers_) records += worker.log.size();
   if (external_.lines().size() == records) return;

@@ -34,13 +34,16 @@ GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
             "earlier (6f.6)") {
   const auto sink = make_sink();
   ExternalSystem external;
+
   sink->write("a");
   sink->write("b");
   sink->barrier(1);
   sink->write("c");
   expect_lines(external, {}, "before checkpoint 1 is complete");
+
   external.write(sink->completed(1));
   expect_lines(external, {"a", "b"}, "when checkpoint 1 is complete");
+
   for (const std::uint64_t checkpoint : {2U, 3U, 4U}) {
     sink->barrier(checkpoint);
     sink->write("d" + std::to_string(checkpoint));
@@ -48,6 +51,7 @@ GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
   external.write(sink->completed(3));
   expect_lines(external, {"a", "b", "c", "d2"},
                "when checkpoint 3 completes although checkpoint 2 never did");
+
   external.write(sink->completed(3));
   external.write(sink->completed(4));
   expect_lines(external, {"a", "b", "c", "d2", "d3"}, "when checkpoint 4 is complete");
@@ -75,6 +79,7 @@ GRADED_TEST(
   sink->write("a");
   sink->barrier(1);
   external.write(sink->completed(1));
+
   sink->write("b");
   std::uint64_t checkpoint = 5'000'000'000;
   sink->barrier(checkpoint);
@@ -99,14 +104,17 @@ void crash_each_time(CrashPoint point, const std::string& when) {
         sink->write(lines.emplace_back(fmt::format("line {}.{}", number, i)));
       sink->barrier(number);
     }
+
     const std::string state = sink->save();
     sink->write("a line that the restarted job repeats");
     sink->barrier(checkpoint + 2);
     external.write(sink->completed(checkpoint));
+
     if (point != CrashPoint::before_completion) {
       const std::vector<Batch> batches = sink->completed(checkpoint + 1);
       if (point == CrashPoint::after_writing) external.write(batches);
     }
+
     sink = make_sink();
     sink->restore(state);
     external.write(sink->completed(checkpoint + 1));

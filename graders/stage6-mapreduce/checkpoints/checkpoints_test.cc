@@ -23,11 +23,13 @@ GRADED_TEST(Checkpoints, ConsistentCut, 3,
       trial.send(input, 3);
       trial.run();
     }
+
     for (std::size_t input = inputs; input > 0; --input) {  // now the last input is ahead
       trial.send_barrier(input - 1, 7);
       trial.run();
       trial.send(input - 1, 1 + random.below(8));
     }
+
     trial.run_to_completion();
   }
 }
@@ -53,6 +55,7 @@ GRADED_TEST(Checkpoints, AFastInput, 1,
     trial.send(0, 10'000);
   }
   trial.run();
+
   for (const std::uint64_t checkpoint : {1U, 2U}) {
     trial.send(1, 5);
     trial.run();

@@ -49,6 +49,7 @@ void TaskFixture::run() {
     has_read = false;
     for (std::size_t input = 0; input < channels_.size(); ++input) has_read |= read(input);
   }
+
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     if (channels_[input].empty() || barriers_[input] > std::ranges::min(barriers_)) continue;
     fail(
@@ -75,6 +76,7 @@ void TaskFixture::check(std::uint64_t number, Checkpoint& checkpoint) const {
                     "the barrier, and confirm checkpoint {0} (6f.4)",
                     number));
   }
+
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     std::size_t saved = checkpoint.state->at(input);
     if (checkpoint.emitted->at(input) != saved) {
@@ -83,6 +85,7 @@ void TaskFixture::check(std::uint64_t number, Checkpoint& checkpoint) const {
           "barrier {}, but it processed {} (6f.2)",
           items_up_to(input, saved), number, items_up_to(input, checkpoint.emitted->at(input))));
     }
+
     for (const std::string& item : checkpoint.items[input]) {
       if (item == item_of(input, saved + 1)) ++saved;
     }
@@ -99,6 +102,7 @@ bool TaskFixture::read(std::size_t input) {
   if (channels_[input].empty() || !task_->reads(input)) return false;
   const auto next = channels_[input].front();
   channels_[input].pop_front();
+
   std::vector<Step> steps;
   if (const auto* const item = std::get_if<std::string>(&next)) {
     grading::log_step(fmt::format("the task receives {}", *item));
@@ -109,11 +113,13 @@ bool TaskFixture::read(std::size_t input) {
     barriers_[input] = std::get<1>(next);
     steps = task_->barrier(input, std::get<1>(next));
   }
+
   for (const Step& step : steps) {
     const Shown shown = codec::shown(step);
     grading::log_step("the task returns the step " + shown.name + shown.json);
     std::visit([this](const auto& what) { perform(what); }, step);
   }
+
   for (auto& [number, checkpoint] : checkpoints_) {
     const bool is_due = number <= std::ranges::min(barriers_);
     if (is_due || (checkpoint.is_confirmed && checkpoint.emitted)) check(number, checkpoint);

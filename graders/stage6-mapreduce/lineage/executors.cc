@@ -26,6 +26,7 @@ Executors::Executors(sim::World& world, std::size_t count, FirstIds first)
     if (const auto* request = std::get_if<Compute>(&output)) return on_compute(*request);
     on_collected(std::get<Collected>(output).dataset);
   });
+
   for (std::size_t i = 0; i < count; ++i) {
     ids_.push_back(first.executor + static_cast<ExecutorId>(37 * i % 101));
     join(ids_.back());
@@ -70,8 +71,10 @@ void Executors::expect_collected() {
   for (const auto& [id, dataset] : datasets_) {
     rounds += (1s + result_delay_) * (1 + dataset.partitions / std::max<std::size_t>(up, 1));
   }
+
   const Duration within = 2 * rounds + 10s;
   if (world_.run_until([this] { return requested_.empty(); }, within)) return;
+
   const DatasetId dataset = *requested_.begin();
   const auto all = partitions_of(dataset);
   const auto missing = std::ranges::find_if_not(
@@ -115,10 +118,12 @@ void Executors::on_compute(const Compute& request) {
     world_.fail("the driver computes what is needed and possible", problem);
     return;
   }
+
   Executor& executor = executors_.at(request.executor);
   attempts_[request.attempt] = {request.what, request.executor, executor.incarnation,
                                 attempts_.size()};
   latest_attempts_[request.what] = request.attempt;
+
   if (!executor.is_up) return;  // the driver will soon receive Lost for this executor
   grading::Random random(world_.seed() + attempts_.size(), "time");
   const Duration time = 10ms * (80 + random.below(41));
@@ -133,26 +138,31 @@ std::string Executors::check_compute(const Compute& request) const {
   if (dataset == datasets_.end() || request.what.number >= dataset->second.partitions) {
     return fmt::format("the driver computes {}, which does not exist (6c.1)", what);
   }
+
   if (attempts_.contains(request.attempt)) {
     return fmt::format("two attempts have the number {} (6c.2)", request.attempt);
   }
+
   const auto executor = executors_.find(request.executor);
   if (executor == executors_.end() ||
       executor->second.incarnation == executor->second.reported_lost) {
     return fmt::format("the driver computes {} at executor {}, which is not up (6c.3)", what,
                        request.executor);
   }
+
   for (const Partition& input : inputs_of(request.what)) {
     if (can_use(input)) continue;
     return fmt::format("the driver computes {} although its input, {}, {}", what, to_string(input),
                        why_unavailable(input));
   }
+
   if (allows_waste_) return "";
   const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(request.what); };
   if (std::ranges::none_of(requested_, needs_it)) {
     return fmt::format("the driver computes {}, which no requested dataset needs (6c.1, 6c.4)",
                        what);
   }
+
   const auto latest = latest_attempts_.find(request.what);
   if (latest == latest_attempts_.end()) return "";
   const Attempt& before = attempts_.at(latest->second);
@@ -222,6 +232,7 @@ std::string Executors::why_unavailable(const Partition& partition) const {
 void Executors::read_inputs(std::uint64_t number, Duration time) {
   const Attempt& attempt = attempts_.at(number);
   if (!is_alive(attempt)) return;
+
   Versions versions;
   if (datasets_.at(attempt.what.dataset).is_nondeterministic) versions[attempt.what] = {number};
   for (const Partition& input : inputs_of(attempt.what)) {
@@ -234,6 +245,7 @@ void Executors::read_inputs(std::uint64_t number, Duration time) {
       versions[source].insert(attempt_ids.begin(), attempt_ids.end());
     }
   }
+
   world_.at(world_.now() + time, [=, this] { finish(number, versions); });
 }
 
@@ -258,11 +270,13 @@ void Executors::report_computed(std::uint64_t number) {
 void Executors::report_missing(std::uint64_t number, const Partition& input) {
   attempts_.at(number).has_fetch_failed = true;
   const auto copy = copies_.find(input);
+
   // The report applies only to a copy that this attempt could have read, so the driver can't infer
   // that a newer copy is also lost.
   const bool is_older_copy = copy != copies_.end() &&
                              attempts_.at(copy->second.attempt).order < attempts_.at(number).order;
   if (exists(input)) grading::mark("Missing arrives when the input is back");
+
   // We allow the driver to ignore reports from abandoned attempts.
   const bool must_handle = is_alive(attempts_.at(number)) && !has_nondeterminism_;
   if (must_handle && is_older_copy && !exists(input)) copies_.erase(copy);
@@ -280,6 +294,7 @@ std::string Executors::check_collected(DatasetId dataset) {
     return fmt::format("the driver reports dataset {}, which has not been requested (6c.2)",
                        dataset);
   }
+
   Versions versions;
   for (const Partition& partition : partitions_of(dataset)) {
     if (!can_use(partition)) {

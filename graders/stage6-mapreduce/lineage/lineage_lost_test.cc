@@ -29,6 +29,7 @@ GRADED_TEST(
     const DatasetId result = declare_word_count(executors, 8, false);
     executors.collect(result);
     executors.expect_collected();
+
     for (const ExecutorId id : executors.ids()) {
       executors.lose(id);
       world.run_for(5s);
@@ -36,6 +37,7 @@ GRADED_TEST(
       executors.expect_collected();
       executors.join(id);
     }
+
     EXPECT_GT(executors.attempts(), 4U * 8) << "lost partitions must be computed again (6c.4)";
     executors.expect_all_used();
   });
@@ -48,11 +50,13 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 4,
     const DatasetId result = declare_word_count(executors, 6, true);
     executors.collect(result);
     executors.expect_collected();
+
     for (const ExecutorId id : executors.ids()) executors.lose(id);
     world.run_for(5s);
     executors.collect(result);
     executors.join(executors.ids()[0]);
     executors.expect_collected();
+
     EXPECT_EQ(executors.attempts(), 4U * 6 + 6)
         << "only the 6 partitions after the checkpoint must be computed a second time (6c.4)";
   });
@@ -79,11 +83,13 @@ GRADED_TEST(Lineage, LateResults, 2, "results from a lost executor are ignored (
       Executors executors(world, 3);
       executors.allow_waste();
       executors.delay_results(2s);
+
       const DatasetId file = executors.declare({.partitions = 12});
       executors.collect(executors.declare({.partitions = 12, .parents = {{file}}}));
       executors.collect(
           executors.declare({.partitions = 12, .parents = {{.parent = file, .is_wide = true}}}));
       world.run_for(moment);
+
       const ExecutorId lost = executors.ids()[1];
       executors.lose(lost, 1s);
       world.run_for(1s);
@@ -116,6 +122,7 @@ void run_random_program(World& world, Focus focus) {
   const auto first_dataset = one_of<DatasetId>(ids, {7, 7, 0, ~0U - 21});
   Executors executors(world, 1 + sizes.below(6), {first_executor, first_dataset});
   if (focus != Focus::cost) executors.allow_waste();
+
   std::vector<DatasetId> datasets;
   const auto declare = [&](NodeId, Random& random) {
     Declare dataset = random_dataset(random, datasets);
@@ -124,6 +131,7 @@ void run_random_program(World& world, Focus focus) {
     if (datasets.size() < 8) datasets.push_back(executors.declare(dataset));
   };
   const auto collect = [&](NodeId, Random& random) { executors.collect(one_of(random, datasets)); };
+
   const auto lose = [&](NodeId, Random& random) {
     const ExecutorId id = one_of(random, executors.ids());
     if (!executors.is_up(id)) return;
@@ -133,9 +141,11 @@ void run_random_program(World& world, Focus focus) {
     const Duration back = world.now() + delay + one_of<Duration>(random, {1ms, 2s});
     world.at(back, [&executors, id] { executors.join(id); });
   };
+
   const auto delay_results = [&](NodeId, Random& random) {
     executors.delay_results(one_of<Duration>(random, {1ms, 1ms, 700ms, 2s, 4s}));
   };
+
   for (int i = 0; i < 4; ++i) declare(driver, sizes);
   executors.collect(datasets.back());
   grading::run_nemesis(world, {.nodes = {driver},
@@ -143,8 +153,10 @@ void run_random_program(World& world, Focus focus) {
                                .turns = 15,
                                .faults = {},
                                .workload = {collect, collect, declare, lose, lose, delay_results}});
+
   world.run_for(1min);  // let executors rejoin and finish abandoned attempts
   executors.expect_collected();
+
   if (focus != Focus::cost || !one_in(sizes, 4)) return;
   world.run_for(1000h);  // neither idle time nor slow results justify repeating work
   executors.delay_results(50h);

@@ -13,6 +13,7 @@ void collect_small_graph(Executors& executors) {
   const DatasetId file = executors.declare({.partitions = 12});
   executors.collect(file);
   executors.expect_collected();
+
   const DatasetId mapped = executors.declare({.partitions = 12, .parents = {{file}}});
   const DatasetId other = executors.declare({.partitions = 5});
   const DatasetId both =
@@ -38,12 +39,14 @@ GRADED_TEST(
     Executors executors(world, 4);
     executors.allow_waste();
     collect_small_graph(executors);
+
     for (const ExecutorId id : executors.ids()) {
       EXPECT_LE(executors.attempts_at(id), executors.attempts() / 2)
           << "at most half of the partitions may be computed at executor " << id
           << ", because there are four executors (6c.3)";
       EXPECT_GT(executors.attempts_at(id), 0U) << "executor " << id << " must take part (6c.3)";
     }
+
     executors.join(0);
     executors.collect(executors.declare({.partitions = 100}));
     executors.expect_collected();
@@ -63,6 +66,7 @@ GRADED_TEST(Lineage, LazyEvaluation, 1,
     world.run_for(20s);
     EXPECT_EQ(executors.attempts(), 0U)
         << "partitions were computed, although no dataset was collected (6c.1)";
+
     for (int i = 0; i < 3; ++i) {
       executors.collect(part);
       executors.expect_collected();
@@ -87,6 +91,7 @@ GRADED_TEST(
       last = executors.declare({.partitions = 2, .parents = {{left}, {right}}});
       partitions += 6;
     }
+
     executors.collect(last);
     executors.expect_collected();
     EXPECT_EQ(executors.attempts(), partitions)

@@ -36,10 +36,12 @@ void set_limits(const AttemptLimits& limits) {
   constexpr std::size_t unlimited = std::numeric_limits<std::size_t>::max();
   std::signal(SIGXFSZ, SIG_IGN);  // a write beyond the limit fails, as on a full disk
   if (limits.file_size != unlimited) limit_solution(RLIMIT_FSIZE, limits.file_size);
+
   if (limits.addresses != unlimited && !grading::sanitized()) {
     const std::size_t used = grading::bytes_of(grading::solution_process(), "status", "VmSize");
     limit_solution(RLIMIT_AS, used + limits.addresses);
   }
+
   // Read-only file mappings don't count toward RLIMIT_DATA.
   if (limits.memory == unlimited || grading::sanitized()) return;
   grading::depend_on(grading::Need::memory_counters);
@@ -50,6 +52,7 @@ void set_limits(const AttemptLimits& limits) {
   const std::size_t before =
       solution == getpid() ? grading::bytes_of(solution, "status", "VmData") : harness_bytes;
   limit_solution(RLIMIT_DATA, before + limits.memory);
+
   // The limit only prevents growth, so we also check how much memory the solution already holds.
   const std::size_t used = grading::bytes_of(solution, "status", "VmData");
   if (used <= before + limits.memory) return;
@@ -96,6 +99,7 @@ Attempt::Attempt(const std::function<void()>& task, AttemptLimits limits) {
   }
   errors_ = Descriptor(ends[0]);
   Descriptor errors(ends[1]);
+
   pid_ = fork();
   if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "fork");
   if (pid_ == 0) {
@@ -106,6 +110,7 @@ Attempt::Attempt(const std::function<void()>& task, AttemptLimits limits) {
     };
     _exit(execute(limited, errors.number()));
   }
+
   errors.close();
   wait();
 }
@@ -126,10 +131,12 @@ void Attempt::wait() {
   waitpid(pid_, &status, WUNTRACED);
   has_ended_ = !WIFSTOPPED(status);
   if (!has_ended_) return;
+
   if (WIFSIGNALED(status)) {
     grading::fail("a task must return or throw, but it was killed by " +
                   grading::signal_name(WTERMSIG(status)) + " (6a.8)");
   }
+
   if (WEXITSTATUS(status) == exit_returned) return;
   error_ = read_all(errors_.number());
   if (WEXITSTATUS(status) == exit_not_written) throw NotWritten(error_);

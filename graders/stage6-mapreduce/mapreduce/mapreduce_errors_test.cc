@@ -46,6 +46,7 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
   expect_error("a reduce task without a folder for its output", missing,
                [&] { run_reduce(run.job, files, missing + "/output"); });
   files.push_back(missing);
+
   const fs::path output_folder = folder.path() / "place";
   fs::create_directory(output_folder);
   expect_error("a reduce task without one of its files", missing,
@@ -59,15 +60,18 @@ GRADED_TEST(MapReduce, AnInputTooLargeToMap, 1,
   JobRun run{.job = "checksums"};
   add_key(run, "key", {{"value", 1}});
   expect_correct_outputs(run);
+
   const grading::SharedFolder folder;
   grading::write_file(folder.path() / "input", run.input);
   const fs::path output_folder = folder.path() / "place";
   fs::create_directory(output_folder);
+
   grading::log_step("a map task gets the first line of a file that is too large for mmap()");
   const Split line{folder.path() / "input", 0, run.input.size()};
   fs::resize_file(line.file, 250 << 20);  // sparse, so it uses no disk space
   const Attempt map([&] { run_map(run.job, line, {.folder = output_folder, .max_memory = 1000}); },
                     {.addresses = 200 << 20});
+
   if (!map.error().empty() && map.error().find(folder.path()) == std::string::npos)
     fail("the map task must succeed or throw an exception that names the file (6a.8): " +
          map.error());
@@ -97,8 +101,10 @@ GRADED_TEST(
   const fs::path whole = folder.path() / "whole";
   run_reduce(run.job, files, whole);
   expect_output(run, 0, whole);
+
   const fs::path output_folder = folder.path() / "place";
   fs::create_directory(output_folder);
+
   // The disk fills up either early or at the very last byte.
   for (const std::size_t size : {full_disk.file_size, fs::file_size(whole) - 1}) {
     expect_error("a reduce task on a full disk", output_folder,
@@ -113,6 +119,7 @@ GRADED_TEST(MapReduce, AFullDiskInAMapTask, 1,
   const JobRun run = incompressible_run();
   const grading::SharedFolder folder;
   run_maps(run, folder.path());
+
   // With only a single pair, a buffered write won't fail until the file is closed.
   for (const std::size_t end : {run.input.size(), run.input.find('\n') + 1}) {
     const fs::path again = folder.path() / fmt::format("again-{}", end);
@@ -131,6 +138,7 @@ GRADED_TEST(MapReduce, AFailureKeepsEarlierOutput, 1,
   const fs::path whole = folder.path() / "whole";
   run_reduce(run.job, files, whole);
   expect_output(run, 0, whole);
+
   grading::log_step(
       "a second attempt runs on a full disk while the first attempt's output already exists");
   const Attempt later([&] { run_reduce(run.job, files, whole); }, full_disk);

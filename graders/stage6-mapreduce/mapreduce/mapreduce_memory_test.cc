@@ -23,6 +23,7 @@ void expect_bounded_memory(JobRun run) {
   const grading::SharedFolder folder;
   const std::string output = folder.path() / "output";
   run.max_memory = memory_limit / 8;
+
   const auto execute = [&] {
     const char* task = "make_splits() or a map task";
     try {
@@ -34,6 +35,7 @@ void expect_bounded_memory(JobRun run) {
                        memory_limit >> 20));
     }
   };
+
   const Attempt attempt(execute, {.memory = memory_limit});
   if (!attempt.error().empty()) fail(attempt.error());
   expect_output(run, 0, output);

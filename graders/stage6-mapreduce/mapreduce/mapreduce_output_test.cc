@@ -115,6 +115,7 @@ GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 6,
     log_step("the process of the first attempt is killed");
   }
   task.expect_no_output("after a crash of the only attempt");
+
   Attempt second([&] { task.execute(); });
   second.resume();
   second.resume();
@@ -139,16 +140,20 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 4,
   Attempt first([&] { task.execute(); });
   first.resume();
   log_step("the first attempt has done two thirds");
+
   Attempt second([&] { task.execute(); });
   log_step("the second attempt has done one third");
+
   first.resume();
   expect_success("the first attempt", first);
   task.expect_whole_output("when the first attempt has ended");
+
   second.resume();
   task.expect_whole_output("when the second attempt has done two thirds");
   second.resume();
   expect_success("the second attempt", second);
   task.expect_whole_output("when both attempts have ended");
+
   Attempt third([&] { task.execute(); });  // the coordinator might not know that the task is done
   third.resume();
   third.resume();

@@ -47,6 +47,7 @@ JobRun random_run(const std::string& job, grading::Random& random) {
   JobRun run{.job = job};
   std::vector<std::string> lines(random.below(8));  // blank lines
   const std::uint64_t keys = 1 + random.below(40);
+
   for (std::uint64_t key = 10; key < 10 + keys; ++key) {
     ValueCounts values;
     for (std::uint64_t left = random.below(1 + 100 / keys); left > 0; --left) {
@@ -55,12 +56,14 @@ JobRun random_run(const std::string& job, grading::Random& random) {
       lines.push_back(fmt::format("{} {} {}", key, value, times));
       if (times > 0) values[value] += times;
     }
+
     if (values.empty()) continue;
     for (const std::string& result :
          job == "greatest" ? greatest(values) : std::vector{checksum(values)}) {
       run.output.push_back(fmt::format("{}\t{}", key, result));
     }
   }
+
   grading::shuffle(lines, random);
   run.input = fmt::format("{}{}", fmt::join(lines, "\n"), random.below(2) == 0 ? "\n" : "");
   return run;
@@ -91,6 +94,7 @@ GRADED_TEST(
   const std::string sum = checksum(
       {{"", 1}, {"\n", 1}, {std::string(1, '\0'), 1}, {"\t", 1}, {"a\tb\nc", 1}, {"\xff", 1}});
   JobRun run{.job = "checksums", .split_bytes = 300};
+
   // With one partition, all keys are compared with each other.
   for (const std::string key : {"", "^", "^^", "_", "~", "~^_-", "0", "Z", "a", "a^", "a_b", "a~",
                                 "a-b", "ab", "\x7f", "\xc3\xa9", "\xff"}) {
@@ -101,6 +105,7 @@ GRADED_TEST(
     run.input = lines + run.input;  // the greatest key comes first
     run.output.push_back(key + '\t' + sum);
   }
+
   for (const std::size_t max_memory : {100U, 1'000'000U}) {
     run.max_memory = max_memory;
     expect_correct_outputs(run);
@@ -110,6 +115,7 @@ GRADED_TEST(
 GRADED_TEST(MapReduce, LongKeysAndValues, 1,
             "a key or a value can be very long, even longer than `max_memory` (6a.3)") {
   JobRun run{.job = "checksums", .max_memory = 100'000};
+
   add_key(run, "bytes", {{std::string("a\0b\rc", 5), 2}});  // raw bytes in the input file
   add_key(run, std::string(70'000, 'k'), {{"value", 2}});
   add_key(run, "long", {{std::string(2'500'000, 'v'), 2}, {"short", 1}});

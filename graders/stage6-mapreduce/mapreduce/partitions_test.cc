@@ -33,6 +33,7 @@ GRADED_TEST(Partitions, EqualInEveryProcess, 1,
     std::cout << '\n' << partitions_of(keys, 7) << std::flush;
     return;
   }
+
   const std::string here = partitions_of(keys, 7);
   const std::string there = grading::output_of_other_process();
   if (there.ends_with('\n' + here)) return;  // ignore the solution's own output
@@ -44,6 +45,7 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
                       std::size_t partitions) {
   const std::size_t keys = 200 * partitions;
   std::vector<std::size_t> loads(partitions);
+
   const std::size_t first = Random(grading::seed(), "keys").below(1'000'000);
   for (std::size_t i = first; i < first + keys; ++i) {
     const std::size_t partition = partition_of(prefix + std::to_string(i) + suffix, partitions);
@@ -53,6 +55,7 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
     }
     ++loads[partition];
   }
+
   for (std::size_t i = 0; i < partitions; ++i) {
     // With random partitions, a load of twice the mean occurs less than once in 10^30 cases.
     if (loads[i] * partitions <= 2 * keys) continue;

@@ -28,9 +28,11 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
   const std::string file = folder.path() / "input";
   grading::write_file(file, text);
   const std::vector<Split> splits = make_splits(file, split_bytes);
+
   const std::string input =
       fmt::format("a file of {} bytes that begins with {}, in splits of {} bytes", text.size(),
                   quoted(text), split_bytes);
+
   std::uint64_t end = 0;
   for (const Split& split : splits) {
     if (split.file != file) fail("a split must name the file that was split (6a.1)");
@@ -38,11 +40,13 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
       fail(fmt::format("{}: a split must begin at {}, but there is one from {} to {} (6a.1)", input,
                        end, split.begin, split.end));
     }
+
     end = split.end;
     if (end > 0 && end < text.size() && text[end - 1] != '\n') {
       fail(fmt::format("{}: the split from {} to {} ends in the middle of a line (6a.1)", input,
                        split.begin, end));
     }
+
     const std::size_t longest = longest_line(text);
     if (split.end - split.begin > split_bytes + longest) {
       fail(fmt::format(
@@ -50,10 +54,12 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
           split.begin, end));
     }
   }
+
   if (end != text.size()) {
     fail(fmt::format("{}: the last split must end at {}, not at {} (6a.1)", input, text.size(),
                      end));
   }
+
   if (splits.size() > 2 * text.size() / split_bytes + 1) {
     fail(
         fmt::format("{}: there are {} splits, which is far too many (6a.1)", input, splits.size()));

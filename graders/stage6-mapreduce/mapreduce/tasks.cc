@@ -81,17 +81,21 @@ void add_key(JobRun& run, const std::string& key, const ValueCounts& values) {
 std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path& folder) {
   const fs::path input = folder / "input";
   grading::write_file(input, run.input);
+
   constexpr std::size_t max_quoted_bytes = 10'000;  // a larger copy could need too much memory
   log_step(fmt::format(
       "the input has {} bytes and begins with {}", run.input.size(),
       quoted(run.input.size() < max_quoted_bytes ? run.input : run.input.substr(0, 50))));
+
   std::vector<std::vector<std::string>> partitions(run.partitions);
   for (const Split& split : make_splits(input, run.split_bytes)) {
     log_step(
         fmt::format("a map task of \"{}\" reads from {} to {}", run.job, split.begin, split.end));
+
     const fs::path task_folder = folder / fmt::format("map-{}", partitions.front().size());
     fs::create_directory(task_folder);
     const auto files = run_map(run.job, split, {task_folder, run.partitions, run.max_memory});
+
     if (files.size() != run.partitions) {
       fail(fmt::format(
           "a map task must return a file for each of {} partitions, but returns {} (6a.3)",
@@ -105,16 +109,19 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path
 void expect_output(const JobRun& run, std::size_t partition, const fs::path& file) {
   const auto text = grading::read_shared_file(file);
   if (!text) fail("a reduce task has returned, but its output does not exist (6a.6)");
+
   if (!text->empty() && !text->ends_with('\n')) {
     fail(fmt::format(
         "each line must end with a line feed, but the output of partition {} ends with {:?} (6a.4)",
         partition, text->back()));
   }
+
   std::istringstream output(*text);
   const Lines actual = lines_of(output);
   const Lines expected = lines_of_partition(run, partition);
   const auto [actual_line, expected_line] = std::ranges::mismatch(actual, expected);
   if (actual_line == actual.end() && expected_line == expected.end()) return;
+
   const auto index = static_cast<std::size_t>(actual_line - actual.begin());
   fail(fmt::format("line {} of partition {} must be {}, but is {} (6a.3, 6a.4)", index + 1,
                    partition, line_at(expected, index), line_at(actual, index)));

@@ -36,6 +36,7 @@ std::vector<std::string> combine_some(const std::string& word,
   for (const std::string& value : values) {
     (random.below(2) == 0 ? chosen : others).push_back(value);
   }
+
   if (chosen.empty()) return others;
   for (const auto& [key, value] : call_combine(job, word, chosen)) {
     others.push_back(value);
@@ -83,6 +84,7 @@ GRADED_TEST(WordCount, FindsWords, 2,
                  {"zero", 1},
                  {"byte", 1},
                  {"\x7f", 1}});
+
   std::string text;
   Counts counts;
   for (std::size_t length = 0; length < 39; ++length) {
@@ -92,13 +94,16 @@ GRADED_TEST(WordCount, FindsWords, 2,
     counts.insert({{begin + "a", 2}, {begin + "b", 1}, {begin + "\xff", 1}});
     expect_counts(begin + "a", {{begin + "a", 1}});
   }
+
   const std::string longest(100'000, 'x');
   counts.insert({{longest, 1}, {"last", 1}});
   expect_counts(text + longest + " last", counts);
+
   for (int byte = 0; byte < 256; ++byte) {
     const std::string word = fmt::format("a{}b", static_cast<char>(byte));
     expect_counts(word, byte > 32 ? Counts{{word, 1}} : Counts{{"a", 1}, {"b", 1}});
   }
+
   for (const char* const nothing : {"", "\n", " "}) expect_counts(nothing, {});
   for (const char* const small : {"x", " x", "x\n"}) expect_counts(small, {{"x", 1}});
 
@@ -116,6 +121,7 @@ GRADED_TEST(
     WordCount, CombinesAnyNumberOfTimes, 1,
     "the counts do not depend on how often the combiner runs, even on its own output (6a.7)") {
   grading::Random random(grading::seed(), "words");
+
   Counts counts;
   std::vector<std::string> lines(30);
   for (std::uint64_t i = 1; i <= 50; ++i) {
@@ -125,12 +131,14 @@ GRADED_TEST(
       lines[random.below(lines.size())] += word + ' ';
     }
   }
+
   Pairs pairs;
   for (const std::string& line : lines) {
     const Pairs more = call_map(job, line + '\n');
     pairs.insert(pairs.end(), more.begin(), more.end());
   }
   expect_only(counts, pairs);
+
   for (int passes = 0; passes <= 5; ++passes) {
     for (const auto& [word, count] : counts) {
       std::vector<std::string> values = values_of(word, pairs);

@@ -41,6 +41,7 @@ Cluster::Cluster(sim::World& world, const Workload& load)
   world.listen<CoordinatorOutput>(coordinator,
                                   [this](const CoordinatorOutput& output) { on_job_end(output); });
   for (std::size_t i = 0; i < load.workers; ++i) add_worker();
+
   // How an attempt ends depends on the run, so a recorded input only tells us when.
   world.allow_playback<WorkerInput>({"6b.1", "6b.2", "6b.3", "6b.7", "6b.8"},
                                     [this](NodeId worker, const WorkerInput&) {
@@ -78,6 +79,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
     world_.fail("workers get tasks that they can execute", problem);
     return;
   }
+
   const std::uint64_t attempt = ++attempts_;
   running_[worker] = {attempt, world_.incarnation(worker), what, world_.now()};
   if (what.task.phase == Phase::map) {
@@ -99,10 +101,12 @@ Description Cluster::check_execute(NodeId worker, const Execute& what) const {
     return describe("{} begins {}, which the job does not have (6b.1)", to_string(worker),
                     to_string(task));
   }
+
   if (const Running* other = running(worker)) {
     return describe("{} begins {}, although it still executes {} (6b.3)", to_string(worker),
                     to_string(task), to_string(other->what.task));
   }
+
   if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) {
     return describe("{} begins {}, although it has been released (6b.8)", to_string(worker),
                     to_string(task));
@@ -116,6 +120,7 @@ Description Cluster::check_sources(const Execute& what) const {
     return describe("{} needs the outputs of {} map tasks, but `sources` names {} (6b.1)",
                     to_string(what.task), load_.maps, size);
   }
+
   for (std::uint32_t map = 0; map < size; ++map) {
     if (outputs_.contains({what.sources[map], map})) continue;
     return describe(
@@ -144,6 +149,7 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   const Running* current = running(worker);
   if (current == nullptr || current->attempt != attempt || current->what.task.phase == Phase::map)
     return;
+
   Unreachable unreachable;
   for (std::uint32_t map = 0; map < load_.maps; ++map) {
     if (has_output(current->what.sources[map], map)) continue;
@@ -154,12 +160,14 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
                    "which crashed long ago (6b.9)",
                    to_string(current->what.task), map, to_string(current->what.sources[map])));
     }
+
     grading::mark("a reduce task misses an output");
     unreachable.map_tasks.push_back(map);
     fetch_failures_[current->what.task] =
         describe("it could not fetch the output of map task {}, which {} no longer has", map,
                  to_string(current->what.sources[map]));
   }
+
   if (unreachable.map_tasks.empty()) return;
   if (fetches_to_stall_ == 0) return answer(worker, unreachable);
   --fetches_to_stall_;
@@ -175,6 +183,7 @@ void Cluster::finish(NodeId worker, std::uint64_t attempt) {
   const Running* current = running(worker);
   if (current == nullptr || current->attempt != attempt || !may_finish_) return;
   if (stalled_fetches_.contains(worker)) return;
+
   const Task task = current->what.task;
   if (is_done(task)) grading::mark("an attempt ends after another one has executed its task");
   if (failures_left_[task] > 0) {
@@ -182,6 +191,7 @@ void Cluster::finish(NodeId worker, std::uint64_t attempt) {
     ++failures_[task];
     return answer(worker, Failed{});
   }
+
   if (task.phase == Phase::map) {
     outputs_[{worker, task.number}] = current->incarnation;
   } else {
@@ -213,6 +223,7 @@ void Cluster::on_job_end(const CoordinatorOutput& output) {
 Description Cluster::check_outcome(const JobDone& done) const {
   std::uint64_t records = 0;
   for (const Task& task : tasks_of(load_)) records += records_of(task);
+
   if (reduced_.size() < load_.reduces) {
     return "the coordinator reports that the job is done, but " + find_obstacle().what + " (6b.2)";
   }
@@ -247,6 +258,7 @@ NodeId Cluster::wait_for_attempt(const Task& task) {
     const Running* current = running(worker);
     return current != nullptr && current->what.task == task;
   };
+
   const auto is_running = [&] { return std::ranges::any_of(workers_, executes); };
   if (world_.run_until(is_running, 2 * time_without_faults() + 2 * recovery_time())) {
     return *std::ranges::find_if(workers_, executes);
@@ -291,6 +303,7 @@ void Cluster::expect_failed(const Task& task) {
   world_.run_until([&] { return failures(task) >= config_.max_failures; }, within);
   may_finish_ = false;
   world_.run_until([this] { return outcome_.has_value(); }, recovery_time());
+
   const auto* failed = outcome_ ? std::get_if<JobFailed>(&*outcome_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
   fail(
@@ -334,12 +347,14 @@ Cluster::Obstacle Cluster::obstacle_of(const Task& task) const {
                      codec::duration_text(std::chrono::round<std::chrono::seconds>(time))),
             time > 2 * load_.task_time ? "6b.6" : "6b.3"};
   }
+
   const std::string nobody = "nobody executes " + to_string(task);
   if (crashed) {
     return {describe("{} again; {} crashed while executing it{}", nobody, to_string(*crashed),
                      world_.is_up(*crashed) ? ", and has since restarted" : ""),
             "6b.5"};
   }
+
   if (fetch_failures_.contains(task)) return {nobody + "; " + fetch_failures_.at(task), "6b.5"};
   if (task.phase == Phase::map && std::ranges::count(lost_outputs(), task.number) > 0)
     return {"an output is lost, and " + nobody + " again", "6b.5"};

@@ -67,10 +67,12 @@ model_checker::Model two_maps_and_a_reduce() {
                                          .splits = {{model_workers[0]}, {model_workers[1]}}}))}},
       .max_crashes = 1,
       .max_duplicates = 1};
+
   for (const NodeId worker : model_workers) {
     model.nodes.push_back(worker);
     model.applications[worker] = succeed;
   }
+
   model.invariant("maps first", wrong_source);
   return model.invariant("each task counts once", wrong_end);
 }

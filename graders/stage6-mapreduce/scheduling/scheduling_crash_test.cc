@@ -54,16 +54,19 @@ GRADED_TEST(Scheduling, AWorkerIsStuck, 1,
     for (const std::uint32_t count : {1U, 2U}) {
       simulate({.options = limited, .runs = 2}, [=](World& world) {
         Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
+
         const auto hang_workers = [&] {
           cluster.slow_down(cluster.workers()[2], hang_factor);
           if (count == 2) cluster.slow_down(cluster.workers()[0], hang_factor);
         };
+
         if (phase == Phase::map) hang_workers();
         cluster.start_job();
         if (phase == Phase::reduce) {
           cluster.wait_for_maps();
           hang_workers();
         }
+
         cluster.expect_done(count);
         cluster.expect_released();
       });
@@ -96,6 +99,7 @@ void hang_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool
   cluster.inject_hang(task, attempt);
   if (!is_lost) cluster.inject_failures(task, attempt - 1);
   cluster.start_job();
+
   if (is_lost) {
     const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
     cluster.wait_for_maps();

@@ -50,12 +50,14 @@ GRADED_TEST(
     Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .task_time = 10s});
     cluster.inject_failures(task, 4);
     cluster.start_job();
+
     for (std::uint32_t failures = 1; failures < 4; ++failures) {
       const NodeId worker = cluster.wait_for_attempt(task);
       world.run_until([&] { return cluster.failures(task) == failures; }, cluster.recovery_time());
       world.run_for(4s).crash(worker);
       cluster.add_worker();
     }
+
     cluster.expect_failed(task);
   });
 }
@@ -65,14 +67,18 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, {.workers = 5, .maps = 5, .reduces = 5});
     cluster.start_job();
+
     const NodeId late = cluster.wait_for_attempt({Phase::reduce, 4});
     world.crash(late);
     cluster.expect_done(1);
+
     world.drop([](const sim::Envelope&) { return true; }).run_for(3s).heal();
     world.restart(late);
     cluster.expect_released();
+
     const NodeId last = cluster.add_worker();
     cluster.expect_released();
+
     world.crash(last).run_for(2min).restart(last);
     cluster.expect_released();
   });

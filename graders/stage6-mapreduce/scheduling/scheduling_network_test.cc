@@ -34,12 +34,14 @@ GRADED_TEST(Scheduling, LateReports, 1,
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 40});
       cluster.start_job();
+
       const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
       const auto is_late = [worker](const sim::Envelope& message) {
         return message.from == worker;
       };
       is_duplicate ? world.duplicate(is_late, 60s) : world.delay(is_late, 60s);
       world.run_for(6s).crash(worker).run_for(53s);
+
       cluster.forbid_fetch_failures();
       cluster.expect_done(1);
     });
@@ -61,10 +63,12 @@ void run_random_job(World& world) {
   Random random(world.seed(), "job");
   const Workload load = random_workload(random);
   Cluster cluster(world, load);
+
   const auto failures =
       one_of<std::uint32_t>(random, {0, 0, load.max_failures - 1, load.max_failures});
   const auto phase = one_of<Phase>(random, {Phase::map, Phase::reduce});
   for (const std::uint32_t number : {0U, 1U}) cluster.inject_failures({phase, number}, failures);
+
   std::vector<std::set<NodeId>> splits(random.below(3));
   for (auto& holders : splits) holders = {one_of(random, cluster.workers())};
   world.at(load.worker_timeout * one_of<int>(random, {0, 3}), [&] { cluster.start_job(splits); });
@@ -80,6 +84,7 @@ void run_random_job(World& world) {
     }
     cluster.expect_done(std::ssize(world.faults()) + std::ssize(cluster.workers()) + 2L * failures);
   };
+
   grading::run_nemesis(world, {.nodes = cluster.workers(),
                                .timeout = load.worker_timeout,
                                .turns = one_of<int>(random, {8, 19, 30}),

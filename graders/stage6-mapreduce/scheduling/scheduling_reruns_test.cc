@@ -15,11 +15,13 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = 10});
     cluster.start_job();
+
     world.run_for(70s).crash(cluster.workers()[1]).restart(cluster.workers()[1]);
     const std::vector<std::uint32_t> lost = cluster.lost_outputs();
     const auto reruns = [&](std::uint32_t map) { return cluster.map_attempts()[map] - 1; };
     const auto waiting = [&] { return std::ranges::count(lost, 0U, reruns); };
     world.run_until([&] { return 2 * waiting() <= std::ssize(lost); }, 3 * cluster.recovery_time());
+
     for (const std::uint32_t map : lost) {
       if (reruns(map) <= 2) continue;
       fail(
@@ -38,10 +40,13 @@ GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
     Cluster cluster(world, {.workers = 7, .maps = 14, .reduces = 120, .worker_timeout = 4s});
     cluster.start_job();
     cluster.wait_for_maps();
+
     cluster.stall_failed_fetches(2);
     world.run_for(10s).crash(cluster.workers()[1]).run_for(2 * cluster.recovery_time());
+
     const std::vector<std::size_t> before = cluster.map_attempts();
     const bool has_recovered = cluster.lost_outputs().empty();
+
     cluster.time_out_stalled_fetches();
     world.run_for(10s);
     for (std::size_t map = 0; has_recovered && map < before.size(); ++map) {

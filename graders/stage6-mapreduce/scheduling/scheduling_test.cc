@@ -72,12 +72,14 @@ GRADED_TEST(Scheduling, DataLocality, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     const std::uint32_t maps = 60;
     Cluster cluster(world, {.workers = 6, .maps = maps, .reduces = 1});
+
     grading::Random random(world.seed(), "splits");
     std::vector<std::set<NodeId>> splits(maps);
     for (auto& holders : splits) {
       while (holders.size() < 2) holders.insert(cluster.workers()[random.below(6)]);
       holders.insert({NodeId(1), NodeId(1'000)});  // workers that never appear
     }
+
     world.run_for(5s);
     cluster.start_job(splits);
     cluster.expect_done();
@@ -94,14 +96,18 @@ void restart_local_workers(World& world, bool after_all_maps) {
   const std::vector<NodeId> local_workers(cluster.workers().begin() + 1, cluster.workers().end());
   std::vector<std::set<NodeId>> splits;
   for (const NodeId worker : local_workers) splits.insert(splits.end(), maps / 3, {worker});
+
   cluster.start_job(splits);
   world.run_for(1s);
+
   for (const NodeId worker : local_workers) world.crash(worker);
   world.run_for(15s);
   if (after_all_maps) cluster.wait_for_maps();
+
   world.crash(cluster.workers()[0]);
   for (const NodeId worker : local_workers) world.restart(worker);
   cluster.expect_done(4);
+
   // We require less locality after a partial run, since the lost tasks might be discovered late and
   // have their inputs on the same worker.
   EXPECT_GE(cluster.local_attempts(), after_all_maps ? maps * 2 / 3 : maps / 2)
@@ -126,12 +132,14 @@ GRADED_TEST(
     cluster.start_job(std::vector<std::set<NodeId>>(maps, {cluster.workers()[2]}));
     cluster.expect_done();
   });
+
   simulate({.options = limited}, [&](World& world) {
     Cluster cluster(world, load);
     world.crash(cluster.workers()[2]);
     cluster.start_job(std::vector<std::set<NodeId>>(maps, {cluster.workers()[2], NodeId(1'000)}));
     cluster.expect_done();
   });
+
   // This job is so short that a long wait for the local worker would exceed the time limit.
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {.workers = 2, .maps = 1, .reduces = 1, .task_time = 400ms});

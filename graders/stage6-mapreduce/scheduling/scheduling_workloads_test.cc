@@ -48,10 +48,12 @@ void run_without_faults(Cluster& cluster, const Workload& load, Random& random) 
   const bool has_splits = load.task_time > load.worker_timeout || load.maps <= load.workers;
   const std::size_t holders = one_in(random, 2) ? load.workers : random.below(2);
   has_splits ? cluster.start_job(draw_splits(cluster, load, holders, random)) : cluster.start_job();
+
   cluster.expect_done();
   EXPECT_LE(cluster.attempts(), cluster.tasks() * 3 / 2 + 6 * load.workers)
       << "the job made too many attempts to execute " << cluster.tasks()
       << " tasks, without any fault (6b.6)";
+
   if (!has_splits || holders < load.workers || load.maps < 6 * load.workers) return;
   EXPECT_GE(cluster.local_attempts(), load.maps / 2)
       << "too few of the " << load.maps << " map tasks ran on a worker that has their input (6b.4)";
@@ -67,13 +69,16 @@ std::int64_t inject_some_failures(Cluster& cluster, const Workload& load, Random
 
 void run_with_faults(World& world, Cluster& cluster, const Workload& load, Random& random) {
   const std::int64_t failures = inject_some_failures(cluster, load, random);
+
   const std::size_t hangs = random.below(load.workers / 2 + 1);
   for (std::size_t i = 0; i < hangs; ++i) {
     const Task task = draw_task(load, random);
     cluster.inject_hang(task, one_of<std::uint32_t>(random, {1, 1, 2}));
   }
+
   cluster.exclude_from_time_limits(grading::first_of(cluster.workers(), hangs));
   cluster.start_job();
+
   const std::size_t crashes = random.below(3);
   for (std::size_t i = 0; i < crashes; ++i) {
     world.run_for(load.task_time * random.below(10 + 10 * cluster.tasks() / load.workers) / 10);
@@ -93,10 +98,12 @@ void run_failing_job(World& world, Cluster& cluster, const Workload& load, Rando
   const Task task = draw_task(load, random);
   cluster.inject_permanent_failure(task);
   cluster.start_job();
+
   const NodeId worker = cluster.wait_for_attempt(task);
   const std::uint64_t early_failures = random.below(load.max_failures);
   world.run_until([&] { return cluster.failures(task) >= early_failures; },
                   load.max_failures * cluster.recovery_time());
+
   // A crash may hide a failure that the worker has had no time to report.
   const std::uint32_t failures = cluster.failures(task);
   world.run_until([&] { return cluster.failures(task) > failures; }, 2 * load.worker_timeout);
@@ -104,6 +111,7 @@ void run_failing_job(World& world, Cluster& cluster, const Workload& load, Rando
     world.crash(worker);
     cluster.add_worker();
   }
+
   cluster.expect_failed(task);
 }
 
@@ -113,6 +121,7 @@ void run_drawn_job(World& world) {
   if (one_in(random, 3)) world.duplicate(grading::every_message, 1ms * log_uniform(random, 8'000));
   Cluster cluster(world, load);
   if (one_in(random, 2)) world.run_for(2 * load.worker_timeout);
+
   if (one_in(random, 2)) {
     run_with_faults(world, cluster, load, random);
   } else if (one_in(random, 4)) {
@@ -120,6 +129,7 @@ void run_drawn_job(World& world) {
   } else {
     run_without_faults(cluster, load, random);
   }
+
   world.run_for(load.worker_timeout * log_uniform(random, 31));
   cluster.add_worker();
   cluster.expect_released();
@@ -133,8 +143,10 @@ void run_long_job(World& world) {
   load.maps =
       static_cast<std::uint32_t>(load.workers * (load.workers + random.below(load.workers + 1)));
   load.reduces = static_cast<std::uint32_t>(log_uniform(random, 2 * load.workers));
+
   Cluster cluster(world, load);
   cluster.start_job();
+
   if (one_in(random, 3)) {
     world.duplicate(grading::every_message, 1ms * random.below(8'000));
     return cluster.expect_done();
@@ -157,6 +169,7 @@ GRADED_TEST(Scheduling, RandomWorkloads, 1,
             "jobs of any size end in time, whichever tasks fail, get stuck or lose their worker "
             "(6b.1 to 6b.9)") {
   simulate({.runs = 200}, run_drawn_job);
+
   sim::WorldOptions slow = limited;
   slow.network = {.min_latency = 50ms, .max_latency = 100ms};
   simulate({.options = slow, .runs = 40}, run_long_job);

@@ -25,6 +25,7 @@ Description CommittedLog::record(NodeId leader, const Batch& batch) {
     return describe("leader {} has {} at offset {}, but {}", leader, name(batch), batch.offset,
                     problem);
   }
+
   batches_.emplace(batch.offset, batch);
   offsets_.emplace(batch.records, batch.offset);
   if (batch.producer != 0) producers_[batch.producer].emplace(batch.sequence, batch.offset);
@@ -36,6 +37,7 @@ std::string CommittedLog::check_overlap(const Batch& batch) const {
   if (found != offsets_.end()) {
     return fmt::format("it was at offset {} before (6d.2)", found->second);
   }
+
   const auto next = batches_.lower_bound(batch.offset);
   const bool overlaps_next = next != batches_.end() && next->first < batch.offset + batch.count;
   const auto before = next == batches_.begin() ? batches_.end() : std::prev(next);

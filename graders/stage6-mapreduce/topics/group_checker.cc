@@ -39,10 +39,12 @@ void GroupChecker::run(const Operation& what) {
   grading::log_step(fmt::format("at {}, the group executes {}",
                                 codec::duration_text(now_.time_since_epoch()), shown(what)));
   expire_sessions();
+
   const Command command{now_, what};
   const std::vector<Event> events = group_->apply(command);
   for (const Event& event : events) grading::log_step("the group says " + shown(event));
   log_.emplace_back(command, events);
+
   std::visit([&](const auto& content) { track(content, events); }, what);
   for (const Event& event : events) {
     if (const auto* const assigned = std::get_if<Assigned>(&event)) check(*assigned);
@@ -124,6 +126,7 @@ void GroupChecker::check(const Assigned& assigned) {
         fmt::format("{} was evicted, so it must get a new generation, but it gets {} again (6d.10)",
                     name, assigned.generation));
   }
+
   for (const auto& [partition, position] : assigned.partitions) {
     check_owner(assigned, partition);
     const auto committed = positions_.find(partition);
@@ -133,11 +136,13 @@ void GroupChecker::check(const Assigned& assigned) {
         "{} gets partition {} with position {}, but its committed position is {} (6d.12)", name,
         partition, position, expected));
   }
+
   for (const std::uint32_t partition : partitions_of(name)) {
     if (!is_active(name) || assigned.partitions.contains(partition)) continue;
     fail(fmt::format("{} loses partition {}, but has not rejoined since it was assigned (6d.10)",
                      name, partition));
   }
+
   for (const auto& [partition, position] : assigned.partitions) {
     owners_[assigned.generation][partition] = name;
   }
@@ -158,6 +163,7 @@ void GroupChecker::check_owner(const Assigned& assigned, std::uint32_t partition
     fail(fmt::format("{} gets partition {}, but {} has not given it up yet (6d.10)",
                      assigned.member, partition, name));
   }
+
   const auto generation = owners_.find(assigned.generation);
   if (generation == owners_.end()) return;
   const auto owner = generation->second.find(partition);
@@ -184,6 +190,7 @@ void GroupChecker::keep_alive(const std::set<std::string>& members, int seconds)
 void GroupChecker::expect_balanced(const std::set<std::string>& members) {
   constexpr int liveness_timeout = 8;  // seconds, with one heartbeat per second
   keep_alive(members, liveness_timeout);
+
   std::set<std::uint32_t> owned;
   std::size_t min_owned = config_.partitions;
   std::size_t max_owned = 0;
@@ -194,6 +201,7 @@ void GroupChecker::expect_balanced(const std::set<std::string>& members) {
     min_owned = std::min(min_owned, own.size());
     max_owned = std::max(max_owned, own.size());
   }
+
   if (owned.size() < config_.partitions) {
     fail(
         fmt::format("{} members are alive, but only {} of {} partitions have an owner after {} "
@@ -205,6 +213,7 @@ void GroupChecker::expect_balanced(const std::set<std::string>& members) {
         "the partitions must be divided evenly, but one member has {} and another has {} (6d.10)",
         max_owned, min_owned));
   }
+
   const std::size_t generations = generation_count();
   keep_alive(members, liveness_timeout);
   if (generation_count() == generations) return;

@@ -24,11 +24,13 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 2,
       members.insert(name);
       group.expect_balanced(members);
     }
+
     for (const char* const name : {"dora", "ann", "eli"}) {
       members.erase(name);
       group.run(Leave{name});
       group.expect_balanced(members);
     }
+
     const std::size_t generations = group.generation_count();
     group.run(Leave{"eli"});  // a duplicate
     group.expect_balanced(members);
@@ -58,6 +60,7 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
             "`session_timeout` (6d.11)") {
   GroupChecker group(5);
   group.expect_balanced({"ann", "bob", "cem"});
+
   // 1. Sessions last exactly 10 s and are renewed by heartbeats, but not by commits.
   group.heartbeat("cem");
   group.advance(10s - 1ns);
@@ -69,6 +72,7 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   group.run(Tick{});
   group.heartbeat("ann");  // ann's session has expired
   group.expect_balanced({"cem"});
+
   // 2. During a rebalance, cem keeps sending heartbeats but fails to rejoin.
   group.run(Join{"dora"});
   for (int second = 0; second < 20; ++second) {
@@ -77,11 +81,13 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   }
   group.expect_balanced({"dora"});
   group.expect_balanced({"ann", "bob", "cem", "dora"});
+
   // 3. All sessions expire except eli's, since eli is waiting for an assignment.
   group.run(Join{"eli"});
   group.advance(15s);
   group.run(Tick{});
   group.expect_balanced({"eli"});
+
   // 4. Late heartbeats and commits must be rejected even without a preceding Tick.
   group.advance(10s);
   group.heartbeat("eli");
@@ -97,21 +103,26 @@ GRADED_TEST(
   group.expect_balanced({"ann", "bob"});
   const std::uint32_t partition = *group.partitions_of("ann").begin();
   const Commit old{"ann", group.generation_of("ann"), partition, 43};
+
   group.commit("ann", partition, 40);
   group.commit("bob", partition, 50);
   group.commit("ann", partition, 41);
+
   group.keep_alive({"bob"}, 10);  // ann pauses until her session expires
   group.expect_balanced({"bob"});
   group.commit("bob", partition, 60);
   group.commit("ann", partition, 42);  // ann resumes with a stale generation
   group.expect_balanced({"ann", "bob"});
+
   group.run(old);
   group.run(Heartbeat{"ann", old.generation});
   group.commit("bob", 2, 61);  // there is no such partition
+
   group.run(Join{"ann"});
   group.commit("ann", *group.partitions_of("ann").begin(), 70);  // she has just given it up
   group.run(Leave{"ann"});
   group.expect_balanced({"bob"});
+
   group.commit("ann", partition, 44);
   group.run(Commit{"zoe", group.generation_of("bob"), partition, 45});
   group.run(Leave{"bob"});  // the positions outlive the last member
@@ -123,15 +134,18 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
   const std::array<std::string, 4> names = {"ann", "anna", "bob", "cem"};
   std::set<std::string> alive = {names.begin(), names.end()};
   group.keep_alive(alive, 3);
+
   for (int i = 0; i < 100; ++i) {
     const std::string& name = names[random.below(names.size())];
     const std::uint64_t what = random.below(20);
     if (what < 3) group.run(Leave{name});
     if (what < 6) alive.erase(name);
     if (what > 12) alive.insert(name);
+
     const bool is_silent = i >= 60 && i < 63;  // two long silences evict every member
     group.advance(is_silent ? Duration(1000h) : Duration(random.below(1'500) * 1ms));
     group.keep_alive(is_silent ? std::set<std::string>() : alive, 1);
+
     const auto partition = static_cast<std::uint32_t>(random.below(5));
     const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
     if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});
@@ -139,6 +153,7 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
     group.commit(name, partition, factor * random.below(10'000'000'000));
     if (random.below(20) == 0) group.run(Join{name});  // the member has restarted
   }
+
   group.expect_balanced({names.begin(), names.end()});
 }
 

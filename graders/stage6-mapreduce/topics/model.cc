@@ -59,6 +59,7 @@ model_checker::Model replicas_led_by(const std::vector<NodeId>& leaders) {
                              .make = [](NodeId) { return make_replica({}); },
                              .max_crashes = 1,
                              .max_duplicates = 1};
+
   Epoch epoch = 0;
   std::set<NodeId> have_led;
   for (const NodeId leader : leaders) {
@@ -69,6 +70,7 @@ model_checker::Model replicas_led_by(const std::vector<NodeId>& leaders) {
     model.inputs.push_back(
         {leader, encode(Input(Append{.call = have_led.size(), .batch = batch}))});
   }
+
   model.invariant("an acknowledged record survives", lost_record);
   return model.invariant("all replicas keep an acknowledged record", missing_record);
 }

@@ -95,6 +95,7 @@ void Partition::on_output(NodeId id, const AlterIsr& request) {
                          id, to_string(request.in_sync), leader_and_isr_.leader.value,
                          to_string(leader_and_isr_.replicas)));
   }
+
   if (requested_sets_.back() != request.in_sync) requested_sets_.push_back(request.in_sync);
   if (!is_controller_paused_) elect(id, request.in_sync);
 }
@@ -180,6 +181,7 @@ void Partition::expect_log(Offset start) {
     }
     offset = records.batches.back().offset + records.batches.back().count;
   }
+
   // Trim must not split a batch, so a batch that straddles `start` must be readable from its first
   // offset.
   if (!log.empty() && log.begin()->first < start) read_now(log.begin()->first);
@@ -221,6 +223,7 @@ void Partition::on_response(NodeId id, const Answer& answer) {
         describe("replica {} responds to call {}, which is not pending there (6d.7)", id, number));
     return;
   }
+
   Call& call = found->second;
   call.answer = answer;
   world_.end(call.trace_id, trace::Outcome::ok, answer);
@@ -235,6 +238,7 @@ Description Partition::check_response(const Call& call, const Answer& answer) {
     return describe("replica {} must reject {}, because it knew that {} leads; it does not (6d.5)",
                     call.at, codec::to_json(call.what), call.known.leader);
   }
+
   if (const auto* const appended = std::get_if<Appended>(&answer)) {
     const auto& [number, acks, batch] = std::get<Append>(call.what);
     if (acks == Acks::leader) return "";
@@ -261,10 +265,12 @@ Description Partition::check_records(NodeId leader, const Read& read, const Reco
     next = batch.offset + batch.count;
     bytes += batch.records.size();
   }
+
   if (bytes > read.max_bytes && records.batches.size() > 1) {
     return fmt::format("a consumer asks for at most {} bytes, and gets {} (6d.3)", read.max_bytes,
                        bytes);
   }
+
   const auto more = committed_.batches().find(next);
   if (more != committed_.batches().end() && next + more->second.count <= records.high_watermark &&
       bytes + more->second.records.size() <= read.max_bytes) {
@@ -273,6 +279,7 @@ Description Partition::check_records(NodeId leader, const Read& read, const Reco
         "(6d.3)",
         read.max_bytes, name(more->second), bytes);
   }
+
   if (next > records.high_watermark && next != read.offset) {
     return fmt::format(
         "a consumer gets records up to offset {}, but the high watermark is {} "

@@ -16,6 +16,7 @@ namespace {
 void diverge_logs(World& world, Partition& partition) {
   partition.elect(first);
   partition.append_committed(partition.batch());
+
   partition.pause_controller();
   world.partition({{first}, {second}, {third}});
   const std::vector<std::pair<NodeId, int>> leaders = {
@@ -26,6 +27,7 @@ void diverge_logs(World& world, Partition& partition) {
       partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     }
   }
+
   world.heal();
 }
 
@@ -49,6 +51,7 @@ GRADED_TEST(Replicas, ARestartBeforeAFailover, 2,
     Partition partition(world, 2);
     partition.elect(first);
     for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
+
     world.isolate(second);
     partition.restart({second});
     world.run_for(500ms).crash(first);
@@ -64,6 +67,7 @@ GRADED_TEST(Replicas, ATruncationSurvivesARestart, 1,
     diverge_logs(world, partition);
     partition.elect(second);
     const Offset last = partition.append_committed(partition.batch());
+
     world.crash(first).restart(first);
     partition.elect(first);
     const Offset next = partition.append_committed(partition.batch());

@@ -56,10 +56,12 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
     Partition partition(world, 3);
     partition.elect(first);
     const Offset end = partition.append_committed(partition.batch()) + 1;
+
     partition.pause_controller();
     world.isolate(third);
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     const std::uint64_t uncommitted = partition.append(partition.batch(), Acks::all);
+
     for (int i = 0; i < 10; ++i) {
       world.run_for(partition.liveness_timeout() / 10);
       const bool sees_next = !partition.read_now(end).batches.empty();
@@ -70,6 +72,7 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
     }
     expect_pending(partition, uncommitted, "an in-sync replica does not have it (6d.4)");
     partition.expect_high_watermark(end);
+
     world.crash(first).heal();
     partition.elect(third, {second, third});
     partition.expect_log();
@@ -82,13 +85,16 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
     Partition partition(world, 2);
     partition.elect(first);
     partition.append_committed(partition.batch());
+
     partition.pause_controller();
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     partition.wait_for_alter_isr(second, false);
+
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
                    "the controller may still appoint a follower that lacks it (6d.6)");
+
     partition.resume_controller();
     partition.wait_for_in_sync({first});
     partition.wait_for_acknowledgement(call);
@@ -114,20 +120,24 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
     partition.elect(first);
+
     // 1. Remove the follower from the in-sync set.
     world.isolate(second);
     partition.wait_for_in_sync({first});
     partition.append_committed(partition.batch());
+
     // 2. The leader requests to add the follower back, but receives no response.
     partition.pause_controller();
     world.heal();
     partition.wait_for_alter_isr(second, true);
+
     // 3. Without the follower, a new record must not commit.
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
                    "the controller may have added the follower that lacks it (6d.6)");
+
     // 4. The controller did accept the request, and fails over to the follower.
     world.crash(first);
     partition.elect(second, {second}, {second});
@@ -141,14 +151,17 @@ GRADED_TEST(Replicas, AnUnansweredRequestStillCounts, 1,
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3);
     partition.elect(first);
+
     // 1. Shrink the in-sync set to the leader.
     world.isolate(first);
     partition.append_committed(partition.batch());
     partition.wait_for_in_sync({first});
+
     // 2. The leader requests to add `second`, but receives no response.
     partition.pause_controller();
     world.heal().isolate(third);
     partition.wait_for_alter_isr(second, true);
+
     // 3. Now only `third` is reachable, which isn't enough to commit.
     world.heal().isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
@@ -163,13 +176,16 @@ GRADED_TEST(
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3, {.max_bytes = 1});
     partition.elect(first);
+
     // 1. Commit ten records without `third`.
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
     for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch());
+
     // 2. `second` leads after a restart, so its high watermark can be stale.
     world.crash(first).crash(second).restart(second).heal();
     partition.elect(second, {first, second});
+
     // 3. Fail over to `third` as soon as it is proposed for the in-sync set.
     partition.wait_for_alter_isr(third, true);
     world.crash(second);
@@ -205,10 +221,12 @@ GRADED_TEST(Replicas, FollowersKeepUpUnderLoad, 1,
     Partition partition(world, 3, {.max_lag = 500ms});
     partition.elect(first);
     const Duration end = 2 * partition.liveness_timeout();
+
     // We append faster than a follower can fetch, so the end of the log keeps moving.
     for (Duration at{}; at < end; at += 1ms) {
       world.at(at, [&] { partition.append(partition.batch(), Acks::leader); });
     }
+
     const std::string load = ". Followers must keep up with 1,000 new batches a second";
     world.isolate(third);
     partition.wait_for_in_sync({first, second}, load);
@@ -241,24 +259,29 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     Partition partition(world, 3, {.min_in_sync = 2});
     partition.elect(first);
     const Offset end = partition.append_committed(sequenced_batch(9, 0)) + 1;
+
     world.isolate(first);
     const std::uint64_t early = partition.append(partition.batch(), Acks::all);
     partition.wait_for_in_sync({first});
+
     for (const std::uint64_t sequence : {0U, 1U}) {  // a retry, and a new batch
       partition.expect_refusal(partition.append(sequenced_batch(9, sequence), Acks::all),
                                Reason::not_enough_replicas, "only the leader is in sync (6d.4)");
     }
     EXPECT_EQ(partition.read_now(0).high_watermark, end)
         << "the high watermark must stay at the end of the committed records (6d.4)";
+
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     partition.pause_controller();
     world.heal();
     // The controller ignores requests for a larger set.
     world.run_for(partition.liveness_timeout());
+
     expect_pending(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
     if (!partition.read_now(end).batches.empty()) {
       fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2 (6d.4)");
     }
+
     partition.resume_controller();
     partition.wait_for_in_sync(partition.all());
     partition.append_committed(sequenced_batch(9, 1));
@@ -273,6 +296,7 @@ GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
       Partition partition(world, 2, {.max_bytes = 1});
       partition.elect(first, {first}, {first});
       for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch());
+
       int sent = 0;
       world.drop([&](const sim::Envelope& message) {
         return message.from == second && ++sent > messages;
@@ -289,9 +313,11 @@ GRADED_TEST(Replicas, ALeaderMissesAnEpoch, 1,
     Partition partition(world, 2);
     partition.elect(first);
     partition.append_committed(partition.batch());
+
     partition.pause_controller();
     partition.elect(second, partition.all(), {second});
     world.run_for(partition.liveness_timeout());
+
     partition.resume_controller();
     partition.elect(first);
     world.run_for(partition.liveness_timeout());
@@ -305,13 +331,16 @@ GRADED_TEST(Replicas, TrimmingCommitsNothing, 1,
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2);
     partition.elect(first);
+
     // 1. `first` misses both its reelection and its replacement by `second`.
     partition.elect(first, partition.all(), {});
     const LeaderAndIsr delayed = partition.leader_and_isr();
     partition.elect(second, {second}, {second});
+
     // 2. Both leaders append at the same offset, but only `second` can commit.
     const std::uint64_t lost = partition.append(partition.batch(), Acks::all, first);
     const Offset end = partition.append_committed(partition.batch()) + 1;
+
     // 3. `first` trims that offset and then receives the delayed reelection.
     world.input(first, Input(Trim{end})).run_for(1s).input(first, Input(delayed)).run_for(1s);
     expect_pending(partition, lost, "no other replica has it (6d.4)");

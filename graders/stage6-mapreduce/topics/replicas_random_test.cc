@@ -43,6 +43,7 @@ class Swarm {
     nemesis.is_quorum = [this](const Nodes& ids) {
       return ids.size() >= config_.min_in_sync && !in_sync_among(ids).empty();
     };
+
     for (const auto operation :
          {&Swarm::produce, &Swarm::append, &Swarm::read, &Swarm::trim, &Swarm::fail_over,
           &Swarm::fail_over, &Swarm::delay_controller, &Swarm::restart})
@@ -83,6 +84,7 @@ class Swarm {
       mark("a new member leads before the old leader knows that it was added");
       partition_.elect(leader(), members, {});
     }
+
     std::erase_if(members, [&](NodeId id) { return id != next && one_in(random, 10); });
     Nodes recipients = partition_.replicas();
     std::erase_if(recipients, [&](NodeId) { return one_in(random, 8); });
@@ -116,9 +118,11 @@ class Swarm {
     const auto has_restarted = [this](NodeId id) { return partition_.known_to(id).epoch == 0; };
     if (std::ranges::any_of(partition_.replicas(), has_restarted))
       partition_.elect(leader(), in_sync());
+
     const std::uint64_t id = 7 + (random.below(drawn_ ? drawn_->magnitudes().keys : 2) << 32);
     Producer& producer = producers_[id];
     if (retry(producer, at) == window) return;
+
     Batch batch =
         sequenced_batch(id, producer.next_sequence, one_of<std::uint32_t>(random, {1, 2, 5}));
     if (drawn_) batch.records += "|" + drawn_->value(random);
@@ -151,6 +155,7 @@ class Swarm {
         if (!partition_.is_acknowledged(sent.call)) end = std::min(end, sent.min_offset);
       }
     }
+
     end -= std::min(end, retention_);
     for (const NodeId id : partition_.replicas()) {
       if (!is_informed(id) || one_in(random, 3)) continue;
@@ -166,20 +171,24 @@ class Swarm {
     const std::set<NodeId> members(healthy.begin(), healthy.end());
     const Nodes candidates = in_sync_among(healthy);
     if (candidates.empty()) return;  // a late AlterIsr removed every healthy replica
+
     if (one_in(random_, 2)) trim(leader(), random_);  // sometimes trim before followers catch up
     const auto is_ready = [this](NodeId id) { return is_informed(id); };
     if (!members.contains(leader()) || !std::ranges::all_of(healthy, is_ready)) {
       partition_.elect(one_of(random_, candidates), in_sync());
     }
+
     partition_.resume_controller();
     if (members != partition_.all()) partition_.append(partition_.batch(), Acks::leader);
     world_.run_for(partition_.liveness_timeout());  // let an AlterIsr from the fault period settle
     // Allow for a follower that copies only one batch per retry interval.
     world_.run_until([&] { return in_sync() == members; }, batch_count_ * config_.retry_interval);
+
     if (members != partition_.all()) mark("the log grows without some replicas");
     for (auto& [id, producer] : producers_) {
       if (retry(producer, leader()) > 0) partition_.append(producer.sent.back().batch, Acks::all);
     }
+
     for (const NodeId next : grading::joined({leader()}, grading::without(healthy, {leader()}))) {
       partition_.wait_for_in_sync(members);
       if (next != leader()) partition_.elect(next, members);
@@ -198,11 +207,13 @@ class Swarm {
         partition_.expect_refusal(partition_.read(offset), Reason::out_of_range,
                                   "this record is deleted (6d.9)");
       }
+
       if (offset + batch.count <= deleted_) continue;
       has_records = true;
       partition_.append_committed(batch);
       partition_.read_now(offset, random_.below(200));
     }
+
     if (!has_records) return mark("all records of a producer are deleted");
     partition_.expect_refusal(
         partition_.append(sequenced_batch(id, producer.next_sequence + 1), Acks::all),

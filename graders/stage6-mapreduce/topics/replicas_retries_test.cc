@@ -57,16 +57,20 @@ void retry_at_each_leader(World& world, int more_producers) {
                            "record 0 of producer 9 is missing (6d.8)");
   std::vector<BatchAtOffset> stored = append_sequenced(partition);
   append_at_once(partition, more_producers, stored);
+
   // Allow for a follower that copies only one batch per retry interval.
   world.run_until([&] { return partition.leader_and_isr().in_sync.contains(second); },
                   more_producers * ReplicaConfig().retry_interval);
   partition.wait_for_in_sync(partition.all());
   expect_deduplicated(partition, stored);
+
   world.crash(first);
   partition.elect(second, {second}, {second});
   expect_deduplicated(partition, stored);
+
   partition.restart({second});
   expect_deduplicated(partition, stored);
+
   partition.append_committed(sequenced_batch(9, 8, 1));
   partition.append_committed(sequenced_batch(9, 9, 1));
   partition.append(sequenced_batch(9, 0),

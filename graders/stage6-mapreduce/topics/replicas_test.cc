@@ -18,6 +18,7 @@ GRADED_TEST(Replicas, OffsetsAndReads, 2,
     Partition partition(world, 1);
     partition.elect(first);
     expect_no_records(partition, 0, "the log is empty");
+
     Offset end = 0;
     for (const std::uint32_t count : {1U, 3U, 1U, 100U, 2U, 1U}) {
       if (count == 100) partition.restart({first});
@@ -25,9 +26,11 @@ GRADED_TEST(Replicas, OffsetsAndReads, 2,
       EXPECT_EQ(offset, end) << "records must have consecutive offsets (6d.2)";
       end += count;
     }
+
     for (Offset offset = 0; offset < end; ++offset) {
       for (const std::size_t max_bytes : {1U, 20U, 1'000U}) partition.read_now(offset, max_bytes);
     }
+
     expect_no_records(partition, end, "the consumer has read everything");
     partition.expect_refusal(partition.read(end + 1), Reason::out_of_range,
                              "the log ends at offset " + std::to_string(end) + " (6d.3)");
@@ -58,6 +61,7 @@ GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
     partition.expect_refusal(partition.append(partition.batch(), Acks::leader, first),
                              Reason::not_leader, too_early);
     partition.expect_refusal(partition.read(0, 100, first), Reason::not_leader, too_early);
+
     for (const NodeId leader : partition.replicas()) {
       partition.elect(leader);
       partition.append_committed(partition.batch());
@@ -82,13 +86,16 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3);
     partition.elect(first);
+
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
     for (auto i = 0UL; i < 5; ++i) partition.append_committed(sequenced_batch(7, 2 * i, 2));
+
     trim(world, {first, second}, 5);  // within a batch
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted (6d.9)");
     partition.expect_log(4);
+
     const Offset end = partition.read_now(10).high_watermark;
     trim(world, {first, second}, end);
     world.run_for(1s);  // let the trim reach the disks
@@ -98,6 +105,7 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
                              "this record is deleted, even after a restart (6d.9)");
     const Offset next = partition.append_committed(partition.batch());
     EXPECT_EQ(next, end) << "no record may get the offset of a deleted one (6d.9)";
+
     world.heal();
     partition.wait_for_in_sync(partition.all());
     partition.elect(third);
@@ -113,6 +121,7 @@ GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
     Partition partition(world, 2);
     partition.elect(first);
     partition.append_committed(sequenced_batch(7, 0));
+
     // 1. Stall the follower by dropping large messages.
     constexpr std::size_t large_batch = 2'000;
     world.drop([](const sim::Envelope& message) { return message.bytes.size() >= large_batch; });
@@ -120,12 +129,14 @@ GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
       partition.append_committed(i == 1 ? sequenced_batch(7, 1) : partition.batch(1, large_batch));
     }
     world.run_for(1s);
+
     // 2. Trim past the follower's position before letting it catch up.
     trim(world, {first}, 3);
     world.run_for(1s).heal();
     partition.pause_controller();
     partition.wait_for_alter_isr(second, true);
     partition.resume_controller();
+
     // 3. After a failover, sequence 2 must be accepted although the follower never saw sequence 1.
     world.crash(first);
     partition.elect(second, {second}, {second});
@@ -144,10 +155,12 @@ GRADED_TEST(
     partition.elect(first);
     partition.append_committed(partition.batch(2));
     partition.append_committed(partition.batch(3));
+
     partition.pause_controller();
     world.isolate(second);
     partition.wait_for_acknowledgement(partition.append(partition.batch(4), Acks::leader));
     trim(world, {first}, 2);
+
     const auto view = world.run_for(1s).view<ReplicaView>(first);
     EXPECT_EQ(view.start, 2U) << "view() must show where the leader's log starts (6d.14)";
     EXPECT_EQ(view.end, 9U) << "view() must show where the leader's log ends (6d.14)";

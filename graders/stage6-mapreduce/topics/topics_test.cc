@@ -58,9 +58,11 @@ GRADED_TEST(Topics, EqualKeysShareAPartition, 1,
     std::cout << here << std::flush;
     return;
   }
+
   if (!grading::output_of_other_process().ends_with(here)) {
     fail("two processes choose different partitions for the same key (6d.1)");
   }
+
   const std::vector<std::uint32_t> partitions = partitions_of(sample_keys("user "), 7);
   EXPECT_LT(std::ranges::min(partitions), std::ranges::max(partitions))
       << "the keys must not all go to the same partition (6d.1)";
@@ -144,12 +146,14 @@ GRADED_TEST(Topics, ConsumerOffsets, 2,
   ConsumerFixture consumer("aababc");
   consumer.expect_started({10, 12, 15}, "these are the first records of their keys");
   consumer.expect_position(10);
+
   consumer.finish(15);
   consumer.expect_started({}, "keys a and b are busy");
   consumer.finish(12);
   consumer.expect_started({14}, "record 12 of key b is processed");
   consumer.finish(14);
   consumer.expect_position(10);
+
   consumer.finish(10);
   consumer.expect_position(11);
   consumer.expect_started({11}, "record 10 of key a is processed");
@@ -158,6 +162,7 @@ GRADED_TEST(Topics, ConsumerOffsets, 2,
   consumer.expect_position(13);
   consumer.finish(13);
   consumer.expect_position(16);
+
   consumer.receive("ab");
   consumer.expect_position(16);
   consumer.expect_started({16, 17}, "all earlier records of these keys are processed");

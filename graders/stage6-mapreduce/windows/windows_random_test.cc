@@ -32,6 +32,7 @@ class RandomStream {
     const std::string key = std::array{"", "a", "b"}.at(random_.below(3));
     const int newest = first_open_ + ahead_ + 2 - below(lateness_ + overlap_ - ahead_ + 4);
     if (has_sessions_) return extend_session(newest, key);
+
     // Timestamps within the first `remainder_` of a slide belong to one extra window.
     const bool is_first = remainder_ > 0ms && below(2) == 0;
     const milliseconds age =
@@ -45,6 +46,7 @@ class RandomStream {
     for (const auto& [name, window] : windows_) {
       if (before <= name.first && name.first < first_open_) expected.emplace_back(window);
     }
+
     const Watermark watermark{end_of(first_open_ - 1) + random_duration(slide_)};
     std::vector<std::size_t> inputs(inputs_);
     std::iota(inputs.begin(), inputs.end(), 0);
@@ -56,6 +58,7 @@ class RandomStream {
               input == inputs.back() ? expected : std::vector<Output>{});
       if (is_idle) idle_inputs.push_back(input);
     }
+
     // Resuming an idle input with an old watermark must have no effect.
     for (const std::size_t input : idle_inputs) receive(input, last_watermark_);
     last_watermark_ = watermark;
@@ -76,9 +79,11 @@ class RandomStream {
   void extend_session(int number, const std::string& key) {
     const auto known = windows_.find({number, key});
     if (known == windows_.end()) return send(key, end_of(number) - gap_, number, number);
+
     const Instant near = known->second.begin - random_duration(gap_);
     const Instant far = near - random_duration(gap_);
     if (far < end_of(number - 1)) return;
+
     // In a future session, we send `far` first so that `near` can merge two sessions.
     const bool is_future = number > first_open_;
     send(key, is_future ? far : near, number, number);
@@ -100,6 +105,7 @@ class RandomStream {
       expected.emplace_back(window);
       std::get<Result>(expected.back()).pane = Pane::late;
     }
+
     if (newest < first_open_ - lateness_) expected = {TooLate{event}};
     receive(random_.below(inputs_), event, expected);
   }

@@ -57,6 +57,7 @@ void WindowsStream::receive(std::size_t input, const Item& item,
                             const std::vector<Output>& expected) {
   const std::string what = fmt::format("{} of input {}", shown(item), input);
   grading::log_step("the operator gets " + what);
+
   const auto* const event = std::get_if<Event>(&item);
   if (event != nullptr && expected != std::vector<Output>{TooLate{*event}}) {
     events_.push_back(*event);
@@ -65,10 +66,12 @@ void WindowsStream::receive(std::size_t input, const Item& item,
     if (const auto* const result = std::get_if<Result>(&output))
       complete_until_ = std::max(complete_until_, result->end);
   }
+
   std::vector<Output> outputs = windows_->receive(input, item);
   for (const Output& output : outputs | std::views::take(20))
     grading::log_step("it says that " + output_text(output));
   if (outputs.size() > 20) grading::log_step(fmt::format("and {} more", outputs.size() - 20));
+
   std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) {
@@ -78,11 +81,13 @@ void WindowsStream::receive(std::size_t input, const Item& item,
     if (event != nullptr) rules = has_sessions ? "6e.5, 6e.6" : "6e.5";
     grading::fail(fmt::format("after {}, the operator {} ({})", what, problem, rules));
   }
+
   constexpr std::size_t max_shadow_items = 60;  // the extra checks are too slow for every item
   if (++items_ <= max_shadow_items) {
     replay_on_shadow(input, item, expected);
     restart();
   }
+
   outputs = restarted_->receive(input, item);
   std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string difference = grading::mismatch(outputs, expected, output_text);
@@ -105,11 +110,13 @@ void WindowsStream::replay_on_shadow(std::size_t input, const Item& item,
       if (result == nullptr || result->pane != Pane::early) outputs.push_back(output);
     }
   };
+
   const bool is_event = std::holds_alternative<Event>(item);
   if (!is_event) send(extra, watermark(-std::chrono::hours(24)));
   send(input, item);
   const bool is_too_soon = !is_event && !outputs.empty();
   if (!is_event) send(extra, Idle{});
+
   const std::string problem =
       is_too_soon
           ? "must produce no results until the extra input is idle, but it produces some earlier"
@@ -126,8 +133,10 @@ bool WindowsStream::is_valid_early_result(const Output& output) const {
   const auto* const result = std::get_if<Result>(&output);
   if (result == nullptr || result->pane != Pane::early || result->count == 0) return false;
   if (result->end <= complete_until_) return false;
+
   const auto has_bounds = [&](const auto& windows) { return is_window(*result, windows); };
   if (!std::visit(has_bounds, config_.windows)) return false;
+
   std::vector<std::int64_t> values;
   for (const Event& event : events_) {
     const bool is_inside = result->begin <= event.time && event.time < result->end;
@@ -152,6 +161,7 @@ bool WindowsStream::is_window(const Result& result, const Sessions& windows) con
       return false;  // an earlier, unexpired session should have been merged
     }
   }
+
   const auto are_apart = [&](Instant one, Instant next) { return next - one >= windows.gap; };
   return inside.contains(result.begin) && *inside.rbegin() + windows.gap == result.end &&
          std::ranges::adjacent_find(inside, are_apart) == inside.end();

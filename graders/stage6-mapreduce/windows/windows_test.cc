@@ -28,6 +28,7 @@ GRADED_TEST(Windows, BeginAndEnd, 1,
   stream.receive(0, event(10s - 1ms, 6));
   stream.receive(0, event(10s, 7));
   stream.receive(0, event(0s, 8, ""));
+
   stream.receive(0, watermark(2min),
                  {on_time(-20s, -10s, {1}), on_time(-10s, 0s, {2, 3}), on_time(0s, 10s, {4, 5, 6}),
                   on_time(0s, 10s, {8}, ""), on_time(10s, 20s, {7})});
@@ -73,11 +74,13 @@ GRADED_TEST(
   stream.receive(0, event(15s, 1));
   stream.receive(0, event(3s, 2));
   stream.receive(0, event(3s, 3, "b"));
+
   stream.receive(0, watermark(10s - 1ms));
   stream.receive(0, event(10s - 1ms, 4));  // the last millisecond of the window
   stream.receive(0, watermark(10s), {on_time(0s, 10s, {2, 4}), on_time(0s, 10s, {3}, "b")});
   stream.receive(0, watermark(10s));
   stream.receive(0, watermark(10s + 1ms));
+
   stream.receive(0, event(20s - 1ms, 5));
   stream.receive(0, event(61s, 6));
   stream.receive(0, watermark(20s - 1ms));
@@ -93,10 +96,12 @@ GRADED_TEST(Windows, TheSlowestInputDecides, 1,
   stream.receive(0, watermark(30s));
   stream.receive(2, watermark(20s));
   stream.receive(1, event(6s, 2));  // input 1 has had no watermark yet
+
   stream.receive(1, watermark(9s));
   stream.receive(1, event(9s, 3));
   stream.receive(1, event(12s, 4));
   stream.receive(1, watermark(11s), {on_time(0s, 10s, {1, 2, 3})});
+
   stream.receive(2, event(25s, 5));
   stream.receive(1, watermark(1min), {on_time(10s, 20s, {4})});
   stream.receive(2, watermark(1min), {on_time(20s, 30s, {5})});
@@ -111,16 +116,19 @@ GRADED_TEST(
   stream.receive(0, event(5s, 1));
   stream.receive(1, watermark(8s));
   stream.receive(0, watermark(20s));
+
   stream.receive(1, Idle{}, {on_time(0s, 10s, {1})});
   stream.receive(1, event(16s, 2), {late(10s, 20s, {2})});  // input 1 stays idle
   stream.receive(0, event(25s, 3));
   stream.receive(0, watermark(30s), {on_time(20s, 30s, {3})});
+
   stream.receive(1, watermark(9s));  // resumes with an old watermark
   stream.receive(1, event(16s, 4), {late(10s, 20s, {2, 4})});
   stream.receive(1, event(35s, 5));
   stream.receive(0, watermark(50s));
   stream.receive(1, watermark(39s));
   stream.receive(1, watermark(41s), {on_time(30s, 40s, {5})});
+
   stream.receive(0, event(45s, 6));
   for (const std::size_t input : {0U, 1U, 2U}) stream.receive(input, Idle{});
   stream.receive(2, event(55s, 7));
@@ -135,6 +143,7 @@ void expect_bounded_state(const WindowConfig& config) {
   constexpr std::size_t key_size = 350;
   constexpr std::size_t keys_in_use = 20 * 120;
   constexpr std::size_t max_state_bytes = 4 * keys_in_use * key_size;
+
   const grading::SolutionMemory memory;
   const auto windows = make_windows(config);
   std::int64_t counted = 0;
@@ -152,6 +161,7 @@ void expect_bounded_state(const WindowConfig& config) {
       if (result != nullptr && result->pane == Pane::on_time) counted += result->sum;
     }
   }
+
   EXPECT_GE(counted, 15 * (seconds - 120)) << "the windows must count all events (6e.4)";
   EXPECT_LE(windows->save().size(), max_state_bytes)
       << "the saved state must not keep old windows, because they are over (6e.7)";
