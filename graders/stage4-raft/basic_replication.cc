@@ -78,7 +78,7 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
                         count_of(commands, "command"), size, limit));
   };
 
-  Cluster cluster(world, 3, with_max_bytes(max_bytes), 0, [&](const Config& config) {
+  Cluster cluster(world, 3, with_max_bytes(max_bytes), /*spares=*/0, [&](const Config& config) {
     return std::make_unique<WatchedNode<View>>(grading::audited<make_server, View>(config),
                                                check_size);
   });
@@ -120,16 +120,22 @@ void expect_duplicates_to_cause_nothing() {
     }
 
     cluster.expect_agreement();
-    EXPECT_GE(cluster.committed().size(), 15U)
+    // Slow messages can cause an election, in which a leader may lose two rounds of proposals.
+    constexpr std::size_t min_committed = 15;
+    EXPECT_GE(cluster.committed().size(), min_committed)
         << "too few of 25 commands are committed, although no message was lost (4b.6)";
   });
 }
 
 void expect_messages_of_max_bytes() {
   const std::size_t tenth = 100 + Random(grading::seed(), "max_bytes").below(50);
-  simulate({.options = limited}, catch_up_in_small_messages, 10 * tenth, tenth, 50);
-  simulate({.options = limited}, catch_up_in_small_messages, 10 * tenth, 9 * tenth, 5);
-  simulate({.options = limited}, catch_up_in_small_messages, 10 * tenth, 30 * tenth, 2);
+  const auto catch_up = [&](std::size_t command_bytes, int count) {
+    simulate({.options = limited}, catch_up_in_small_messages, 10 * tenth, command_bytes, count);
+  };
+
+  catch_up(tenth, /*count=*/50);      // ten commands fit into a message
+  catch_up(9 * tenth, /*count=*/5);   // only one fits
+  catch_up(30 * tenth, /*count=*/2);  // each exceeds max_bytes
 }
 
 void expect_followers_to_refuse_proposals() {

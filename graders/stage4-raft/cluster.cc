@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/stage4-raft/watched_node.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -63,7 +64,7 @@ bool Cluster::has_caught_up(NodeId id) const {
 
 bool Cluster::has_in_log(NodeId id, const std::string& command) const {
   const View now = view(id);
-  return std::ranges::find(now.log, command, &Entry::command) != now.log.end();
+  return octet::contains(now.log, command, &Entry::command);
 }
 
 Index Cluster::end_of_log(NodeId id) const {

@@ -26,7 +26,7 @@ Cluster::ServerFactory with_invariant_checker(World& world, const ExtraRules& ex
 
 CheckedCluster::CheckedCluster(World& world, std::size_t size, const Config& config,
                                const ExtraRules& extra)
-    : Cluster(world, size, config, 0, with_invariant_checker(world, extra)) {}
+    : Cluster(world, size, config, /*spares=*/0, with_invariant_checker(world, extra)) {}
 
 void InvariantChecker::observe(const Step& seen) {
   const Change step = change_of(seen);
@@ -58,9 +58,8 @@ void InvariantChecker::observe(const Step& seen) {
   if (step.after.term != before.term) {
     role_state = {.leader_contact = step.campaigns ? std::nullopt : role_state.leader_contact};
   } else if ((step.after.role == Role::leader) != (before.role == Role::leader)) {
-    role_state = {.vote_requests =
-                      // Keep the requests, since late votes for them can still win the election.
-                  std::move(role_state.vote_requests)};
+    // Keep the requests, since late votes for them can still win the election.
+    role_state = {.vote_requests = std::move(role_state.vote_requests)};
   }
 
   note_sends(step);

@@ -96,8 +96,8 @@ class InvariantChecker {
     std::optional<Time> requested_at = {};
     std::set<const Message*> vote_requests = {};
     std::map<NodeId, bool> answers = {};  // whether each peer's first reply granted the vote
-    std::map<NodeId, Duration> sent =
-        {};  // leader: Server::active_time at the last message to each peer
+    /// Leader: Server::active_time at the last message to each peer.
+    std::map<NodeId, Duration> sent = {};
     std::map<NodeId, Timestamp> acknowledged = {};  // leader: latest message each peer confirmed
     std::optional<Duration> transferred = {};  // leader: Server::active_time at the last Transfer
     Time refuses_until = {};                   // leader: a transfer blocks proposals until then
@@ -106,6 +106,12 @@ class InvariantChecker {
   struct Timer {
     Time set = {};
     Duration longest{};
+  };
+
+  /// The leader of a term, and the term of each entry in its log.
+  struct Leader {
+    NodeId id = {};
+    std::vector<Term> log = {};
   };
 
   struct Server {
@@ -186,8 +192,8 @@ class InvariantChecker {
   std::uint64_t steps_ = 0;
   std::map<NodeId, Server> servers_;
   std::unordered_map<std::uint64_t, Message> messages_;  // keyed by sender, receiver and bytes
-  std::map<Term, std::pair<NodeId, std::vector<Term>>> leaders_;  // each term's leader and its log
-  std::map<std::pair<Term, NodeId>, std::set<NodeId>> voters_;    // by term and candidate
+  std::map<Term, Leader> leaders_;
+  std::map<std::pair<Term, NodeId>, std::set<NodeId>> voters_;  // by term and candidate
   std::size_t committed_ = 0;  // highest commit index of any server
   bool shows_votes_ = false;
   std::set<Term> transfers_;     // terms in which the leader received a Transfer

@@ -2,9 +2,29 @@
 
 #include "graders/stage4-raft/invariant_checker.h"
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
+namespace {
+
+// The rules below give times that a server must meet, but it can act only when it handles an event.
+// These tolerances are generous enough for any way of keeping time.
+
+/// For this many election timeouts after hearing from a leader, a server may ignore candidates (a
+/// free choice in 4a.2). Its own election timer fires after at most two.
+constexpr int max_timeouts_ignoring_candidates = 3;
+
+/// A leader may reject proposals for this many election timeouts after a Transfer (4g.2).
+constexpr int max_timeouts_in_transfer = 5;
+
+/// A leader owes each follower a message per interval (4a.7), and fails after this many without.
+constexpr int max_silent_intervals = 3;
+
+/// Recovering from every prefix of the records takes quadratic time, so we stop after this many.
+constexpr std::uint64_t max_checked_writes = 100;
+
+}  // namespace
 
 void InvariantChecker::expect(bool holds, const Step& step, std::string_view rule,
                               std::string_view instead) {
@@ -53,7 +73,7 @@ void InvariantChecker::check_restart(const Change& step) {
 /// incarnation. Shadow restarts cover the rest of its life (workload_checks.h).
 void InvariantChecker::check_crash_points(const Change& step, HardState before) {
   Server& server = step.server;
-  if (world_.incarnation(step.id) > 1 || server.disk.issued() > 100) return;
+  if (world_.incarnation(step.id) > 1 || server.disk.issued() > max_checked_writes) return;
 
   before.entries = std::min(before.entries, step.kept);
   bool has_written = false;
@@ -64,8 +84,7 @@ void InvariantChecker::check_crash_points(const Change& step, HardState before) 
     server.disk.complete_write();
   }
 
-  const bool compacts =
-      std::ranges::count(step.effects, AnyEffect::Kind::compact, &AnyEffect::kind) > 0;
+  const bool compacts = octet::contains(step.effects, AnyEffect::Kind::compact, &AnyEffect::kind);
   const HardState& after = server.exposed;
   if (after.term != before.term || after.vote != before.vote || compacts)
     check_recovery(step, after);
@@ -101,8 +120,9 @@ void InvariantChecker::check_terms(const Change& step) {
          "messages of an earlier term change nothing (4a.2, 4g.3)",
          "changes its role, its term, its vote or its log");
 
-  const bool may_ignore = before.role == Role::leader ||
-                          step.now <= step.server.leader_seen_at + 3 * config_.election_timeout;
+  const Time ignores_until =
+      step.server.leader_seen_at + max_timeouts_ignoring_candidates * config_.election_timeout;
+  const bool may_ignore = before.role == Role::leader || step.now <= ignores_until;
   expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
          "a server without a leader adopts the later term of a candidate (4a.2)",
          "stays in its earlier term");
@@ -154,7 +174,7 @@ void InvariantChecker::check_votes(const Change& step) {
     server.lease_until = {};
   }
   const auto leader = leaders_.find(server.lease_term);
-  const bool is_other = leader == leaders_.end() || leader->second.first != step.from;
+  const bool is_other = leader == leaders_.end() || leader->second.id != step.from;
   expect(config_.reads != Reads::lease || !is_other || step.now >= server.lease_until, step,
          "a server votes for no other server within election_timeout after a leader's request or a "
          "restart (4e.4)",
@@ -169,7 +189,7 @@ void InvariantChecker::check_vote_lasts(const Change& step) {
   const State& now = step.after;
 
   std::optional<NodeId> winner;
-  if (leaders_.contains(now.term)) winner = leaders_.at(now.term).first;
+  if (leaders_.contains(now.term)) winner = leaders_.at(now.term).id;
   if (now.role == Role::leader) winner = step.id;
 
   expect(ExtraRule::lasting_votes, now.vote.value_or(step.id) == winner, step,
@@ -210,10 +230,11 @@ void InvariantChecker::check_election(const Change& step) {
 
   if (!step.campaigns) return;
   if (transfers_.contains(before.term)) {
-    return expect(ExtraRule::transfer,
-                  !step.is_from_leader() || step.after.end >= step.message->sender.end, step,
-                  "a leader brings its target up to date first (4g.1)",
-                  "is told to start an election while it lacks entries");
+    expect(ExtraRule::transfer,
+           !step.is_from_leader() || step.after.end >= step.message->sender.end, step,
+           "a leader brings its target up to date first (4g.1)",
+           "is told to start an election while it lacks entries");
+    return;
   }
 
   expect(ExtraRule::heartbeats,
@@ -238,9 +259,10 @@ void InvariantChecker::check_log(const Change& step) {
            "removes an entry");
     const auto leader = leaders_.find(step.after.term);
     const bool is_requested = step.is_from_leader() && leader != leaders_.end();
-    expect(is_requested && (step.kept >= leader->second.second.size() ||
-                            leader->second.second[step.kept] != server.log[step.kept]),
-           step, "a server removes entries only if they conflict with its leader's (4b.2)",
+    const bool conflicts = is_requested && (step.kept >= leader->second.log.size() ||
+                                            leader->second.log[step.kept] != server.log[step.kept]);
+    expect(conflicts, step,
+           "a server removes entries only if they conflict with its leader's (4b.2)",
            "removes an entry without such a conflict");
   }
 
@@ -262,7 +284,7 @@ void InvariantChecker::check_log(const Change& step) {
            "a reply acknowledges only entries that the follower has compared with a request (4b.5)",
            "commits an entry that conflicts with the log of the follower that has replied");
   }
-  expect(false, step, rule, "commits an entry that only a minority has");
+  expect(/*holds=*/false, step, rule, "commits an entry that only a minority has");
 }
 
 void InvariantChecker::check_input(const Change& step) {
@@ -273,9 +295,10 @@ void InvariantChecker::check_input(const Change& step) {
   decode(step.bytes, input);
 
   if (std::holds_alternative<Propose>(input)) {
-    return expect(ExtraRule::transfer,
-                  step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
-                  "a leader rejects proposals during a transfer (4g.1)", "appends one");
+    expect(ExtraRule::transfer,
+           step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
+           "a leader rejects proposals during a transfer (4g.1)", "appends one");
+    return;
   }
 
   only_replicates_ = false;
@@ -286,9 +309,10 @@ void InvariantChecker::check_input(const Change& step) {
 
   const NodeId to = std::get<Transfer>(input).to;
   if (!leads || to == step.id || !contains(config_.servers, to)) {
-    return expect(ExtraRule::transfer, step.sends == 0 && step.after == server.state, step,
-                  "only a leader acts on a Transfer, and only to another member (4g.2)",
-                  "acts on a Transfer that it should ignore");
+    expect(ExtraRule::transfer, step.sends == 0 && step.after == server.state, step,
+           "only a leader acts on a Transfer, and only to another member (4g.2)",
+           "acts on a Transfer that it should ignore");
+    return;
   }
 
   if (!role_state.transferred) role_state.refuses_until = step.now + min_timeout();
@@ -302,9 +326,10 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
 
   if (const auto* refused = std::get_if<NotLeader>(&output)) {
     const auto& since = server.role_state.transferred;
+    const bool is_transferring =
+        since && server.active_time <= *since + max_timeouts_in_transfer * config_.election_timeout;
     expect(transfers_.empty() ? ExtraRule::refused_proposals : ExtraRule::transfer,
-           step.cause != Step::Cause::input || step.after.role != Role::leader ||
-               (since && server.active_time <= *since + 5 * config_.election_timeout),
+           step.cause != Step::Cause::input || step.after.role != Role::leader || is_transferring,
            step,
            transfers_.empty()
                ? "a leader accepts every proposal (4b.8)"
@@ -313,7 +338,7 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
     // After a transfer, NotLeader may name the target instead of the leader.
     if (!refused->leader || !transfers_.empty()) return;
     expect(ExtraRule::refused_proposals,
-           leaders_.contains(term) && leaders_[term].first == refused->leader, step,
+           leaders_.contains(term) && leaders_[term].id == refused->leader, step,
            "NotLeader names only the leader of the current term (4b.8)",
            "names " + name(*refused->leader));
   }
@@ -351,15 +376,16 @@ void InvariantChecker::check_timers(const Change& step) {
     const auto is_in_time = [&](const auto& timer) {
       return timer.second.longest <= 2 * config_.election_timeout + slack();
     };
-    return expect(ExtraRule::election_timer, std::ranges::any_of(server.timers, is_in_time), step,
-                  "a server starts an election within twice election_timeout (4a.6)",
-                  "has no timer that is sure to fire by then");
+    expect(ExtraRule::election_timer, std::ranges::any_of(server.timers, is_in_time), step,
+           "a server starts an election within twice election_timeout (4a.6)",
+           "has no timer that is sure to fire by then");
+    return;
   }
 
   for (const NodeId id : config_.servers) {
     const Duration sent = server.role_state.sent.try_emplace(id, server.active_time).first->second;
-    expect(ExtraRule::heartbeats,
-           id == step.id || server.active_time <= sent + 3 * config_.heartbeat_interval, step,
+    const Duration deadline = sent + max_silent_intervals * config_.heartbeat_interval;
+    expect(ExtraRule::heartbeats, id == step.id || server.active_time <= deadline, step,
            "a leader sends to each server in every heartbeat_interval (4a.7, 4b.7)",
            "has skipped a server for three intervals");
   }

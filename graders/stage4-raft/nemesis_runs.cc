@@ -36,7 +36,9 @@ void expect_a_lasting_leader(World& world, Cluster& cluster, const std::vector<N
          world.failure().empty()) {
     const NodeId leader = cluster.leaders().front();
     const auto is_deposed = [&] { return cluster.status(leader).role != Role::leader; };
-    if (world.run_until(is_deposed, 6 * cluster.election_timeout())) continue;
+    // By now, a leader without a majority has noticed and stepped down (4f.4).
+    const Duration probation = 6 * cluster.election_timeout();
+    if (world.run_until(is_deposed, probation)) continue;
 
     const std::string command = cluster.propose(leader);
     world.run_until([&] { return cluster.is_committed(command) || is_deposed(); },
@@ -89,8 +91,11 @@ grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& 
   if (config.pre_vote) {
     nemesis.outsiders = grading::Outsiders::partly_connected;
     nemesis.expect_progress = [&, expect = nemesis.expect_progress](const auto& healthy) {
-      healthy == cluster.servers() ? expect(healthy)
-                                   : expect_a_lasting_leader(world, cluster, healthy);
+      if (healthy == cluster.servers()) {
+        expect(healthy);
+      } else {
+        expect_a_lasting_leader(world, cluster, healthy);
+      }
     };
   }
 
@@ -104,7 +109,9 @@ grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& 
   return nemesis;
 }
 
-void run_once(World& world, const NemesisRuns& options, bool rotates_leaders) {
+enum class Schedule : std::uint8_t { any_faults, rotating_leaders };
+
+void run_once(World& world, const NemesisRuns& options, Schedule schedule) {
   Random random(world.seed(), "nemesis");
   const Config config = draw_config(world, options, random);
   CheckedCluster cluster(world, config.servers.size(), config, options.extra);
@@ -112,9 +119,12 @@ void run_once(World& world, const NemesisRuns& options, bool rotates_leaders) {
 
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);
-  if (!rotates_leaders) return run_nemesis(world, nemesis);
-  nemesis.turns = 20;
-  run_nemesis(world, nemesis, draw_rotating_swarm(nemesis, random));
+  if (schedule == Schedule::rotating_leaders) {
+    nemesis.turns = 20;
+    run_nemesis(world, nemesis, draw_rotating_swarm(nemesis, random));
+  } else {
+    run_nemesis(world, nemesis);
+  }
 }
 
 /// Unlike run_drawn(), checks only the test's own rules, so that a mistake in an earlier part
@@ -212,8 +222,10 @@ void run_drawn(World& world, const NemesisRuns& options) {
 }  // namespace
 
 void simulate_with_nemesis(const NemesisRuns& nemesis) {
-  simulate({.runs = nemesis.runs}, run_once, nemesis, false);
-  if (nemesis.rotating_runs > 0) simulate({.runs = nemesis.rotating_runs}, run_once, nemesis, true);
+  simulate({.runs = nemesis.runs}, run_once, nemesis, Schedule::any_faults);
+  if (nemesis.rotating_runs > 0) {
+    simulate({.runs = nemesis.rotating_runs}, run_once, nemesis, Schedule::rotating_leaders);
+  }
   if (nemesis.drawn_runs > 0) simulate({.runs = nemesis.drawn_runs}, run_aged, nemesis);
 }
 
@@ -223,8 +235,12 @@ void simulate_random_workloads(const NemesisRuns& nemesis) {
 
 NodeId elect_after_many_terms(World& world, Cluster& cluster) {
   const NodeId paused = cluster.servers().front();
-  world.partition({}).pause(paused).run_for(1'700 * cluster.election_timeout());
-  world.heal().resume(paused);
+  world.partition({});
+  world.pause(paused);
+  world.run_for(1'700 * cluster.election_timeout());  // an election takes 1.5 timeouts on average
+
+  world.heal();
+  world.resume(paused);
   return cluster.wait_for_stable_leader();
 }
 

@@ -9,6 +9,7 @@
 #include "graders/harness/world/model_check.h"
 #include "graders/harness/world/report_run.h"
 #include "graders/stage4-raft/cluster.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -163,8 +164,7 @@ bool is_candidate_in(const Snapshot& at, NodeId id, std::uint64_t term) {
 
 bool has_in_log(const Snapshot& at, NodeId id, const std::string& command) {
   const View* const view = at.view<View>(id);
-  return view != nullptr &&
-         std::ranges::find(view->log, command, &Entry::command) != view->log.end();
+  return view != nullptr && octet::contains(view->log, command, &Entry::command);
 }
 
 bool is_in_flight_from(const Snapshot& at, NodeId sender) {
@@ -185,7 +185,7 @@ std::size_t count_committed(const Snapshot& at, NodeId id) {
 
 void expect_goals(const model_checker::Model& model, const model_checker::Result& result,
                   std::string_view rule) {
-  const auto missed = std::ranges::find(result.goals, false, &model_checker::Result::Goal::reached);
+  const auto missed = std::ranges::find_if_not(result.goals, &model_checker::Result::Goal::reached);
   if (missed == result.goals.end()) return;
 
   model_checker::Model start = model;

@@ -78,7 +78,7 @@ std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receiv
 /// Like measure(), but also includes dropped messages.
 std::shared_ptr<Traffic> measure_including_lost(World& world, const std::vector<NodeId>& receivers);
 
-/// Bytes of headers and encoding that we allow for each message and for each entry.
+/// Bytes of headers and encoding that we allow for each message and for each entry (4b.7).
 constexpr std::uint64_t overhead = 200;
 
 }  // namespace octet::raft::grader

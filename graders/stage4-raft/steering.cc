@@ -43,13 +43,14 @@ void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
     wait_for_leader(all);
   }
 
-  world_.note("the intended server was not elected, so the test switches to random faults").heal();
+  world_.note("the intended server was not elected, so the test switches to random faults");
+  world_.heal();
   connect_all();
 
   using enum grading::FaultKind;
   grading::Nemesis nemesis = nemesis_of(world_, *this);
   nemesis.faults = {partition, loss, delay, duplication};
-  // don't require progress, since servers might be down or not be members.
+  // Don't require progress, since servers might be down or not be members.
   nemesis.expect_progress = {};
   run_nemesis(world_, nemesis);
   throw UnexpectedWinner();

@@ -4,10 +4,18 @@
 
 #include "graders/harness/world/shadow_restart.h"
 #include "graders/stage4-raft/basic_rules.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
 namespace {
+
+// 4b.7 allows three times the necessary traffic, and an exchange is a request and its reply.
+constexpr std::uint64_t max_traffic_factor = 3;
+constexpr std::uint64_t max_messages_per_exchange = 2 * max_traffic_factor;
+
+/// Without faults, a command is applied within this many heartbeat intervals (4b.6).
+constexpr int heartbeats_per_command = 10;
 
 /// What a server would recover after a crash.
 struct Recovered {
@@ -68,9 +76,8 @@ std::size_t commit_burst(World& world, Cluster& cluster, grading::DrawnWorkload&
     bytes += propose_drawn(cluster, leader, workload, random).size();
 
   const auto committed = [&] { return cluster.committed_at(leader) - before; };
-  if (world.run_until([&] { return committed() >= count; },
-                      cluster.heartbeats(10 * static_cast<int>(count))))
-    return bytes;
+  const Duration limit = cluster.heartbeats(heartbeats_per_command * static_cast<int>(count));
+  if (world.run_until([&] { return committed() >= count; }, limit)) return bytes;
   grading::fail(describe(
       "{} leads, and all faults have ended, but it reports only {} of {} new commands (4b.6, 4b.8)",
       name(leader), committed(), count));
@@ -80,9 +87,13 @@ void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
   const std::string command = cluster.propose(at);
   const auto is_answered = [&] {
     return cluster.is_committed(command) ||
-           std::ranges::count(refusals(world, at), command, &NotLeader::command) > 0;
+           octet::contains(refusals(world, at), command, &NotLeader::command);
   };
-  for (int i = 0; i < 20 && !is_answered(); ++i) world.run_for(cluster.heartbeats(1));
+
+  // A forwarded proposal gets twice the usual time.
+  for (int i = 0; i < 2 * heartbeats_per_command && !is_answered(); ++i) {
+    world.run_for(cluster.heartbeats(1));
+  }
   EXPECT_TRUE(is_answered()) << "a proposal at " << name(at)
                              << " must be either rejected or committed (4b.8)";
 }
@@ -101,8 +112,11 @@ void run_with_drawn_commands(World& world, LogCluster& cluster, grading::Nemesis
                              grading::DrawnWorkload& workload) {
   for (grading::Nemesis::Operation& operation : nemesis.workload) {
     operation = [&, usual = operation](NodeId at, Random& random) {
-      if (grading::one_in(random, 2)) return usual(at, random);
-      propose_drawn(cluster, at, workload, random);
+      if (grading::one_in(random, 2)) {
+        usual(at, random);
+      } else {
+        propose_drawn(cluster, at, workload, random);
+      }
     };
   }
   run_nemesis(world, nemesis, workload);
@@ -144,6 +158,7 @@ sim::Observation check_message_sizes(World& world, const Cluster& cluster) {
 
 void expect_a_quiet_cluster(World& world, Cluster& cluster) {
   constexpr int intervals = 20;
+  constexpr int max_missed_intervals = 3;  // the same tolerance as in invariants.cc
   const NodeId leader = wait_for_undisputed_leader(world, cluster);
   const Term term = cluster.status(leader).term;
   const std::vector<NodeId> followers = cluster.others({leader});
@@ -155,11 +170,12 @@ void expect_a_quiet_cluster(World& world, Cluster& cluster) {
   EXPECT_TRUE(cluster.status(leader).role == Role::leader && cluster.status(leader).term == term)
       << name(leader) << " must remain the leader of term " << number(term)
       << ", because all faults have ended (4a.7)";
-  EXPECT_GE(requests->messages, followers.size() * (intervals - 3))
+  EXPECT_GE(requests->messages, followers.size() * (intervals - max_missed_intervals))
       << name(leader) << " sent too few heartbeats during " << intervals << " intervals (4a.7)";
 
   if (cluster.committed().empty()) return;
-  EXPECT_LE(traffic->messages, 3 * 2 * cluster.servers().size() * (intervals + 1))
+  EXPECT_LE(traffic->messages,
+            max_messages_per_exchange * cluster.servers().size() * (intervals + 1))
       << "idle servers sent too many messages in " << intervals << " heartbeat intervals (4b.7)";
   EXPECT_LE(traffic->bytes, overhead * traffic->messages)
       << "too many bytes in " << traffic->messages << " messages between idle servers (4b.7)";
@@ -176,9 +192,12 @@ void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWor
     bytes += commit_burst(world, cluster, workload, 1, random) + overhead;
 
   const auto intervals = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
-  const std::uint64_t max_messages = 3 * 2 * cluster.servers().size() * (commands + intervals + 1);
+  const std::uint64_t servers = cluster.servers().size();
+  const std::uint64_t max_messages =
+      max_messages_per_exchange * servers * (commands + intervals + 1);
   // With so few commands, we allow twice what 4b.7 allows on average.
-  EXPECT_LE(traffic->bytes, 2 * 3 * cluster.servers().size() * bytes + max_messages * overhead)
+  const std::uint64_t max_command_bytes = 2 * max_traffic_factor * servers * bytes;
+  EXPECT_LE(traffic->bytes, max_command_bytes + max_messages * overhead)
       << "the servers sent too many bytes for " << commands << " commands (4b.7)";
 
   commit_burst(world, cluster, workload, workload.magnitudes().burst, random);

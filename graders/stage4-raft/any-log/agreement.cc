@@ -30,7 +30,10 @@ void AgreementChecker::on_output(NodeId id, const NotLeader& refused) {
 void AgreementChecker::on_output(NodeId id, const Committed& committed, Term term) {
   const std::size_t position = committed_at(id);
   skip(id, position + 1);
-  if (position >= committed_.size()) return add(id, committed, term);
+  if (position >= committed_.size()) {
+    add(id, committed, term);
+    return;
+  }
 
   const Committed& agreed = committed_[position];
   if (agreed == committed) return;

@@ -41,8 +41,8 @@ class LogCluster {
   bool may_crash(NodeId id) const;
 
   Duration election_timeout() const { return election_timeout_; }
-  /// Time limit for an election after all faults have healed, which a correct solution will exceed
-  /// in at most one of 10^9 runs.
+  /// Time limit for an election after all faults have healed (4a.6), which a correct solution will
+  /// exceed in at most one of 10^9 runs.
   Duration election_bound() const { return 40 * election_timeout_; }
   Duration heartbeats(int count) const { return count * heartbeat_interval_; }
 

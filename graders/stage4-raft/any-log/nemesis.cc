@@ -4,8 +4,10 @@ namespace octet::raft::grader {
 
 grading::Nemesis nemesis_of(World& world, LogCluster& cluster) {
   grading::Nemesis nemesis{.nodes = cluster.servers(), .timeout = cluster.election_timeout()};
-  if (!cluster.has_disks()) nemesis.faults.erase(grading::FaultKind::crash_in_handler);
-  if (!cluster.has_disks()) nemesis.may_crash = [&](NodeId id) { return cluster.may_crash(id); };
+  if (!cluster.has_disks()) {
+    nemesis.faults.erase(grading::FaultKind::crash_in_handler);
+    nemesis.may_crash = [&](NodeId id) { return cluster.may_crash(id); };
+  }
 
   nemesis.workload = {[&](NodeId at, Random& random) { cluster.propose(at, random.below(30)); }};
   nemesis.phase = [&](NodeId id) {
@@ -22,7 +24,11 @@ grading::Nemesis nemesis_of(World& world, LogCluster& cluster) {
   };
 
   nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
-    healthy == cluster.servers() ? cluster.expect_agreement() : cluster.expect_progress(healthy);
+    if (healthy == cluster.servers()) {
+      cluster.expect_agreement();
+    } else {
+      cluster.expect_progress(healthy);
+    }
   };
   return nemesis;
 }

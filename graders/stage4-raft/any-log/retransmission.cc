@@ -17,7 +17,8 @@ void lose_and_wait(World& world, LogCluster& cluster, Lost lost, std::size_t com
   world.drop(lost == Lost::requests ? sent_by(leader) : sent_to(receiver));
   cluster.propose_many(leader, commands - 1);
   const std::string last = cluster.propose(leader);
-  world.run_for(lost == Lost::replies_for_long ? cluster.heartbeats(12) : 30ms).heal();
+  world.run_for(lost == Lost::replies_for_long ? cluster.heartbeats(12) : 30ms);
+  world.heal();
 
   const auto has_it = [&](NodeId id) { return cluster.has_executed(id, last); };
   world.run_until([&] { return std::ranges::all_of(cluster.servers(), has_it); }, within);

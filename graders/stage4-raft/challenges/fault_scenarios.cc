@@ -13,7 +13,8 @@ void split_into_pairs(World& world, CheckedLogCluster& cluster) {
   cluster.connect({{leader, rest[0]}, {rest[1], rest[2]}});
   world.duplicate(every_message);
   cluster.propose(leader);
-  world.run_for(10 * cluster.election_timeout()).heal();
+  world.run_for(10 * cluster.election_timeout());
+  world.heal();
   cluster.expect_agreement();
 }
 
@@ -83,7 +84,8 @@ void crash_during_failover(World& world, CheckedLogCluster& cluster, Crash how, 
   world.run_for(50ms);
 
   cluster.after_step = {};
-  world.run_for(25ms).heal();
+  world.run_for(25ms);
+  world.heal();
   cluster.expect_agreement();
 }
 
@@ -117,11 +119,11 @@ void expect_to_survive_a_crash_in_each_step(MakeLog make) {
     }
   };
 
-  run_scenario(1, Crash::before_writes, 1, 1);
-  run_scenario(3, Crash::before_writes, 8, 3);
-  run_scenario(3, Crash::after_all, 8, 3);
+  run_scenario(/*size=*/1, Crash::before_writes, /*steps=*/1, /*runs=*/1);
+  run_scenario(/*size=*/3, Crash::before_writes, /*steps=*/8, /*runs=*/3);
+  run_scenario(/*size=*/3, Crash::after_all, /*steps=*/8, /*runs=*/3);
   // We need many runs here, because the seed decides whether the first write survives.
-  run_scenario(3, Crash::between_writes, 2, 30);
+  run_scenario(/*size=*/3, Crash::between_writes, /*steps=*/2, /*runs=*/30);
 }
 
 }  // namespace octet::raft::grader

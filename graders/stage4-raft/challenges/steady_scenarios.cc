@@ -22,8 +22,9 @@ void commit_without_faults(World& world, CheckedLogCluster& cluster) {
   cluster.wait_until_committed(cluster.propose(leader), cluster.servers(), cluster.heartbeats(10));
   world.run_for(10 * cluster.election_timeout());
   EXPECT_EQ(cluster.terms(), terms) << "the leader was replaced, although nothing failed (L4)";
+  constexpr std::size_t proposed_at_leader = 3 + 5 * 4 + 1;
   for (const NodeId id : cluster.servers()) {
-    EXPECT_EQ(cluster.committed_at(id) - before, 24U)
+    EXPECT_EQ(cluster.committed_at(id) - before, proposed_at_leader)
         << name(id) << " must report each of 24 commands once, because nothing failed (L4)";
   }
 }
@@ -37,6 +38,12 @@ void take_a_burst(CheckedLogCluster& cluster) {
 }
 
 constexpr Duration one_way = 10ms;
+
+// The limits of L5, for three servers.
+constexpr std::size_t max_messages_per_command = 20;
+constexpr std::size_t max_messages_per_interval = 20;
+constexpr std::size_t max_copies_of_a_command = 15;
+constexpr std::size_t max_timers_per_interval = 10;
 
 void measure_cost(World& world, CheckedLogCluster& cluster) {
   constexpr std::size_t commands = 40;
@@ -57,10 +64,11 @@ void measure_cost(World& world, CheckedLogCluster& cluster) {
                                 << " commands within one and a half round trips (L5)";
 
   const auto heartbeats = static_cast<std::size_t>(commands * every / cluster.heartbeats(1)) + 1;
-  const std::size_t messages = 20 * commands + 20 * heartbeats;
+  const std::size_t messages =
+      max_messages_per_command * commands + max_messages_per_interval * heartbeats;
   EXPECT_LE(traffic->messages, messages)
       << "too many messages for " << commands << " commands (L5)";
-  EXPECT_LE(traffic->bytes, 15 * commands * bytes + overhead * messages)
+  EXPECT_LE(traffic->bytes, max_copies_of_a_command * commands * bytes + overhead * messages)
       << "too many bytes for " << commands << " commands of " << bytes << " bytes (L5)";
 }
 
@@ -71,9 +79,13 @@ void measure_idle_cost(World& world, CheckedLogCluster& cluster) {
   const auto traffic = measure(world, cluster.servers());
   const auto received = measure(world, {leader});
   const std::uint64_t handled = world.handled(leader);
-  world.run_for(cluster.heartbeats(18));  // the limits below allow for 20 intervals
-  EXPECT_LE(traffic->messages, 20U * 20) << "idle servers send too many messages (L5)";
-  EXPECT_LE(world.handled(leader) - handled, received->messages + 20 * 10)
+  world.run_for(cluster.heartbeats(18));
+
+  constexpr std::size_t intervals = 20;  // we allow for a partial interval at either end
+  EXPECT_LE(traffic->messages, max_messages_per_interval * intervals)
+      << "idle servers send too many messages (L5)";
+  EXPECT_LE(world.handled(leader) - handled,
+            received->messages + max_timers_per_interval * intervals)
       << "more than ten timers per heartbeat_interval fire on " << name(leader) << " (L5)";
 }
 

@@ -9,7 +9,7 @@ namespace octet::raft::grader {
 
 CheckedLogCluster::CheckedLogCluster(World& world, const consensus::Config& config)
     : LogCluster(
-          world, config, 0,
+          world, config, /*spares=*/0,
           {.agreement = "L1", .majority = "L3", .leader = "L4", .progress = "L4", .refusal = "L2"}),
       config_(config) {
   world.always("each step follows the rules", [this] { return violation_; });
@@ -83,10 +83,11 @@ void CheckedLogCluster::check_nothing_is_lost(NodeId id) {
       std::ranges::upper_bound(committed(), status(id).commit_index, {}, &Committed::index);
   for (const Committed& each : std::span(unreported, committed().end())) {
     if (holds(id, each) || agreement_.is_on_majority(each)) continue;
-    return report_violation(describe(
+    report_violation(describe(
         "{} has lost {}, which is committed, and now fewer than a majority of the servers have it "
         "(L3)",
         name(id), entry_at(each)));
+    return;
   }
 }
 

@@ -66,7 +66,8 @@ GRADED_TEST(Election, AMajorityElects, 1,
         next += static_cast<std::ptrdiff_t>(members);
       }
 
-      world.partition(parts).run_for(70 * config.election_timeout);
+      world.partition(parts);
+      world.run_for(70 * config.election_timeout);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although none of them reached a majority (4a.4)";
 
@@ -74,11 +75,12 @@ GRADED_TEST(Election, AMajorityElects, 1,
       cluster.wait_for_stable_leader();
     });
   };
+
   for (const Config& config : {Config(), with_long_timeouts()}) {
-    split(2, {1, 1}, config);
-    split(4, {2, 2}, config);
-    split(5, {2, 2, 1}, config);
-    split(7, {3, 3, 1}, config);
+    split(2, /*groups=*/{1, 1}, config);
+    split(4, /*groups=*/{2, 2}, config);
+    split(5, /*groups=*/{2, 2, 1}, config);
+    split(7, /*groups=*/{3, 3, 1}, config);
   }
 }
 

@@ -42,7 +42,9 @@ GRADED_TEST(Election, SplitVotesEnd, 1,
     simulate({.options = constant_latency, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       world.drop(every_message);
-      world.run_for(2 * cluster.config().election_timeout).heal();
+      world.run_for(2 * cluster.config().election_timeout);
+
+      world.heal();
       cluster.wait_for_stable_leader();
     });
   }

@@ -37,10 +37,12 @@ void leave_a_hole(World& world, std::size_t missed) {
 
   world.drop(sent_by(leader));
   cluster->propose_many(leader, missed);
-  world.run_for(3ms).heal();
+  world.run_for(3ms);
+  world.heal();
   for (const NodeId id : rest) world.cut_one_way(id, leader);
   const std::string last = cluster->propose(leader);
-  world.run_for(15ms).crash(leader);
+  world.run_for(15ms);
+  world.crash(leader);
 
   const auto has_voted = [&](NodeId id) {
     const std::vector<Vote> votes = world.view<View>(id).votes;
@@ -54,7 +56,8 @@ void leave_a_hole(World& world, std::size_t missed) {
   }
 
   cluster->expect_progress(rest);
-  world.heal().restart(leader);
+  world.heal();
+  world.restart(leader);
   cluster->expect_agreement();
 }
 
@@ -133,7 +136,8 @@ GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
     cluster.connect({{leader, rest[0]}});
     world.duplicate(sent_to(leader), late);
     cluster.propose_many(leader, 8);
-    world.run_for(60ms).heal();
+    world.run_for(60ms);
+    world.heal();
 
     // 2. The other three servers elect a leader and start overwriting those slots.
     cluster.connect({cluster.others({leader, rest[0]})});
@@ -148,13 +152,16 @@ GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
       other = cluster.wait_for_leader(cluster.others({other}));
     }
     grading::mark("the old leader leads again");
-    world.skew_clock(leader, 0).drop([&](const Envelope& sent) { return sent.from == rest[0]; });
+    world.skew_clock(leader, 0);
+    world.drop([&](const Envelope& sent) { return sent.from == rest[0]; });
 
     // 4. New commands reach a different follower. The stale votes must not complete a majority.
     cluster.connect({{leader, rest[1]}});
     cluster.propose_many(leader, 3);
-    world.run_for(15ms).heal_one_way(rest[0], leader);
-    world.run_for(std::max(again - world.now(), Duration()) + 100ms).heal();
+    world.run_for(15ms);
+    world.heal_one_way(rest[0], leader);
+    world.run_for(std::max(again - world.now(), Duration()) + 100ms);
+    world.heal();
     cluster.expect_agreement();
   });
 }

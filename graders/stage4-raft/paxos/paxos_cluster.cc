@@ -119,7 +119,9 @@ void PaxosCluster::wait_until_learned(Duration within) {
 
 void PaxosCluster::expect_a_choice(NodeId proposer) {
   const NodeId learner = config_.learners.front();
-  world_.run_for(0ms).crash(learner).restart(learner);
+  world_.run_for(0ms);
+  world_.crash(learner);
+  world_.restart(learner);
   propose(proposer);
 
   // Propose again if necessary. The first proposal might only finish a ballot in progress, some of

@@ -23,7 +23,9 @@ void choose_with_a_bare_majority(World& world, std::size_t size) {
   cluster.propose(config.proposers.back());
   cluster.wait_until_learned(config.retry_timeout / 2);
 
-  world.run_for(1s).crash(config.learners.front()).restart(config.learners.front());
+  world.run_for(1s);
+  world.crash(config.learners.front());
+  world.restart(config.learners.front());
   const auto traffic = measure(world, config.acceptors, config.proposers.back());
   // A proposer that keeps retrying passes the check below by sending during this wait.
   world.run_for(cluster.bound());
@@ -50,7 +52,8 @@ void wait_for_a_majority(World& world, std::size_t size, int messages, Duration 
   });
 
   cluster.propose(proposer);
-  world.run_for(time).heal();
+  world.run_for(time);
+  world.heal();
   cluster.wait_until_learned(cluster.bound());
 }
 
@@ -69,7 +72,7 @@ GRADED_TEST(Paxos, AProposerWaitsForAMajority, 1,
     for (const int messages : {0, 1})
       simulate({.options = limited}, wait_for_a_majority, size, messages, 2s);
   }
-  simulate({}, wait_for_a_majority, 2U, 0, 4min);  // time for more than a thousand ballots
+  simulate({}, wait_for_a_majority, /*size=*/2U, /*messages=*/0, 4min);  // over a thousand ballots
 }
 
 /// In each of the first three ballots, phase 2 reaches a single, different acceptor. We also replay
@@ -90,7 +93,8 @@ GRADED_TEST(Paxos, VotesCountPerBallot, 1,
                     2 * config.retry_timeout);
 
     cluster.propose(config.proposers.front());
-    world.run_for(6 * config.retry_timeout).heal();
+    world.run_for(6 * config.retry_timeout);
+    world.heal();
     cluster.wait_until_learned(cluster.bound());
   });
 }
@@ -145,7 +149,8 @@ void get_one_vote(World& world, PaxosCluster& cluster, NodeId proposer, NodeId v
            !reached.insert(sent.to).second && sent.to != voter;
   });
   cluster.propose(proposer);
-  world.run_for(60ms).crash(proposer);
+  world.run_for(60ms);
+  world.crash(proposer);
 }
 
 /// Delays the deciding votes so that the learners first see a lone vote from another ballot.
@@ -154,7 +159,8 @@ void reorder_votes_to_learners(World& world, std::size_t first, std::size_t seco
   const Config& config = cluster.config();
   world.delay([&](const Envelope& sent) { return contains(config.learners, sent.to); }, 1s);
   cluster.propose(config.proposers[first]);
-  world.run_for(60ms).heal();
+  world.run_for(60ms);
+  world.heal();
   get_one_vote(world, cluster, config.proposers[second], config.acceptors.front());
   cluster.wait_until_learned(cluster.bound());
 }
@@ -174,10 +180,10 @@ GRADED_TEST(Paxos, AChosenValueIsAdopted, 2,
     cluster.propose(config.proposers[0]);
     cluster.wait_until_learned(cluster.bound());
 
-    world.run_for(20ms)
-        .heal()
-        .isolate(config.acceptors[2])
-        .delay(sent_by(config.acceptors[0]), 20ms);
+    world.run_for(20ms);
+    world.heal();
+    world.isolate(config.acceptors[2]);
+    world.delay(sent_by(config.acceptors[0]), 20ms);
     cluster.propose(config.proposers[0]);
     world.run_for(1s);
   });
@@ -186,8 +192,8 @@ GRADED_TEST(Paxos, AChosenValueIsAdopted, 2,
 GRADED_TEST(Paxos, LearnersHearVotesOutOfOrder, 1,
             "a learner reports the chosen value once, even if it hears of a higher ballot first "
             "(4i.4, 4i.5)") {
-  simulate({.options = limited}, reorder_votes_to_learners, 1, 2);
-  simulate({.options = limited}, reorder_votes_to_learners, 2, 1);
+  simulate({.options = limited}, reorder_votes_to_learners, /*first=*/1, /*second=*/2);
+  simulate({.options = limited}, reorder_votes_to_learners, /*first=*/2, /*second=*/1);
 }
 
 /// Tempts a proposer to reuse a ballot:
@@ -202,15 +208,21 @@ void forget_a_ballot(World& world, bool has_tried_before) {
   if (has_tried_before) {
     world.isolate(proposer);
     cluster.propose(proposer);
-    world.run_for(20ms).heal().crash(proposer).restart(proposer);
+    world.run_for(20ms);
+    world.heal();
+    world.crash(proposer);
+    world.restart(proposer);
   }
 
   world.duplicate(sent_to(proposer), 100ms);
   get_one_vote(world, cluster, proposer, config.acceptors.front());
 
-  world.heal().isolate(config.acceptors.front()).restart(proposer);
+  world.heal();
+  world.isolate(config.acceptors.front());
+  world.restart(proposer);
   cluster.propose(proposer);
-  world.run_for(1s).heal();
+  world.run_for(1s);
+  world.heal();
   cluster.expect_a_choice(proposer);
 }
 
@@ -219,7 +231,7 @@ GRADED_TEST(Paxos, Restarts, 2,
   using enum FaultKind;
   grading::expect_marks({"an acceptor restarts with a vote"});
   simulate({.options = limited, .runs = 150}, compete,
-           std::set{crash, crash_in_handler, duplication}, 8);
+           std::set{crash, crash_in_handler, duplication}, /*turns=*/8);
 }
 
 GRADED_TEST(Paxos, ABallotIsNotReused, 1,
@@ -254,7 +266,8 @@ GRADED_TEST(Paxos, AHighPromiseIsOvertaken, 1,
     const NodeId send_only = cluster.config().proposers.front();
     for (const NodeId id : cluster.config().acceptors) world.cut_one_way(id, send_only);
     cluster.propose(send_only);
-    world.run_for(2min).crash(send_only);
+    world.run_for(2min);
+    world.crash(send_only);
     cluster.propose(cluster.config().proposers.back());
     cluster.wait_until_learned(cluster.bound());
   });
@@ -264,8 +277,8 @@ GRADED_TEST(Paxos, RandomFaults, 2,
             "competing proposers choose exactly one value despite random faults (4i.1 to 4i.5)") {
   using enum FaultKind;
   grading::expect_marks({"an acceptor votes for another value"});
-  simulate({.options = limited, .runs = 300}, compete, std::set{delay, duplication}, 6);
-  simulate({.options = limited, .runs = 40}, compete, grading::all_faults_except(), 20);
+  simulate({.options = limited, .runs = 300}, compete, std::set{delay, duplication}, /*turns=*/6);
+  simulate({.options = limited, .runs = 40}, compete, grading::all_faults_except(), /*turns=*/20);
 }
 
 }  // namespace

@@ -29,20 +29,22 @@ Script set_up_figure_8() {
   script.until("a server leads", rules::election, 1, leads_in(one, 1))
       .lose_all()
       .crash_with(one, old_entry, 1)
-      .lose_all()
-      .until("a second server leads", rules::election, 2, leads_in(three, 2))
+      .lose_all();
+
+  script.until("a second server leads", rules::election, 2, leads_in(three, 2))
       .lose_all()
       .crash_with(three, "b", 2)
-      .lose_all()
-      .let_restart(one)
+      .lose_all();
+
+  script.let_restart(one)
       .until("the first leader leads again", rules::election, 3, leads_in(one, 3))
       .until("a follower stores the leader's old entry, but no newer one, and replies",
-             rules::max_bytes, 3,
-             [=](const Snapshot& at) {
+             rules::max_bytes, 3, [=](const Snapshot& at) {
                return has_in_log(at, two, old_entry) && is_in_flight_from(at, two) &&
                       at.view<View>(two)->log.back().command == old_entry;
-             })
-      .crash(two)
+             });
+
+  script.crash(two)
       .let_restart(two)
       .until("the follower has restarted", rules::restart, 3,
              [=](const Snapshot& at) { return at.is_up(two); })

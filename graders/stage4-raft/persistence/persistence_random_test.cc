@@ -9,7 +9,9 @@ void restart_a_new_leader(World& world) {
   CheckedCluster cluster(world, 3);
   world.duplicate(every_message, 50ms);
   const NodeId leader = cluster.wait_for_leader();
-  world.run_for(20ms).crash(leader).restart(leader);
+  world.run_for(20ms);
+  world.crash(leader);
+  world.restart(leader);
   cluster.expect_progress();
 }
 

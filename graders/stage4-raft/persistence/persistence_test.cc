@@ -12,7 +12,7 @@ void restart_all(World& world, std::size_t size, std::size_t commands) {
   Cluster cluster(world, size);
 
   for (std::size_t round = 0; round < rounds; ++round) {
-    cluster.propose_many(cluster.wait_for_stable_leader(), commands, 100);
+    cluster.propose_many(cluster.wait_for_stable_leader(), commands, /*bytes=*/100);
     cluster.expect_progress();
     for (const NodeId id : cluster.servers()) world.crash(id);
     for (const NodeId id : cluster.servers()) world.restart(id);
@@ -31,10 +31,11 @@ GRADED_TEST(Persistence, AllRestart, 1,
             "after all servers have restarted, they apply all committed entries again, in "
             "the same order (4c.3)") {
   for (const std::size_t size : {1U, 2U, 3U, 5U}) {
-    simulate({.options = limited, .runs = 2}, restart_all, size, 5U);
+    simulate({.options = limited, .runs = 2}, restart_all, size, /*commands=*/5U);
   }
   // Recover from over a thousand records, whose commands together exceed max_bytes.
-  grading::simulate_untraced(limited, [](World& world) { restart_all(world, 1, 350); });
+  grading::simulate_untraced(
+      limited, [](World& world) { restart_all(world, /*size=*/1, /*commands=*/350); });
 }
 
 GRADED_TEST(
@@ -50,7 +51,8 @@ GRADED_TEST(
     cluster.expect_progress(cluster.others({down}));
 
     // Now the restarted server is needed for a majority.
-    world.crash(leader).restart(down);
+    world.crash(leader);
+    world.restart(down);
     cluster.expect_progress(cluster.others({leader}));
 
     world.restart(leader);
@@ -74,7 +76,9 @@ GRADED_TEST(Persistence, TruncationIsDurable, 1,
     world.heal();
     cluster.expect_progress();
 
-    world.run_for(1s).crash(old).restart(old);
+    world.run_for(1s);
+    world.crash(old);
+    world.restart(old);
     EXPECT_FALSE(cluster.has_in_log(old, removed))
         << name(old) << " has " << quote(removed)
         << " again, which it had removed before its restart (4c.3)";
@@ -99,7 +103,9 @@ GRADED_TEST(
           << " (4c.2)";
 
       for (const NodeId id : followers) {
-        world.crash(id).slow_disk(id, 500us).restart(id);
+        world.crash(id);
+        world.slow_disk(id, 500us);
+        world.restart(id);
       }
       cluster.expect_progress();
     });

@@ -38,25 +38,34 @@ void request_second_vote_after_crash(World& world, bool crash_the_winner) {
 
   if (is_won && is_still_asked) {
     const NodeId crashed = crash_the_winner ? winner : voter;
-    world.skew_clock(crashed, -500'000).heal_one_way(crashed, late);
-    for (const Duration up : {5ms, 500ms}) world.crash(crashed).restart(crashed).run_for(up);
+    world.skew_clock(crashed, -500'000);
+    world.heal_one_way(crashed, late);
+    for (const Duration up : {5ms, 500ms}) {
+      world.crash(crashed);
+      world.restart(crashed);
+      world.run_for(up);
+    }
   }
 
   // Restore the clocks, or the only electable servers might always be the last to time out.
-  world.heal().skew_clock(winner, 0).skew_clock(voter, 0);
+  world.heal();
+  world.skew_clock(winner, 0);
+  world.skew_clock(voter, 0);
   cluster.expect_progress();
 }
 
 GRADED_TEST(Persistence, OneVoteAcrossACrash, 1,
             "a server that has voted does not vote for another candidate of that term after "
             "a restart (4a.3, 4c.1)") {
-  simulate({.options = limited, .runs = 40}, request_second_vote_after_crash, false);
+  simulate({.options = limited, .runs = 40}, request_second_vote_after_crash,
+           /*crash_the_winner=*/false);
 }
 
 GRADED_TEST(
     Persistence, ASelfVoteIsDurable, 1,
     "a candidate that restarts remembers that it voted for itself in that term (4a.3, 4c.1)") {
-  simulate({.options = limited, .runs = 40}, request_second_vote_after_crash, true);
+  simulate({.options = limited, .runs = 40}, request_second_vote_after_crash,
+           /*crash_the_winner=*/true);
 }
 
 }  // namespace

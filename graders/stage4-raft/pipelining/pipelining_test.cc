@@ -9,12 +9,14 @@
 
 #include "graders/stage4-raft/any-log/retransmission.h"
 #include "graders/stage4-raft/nemesis_runs.h"
+#include "runtime/contains.h"
 #include "runtime/random.h"
 
 namespace octet::raft::grader {
 namespace {
 
 constexpr Duration round_trip = 100ms;
+constexpr std::uint64_t followers = 2;
 
 /// Wide-area network, where commit latency is dominated by round trips.
 const sim::WorldOptions wan = {
@@ -50,7 +52,8 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
   Cluster cluster(world, 3, pipelined(window));
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader})[window % 2];
-  world.crash(cluster.others({leader, follower}).front()).run_for(cluster.heartbeats(2));
+  world.crash(cluster.others({leader, follower}).front());
+  world.run_for(cluster.heartbeats(2));
 
   std::deque<Duration> in_flight;  // when each request with entries was sent
   std::string requests;            // bytes sent since the last proposal
@@ -62,7 +65,7 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
     }
     if (sent.from != follower) return false;
     const Duration asked = world.now() - round_trip / 2;
-    if (is_lost || std::ranges::count(in_flight, asked) == 0) return is_lost;
+    if (is_lost || !octet::contains(in_flight, asked)) return is_lost;
     world.at(asked + round_trip, [&in_flight, asked] {
       std::erase_if(in_flight, [=](auto at) { return at <= asked; });
     });
@@ -112,7 +115,8 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
 
     EXPECT_EQ(late, 0U) << "of " << commands
                         << " commands took longer than one and a half round trips to commit (4h.1)";
-    EXPECT_LE(traffic->bytes, 3 * 2 * commands * (length + overhead))
+    constexpr std::uint64_t max_copies = 3;  // of each command to each follower (4h.1)
+    EXPECT_LE(traffic->bytes, max_copies * followers * commands * (length + overhead))
         << "too many bytes for " << commands << " commands of " << length
         << " bytes to 2 servers (4h.1)";
   });
@@ -133,7 +137,7 @@ GRADED_TEST(
     Pipelining, AFollowerCatchesUp, 2,
     "a follower that is a hundred requests behind catches up within 50 round trips (4h.1)") {
   simulate({.options = wan}, [](World& world) {
-    Cluster cluster(world, 3, pipelined(8, 1'000));
+    Cluster cluster(world, 3, pipelined(8, /*max_bytes=*/1'000));
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId away = cluster.others({leader}).back();
 
@@ -205,7 +209,8 @@ GRADED_TEST(Pipelining, MaxInFlight, 2,
 
       // Allow window + 1 messages for each of three round trips and one heartbeat, doubled for
       // slack.
-      EXPECT_LE(traffic->messages, 2 * (3 + 1) * (window + 1))
+      constexpr std::size_t max_messages = 2 * (3 + 1) * (window + 1);
+      EXPECT_LE(traffic->messages, max_messages)
           << "too many messages to " << name(follower) << " while 300 commands are proposed, with "
           << window << " requests allowed in flight (4h.2)";
 
@@ -250,7 +255,9 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
     EXPECT_GE(requests, window) << name(leader) << " sent too few requests with entries to "
                                 << name(follower) << ", with " << window
                                 << " allowed in flight (4h.1)";
-    EXPECT_LE(requests, 6 * window)  // heartbeats may repeat all requests in flight
+    constexpr std::size_t max_requests =
+        6 * window;  // heartbeats may repeat all requests in flight
+    EXPECT_LE(requests, max_requests)
         << "too many requests with entries to " << name(follower) << ", with " << window
         << " allowed in flight; it has acknowledged none of them (4h.2)";
 
@@ -271,9 +278,12 @@ GRADED_TEST(Pipelining, LossAndReordering, 2,
     const std::string last = propose_one_by_one(world, cluster, leader, 3ms);
     cluster.wait_until_committed(last, {leader}, cluster.heartbeats(10));
 
-    EXPECT_LE(traffic->messages, 4 * 2 * commands)
+    // 4h.3 gives these limits for each command and follower.
+    constexpr std::uint64_t max_messages = 4;
+    constexpr std::uint64_t max_copies = 6;
+    EXPECT_LE(traffic->messages, max_messages * followers * commands)
         << "too many messages for " << commands << " commands to 2 servers (4h.3)";
-    EXPECT_LE(traffic->bytes, 6 * 2 * commands * (length + overhead))
+    EXPECT_LE(traffic->bytes, max_copies * followers * commands * (length + overhead))
         << "too many bytes for " << commands << " commands of " << length
         << " bytes to 2 servers (4h.3)";
     cluster.expect_agreement();

@@ -26,8 +26,10 @@ void expect_unchanged(const Cluster& cluster, const Leadership& before, const De
 void expect_pre_vote(sim::World& world, Cluster& cluster) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const Leadership before = leadership(cluster);
-  world.isolate(cluster.others({leader}).back()).run_for(10 * cluster.config().election_timeout);
-  world.heal().run_for(std::chrono::seconds(1));
+  world.isolate(cluster.others({leader}).back());
+  world.run_for(10 * cluster.config().election_timeout);
+  world.heal();
+  world.run_for(std::chrono::seconds(1));
   expect_unchanged(cluster, before, "a follower was isolated for ten election timeouts");
 }
 

@@ -10,6 +10,10 @@
 /// §9.6).
 namespace octet::raft::grader {
 
+// What a server may write, and send to each peer, during 20 s without a leader (4f.1).
+constexpr std::size_t max_records_in_isolation = 5;
+constexpr std::uint64_t max_messages_in_isolation = 500;
+
 Config with_pre_vote();
 
 /// Current terms and leaders, which shouldn't change as long as the leader reaches a majority.

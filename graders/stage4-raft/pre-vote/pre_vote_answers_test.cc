@@ -18,7 +18,7 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
     expect_unchanged(cluster, before, "duplicated pre-votes from a minority");
     for (const NodeId id : all) {
       EXPECT_FALSE(cluster.view(id).voted_for) << name(id) << " voted during a pre-vote (4f.1)";
-      EXPECT_LE(world.durable_records(id).size(), 5U)
+      EXPECT_LE(world.durable_records(id).size(), max_records_in_isolation)
           << name(id) << " persisted too many records during pre-votes (4f.1)";
     }
 
@@ -29,10 +29,10 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
 
 GRADED_TEST(PreVote, DuplicatePreVotesCountOnce, 1,
             "a duplicated pre-vote counts once (4f.1, 4f.3)") {
-  duplicate_all_messages(2, 1);
-  duplicate_all_messages(4, 2);
-  duplicate_all_messages(5, 2);
-  duplicate_all_messages(7, 3);
+  duplicate_all_messages(/*size=*/2, /*together=*/1);
+  duplicate_all_messages(/*size=*/4, /*together=*/2);
+  duplicate_all_messages(/*size=*/5, /*together=*/2);
+  duplicate_all_messages(/*size=*/7, /*together=*/3);
 }
 
 /// Every pre-vote is granted, but with a 4 s round trip the reply arrives long after the next
@@ -42,7 +42,8 @@ GRADED_TEST(PreVote, StalePreVotesAreIgnored, 1,
   simulate({.options = limited, .runs = 2}, [](World& world) {
     Cluster cluster(world, 3, with_pre_vote());
     const Leadership before = leadership(cluster);
-    world.delay(every_message, 2s).run_for(10s);
+    world.delay(every_message, 2s);
+    world.run_for(10s);
     expect_unchanged(cluster, before, "responses to earlier pre-vote requests");
     world.heal();
     cluster.wait_for_stable_leader();

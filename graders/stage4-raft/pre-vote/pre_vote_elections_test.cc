@@ -36,7 +36,8 @@ void pre_vote_simultaneously(std::size_t size) {
     Cluster cluster(world, size, with_pre_vote());
     for (int i = 0; i < 3; ++i) {
       world.drop(every_message);
-      world.run_for(4 * cluster.config().election_timeout).heal();
+      world.run_for(4 * cluster.config().election_timeout);
+      world.heal();
       cluster.wait_for_stable_leader();
     }
     if (size > 2) expect_pre_vote(world, cluster);
@@ -56,14 +57,16 @@ void pre_vote_from_a_send_only_server(World& world, std::size_t size) {
 
   cluster.connect({});
   heal_outbound();
-  world.skew_clock(send_only, 1'000'000).run_for(10 * cluster.config().election_timeout);
+  world.skew_clock(send_only, 1'000'000);
+  world.run_for(10 * cluster.config().election_timeout);
 
   cluster.connect({others});
   heal_outbound();
   cluster.wait_for_stable_leader(others);
   cluster.expect_progress(others);
 
-  world.heal().skew_clock(send_only, 0);
+  world.heal();
+  world.skew_clock(send_only, 0);
   expect_pre_vote(world, cluster);
 }
 

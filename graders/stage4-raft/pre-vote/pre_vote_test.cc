@@ -14,10 +14,11 @@ constexpr Duration long_time = 20s;
 
 /// Checks what an isolated server has written and sent during long_time.
 void expect_bounded_cost(World& world, NodeId away, std::size_t records, std::uint64_t sent) {
-  EXPECT_LE(world.durable_records(away).size(), records + 5)
+  EXPECT_LE(world.durable_records(away).size(), records + max_records_in_isolation)
       << name(away) << " persisted too many records while it heard from no leader (4f.1)";
-  EXPECT_LE(sent, 500U) << name(away) << " sent too many messages to one server in "
-                        << long_time / 1s << " s without a leader (4f.1)";
+  EXPECT_LE(sent, max_messages_in_isolation)
+      << name(away) << " sent too many messages to one server in " << long_time / 1s
+      << " s without a leader (4f.1)";
 }
 
 using Fault = std::function<void(World&, const Cluster&, NodeId leader, NodeId away)>;
@@ -41,7 +42,9 @@ void lose_a_follower(std::size_t size, const std::string& what, const Fault& los
 
     // Commit a command so that the follower rejoins with an outdated log.
     cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.heartbeats(20));
-    world.heal().resume(away).run_for(3s);
+    world.heal();
+    world.resume(away);
+    world.run_for(3s);
     expect_unchanged(cluster, before, "the end of a period in which " + what);
     cluster.expect_progress();
   });
@@ -84,10 +87,10 @@ GRADED_TEST(PreVote, NoPreVoteWhileALeaderIsHeard, 1,
 
     world.cut_one_way(leader, cluster.others({leader}).back());
     for (int i = 0; i < 200; ++i) {
-      world.cut_one_way(leader, reachable)
-          .run_for(550ms)
-          .heal_one_way(leader, reachable)
-          .run_for(250ms);
+      world.cut_one_way(leader, reachable);
+      world.run_for(550ms);
+      world.heal_one_way(leader, reachable);
+      world.run_for(250ms);
     }
 
     expect_unchanged(cluster, before, "brief outages, each shorter than election_timeout");
@@ -104,7 +107,8 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
   const std::vector<NodeId> behind(has_it, others.end());
   const NodeId ahead = others.front();
 
-  world.skew_clock(ahead, -500'000).run_for(1s);
+  world.skew_clock(ahead, -500'000);
+  world.run_for(1s);
   for (const NodeId id : behind) world.isolate(id);
   const std::string command = cluster.propose(leader);
   cluster.wait_until_committed(command, {leader, ahead}, cluster.heartbeats(20));

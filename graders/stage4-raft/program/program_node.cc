@@ -121,8 +121,7 @@ class ProgramNode final : public AnyNode {
       if (known != repeatable_.end() && known->second != line) {
         throw InvalidResponse(
             "differs from its \"repeatable\" response to the same event (look for now_ns, a "
-            "changed "
-            "variable, a random number or a global)");
+            "changed variable, a random number or a global)");
       }
       // We don't cache events that print, because a replay has to show their output.
       if (is_repeatable && !has_printed) repeatable_.emplace(event, line);

@@ -129,7 +129,7 @@ void read_view(const Json& json, OwnedView& view) {
 
 /// Requests are pure ASCII, because some line readers also end a line at U+0085 or U+2028.
 std::string to_ascii(const nlohmann::ordered_json& value) {
-  return value.dump(-1, ' ', true);
+  return value.dump(/*indent=*/-1, /*indent_char=*/' ', /*ensure_ascii=*/true);
 }
 
 /// Returns a view into `line`, after normalizing the line's whitespace and escapes in place.
@@ -138,7 +138,7 @@ Json parse_response(std::string& line) {
   Json response;
   if (!std::ranges::all_of(line, is_plain) || !JsonSplitter{line}.take_value(response) ||
       response.text != line) {
-    line = to_ascii(nlohmann::ordered_json::parse(line, nullptr, false));
+    line = to_ascii(nlohmann::ordered_json::parse(line, nullptr, /*allow_exceptions=*/false));
     response = {};
     JsonSplitter{.rest = line, .is_valid = true}.take_value(response);
   }

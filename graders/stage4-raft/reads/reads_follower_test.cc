@@ -22,7 +22,9 @@ void reply_to_an_old_incarnation(World& world, Reads reads) {
   world.run_for(80ms);
   is_slow = false;
 
-  world.crash(follower).restart(follower).run_for(500ms);
+  world.crash(follower);
+  world.restart(follower);
+  world.run_for(500ms);
   const std::string command = cluster.propose(leader);
   cluster.wait_until_committed(command, {leader}, cluster.heartbeats(20));
 
@@ -59,7 +61,11 @@ GRADED_TEST(Reads, FollowerReadsEndAfterAFailover, 1,
       for (int i = 0; i < 2; ++i) requests.push_back(reader.read(id));
     }
 
-    world.run_for(20ms).heal().skew_clock(old, -500'000).crash(old).restart(old);
+    world.run_for(20ms);
+    world.heal();
+    world.skew_clock(old, -500'000);
+    world.crash(old);
+    world.restart(old);
     for (const Reader::Request& request : requests) {
       ASSERT_TRUE(
           world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))

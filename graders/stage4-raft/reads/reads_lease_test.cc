@@ -40,7 +40,9 @@ GRADED_TEST(
       }
 
       const auto request = reader.read(leader);
-      world.isolate(leader).run_for(5ms).heal();
+      world.isolate(leader);
+      world.run_for(5ms);
+      world.heal();
       if (reader.is_answered(request)) return;
     }
 
@@ -63,7 +65,8 @@ void lose_slow_leaders(World& world) {
     world.run_for(std::chrono::milliseconds(1'000 + random.below(100)));
     reader.read_for(leader, 5ms, 20ms);
 
-    world.isolate(leader).jump_clock(leader, -1h);
+    world.isolate(leader);
+    world.jump_clock(leader, -1h);
     reader.read_during_failover(leader, 4ms, 600ms);
 
     world.heal();
@@ -119,11 +122,14 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   const NodeId third = cluster.others({leader}).back();
   cluster.expect_agreement();
 
-  world.skew_clock(third, -500'000).run_for(200ms);  // keep it from starting an election
+  world.skew_clock(third, -500'000);  // keep it from starting an election
+  world.run_for(200ms);
   cluster.connect({{leader, voter}, {voter, third}});
   world.run_for(2 * cluster.config().election_timeout + 10ms);
 
-  world.isolate(leader).crash(voter).restart(voter);
+  world.isolate(leader);
+  world.crash(voter);
+  world.restart(voter);
   reader.read_during_failover(leader, 4ms, 400ms);
 
   world.skew_clock(third, 0);
@@ -153,13 +159,15 @@ void end_lease_with_a_rejection(World& world) {
   world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(3));
 
   cluster.connect({{candidate, voter}});
-  world.run_for(150ms).duplicate(sent_to(leader), 280ms);
+  world.run_for(150ms);
+  world.duplicate(sent_to(leader), 280ms);
 
   const auto replies = measure(world, {leader});
   cluster.connect({{candidate, voter}, {leader, voter}});
   world.run_until([&] { return replies->messages > 0; }, cluster.heartbeats(2));
 
-  world.cut_one_way(leader, voter).drop(sent_to(leader));
+  world.cut_one_way(leader, voter);
+  world.drop(sent_to(leader));
   reader.read_during_failover(leader, 10ms, 1'400ms);
 
   world.heal();
@@ -209,7 +217,10 @@ GRADED_TEST(Reads, AStaleLeaderBlocksNoVotes, 1,
     const NodeId old = cluster.wait_for_stable_leader();
     const Duration bound = cluster.election_bound();
 
-    world.duplicate(sent_by(old), 3 * bound).run_for(2 * bound).crash(old).run_for(bound);
+    world.duplicate(sent_by(old), 3 * bound);
+    world.run_for(2 * bound);
+    world.crash(old);
+    world.run_for(bound);
 
     const NodeId next = cluster.wait_for_stable_leader();
     world.crash(next);

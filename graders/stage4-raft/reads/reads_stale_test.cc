@@ -92,7 +92,11 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   constexpr Duration late = 15s;
   bool is_early = true;
   const auto to_old = [&](const Envelope& sent) { return is_early && sent.to == old; };
-  duplicates ? world.duplicate(to_old, late) : world.delay(to_old, late);
+  if (duplicates) {
+    world.duplicate(to_old, late);
+  } else {
+    world.delay(to_old, late);
+  }
   reader.read_for(old, 60ms, 300ms);
   if (duplicates) reader.read_for(cluster.others({old}).front(), 60ms, 300ms);
   is_early = false;

@@ -43,9 +43,11 @@ void read_under_faults(World& world, std::size_t size, Reads reads) {
   const NodeId last = cluster.wait_for_stable_leader(rest);
   cluster.expect_progress(rest);
   for (const sim::Filter& lost : {sent_by(last), sent_to(last)}) {
-    world.run_for(cluster.heartbeats(3)).drop(lost);
+    world.run_for(cluster.heartbeats(3));
+    world.drop(lost);
     const auto request = reader.read(last);
-    world.run_for(50ms).heal();
+    world.run_for(50ms);
+    world.heal();
     const auto is_over = [&] {
       return reader.is_answered(request) || cluster.leaders({last}).empty();
     };
@@ -92,8 +94,12 @@ void read_in_bulk(World& world, Reads reads) {
 
   EXPECT_LE(entries_and_records(world, cluster), before)
       << "reads added entries to logs or records to disks (4e.5)";
+
+  // 4e.5 allows three rounds of requests and replies for each read, and 4b.7 for each heartbeat.
+  constexpr std::uint64_t max_rounds = 3;
+  const std::uint64_t messages_per_round = 2 * (cluster.servers().size() - 1);
   const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
-  EXPECT_LE(traffic->messages, 3 * 2 * 4 * (2 * count + beats + 1))
+  EXPECT_LE(traffic->messages, max_rounds * messages_per_round * (2 * count + beats + 1))
       << "too many messages for " << 2 * count << " reads and " << beats << " heartbeats (4e.5)";
 }
 
@@ -146,14 +152,15 @@ void flood_with_reads(World& world, bool hears_the_follower) {
   cluster.connect({{leader, follower}});
   if (!hears_the_follower) world.cut_one_way(follower, leader);
 
+  constexpr std::size_t max_growth = 2'000;  // ample for five reads, but not for a thousand
   const std::size_t before = world.node(leader).state().size();
   for (const NodeId id : {follower, leader}) {
     std::vector<Reader::Request> waiting = reader.read_many(id, 1'000);
     world.run_for(50ms);
     std::erase_if(waiting, [&](const auto& each) { return reader.has_ended(each); });
-    EXPECT_LE(waiting.size(), 5U) << "too many reads are waiting at " << name(id)
-                                  << ": max_waiting_reads is 5 (4e.6)";
-    EXPECT_LE(world.node(leader).state().size(), before + 2'000)
+    EXPECT_LE(waiting.size(), config.max_waiting_reads)
+        << "too many reads are waiting at " << name(id) << ": max_waiting_reads is 5 (4e.6)";
+    EXPECT_LE(world.node(leader).state().size(), before + max_growth)
         << "the leader's state grows with the number of reads at " << name(id) << " (4e.6)";
   }
 

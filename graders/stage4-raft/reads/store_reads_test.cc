@@ -81,7 +81,8 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
 
         world.heal_one_way(leader, follower);
         const std::size_t read = cluster.call(reader, Get{"x"});
-        world.run_for(1s).heal();
+        world.run_for(1s);
+        world.heal();
         EXPECT_EQ(cluster.wait_until_done(read), Result(Value{written}))
             << "a Get at a follower misses a write that was done before the Get began (4e.3)";
       }

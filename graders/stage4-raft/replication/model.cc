@@ -5,16 +5,15 @@
 namespace octet::raft::grader {
 namespace {
 
-const grading::NamedModel three_replicas("4b", "three",
-                                         "Three servers, each with a command to propose. Let a "
-                                         "leader append one that no follower receives, "
-                                         "elect another leader, and watch it repair the log.",
-                                         [] {
-                                           const auto ids = servers_of_size(3);
-                                           return replicating_servers({proposal(ids[0], "x"),
-                                                                       proposal(ids[1], "z"),
-                                                                       proposal(ids[2], "y")});
-                                         });
+const grading::NamedModel three_replicas(
+    "4b", "three",
+    "Three servers, each with a command to propose. Let a leader append one that no follower "
+    "receives, elect another leader, and watch it repair the log.",
+    [] {
+      const auto ids = servers_of_size(3);
+      return replicating_servers(
+          {proposal(ids[0], "x"), proposal(ids[1], "z"), proposal(ids[2], "y")});
+    });
 
 const grading::NamedModel replicas_of_figure_8(
     "4b", "figure8",

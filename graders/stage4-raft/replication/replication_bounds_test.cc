@@ -7,6 +7,13 @@
 namespace octet::raft::grader {
 namespace {
 
+// 4b.7 allows three times the necessary traffic, and an exchange is a request and its reply.
+constexpr std::uint64_t allowed_factor = 3;
+constexpr std::uint64_t allowed_per_exchange = 2 * allowed_factor;
+
+/// The number of followers in the tests with five servers.
+constexpr std::uint64_t four_followers = 4;
+
 GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
             "without proposals, a leader sends small heartbeats and little else (4b.7)") {
   simulate({.options = limited}, [](World& world) {
@@ -17,14 +24,19 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
     cluster.expect_agreement();
     world.run_for(cluster.heartbeats(10));
 
+    constexpr int intervals = 100;
     const auto traffic = measure(world, cluster.servers());
     const auto requests = measure(world, cluster.others({leader}));
-    world.run_for(cluster.heartbeats(100));
+    world.run_for(cluster.heartbeats(intervals));
 
-    EXPECT_GE(requests->messages, 4 * 90U) << "the leader sent its 4 followers too few heartbeats "
-                                              "during 100 heartbeat intervals (4a.7)";
-    // We allow for 101 intervals, since some replies answer requests sent before we began counting.
-    EXPECT_LE(traffic->messages, 3 * 2 * 4 * 101U)
+    // 4a.7 asks for a heartbeat in every interval. We tolerate a timer that is 10% slow.
+    constexpr std::uint64_t min_heartbeats = intervals * 9 / 10;
+    EXPECT_GE(requests->messages, four_followers * min_heartbeats)
+        << "the leader sent its 4 followers too few heartbeats "
+           "during 100 heartbeat intervals (4a.7)";
+    // We allow for one more interval, since some replies answer requests sent before we began
+    // counting.
+    EXPECT_LE(traffic->messages, allowed_per_exchange * four_followers * (intervals + 1))
         << "too many messages in 100 heartbeat intervals with 4 followers (4b.7)";
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
         << "too many bytes in " << traffic->messages
@@ -70,10 +82,13 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
     }
 
     const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
-    const std::uint64_t max_messages = 3 * 2 * 4 * (commands + beats + 1);
+    const std::uint64_t max_messages =
+        allowed_per_exchange * four_followers * (commands + beats + 1);
     EXPECT_LE(traffic->messages, max_messages)
         << "too many messages for " << commands << " commands (4b.7)";
-    EXPECT_LE(traffic->bytes, 3 * 4 * commands * (size + overhead) + max_messages * overhead)
+
+    const std::uint64_t needed_bytes = four_followers * commands * (size + overhead);
+    EXPECT_LE(traffic->bytes, allowed_factor * needed_bytes + max_messages * overhead)
         << "too many bytes for " << commands << " commands of " << size
         << " bytes to 4 servers (4b.7)";
   });
@@ -108,17 +123,25 @@ GRADED_TEST(
     "a slow or crashed follower is sent at most three messages per heartbeat or command (4b.7)") {
   for (const bool is_down : {true, false}) {
     simulate({.options = limited}, [&](World& world) {
-      Cluster cluster(world, 3, with_max_bytes(2'000));
+      constexpr std::uint64_t max_bytes = 2'000;
+      Cluster cluster(world, 3, with_max_bytes(max_bytes));
       const Traffic sent = sent_to_a_slow_follower(world, cluster, is_down);
 
+      // These describe the five seconds in sent_to_a_slow_follower().
       constexpr std::uint64_t beats = 50;
       constexpr std::uint64_t commands = 100;
+      constexpr std::uint64_t command_bytes = 200;
+
+      // 4b.7 requires a message in every other interval.
       EXPECT_GE(sent.messages, beats / 2)
           << "the leader stopped sending to a server that does not respond in time (4b.7)";
-      EXPECT_LE(sent.messages, 3 * (beats + commands))
+      EXPECT_LE(sent.messages, allowed_factor * (beats + commands))
           << "a slow or unreachable follower was sent too many messages during " << beats
           << " heartbeats, with " << commands << " commands (4b.7)";
-      EXPECT_LE(sent.bytes, 3 * (beats * (2'000 + 10 * overhead) + commands * (200 + overhead)))
+
+      constexpr std::uint64_t full_message = max_bytes + max_bytes / command_bytes * overhead;
+      constexpr std::uint64_t new_bytes = commands * (command_bytes + overhead);
+      EXPECT_LE(sent.bytes, allowed_factor * (beats * full_message + new_bytes))
           << "a slow or unreachable follower was sent too many bytes during " << beats
           << " heartbeats, with " << commands << " commands of 200 bytes (4b.7)";
       EXPECT_GE(cluster.committed().size(), commands)
@@ -129,15 +152,18 @@ GRADED_TEST(
 
 /// Queues commands of mixed sizes, and measures each message's payload by counting 'x' bytes.
 void mix_long_and_short_commands(World& world) {
-  Cluster cluster(world, 3, with_max_bytes(1'000));
+  constexpr std::ptrdiff_t max_bytes = 1'000;
+  constexpr std::ptrdiff_t longest = 3'000;
+  constexpr std::ptrdiff_t stray = 30;  // bytes outside the commands can happen to equal 'x'
+  Cluster cluster(world, 3, with_max_bytes(max_bytes));
   const NodeId leader = cluster.wait_for_stable_leader();
 
   std::ptrdiff_t too_many = 0;
   const auto observation = world.observe([&](const Envelope& sent) {
     const std::ptrdiff_t payload_bytes = std::ranges::count(sent.bytes, 'x');
-    // Allow 30 extra, since bytes outside the commands can happen to equal 'x'.
-    if (payload_bytes > 1'030 && (payload_bytes < 3'000 || payload_bytes > 3'030))
-      too_many = payload_bytes;
+    const bool fits = payload_bytes <= max_bytes + stray;
+    const bool is_one_command = longest <= payload_bytes && payload_bytes <= longest + stray;
+    if (!fits && !is_one_command) too_many = payload_bytes;
   });
 
   for (const std::size_t size :

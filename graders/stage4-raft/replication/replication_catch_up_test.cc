@@ -58,11 +58,19 @@ void fill_logs(Cluster& cluster, const std::vector<NodeId>& pair, int terms,
   }
 }
 
+/// The conflicting entries of a follower, and the time that 4b.6 allows for replacing them.
+struct Conflict {
+  int terms = 0;
+  std::size_t entries_each = 0;
+  int max_heartbeats = 0;
+};
+
 /// Measures how quickly a leader repairs long conflicts:
 /// 1. Two servers accumulate many uncommitted entries.
 /// 2. The other three commit as many conflicting entries.
 /// 3. We elect a fresh leader, which has to search for the point where the logs diverge.
-void repair_logs(World& world, int terms, std::size_t entries_each, int max_heartbeats) {
+void repair_logs(World& world, const Conflict& conflict) {
+  const auto [terms, entries_each, max_heartbeats] = conflict;
   Cluster cluster(world, 5);
   cluster.expect_progress();
   const auto others = cluster.others({cluster.wait_for_stable_leader()});
@@ -86,11 +94,16 @@ void repair_logs(World& world, int terms, std::size_t entries_each, int max_hear
 GRADED_TEST(Replication, EntriesOfManyTermsAreReplaced, 1,
             "a leader replaces 240 conflicting entries within 100 heartbeats, and 2,000 within 750 "
             "(4b.6)") {
-  simulate({.options = limited, .runs = 2},
-           steered([](World& world) { repair_logs(world, 6, 40, 100); }));
+  const auto short_conflict = [](World& world) {
+    repair_logs(world, {.terms = 6, .entries_each = 40, .max_heartbeats = 100});
+  };
+  simulate({.options = limited, .runs = 2}, steered(short_conflict));
+
   // Tracing logs of this length would exhaust memory.
-  grading::simulate_untraced({.max_events = 1'000'000},
-                             steered([](World& world) { repair_logs(world, 4, 500, 750); }));
+  const auto long_conflict = [](World& world) {
+    repair_logs(world, {.terms = 4, .entries_each = 500, .max_heartbeats = 750});
+  };
+  grading::simulate_untraced({.max_events = 1'000'000}, steered(long_conflict));
 }
 
 }  // namespace

@@ -103,26 +103,29 @@ void set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
   cluster.wait_until_in_log(old_entry, s[2], cluster.heartbeats(20));
 }
 
+void overwrite_an_entry_on_a_majority(World& world) {
+  Cluster cluster(world, 5, with_max_bytes(10));
+  const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
+  set_up_figure_8(cluster, s);
+
+  // 4. s[0] receives the acknowledgments but can't send, and must not commit.
+  world.cut_one_way(s[0], s[1]);
+  world.cut_one_way(s[0], s[2]);
+  world.run_for(50ms);
+
+  // 5. s[4] can now win and overwrite the entry, as in Figure 8 (d).
+  const std::vector<NodeId> rest = {s[2], s[3], s[4]};
+  cluster.connect({rest});
+  cluster.expect_progress(rest);
+
+  cluster.connect_all();
+  cluster.expect_agreement();
+}
+
 GRADED_TEST(Replication, Figure8, 2,
             "a leader never commits an entry from an earlier term by counting replicas, as in "
             "Figure 8 (4b.5)") {
-  simulate({.options = limited, .runs = 5}, steered([](World& world) {
-             Cluster cluster(world, 5, with_max_bytes(10));
-             const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
-             set_up_figure_8(cluster, s);
-
-             // 4. s[0] receives the acknowledgments but can't send, and must not commit.
-             world.cut_one_way(s[0], s[1]).cut_one_way(s[0], s[2]);
-             world.run_for(50ms);
-
-             // 5. s[4] can now win and overwrite the entry, as in Figure 8 (d).
-             const std::vector<NodeId> rest = {s[2], s[3], s[4]};
-             cluster.connect({rest});
-             cluster.expect_progress(rest);
-
-             cluster.connect_all();
-             cluster.expect_agreement();
-           }));
+  simulate({.options = limited, .runs = 5}, steered(overwrite_an_entry_on_a_majority));
 }
 
 GRADED_TEST(Replication, OnlyTheCurrentTermCommits, 1,

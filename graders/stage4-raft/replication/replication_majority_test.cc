@@ -89,8 +89,7 @@ GRADED_TEST(Replication, AProposalBeforeTheFirstElection, 1,
       EXPECT_EQ(ends[command] + (cluster.is_committed(command) ? 1 : 0), 1)
           << quote(command)
           << ", which was proposed before any server led, must be either rejected once or "
-             "committed "
-             "(4b.8)";
+             "committed (4b.8)";
     }
   });
 }

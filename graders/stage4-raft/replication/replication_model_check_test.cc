@@ -49,16 +49,18 @@ Script lead_twice() {
                       !has_in_log(at, one, "e");
              })
       .lose_all_but(two, one)
-      .crash(two)
-      .until("a second server is a candidate", rules::campaign, 2, campaigns_in(five, 2))
+      .crash(two);
+
+  script.until("a second server is a candidate", rules::campaign, 2, campaigns_in(five, 2))
       .until("two servers have its request", rules::vote, 2, has_two_followers(five, 2))
       .until("the second server leads", rules::election, 2, leads_in(five, 2))
       .lose_all_but(two, one)
       .until("the first leader has the entry of the second one", rules::repair, 2,
              [=](const Snapshot& at) { return has_in_log(at, one, "d"); })
       .lose_all_but(two, one)
-      .crash(five)
-      .until("the first leader is a candidate again", rules::campaign, 3, campaigns_in(one, 3))
+      .crash(five);
+
+  script.until("the first leader is a candidate again", rules::campaign, 3, campaigns_in(one, 3))
       .until("two servers have its new request", rules::vote, 3, has_two_followers(one, 3))
       .until("the first leader leads again", rules::election, 3, leads_in(one, 3))
       .lose_all_but(two, one)

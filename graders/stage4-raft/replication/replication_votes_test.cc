@@ -21,7 +21,8 @@ void elect_from_a_long_and_a_new_log(World& world) {
   const NodeId newer = cluster.others({old, leader}).front();
   if (cluster.end_of_log(old) > cluster.end_of_log(newer)) grading::mark("the old log is longer");
 
-  world.crash(leader).heal();
+  world.crash(leader);
+  world.heal();
   const NodeId winner = cluster.wait_for_stable_leader({old, newer});
   EXPECT_EQ(winner, newer) << "the wrong server won the election: the log of " << name(old)
                            << " is longer, but its last term is older (4a.5)";
@@ -48,7 +49,8 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   if (knows_it) know.push_back(ahead);
   cluster.wait_until_committed(cluster.propose(leader), know, 2s);
 
-  world.crash(leader).heal();
+  world.crash(leader);
+  world.heal();
   EXPECT_EQ(cluster.wait_for_stable_leader({behind, ahead}), ahead)
       << name(behind) << " has won, although it lacks committed entries (4a.5)";
   cluster.expect_progress({behind, ahead});

@@ -25,7 +25,8 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
 
   cluster.execute(writer, Append{"x", "."});
   const std::size_t call = cluster.call(reader, Get{"x"});
-  world.run_for(3s).heal();
+  world.run_for(3s);
+  world.heal();
 
   const Result read = read_beside_writes(world, cluster, call);
   EXPECT_EQ(read, read_beside_writes(world, cluster, cluster.call(writer, Get{"x"})))

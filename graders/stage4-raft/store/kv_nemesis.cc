@@ -14,6 +14,10 @@ using grading::one_in;
 constexpr Duration longer_than_a_run = 10'000h;  // even if the nemesis stalls the run
 constexpr std::size_t max_operation_bytes = 100;
 
+// Checking linearizability takes exponential time in the number of concurrent calls.
+constexpr std::ptrdiff_t max_open_per_client = 4;
+constexpr std::ptrdiff_t max_undecided_per_key = 6;
+
 /// Generates random calls on a sliding window of two keys, which keeps each key's history short
 /// enough to check even if most outcomes are Unknown.
 class RandomCalls {
@@ -57,7 +61,7 @@ class RandomCalls {
   void call(const Operation& operation, Random& random) {
     const NodeId client = one_of(random, cluster_.clients());
     const auto is_its = [&](std::size_t call) { return cluster_.record(call).node == client; };
-    if (std::ranges::count_if(cluster_.open_calls(), is_its) == 4) return;
+    if (std::ranges::count_if(cluster_.open_calls(), is_its) == max_open_per_client) return;
     ++calls_;
     cluster_.call(client, operation);
   }
@@ -108,10 +112,11 @@ void restart_a_client(World& world, KvCluster& cluster, Random& random) {
 }
 
 KvCluster draw_store(World& world, raft::Reads reads, Random& draws) {
-  raft::Config config = randomized(with_reads(reads, 100'000), draws);
+  raft::Config config = randomized(with_reads(reads, /*max_drift_ppm=*/100'000), draws);
   // Undo the random limit, since tiny messages could let client retries outpace replication.
   config.max_bytes = raft::Config().max_bytes;
-  return {world, one_of<std::size_t>(draws, {1, 2, 3, 3, 3, 3, 3, 4, 5, 5}), 0, config};
+  const auto servers = one_of<std::size_t>(draws, {1, 2, 3, 3, 3, 3, 3, 4, 5, 5});
+  return {world, servers, /*clients=*/0, config};
 }
 
 /// Adds two to four clients, of which the first never gives up.
@@ -134,10 +139,15 @@ void run_store(World& world, const StoreRuns& options) {
 
   RandomCalls calls(cluster);
   grading::Nemesis nemesis = nemesis_of(world, cluster, options.faults);
-  nemesis.workload = {
-      [&](NodeId, Random& random) { one_in(random, 2) ? calls.get(random) : calls.append(random); },
-      [&](NodeId, Random& random) { calls.get(random); },
-      [&](NodeId at, Random& random) { calls.overwrite(at, random); }};
+  const auto get_or_append = [&](NodeId, Random& random) {
+    if (one_in(random, 2)) {
+      calls.get(random);
+    } else {
+      calls.append(random);
+    }
+  };
+  nemesis.workload = {get_or_append, [&](NodeId, Random& random) { calls.get(random); },
+                      [&](NodeId at, Random& random) { calls.overwrite(at, random); }};
   if (options.faults.contains(FaultKind::crash)) {
     nemesis.workload.emplace_back(
         [&](NodeId, Random& random) { restart_a_client(world, cluster, random); });
@@ -215,8 +225,8 @@ class DrawnCalls {
     };
 
     std::vector<std::size_t>& calls = calls_[invocation_of(operation).key];
-    if (std::ranges::count_if(cluster_.open_calls(), is_its) < 4 &&
-        std::ranges::count_if(calls, is_undecided) < 6)
+    if (std::ranges::count_if(cluster_.open_calls(), is_its) < max_open_per_client &&
+        std::ranges::count_if(calls, is_undecided) < max_undecided_per_key)
       calls.push_back(cluster_.call(client, operation));
   }
 
@@ -253,15 +263,23 @@ void run_drawn_store(World& world, const StoreRuns& options) {
 
   DrawnCalls calls(cluster, workload);
   grading::Nemesis nemesis = nemesis_of(world, cluster, options.faults);
-  nemesis.workload = {[&](NodeId, Random& random) {
-                        one_in(random, 2) ? calls.get(random) : calls.write<Put>(random);
-                      },
-                      [&](NodeId, Random& random) { calls.write<Append>(random); },
+  const auto get_or_put = [&](NodeId, Random& random) {
+    if (one_in(random, 2)) {
+      calls.get(random);
+    } else {
+      calls.write<Put>(random);
+    }
+  };
+  const auto restart_or_get = [&](NodeId, Random& random) {
+    if (one_in(random, 4)) {
+      restart_a_client(world, cluster, random);
+    } else {
+      calls.get(random);
+    }
+  };
+  nemesis.workload = {get_or_put, [&](NodeId, Random& random) { calls.write<Append>(random); },
                       [&](NodeId at, Random& random) { calls.compare_and_swap(at, random); },
-                      [&](NodeId, Random& random) {
-                        one_in(random, 4) ? restart_a_client(world, cluster, random)
-                                          : calls.get(random);
-                      }};
+                      restart_or_get};
 
   nemesis.expect_progress = [&](const auto&) { calls.expect_progress(); };
   run_nemesis(world, nemesis, workload);
@@ -277,9 +295,8 @@ void run_drawn_store(World& world, const StoreRuns& options) {
 void simulate_random_calls(const StoreRuns& options) {
   // The challenges retest the same store code and can make do with fewer runs.
   const bool is_raft = ScopedAlgorithm::algorithm() == consensus::Algorithm::raft;
-  simulate(
-      {.options = {.max_events = 500'000}, .runs = is_raft ? options.runs : 1 + options.runs / 6},
-      run_store, options);
+  const std::uint64_t runs = is_raft ? options.runs : 1 + options.runs / 6;
+  simulate({.options = {.max_events = 500'000}, .runs = runs}, run_store, options);
 }
 
 void simulate_drawn_calls(const StoreRuns& options) {

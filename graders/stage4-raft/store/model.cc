@@ -5,6 +5,7 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/stage4-raft/servers.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage4-raft/api/solution.h"
 
@@ -41,7 +42,7 @@ Description append_executed_twice(const model_checker::Snapshot& at) {
 
 Description get_misses_append(const model_checker::Snapshot& at) {
   for (const auto& [client, letter] : appenders) {
-    if (std::ranges::find(at.nodes(), client) == at.nodes().end()) continue;
+    if (!octet::contains(at.nodes(), client)) continue;
     for (const ClientOutput& output : at.outputs<ClientOutput>(client)) {
       const auto* const done = std::get_if<Done>(&output);
       const auto* const got = done == nullptr ? nullptr : std::get_if<Value>(&done->result);

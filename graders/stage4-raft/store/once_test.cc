@@ -46,12 +46,15 @@ GRADED_TEST(Once, ALostReply, 2,
 
     const NodeId leader = cluster.wait_for_leader();
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
-    world.jump_clock(leader, 24h).run_for(2s).heal();
+    world.jump_clock(leader, 24h);
+    world.run_for(2s);
+    world.heal();
     cluster.wait_until_done(call);
     cluster.expect_value(client, "x", "ab");
 
     const std::size_t swap = call_without_answer(world, cluster, Cas{"x", "ab", "c"}, "c");
-    world.run_for(2s).heal();
+    world.run_for(2s);
+    world.heal();
     EXPECT_EQ(cluster.wait_until_done(swap), Result(Swapped{true}))
         << "a retried Cas must return its original result (4d.2)";
   });
@@ -60,7 +63,8 @@ GRADED_TEST(Once, ALostReply, 2,
 /// Lets time pass with the clients stopped, since even an idle client might keep firing timers.
 void run_without_clients(World& world, const KvCluster& cluster, Duration time) {
   for (const NodeId client : cluster.clients()) world.crash(client);
-  world.run_for(time).restart(cluster.clients().back());
+  world.run_for(time);
+  world.restart(cluster.clients().back());
 }
 
 GRADED_TEST(Once, ADelayedDuplicate, 1,
@@ -91,7 +95,8 @@ GRADED_TEST(Once, ADuplicateHoursLater, 1,
     world.duplicate(sent_by(client), 5h);
     cluster.execute(client, Append{"x", "a"});
 
-    run_without_clients(world.heal(), cluster, 6h);
+    world.heal();
+    run_without_clients(world, cluster, 6h);
     cluster.expect_value(cluster.clients().back(), "x", "a");
   });
 }
@@ -116,7 +121,8 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
     }
 
     // Pause the server, which might otherwise keep sending to all those clients.
-    run_without_clients(world.pause(server), cluster, 20h);
+    world.pause(server);
+    run_without_clients(world, cluster, 20h);
     world.resume(server);
     cluster.expect_value(cluster.clients().back(), "x", "a");
   });
@@ -137,7 +143,8 @@ GRADED_TEST(Once, RetryAtANewLeader, 3,
         written += "a";
         const std::size_t call = call_without_answer(world, cluster, Append{"x", "a"}, written);
 
-        world.crash(leader).heal();
+        world.crash(leader);
+        world.heal();
         cluster.wait_until_done(call);
         cluster.expect_value(cluster.clients().back(), "x", written);
         cluster.recover(leader);
@@ -180,7 +187,8 @@ GRADED_TEST(Once, AClientRestarts, 1,
     world.duplicate(sent_by(client), 1s);
     for (const char* part : {"a", "b", "c"}) cluster.execute(client, Append{"x", part});
 
-    world.heal().jump_clock(client, -1h);
+    world.heal();
+    world.jump_clock(client, -1h);
     cluster.restart(client);
     cluster.execute(client, Append{"x", "d"});
 
@@ -251,7 +259,8 @@ void lose_many_answers(World& world, int count) {
   for (int i = 0; i < count; ++i)
     calls.push_back(cluster.call(client, Cas{std::to_string(i), "", "a"}));
 
-  world.run_for(100ms).heal();
+  world.run_for(100ms);
+  world.heal();
   for (const std::size_t call : calls) cluster.wait_until_done(call);
 }
 

@@ -17,7 +17,8 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
   const std::vector<NodeId>& servers = store.servers();
   if (round % 2 == 0) {
     store.processes().kill(servers);
-    return store.processes().run_for(50ms);
+    store.processes().run_for(50ms);
+    return;
   }
 
   const std::vector<NodeId> chosen = sample_nodes(servers, 2 + random.below(3), random);
@@ -38,7 +39,7 @@ GRADED_TEST(Processes, KillsPausesAndPartitions, 1,
             "partitions (4d.1, 4d.3, 4d.6)") {
   grading::Random random(grading::seed(), "processes");
   KvWorkload store(grading::Random(grading::seed(), "calls"));
-  store.run(10, 3, [&](std::size_t round) {
+  store.run(/*max_rounds=*/10, /*calls=*/3, [&](std::size_t round) {
     store.processes().run_for(std::chrono::milliseconds(random.below(50)));
     inject_fault(store, round, random);
   });

@@ -77,8 +77,7 @@ Description ReplicaChecker::compare(NodeId server, View now) {
   const auto [there, here] =
       checker::diff_excerpts(value_of(values, key), value_of(now.values, key));
   return describe(
-      "servers that have applied the log up to index {} differ: the value of {} is {} at {} "
-      "but "
+      "servers that have applied the log up to index {} differ: the value of {} is {} at {} but "
       "{} at {} (4d.4)",
       raft::grader::number(now.applied), quote(printable(key)), there, name(other), here,
       name(server));

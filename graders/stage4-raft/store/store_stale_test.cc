@@ -26,7 +26,8 @@ GRADED_TEST(Store, NoWriteIsJudgedByStaleState, 1,
       cluster.execute(other, Put{"x", "new"});
       const std::size_t call = cluster.call(client, operation);
 
-      world.run_for(1s).heal();
+      world.run_for(1s);
+      world.heal();
       cluster.wait_until_done(call);
       cluster.expect_value(other, "x", "old");
     });

@@ -100,7 +100,10 @@ GRADED_TEST(
     }
 
     for (const std::size_t call : cluster.open_calls()) cluster.wait_until_done(call);
-    EXPECT_LE(traffic->largest, 13 * bytes)
+    // 4d.7 allows a command to be 1 MB longer than its longest request. That is less than twelve
+    // requests, to which we add one for the encoding.
+    constexpr std::size_t max_message_bytes = 13 * bytes;
+    EXPECT_LE(traffic->largest, max_message_bytes)
         << "too many large requests were batched into one command (4d.7)";
   });
 }

@@ -43,11 +43,14 @@ void abort_a_transfer(std::size_t size, const Fault& lose) {
       lose(world, cluster, target);
       for (int i = 0; i < 2; ++i) {
         transfer(world, leader, target);
-        expect_to_resume(world, cluster, leader, 5 * config.election_timeout);
+        const Duration limit = 5 * config.election_timeout;  // as 4g.2 allows
+        expect_to_resume(world, cluster, leader, limit);
       }
 
       expect_transfer(world, cluster, leader, other);
-      world.heal().restart(target).run_for(1s);
+      world.heal();
+      world.restart(target);
+      world.run_for(1s);
       const NodeId last = cluster.wait_for_committing_leader();
       expect_transfer(world, cluster, last, last == target ? other : target);
     });

@@ -39,7 +39,8 @@ void delay_timeout_now(World& world, Cluster& cluster, Reader& reader, Random& r
 
   const Duration late = cluster.config().election_timeout * 4 / 3;
   world.delay(sent_from_to(old, target), late);
-  world.skew_clock(target, -500'000).run_for(1s);  // keep it from timing out on its own
+  world.skew_clock(target, -500'000);  // keep it from timing out on its own
+  world.run_for(1s);
   world.skew_clock(target, 0);
 
   reader.read_for(old, 5ms, 20ms);
@@ -58,13 +59,18 @@ void replay_timeout_now(World& world, bool misses_a_command) {
   const NodeId target = cluster.others({old}).front();
   const NodeId away = cluster.others({old}).back();
 
-  world.isolate(away).skew_clock(target, -500'000);  // half speed, to keep it from timing out
+  world.isolate(away);
+  world.skew_clock(target, -500'000);  // half speed, to keep it from timing out
   cluster.expect_progress(cluster.others({away}));
 
   // 1. At 0 s, start a transfer whose TimeoutNow is lost, except for a duplicate due at 5 s.
-  world.run_for(1s).duplicate(sent_to(target), 5s);
+  world.run_for(1s);
+  world.duplicate(sent_to(target), 5s);
   transfer(world, old, target);
-  world.cut_one_way(old, target).run_for(350ms).heal_one_way(old, target).run_for(650ms);
+  world.cut_one_way(old, target);
+  world.run_for(350ms);
+  world.heal_one_way(old, target);
+  world.run_for(650ms);
 
   // 2. At 1 s, start a transfer to an isolated server, which is too far behind to be sent
   //    TimeoutNow.
@@ -78,7 +84,9 @@ void replay_timeout_now(World& world, bool misses_a_command) {
   isolate_except_to(world, old, target);
   reader.read_during_failover(old, 2ms, 500ms);
 
-  world.heal().skew_clock(target, 0).run_for(6s);  // until the last duplicate has arrived
+  world.heal();
+  world.skew_clock(target, 0);
+  world.run_for(6s);  // until the last duplicate has arrived
   expect_some_transfer(world, cluster);
 }
 

@@ -69,9 +69,8 @@ void transfer_back(World& world, const Config& config) {
   EXPECT_TRUE(cluster.is_committed(command) && cluster.view(first).term == term)
       << name(first)
       << " regained leadership, but then failed to commit a proposal or keep its term; its "
-         "transfer "
-      << "to " << name(second)
-      << " belongs to an earlier term and must have no effect now (4a.7, 4g.1)";
+         "transfer to "
+      << name(second) << " belongs to an earlier term and must have no effect now (4a.7, 4g.1)";
 }
 
 GRADED_TEST(Transfer, TheTargetLeads, 2,
@@ -104,7 +103,8 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
   world.skew_clock(to, -500'000);  // half speed, to keep it from timing out
   world.cut_one_way(leader, to);
   proposals.propose(leader, 50);
-  world.run_for(150ms).heal();
+  world.run_for(150ms);
+  world.heal();
 
   proposals.keep_proposing(leader, 2ms, world.now() + 6s);
   const auto has_changed = [&] { return cluster.leaders() != std::vector<NodeId>{leader}; };

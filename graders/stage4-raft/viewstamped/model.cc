@@ -18,16 +18,15 @@ const grading::NamedModel changing_views(
     });
 
 /// We disable the invariants because a player can crash a majority, which voids 4k's guarantees.
-const grading::NamedModel recovering_replicas("4k", "recovery",
-                                              "Three replicas may crash, and no invariant is "
-                                              "checked. Let one recover its log from the others, "
-                                              "and then see what happens if two crash at once.",
-                                              [] {
-                                                model_checker::Model model = three_log_servers(
-                                                    make_viewstamped, status_in<View>);
-                                                model.invariants.clear();
-                                                return model;
-                                              });
+const grading::NamedModel recovering_replicas(
+    "4k", "recovery",
+    "Three replicas may crash, and no invariant is checked. Let one recover its log from the "
+    "others, and then see what happens if two crash at once.",
+    [] {
+      model_checker::Model model = three_log_servers(make_viewstamped, status_in<View>);
+      model.invariants.clear();
+      return model;
+    });
 
 }  // namespace
 }  // namespace octet::vr::grader

@@ -25,7 +25,8 @@ void recover_beside_an_old_primary(World& world, std::size_t size) {
   }
 
   cluster.connect({old});
-  world.run_for(5 * cluster.election_timeout()).heal();
+  world.run_for(5 * cluster.election_timeout());
+  world.heal();
   cluster.expect_agreement();
 }
 
@@ -56,7 +57,9 @@ void forget_a_view_change(World& world) {
   leave_and_forget(world, cluster, replicas[1], replicas[2], view);
   leave_and_forget(world, cluster, replicas[2], replicas[1], view);
 
-  world.drop([&](const Envelope& sent) { return sent.from == replicas[1]; }).run_for(3s).heal();
+  world.drop([&](const Envelope& sent) { return sent.from == replicas[1]; });
+  world.run_for(3s);
+  world.heal();
   cluster.expect_agreement();
 }
 
@@ -86,7 +89,9 @@ void forget_a_view_change_unobserved(World& world) {
   world.heal_one_way(replicas[3], next);
   leave_view_unobserved(replicas[3]);
 
-  world.resume(next).run_for(50ms).heal();
+  world.resume(next);
+  world.run_for(50ms);
+  world.heal();
   cluster.expect_agreement();
 }
 
@@ -135,7 +140,8 @@ GRADED_TEST(Viewstamped, RecoveryWaitsForThePrimary, 1,
     world.run_for(50ms);
 
     cluster.connect({{replicas[0], replicas[2]}});
-    world.run_for(200ms).heal();
+    world.run_for(200ms);
+    world.heal();
     cluster.expect_agreement();
   });
 }
@@ -154,14 +160,17 @@ GRADED_TEST(Viewstamped, StaleRecoveryResponsesAreIgnored, 1,
     world.duplicate(is_to_recovering, 2s);
     cluster.restart(replicas[1]);
     cluster.wait_until_recovered(replicas[1]);
-    world.heal().run_for(again - 100ms - world.now());
+    world.heal();
+    world.run_for(again - 100ms - world.now());
 
     world.cut_one_way(replicas[0], replicas[2]);
     cluster.propose(replicas[0]);
-    world.run_for(50ms).drop(is_to_recovering);
+    world.run_for(50ms);
+    world.drop(is_to_recovering);
 
     cluster.restart(replicas[1]);
-    world.run_for(1s).heal();
+    world.run_for(1s);
+    world.heal();
     cluster.expect_agreement();
   });
 }

@@ -66,9 +66,10 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
   const Epoch newest = step.view.history.empty() ? Epoch{0} : step.view.history.back().term;
   const Epoch broadcast = leads ? now.term : newest;
   if ((leads || newest > Epoch{0}) && epochs_.members(broadcast) < majority()) {
-    return report_violation(fmt::format(
+    report_violation(fmt::format(
         "{} {} epoch {}, although no majority has accepted the history of that epoch (4l.3)",
         name(step.id), leads ? "broadcasts in" : "has a transaction of", number(broadcast)));
+    return;
   }
 
   if (!leads) return;
@@ -93,8 +94,11 @@ void Ensemble::on_output(NodeId id, const Bytes& bytes) {
 
   const Committed& delivered = committed().back();
   std::deque<std::string>& undelivered = undelivered_[delivered.term];
-  if (!undelivered.empty() && undelivered.front() == delivered.command)
-    return undelivered.pop_front();
+  if (!undelivered.empty() && undelivered.front() == delivered.command) {
+    undelivered.pop_front();
+    return;
+  }
+
   world_.fail(
       "primary order",
       fmt::format("{} delivers {} out of order: the leader of that epoch accepted {} next (4l.4)",

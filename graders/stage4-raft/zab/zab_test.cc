@@ -54,7 +54,9 @@ void delay_an_old_history(World& world) {
   cluster->connect({{old, rest.front()}});
   world.delay([](const Envelope& sent) { return sent.bytes.find("late") != sent.bytes.npos; }, 3s);
   cluster->propose(old, "late");
-  world.run_for(2 * cluster->election_timeout() + 50ms).crash(old).heal();
+  world.run_for(2 * cluster->election_timeout() + 50ms);
+  world.crash(old);
+  world.heal();
 
   cluster->expect_progress(rest);
   world.run_for(3s);

@@ -85,7 +85,9 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 2,
       drop_replies_to(world, alice);
       store.call(alice, Transaction{.steps = {workload.append(x), workload.append(y), kv::Get{x}}});
       store.call(alice, Transaction{{{z, ""}}, {workload.append(x), workload.append(z)}});
-      world.run_for(1s).heal().isolate(alice);
+      world.run_for(1s);
+      world.heal();
+      world.isolate(alice);
 
       store.execute(admin, change);
       world.run_for(1s);
@@ -111,7 +113,8 @@ GRADED_TEST(Atomic, ARejectionIsFinal, 1,
     store.execute(alice,
                   Transaction{{{y, std::get<kv::Append>(awaited).value}}, {workload.append(x)}});
     store.execute(bob, awaited);
-    world.heal().run_for(3s);
+    world.heal();
+    world.run_for(3s);
     workload.finish();
   });
 }

@@ -29,8 +29,11 @@ Step step_of(const kv::Append& append) {
 ListAppend::ListAppend(Store& store) : store_(store) {
   store.listen([this](std::size_t call) {
     if (std::holds_alternative<Change>(store_.calls()[call].what)) return;
-    if (!store_.has_ended(call)) return on_invoke(call);
-    if (const Result* result = store_.result_of(call)) on_complete(call, *result);
+    if (!store_.has_ended(call)) {
+      on_invoke(call);
+    } else if (const Result* result = store_.result_of(call)) {
+      on_complete(call, *result);
+    }
   });
 }
 
@@ -78,7 +81,8 @@ void ListAppend::on_complete(std::size_t call, const Result& result) {
 
   if (const auto* rejected = std::get_if<Rejected>(&result)) {
     ended.steps.push_back(read(rejected->key, rejected->value));
-    return check(false);
+    check(/*is_complete=*/false);
+    return;
   }
 
   const auto [expected, steps] = as_transaction(store_.calls()[call].what);
@@ -88,7 +92,7 @@ void ListAppend::on_complete(std::size_t call, const Result& result) {
     const kv::Result& got = single != nullptr ? *single : std::get<Committed>(result).results[i];
     std::ranges::copy(steps_of(steps[i], got), std::back_inserter(ended.steps));
   }
-  check(false);
+  check(/*is_complete=*/false);
 }
 
 std::vector<Step> ListAppend::steps_of(const kv::Operation& step, const kv::Result& result) {
@@ -145,7 +149,7 @@ std::string ListAppend::legend_of(const std::string& proof) const {
 
 void ListAppend::finish() {
   store_.finish();
-  check(true);
+  check(/*is_complete=*/true);
 }
 
 void list_append_at_each_step(

@@ -26,20 +26,22 @@ GRADED_TEST(Resilient, NonBlockingCommit, 2,
       [](Store& store) {
         grading::cut(store.world(), servers_of(one), servers_of(three));
         for (int call = 0; call < 6; ++call) store.call(carol, kv::Get{store.key(1, 1)});
-        store.world().run_for(300ms).heal();
+        store.world().run_for(300ms);
+        store.world().heal();
         store.restart(servers_of(three));
       }};
+
   for (const auto& fault : faults) {
-    list_append_at_each_step(6, a_spare_group,
-                             [&](Store& store, ListAppend& workload, const auto& reach_step) {
-                               store.call(alice, append_to_two(store, workload));
-                               reach_step();
-                               fault(store);
-                               if (store.world().is_up(alice))
-                                 store.call(alice, workload.append(store.key(0, 1)));
-                               store.wait_for(store.call(bob, append_to_two(store, workload)),
-                                              "most servers of each group are up (5i.5)");
-                             });
+    const auto interrupt = [&](Store& store, ListAppend& workload, const auto& reach_step) {
+      store.call(alice, append_to_two(store, workload));
+      reach_step();
+      fault(store);
+
+      if (store.world().is_up(alice)) store.call(alice, workload.append(store.key(0, 1)));
+      store.wait_for(store.call(bob, append_to_two(store, workload)),
+                     "most servers of each group are up (5i.5)");
+    };
+    list_append_at_each_step(/*steps=*/6, a_spare_group, interrupt);
   }
 }
 
@@ -47,7 +49,7 @@ GRADED_TEST(Resilient, ALongPartition, 1,
             "a transaction stays atomic through a long partition between its groups, and blocks no "
             "other shard (5i.1, 5i.5)") {
   list_append_at_each_step(
-      6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
+      /*steps=*/6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
         store.call(alice, append_to_two(store, workload));
         reach_step();
         log_step("a long partition separates the transaction's groups");
@@ -67,7 +69,8 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 2,
   for (const Change& change : {Change(Move{Shard{0}, four}), Change(Move{Shard{1}, four}),
                                Change(Move{Shard{0}, three}), Change(SetGroups{{four}})}) {
     list_append_at_each_step(
-        6, a_spare_group, [&](Store& store, ListAppend& workload, const auto& reach_step) {
+        /*steps=*/6, a_spare_group,
+        [&](Store& store, ListAppend& workload, const auto& reach_step) {
           World& world = store.world();
           store.call(alice, append_to_two(store, workload));
           reach_step();
@@ -104,14 +107,17 @@ GRADED_TEST(
     grading::cut(world, grading::joined(servers_of(three), {alice, bob, carol}), controllers);
     store.call(admin, Move{Shard{0}, four});
     const std::vector<std::string> keys = {store.key(0), store.key(1)};
-    world.delay(crosses_groups, 60ms).run_for(1s);
+    world.delay(crosses_groups, 60ms);
+    world.run_for(1s);
 
     store.call(bob, append_to_two(store, workload));
     store.call(alice, Transaction{.steps = {workload.append(keys[1]), workload.append(keys[0])}});
     schedule_calls(store, 30ms, 3s,
                    [&](Random& random) { return workload.random_operation(keys, random); });
 
-    world.run_for(2s).heal().run_for(1s);
+    world.run_for(2s);
+    world.heal();
+    world.run_for(1s);
     workload.finish();
   });
 }
@@ -162,7 +168,8 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 2,
       store.move(1, four);
       store.move(1, three);
       store.restart(servers_of(three));
-      world.heal().run_for(delay);
+      world.heal();
+      world.run_for(delay);
 
       store.execute(carol, append_to_two(store, workload));
       workload.finish();
@@ -174,8 +181,7 @@ GRADED_TEST(
     Resilient, AnAbortOvertakesItsRequest, 1,
     "a request to prepare that arrives after the abort of its transaction locks nothing (5i.4)") {
   list_append_at_each_step(
-
-      3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
+      /*steps=*/3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
         World& world = store.world();
         log_step("the abort of a rejected transaction overtakes its request to prepare");
         const std::string x = store.key(0);
@@ -187,7 +193,8 @@ GRADED_TEST(
             1500ms);
         store.call(alice, Transaction{{{x, "1,2,"}}, {workload.append(x), workload.append(y)}});
         reach_step();
-        world.heal().run_for(2s);
+        world.heal();
+        world.run_for(2s);
         store.execute(bob, append_to_two(store, workload));
       });
 }

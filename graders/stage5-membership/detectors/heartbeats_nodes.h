@@ -31,7 +31,7 @@ class HeartbeatNodes {
   /// Requires every node to send to every peer in each interval until the returned object is
   /// destroyed. Nodes must not restart in the meantime.
   [[nodiscard]] sim::Observation expect_steady_heartbeats();
-  /// Maximum time from a crash until the node must be suspected.
+  /// Maximum time from a crash until the node must be suspected (5a.1).
   Duration detection_bound() const { return config_.timeout + 3 * config_.heartbeat_interval; }
 
  private:

@@ -33,7 +33,8 @@ GRADED_TEST(
         nodes.expect_suspected({}, "all nodes are up (5a.2)");
 
         const NodeId crashed = nodes.ids()[1];
-        world.crash(crashed).run_for(config.timeout - config.heartbeat_interval);
+        world.crash(crashed);
+        world.run_for(config.timeout - config.heartbeat_interval);
         nodes.expect_suspected({}, "no node has been silent for `timeout` (5a.1)");
 
         world.run_for(4 * config.heartbeat_interval + 10ms);  // 10 ms for a heartbeat in flight
@@ -50,7 +51,7 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
             "start (5a.1)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {};
-    HeartbeatNodes nodes(world, 3, config, true);
+    HeartbeatNodes nodes(world, 3, config, /*absent=*/true);
     const NodeId absent = nodes.ids().back();
     const Description why = describe("node {} has never sent anything (5a.1)", absent);
 
@@ -60,7 +61,9 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
     nodes.expect_suspected({absent}, why);
 
     const NodeId restarted = nodes.ids()[0];
-    world.crash(restarted).restart(restarted).run_for(config.timeout - 1ns);
+    world.crash(restarted);
+    world.restart(restarted);
+    world.run_for(config.timeout - 1ns);
     EXPECT_TRUE(world.view<HeartbeatView>(restarted).suspected.empty())
         << "node " << mention(restarted)
         << " must not suspect any node, because it restarted less than `timeout` ago (5a.1)";
@@ -75,11 +78,13 @@ GRADED_TEST(Heartbeats, ALongPartitionHeals, 1,
             "one (5a.2, 5a.3)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {};
-    HeartbeatNodes nodes(world, 3, config, true);
+    HeartbeatNodes nodes(world, 3, config, /*absent=*/true);
     const NodeId absent = nodes.ids().back();
     world.run_for(nodes.detection_bound());
-    world.isolate(nodes.ids()[0]).run_for(grading::large_count * config.heartbeat_interval);
-    world.heal().run_for(300ms);
+    world.isolate(nodes.ids()[0]);
+    world.run_for(grading::large_count * config.heartbeat_interval);
+    world.heal();
+    world.run_for(300ms);
     nodes.expect_suspected({absent}, "a long partition between the others has ended (5a.3, 5a.2)");
   });
 }
@@ -98,7 +103,8 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
       nodes.expect_suspected({}, "all heartbeats arrive in time (5a.2)");
     }
 
-    world.crash(nodes.ids()[2]).run_for(nodes.detection_bound() + 390ms);
+    world.crash(nodes.ids()[2]);
+    world.run_for(nodes.detection_bound() + 390ms);
     nodes.expect_suspected({nodes.ids()[2]}, "the latter has crashed (5a.1)");
   });
 }
@@ -110,17 +116,22 @@ GRADED_TEST(
     HeartbeatNodes nodes(world, 3);
     const NodeId one = nodes.ids()[0];
     for (int i = 0; i < 3; ++i) {
-      world.run_for(1s).isolate(one).run_for(nodes.detection_bound());
+      world.run_for(1s);
+      world.isolate(one);
+      world.run_for(nodes.detection_bound());
       EXPECT_EQ(world.view<HeartbeatView>(one).suspected.size(), 2U)
           << "node " << mention(one) << " must suspect both peers, because it is isolated (5a.1)";
-      world.heal().run_for(300ms);
+      world.heal();
+      world.run_for(300ms);
       nodes.expect_suspected({}, "the nodes hear each other again (5a.3)");
     }
 
-    world.crash(one).run_for(nodes.detection_bound() + 10ms);  // 10 ms for a heartbeat in flight
+    world.crash(one);
+    world.run_for(nodes.detection_bound() + 10ms);  // 10 ms for a heartbeat in flight
     nodes.expect_suspected({one}, "the latter has crashed (5a.1)");
 
-    world.restart(one).run_for(300ms);
+    world.restart(one);
+    world.run_for(300ms);
     nodes.expect_suspected({}, "the crashed node has restarted (5a.3)");
   });
 }
@@ -138,9 +149,11 @@ GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,
     const auto delayed = [&](const sim::Envelope& sent) {
       return sent.from == crashed && !std::exchange(is_sent, true);
     };
-    world.delay(delayed, 2s).run_until([&] { return is_sent; }, 150ms);
+    world.delay(delayed, 2s);
+    world.run_until([&] { return is_sent; }, 150ms);
 
-    world.crash(crashed).run_for(1s);
+    world.crash(crashed);
+    world.run_for(1s);
     EXPECT_TRUE(is_sent) << "a live node must send heartbeats (5a.2)";
 
     const std::uint64_t before = world.delivered();

@@ -15,6 +15,16 @@ namespace {
 
 using namespace std::chrono_literals;
 
+// Phi must reach 1 and 8 after this many typical intervals of silence (5a.5).
+constexpr int intervals_until_phi_1 = 5;
+constexpr int intervals_until_phi_8 = 25;
+
+/// Values of phi that should be equal may differ by this much, since running sums accumulate error.
+constexpr double rounding_tolerance = 0.01;
+
+/// Values of phi that should differ must do so by clearly more than rounding could explain.
+constexpr double min_visible_difference = 0.1;
+
 /// Wraps a detector together with a simulated clock.
 class MonitoredNode {
  public:
@@ -49,10 +59,11 @@ void expect_growth(const MonitoredNode& node, Duration mean, const char* descrip
     last = phi;
   }
 
-  EXPECT_GE(node.phi_after(5 * mean), 1)
+  EXPECT_GE(node.phi_after(intervals_until_phi_1 * mean), 1)
       << "phi must reach 1 when " << description << " has been silent for 5 usual intervals (5a.5)";
-  EXPECT_GE(node.phi_after(25 * mean), 8) << "phi must reach 8 when " << description
-                                          << " has been silent for 25 usual intervals (5a.5)";
+  EXPECT_GE(node.phi_after(intervals_until_phi_8 * mean), 8)
+      << "phi must reach 8 when " << description
+      << " has been silent for 25 usual intervals (5a.5)";
 }
 
 GRADED_TEST(Phi, SilenceIsSuspicious, 1,
@@ -120,20 +131,20 @@ void expect_whole_window_used(int older, int window) {
   was_slow.beat(1, 100ms);  // solutions can ignore the time before the first heartbeat
   was_slow.beat(older, 1s);
   was_slow.beat(window - older, 100ms);
-  EXPECT_LT(was_slow.phi_after(500ms), regular.phi_after(500ms) - 0.1)
+  EXPECT_LT(was_slow.phi_after(500ms), regular.phi_after(500ms) - min_visible_difference)
       << "phi must be lower for a node whose window of " << window << " intervals begins with "
       << older << " intervals of 1 s than for a node whose intervals are all 100 ms (5a.7)";
 }
 
 GRADED_TEST(Phi, TheWholeWindowCounts, 2,
             "phi is based on all intervals in the window, even before the window is full (5a.7)") {
-  expect_whole_window_used(1, 2);
-  expect_whole_window_used(600, 1'000);
+  expect_whole_window_used(/*older=*/1, /*window=*/2);
+  expect_whole_window_used(/*older=*/600, /*window=*/1'000);
 
   MonitoredNode small({.window = 30, .first_interval = 1s});
   MonitoredNode large({.window = 500, .first_interval = 1s});
   for (MonitoredNode* const node : {&small, &large}) node->beat(20, 100ms);
-  EXPECT_NEAR(small.phi_after(600ms), large.phi_after(600ms), 0.01)
+  EXPECT_NEAR(small.phi_after(600ms), large.phi_after(600ms), rounding_tolerance)
       << "phi must not depend on the window size while all intervals fit in the window (5a.7)";
 }
 
@@ -155,7 +166,7 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 2,
         << " intervals took 1 s (5a.7)";
     expect_growth(node, 1s, "a node that has slowed down");
     for (const Duration silence : {500ms, 1'000ms, 1'005ms, 1'500ms}) {
-      EXPECT_NEAR(node.phi_after(silence), other.phi_after(silence), 0.01)
+      EXPECT_NEAR(node.phi_after(silence), other.phi_after(silence), rounding_tolerance)
           << "two nodes must have the same phi, because their latest " << window
           << " intervals were the same (5a.7)";
     }
@@ -183,7 +194,7 @@ void expect_few_suspicions(Duration mean) {
       << "phi reached 1 in more than a fifth of a live node's heartbeat intervals (5a.8)";
   EXPECT_LE(over_two, beats / 20)
       << "phi reached 2 in more than 5% of a live node's heartbeat intervals (5a.8)";
-  EXPECT_GE(node.phi_after(25 * mean), 8)
+  EXPECT_GE(node.phi_after(intervals_until_phi_8 * mean), 8)
       << "phi must reach 8 when the node has been silent for 25 usual intervals (5a.5)";
 }
 

@@ -27,7 +27,8 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
                       group.reports().end(), [=](const Group::Report& report) {
                         return report.by == slow && report.change.status == Status::suspect;
                       });
-    EXPECT_LE(accusations, 30)
+    constexpr int max_accusations = 90 / 3;  // in a third of the periods (5g.1)
+    EXPECT_LE(accusations, max_accusations)
         << name(slow)
         << " gets all messages late, so it must report at most 30 suspicions in 90 periods (5g.1)";
 
@@ -40,16 +41,22 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
 /// 9 times the normal length.
 constexpr std::size_t longest_period = 9;
 
+struct ExpectedSuspicion {
+  std::size_t survivors = 0;
+  std::size_t min_periods = 0;
+  std::size_t max_periods = 0;
+};
+
 /// Crashes members of a group of seven until only `survivors` remain. The first member to be
-/// declared failed must have been suspected for `min_periods` to `max_periods`. We don't check
-/// later suspicions, which can be shorter because the group has shrunk.
-void check_suspicion_timeout(std::size_t survivors, std::size_t min_periods,
-                             std::size_t max_periods) {
+/// declared failed must have been suspected for `min_periods` to `max_periods`, where
+/// `suspicion_periods` is 100. We don't check later suspicions, which can be shorter because the
+/// group has shrunk.
+void check_suspicion_timeout(const ExpectedSuspicion& expected) {
   simulate({.options = limited}, [=](World& world) {
     ConvergedGroup group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
 
     const Duration crash = world.now();
-    for (std::size_t i = survivors; i < 7; ++i) world.crash(group.ids()[i]);
+    for (std::size_t i = expected.survivors; i < 7; ++i) world.crash(group.ids()[i]);
     NodeId first = group.ids().back();
     group.expect_failed(first, group.periods(800));
 
@@ -57,15 +64,18 @@ void check_suspicion_timeout(std::size_t survivors, std::size_t min_periods,
     for (const Group::Report& report : std::views::reverse(group.reports())) {
       if (report.change.status == Status::failed) first = report.change.node;
     }
-    group.expect_suspicion_timeout(first, crash, min_periods, max_periods + longest_period);
+    group.expect_suspicion_timeout(first, crash, expected.min_periods,
+                                   expected.max_periods + longest_period);
   });
 }
 
 GRADED_TEST(Lifeguard, UnconfirmedSuspicionsLastLonger, 3,
             "a suspicion takes longer to time out if fewer than four members share it (5g.2)") {
-  check_suspicion_timeout(1, 600, 600);
-  check_suspicion_timeout(2, 200, 600);
-  check_suspicion_timeout(3, 102, 600);
+  // A lone accuser waits six times as long as four do, and two wait at least twice as long (5g.2).
+  // With three, any visible increase is enough.
+  check_suspicion_timeout({.survivors = 1, .min_periods = 600, .max_periods = 600});
+  check_suspicion_timeout({.survivors = 2, .min_periods = 200, .max_periods = 600});
+  check_suspicion_timeout({.survivors = 3, .min_periods = 102, .max_periods = 600});
 }
 
 /// After the victim refutes a suspicion shared by both peers, it crashes along with one peer,
@@ -75,14 +85,16 @@ void accuse_again(World& world, bool duplicates) {
   const NodeId victim = group.ids()[2];
   if (duplicates) world.duplicate([](const sim::Envelope&) { return true; }, 30s);
   world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
-  world.run_for(group.periods(12)).heal();
+  world.run_for(group.periods(12));
+  world.heal();
   group.expect_convergence(group.rejoin_time(), "5b.8");
 
   const Duration crash = world.now();
   world.crash(group.ids()[1]).crash(victim);
   group.expect_failed(victim, group.periods(200));
   world.run_for(10ms);  // allow time for outputs that are waiting for a disk write
-  group.expect_suspicion_timeout(victim, crash, 80, 120 + longest_period);
+  group.expect_suspicion_timeout(victim, crash, /*min_periods=*/80,
+                                 /*max_periods=*/120 + longest_period);
 }
 
 GRADED_TEST(Lifeguard, OldAccusersDoNotCount, 1,
@@ -99,8 +111,17 @@ GRADED_TEST(Lifeguard, AMissedRefutation, 1,
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, 5, {.suspicion_periods = 300, .lifeguard = true});
     const std::vector<NodeId>& ids = group.ids();
-    world.isolate(ids[4]).run_for(40s).heal().isolate(ids[0]).run_for(40s);
-    world.crash(ids[2]).crash(ids[3]).crash(ids[4]).run_for(60s).heal().run_for(400s);
+    world.isolate(ids[4]);
+    world.run_for(40s);
+    world.heal();
+    world.isolate(ids[0]);
+    world.run_for(40s);
+    world.crash(ids[2]);
+    world.crash(ids[3]);
+    world.crash(ids[4]);
+    world.run_for(60s);
+    world.heal();
+    world.run_for(400s);
     EXPECT_TRUE(group.status(ids[0], ids[4]) == Status::suspect)
         << name(ids[0]) << " must still suspect " << name(ids[4])
         << ", whose latest incarnation has only two accusers, but it does not (5g.2)";
@@ -110,7 +131,8 @@ GRADED_TEST(Lifeguard, AMissedRefutation, 1,
 /// Checks that an unconfirmed suspicion has a long timeout. The tests of confirmations end with
 /// this check, because plain SWIM, whose timeout is always short, would otherwise pass them.
 void expect_a_lone_accuser_to_wait() {
-  grading::simulate_untraced(limited, [](World& world) { accuse_again(world, false); });
+  grading::simulate_untraced(limited,
+                             [](World& world) { accuse_again(world, /*duplicates=*/false); });
 }
 
 GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 3,
@@ -123,11 +145,17 @@ GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 3,
       const Duration crash = world.now();
       world.crash(victim);
       group.expect_failed(victim, group.periods(25));
-      group.expect_suspicion_timeout(victim, crash, 5, 25);
+      group.expect_suspicion_timeout(victim, crash, /*min_periods=*/5, /*max_periods=*/25);
     });
   }
-  for (const std::size_t survivors : {2U, 3U}) check_suspicion_timeout(survivors, 100, 585);
-  for (const std::size_t survivors : {4U, 6U}) check_suspicion_timeout(survivors, 100, 100);
+
+  // A second or third accuser takes at least 2.5% off the 600 periods of a lone one (5g.2).
+  for (const std::size_t survivors : {2U, 3U}) {
+    check_suspicion_timeout({.survivors = survivors, .min_periods = 100, .max_periods = 585});
+  }
+  for (const std::size_t survivors : {4U, 6U}) {
+    check_suspicion_timeout({.survivors = survivors, .min_periods = 100, .max_periods = 100});
+  }
   expect_a_lone_accuser_to_wait();
 }
 
@@ -136,7 +164,8 @@ void let_the_last_two_accuse(World& world, std::size_t size) {
   ConvergedGroup group(world, size, {.lifeguard = true});
   for (std::size_t i = 3; i < size; ++i) world.crash(group.ids()[i]);
   group.expect_convergence(group.periods(200), "5g.2");
-  world.run_for(group.periods(60)).crash(group.ids()[2]);
+  world.run_for(group.periods(60));
+  world.crash(group.ids()[2]);
   group.expect_failed(group.ids()[2], group.periods(17));
 }
 
@@ -155,10 +184,14 @@ GRADED_TEST(Lifeguard, ALateConfirmation, 1,
     const NodeId late = group.ids()[3];
     const NodeId victim = group.ids()[4];
     const Duration crash = world.now();
-    world.pause(late).crash(victim).run_for(group.periods(50)).resume(late);
+    world.pause(late);
+    world.crash(victim);
+    world.run_for(group.periods(50));
+    world.resume(late);
     group.expect_failed(victim, group.periods(200));
     world.run_for(10ms);  // allow time for outputs that are waiting for a disk write
-    group.expect_suspicion_timeout(victim, crash, 100, 100 + longest_period);
+    group.expect_suspicion_timeout(victim, crash, /*min_periods=*/100,
+                                   /*max_periods=*/100 + longest_period);
   });
   expect_a_lone_accuser_to_wait();
 }

@@ -36,8 +36,13 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 2,
     ConvergedGroup group(world, 5, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
     world.drop([=](const sim::Envelope& message) { return message.to == member; });
-    world.run_for(group.periods(200)).heal().run_for(group.periods(60));
-    EXPECT_GE(count_messages(world, group, member, 30), 45)
+    world.run_for(group.periods(200));
+    world.heal();
+    world.run_for(group.periods(60));
+
+    // A healthy member sends a ping and an ack per period. With half the pings, it would send 45.
+    constexpr int min_messages = 45;
+    EXPECT_GE(count_messages(world, group, member, /*periods=*/30), min_messages)
         << name(member) << " has received acks for 60 periods, so it must probe at the normal rate "
         << "again; it sends too few probes and acks in 30 periods (5g.1)";
     group.expect_convergence(group.rejoin_time(), "5b.8");
@@ -77,15 +82,18 @@ GRADED_TEST(Lifeguard, ThePeriodGrows, 1,
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
-    world.run_for(group.periods(20)).duplicate([](const sim::Envelope&) { return true; });
-    world.pause(member).run_for(group.periods(15));
+    world.run_for(group.periods(20));
+    world.duplicate([](const sim::Envelope&) { return true; });
+    world.pause(member);
+    world.run_for(group.periods(15));
 
     std::set<Duration> sent;
     world.drop([&](const sim::Envelope& message) {
       if (message.from == member) sent.insert(world.now());
       return true;
     });
-    world.resume(member).run_for(group.periods(70));
+    world.resume(member);
+    world.run_for(group.periods(70));
 
     expect_idle_periods(member, sent, 70);
     const auto starts_backoff = [&](Duration at) {
@@ -110,17 +118,20 @@ GRADED_TEST(
     const NodeId member = group.ids().front();
 
     std::set<Duration> sent;
-    world.run_for(group.periods(20)).isolate(member);
+    world.run_for(group.periods(20));
+    world.isolate(member);
     const sim::Observation observation = world.observe([&](const sim::SentMessage& message) {
       if (message.from == member) sent.insert(world.now());
     });
 
     const std::uint64_t number = group.own_incarnation(member);
-    world.run_for(group.periods(8)).heal_one_way(group.ids().back(), member);
+    world.run_for(group.periods(8));
+    world.heal_one_way(group.ids().back(), member);
     ASSERT_TRUE(world.run_until([&] { return group.own_incarnation(member) > number; }, 20s))
         << name(member) << " must refute once it receives probes again, but it does not (5g.3)";
 
-    world.isolate(member).run_for(group.periods(50));
+    world.isolate(member);
+    world.run_for(group.periods(50));
     const auto skips_no_step = [&](Duration at) {
       return std::ranges::all_of(std::array{3U, 4U, 5U, 6U, 7U, 8U}, [&](std::size_t pause) {
         return has_sent_at(sent, at += group.periods(pause));
@@ -140,7 +151,8 @@ GRADED_TEST(Lifeguard, ASlowMemberSpreadsUpdates, 1,
     simulate({.options = limited}, [=](World& world) {
       ConvergedGroup group(world, 2, {.suspicion_periods = 10'000, .lifeguard = true});
       const NodeId slow = group.ids().front();
-      world.cut_one_way(group.ids().back(), slow).run_for(group.periods(60) + phase);
+      world.cut_one_way(group.ids().back(), slow);
+      world.run_for(group.periods(60) + phase);
       EXPECT_LT(count_messages(world, group, slow, 45), 45U)
           << name(slow) << " receives no acks, but still sends in every protocol_period (5g.1)";
       group.leave(slow);
@@ -159,7 +171,10 @@ GRADED_TEST(Lifeguard, ASlowAckIsHealthy, 1,
             "(5g.1)") {
   simulate({.options = with_latency(400ms)}, [](World& world) {
     ConvergedGroup group(world, 2, {.lifeguard = true});
-    EXPECT_GE(count_messages(world, group, group.ids().front(), 40), 70)
+
+    // At the normal rate it sends 40 pings and 40 acks, and with an LHM of 1 at most 60 messages.
+    constexpr int min_messages = 70;
+    EXPECT_GE(count_messages(world, group, group.ids().front(), /*periods=*/40), min_messages)
         << name(group.ids().front()) << " must not slow down, because every probe is acknowledged; "
         << "it sends too few probes and acks in 40 periods (5g.1)";
   });
@@ -168,7 +183,7 @@ GRADED_TEST(Lifeguard, ASlowAckIsHealthy, 1,
 GRADED_TEST(Lifeguard, RandomFaults, 1,
             "with Lifeguard, all members still find each other after crashes, pauses, partitions "
             "and message loss (5g.1, 5b.8)") {
-  simulate_with_nemesis(40, true);
+  simulate_with_nemesis(/*runs=*/40, /*lifeguard=*/true);
 }
 
 }  // namespace

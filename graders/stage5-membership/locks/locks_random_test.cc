@@ -28,7 +28,12 @@ class RandomWorkload {
   /// Opens `new_sessions` more sessions and then makes all sessions expire simultaneously.
   void expire_all(int new_sessions) {
     for (int i = 0; i < new_sessions; ++i) open_session();
-    new_sessions == 0 ? renew_all() : service_.elect(Time(200h));
+    if (new_sessions == 0) {
+      renew_all();
+    } else {
+      service_.elect(Time(200h));
+    }
+
     service_.advance_clock(10s);
     std::vector<Event> expected;
     for (const SessionId session : open_) expected.emplace_back(Expired{session});
@@ -38,13 +43,22 @@ class RandomWorkload {
   void step() {
     Lock& lock = locks_[random_.below(locks_.size())];
     const std::uint64_t choice = random_.below(100);
-    if (choice < 5) return service_.elect(Time(random_.below(100) * 1h));
-    if (choice < 40 && lock.requests.size() < lock.finished + long_lived) return acquire(lock);
-    if (choice >= 95) return release_before_acquire(lock);
-    if (lock.requests.empty()) return;
-    if (choice < 75) return retry(lock, random_.below(lock.requests.size()));
-    if (lock.finished == lock.requests.size()) return;
-    choice < 80 ? acquire_without_effect(lock) : end_hold(lock);
+    const bool has_room = lock.requests.size() < lock.finished + long_lived;
+    const bool is_held = lock.finished < lock.requests.size();
+
+    if (choice < 5) {
+      service_.elect(Time(random_.below(100) * 1h));
+    } else if (choice < 40 && has_room) {
+      acquire(lock);
+    } else if (choice >= 95) {
+      release_before_acquire(lock);
+    } else if (choice < 75) {
+      if (!lock.requests.empty()) retry(lock, random_.below(lock.requests.size()));
+    } else if (choice < 80) {
+      if (is_held) acquire_without_effect(lock);
+    } else if (is_held) {
+      end_hold(lock);
+    }
   }
 
  private:
@@ -108,11 +122,17 @@ class RandomWorkload {
       expected = {Granted{next.session, name, next.request}};
     }
 
-    if (session <= long_lived) return service_.run(Release{session, name, request}, expected);
+    if (session <= long_lived) {
+      service_.run(Release{session, name, request}, expected);
+      return;
+    }
 
     renew_all();
     open_.erase(session);
-    if (random_.below(2) == 0) return service_.run(Close{session}, expected);
+    if (random_.below(2) == 0) {
+      service_.run(Close{session}, expected);
+      return;
+    }
 
     service_.advance_clock(5s);
     renew_all();

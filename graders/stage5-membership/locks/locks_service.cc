@@ -7,6 +7,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/mismatch.h"
 #include "runtime/codec/shown.h"
+#include "runtime/contains.h"
 
 namespace octet::locks::grader {
 namespace {
@@ -73,7 +74,7 @@ void LockService::run(Operation operation, std::vector<Event> expected) {
 
   const std::string problem = grading::mismatch(actual, expected, to_string);
   const bool grants_wrongly = std::ranges::any_of(actual, [&](const Event& event) {
-    return std::holds_alternative<Granted>(event) && std::ranges::count(expected, event) == 0;
+    return std::holds_alternative<Granted>(event) && !octet::contains(expected, event);
   });
   const char* const rules =
       std::holds_alternative<Release>(operation) ? " (5f.1, 5f.5)" : " (5f.1)";

@@ -221,16 +221,21 @@ GRADED_TEST(Members, RepliesFromAnEarlierAttempt, 1,
 
     world.isolate(old);
     cluster.propose(old);
-    world.run_for(cluster.heartbeats(2)).crash(old).heal();
+    world.run_for(cluster.heartbeats(2));
+    world.crash(old);
+    world.heal();
     cluster.change_to({rest.begin(), rest.end()}, rest);
 
     const NodeId leader = cluster.wait_for_stable_leader();
     world.restart(old);
     cluster.request_change(all, leader);
-    world.run_for(50ms).delay(sent_by(old), 700ms).run_for(690ms);
+    world.run_for(50ms);
+    world.delay(sent_by(old), 700ms);
+    world.run_for(690ms);
     if (cluster.members() != all) cluster.request_change(all, leader);
 
-    world.run_for(200ms).heal();
+    world.run_for(200ms);
+    world.heal();
     cluster.change_to(all);
   });
 }

@@ -9,33 +9,37 @@
 namespace octet::raft::grader {
 namespace {
 
+void reconnect_a_removed_server(World& world) {
+  SnapshotCluster cluster(world, {.members = 4});
+  std::set<NodeId> members = cluster.members();
+  const NodeId removed = cluster.others({cluster.wait_for_stable_leader()}).front();
+  cluster.expect_progress();
+
+  const std::vector<NodeId> rest = cluster.others({removed});
+  cluster.connect({rest});
+  members.erase(removed);
+  cluster.change_to(members, rest);
+
+  cluster.connect_all();
+  world.run_for(2s);
+  const std::size_t before = cluster.figure3().leaders().size();
+  for (int i = 0; i < 20; ++i) {
+    cluster.expect_progress();
+    world.run_for(1s);
+  }
+  EXPECT_LE(cluster.figure3().leaders().size(), before + 1)
+      << name(removed) << " was removed while isolated; after reconnecting, it must "
+      << "depose at most one leader in 20 fault-free seconds, but it deposed more (5d.5)";
+
+  members.insert(removed);
+  cluster.change_to(members);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Members, ARemovedServerDisturbsNobody, 2,
             "a server that is unaware of its removal does not keep deposing leaders (5d.5)") {
-  simulate(
-      {.options = {.network = {.max_latency = 60ms}, .max_events = 100'000}, .runs = 2},
-      [](World& world) {
-        SnapshotCluster cluster(world, {.members = 4});
-        std::set<NodeId> members = cluster.members();
-        const NodeId removed = cluster.others({cluster.wait_for_stable_leader()}).front();
-        cluster.expect_progress();
-        const std::vector<NodeId> rest = cluster.others({removed});
-        cluster.connect({rest});
-        members.erase(removed);
-        cluster.change_to(members, rest);
-        cluster.connect_all();
-        world.run_for(2s);
-        const std::size_t before = cluster.figure3().leaders().size();
-        for (int i = 0; i < 20; ++i) {
-          cluster.expect_progress();
-          world.run_for(1s);
-        }
-        EXPECT_LE(cluster.figure3().leaders().size(), before + 1)
-            << name(removed) << " was removed while isolated; after reconnecting, it must "
-            << "depose at most one leader in 20 fault-free seconds, but it deposed more (5d.5)";
-        members.insert(removed);
-        cluster.change_to(members);
-        cluster.expect_progress();
-      });
+  const sim::WorldOptions slow = {.network = {.max_latency = 60ms}, .max_events = 100'000};
+  simulate({.options = slow, .runs = 2}, reconnect_a_removed_server);
 }
 
 GRADED_TEST(Members, APartialPartitionBlocksNoElection, 1,
@@ -58,7 +62,7 @@ GRADED_TEST(Members, ALearnerKeepsNoLeaderInOffice, 1,
     const std::set<NodeId> all(cluster.servers().begin(), cluster.servers().end());
     const NodeId spare = cluster.servers().back();
     const NodeId leader = cluster.wait_for_stable_leader();
-    cluster.propose_many(leader, 40, 100);
+    cluster.propose_many(leader, 40, /*bytes=*/100);
     cluster.expect_progress();
 
     cluster.connect({{leader, spare}});
@@ -111,7 +115,8 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
   for (auto last = all.begin() + 1; last != all.end(); ++last)
     cluster.change_to({all.begin(), last + 1});
   cluster.change_to({all.begin() + 1, all.end()});
-  world.run_for(1s).crash(all.front());
+  world.run_for(1s);
+  world.crash(all.front());
 
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader, all.front()});
@@ -125,7 +130,9 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
 
   const std::size_t leaders = cluster.figure3().leaders().size();
   if (size == 4) cluster.connect({{leader, rest.front()}});
-  world.crash(leader).restart(leader).run_for(isolation_time);
+  world.crash(leader);
+  world.restart(leader);
+  world.run_for(isolation_time);
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders)
       << "a server was elected without a majority of the members; the vote of " << name(leader)
       << " does not count after its removal (5d.3)";
@@ -159,7 +166,9 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
 
   cluster.begin_change(members, leader, leader);
   for (const NodeId id : rest) world.cut_one_way(id, leader);
-  world.cut_one_way(leader, rest[missed - 1]).run_for(150ms).isolate(leader);
+  world.cut_one_way(leader, rest[missed - 1]);
+  world.run_for(150ms);
+  world.isolate(leader);
 
   const auto is_done = [&] { return cluster.members() == members; };
   for (int i = 0; i < 12 && !world.run_until(is_done, 2s); ++i) {
@@ -168,7 +177,8 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
   ASSERT_TRUE(is_done()) << "expected a change to " << names(members) << ", because only "
                          << name(leader) << " is isolated; it is not committed (5d.1)";
 
-  world.heal().run_for(1s);
+  world.heal();
+  world.run_for(1s);
   cluster.expect_progress();
 }
 
@@ -176,9 +186,9 @@ GRADED_TEST(Members, FailoverDuringAChange, 1,
             "the remaining servers complete a change after their leader is isolated in the middle "
             "of it (5d.1, 5d.3)") {
   for (const std::size_t missed : {1U, 3U}) {
-    simulate({.options = limited}, lose_the_leader, 3U, 3U, missed);
+    simulate({.options = limited}, lose_the_leader, /*size=*/3U, /*changed=*/3U, missed);
     for (const std::size_t changed : {0U, 3U})
-      simulate({.options = limited}, lose_the_leader, 4U, changed, missed);
+      simulate({.options = limited}, lose_the_leader, /*size=*/4U, changed, missed);
   }
 }
 
@@ -234,8 +244,11 @@ void run_with_changes(World& world, bool draws_workload) {
   nemesis.expect_progress = [&](const auto& healthy) { expect_a_commit(world, cluster, healthy); };
 
   const auto draw = grading::one_in(random, 3) ? grading::draw_rotating_swarm : grading::draw_swarm;
-  draws_workload ? run_with_drawn_commands(world, cluster, nemesis, workload)
-                 : run_nemesis(world, nemesis, draw(nemesis, random));
+  if (draws_workload) {
+    run_with_drawn_commands(world, cluster, nemesis, workload);
+  } else {
+    run_nemesis(world, nemesis, draw(nemesis, random));
+  }
   cluster.expect_progress();
 
   const std::size_t before = cluster.changes().size();
@@ -252,8 +265,8 @@ GRADED_TEST(Members, RandomFaults, 4,
             "message loss (5d.1 to 5d.6)") {
   grading::expect_marks(
       {"the members change", "a leader removes itself", "a snapshot arrives in several chunks"});
-  simulate({.options = limited, .runs = 300}, run_with_changes, false);
-  simulate({.runs = 30}, run_with_changes, true);
+  simulate({.options = limited, .runs = 300}, run_with_changes, /*draws_workload=*/false);
+  simulate({.runs = 30}, run_with_changes, /*draws_workload=*/true);
 }
 
 }  // namespace

@@ -58,7 +58,8 @@ GRADED_TEST(
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
     const NodeId spare = cluster.servers().back();
 
-    world.run_for(1s).delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
+    world.run_for(1s);
+    world.delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
     cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
         << name(leader) << " must add " << name(spare) << ", because all servers are connected; "
@@ -76,7 +77,7 @@ void abandon_a_new_server(World& world, std::size_t initial_members) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const Index part = cluster.end_of_log(leader);
 
-  cluster.propose_many(leader, 20, 100);
+  cluster.propose_many(leader, 20, /*bytes=*/100);
   cluster.expect_progress();
 
   cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
@@ -135,7 +136,9 @@ void restart_with_five(World& world, bool with_snapshots) {
   for (int i = 0; i < 2; ++i) {  // in round two, every server knows the full membership
     cluster.connect({majority, minority});
     cluster.expect_progress(majority);
-    world.crash(aware.front()).restart(aware.front()).run_for(3s);  // the minority starts elections
+    world.crash(aware.front());
+    world.restart(aware.front());
+    world.run_for(3s);  // the minority starts elections
     for (const NodeId id : minority) cluster.propose(id);
     world.run_for(1s);
     cluster.reconnect_and_expect_progress();
@@ -224,14 +227,16 @@ GRADED_TEST(
     const std::vector<NodeId> spares = cluster.spares();
     const std::vector<NodeId> ahead = cluster.others({behind, spares[0]});
 
-    isolate_and_compact(world.crash(behind), cluster, behind);
+    world.crash(behind);
+    isolate_and_compact(world, cluster, behind);
     const NodeId leader = cluster.wait_for_leader(ahead);
     const NodeId other = without(ahead, {leader}).front();
 
     cluster.connect({{leader, spares[0]}});
     cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
     cluster.connect({{leader, behind}});
-    world.restart(behind).run_until([&] { return cluster.view(behind).first > Index{1}; }, 1s);
+    world.restart(behind);
+    world.run_until([&] { return cluster.view(behind).first > Index{1}; }, 1s);
 
     // The follower also received the change, so this run can't test anything.
     if (cluster.end_of_log(behind) > cluster.end_of_log(other)) return;
@@ -283,7 +288,7 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       const NodeId spare = cluster.servers().back();
 
       for (int i = 0; i < 10; ++i) {
-        cluster.propose_many(leader, 30, 100);
+        cluster.propose_many(leader, 30, /*bytes=*/100);
         world.run_for(300ms);
       }
       cluster.expect_progress();
@@ -312,7 +317,7 @@ GRADED_TEST(Members, ASlowServerCatchesUp, 1,
     SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId spare = cluster.servers().back();
-    cluster.propose_many(leader, 100, 100);
+    cluster.propose_many(leader, 100, /*bytes=*/100);
     cluster.expect_progress();
 
     world.crash(cluster.others({leader}).front());
@@ -344,7 +349,9 @@ GRADED_TEST(Members, EachLearnerGetsTenRounds, 1,
       cluster.request_change(members, leader);
       for (int i = 0; i < 42; ++i) {
         cluster.propose(leader);
-        world.delay(sent_by(spare), i < 2 ? 200ms : 400ms).run_for(50ms).heal();
+        world.delay(sent_by(spare), i < 2 ? 200ms : 400ms);
+        world.run_for(50ms);
+        world.heal();
       }
       ASSERT_TRUE(
           world.run_until([&] { return cluster.members() == members; }, cluster.election_bound()))
@@ -374,7 +381,8 @@ GRADED_TEST(Members, ADistantServerIsAddedOrRejected, 1,
       world.run_for(cluster.election_timeout() / 3);
     }
 
-    expect_eventually_added(world.heal(), cluster, leader, term);
+    world.heal();
+    expect_eventually_added(world, cluster, leader, term);
   });
 }
 
@@ -386,7 +394,7 @@ GRADED_TEST(Members, ALaggingServerIsNotAdded, 1,
     SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId spare = cluster.servers().back();
-    cluster.propose_many(leader, 40, 100);
+    cluster.propose_many(leader, 40, /*bytes=*/100);
     cluster.expect_progress();
 
     world.crash(cluster.others({leader}).front());

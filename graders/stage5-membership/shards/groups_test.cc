@@ -60,9 +60,11 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 2,
     store.execute(alice, kv::Get{key});
 
     log_step("a later call overtakes an earlier one");
-    world.heal().isolate(alice);
+    world.heal();
+    world.isolate(alice);
     store.call(alice, kv::Append{key, "5,"});
-    world.run_for(20ms).heal();
+    world.run_for(20ms);
+    world.heal();
     store.call(alice, kv::Append{key, "6,"});
     store.wait_for_all();
 
@@ -84,7 +86,8 @@ GRADED_TEST(Groups, NoStaleReads, 1, "a deposed leader never returns a stale val
       const NodeId leader = store.leader_of(servers_of(one));
 
       // Duplicates of old replies keep CheckQuorum from deposing the isolated leader.
-      world.duplicate([=](const Envelope& sent) { return sent.to == leader; }, 4s).run_for(4s);
+      world.duplicate([=](const Envelope& sent) { return sent.to == leader; }, 4s);
+      world.run_for(4s);
       const auto is_isolated = [=](NodeId id) { return id == leader || id == alice; };
       world.drop(
           [=](const Envelope& sent) { return is_isolated(sent.from) != is_isolated(sent.to); });

@@ -31,7 +31,7 @@ GRADED_TEST(
         grading::cut(store.world(), {store.leader_of(servers_of(three))}, servers_of(three));
       }};
   for (const auto& fault : faults) {
-    at_each_step(6, two_shards, [&](Store& store, const auto& reach_step) {
+    at_each_step(/*steps=*/6, two_shards, [&](Store& store, const auto& reach_step) {
       store.execute(alice, kv::Append{store.key(0), "1,"});
       store.call(admin, Move{Shard{0}, three});
       reach_step();
@@ -64,7 +64,10 @@ GRADED_TEST(Moves, AShardReturnsUnacknowledged, 1,
 
     store.call(bob, kv::Append{store.key(0), "3,"});
     cut_one_way(world, one, servers_of(three));
-    cut_one_way(world.run_for(300ms).heal(), one, servers_of(three));
+    world.run_for(300ms);
+
+    world.heal();
+    cut_one_way(world, one, servers_of(three));
     store.call(admin, Move{Shard{0}, one});
     world.run_for(700ms);
     store.finish();

@@ -74,7 +74,9 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 2,
       store.call(alice, kv::Append{store.key(2), "2,"});
       store.execute(alice, kv::Append{store.key(1), "3,"});
 
-      world.run_for(500ms).heal().isolate(alice);
+      world.run_for(500ms);
+      world.heal();
+      world.isolate(alice);
       for (const Group group : route) {
         store.move(0, group);
         store.execute(bob, kv::Append{store.key(0), "4,"});
@@ -124,7 +126,8 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
         calls.push_back(store.call(bob, kv::Append{store.key(shard), "2,"}));
       }
-      world.run_for(500ms).heal();
+      world.run_for(500ms);
+      world.heal();
 
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
         const Group from = before.owners[shard];
@@ -185,7 +188,8 @@ GRADED_TEST(
       const Shard shard = shard_of(store.map(), keys_of(call.what).front());
       const Duration latency =
           call.ended_at - std::max(call.at, store.ownership().served_since(shard));
-      if (latency <= 2s) return;
+      constexpr Duration max_latency = 2s;  // as 5h.8 allows
+      if (latency <= max_latency) return;
       world.fail(
           "a call waits only for its shard (5h.8)",
           fmt::format("{} takes {}, although shard {} is served all that time",

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/trace/text.h"
 
@@ -78,7 +79,7 @@ std::string OwnershipChecker::begin_to_serve(Group group, Shard shard) {
                        group.value, slots::number(shard), recent_events(shard));
   }
 
-  if (std::ranges::count(log.groups, group) > 0) grading::mark("a shard returns to a group");
+  if (octet::contains(log.groups, group)) grading::mark("a shard returns to a group");
   log.groups.push_back(group);
   return "";
 }
@@ -133,7 +134,7 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
 
 Description OwnershipChecker::mismatch_with(const Map& map, const Nodes& ignored) const {
   for (const Server& server : servers_) {
-    if (std::ranges::count(ignored, server.id) > 0) continue;
+    if (octet::contains(ignored, server.id)) continue;
     if (server.group == controller_group || !world_.is_up(server.id)) continue;
 
     const View view = world_.view<View>(server.id);

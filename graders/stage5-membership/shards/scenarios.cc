@@ -120,14 +120,21 @@ void run_nemesis(Store& store, const std::function<Operation(Random&)>& generate
   std::size_t calls = 0;
 
   nemesis.workload = {[&](NodeId, Random& random) {
-    if (drawn != nullptr && ++calls < drawn->magnitudes().age)
-      return call_unless_busy(store, generate(random), random);
+    if (drawn != nullptr && ++calls < drawn->magnitudes().age) {
+      call_unless_busy(store, generate(random), random);
+      return;
+    }
+
     if (one_in(random, 40)) store.restart({alice});
     if (one_in(random, 4) && ++changes <= 10) store.call(admin, random_change(store, random));
     call_unless_busy(store, generate(random), random);
   }};
-  if (drawn != nullptr) return grading::run_nemesis(store.world(), nemesis, *drawn);
-  grading::run_nemesis(store.world(), nemesis);
+
+  if (drawn != nullptr) {
+    grading::run_nemesis(store.world(), nemesis, *drawn);
+  } else {
+    grading::run_nemesis(store.world(), nemesis);
+  }
 }
 
 }  // namespace octet::shards::grader

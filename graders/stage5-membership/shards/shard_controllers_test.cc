@@ -10,14 +10,18 @@ GRADED_TEST(Controllers, Failover, 2,
             "a controller that crashes or resumes late neither leaves a change half done nor "
             "undoes one (5h.3, 5h.4, 5h.9)") {
   for (const bool wakes_up : {false, true}) {
-    at_each_step(6, two_owners, [&](Store& store, const auto& reach_step) {
+    at_each_step(/*steps=*/6, two_owners, [&](Store& store, const auto& reach_step) {
       World& world = store.world();
       store.execute(alice, kv::Append{store.key(0), "1,"});
       const std::size_t change = store.call(admin, Move{Shard{0}, three});
 
       reach_step();
       const NodeId first = store.leader_of(controllers);
-      wakes_up ? world.pause(first) : world.crash(first);
+      if (wakes_up) {
+        world.pause(first);
+      } else {
+        world.crash(first);
+      }
 
       store.wait_for(change, "two of three controllers are up (5h.9)");
       store.wait_for_moves();
@@ -25,7 +29,8 @@ GRADED_TEST(Controllers, Failover, 2,
       store.move(0, four);
       store.execute(alice, kv::Append{store.key(0), "3,"});
 
-      world.resume(first).run_for(500ms);
+      world.resume(first);
+      world.run_for(500ms);
       store.finish();
     });
   }
@@ -40,7 +45,9 @@ GRADED_TEST(Controllers, ARetriedChangeTakesEffectOnce, 1,
     log_step("a change is retried while another client changes the map again");
     drop_replies_to(world, bob);
     store.call(bob, Move{Shard{0}, three});
-    world.run_for(1s).heal().isolate(bob);
+    world.run_for(1s);
+    world.heal();
+    world.isolate(bob);
 
     for (const Group to : {four, one, four, one, four}) store.execute(admin, Move{Shard{0}, to});
     store.restart(controllers);

@@ -114,7 +114,11 @@ const Result* Store::result_of(std::size_t call) const {
 
 void Store::on_output(NodeId client, const ClientOutput& output) {
   const std::uint64_t number = std::visit([](const auto& output) { return output.number; }, output);
-  if (const auto call = calls_.end(client, number, output)) return end(*call, output);
+  if (const auto call = calls_.end(client, number, output)) {
+    end(*call, output);
+    return;
+  }
+
   world_.fail(
       "a call ends once (5h.2)",
       fmt::format("client {} reports the outcome of call {}, but has no such call in flight",
@@ -131,12 +135,18 @@ void Store::end(std::size_t call, const ClientOutput& output) {
       world_.end(record.operation_id, trace::Outcome::ok, got);
     };
     const auto* single = std::get_if<kv::Result>(&done->result);
-    single != nullptr ? std::visit(show, *single) : std::visit(show, done->result);
+    if (single != nullptr) {
+      std::visit(show, *single);
+    } else {
+      std::visit(show, done->result);
+    }
   }
 
   const Duration took = record.ended_at - record.at;
-  // Allow 5 ms for the output to wait for the client's disk.
-  if (took > config_.request_timeout + 5ms || (done == nullptr && took < config_.request_timeout)) {
+  constexpr Duration disk_allowance = 5ms;  // the output may have to wait for the client's disk
+  const bool is_late = took > config_.request_timeout + disk_allowance;
+  const bool gives_up_early = done == nullptr && took < config_.request_timeout;
+  if (is_late || gives_up_early) {
     world_.fail("a client retries until request_timeout (5h.2)",
                 fmt::format("request_timeout is {}, but {} ends after {}",
                             codec::duration_text(config_.request_timeout), to_string(record.what),
@@ -184,7 +194,10 @@ void Store::check_changes() {
   for (const std::size_t call : std::exchange(changes_, {})) {
     const std::string problem =
         check_map_change(std::get<Change>(calls_[call].what), map(), map_of(call));
-    if (!problem.empty()) return (void)world_.fail("a change makes the next map (5h.3)", problem);
+    if (!problem.empty()) {
+      world_.fail("a change makes the next map (5h.3)", problem);
+      return;
+    }
     maps_.push_back(map_of(call));
   }
 

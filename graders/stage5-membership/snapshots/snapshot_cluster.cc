@@ -101,9 +101,12 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
   AnyOutput output;
   decode(bytes, output);
 
-  if (const auto* next = std::get_if<Committed>(&output);
-      next && application.last_applied == Index{0} && !committed().empty() &&
-      next->index > committed().front().index && !saved_.empty() && world_.incarnation(id) > 1) {
+  const auto* next = std::get_if<Committed>(&output);
+  const bool is_first_after_restart =
+      application.last_applied == Index{0} && world_.incarnation(id) > 1;
+  const bool skips_commands =
+      next && !committed().empty() && next->index > committed().front().index;
+  if (is_first_after_restart && skips_commands && !saved_.empty()) {
     world_.fail("a restart begins with the snapshot",
                 describe("{} must begin with Install or the first command after a restart, but it "
                          "begins with the command at index {} (5c.2)",
@@ -112,8 +115,8 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
 
   if (output.index() < std::variant_size_v<Output>)
     Cluster::on_output(id, bytes);  // an output defined in stage 4
-  if (const auto* committed = std::get_if<Committed>(&output)) {
-    application.last_applied = committed->index;
+  if (next) {
+    application.last_applied = next->index;
     take_snapshot_if_due(id, application);
   }
 
@@ -148,12 +151,12 @@ void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) 
   const auto kept = std::ranges::count_if(agreement_.committed(), [&](const Committed& command) {
     return first <= command.index && command.index <= snapshot.index;
   });
-  if (std::cmp_less_equal(kept, 3 * interval)) return;
+  if (std::cmp_less_equal(kept, max_intervals_in_log * interval)) return;
   world_.fail(
       "the log stays short",
       describe(
           "{} may keep at most {} entries that its latest snapshot covers, but it keeps {} (5c.1)",
-          name(id), 3 * interval, kept));
+          name(id), max_intervals_in_log * interval, kept));
 }
 
 /// Returns the length of the longest prefix shared with a state saved at the same index.
@@ -276,7 +279,9 @@ void isolate_and_compact(World& world, SnapshotCluster& cluster, NodeId behind) 
 void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
   const auto has_all = [&] { return cluster.committed_at(id) == cluster.committed().size(); };
   const int chunks = std::max(40, static_cast<int>(cluster.chunk_count()));
-  EXPECT_TRUE(world.run_until(has_all, cluster.election_bound() + cluster.heartbeats(3 * chunks)))
+  const Duration limit =
+      cluster.election_bound() + cluster.heartbeats(heartbeats_per_chunk * chunks);
+  EXPECT_TRUE(world.run_until(has_all, limit))
       << name(id)
       << " is connected, but its application has not caught up; it needs entries that its "
       << "leader has removed from its log (5c.5)";

@@ -16,6 +16,15 @@
 
 namespace octet::raft::grader {
 
+/// With a snapshot after every N commands, a log may hold this many times N entries (5c.1).
+constexpr std::size_t max_intervals_in_log = 3;
+
+/// Bytes that a snapshot may add to a message (5c.5) or to its record on disk (5c.1).
+constexpr std::size_t snapshot_overhead = 400;
+
+/// Catching up may take this many heartbeat intervals for each chunk (5c.5).
+constexpr int heartbeats_per_chunk = 3;
+
 struct Setup {
   std::size_t members = 3;  // initial members
   std::size_t spares = 0;   // additional servers that aren't members yet

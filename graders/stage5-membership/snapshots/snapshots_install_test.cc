@@ -18,7 +18,12 @@ void catch_up_and_restart(World& world, const Setup& setup) {
   expect_to_catch_up(world, cluster, behind);
   cluster.expect_progress();
 
-  world.run_for(1s).crash(behind).restart(behind).crash(leader);
+  world.run_for(1s);
+  world.crash(behind);
+  world.restart(behind);
+
+  // Without the leader, the restarted server is needed for a majority.
+  world.crash(leader);
   cluster.expect_progress(cluster.others({leader}));
   world.restart(leader);
   cluster.expect_progress();
@@ -53,7 +58,7 @@ GRADED_TEST(Snapshots, ChunksAreSmall, 2,
       cluster.connect_all();
       expect_to_catch_up(world, cluster, behind);
 
-      EXPECT_LE(traffic->largest, setup.max_bytes + 400)
+      EXPECT_LE(traffic->largest, setup.max_bytes + snapshot_overhead)
           << "a message is too large: it may carry max_bytes = " << setup.max_bytes
           << " bytes of a snapshot, plus 400 bytes "
           << "of overhead; the whole snapshot has " << setup.state_bytes << " bytes (5c.5)";
@@ -98,7 +103,9 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 2,
         return message.to == behind && is_first_chunk(message);
       });
 
-      world.crash_after_effects(behind, effects).run_for(1s).restart(behind);
+      world.crash_after_effects(behind, effects);
+      world.run_for(1s);
+      world.restart(behind);
       EXPECT_TRUE(cluster.end_of_log(behind) > known)
           << name(behind) << " has lost entries that it knew to be committed, because it crashed "
           << "while it installed a snapshot (5c.3)";
@@ -140,7 +147,7 @@ GRADED_TEST(Snapshots, TheLeaderRestartsDuringATransfer, 1,
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, chunked_setup);
     const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
-    begin_a_transfer(world, cluster, behind, 20);
+    begin_a_transfer(world, cluster, behind, /*chunks=*/20);
     for (const NodeId id : cluster.others({behind})) world.crash(id).restart(id);
     expect_to_catch_up(world, cluster, behind);
     cluster.reconnect_and_expect_progress();
@@ -157,13 +164,17 @@ GRADED_TEST(
     SnapshotCluster cluster(world, {.members = 5, .state_bytes = 1'000, .max_bytes = 100});
     const NodeId old = cluster.wait_for_stable_leader();
     const NodeId behind = cluster.others({old}).front();
-    isolate_and_compact(world.crash(behind), cluster, behind);
+    world.crash(behind);
+    isolate_and_compact(world, cluster, behind);
 
     // 1. Start a transfer and drop the replies, collecting 5 s of duplicates.
-    world.skew_clock(behind, -500'000).restart(behind);
+    world.skew_clock(behind, -500'000);
+    world.restart(behind);
     send_until(world, cluster, is_first_chunk);
-    world.run_for(30ms).cut_one_way(behind, old);
-    world.duplicate(sent_from_to(old, behind), 5s).run_for(5s);
+    world.run_for(30ms);
+    world.cut_one_way(behind, old);
+    world.duplicate(sent_from_to(old, behind), 5s);
+    world.run_for(5s);
 
     // 2. Isolate both servers until the receiver campaigns in a new term, which another server
     //    wins.

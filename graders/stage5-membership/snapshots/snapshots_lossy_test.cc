@@ -24,7 +24,9 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 2,
       isolate_and_compact(world, cluster, behind);
 
       cluster.connect_all();
-      world.run_for(1500ms).crash(behind).restart(behind);
+      world.run_for(1500ms);
+      world.crash(behind);
+      world.restart(behind);
       expect_to_catch_up(world, cluster, behind);
       cluster.expect_progress();
     });
@@ -42,8 +44,10 @@ GRADED_TEST(Snapshots, DuplicatedRepliesCauseNoFlood, 1,
     const NodeId behind = cluster.others({leader}).front();
 
     world.crash(behind);
-    cluster.propose_many(leader, 60, 100);
-    world.run_for(1s).restart(behind);
+    cluster.propose_many(leader, 60, /*bytes=*/100);
+    world.run_for(1s);
+
+    world.restart(behind);
     expect_to_catch_up(world, cluster, behind);
   });
   expect_compaction();
@@ -56,7 +60,8 @@ void inject_at_each_step(World& world, FaultKind fault) {
   SnapshotCluster cluster(world, {.state_bytes = 250, .max_bytes = 100});
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
-    isolate_and_compact(world.crash(behind), cluster, behind);
+    world.crash(behind);
+    isolate_and_compact(world, cluster, behind);
 
     const auto sent = std::make_shared<int>(0);
     const auto is_hit = [=](const Envelope& message) {

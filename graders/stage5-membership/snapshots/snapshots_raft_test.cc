@@ -32,12 +32,16 @@ void propose_without_a_follower(World& world) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId down = cluster.others({leader}).front();
 
-  const auto traffic = measure(world.crash(down), {down}, leader);
-  cluster.propose(leader, 20'000);
+  world.crash(down);
+  const auto traffic = measure(world, {down}, leader);
+  cluster.propose(leader, /*bytes=*/20'000);
   cluster.propose_many(leader, 40);
   world.run_for(cluster.heartbeats(1));
 
-  EXPECT_LE(traffic->bytes, 15 * 20'000U)
+  // 4b.7 allows three times the new commands, plus three full messages per interval. Sending the
+  // long command along with each short one would take 41 messages.
+  constexpr std::uint64_t max_full_messages = 15;
+  EXPECT_LE(traffic->bytes, max_full_messages * cluster.config().max_bytes)
       << "the leader sends too many bytes to " << name(down) << ", which is down, in one "
       << "heartbeat_interval; the new commands total only about 20000 bytes (4b.7)";
 }

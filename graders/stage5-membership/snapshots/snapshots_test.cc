@@ -32,11 +32,11 @@ GRADED_TEST(
       cluster.expect_progress();
 
       for (const NodeId id : cluster.servers()) {
-        EXPECT_LE(cluster.view(id).log.size(), 3 * interval)
+        EXPECT_LE(cluster.view(id).log.size(), max_intervals_in_log * interval)
             << name(id)
             << " keeps too many entries in its log, although it gets a snapshot after every "
             << interval << " commands (5c.1)";
-        EXPECT_LE(bytes_on_disk(world, id), 3 * interval * (command + 200))
+        EXPECT_LE(bytes_on_disk(world, id), max_intervals_in_log * interval * (command + overhead))
             << name(id)
             << " keeps too many bytes on its disk, although it gets a snapshot after every "
             << interval << " commands of " << command << " bytes (5c.1)";
@@ -74,8 +74,9 @@ void expect_free_memory(World& world) {
     world.input(id, Input(Propose{std::string(100'000, 'x')})).run_for(5ms);
   }
 
-  EXPECT_LT(memory.taken(), 20'000'000U) << name(id) << " must free the memory of " << entries
-                                         << " entries of 100 kB once a snapshot covers them (5c.1)";
+  constexpr std::size_t max_memory = 20'000'000;  // a third of what all the entries take
+  EXPECT_LT(memory.taken(), max_memory) << name(id) << " must free the memory of " << entries
+                                        << " entries of 100 kB once a snapshot covers them (5c.1)";
   EXPECT_TRUE(world.run_until([&] { return commits >= entries; }, 10s))
       << name(id) << " must commit all " << entries << " commands, but commits " << commits
       << " (4b.6)";
@@ -93,7 +94,10 @@ void restart_all_with_their_votes(World& world, const Cluster& cluster) {
   for (const NodeId id : cluster.servers()) {
     const Term term = cluster.view(id).term;
     const std::optional<NodeId> vote = cluster.view(id).voted_for;
-    const View now = world.crash(id).restart(id).view<View>(id);
+    world.crash(id);
+    world.restart(id);
+
+    const View now = world.view<View>(id);
     const bool keeps_vote = !vote || now.voted_for == vote || now.voted_for == id;
     EXPECT_TRUE(now.term > term || (now.term == term && keeps_vote))
         << name(id) << " must keep its term and its vote; after a restart, it has lost "
@@ -118,7 +122,8 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
         cluster.expect_progress();
       }
 
-      EXPECT_GE(cluster.committed().size(), 51U)
+      // In each round we proposed 15 commands, and expect_progress() another two.
+      EXPECT_GE(cluster.committed().size(), 3 * (15 + 2U))
           << "a leader must commit all commands that it gets while nothing fails (4b.6)";
 
       cluster.connect({});  // force elections that no server can win
@@ -172,7 +177,8 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   cluster.save(voter, cluster.snapshot_of(voter));
   if (!has_led) cluster.save(old, cluster.snapshot_of(old));
 
-  world.crash(leader).skew_clock(voter, -500'000);  // slow clock, so `old` campaigns first
+  world.crash(leader);
+  world.skew_clock(voter, -500'000);  // slow clock, so `old` campaigns first
   cluster.connect_all();
 
   const Term term = cluster.view(voter).term;
@@ -216,7 +222,8 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 2,
 
           world.crash_after_effects(server, effects);
           cluster.save(server, snapshot);
-          world.run_for(1s).restart(server);
+          world.run_for(1s);
+          world.restart(server);
           cluster.expect_progress();
         }
       });

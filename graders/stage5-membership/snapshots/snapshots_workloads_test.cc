@@ -22,8 +22,8 @@ Setup draw_setup(Random& random) {
 /// Checks the size of each message that contains the text with which every state begins.
 sim::Observation check_chunk_sizes(World& world, std::size_t max_bytes) {
   return world.observe([&world, max_bytes](const Envelope& sent) {
-    if (sent.bytes.size() <= max_bytes + 400 || sent.bytes.find("written by") == Bytes::npos)
-      return;
+    const bool is_small = sent.bytes.size() <= max_bytes + snapshot_overhead;
+    if (is_small || sent.bytes.find("written by") == Bytes::npos) return;
     world.fail("chunks are small",
                describe("{} sends {} bytes in one message, but a chunk may take only max_bytes = "
                         "{}, plus 400 bytes of overhead (5c.5)",
@@ -39,9 +39,10 @@ void expect_progress_after_transfers(World& world, SnapshotCluster& cluster,
   const auto has_advanced = [&](NodeId id) { return cluster.committed_at(id) > before; };
   const std::size_t entries = cluster.view(cluster.wait_for_leader(healthy)).log.size();
 
-  const Duration deadline =
-      world.now() + 2 * cluster.election_bound() +
-      cluster.heartbeats(3 * static_cast<int>(3 * cluster.chunk_count() + entries));
+  constexpr std::size_t transfers = 3;
+  const auto messages = static_cast<int>(transfers * cluster.chunk_count() + entries);
+  const Duration deadline = world.now() + 2 * cluster.election_bound() +
+                            cluster.heartbeats(heartbeats_per_chunk * messages);
 
   while (world.now() < deadline && world.failure().empty()) {
     cluster.propose(cluster.wait_for_leader(healthy));
@@ -59,7 +60,7 @@ void expect_progress_after_transfers(World& world, SnapshotCluster& cluster,
 /// Commits short commands until snapshots cover all earlier ones, and measures the leader's disk.
 void expect_a_small_disk(World& world, SnapshotCluster& cluster, const Setup& setup) {
   const NodeId leader = cluster.wait_for_stable_leader();
-  const std::size_t max_entries = 3 * setup.snapshot_interval;
+  const std::size_t max_entries = max_intervals_in_log * setup.snapshot_interval;
 
   cluster.propose_many(leader, max_entries);
   const std::string last = cluster.propose(leader);
@@ -67,9 +68,13 @@ void expect_a_small_disk(World& world, SnapshotCluster& cluster, const Setup& se
                        cluster.election_bound()))
     return;
 
+  world.run_for(50ms);
   std::size_t bytes = 0;
-  for (const Bytes& record : world.run_for(50ms).durable_records(leader)) bytes += record.size();
-  EXPECT_LE(bytes, 3 * (setup.state_bytes + 400) + max_entries * (last.size() + overhead))
+  for (const Bytes& record : world.durable_records(leader)) bytes += record.size();
+
+  constexpr std::size_t max_snapshots = 3;  // as 5c.1 allows
+  const std::size_t snapshot_bytes = max_snapshots * (setup.state_bytes + snapshot_overhead);
+  EXPECT_LE(bytes, snapshot_bytes + max_entries * (last.size() + overhead))
       << name(leader) << " keeps too many bytes on its disk, although it gets a snapshot of "
       << setup.state_bytes << " bytes after every " << setup.snapshot_interval
       << " commands (5c.1)";

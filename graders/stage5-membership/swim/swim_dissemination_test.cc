@@ -103,7 +103,8 @@ GRADED_TEST(Swim, AMemberFailsTwice, 1,
     group.expect_failed(victim, group.detection_time());
 
     // 2. The victim rejoins, but the news to `paused` is delayed by 60 s.
-    world.pause(paused).delay(to_paused, 60s);
+    world.pause(paused);
+    world.delay(to_paused, 60s);
     group.restart(victim);
     world.run_for(group.periods(8));
     const auto shown = world.view<SwimView>(seed).members;
@@ -113,9 +114,12 @@ GRADED_TEST(Swim, AMemberFailsTwice, 1,
     grading::mark("a member fails twice");
 
     // 3. `paused` learns of the second failure before the delayed news arrives.
-    world.crash(victim).drop(to_paused);
+    world.crash(victim);
+    world.drop(to_paused);
     group.expect_failed(victim, group.detection_time());
-    world.heal().resume(paused).run_for(group.dissemination_time());
+    world.heal();
+    world.resume(paused);
+    world.run_for(group.dissemination_time());
     expect_no_resurrection(world, group, victim, "failed");
   });
   expect_probing();

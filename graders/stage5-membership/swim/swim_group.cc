@@ -59,6 +59,8 @@ NodeId Group::add(std::vector<NodeId> seeds) {
 }
 
 Duration Group::dissemination_time() const {
+  // 5b.5 allows 4 × (2 + log₂ n) periods. We round the logarithm down, which makes it bit_width
+  // - 1.
   return periods(4 * (1 + std::bit_width(ids_.size())));
 }
 
@@ -67,6 +69,7 @@ Duration Group::detection_time() const {
 }
 
 Duration Group::rejoin_time() const {
+  // 8 × (2 + log₂ n) + 2n periods (5b.8).
   return 2 * dissemination_time() + periods(2 * ids_.size());
 }
 
@@ -245,7 +248,9 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
 
     const auto gone =
         is_present(previous.status) ? std::nullopt : first_report({id, previous.status});
-    if (gone && world_.now() > gone->at + periods(99)) continue;  // old enough to be forgotten
+    // A member may forget one that has been gone for 100 periods, or 99 if it counts whole ones.
+    constexpr std::size_t periods_to_remember = 99;
+    if (gone && world_.now() > gone->at + periods(periods_to_remember)) continue;
     return describe(
         "only a newer update may change a view. {} {} (incarnation {}), but then it {} "
         "(incarnation {}) (5b.4)",
@@ -261,7 +266,9 @@ Description Group::missing_report() const {
     if (!world_.is_up(at) || world_.incarnation(at) != incarnation) continue;
     // Give the member time to report, since an output can be held up by the disk and then by a
     // pause.
-    if (last_active_.at(at) < since + 50ms || last_active_.at(at) == world_.now()) continue;
+    constexpr Duration time_to_report = 50ms;
+    const Duration last_active = last_active_.at(at);
+    if (last_active < since + time_to_report || last_active == world_.now()) continue;
     return describe(
         "{} must report each change of its view, but it has not reported that it {} (5b.10)",
         name(at), describe_status(status(at, about), about));
@@ -315,7 +322,9 @@ void expect_probing() {
     });
     world.run_for(group.periods(periods));
 
-    if (messages <= 6 * size * periods && 2 * acks >= size * periods) return;
+    // Each member should get one ack per period (5b.1), of which we must recognize half.
+    const std::size_t probes = size * periods;
+    if (messages <= max_messages_per_period * probes && 2 * acks >= probes) return;
     fail(
         fmt::format("this test counts only if each member probes one peer per period and sends at "
                     "most 6 messages (5b.1, 5b.6); in {} quiet periods, {} members sent {} "
@@ -338,10 +347,10 @@ void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
 
     const auto leave_and_return = [&](NodeId at, Random& draws) {
       if (!grading::one_in(draws, 50)) return;
-      world.input(at, SwimInput(Leave{}))
-          .run_for(group.periods(draws.below(4)))
-          .crash(at)
-          .restart(at);
+      world.input(at, SwimInput(Leave{}));
+      world.run_for(group.periods(draws.below(4)));
+      world.crash(at);
+      world.restart(at);
     };
 
     grading::run_nemesis(world,
@@ -351,6 +360,7 @@ void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
                           .faults = grading::all_faults_except({crash_in_handler, slow_disk}),
                           .workload = {leave_and_return}});
 
+    // After the faults, stale suspicions must run out first, and Lifeguard makes those longer.
     const Duration limit = (lifeguard ? 9 : 3) * group.rejoin_time();
     group.expect_convergence(limit, "5b.8");
 

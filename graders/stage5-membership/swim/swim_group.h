@@ -25,6 +25,10 @@ using sim::World;
 
 inline const sim::WorldOptions limited = {.max_events = 300'000};
 
+// What a member of a quiet group may send per period, on average (5b.6).
+constexpr std::size_t max_messages_per_period = 6;
+constexpr std::size_t max_bytes_per_period = 600;
+
 inline sim::WorldOptions with_latency(Duration latency) {
   return {.network = {.min_latency = latency, .max_latency = latency},
           .max_events = limited.max_events};
@@ -117,8 +121,8 @@ class Group {
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, MemberState>> last_views_;
   /// Time of each view change that is still unreported, by member, process incarnation and peer.
   std::map<std::tuple<NodeId, std::uint64_t, NodeId>, Duration> unreported_;
-  std::map<NodeId, std::uint64_t>
-      max_incarnations_;                     // highest number each member has shown for itself
+  /// The highest incarnation number that each member has shown for itself.
+  std::map<NodeId, std::uint64_t> max_incarnations_;
   std::map<NodeId, std::uint64_t> handled_;  // handler count at the previous check
   std::map<NodeId, Duration> last_active_;   // time of the latest handler
 };

@@ -52,8 +52,8 @@ void leave_one_path(World& world, std::size_t size, std::size_t relays) {
 
 GRADED_TEST(Swim, EnoughRelaysAreAsked, 1,
             "a member asks `relays` others to probe, and one ack is enough (5b.2)") {
-  simulate({.options = limited}, leave_one_path, 4U, 3U);
-  simulate({.options = limited}, leave_one_path, 7U, 5U);
+  simulate({.options = limited}, leave_one_path, /*size=*/4U, /*relays=*/3U);
+  simulate({.options = limited}, leave_one_path, /*size=*/7U, /*relays=*/5U);
   expect_probing();
 }
 
@@ -99,7 +99,8 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it s
 
     std::map<NodeId, Duration> asked;
     bool is_relayed = false;
-    world.crash(target).run_for(group.periods(20));
+    world.crash(target);
+    world.run_for(group.periods(20));
     const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
       asked[sent.to] = world.now();
       is_relayed |= sent.to == target && world.now() < asked[sent.from] + 10ms;
@@ -192,7 +193,8 @@ GRADED_TEST(
     watch_probes(world, group, 10, probers, victims, [&] {
       for (int i = 0; i < 10; ++i) {
         group.leave(leaver);
-        world.run_for(group.periods(30)).crash(leaver);
+        world.run_for(group.periods(30));
+        world.crash(leaver);
         group.restart(leaver);
         world.run_for(group.periods(30));
       }
@@ -235,7 +237,9 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
   const std::vector<NodeId> victims = {group.ids()[1], group.ids()[2]};
   const std::vector<NodeId> leavers(group.ids().begin() + 3, group.ids().end());
 
-  world.run_for(group.periods(wait)).crash(victims[0]).crash(victims[1]);
+  world.run_for(group.periods(wait));
+  world.crash(victims[0]);
+  world.crash(victims[1]);
   for (const NodeId id : leavers) group.leave(id);
 
   const auto is_known = [&](NodeId id) { return group.status(prober, id) == Status::left; };

@@ -54,7 +54,8 @@ void split(World& world, Group& group, const std::vector<NodeId>& one,
     group.wait_until(violation, 2 * group.detection_time(),
                      name(id) + " must be declared failed by the other side (5b.3, 5b.5)");
   }
-  world.run_for(group.periods(periods)).heal();
+  world.run_for(group.periods(periods));
+  world.heal();
 }
 
 GRADED_TEST(
@@ -82,9 +83,10 @@ void split_without_the_seed(World& world, std::size_t size, std::size_t periods)
 GRADED_TEST(Swim, APartitionHealsWithoutTheSeed, 1,
             "the two sides of a partition reunite even if their only seed was down in the meantime "
             "(5b.8)") {
-  simulate({.options = limited}, split_without_the_seed, 3U, std::size_t{grading::large_count});
+  simulate({.options = limited}, split_without_the_seed, /*size=*/3U,
+           /*periods=*/std::size_t{grading::large_count});
   for (const std::size_t size : {3U, 7U}) {
-    simulate({.options = limited, .runs = 3}, split_without_the_seed, size, 60U);
+    simulate({.options = limited, .runs = 3}, split_without_the_seed, size, /*periods=*/60U);
   }
   expect_probing();
 }
@@ -111,7 +113,7 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
 GRADED_TEST(
     Swim, RandomFaults, 2,
     "all members find each other again after crashes, pauses, partitions and message loss (5b.8)") {
-  simulate_with_nemesis(60, false);
+  simulate_with_nemesis(/*runs=*/60, /*lifeguard=*/false);
   expect_probing();
 }
 

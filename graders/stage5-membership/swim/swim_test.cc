@@ -85,13 +85,16 @@ GRADED_TEST(
     ConvergedGroup group(world, 2, {.suspicion_periods = 40});
     const NodeId victim = group.ids().back();
 
-    world.isolate(victim).run_for(group.periods(6)).heal().run_for(group.periods(10));
+    world.isolate(victim);
+    world.run_for(group.periods(6));
+    world.heal();
+    world.run_for(group.periods(10));
     group.expect_convergence(group.dissemination_time(), "5b.5");
 
     const Duration crash = world.now();
     world.crash(victim);
     group.expect_failed(victim, group.detection_time());
-    group.expect_suspicion_timeout(victim, crash, 40, 40);
+    group.expect_suspicion_timeout(victim, crash, /*min_periods=*/40, /*max_periods=*/40);
   });
   expect_probing();
 }
@@ -123,7 +126,8 @@ GRADED_TEST(Swim, GracefulLeave, 2,
 
         group.leave(leaver);
         group.expect_convergence(group.dissemination_time(), "5b.9");
-        world.crash(leaver).run_for(group.detection_time());
+        world.crash(leaver);
+        world.run_for(group.detection_time());
         if (const auto failed = group.first_report({leaver, Status::failed})) {
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
                         " reports that it has failed (5b.9)");
@@ -132,7 +136,8 @@ GRADED_TEST(Swim, GracefulLeave, 2,
         group.restart(leaver);
         group.expect_convergence(group.rejoin_time(), "5b.8");
 
-        world.crash(leaver).restart(leaver);
+        world.crash(leaver);
+        world.restart(leaver);
         group.leave(leaver);  // before learning of its earlier incarnation
         world.run_for(group.periods(5));
       });

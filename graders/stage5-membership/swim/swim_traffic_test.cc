@@ -20,9 +20,9 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
   const auto member_periods = static_cast<double>(periods * size);
   EXPECT_GE(messages / member_periods, 1)
       << "a member must probe another one in each period (5b.1)";
-  EXPECT_LE(messages / member_periods, 6)
+  EXPECT_LE(messages / member_periods, double{max_messages_per_period})
       << "each of " << size << " members may send at most 6 messages in a period (5b.6)";
-  EXPECT_LE(bytes / member_periods, 600)
+  EXPECT_LE(bytes / member_periods, double{max_bytes_per_period})
       << "each of " << size << " members may send at most 600 bytes in a period (5b.6)";
 }
 

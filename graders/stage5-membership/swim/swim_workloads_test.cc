@@ -69,10 +69,10 @@ class Churn {
     expect_stability(periods, "all members respond in time");
 
     if (has_duplicates_ || members_.size() < group_.ids().size()) return;
-    EXPECT_LE(messages, 6 * periods * members_.size())
+    EXPECT_LE(messages, max_messages_per_period * periods * members_.size())
         << "a member may send at most 6 messages per period (5b.6)";
     if (members_.size() < 20) return;  // a small group can afford to send its whole list
-    EXPECT_LE(bytes, 600 * periods * members_.size())
+    EXPECT_LE(bytes, max_bytes_per_period * periods * members_.size())
         << "a member may send at most 600 bytes per period (5b.6)";
   }
 
@@ -119,7 +119,9 @@ class Churn {
         << " has left and its messages have arrived, but all its peers still consider it failed "
            "(5b.4, 5b.9)";
 
-    world_.crash(leaver).heal().run_for(delay);
+    world_.crash(leaver);
+    world_.heal();
+    world_.run_for(delay);
     restart();
   }
 
@@ -143,7 +145,8 @@ class Churn {
       group_.restart(id);
       if (!one_in(random_, 4)) continue;
       group_.leave(id);  // before it has rejoined
-      world_.run_for(group_.periods(random_.below(5))).crash(id);
+      world_.run_for(group_.periods(random_.below(5)));
+      world_.crash(id);
       group_.restart(id);
     }
 
@@ -165,7 +168,8 @@ class Churn {
     const NodeId slow = members_.back();
     world_.delay(grading::sent_to(slow), group_.periods(1 + random_.below(7)) / 10);
     expect_stability(10, "all acks of " + name(slow) + " come before the end of the period");
-    world_.heal().run_for(group_.periods(2));
+    world_.heal();
+    world_.run_for(group_.periods(2));
   }
 
   /// Separates two sides, which the members in between can still reach, if there are any.
@@ -174,7 +178,8 @@ class Churn {
     std::vector<NodeId> other = grading::without(members_, one);
     if (other.size() > 1 && one_in(random_, 2)) other.pop_back();
     grading::cut(world_, one, other);
-    world_.run_for(group_.periods(2 * log_uniform(random_, 40))).heal();
+    world_.run_for(group_.periods(2 * log_uniform(random_, 40)));
+    world_.heal();
     restart();
   }
 

@@ -61,7 +61,8 @@ void TimingChecker::count_relays(const sim::Envelope& sent) {
   if (std::cmp_less_equal(relays, group_.config().relays)) return;
 
   excess_relays_.insert(now);
-  if (excess_relays_.size() <= 2) return;
+  constexpr std::size_t max_coincidences = 2;
+  if (excess_relays_.size() <= max_coincidences) return;
   world_.fail("few relays are asked",
               describe("{} asks more than {} relays when a probe gets no ack (5b.2)",
                        name(sent.from), group_.config().relays));

@@ -4,6 +4,7 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/stage5-membership/transactions/transactions.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::transactions::grader {
@@ -26,16 +27,16 @@ Description check_agreement(const Snapshot& at) {
 }
 
 bool has_told(const Snapshot& at, NodeId id, bool committed) {
-  return std::ranges::count(at.outputs<Output>(id), Output(Decided{1, committed})) > 0;
+  return octet::contains(at.outputs<Output>(id), Output(Decided{1, committed}));
 }
 
 bool is_split(const Snapshot& at) {
-  return (has_told(at, 4, true) && has_told(at, 9, false)) ||
-         (has_told(at, 4, false) && has_told(at, 9, true));
+  return (has_told(at, 4, /*committed=*/true) && has_told(at, 9, /*committed=*/false)) ||
+         (has_told(at, 4, /*committed=*/false) && has_told(at, 9, /*committed=*/true));
 }
 
 bool is_blocked_after_an_abort(const Snapshot& at) {
-  if (at.is_up(coordinator) || !has_told(at, coordinator, false)) return false;
+  if (at.is_up(coordinator) || !has_told(at, coordinator, /*committed=*/false)) return false;
   return std::ranges::all_of(at.nodes(), [&](NodeId id) {
     return id == coordinator || (at.is_up(id) && !at.view<ParticipantView>(id)->locked.empty());
   });
@@ -68,7 +69,7 @@ const grading::NamedModel three_phases(
     "5e", "precommit",
     "Three-phase commit: crash coordinator 30, and let the participants decide. No invariant is "
     "checked, because late or lost messages can split even a correct solution. Try that, too.",
-    [] { return booking(2, true); });
+    [] { return booking(2, /*three_phase=*/true); });
 
 }  // namespace
 

@@ -13,6 +13,7 @@
 #include "graders/harness/world/audit.h"
 #include "graders/harness/world/shadow_restart.h"
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/untrusted_text.h"
 
@@ -123,7 +124,7 @@ Description Transactions::record_decision(NodeId by, const Decided& decided) {
                                         : "");
   }
 
-  if (std::ranges::count(decision.by, by) != 0) return "";
+  if (octet::contains(decision.by, by)) return "";
   if (by != coordinator && transactions_.at(number).incarnation != world_.incarnation(coordinator))
     grading::mark(committed ? "a commit outlives its coordinator"
                             : "an abort outlives its coordinator");
@@ -157,13 +158,13 @@ Description Transactions::check_value(NodeId participant, const std::string& key
     return describe("{} shows {} as the value of {}, which no transaction has written (5e.4)",
                     name(participant), in_quotes(value), in_quotes(key));
   }
-  if (std::ranges::count(shown, value) != 0) {
+  if (octet::contains(shown, value)) {
     return describe("{} shows {} as the value of {} again, although {} has replaced it (5e.5)",
                     name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back()));
   }
 
   shown.push_back(value);
-  return record_decision(participant, {number, true});
+  return record_decision(participant, {.number = number, .committed = true});
 }
 
 std::string Transactions::value(NodeId participant, const std::string& key) const {
@@ -196,7 +197,7 @@ Description Transactions::unfinished(const std::vector<NodeId>& cut_off) const {
     if (!world_.is_up(coordinator) || info.incarnation != world_.incarnation(coordinator)) continue;
     // We allow the coordinator to delay reporting until every participant has acknowledged.
     const auto is_cut_off = [&](const Write& write) {
-      return std::ranges::count(cut_off, write.participant) > 0;
+      return octet::contains(cut_off, write.participant);
     };
     if (!has_decided(coordinator, number) && std::ranges::none_of(info.writes, is_cut_off)) {
       return fmt::format("the coordinator has not decided transaction {}", number);
@@ -223,7 +224,7 @@ bool Transactions::is_committed(std::uint64_t transaction) const {
 
 bool Transactions::has_decided(NodeId node, std::uint64_t transaction) const {
   const auto decision = decisions_.find(transaction);
-  return decision != decisions_.end() && std::ranges::count(decision->second.by, node) != 0;
+  return decision != decisions_.end() && octet::contains(decision->second.by, node);
 }
 
 void Transactions::expect_committed(std::uint64_t transaction, const Description& why) const {
@@ -295,9 +296,10 @@ grading::Nemesis Transactions::nemesis() {
   };
 
   grading::Nemesis nemesis{.nodes = world_.ids(), .timeout = config_.timeout};
-  nemesis.workload = {write_at_some, write_at_some, [this](NodeId at, Random&) {
-                        write_if("a", at, at == coordinator ? "" : value(at, "a"));
-                      }};
+  const auto compare_and_set = [this](NodeId at, Random&) {
+    write_if("a", at, at == coordinator ? "" : value(at, "a"));
+  };
+  nemesis.workload = {write_at_some, write_at_some, compare_and_set};
 
   nemesis.phase = [this](NodeId id) -> std::uint64_t {
     return id == coordinator ? decisions_.size() : world_.view<ParticipantView>(id).locked.size();
@@ -305,7 +307,12 @@ grading::Nemesis Transactions::nemesis() {
 
   nemesis.expect_progress = [this](const std::vector<NodeId>& healthy) {
     const std::vector<NodeId> cut_off = grading::without(participants_, healthy);
-    cut_off.empty() ? expect_atomic_outcomes() : wait_until_decided(cut_off);
+    if (cut_off.empty()) {
+      expect_atomic_outcomes();
+    } else {
+      wait_until_decided(cut_off);
+    }
+
     const std::uint64_t transaction = write("a", grading::without(participants_, cut_off));
     wait_until_decided(cut_off);
     expect_committed(transaction, "all of its nodes are healthy, and no other transaction is open");

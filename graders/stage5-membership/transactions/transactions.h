@@ -122,8 +122,8 @@ class Transactions {
   std::uint64_t last_number_ = 0;
   std::map<std::uint64_t, TransactionInfo> transactions_;
   std::map<std::uint64_t, Decision> decisions_;
-  std::set<std::pair<NodeId, std::uint64_t>>
-      reported_;                                // (node, transaction) of each Decided output
+  /// The node and the transaction of each Decided output.
+  std::set<std::pair<NodeId, std::uint64_t>> reported_;
   std::map<NodeId, std::uint64_t> checked_at_;  // World::handled() at the previous check
   std::map<NodeId, std::map<std::string, std::vector<std::string>>> value_history_;
   std::set<std::string> drawn_values_;  // values that don't identify their transaction

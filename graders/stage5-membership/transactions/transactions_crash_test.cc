@@ -22,8 +22,12 @@ void crash_after_the_decision(World& world, Duration delay) {
                     transactions.liveness_bound());
     grading::cut(world, {victim}, transactions.others(victim));
 
-    world.run_for(delay).crash(victim).slow_disk(victim, 500us).restart(victim);
-    world.run_for(transactions.liveness_bound()).heal();
+    world.run_for(delay);
+    world.crash(victim);
+    world.slow_disk(victim, 500us);
+    world.restart(victim);
+    world.run_for(transactions.liveness_bound());
+    world.heal();
     transactions.wait_until_decided();
     transactions.expect_committed(transaction, "all participants have voted yes");
   }
@@ -67,8 +71,12 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 3,
     world.slow_disk(coordinator, 40ms);  // slow, but several writes still fit in the timeout
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
 
-    world.crash(coordinator).slow_disk(coordinator, 500us).restart(coordinator);
-    world.heal_one_way(coordinator, late).run_for(transactions.liveness_bound()).heal();
+    world.crash(coordinator);
+    world.slow_disk(coordinator, 500us);
+    world.restart(coordinator);
+    world.heal_one_way(coordinator, late);
+    world.run_for(transactions.liveness_bound());
+    world.heal();
 
     transactions.wait_until_decided();
     expect_both_committed(transactions, both);
@@ -85,13 +93,20 @@ GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 3,
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
 
     for (int i = 0; i < 3; ++i) {
-      world.run_for(2s).crash(late).crash(coordinator).restart(coordinator);
+      world.run_for(2s);
+      world.crash(late);
+      world.crash(coordinator);
+      world.restart(coordinator);
     }
     transactions.write("c", transactions.others(late));  // completes while `both` remain open
 
-    world.run_for(2s).crash(coordinator).restart(coordinator);
-    world.heal_one_way(coordinator, late).restart(late);
-    world.run_for(transactions.liveness_bound()).heal();
+    world.run_for(2s);
+    world.crash(coordinator);
+    world.restart(coordinator);
+    world.heal_one_way(coordinator, late);
+    world.restart(late);
+    world.run_for(transactions.liveness_bound());
+    world.heal();
 
     transactions.wait_until_decided();
     expect_both_committed(transactions, both);
@@ -107,7 +122,10 @@ GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
     transactions.wait_until_locked("a", transactions.participants());
 
     for (const NodeId id : transactions.participants()) world.cut_one_way(coordinator, id);
-    world.run_for(100ms).crash(coordinator).heal().run_for(60s);
+    world.run_for(100ms);
+    world.crash(coordinator);
+    world.heal();
+    world.run_for(60s);
     const NodeId restarted = transactions.participants()[1];
     world.crash(restarted).restart(restarted);
 
@@ -140,10 +158,13 @@ GRADED_TEST(TwoPhase, Termination, 2, "a transaction ends even if a participant 
 GRADED_TEST(TwoPhase, TerminationAfterACoordinatorCrash, 1,
             "open transactions end in time after the coordinator has restarted (5e.6)") {
   simulate({.options = slowest_network(2ms)}, [](World& world) {
-    Transactions transactions(world, 2, false, 4ms);  // half the timeout is left for disk writes
+    Transactions transactions(world, 2, /*three_phase=*/false,
+                              4ms);  // half the timeout is left for disk writes
     transactions.write("a");
     transactions.wait_until_locked("a", transactions.participants());
-    world.crash(coordinator).restart(coordinator).crash(transactions.participants()[1]);
+    world.crash(coordinator);
+    world.restart(coordinator);
+    world.crash(transactions.participants()[1]);
     transactions.write("b");
     transactions.wait_until_decided();
   });
@@ -161,7 +182,9 @@ GRADED_TEST(
     for (const NodeId id : both) world.cut_one_way(id, coordinator);
     transactions.wait_until_locked("a", both);
 
-    world.run_for(20ms).crash(both[0]).restart(both[0]);
+    world.run_for(20ms);
+    world.crash(both[0]);
+    world.restart(both[0]);
     EXPECT_TRUE(transactions.is_locked(both[0], "a"))
         << name(both[0]) << " has voted yes, but its key is free after a restart (5e.2, 5e.4)";
   });

@@ -20,7 +20,8 @@ GRADED_TEST(TwoPhase, ModelCheck, 3,
             "no order of events, with a crash after any effect, leads to conflicting decisions "
             "(5e.1, 5e.2, 5e.7)") {
   model_checker::Model model = one_transaction({{4, "a", "value 1", {}}, {9, "a", "value 1", {}}});
-  model.goal("all nodes commit", [](const Snapshot& at) { return have_all_decided(at, true); });
+  model.goal("all nodes commit",
+             [](const Snapshot& at) { return have_all_decided(at, /*committed=*/true); });
   const model_checker::Result result = grading::model_check(model, {.max_states = 100'000});
   EXPECT_TRUE(result.reached("all nodes commit") || !result.is_complete())
       << "a transaction must commit without faults, but no order of events leads to that (5e.6): "

@@ -33,8 +33,9 @@ GRADED_TEST(
 GRADED_TEST(TwoPhase, ASlowNetwork, 1,
             "a transaction commits as long as each vote arrives within `timeout` (5e.6)") {
   for (const Duration timeout : {200ms, 7'000ms}) {
-    simulate({.options = slowest_network(timeout)},
-             [=](World& world) { Transactions(world, 3, false, timeout).expect_progress("a"); });
+    simulate({.options = slowest_network(timeout)}, [=](World& world) {
+      Transactions(world, 3, /*three_phase=*/false, timeout).expect_progress("a");
+    });
   }
 }
 
@@ -152,7 +153,11 @@ void repeat_a_refused_request(World& world, bool restarts, int later) {
     world.run_for(5ms);
   }
 
-  if (restarts) world.crash(voter).restart(voter).run_for(10ms).crash(voter).restart(voter);
+  if (restarts) {
+    world.crash(voter).restart(voter);
+    world.run_for(10ms);
+    world.crash(voter).restart(voter);
+  }
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
   fail(name(voter) + " has voted before, but locks the key when the request arrives again (5e.5)");
 }
@@ -160,10 +165,11 @@ void repeat_a_refused_request(World& world, bool restarts, int later) {
 GRADED_TEST(TwoPhase, DuplicatedMessages, 3,
             "a duplicate of a rejected request does not lock its key (5e.5)") {
   for (const bool restarts : {false, true}) {
-    simulate({.options = limited, .runs = 2}, repeat_a_refused_request, restarts, 0);
+    simulate({.options = limited, .runs = 2}, repeat_a_refused_request, restarts, /*later=*/0);
   }
-  grading::simulate_untraced(
-      limited, [](World& world) { repeat_a_refused_request(world, false, grading::large_count); });
+  grading::simulate_untraced(limited, [](World& world) {
+    repeat_a_refused_request(world, /*restarts=*/false, grading::large_count);
+  });
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ void after_every_crash(
   for (Duration moment{}; moment < 50ms; moment += 4ms) {
     for (unsigned unreached = 0; unreached < 8; ++unreached) {
       simulate({.options = low_jitter}, [&](World& world) {
-        Transactions transactions(world, 3, true);
+        Transactions transactions(world, 3, /*three_phase=*/true);
         transactions.expect_progress("a");
         const std::uint64_t transaction = transactions.write("b");
         world.run_for(moment);
@@ -48,7 +48,7 @@ GRADED_TEST(
 
 /// Crashes every node except one of five participants after all have voted.
 void leave_one_participant(World& world, Duration timeout, std::size_t survivor) {
-  Transactions transactions(world, 5, true, timeout);
+  Transactions transactions(world, 5, /*three_phase=*/true, timeout);
   transactions.expect_progress("a");
   transactions.write("b");
   transactions.wait_until_locked("b", transactions.participants());
@@ -79,11 +79,14 @@ grading::Nemesis crashing_nemesis(Transactions& transactions) {
 
 void crash_at_random(World& world, bool coordinator_restarts) {
   Random random(world.seed(), "setup");
-  Transactions transactions(world, 2 + random.below(3), true);
+  Transactions transactions(world, 2 + random.below(3), /*three_phase=*/true);
   const std::vector<NodeId>& all = transactions.participants();
 
   grading::Nemesis nemesis = crashing_nemesis(transactions);
-  if (coordinator_restarts) return run_nemesis(world, nemesis);
+  if (coordinator_restarts) {
+    run_nemesis(world, nemesis);
+    return;
+  }
 
   world.at(random.below(1'000) * 1ms, [&] { crash_while_sending(world, coordinator, {all[1]}); });
   nemesis.nodes = all;
@@ -97,8 +100,10 @@ void crash_at_random(World& world, bool coordinator_restarts) {
 GRADED_TEST(
     ThreePhase, RandomCrashesWithoutTheCoordinator, 1,
     "participants that crash and restart at random agree while the coordinator stays down (5e.8)") {
-  simulate({.options = slow_network(1ms), .runs = 200}, crash_at_random, false);
-  simulate({.options = slow_network(90ms), .runs = 30}, crash_at_random, false);
+  simulate({.options = slow_network(1ms), .runs = 200}, crash_at_random,
+           /*coordinator_restarts=*/false);
+  simulate({.options = slow_network(90ms), .runs = 30}, crash_at_random,
+           /*coordinator_restarts=*/false);
 }
 
 GRADED_TEST(
@@ -126,7 +131,9 @@ GRADED_TEST(
     ThreePhase, TheCoordinatorRestarts, 1,
     "a coordinator that restarts during a transaction never contradicts the participants (5e.8)") {
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t) {
-    world.run_for(50ms).heal().restart(coordinator);
+    world.run_for(50ms);
+    world.heal();
+    world.restart(coordinator);
     transactions.expect_atomic_outcomes();
     transactions.expect_progress("a");
   });
@@ -137,12 +144,13 @@ GRADED_TEST(ThreePhase, AParticipantRestarts, 1,
             "restart (5e.8)") {
   for (Duration moment{}; moment < 50ms; moment += 2ms) {
     simulate({.options = limited}, [=](World& world) {
-      Transactions transactions(world, 3, true);
+      Transactions transactions(world, 3, /*three_phase=*/true);
       transactions.expect_progress("a");
       transactions.write("b");
       const NodeId down = transactions.participants()[1];
 
-      world.run_for(moment).crash(down);
+      world.run_for(moment);
+      world.crash(down);
       transactions.wait_until_decided();  // without the crashed participant
       world.restart(down);
       transactions.expect_atomic_outcomes();
@@ -151,21 +159,24 @@ GRADED_TEST(ThreePhase, AParticipantRestarts, 1,
 }
 
 void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t down) {
-  Transactions transactions(world, 3, true);
+  Transactions transactions(world, 3, /*three_phase=*/true);
   const NodeId ahead = transactions.participants()[which];
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
 
   // 1. The precommit reaches just `ahead`, which then crashes along with the coordinator.
   for (const NodeId id : transactions.others(ahead)) world.cut_one_way(coordinator, id);
-  world.run_for(30ms).crash(coordinator).crash(ahead);
+  world.run_for(30ms);
+  world.crash(coordinator);
+  world.crash(ahead);
 
   // 2. The other two participants decide.
   transactions.wait_until_decided();
   const NodeId last = transactions.others(ahead)[down];
 
   // 3. `ahead` restarts and has to adopt the decision from the single survivor.
-  world.crash(last).restart(ahead);
+  world.crash(last);
+  world.restart(ahead);
   transactions.wait_until_decided();
   world.restart(last);
   transactions.expect_atomic_outcomes();
@@ -184,7 +195,7 @@ GRADED_TEST(ThreePhase, TheOnlyPrecommittedParticipantRestarts, 1,
 /// Crashes the coordinator after it commits but before any participant finds out, and
 /// simultaneously restarts all participants except one.
 void restart_after_the_commit(World& world, std::size_t survivor) {
-  Transactions transactions(world, 3, true);
+  Transactions transactions(world, 3, /*three_phase=*/true);
   const std::vector<NodeId>& all = transactions.participants();
   const std::uint64_t transaction = transactions.write("a");
   world.run_until([&] { return transactions.is_committed(transaction); },
@@ -207,14 +218,16 @@ GRADED_TEST(
 /// Crashes the coordinator just after it commits the second of two transactions. By varying
 /// `earlier`, we make the first transaction finish during different phases of the second.
 void restart_with_two(World& world, Duration earlier, Duration down) {
-  Transactions transactions(world, 2, true);
+  Transactions transactions(world, 2, /*three_phase=*/true);
   transactions.write("a");
   world.run_for(earlier);
   const std::uint64_t second = transactions.write("b");
   world.run_until([&] { return transactions.is_committed(second); }, transactions.liveness_bound());
 
   crash_while_sending(world, coordinator, transactions.participants());
-  world.run_for(down).heal().restart(coordinator);
+  world.run_for(down);
+  world.heal();
+  world.restart(coordinator);
   transactions.expect_atomic_outcomes();
 }
 
@@ -232,9 +245,9 @@ GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
             "nodes that crash and restart at random all follow the same decision (5e.8)") {
   grading::expect_marks({"a commit outlives its coordinator", "an abort outlives its coordinator"});
   for (const sim::WorldOptions& options : {limited, slow_network(1ms)})
-    simulate({.options = options, .runs = 50}, crash_at_random, true);
+    simulate({.options = options, .runs = 50}, crash_at_random, /*coordinator_restarts=*/true);
   simulate({.runs = 12}, [](World& world) {
-    Transactions transactions(world, 3, true);
+    Transactions transactions(world, 3, /*three_phase=*/true);
     transactions.run_drawn_workload(crashing_nemesis(transactions));
   });
 }

@@ -212,14 +212,18 @@ void Job::send(const std::pair<std::size_t, std::size_t>& output, const StreamEl
 }
 
 void Job::perform(Worker& worker, const Process& step) {
-  if (worker.outputs.empty()) return sink_->write(step.item);
-  if (worker.log.empty()) {
+  const bool is_sink = worker.outputs.empty();
+  const bool is_counter = worker.log.empty();
+  if (is_sink) {
+    sink_->write(step.item);
+  } else if (is_counter) {
     const std::uint64_t number = ++worker.counts[step.item];
-    return send(worker.outputs[0], fmt::format("{} {}", step.item, number));
+    send(worker.outputs[0], fmt::format("{} {}", step.item, number));
+  } else {
+    ++worker.counts["records"];
+    const auto letter = static_cast<unsigned char>(step.item.at(0));
+    send(worker.outputs[letter % worker.outputs.size()], step.item);
   }
-  ++worker.counts["records"];
-  const auto letter = static_cast<unsigned char>(step.item.at(0));
-  send(worker.outputs[letter % worker.outputs.size()], step.item);
 }
 
 void Job::perform(Worker& worker, const SaveState& step) {

@@ -23,8 +23,11 @@ Executors::Executors(sim::World& world, std::size_t count, FirstIds first)
     : world_(world), first_dataset_(first.dataset) {
   world.add(driver, [] { return grading::audited<make_driver>(); });
   world.listen<Output>(driver, [this](const Output& output) {
-    if (const auto* request = std::get_if<Compute>(&output)) return on_compute(*request);
-    on_collected(std::get<Collected>(output).dataset);
+    if (const auto* request = std::get_if<Compute>(&output)) {
+      on_compute(*request);
+    } else {
+      on_collected(std::get<Collected>(output).dataset);
+    }
   });
 
   for (std::size_t i = 0; i < count; ++i) {
@@ -72,6 +75,7 @@ void Executors::expect_collected() {
     rounds += (1s + result_delay_) * (1 + dataset.partitions / std::max<std::size_t>(up, 1));
   }
 
+  // Doubling covers slow attempts, and the extra time covers a loss that is reported late (6c.2).
   const Duration within = 2 * rounds + 10s;
   if (world_.run_until([this] { return requested_.empty(); }, within)) return;
 

@@ -26,7 +26,7 @@ GRADED_TEST(
     "after a loss, the driver recomputes exactly the lost partitions that are needed (6c.4)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Executors executors(world, 4);
-    const DatasetId result = declare_word_count(executors, 8, false);
+    const DatasetId result = declare_word_count(executors, 8, /*checkpoint=*/false);
     executors.collect(result);
     executors.expect_collected();
 
@@ -47,7 +47,7 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 4,
             "neither a checkpointed dataset nor its ancestors are recomputed (6c.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Executors executors(world, 3);
-    const DatasetId result = declare_word_count(executors, 6, true);
+    const DatasetId result = declare_word_count(executors, 6, /*checkpoint=*/true);
     executors.collect(result);
     executors.expect_collected();
 

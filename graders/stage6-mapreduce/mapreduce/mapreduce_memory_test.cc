@@ -15,8 +15,9 @@ namespace {
 
 using grading::fail;
 
-constexpr std::size_t total_pair_bytes = 64 << 20;
-constexpr std::size_t memory_limit = total_pair_bytes / 2;
+// 6a.5 allows a task 32 MB in total when `max_memory` is 4 MB. The pairs take twice as much.
+constexpr std::size_t memory_limit = 32 << 20;
+constexpr std::size_t total_pair_bytes = 2 * memory_limit;
 
 /// Executes map tasks and the first reduce task in a process that cannot hold all pairs.
 void expect_bounded_memory(JobRun run) {

@@ -61,8 +61,7 @@ class PausableTask {
     if (!writes_.was_modified(output().filename())) return;
     fail(
         "an attempt writes into the file that is already the output, so readers can see partial "
-        "output "
-        "(6a.6)");
+        "output (6a.6)");
   }
 
   void expect_no_other_file() const {

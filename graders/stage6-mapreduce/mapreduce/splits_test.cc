@@ -60,7 +60,9 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
                      end));
   }
 
-  if (splits.size() > 2 * text.size() / split_bytes + 1) {
+  // 6a.1 asks for splits of about `split_bytes`. We accept an average of half that size.
+  const std::size_t max_splits = 2 * text.size() / split_bytes + 1;
+  if (splits.size() > max_splits) {
     fail(
         fmt::format("{}: there are {} splits, which is far too many (6a.1)", input, splits.size()));
   }

@@ -9,10 +9,18 @@
 #include "graders/harness/random.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::mapreduce::grader {
 namespace {
+
+// A job without faults takes at most 1.5 × T + 4 × worker_timeout (6b.3).
+constexpr int max_percent_of_ideal_time = 150;
+constexpr int extra_timeouts_per_job = 4;
+
+/// Workers are released within this many worker timeouts of the end of the job (6b.8).
+constexpr int max_timeouts_until_release = 4;
 
 std::string to_string(const Task& task) {
   return fmt::format("{} task {}", task.phase == Phase::map ? "map" : "reduce", task.number);
@@ -60,8 +68,11 @@ NodeId Cluster::add_worker() {
   workers_.push_back(id);
   world_.add(id, [config = config_] { return grading::audited<make_worker>(config); });
   world_.listen<WorkerOutput>(id, [this, id](const WorkerOutput& output) {
-    if (const auto* what = std::get_if<Execute>(&output)) return execute(id, *what);
-    release(id);
+    if (const auto* what = std::get_if<Execute>(&output)) {
+      execute(id, *what);
+    } else {
+      release(id);
+    }
   });
   return id;
 }
@@ -90,7 +101,8 @@ void Cluster::execute(NodeId worker, const Execute& what) {
 
   grading::Random random(world_.seed() + attempt, "task");
   const std::int64_t factor = slowdown_.contains(worker) ? slowdown_.at(worker) : 1;
-  const Duration time = load_.task_time * factor * (80 + random.below(41)) / 100;
+  const std::uint64_t percent = 80 + random.below(41);
+  const Duration time = load_.task_time * factor * percent / 100;
   world_.at(world_.now() + time / 10, [=, this] { fetch(worker, attempt); });
   world_.at(world_.now() + time, [=, this] { finish(worker, attempt); });
 }
@@ -169,7 +181,10 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   }
 
   if (unreachable.map_tasks.empty()) return;
-  if (fetches_to_stall_ == 0) return answer(worker, unreachable);
+  if (fetches_to_stall_ == 0) {
+    answer(worker, unreachable);
+    return;
+  }
   --fetches_to_stall_;
   stalled_fetches_[worker] = unreachable;
 }
@@ -189,7 +204,8 @@ void Cluster::finish(NodeId worker, std::uint64_t attempt) {
   if (failures_left_[task] > 0) {
     --failures_left_[task];
     ++failures_[task];
-    return answer(worker, Failed{});
+    answer(worker, Failed{});
+    return;
   }
 
   if (task.phase == Phase::map) {
@@ -292,8 +308,9 @@ Duration Cluster::time_without_faults() const {
 }
 
 void Cluster::expect_done(std::int64_t faults) {
-  const Duration within =
-      time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * recovery_time();
+  const Duration within = time_without_faults() * max_percent_of_ideal_time / 100 +
+                          extra_timeouts_per_job * config_.worker_timeout +
+                          faults * recovery_time();
   if (world_.run_until([this] { return outcome_.has_value(); }, within)) return;
   fail_late("the job must be done within " + codec::duration_text(within));
 }
@@ -313,12 +330,14 @@ void Cluster::expect_failed(const Task& task) {
 }
 
 void Cluster::expect_released() {
-  world_.run_for(4 * config_.worker_timeout);
+  const Duration within = max_timeouts_until_release * config_.worker_timeout;
+  world_.run_for(within);
+
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;
     if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) continue;
     fail(describe("the job has been over for {}, but {} still waits for work (6b.8)",
-                  codec::duration_text(4 * config_.worker_timeout), to_string(worker)));
+                  codec::duration_text(within), to_string(worker)));
   }
 }
 
@@ -356,7 +375,7 @@ Cluster::Obstacle Cluster::obstacle_of(const Task& task) const {
   }
 
   if (fetch_failures_.contains(task)) return {nobody + "; " + fetch_failures_.at(task), "6b.5"};
-  if (task.phase == Phase::map && std::ranges::count(lost_outputs(), task.number) > 0)
+  if (task.phase == Phase::map && octet::contains(lost_outputs(), task.number))
     return {"an output is lost, and " + nobody + " again", "6b.5"};
   return {nobody, "6b.3"};
 }

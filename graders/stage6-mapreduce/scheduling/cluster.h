@@ -29,6 +29,11 @@ constexpr NodeId coordinator = 200;
 /// Slowdown at which a worker effectively never finishes a task.
 constexpr std::int64_t hang_factor = 1'000'000;
 
+/// Returns how many attempts 6b.6 allows for this many tasks if there are no faults: 1.5 each.
+constexpr std::size_t max_attempts_for(std::size_t tasks) {
+  return tasks * 3 / 2;
+}
+
 struct Workload {
   std::size_t workers = 4;
   std::uint32_t maps = 20;
@@ -93,6 +98,9 @@ class Cluster {
   void forbid_fetch_failures() { may_fetch_fail_ = false; }
   /// Requires every live worker to be released within four worker timeouts.
   void expect_released();
+
+  /// Time that we allow for each fault (6b.5, 6b.6). It covers noticing the fault and then running
+  /// a lost map task and a reduce task in turn, with plenty to spare.
   Duration recovery_time() const { return 4 * (load_.task_time + config_.worker_timeout); }
 
   std::size_t attempts() const { return attempts_; }

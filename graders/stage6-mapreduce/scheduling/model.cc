@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "graders/harness/world/models.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage6-mapreduce/api/solution.h"
 
@@ -19,7 +20,7 @@ std::vector<Bytes> succeed(const Bytes& bytes) {
 }
 
 bool has_begun(const model_checker::Snapshot& at, NodeId worker, Task task) {
-  if (std::ranges::count(model_workers, worker) == 0) return false;
+  if (!octet::contains(model_workers, worker)) return false;
   return std::ranges::any_of(at.outputs<WorkerOutput>(worker), [&](const WorkerOutput& output) {
     return std::holds_alternative<Execute>(output) && std::get<Execute>(output).task == task;
   });

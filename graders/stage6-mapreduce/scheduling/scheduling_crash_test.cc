@@ -111,8 +111,10 @@ void hang_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool
 GRADED_TEST(Scheduling, StuckInARetry, 1,
             "a task also gets a backup if it is stuck while being rerun (6b.6)") {
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
-    simulate({.options = limited}, [=](World& world) { hang_in_attempt(world, task, 2, true); });
-    simulate({.options = limited}, [=](World& world) { hang_in_attempt(world, task, 5, false); });
+    simulate({.options = limited},
+             [=](World& world) { hang_in_attempt(world, task, /*attempt=*/2, /*is_lost=*/true); });
+    simulate({.options = limited},
+             [=](World& world) { hang_in_attempt(world, task, /*attempt=*/5, /*is_lost=*/false); });
   }
 }
 

@@ -14,10 +14,20 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
       simulate({.options = limited}, [=](World& world) {
         world.duplicate([](const sim::Envelope&) { return true; }, 20ms);
         Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 4});
-        always ? cluster.inject_permanent_failure(task) : cluster.inject_failures(task, 3);
+
+        if (always) {
+          cluster.inject_permanent_failure(task);
+        } else {
+          cluster.inject_failures(task, Workload().max_failures - 1);
+        }
         cluster.inject_failures({Phase::map, 1}, 2);
         cluster.start_job();
-        always ? cluster.expect_failed(task) : cluster.expect_done(4);
+
+        if (always) {
+          cluster.expect_failed(task);
+        } else {
+          cluster.expect_done(/*faults=*/4);
+        }
         cluster.expect_released();
       });
     }
@@ -54,7 +64,8 @@ GRADED_TEST(
     for (std::uint32_t failures = 1; failures < 4; ++failures) {
       const NodeId worker = cluster.wait_for_attempt(task);
       world.run_until([&] { return cluster.failures(task) == failures; }, cluster.recovery_time());
-      world.run_for(4s).crash(worker);
+      world.run_for(4s);
+      world.crash(worker);
       cluster.add_worker();
     }
 
@@ -72,14 +83,18 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
     world.crash(late);
     cluster.expect_done(1);
 
-    world.drop([](const sim::Envelope&) { return true; }).run_for(3s).heal();
+    world.drop([](const sim::Envelope&) { return true; });
+    world.run_for(3s);
+    world.heal();
     world.restart(late);
     cluster.expect_released();
 
     const NodeId last = cluster.add_worker();
     cluster.expect_released();
 
-    world.crash(last).run_for(2min).restart(last);
+    world.crash(last);
+    world.run_for(2min);
+    world.restart(last);
     cluster.expect_released();
   });
 }

@@ -39,8 +39,14 @@ GRADED_TEST(Scheduling, LateReports, 1,
       const auto is_late = [worker](const sim::Envelope& message) {
         return message.from == worker;
       };
-      is_duplicate ? world.duplicate(is_late, 60s) : world.delay(is_late, 60s);
-      world.run_for(6s).crash(worker).run_for(53s);
+      if (is_duplicate) {
+        world.duplicate(is_late, 60s);
+      } else {
+        world.delay(is_late, 60s);
+      }
+      world.run_for(6s);
+      world.crash(worker);
+      world.run_for(53s);
 
       cluster.forbid_fetch_failures();
       cluster.expect_done(1);

@@ -16,14 +16,17 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
     Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = 10});
     cluster.start_job();
 
-    world.run_for(70s).crash(cluster.workers()[1]).restart(cluster.workers()[1]);
+    world.run_for(70s);
+    world.crash(cluster.workers()[1]);
+    world.restart(cluster.workers()[1]);
     const std::vector<std::uint32_t> lost = cluster.lost_outputs();
     const auto reruns = [&](std::uint32_t map) { return cluster.map_attempts()[map] - 1; };
     const auto waiting = [&] { return std::ranges::count(lost, 0U, reruns); };
     world.run_until([&] { return 2 * waiting() <= std::ssize(lost); }, 3 * cluster.recovery_time());
 
+    constexpr std::size_t max_reruns = 2;  // as 6b.10 allows
     for (const std::uint32_t map : lost) {
-      if (reruns(map) <= 2) continue;
+      if (reruns(map) <= max_reruns) continue;
       fail(
           describe("the output of map task {} was lost once, but the task was rerun {} times while "
                    "other map tasks were waiting (6b.10)",
@@ -42,7 +45,9 @@ GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
     cluster.wait_for_maps();
 
     cluster.stall_failed_fetches(2);
-    world.run_for(10s).crash(cluster.workers()[1]).run_for(2 * cluster.recovery_time());
+    world.run_for(10s);
+    world.crash(cluster.workers()[1]);
+    world.run_for(2 * cluster.recovery_time());
 
     const std::vector<std::size_t> before = cluster.map_attempts();
     const bool has_recovered = cluster.lost_outputs().empty();

@@ -58,7 +58,7 @@ GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
       Cluster cluster(world, {.workers = 5, .maps = 50, .reduces = 30, .task_time = task_time});
       cluster.start_job();
       cluster.expect_done();
-      EXPECT_LE(cluster.attempts(), cluster.tasks() * 3 / 2)
+      EXPECT_LE(cluster.attempts(), max_attempts_for(cluster.tasks()))
           << "the job made too many attempts to execute " << cluster.tasks()
           << " tasks, without any fault (6b.6)";
       most_attempts = std::max(most_attempts, cluster.attempts());
@@ -83,7 +83,10 @@ GRADED_TEST(Scheduling, DataLocality, 1,
     world.run_for(5s);
     cluster.start_job(splits);
     cluster.expect_done();
-    EXPECT_GE(cluster.local_attempts(), maps * 2 / 3)
+
+    // Toward the end of the phase, a free worker often has none of the remaining inputs (6b.4).
+    const std::uint32_t min_local = maps * 2 / 3;
+    EXPECT_GE(cluster.local_attempts(), min_local)
         << "too few of the " << maps << " map tasks ran on a worker that has their input (6b.4)";
   });
 }
@@ -106,11 +109,12 @@ void restart_local_workers(World& world, bool after_all_maps) {
 
   world.crash(cluster.workers()[0]);
   for (const NodeId worker : local_workers) world.restart(worker);
-  cluster.expect_done(4);
+  cluster.expect_done(/*faults=*/4);
 
   // We require less locality after a partial run, since the lost tasks might be discovered late and
   // have their inputs on the same worker.
-  EXPECT_GE(cluster.local_attempts(), after_all_maps ? maps * 2 / 3 : maps / 2)
+  const std::uint32_t min_local = after_all_maps ? maps * 2 / 3 : maps / 2;
+  EXPECT_GE(cluster.local_attempts(), min_local)
       << "after the crashes, too few of the " << maps
       << " map tasks ran on the worker that has their input (6b.4)";
 }
@@ -118,8 +122,9 @@ void restart_local_workers(World& world, bool after_all_maps) {
 GRADED_TEST(Scheduling, LocalityAfterCrashes, 1,
             "map tasks that are rerun after a crash still prefer the workers that have their input "
             "(6b.4)") {
-  simulate({.options = limited}, [](World& world) { restart_local_workers(world, false); });
-  simulate({.options = limited}, [](World& world) { restart_local_workers(world, true); });
+  for (const bool after_all_maps : {false, true}) {
+    simulate({.options = limited}, restart_local_workers, after_all_maps);
+  }
 }
 
 GRADED_TEST(

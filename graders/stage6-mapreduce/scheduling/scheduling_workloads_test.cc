@@ -47,15 +47,24 @@ void run_without_faults(Cluster& cluster, const Workload& load, Random& random) 
   // A task may wait for worker_timeout for its input, which adds up over rounds of short tasks.
   const bool has_splits = load.task_time > load.worker_timeout || load.maps <= load.workers;
   const std::size_t holders = one_in(random, 2) ? load.workers : random.below(2);
-  has_splits ? cluster.start_job(draw_splits(cluster, load, holders, random)) : cluster.start_job();
+  if (has_splits) {
+    cluster.start_job(draw_splits(cluster, load, holders, random));
+  } else {
+    cluster.start_job();
+  }
 
   cluster.expect_done();
-  EXPECT_LE(cluster.attempts(), cluster.tasks() * 3 / 2 + 6 * load.workers)
+  constexpr std::size_t extra_per_worker = 6;  // 6b.6 leaves room for backups as each phase ends
+  EXPECT_LE(cluster.attempts(), max_attempts_for(cluster.tasks()) + extra_per_worker * load.workers)
       << "the job made too many attempts to execute " << cluster.tasks()
       << " tasks, without any fault (6b.6)";
 
-  if (!has_splits || holders < load.workers || load.maps < 6 * load.workers) return;
-  EXPECT_GE(cluster.local_attempts(), load.maps / 2)
+  // Locality (6b.4) shows only if the inputs are spread over all workers, and each has several.
+  constexpr std::size_t min_maps_per_worker = 6;
+  if (!has_splits || holders < load.workers || load.maps < min_maps_per_worker * load.workers)
+    return;
+  const std::uint32_t min_local = load.maps / 2;
+  EXPECT_GE(cluster.local_attempts(), min_local)
       << "too few of the " << load.maps << " map tasks ran on a worker that has their input (6b.4)";
 }
 
@@ -149,19 +158,22 @@ void run_long_job(World& world) {
 
   if (one_in(random, 3)) {
     world.duplicate(grading::every_message, 1ms * random.below(8'000));
-    return cluster.expect_done();
+    cluster.expect_done();
+    return;
   }
-  world.at(load.task_time * (load.maps / 2 + random.below(cluster.tasks() - load.maps / 2)) /
-               load.workers,
-           [&] {
-             const NodeId victim = one_of(random, cluster.workers());
-             world.crash(victim);
-             if (one_in(random, 2)) {
-               world.restart(victim);
-             } else {
-               cluster.add_worker();
-             }
-           });
+
+  const auto crash_a_worker = [&] {
+    const NodeId victim = one_of(random, cluster.workers());
+    world.crash(victim);
+    if (one_in(random, 2)) {
+      world.restart(victim);
+    } else {
+      cluster.add_worker();
+    }
+  };
+  // The crash comes when at least half of the map tasks are done.
+  const std::uint64_t tasks_done = load.maps / 2 + random.below(cluster.tasks() - load.maps / 2);
+  world.at(load.task_time * tasks_done / load.workers, crash_a_worker);
   cluster.expect_done(1);
 }
 

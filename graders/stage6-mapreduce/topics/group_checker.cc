@@ -7,6 +7,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "runtime/codec/shown.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
 
@@ -20,10 +21,6 @@ template <class T>
 Description shown(const T& value) {
   const Shown shown = codec::shown(value);
   return describe_json(shown.name + shown.json);
-}
-
-bool contains(const std::vector<Event>& events, const Event& event) {
-  return std::ranges::find(events, event) != events.end();
 }
 
 }  // namespace
@@ -86,7 +83,7 @@ void GroupChecker::track(const Leave& leave, const std::vector<Event>&) {
 }
 
 void GroupChecker::track(const Heartbeat& heartbeat, const std::vector<Event>& events) {
-  if (contains(events, Rejoin{heartbeat.member})) return;
+  if (contains(events, Event(Rejoin{heartbeat.member}))) return;
   if (!is_active(heartbeat.member, heartbeat.generation)) {
     fail(
         fmt::format("member {} has lost its partitions of generation {}, so the group must respond "
@@ -101,7 +98,7 @@ void GroupChecker::track(const Commit& commit, const std::vector<Event>& events)
                         partitions_of(commit.member).contains(commit.partition);
   const Committed accepted{commit.member, commit.partition, commit.position};
   const Event expected = is_owner ? Event(accepted) : Event(Rejoin{commit.member});
-  if (!contains(events, expected) || (!is_owner && contains(events, accepted))) {
+  if (!contains(events, expected) || (!is_owner && contains(events, Event(accepted)))) {
     fail(
         describe("member {} {} partition {} in generation {}, so the group must respond to its "
                  "commit with {} (6d.12)",

@@ -199,8 +199,7 @@ void Partition::expect_high_watermark(Offset high_watermark) {
   if (reported == high_watermark) return;
   fail(
       describe("expected leader {} to report with HighWatermarkAdvanced that its high watermark "
-               "has risen to {}; "
-               "the last one reported was {} (6d.4)",
+               "has risen to {}; the last one reported was {} (6d.4)",
                leader_and_isr_.leader, high_watermark, reported));
 }
 

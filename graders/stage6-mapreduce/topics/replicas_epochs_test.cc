@@ -54,7 +54,8 @@ GRADED_TEST(Replicas, ARestartBeforeAFailover, 2,
 
     world.isolate(second);
     partition.restart({second});
-    world.run_for(500ms).crash(first);
+    world.run_for(500ms);
+    world.crash(first);
     partition.elect(second, {second}, {second});
     partition.expect_log();
   });

@@ -73,7 +73,8 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
     expect_pending(partition, uncommitted, "an in-sync replica does not have it (6d.4)");
     partition.expect_high_watermark(end);
 
-    world.crash(first).heal();
+    world.crash(first);
+    world.heal();
     partition.elect(third, {second, third});
     partition.expect_log();
   });
@@ -89,7 +90,7 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
     partition.pause_controller();
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    partition.wait_for_alter_isr(second, false);
+    partition.wait_for_alter_isr(second, /*is_included=*/false);
 
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
@@ -129,7 +130,7 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     // 2. The leader requests to add the follower back, but receives no response.
     partition.pause_controller();
     world.heal();
-    partition.wait_for_alter_isr(second, true);
+    partition.wait_for_alter_isr(second, /*is_included=*/true);
 
     // 3. Without the follower, a new record must not commit.
     world.isolate(second);
@@ -159,11 +160,13 @@ GRADED_TEST(Replicas, AnUnansweredRequestStillCounts, 1,
 
     // 2. The leader requests to add `second`, but receives no response.
     partition.pause_controller();
-    world.heal().isolate(third);
-    partition.wait_for_alter_isr(second, true);
+    world.heal();
+    world.isolate(third);
+    partition.wait_for_alter_isr(second, /*is_included=*/true);
 
     // 3. Now only `third` is reachable, which isn't enough to commit.
-    world.heal().isolate(second);
+    world.heal();
+    world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call, "the controller may have accepted the first request (6d.6)");
@@ -183,11 +186,14 @@ GRADED_TEST(
     for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch());
 
     // 2. `second` leads after a restart, so its high watermark can be stale.
-    world.crash(first).crash(second).restart(second).heal();
+    world.crash(first);
+    world.crash(second);
+    world.restart(second);
+    world.heal();
     partition.elect(second, {first, second});
 
     // 3. Fail over to `third` as soon as it is proposed for the in-sync set.
-    partition.wait_for_alter_isr(third, true);
+    partition.wait_for_alter_isr(third, /*is_included=*/true);
     world.crash(second);
     partition.elect(third, {third});
     partition.expect_log();
@@ -198,10 +204,14 @@ GRADED_TEST(Replicas, MessagesHaveALimit, 1,
             "a message carries at most `max_bytes` of records (6d.5)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2, {.max_bytes = 50'000});
-    const auto observation = world.isolate(second).observe([](const sim::Envelope& message) {
-      EXPECT_LE(message.bytes.size(), 75'000U)
+    world.isolate(second);
+    const auto observation = world.observe([](const sim::Envelope& message) {
+      // This leaves ample room for headers, but none for a second batch.
+      constexpr std::size_t max_message_bytes = 75'000;
+      EXPECT_LE(message.bytes.size(), max_message_bytes)
           << "a message is too large for a max_bytes of 50,000 (6d.5)";
     });
+
     partition.elect(first, {first});
     for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch(1, 49'999));
     world.heal();
@@ -247,7 +257,9 @@ GRADED_TEST(
     partition.append_committed(partition.batch());
     world.isolate(second);
     partition.append(partition.batch(), Acks::leader);
-    world.run_for(1200ms).heal().run_for(partition.liveness_timeout());
+    world.run_for(1200ms);
+    world.heal();
+    world.run_for(partition.liveness_timeout());
     expect_never_removed(partition, second,
                          "which was unreachable for only 1.2s with a max_lag of 2s");
   });
@@ -301,7 +313,8 @@ GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
       world.drop([&](const sim::Envelope& message) {
         return message.from == second && ++sent > messages;
       });
-      world.input(second, Input(partition.leader_and_isr())).run_for(500ms);
+      world.input(second, Input(partition.leader_and_isr()));
+      world.run_for(500ms);
       partition.append_committed(partition.batch());
     });
   }
@@ -342,7 +355,10 @@ GRADED_TEST(Replicas, TrimmingCommitsNothing, 1,
     const Offset end = partition.append_committed(partition.batch()) + 1;
 
     // 3. `first` trims that offset and then receives the delayed reelection.
-    world.input(first, Input(Trim{end})).run_for(1s).input(first, Input(delayed)).run_for(1s);
+    world.input(first, Input(Trim{end}));
+    world.run_for(1s);
+    world.input(first, Input(delayed));
+    world.run_for(1s);
     expect_pending(partition, lost, "no other replica has it (6d.4)");
   });
 }

@@ -48,7 +48,12 @@ class Swarm {
          {&Swarm::produce, &Swarm::append, &Swarm::read, &Swarm::trim, &Swarm::fail_over,
           &Swarm::fail_over, &Swarm::delay_controller, &Swarm::restart})
       nemesis.workload.emplace_back(std::bind_front(operation, this));
-    drawn_ ? run_nemesis(world_, nemesis, *drawn_) : run_nemesis(world_, nemesis);
+
+    if (drawn_) {
+      run_nemesis(world_, nemesis, *drawn_);
+    } else {
+      run_nemesis(world_, nemesis);
+    }
   }
 
  private:
@@ -96,12 +101,18 @@ class Swarm {
     if (one_in(random, 2)) append(at, random);
     const NodeId id = one_in(random, 2) ? at : one_of(random, partition_.replicas());
     if (!world_.run_for(one_of<Duration>(random, {0ms, 1ms})).is_up(id)) return;
-    world_.crash(id).restart(id).run_for(one_of<Duration>(random, {0ms, 12ms, 12ms}));
+    world_.crash(id);
+    world_.restart(id);
+    world_.run_for(one_of<Duration>(random, {0ms, 12ms, 12ms}));
     partition_.elect(leader(), in_sync());
   }
 
   void delay_controller(NodeId, Random& random) {
-    one_in(random, 4) ? partition_.resume_controller() : partition_.pause_controller();
+    if (one_in(random, 4)) {
+      partition_.resume_controller();
+    } else {
+      partition_.pause_controller();
+    }
   }
 
   /// Resends all batches from the first unacknowledged one, and returns how many there were.
@@ -214,7 +225,10 @@ class Swarm {
       partition_.read_now(offset, random_.below(200));
     }
 
-    if (!has_records) return mark("all records of a producer are deleted");
+    if (!has_records) {
+      mark("all records of a producer are deleted");
+      return;
+    }
     partition_.expect_refusal(
         partition_.append(sequenced_batch(id, producer.next_sequence + 1), Acks::all),
         Reason::out_of_order, "a record of this producer is missing (6d.8)");

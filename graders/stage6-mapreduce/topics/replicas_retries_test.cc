@@ -73,15 +73,15 @@ void retry_at_each_leader(World& world, int more_producers) {
 
   partition.append_committed(sequenced_batch(9, 8, 1));
   partition.append_committed(sequenced_batch(9, 9, 1));
-  partition.append(sequenced_batch(9, 0),
-                   Acks::all);  // so old that the leader is allowed to reject it
+  // This retry is so old that the leader is allowed to reject it.
+  partition.append(sequenced_batch(9, 0), Acks::all);
   partition.expect_log();
 }
 
 GRADED_TEST(
     Replicas, RetriesAndGaps, 2,
     "every leader recognizes retries and rejects a batch if earlier records are missing (6d.8)") {
-  simulate({.options = limited, .runs = 2}, retry_at_each_leader, 0);
+  simulate({.options = limited, .runs = 2}, retry_at_each_leader, /*more_producers=*/0);
   simulate({.options = limited}, retry_at_each_leader, grading::large_count);
 }
 

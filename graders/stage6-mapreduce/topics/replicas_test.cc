@@ -132,9 +132,10 @@ GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
 
     // 2. Trim past the follower's position before letting it catch up.
     trim(world, {first}, 3);
-    world.run_for(1s).heal();
+    world.run_for(1s);
+    world.heal();
     partition.pause_controller();
-    partition.wait_for_alter_isr(second, true);
+    partition.wait_for_alter_isr(second, /*is_included=*/true);
     partition.resume_controller();
 
     // 3. After a failover, sequence 2 must be accepted although the follower never saw sequence 1.

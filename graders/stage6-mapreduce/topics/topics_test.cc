@@ -78,9 +78,10 @@ GRADED_TEST(Topics, KeysAreSpread, 1,
       const std::vector<std::string> keys = sample_keys(prefix);
       for (const std::uint32_t partition : partitions_of(keys, count)) ++sizes[partition];
       for (std::uint32_t partition = 0; partition < count; ++partition) {
-        // With a uniform hash, this check fails less than once in 10^20 runs.
-        const std::size_t mean = keys.size() / count;
-        if (sizes[partition] > mean / 4 * 3 && sizes[partition] < mean / 4 * 5) continue;
+        // We accept a quarter more or less than the mean (6d.1). With a uniform hash, this check
+        // fails less than once in 10^20 runs.
+        const std::size_t quarter = keys.size() / count / 4;
+        if (3 * quarter < sizes[partition] && sizes[partition] < 5 * quarter) continue;
         fail(
             describe("{} keys such as {} must spread over {} partitions, but partition {} gets "
                      "{} of them (6d.1)",

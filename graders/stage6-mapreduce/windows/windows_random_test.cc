@@ -31,7 +31,10 @@ class RandomStream {
   void send_event() {
     const std::string key = std::array{"", "a", "b"}.at(random_.below(3));
     const int newest = first_open_ + ahead_ + 2 - below(lateness_ + overlap_ - ahead_ + 4);
-    if (has_sessions_) return extend_session(newest, key);
+    if (has_sessions_) {
+      extend_session(newest, key);
+      return;
+    }
 
     // Timestamps within the first `remainder_` of a slide belong to one extra window.
     const bool is_first = remainder_ > 0ms && below(2) == 0;
@@ -78,7 +81,10 @@ class RandomStream {
   /// backward in steps smaller than the gap.
   void extend_session(int number, const std::string& key) {
     const auto known = windows_.find({number, key});
-    if (known == windows_.end()) return send(key, end_of(number) - gap_, number, number);
+    if (known == windows_.end()) {
+      send(key, end_of(number) - gap_, number, number);
+      return;
+    }
 
     const Instant near = known->second.begin - random_duration(gap_);
     const Instant far = near - random_duration(gap_);

@@ -141,8 +141,13 @@ GRADED_TEST(
 /// within two minutes, which bounds the state that is needed.
 void expect_bounded_state(const WindowConfig& config) {
   constexpr std::size_t key_size = 350;
-  constexpr std::size_t keys_in_use = 20 * 120;
-  constexpr std::size_t max_state_bytes = 4 * keys_in_use * key_size;
+  constexpr int keys_per_second = 20;
+  constexpr int timely_per_second = 15;
+  constexpr int window_lifetime = 120;  // in seconds, including the allowed lateness
+
+  // An operator may store each key several times, for example in an index of deadlines (6e.7).
+  constexpr std::size_t max_copies = 4;
+  constexpr std::size_t max_state_bytes = max_copies * keys_per_second * window_lifetime * key_size;
 
   const grading::SolutionMemory memory;
   const auto windows = make_windows(config);
@@ -150,10 +155,11 @@ void expect_bounded_state(const WindowConfig& config) {
   constexpr int seconds = 3'600;
   for (int second = 0; second < seconds; ++second) {
     const Instant now(second * 1s);
-    for (int i = 0; i < 20; ++i) {
-      std::string key = std::to_string(second * 20 + i) + " was here, and never returns";
+    for (int i = 0; i < keys_per_second; ++i) {
+      std::string key =
+          std::to_string(second * keys_per_second + i) + " was here, and never returns";
       key.resize(key_size, '.');
-      windows->receive(0, Event{key, 1, i < 15 ? now : now - 1h});
+      windows->receive(0, Event{key, 1, i < timely_per_second ? now : now - 1h});
     }
     if (second % 10 != 0) continue;
     for (const Output& output : windows->receive(0, Watermark{now})) {
@@ -162,7 +168,8 @@ void expect_bounded_state(const WindowConfig& config) {
     }
   }
 
-  EXPECT_GE(counted, 15 * (seconds - 120)) << "the windows must count all events (6e.4)";
+  EXPECT_GE(counted, timely_per_second * (seconds - window_lifetime))
+      << "the windows must count all events (6e.4)";
   EXPECT_LE(windows->save().size(), max_state_bytes)
       << "the saved state must not keep old windows, because they are over (6e.7)";
   EXPECT_LE(memory.taken(), max_state_bytes + grading::SolutionMemory::tolerance)
