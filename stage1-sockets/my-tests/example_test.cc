@@ -16,6 +16,7 @@ MY_TEST(HalfAFrame, "the server answers a frame only when it is complete") {
   grading::ServerProcess server(start_echo);
   grading::Wire client(server);
   const std::string frame = encode_frame("hello");
+
   client.send(frame.substr(0, 6));
   client.expect_silence();
   client.send(frame.substr(6));

@@ -37,7 +37,9 @@ MY_TEST(OneLeaderInATerm, "a term never has two leaders, and a server leads afte
     for (const NodeId id : servers) {
       world.add(id, [&] { return make_server({.servers = servers}); });
     }
+
     world.always("a term has one leader", [&] { return find_second_leader(world); });
+
     using enum grading::FaultKind;
     grading::run_nemesis(world, {.nodes = servers, .timeout = 300ms, .faults = {pause, partition}});
     EXPECT_TRUE(world.run_until([&] { return has_leader(world); }, 10s)) << "no leader";

@@ -46,6 +46,7 @@ inline PeerMessage decode(const std::string& bytes) {
   in >> kind >> request >> stored.version.counter >> stored.version.writer;
   in.ignore(1);
   std::getline(in, stored.value);
+
   switch (kind) {
     case 0:
       return Query{request};
@@ -134,11 +135,13 @@ class Replica {
   Response await_answer(Action action) {
     ++request_;
     act(action);
+
     timeout_.expires_after(answer_timeout);
     timeout_.async_wait([this, request = request_](asio::error_code cancelled) {
       if (cancelled) return;
       act([&](RegisterEffects& effects) { register_.on_peer_timeout(request, effects); });
     });
+
     while (!answers_.contains(request_)) io_.run_one();
     timeout_.cancel();
     return answers_.at(request_);

@@ -18,6 +18,7 @@ Register::Register(RegisterConfig config) : config_(config) {}
 
 void Register::read(RequestId request, RegisterEffects& effects) {
   if (is_majority_alone()) return answer(request, stored_.value, effects);
+
   pending_[request] = {.phase = PendingRequest::Phase::read};
   effects.to_peer.push_back(Query{request});
 }
@@ -27,6 +28,7 @@ void Register::write(RequestId request, std::string value, RegisterEffects& effe
     stored_ = {std::move(value), next_version()};
     return answer(request, {}, effects);
   }
+
   pending_[request] = {.phase = PendingRequest::Phase::write_query,
                        .write = {std::move(value), {}}};
   effects.to_peer.push_back(Query{request});
@@ -42,6 +44,7 @@ void Register::on(const Query& message, RegisterEffects& effects) {
 
 void Register::on(const QueryReply& message, RegisterEffects& effects) {
   adopt_if_newer(message.stored);
+
   const auto found = pending_.find(message.request);
   if (found == pending_.end()) return;
   PendingRequest& pending = found->second;
@@ -68,6 +71,7 @@ void Register::on(const Update& message, RegisterEffects& effects) {
 void Register::on(const UpdateAck& message, RegisterEffects& effects) {
   const auto found = pending_.find(message.request);
   if (found == pending_.end() || found->second.phase != PendingRequest::Phase::update_ack) return;
+
   adopt_if_newer(found->second.write);
   answer(message.request, {}, effects);
   pending_.erase(found);
@@ -76,6 +80,7 @@ void Register::on(const UpdateAck& message, RegisterEffects& effects) {
 void Register::on_peer_timeout(RequestId request, RegisterEffects& effects) {
   auto found = pending_.extract(request);
   if (found.empty()) return;
+
   if (config_.choice == Choice::consistency) {
     effects.to_clients.emplace_back(request, Response{.available = false});
     return;
@@ -83,6 +88,7 @@ void Register::on_peer_timeout(RequestId request, RegisterEffects& effects) {
 
   PendingRequest& pending = found.mapped();
   if (pending.phase == PendingRequest::Phase::read) return answer(request, stored_.value, effects);
+
   // If we already sent the Update, the write has to keep that version because the peer might have
   // stored it.
   if (pending.phase == PendingRequest::Phase::write_query) pending.write.version = next_version();

@@ -35,8 +35,10 @@ class LineDecoder {
     const bool is_complete = end != rest.npos;
     std::string_view line = rest.substr(0, end);
     if (line.ends_with('\r')) line.remove_suffix(1);
+
     too_long_ = line.size() > max_line_;
     if (!is_complete || too_long_) return std::nullopt;
+
     consumed_ += end + 1;
     return std::string(line);
   }
@@ -71,6 +73,7 @@ class Chat {
       const std::string_view bytes = co_await connection.read();
       if (bytes.empty()) co_return;
       lines.feed(bytes);
+
       while (const auto line = lines.next()) {
         ChatEffects effects = rooms_.on_line(id, *line);
         send_all(std::move(effects.outgoing));
@@ -80,6 +83,7 @@ class Chat {
         co_await asio::post(co_await asio::this_coro::executor, asio::use_awaitable);
         if (!connections_.contains(id)) co_return;  // disconnected for being slow
       }
+
       if (lines.too_long()) co_return send_all({{"ERROR that line is too long\n", {id}}});
     }
   }
@@ -102,11 +106,13 @@ class Chat {
   bool deliver(ConnectionId id, std::string_view line) {
     const auto found = connections_.find(id);
     if (found == connections_.end()) return true;  // closed since the recipient list was built
+
     Connection& connection = *found->second;
     if (connection.queued_bytes() + line.size() <= config_.max_queued_bytes) {
       connection.send(line);
       return true;
     }
+
     connection.abort();
     connections_.erase(found);
     return false;

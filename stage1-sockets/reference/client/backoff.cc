@@ -8,6 +8,7 @@ Backoff::Backoff(BackoffConfig config, std::uint64_t seed) : config_(config), ra
 
 DelayRange Backoff::range(std::uint64_t attempt) const {
   OCTET_CHECK(attempt > 0, "attempts are counted from 1");
+
   // We shift the cap down instead of shifting the base up, which could overflow. Beyond 62
   // doublings, any positive base exceeds any cap.
   const std::uint64_t doublings = attempt - 1;

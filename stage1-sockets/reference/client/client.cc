@@ -144,12 +144,14 @@ void Client::State::close() {
 asio::awaitable<void> Client::State::stay_connected() {
   using namespace asio::experimental::awaitable_operators;
   const auto self = shared_from_this();
+
   while (!closed && has_unsent()) {
     asio::error_code error;
     log("connecting");
     co_await socket.async_connect(server, asio::redirect_error(asio::use_awaitable, error));
     log(error ? error.message() : "connected");
     if (!error && !closed) co_await (send_requests() && receive_replies());
+
     disconnect();
     end_as_lost(first_unsent);
     if (closed) break;
@@ -187,6 +189,7 @@ asio::awaitable<void> Client::State::receive_replies() {
   std::array<char, 16 << 10> buffer;
   asio::error_code error;
   bool is_valid = true;
+
   while (is_valid) {
     const std::size_t count = co_await socket.async_read_some(
         asio::buffer(buffer), asio::redirect_error(asio::use_awaitable, error));
@@ -195,6 +198,7 @@ asio::awaitable<void> Client::State::receive_replies() {
     while (const auto payload = decoder.next()) is_valid = is_valid && handle_reply(*payload);
     is_valid = is_valid && !decoder.too_long();
   }
+
   disconnect();
 }
 
@@ -221,6 +225,7 @@ bool Client::State::handle_reply(std::string_view payload) {
   if (payload.size() < number_bytes) return false;
   const Number number = number_of(payload);
   if (number >= first_unsent) return true;  // no such request was sent
+
   const bool in_time =
       end(number, {.status = Reply::Status::ok, .body = std::string(payload.substr(number_bytes))});
   if (in_time) backoff.reset();

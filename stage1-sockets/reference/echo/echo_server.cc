@@ -15,9 +15,11 @@ asio::awaitable<void> echo(std::shared_ptr<Connection> connection, EchoConfig co
     const std::string_view bytes = co_await connection->read();
     if (bytes.empty()) break;
     decoder.feed(bytes);
+
     std::string replies;
     while (const auto payload = decoder.next()) append_frame(replies, *payload);
     connection->send(replies);
+
     // Apply backpressure so that a peer can't exhaust our memory by sending frames without reading
     // the replies.
     co_await connection->drain(Connection::high_watermark);

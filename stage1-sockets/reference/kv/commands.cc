@@ -96,6 +96,7 @@ std::variant<SetOptions, RespValue> parse_set_options(const Call& call) {
       if (rest.size() < 2 || options.expiry != Keyspace::never) return syntax_error;
       const auto count = parse_integer(rest[1]);
       if (!count) return not_an_integer;
+
       const auto expiry = in_seconds ? checked_add<seconds>(call.now, *count)
                                      : checked_add<milliseconds>(call.now, *count);
       if (!expiry || *count <= 0) return invalid_expiry;
@@ -105,6 +106,7 @@ std::variant<SetOptions, RespValue> parse_set_options(const Call& call) {
       return syntax_error;
     }
   }
+
   if (options.if_absent && options.if_exists) return syntax_error;
   return options;
 }
@@ -113,10 +115,12 @@ RespValue set(const Call& call) {
   const auto parsed = parse_set_options(call);
   if (const auto* error = std::get_if<RespValue>(&parsed)) return *error;
   const auto& options = std::get<SetOptions>(parsed);
+
   if (options.if_absent || options.if_exists) {
     const bool exists = call.keys.find(call.args[0], call.now) != nullptr;
     if (exists != options.if_exists) return RespValue::make_null_bulk();
   }
+
   call.keys.set(call.args[0], call.args[1], options.expiry, call.now);
   return ok;
 }
@@ -128,9 +132,11 @@ RespValue append(const Call& call) {
     call.keys.set(call.args[0], text, Keyspace::never, call.now);
     return integer(text.size());
   }
+
   if (value->size() + text.size() > max_string) {
     return RespValue::make_error("ERR string exceeds maximum allowed size");
   }
+
   value->append(text);
   return integer(value->size());
 }
@@ -165,9 +171,11 @@ RespValue add(const Call& call, std::int64_t increment) {
     if (!old) return not_an_integer;
     sum = *old;
   }
+
   if (__builtin_add_overflow(sum, increment, &sum)) {
     return RespValue::make_error("ERR increment or decrement would overflow");
   }
+
   if (value) {
     *value = std::to_string(sum);
   } else {
@@ -232,6 +240,7 @@ RespValue expire(const Call& call) {
 template <class Unit>
 RespValue time_left(const Call& call) {
   if (!call.keys.find(call.args[0], call.now)) return integer(-2);
+
   const auto expiry = call.keys.expiry(call.args[0], call.now);
   if (expiry == Keyspace::never) return integer(-1);
   const Clock::duration unit = Unit(1);
@@ -275,6 +284,7 @@ RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
                   Clock::time_point now) {
   OCTET_CHECK(!command.empty(), "a command starts with its name");
   const auto args = command.subspan(1);
+
   const auto found = std::ranges::find_if(command_table, [&](const Command& entry) {
     return equal_ignoring_case(command[0], entry.name);
   });
@@ -283,6 +293,7 @@ RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
     return RespValue::make_error("ERR unknown command '" + std::string(command[0].substr(0, 64)) +
                                  "'");
   }
+
   if (args.size() < found->min_args || args.size() > found->max_args) {
     return wrong_number_of_arguments(command[0]);
   }

@@ -21,6 +21,7 @@ asio::awaitable<void> serve(std::shared_ptr<Connection> connection, std::shared_
     const std::string_view bytes = co_await connection->read();
     if (bytes.empty()) break;
     decoder.feed(bytes);
+
     std::string replies;
     while (const auto command = keep_open ? decoder.next() : std::nullopt) {
       if (command->empty()) continue;
@@ -34,10 +35,12 @@ asio::awaitable<void> serve(std::shared_ptr<Connection> connection, std::shared_
         if (connection->peer().port() == 0) co_return;  // the connection has closed
       }
     }
+
     if (const auto error = decoder.error()) {
       append_resp(replies, RespValue::make_error("ERR " + *error));
       keep_open = false;
     }
+
     connection->send(replies);
     co_await connection->drain(Connection::high_watermark);
   }

@@ -16,6 +16,7 @@ TEST(KvServer, AbandonsThePipelineOfAClientThatResets) {
   asio::io_context io;
   const auto loopback = asio::ip::address_v4::loopback();
   KvServer server(io, {loopback, 0}, {});
+
   const auto ask = [&](const std::string& commands) {
     asio::ip::tcp::socket client(io);
     client.connect({loopback, server.port()});
@@ -27,10 +28,13 @@ TEST(KvServer, AbandonsThePipelineOfAClientThatResets) {
     io.poll();
     return reply;
   };
+
   std::string pipeline = "SET k " + std::string(12'000, 'v') + "\r\n";
   for (int i = 0; i < 2'500; ++i) pipeline += "GET k\r\n";
   ask(pipeline + "SET last v\r\n");
+
   EXPECT_EQ(ask("EXISTS last\r\n"), ":0\r\n");
+
   server.stop();
   io.run();
 }

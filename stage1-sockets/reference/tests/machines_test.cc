@@ -19,6 +19,7 @@ void expect_grade(const std::string& machine, int status, const std::string& tex
        .errors = Launch::Output::pipe});
   std::string output = machine + '\n';
   while (const auto line = grader.read_line()) output += *line + '\n';
+
   EXPECT_EQ(grader.wait().exit_code, status) << output;
   EXPECT_NE(output.find(text), std::string::npos) << output;
   EXPECT_EQ(output.find("FAILED"), std::string::npos) << output;

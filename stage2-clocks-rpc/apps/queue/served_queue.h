@@ -42,6 +42,7 @@ class ServedQueue final : public AnyNode {
       return send_to_queue(effects, [&](auto& out) { return queue_->fire(inner, world, out); })
           .second;
     }
+
     std::vector<AnyEffect> inner_effects;
     if (!server_->fire(inner, world, inner_effects)) return false;
     serve(inner_effects, world, effects);
@@ -79,11 +80,13 @@ class ServedQueue final : public AnyNode {
         forward_effect(std::move(effect), server_prefix, effects);
         continue;
       }
+
       rpc::ServerOutput output;
       decode(effect.bytes, output);
       const auto& execute = std::get<rpc::Execute>(output);
       const rpc::ServerInput done =
           rpc::Executed{execute.ticket, result_of(execute.body, world, effects)};
+
       std::vector<AnyEffect> more;
       server_->input(encode(done), world, more);
       serve(std::move(more), world, effects);
@@ -118,6 +121,7 @@ class ServedQueue final : public AnyNode {
   std::pair<std::string, bool> send_to_queue(std::vector<AnyEffect>& effects, Send send) {
     std::vector<AnyEffect> inner_effects;
     const bool handled = send(inner_effects);
+
     std::string result;
     for (AnyEffect& effect : inner_effects) {
       const bool is_answer = effect.kind == AnyEffect::Kind::emit;
@@ -128,6 +132,7 @@ class ServedQueue final : public AnyNode {
         result = std::move(reply);
       }
     }
+
     return {std::move(result), handled};
   }
 

@@ -20,12 +20,14 @@ void Bully::on(const RecheckTimeout&, Context& ctx) {
 void Bully::hold_election(Context& ctx) {
   if (status_ != Status::normal) return;  // an election is already in progress
   status_ = Status::asking;
+
   bool is_highest = true;
   for (const NodeId member : config_.members) {
     if (member <= ctx.id()) continue;
     is_highest = false;
     ctx.send(member, AreYouUp{});
   }
+
   if (is_highest) return halt_all_below(ctx);
   ctx.set_timer(AnswerTimeout{}, 2 * config_.max_delay);
 }
@@ -38,6 +40,7 @@ void Bully::on(const AreYouUp&, NodeId from, Context& ctx) {
 void Bully::on(const IAmUp&, NodeId, Context& ctx) {
   if (status_ != Status::asking) return;
   ctx.cancel_timer(AnswerTimeout{});
+
   // Allow one delay for our probe to reach the highest live process, plus five for that process's
   // election: two to probe, two to halt and one to announce.
   wait_for_coordinator(6 * config_.max_delay, ctx);
@@ -52,6 +55,7 @@ void Bully::halt_all_below(Context& ctx) {
   for (const NodeId member : config_.members) {
     if (member < ctx.id()) ctx.send(member, Halt{});
   }
+
   // Wait one delay for Halt to arrive, and another for any messages that the lower processes sent
   // before they halted. Otherwise a stale Coordinator could arrive after ours.
   ctx.set_timer(HaltTimeout{}, 2 * config_.max_delay);
@@ -67,6 +71,7 @@ void Bully::on(const HaltTimeout&, Context& ctx) {
   status_ = Status::normal;
   leader_ = ctx.id();
   ctx.emit(Elected{ctx.id()});
+
   for (const NodeId member : config_.members) {
     if (member < ctx.id()) ctx.send(member, Coordinator{});
   }
@@ -75,6 +80,7 @@ void Bully::on(const HaltTimeout&, Context& ctx) {
 void Bully::on(const Coordinator&, NodeId from, Context& ctx) {
   const std::optional<NodeId> expected = halted_by_ ? halted_by_ : leader_;
   if (from != expected) return;  // possibly an old announcement, which must not cancel our timer
+
   halted_by_.reset();
   stop(ctx);
   leader_ = from;

@@ -65,9 +65,11 @@ void Ring::handle(Token token, Context& ctx) {
 
 void Ring::handle_candidate(Token token, Context& ctx) {
   if (token.id == ctx.id()) return become_leader(ctx);
+
   // Seeing a token twice means that its owner is down, and it would circulate forever unless we
   // drop it.
   if (has_passed_us(token, ctx)) return;
+
   participate(ctx);
   forward(std::move(token), ctx);
 }
@@ -85,11 +87,13 @@ void Ring::handle_leader(Token token, Context& ctx) {
   // A token that comes by twice has skipped its leader, which must have crashed.
   if (!is_own && has_passed_us(token, ctx)) return hold_election(ctx);
   if (is_own && !leader_) return;  // stale token, such as from before a crash; keep electing
+
   // Even the leader leaves the election timer running until its announcement returns, since a
   // higher process might drop the token along the way.
   participates_ = false;
   ctx.cancel_timer(ElectionTimeout{});
   if (is_own) return;
+
   set_leader(token.id, ctx);
   forward(std::move(token), ctx);
 }
@@ -111,6 +115,7 @@ void Ring::send(std::uint64_t hop, Context& ctx) {
     ctx.send(of.to, Forward{hop, of.token});
     return ctx.set_timer(AckTimeout{hop}, 2 * config_.max_delay);
   }
+
   const Token back = of.token;  // we skipped every other process and are next in line
   hops_.erase(hop);
   handle(back, ctx);

@@ -103,10 +103,12 @@ std::optional<std::string_view> FieldReader::bytes(Tag tag) {
 
 std::optional<std::vector<std::uint64_t>> FieldReader::numbers(Tag tag) {
   if (!find(tag, Kind::numbers)) return std::nullopt;
+
   const std::uint64_t count = read_varint();
   std::vector<std::uint64_t> values;
   values.reserve(safe_capacity(count));
   while (values.size() < count && !malformed_) values.push_back(read_varint());
+
   if (malformed_) return std::nullopt;
   read_key();
   return values;
@@ -114,10 +116,12 @@ std::optional<std::vector<std::uint64_t>> FieldReader::numbers(Tag tag) {
 
 std::optional<std::vector<std::string_view>> FieldReader::blocks(Tag tag) {
   if (!find(tag, Kind::blocks)) return std::nullopt;
+
   const std::uint64_t count = read_varint();
   std::vector<std::string_view> values;
   values.reserve(safe_capacity(count));
   while (values.size() < count && !malformed_) values.push_back(read_block());
+
   if (malformed_) return std::nullopt;
   read_key();
   return values;
@@ -183,6 +187,7 @@ std::uint64_t FieldReader::read_varint() {
     rest_.remove_prefix(1);
     value |= (byte & low_bits) << shift;
     if (byte >= more_bit) continue;
+
     const bool is_overlong = byte == 0 && shift > 0;
     const bool has_65_bits = shift == 63 && byte > 1;
     return is_overlong || has_65_bits ? fail() : value;

@@ -21,6 +21,7 @@ void AntiEntropy::on(const ExchangeTimeout&, Context& ctx) {
   std::erase(peers, ctx.id());
   Digest digest;
   for (const auto& [key, entry] : entries_) digest.versions[key] = entry.version;
+
   ctx.send(peers[ctx.choose(peers.size())], std::move(digest));
   ctx.set_timer(ExchangeTimeout{}, config_.interval);
 }
@@ -32,17 +33,20 @@ void AntiEntropy::on(const Digest& digest, NodeId from, Context& ctx) {
     const bool is_known = theirs != digest.versions.end() && theirs->second >= entry.version;
     if (!is_known) difference.newer[key] = entry;
   }
+
   for (const auto& [key, version] : digest.versions) {
     const auto ours = entries_.find(key);
     const bool is_known = ours != entries_.end() && ours->second.version >= version;
     if (!is_known) difference.wanted.push_back(key);
   }
+
   if (difference.newer.empty() && difference.wanted.empty()) return;
   ctx.send(from, std::move(difference));
 }
 
 void AntiEntropy::on(const Difference& difference, NodeId from, Context& ctx) {
   merge(difference.newer);
+
   Push newer;
   for (const std::string& key : difference.wanted) {
     const auto ours = entries_.find(key);

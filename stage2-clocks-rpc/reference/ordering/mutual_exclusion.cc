@@ -49,9 +49,11 @@ void MutualExclusion::on(const LockRelease& message, NodeId from, Context& ctx) 
 void MutualExclusion::update_peer(NodeId from, const PeerState& update, Context& ctx) {
   OCTET_CHECK(!is_inside_ || request_, "a member keeps its request until it leaves");
   clock_.receive(update.timestamp);
+
   PeerState& last_seen = others_.at(from);
   if (!clocks::comes_before(last_seen.timestamp, update.timestamp)) return;  // old, or a duplicate
   OCTET_CHECK(!is_inside_ || is_granted_by(update), "no earlier request appears after we enter");
+
   last_seen = update;
   enter_if_granted(ctx);
 }
@@ -61,6 +63,7 @@ void MutualExclusion::enter_if_granted(Context& ctx) {
   if (!request_ || is_inside_) return;
   const auto grants = [this](const auto& other) { return is_granted_by(other.second); };
   if (!std::ranges::all_of(others_, grants)) return;
+
   is_inside_ = true;
   ctx.emit(Entered{});
 }

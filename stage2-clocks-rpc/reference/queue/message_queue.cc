@@ -11,6 +11,7 @@ void MessageQueue::start(std::span<const Protocol::Record> recovered, Context& c
     std::visit([this](const auto& content) { recover(content); }, record);
   }
   records_ = recovered.size();
+
   for (const auto& [receipt, number] : in_flight_) {
     ctx.set_timer(VisibilityTimeout{receipt}, config_.visibility_timeout);
   }
@@ -47,9 +48,11 @@ void MessageQueue::on(const Receive& receive, Context& ctx) {
   const auto first =
       std::ranges::find(messages_, 0U, [](const auto& message) { return message.second.receipt; });
   if (first == messages_.end()) return ctx.emit(Empty{receive.tag});
+
   auto& [number, message] = *first;
   ++message.deliveries;
   hide(number, ++last_receipt_);
+
   // Persist before delivering, so that a crash can't make us reuse the receipt or lose count of
   // deliveries.
   write(Delivered{number, message.receipt, message.deliveries}, ctx);
@@ -66,6 +69,7 @@ void MessageQueue::hide(std::uint64_t number, std::uint64_t receipt) {
 void MessageQueue::on(const Acknowledge& acknowledge, Context& ctx) {
   const auto delivery = in_flight_.find(acknowledge.receipt);
   if (delivery == in_flight_.end()) return;  // expired or unknown receipt
+
   ctx.cancel_timer(VisibilityTimeout{acknowledge.receipt});
   remove(delivery->second, ctx);
 }
@@ -74,6 +78,7 @@ void MessageQueue::on(const VisibilityTimeout& timer, Context& ctx) {
   const std::uint64_t number = in_flight_.at(timer.receipt);
   const Message& message = messages_.at(number);
   if (message.deliveries < config_.max_deliveries) return hide(number, 0);
+
   // Emit before logging the removal, so that a crash in between will duplicate the dead letter
   // rather than lose it.
   ctx.emit(DeadLetter{message.body});
@@ -99,6 +104,7 @@ void MessageQueue::compact_log(Context& ctx) {
     if (message.deliveries == 0) continue;
     records.push_back(Delivered{number, message.receipt, message.deliveries});
   }
+
   records_ = records.size();
   ctx.compact(std::move(records));
 }

@@ -83,15 +83,18 @@ TEST(Chat, PreservesTotalOrderAcrossACrashAndAPartition) {
   cluster.execute("input 1 one");
   cluster.execute("input 2 two");
   ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2).size() == 2; }));
+
   cluster.execute("kill 2");
   cluster.execute("input 1 three");
   cluster.execute("input 3 four");
   cluster.restart(2);
   ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, 2).size() == 4; }));
+
   cluster.execute("cut 1 3");
   cluster.execute("input 1 five");
   cluster.execute("input 3 six");
   cluster.execute("heal");
+
   for (const int id : {1, 3}) {
     ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, id).size() == 6; }))
         << "node " << id;
@@ -103,11 +106,14 @@ TEST(Chat, PreservesTotalOrderAcrossACrashAndAPartition) {
 
 TEST(UnorderedChat, AnAnswerIsReadBeforeItsQuestion) {
   TestCluster cluster(OCTET_UNORDERED_CHAT_NODE, 3);
+
   cluster.execute("cut 1 3");
   cluster.execute("input 1 lunch?");
   ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2).size() == 1; }));
+
   cluster.execute("input 2 yes");
   ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 3).size() == 1; }));
+
   cluster.execute("heal");
   ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 3).size() == 2; }));
   EXPECT_NE(delivered_by(cluster, 3), delivered_by(cluster, 2));
@@ -121,19 +127,23 @@ TEST(Queue, EveryCallIsExecutedOnceThroughAKillAndAPartition) {
   TestCluster cluster(OCTET_QUEUE_NODE, 3);
   cluster.execute("input 2 enqueue first");
   ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 2).size() == 1; }));
+
   cluster.execute("kill 1");
   cluster.execute("input 2 enqueue second");
   cluster.restart(1);
   ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 2).size() == 2; }));
+
   cluster.execute("cut 1 3");
   cluster.execute("input 3 receive");
   cluster.execute("heal");
   ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 3).size() == 1; }));
   EXPECT_EQ(results(cluster, 3)[0], R"({"tag":1,"result":"\"first\", receipt 1"})");
+
   cluster.execute("input 3 ack 1");
   cluster.execute("input 3 receive");
   cluster.execute("input 3 receive");
   ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 3).size() == 4; }));
+
   std::vector<std::string> last = results(cluster, 3);
   last.erase(last.begin());
   const auto has = [&](const std::string& part) {

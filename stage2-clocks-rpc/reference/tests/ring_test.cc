@@ -46,7 +46,9 @@ TEST(Ring, ACandidateThatSkippedTheLeaderDoesNotWin) {
   const Config config{.members = {12, neighbor, candidate, 7, 88}, .max_delay = 10ms};
   world.add(candidate, [&] { return make_node(Ring(config)); });
   world.add(neighbor, [] { return make_node(Neighbor()); });
+
   world.input(neighbor, Input(Elect{})).run_for(5ms);
+
   const std::vector<Output> outputs = world.outputs<Output>(candidate);
   ASSERT_EQ(outputs.size(), 1U);
   EXPECT_EQ(std::get<Elected>(outputs.front()).leader, NodeId(88));

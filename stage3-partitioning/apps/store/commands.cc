@@ -18,9 +18,11 @@ constexpr std::array<std::pair<std::string_view, Level>, 3> levels = {
 
 resp::Parsed<Operation> set(const Request& command) {
   if (command.size() == 3) return Operation(Overwrite{command[1], command[2]});
+
   if (command.size() == 4 || resp::to_upper(command[3]) != "CONTEXT") {
     return resp::error("ERR usage: SET key value [CONTEXT c]");
   }
+
   const auto context = bytes_of(command[4]);
   if (!context) return resp::error("ERR invalid context; pass the hex string from GETC");
   return Operation(Replace{command[1], command[2], *context});

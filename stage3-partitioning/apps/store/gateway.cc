@@ -56,11 +56,13 @@ asio::awaitable<std::string> Gateway::overwrite(const Overwrite& what, Connectio
   std::string context;
   if (connection.level == Level::strong && !deletes)
     co_return co_await write(what, context, connection);
+
   const Output end = co_await read(what.key, connection);
   const auto* got = std::get_if<GetResult>(&end);
   if (got == nullptr)
     co_return resp::error("FAILED nothing was written, because the read before it failed");
   if (deletes && got->values.empty()) co_return resp::integer(0);
+
   if (connection.level != Level::strong) context = got->context;
   const std::string written = co_await write(what, context, connection);
   const bool is_deleted = deletes && written == resp::simple("OK");

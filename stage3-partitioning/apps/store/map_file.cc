@@ -23,6 +23,7 @@ MapFile::MapFile(std::filesystem::path folder, const SlotMap& initial_map)
   std::filesystem::create_directories(folder_);
   std::ifstream in(folder_ / "maps");
   if (!in) return;
+
   const auto before = next_map(in);
   const auto now = next_map(in);
   const auto fits = [&](const std::optional<SlotMap>& map) {
@@ -42,6 +43,7 @@ void MapFile::add(const SlotMap& next) {
   out << slots::demo::to_string(maps_.now) << "\n" << slots::demo::to_string(next) << "\n";
   out.close();
   if (!out) throw std::runtime_error("cannot write " + temporary.string());
+
   std::filesystem::rename(temporary, folder_ / "maps");
   maps_ = {next, maps_.now};
 }

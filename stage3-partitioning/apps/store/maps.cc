@@ -38,6 +38,7 @@ std::optional<SlotMap> map_of(std::string_view text) {
   const auto epoch = to_integer<std::uint64_t>(words[1]);
   const auto replicas = to_integer<std::uint32_t>(words[2]);
   if (!epoch || !replicas || *replicas == 0) return std::nullopt;
+
   SlotMap map{.epoch = Epoch{*epoch}, .replicas = *replicas, .owners = {}};
   for (std::size_t i = 3; i < words.size(); ++i) {
     const auto owner = to_integer<std::uint32_t>(words[i]);

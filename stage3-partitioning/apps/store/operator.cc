@@ -56,12 +56,14 @@ void Operator::change(Change how, NodeId node) {
   const auto reject = [&](std::string_view why) {
     tcp::print(fmt::format("node {} {}", node.value, why));
   };
+
   std::vector<NodeId> members = slots::demo::members_of(maps().now);
   const bool was_member = std::erase(members, node) > 0;
   if (how == Change::join && was_member) return reject("has slots already");
   if (how == Change::leave && !was_member) return reject("has no slots");
   if (how == Change::join) members.push_back(node);
   if (members.empty()) return reject("can't leave, because no other node could take its slots");
+
   SlotMap next;
   try {
     next = plan_(maps().now, members);
@@ -72,6 +74,7 @@ void Operator::change(Change how, NodeId node) {
     return tcp::print(
         "plan() must return a map with a higher epoch and the same numbers of slots and replicas");
   }
+
   file_.add(next);
   for (const auto& [id, line] : connections_) distribute(id);
   const std::string what =

@@ -26,12 +26,14 @@ asio::awaitable<void> Operator::report_when_moved(std::string what) {
     const bool all_answer = std::ranges::all_of(report.nodes, [](const auto& node) {
       return node.second.owns == 0 || node.second.state.view.has_value();
     });
+
     if (maps().now.epoch != epoch) co_return;
     if (all_answer && report.in_transit == 0) {
       tcp::print(fmt::format("{}: {} slots with {} keys have moved", what, report.moved,
                              report.moved_keys));
       co_return;
     }
+
     if (polls == 50) tcp::print(what + ": not all slots have arrived yet; see status");
     co_await wait(200ms);
   }
@@ -62,6 +64,7 @@ asio::awaitable<States> Operator::poll_views() {
   };
   const auto poll =
       std::make_shared<Observation>(Observation{asio::steady_timer(io_, poll_timeout)});
+
   for (const auto& [id, line] : connections_) {
     poll->states[id].is_up = line->is_up();
     if (!line->is_up() || line->is_waiting()) continue;
@@ -71,6 +74,7 @@ asio::awaitable<States> Operator::poll_views() {
       if (--poll->waiting == 0) poll->deadline.cancel();
     });
   }
+
   if (poll->waiting > 0) {
     asio::error_code is_early;
     co_await poll->deadline.async_wait(asio::redirect_error(asio::use_awaitable, is_early));

@@ -25,6 +25,7 @@ Report::Node node_of(NodeId id, const NodeState& state, const SlotMap& map) {
   Report::Node node{.state = state};
   node.owns = static_cast<std::size_t>(std::ranges::count(map.owners, id));
   if (!state.view) return node;
+
   for (const auto& [slot, keys] : state.view->slots) {
     node.serves.push_back(slot);
     node.keys += keys_with_value(keys);
@@ -51,9 +52,11 @@ void add_keys(Report& report, const std::map<Slot, const View::Keys*>& replicas)
   for (const auto& [slot, keys] : replicas) {
     for (const auto& [key, shown] : *keys) by_key[key].push_back(&shown);
   }
+
   for (auto& [key, shown] : by_key) {
     static const Shown nothing;
     if (shown.size() < replicas.size()) shown.push_back(&nothing);
+
     const auto has = [&](std::size_t most) {
       return std::ranges::any_of(shown, [=](const Shown* values) { return values->size() > most; });
     };
@@ -86,6 +89,7 @@ void add_moves(Report& report, const Maps& maps, const States& states) {
       ++report.moved;
       report.moved_keys += keys_in(states, Slot{i});
     }
+
     const auto state = states.find(owner);
     const bool is_up = state != states.end() && state->second.view;
     if (is_up && !serves(states, owner, Slot{i})) ++report.in_transit;

@@ -89,9 +89,11 @@ std::string to_string(const Report& report, const Maps& maps, bool with_colors) 
     max_keys = std::max(max_keys, node.keys);
     hints += node.hints;
   }
+
   std::string text = first_line(report, maps);
   text += "\n  node  is      owns  serves    keys                   hints  slots that it serves\n";
   for (const auto& [id, node] : report.nodes) text += line_of(id, node, max_keys, palette);
+
   text += fmt::format("\n  keys {}   with siblings {}   replicas differ {}   hints waiting {}\n",
                       report.keys, palette.count(report.siblings, Color::yellow),
                       palette.count(report.different, Color::yellow),

@@ -62,6 +62,7 @@ void StoreNode::include_read_phase(Pending& request, ActorState& actor_state) {
 /// Returns all siblings or, at the strong level, just the latest version's value.
 std::vector<std::string> Pending::visible_values() const {
   if (level != Level::strong) return copy.values();
+
   const auto& versions = copy.versions();
   const auto latest = std::ranges::max_element(
       versions, [](const Version& a, const Version& b) { return a.is_before(b); });

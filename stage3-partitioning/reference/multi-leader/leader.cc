@@ -17,6 +17,7 @@ void Leader::accept_write(const Input& write, Context& ctx) {
                       .time = values_.latest() + 1,
                       .dependencies = config_.causal ? log_.known() : VersionVector{},
                       .write = write};
+
   accept(update);
   ctx.persist(update);
   send_to_all_but(ctx.id(), {.updates = {update}}, ctx);
@@ -39,6 +40,7 @@ void Leader::on(const Updates& message, NodeId neighbor, Context& ctx) {
     ctx.persist(update);
     fresh.updates.push_back(update);
   }
+
   if (fresh.updates.empty()) return;
   send_to_all_but(neighbor, fresh, ctx);
   if (message.more) ctx.send(neighbor, SyncRequest{log_.known()});

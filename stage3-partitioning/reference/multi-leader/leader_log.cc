@@ -30,6 +30,7 @@ void LeaderLog::accept(Update update) {
 
 Updates LeaderLog::missing_from(const VersionVector& known, std::size_t max_count) const {
   if (known == known_) return {};  // avoid scanning the log in the common case
+
   Updates missing;
   for (const Update& update : updates_) {
     if (update.number <= count_in(known, update.origin)) continue;

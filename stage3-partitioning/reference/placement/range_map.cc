@@ -26,6 +26,7 @@ std::vector<Range> RangeMap::ranges() const {
 
 bool RangeMap::split(std::string_view at, NodeId upper_owner) {
   if (ranges_.contains(at)) return false;
+
   Assignment& lower = std::prev(ranges_.upper_bound(at))->second;
   lower.epoch = ++last_epoch_;
   ranges_.emplace(at, Assignment{upper_owner, last_epoch_});

@@ -32,6 +32,7 @@ void Rendezvous::remove(NodeId id) {
 
 std::optional<NodeId> Rendezvous::owner(std::string_view key) const {
   if (candidates_.empty()) return std::nullopt;
+
   const std::uint64_t key_hash = hash_(key);
   Scored best = scored(candidates_[0], key_hash);
   for (const Candidate& candidate : candidates_) {
@@ -45,9 +46,11 @@ std::vector<NodeId> Rendezvous::preference_list(std::string_view key, std::size_
   const std::uint64_t key_hash = hash_(key);
   std::vector<Scored> all;
   for (const Candidate& candidate : candidates_) all.push_back(scored(candidate, key_hash));
+
   const std::size_t count = std::min(nodes, all.size());
   std::ranges::partial_sort(all, all.begin() + static_cast<std::ptrdiff_t>(count),
                             &Scored::is_better_than);
+
   std::vector<NodeId> list;
   for (std::size_t i = 0; i < count; ++i) list.push_back(all[i].id);
   return list;

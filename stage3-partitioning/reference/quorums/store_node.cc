@@ -38,6 +38,7 @@ View StoreNode::view() const {
     for (const auto& [key, copy] : keys) values[key] = copy.values();
     return values;
   };
+
   View view;
   view.epoch = slots_.map().epoch;
   for (const Slot slot : slots_.served()) view.slots[slot] = shown(copies_in(slot));

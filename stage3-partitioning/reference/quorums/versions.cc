@@ -28,8 +28,10 @@ Dot Siblings::write(const VersionVector& context, Actor actor, std::optional<std
                     std::string depends) {
   std::uint64_t timestamp = 1;
   for (const Version& version : versions_) timestamp = std::max(timestamp, version.timestamp + 1);
+
   std::erase_if(versions_, [&](const Version& version) { return context.covers(version.dot); });
   seen_.merge(context);
+
   const Dot dot{actor, ++seen_.up_to[actor]};
   OCTET_CHECK(!has(dot), "no two versions share a dot");
   versions_.push_back({dot, timestamp, std::move(value), std::move(depends)});
@@ -45,9 +47,11 @@ void Siblings::merge(const Siblings& other) {
     OCTET_CHECK(seen_.covers(mine.dot), "a replica has seen every version that it holds");
     if (other.has(mine.dot) || !other.seen_.covers(mine.dot)) merged.push_back(mine);
   }
+
   for (const Version& theirs : other.versions_) {
     if (!seen_.covers(theirs.dot)) merged.push_back(theirs);
   }
+
   std::ranges::sort(merged, {}, &Version::dot);
   versions_ = std::move(merged);
   seen_.merge(other.seen_);

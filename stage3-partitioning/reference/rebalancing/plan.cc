@@ -89,6 +89,7 @@ void Planner::move_one(NodeId from, NodeId to) {
     if (!chosen || moves_anyway) chosen = slot;
     if (moves_anyway) break;
   }
+
   OCTET_CHECK(chosen, "a member with more slots has more replicas of some partition");
   assign(*chosen, to);
 }

@@ -46,6 +46,7 @@ Result ShardServer::result_of(const Request& request, Context& ctx) {
   KeyState state = state_of(key);
   if (std::holds_alternative<Get>(request.operation)) return read(state, ctx.wall_clock());
   if (const auto before = answer_to(state, request.id)) return *before;
+
   const Written written = write(state, request, ctx.wall_clock());
   store_key(key, state, ctx);
   return written;

@@ -18,6 +18,7 @@ constexpr std::size_t chunk_bytes = 64 * 1024;
 void SlotStore::send_chunk(const Pull& pull, NodeId to, SlotStoreContext& ctx) {
   Held& promised = held_.at(pull.slot);
   OCTET_CHECK(promised.promised_to == to, "a slot goes only to the node that it was promised to");
+
   Transfer chunk{pull.slot, pull.moves, map_, {}, pull.first};
   std::size_t bytes = 0;
   auto next = promised.contents.lower_bound(pull.first);
@@ -25,6 +26,7 @@ void SlotStore::send_chunk(const Pull& pull, NodeId to, SlotStoreContext& ctx) {
     chunk.contents.insert(*next);
     bytes += next->first.size() + next->second.size();
   }
+
   if (next != promised.contents.end()) chunk.next = next->first;
   if (promised.backoff.admits(pull.first, bytes)) ctx.send(to, std::move(chunk));
 }
@@ -35,8 +37,10 @@ void SlotStore::send_chunk(const Pull& pull, NodeId to, SlotStoreContext& ctx) {
 bool SlotStore::collect(const Transfer& chunk, NodeId from, SlotStoreContext& ctx) {
   Arriving& arriving = arriving_[chunk.slot];
   if (chunk.first != arriving.next) return false;
+
   arriving.contents.insert(chunk.contents.begin(), chunk.contents.end());
   if (!chunk.next) return true;
+
   arriving.next = *chunk.next;
   ctx.send(from, Pull{chunk.slot, chunk.moves, arriving.next});
   return false;

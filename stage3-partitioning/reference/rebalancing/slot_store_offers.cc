@@ -9,6 +9,7 @@ void SlotStore::offer(Slot slot, SlotStoreContext& ctx) {
   if (to == ctx.id()) return;
   ctx.send(to, Offer{slot, moves_of(slot) + 1});
   ctx.set_timer(OfferTimeout{slot}, retry_);
+
   // Also contact the slot's current owner, which can acknowledge the move if `to` has passed the
   // slot on and shut down.
   const NodeId owner = owner_of(map_, slot);

@@ -61,6 +61,7 @@ void StoreNode::compare(const SlotPair& slots, NodeId with, Context& ctx) {
 void StoreNode::on(const CompareSubtrees& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
   if (!slots_.serves(slot)) return send(node, NotServed{slots_.map()}, ctx);
+
   const MerkleTree& tree = trees_.at(slot);
   CompareSubtrees below{back(theirs.slots), {}};
   std::set<std::uint32_t> leaves;
@@ -72,6 +73,7 @@ void StoreNode::on(const CompareSubtrees& theirs, NodeId node, Context& ctx) {
       std::ranges::copy(tree.children(subtree), std::back_inserter(below.subtrees));
     }
   }
+
   if (!below.subtrees.empty()) send(node, below, ctx);
   if (!leaves.empty()) send(node, keys_in(leaves, back(theirs.slots)), ctx);
 }
@@ -84,6 +86,7 @@ CompareKeys StoreNode::keys_in(const std::set<std::uint32_t>& leaves, const Slot
     const auto leaf = found.find(MerkleTree::leaf_of(key));
     if (leaf != found.end()) leaf->second[key] = digest_of(key, state);
   }
+
   CompareKeys keys{slots, {}, {}};
   std::size_t bytes = 0;
   for (const auto& [leaf, digests] : found) {
@@ -100,6 +103,7 @@ CompareKeys StoreNode::keys_in(const std::set<std::uint32_t>& leaves, const Slot
 void StoreNode::on(const CompareKeys& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
   if (!slots_.serves(slot)) return;
+
   const SlotPair slots = back(theirs.slots);
   const CompareKeys ours = keys_in(theirs.leaves, slots);
   const Keys copies = batch_of_copies(slot, differing_keys(ours.keys, theirs.keys));
@@ -111,6 +115,7 @@ void StoreNode::on(const CompareKeys& theirs, NodeId node, Context& ctx) {
 StoreNode::Keys StoreNode::batch_of_copies(Slot slot, const std::vector<std::string>& keys) const {
   Keys copies;
   std::size_t bytes = 0;
+
   const slots::SlotStore::Contents& contents = slots_.contents(slot);
   for (const std::string& key : keys) {
     const auto position = contents.find(key);
@@ -127,12 +132,15 @@ StoreNode::Keys StoreNode::batch_of_copies(Slot slot, const std::vector<std::str
 void StoreNode::on(const Exchange& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
   if (!slots_.serves(slot)) return;
+
   const MerkleTree::Subtree before = trees_.at(slot).root();
   for (const auto& [key, copy] : theirs.copies) merge_copy(slot, key, copy, ctx);
+
   const SlotPair slots = back(theirs.slots);
   if (!theirs.wanted.empty()) {
     send(node, Exchange{slots, batch_of_copies(slot, theirs.wanted), {}}, ctx);
   }
+
   if (trees_.at(slot).differs(before)) compare(slots, node, ctx);
 }
 

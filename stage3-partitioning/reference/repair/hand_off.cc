@@ -9,6 +9,7 @@ namespace octet::store {
 void StoreNode::offer_hints(Slot slot, Context& ctx) {
   const auto hinted = hints_.all().find(slot);
   if (hinted == hints_.all().end()) return;
+
   HandOff offer{slot, {}};
   std::size_t bytes = 0;
   for (const auto& [key, copy] : hinted->second) {
@@ -16,16 +17,19 @@ void StoreNode::offer_hints(Slot slot, Context& ctx) {
     bytes += key.size() + encode(copy).size();
     offer.copies.emplace(key, copy);
   }
+
   send(slots::owner_of(slots_.map(), slot), offer, ctx);
 }
 
 void StoreNode::on(const HandOff& offer, NodeId fallback, Context& ctx) {
   if (!slots_.serves(offer.slot)) return send(fallback, NotServed{slots_.map()}, ctx);
+
   HandOffAck answer{offer.slot, {}};
   for (const auto& [key, copy] : offer.copies) {
     merge_copy(offer.slot, key, copy, ctx);
     answer.copies[key] = digest_of(key, copy);
   }
+
   // Use ctx.send() even if the fallback is this node, since our own send() would handle the message
   // synchronously and recurse once per batch.
   ctx.send(fallback, answer);

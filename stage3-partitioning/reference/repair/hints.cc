@@ -52,6 +52,7 @@ std::size_t Hints::size() const {
 void Hints::write(const Hint& hint, HintsContext& ctx) {
   apply(hint);
   ctx.persist(hint);
+
   if (++log_size_ < small_log + 4 * size()) return;
   ctx.compact(compacted_log());
   log_size_ = size();

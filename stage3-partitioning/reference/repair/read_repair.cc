@@ -7,6 +7,7 @@ namespace octet::store {
 void StoreNode::repair(std::uint64_t number, Context& ctx) {
   Pending& request = pending_.at(number);
   repair_copies(request, ctx);
+
   if (request.answers.size() < slots_.map().replicas) return;
   ctx.cancel_timer(RequestTimedOut{number});
   pending_.erase(number);
@@ -19,6 +20,7 @@ void StoreNode::repair_copies(Pending& request, Context& ctx) {
   constexpr RequestId no_request = {};
   for (auto& [slot, answer] : request.answers) {
     if (answer == request.copy) continue;
+
     answer = request.copy;
     send(slots::owner_of(slots_.map(), slot),
          WriteReplica{no_request, slot, request.key, request.copy}, ctx);

@@ -9,6 +9,7 @@ namespace octet::single_leader {
 /// choose at most one leader, even across crashes.
 void Replica::on(const FailOver& order, Context& ctx) {
   if (order.epoch <= promise_.epoch) return;
+
   promise({order.epoch, ctx.id()}, ctx);
   fail_over_ = FailOverRound{.ends = {{ctx.id(), log_.end()}}};
   retry_fail_over(ctx);
@@ -54,10 +55,12 @@ std::size_t Replica::promises_needed() const {
 /// A log ending in an earlier epoch can be longer, but its extra entries were never acknowledged.
 void Replica::choose_leader(Context& ctx) {
   if (fail_over_->ends.size() < promises_needed()) return;
+
   const auto best = std::ranges::max_element(fail_over_->ends, {}, [&](const auto& promised) {
     const auto& [replica, end] = promised;
     return std::pair(end, replica == ctx.id());  // prefer ourselves in a tie
   });
+
   if (best->first == ctx.id()) return become_leader(ctx);
   fail_over_->chosen = best->first;
   retry_fail_over(ctx);
@@ -77,9 +80,11 @@ void Replica::become_leader(Context& ctx) {
   role_ = Role::leader;
   leader_ = ctx.id();
   fail_over_.reset();
+
   for (const NodeId replica : config_.replicas) {
     if (replica != ctx.id()) followers_[replica] = {.next = log_.last() + 1};
   }
+
   append({promise_.epoch, std::nullopt}, ctx);
   ctx.set_timer(RetryTimeout{}, config_.retry_interval);
 }

@@ -26,6 +26,7 @@ void Replica::promise(Promise promise, Context& ctx) {
     followers_.clear();
     submitted_.clear();
   }
+
   promise_ = promise;
   ctx.persist(promise_);
 }
@@ -36,6 +37,7 @@ void Replica::on(const Refused& refused, NodeId, Context& ctx) {
 
 void Replica::on(const RetryTimeout&, Context& ctx) {
   if (fail_over_) retry_fail_over(ctx);
+
   if (role_ == Role::follower) return;
   for (const auto& [follower, state] : followers_) send_entries(follower, ctx);
   ctx.set_timer(RetryTimeout{}, config_.retry_interval);

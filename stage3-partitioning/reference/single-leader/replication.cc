@@ -9,6 +9,7 @@ namespace octet::single_leader {
 
 void Replica::on(const Submit& submit, Context& ctx) {
   if (role_ == Role::follower) return ctx.emit(NotLeader{submit.number, leader_});
+
   submitted_[log_.last() + 1] = submit.number;
   append({promise_.epoch, submit.write}, ctx);
 }
@@ -24,6 +25,7 @@ void Replica::write(Index from, std::span<const Entry> entries, Context& ctx) {
     values_ = {};
     apply_up_to(from - 1);
   }
+
   log_.replace(from, entries);
   ctx.persist(LogSuffix{from, {entries.begin(), entries.end()}});
 }
@@ -51,15 +53,18 @@ void Replica::on(const Replicate& request, NodeId leader, Context& ctx) {
   if (promise_.epoch < request.epoch) promise({request.epoch}, ctx);
   leader_ = leader;
   fail_over_.reset();
+
   const Index prev = request.prev.index;
   if (!log_.has(request.prev)) {
     return ctx.send(leader, Mismatch{promise_.epoch, log_.retry_from(prev)});
   }
+
   // Skip entries that we already have instead of truncating, or else a delayed message could erase
   // entries appended since (3c.2).
   const std::span<const Entry> entries = request.entries;
   const std::size_t known = log_.known(prev + 1, entries);
   if (known < entries.size()) write(prev + 1 + known, entries.subspan(known), ctx);
+
   const Index compared = prev + entries.size();
   apply_up_to(std::min(request.committed, compared));
   serve_reads(ctx);
@@ -90,9 +95,11 @@ void Replica::advance_commit_index(Context& ctx) {
   for (const auto& [id, follower] : followers_) disks.push_back(follower.match);
   std::ranges::sort(disks, std::greater());
   const Index durable = disks[config_.min_replicas - 1];
+
   if (log_.epoch_at(durable) != promise_.epoch) return;
   apply_up_to(durable);
   serve_reads(ctx);
+
   while (!submitted_.empty() && submitted_.begin()->first <= durable) {
     const auto [index, number] = *submitted_.begin();
     submitted_.erase(submitted_.begin());

@@ -38,7 +38,9 @@ TEST(LargeSlot, MovesInChunksWithBackoff) {
   sim::World world(1);
   add_servers(world);
   const SlowChunks link(world, [](const sim::Envelope& message) { return message.to == 2; });
+
   move_to(world, 2, Epoch{2});
+
   expect_values_at(world.run_for(20s), 2);
   link.expect_backoff();
 }
@@ -49,9 +51,11 @@ TEST(LargeSlot, SurvivesRandomFaults) {
     sim::World world(seed, {.network = lossy_network});
     add_servers(world);
     std::uint64_t epoch = 1;
+
     const auto move = [&](NodeId to, Random&) { move_to(world, to, Epoch{++epoch}); };
     grading::run_nemesis(world,
                          {.nodes = {1, 2, 3}, .timeout = 500ms, .turns = 12, .workload = {move}});
+
     move_to(world, 2, Epoch{++epoch});
     expect_values_at(world.run_for(30s), 2);
   }

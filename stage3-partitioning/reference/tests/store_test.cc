@@ -36,6 +36,7 @@ void write_keys(sim::World& world) {
 void expect_gradual_repair(sim::World& world, std::size_t missing) {
   const auto repaired = [&] { return world.view<View>(1).slots[Slot{1}].size(); };
   ASSERT_EQ(repaired(), 0U);
+
   ASSERT_TRUE(world.run_until([&] { return repaired() > 0; }, 10s));
   EXPECT_LT(repaired(), missing);
   world.run_for(1s);
@@ -52,8 +53,10 @@ TEST(LocalRepair, AntiEntropyDoesNotRecurse) {
 TEST(LocalRepair, HandoffDoesNotRecurse) {
   sim::World world(1);
   add_nodes(world, {Epoch{1}, 1, {1, 2}});
+
   write_keys(world.isolate(2));
   world.heal();
+
   for (const NodeId id : {1, 2}) world.input(id, Input(NewMap{{Epoch{2}, 1, {1, 1}}}));
   expect_gradual_repair(world, world.view<View>(1).hints.at(Slot{1}).size());
 }

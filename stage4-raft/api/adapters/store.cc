@@ -126,6 +126,7 @@ void AnyLog::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   if (auto* const server = std::get_if<raft::Raft>(&server_)) {
     return emit(octet::start_inside(*server, ctx, recovered), ctx);
   }
+
   pass_to(algorithm_of(server_), server_, ctx, [&](AnyNode& node, auto& effects) {
     if (!node.start(records, ctx.environment(), effects)) {
       throw std::runtime_error(invalid_record(node, records));

@@ -35,9 +35,11 @@ inline void add_servers(sim::World& world, Algorithm algorithm) {
 /// seeing which one commits. Throws std::runtime_error if no command is committed.
 inline NodeId find_leader(sim::World& world) {
   const auto command_of = [](NodeId id) { return "from " + std::to_string(id.value); };
+
   world.run_for(std::chrono::seconds(3));
   for (const NodeId id : three_servers) world.input(id, Input(Propose{command_of(id)}));
   world.run_for(std::chrono::seconds(1));
+
   for (const NodeId id : three_servers) {
     const std::vector<Output> outputs = world.outputs<Output>(id);
     const auto* first = outputs.empty() ? nullptr : std::get_if<Committed>(&outputs.front());

@@ -36,6 +36,7 @@ Gateway::Gateway(asio::io_context& io, CallStore call)
 asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request) {
   const auto parsed = parse_command(request);
   if (const auto* ready = std::get_if<std::string>(&parsed)) co_return *ready;
+
   const auto& action = std::get<Action>(parsed);
   if (const auto* add = std::get_if<Add>(&action)) {
     co_return co_await additions_.reply_to(add->key, add->number);
@@ -54,11 +55,14 @@ asio::awaitable<std::vector<std::string>> Gateway::add(std::string key, Numbers 
     if (found == nullptr) {
       co_return all(resp::error("FAILED nothing was written, because the read before it failed"));
     }
+
     const std::string& old = std::get<Value>(found->result).value;
     const auto number = number_of(old);
     if (!number) co_return all(resp::error("ERR value is not an integer or out of range"));
+
     std::int64_t sum = *number;
     std::vector<std::string> replies = apply_increments(numbers, sum);
+
     const Operation cas = Cas{key, old, std::to_string(sum)};
     const ClientOutput end = co_await call_(cas);
     const auto* swap = std::get_if<Done>(&end);

@@ -12,10 +12,12 @@ void MultiPaxos::on(const Prepare& prepare, NodeId candidate, Context& ctx) {
 void MultiPaxos::on(const Accept& accept, NodeId leader, Context& ctx) {
   if (!promise_or_nack(accept.vote.ballot, leader, ctx)) return;
   leader_ = leader;
+
   // We don't vote in a slot that we have already learned, but we still reply because the leader
   // might need us for a majority.
   if (accept.vote.slot >= next_to_learn()) vote(accept.vote, ctx);
   ctx.send(leader, Accepted{promised_, accept.vote.slot});
+
   learn_from_leader(accept.commit_index, ctx);
 }
 
@@ -41,8 +43,10 @@ bool MultiPaxos::promise_or_nack(Ballot ballot, NodeId proposer, Context& ctx) {
 void MultiPaxos::promise(Ballot ballot, Context& ctx) {
   ctx.set_timer(ElectionTimeout{}, config_.election_timeout, 2 * config_.election_timeout);
   if (ballot == promised_) return;
+
   promised_ = ballot;
   ctx.persist(Promised{ballot});
+
   role_ = Role::follower;
   leader_.reset();
   promisers_.clear();

@@ -15,20 +15,25 @@ constexpr std::size_t max_open_slots = 256;
 
 void MultiPaxos::on(const ElectionTimeout&, Context& ctx) {
   if (role_ == Role::leader) return;
+
   promise(paxos::ballot_above(promised_, ctx.id(), config_.servers), ctx);
   role_ = Role::candidate;
+
   for (const NodeId server : config_.servers) {
     if (server != ctx.id()) ctx.send(server, Prepare{promised_});
   }
+
   on(Promise{promised_, chosen_.last_index(), votes()}, ctx.id(), ctx);
 }
 
 void MultiPaxos::on(const Promise& promise, NodeId acceptor, Context& ctx) {
   if (role_ != Role::candidate || promise.ballot != promised_) return;
+
   promisers_[acceptor] = promise.commit_index;
   for (const Vote& vote : promise.votes) {
     if (vote.ballot > last_votes_[vote.slot].ballot) last_votes_[vote.slot] = vote;
   }
+
   if (promise.commit_index >= next_to_learn()) ctx.send(acceptor, FetchChosen{next_to_learn()});
   maybe_become_leader(ctx);
 }
@@ -40,8 +45,10 @@ void MultiPaxos::maybe_become_leader(Context& ctx) {
   const auto is_complete = [&](const auto& promiser) { return promiser.second < next_to_learn(); };
   const auto promises = static_cast<std::size_t>(std::ranges::count_if(promisers_, is_complete));
   if (promises < config_.majority()) return;
+
   role_ = Role::leader;
   on(HeartbeatTimeout{}, ctx);
+
   // Re-propose the highest-ballot vote in each slot. If no vote was reported, no value can have
   // been chosen, and we fill the hole with a no-op to allow learners to move past that slot.
   const Index last = last_votes_.empty() ? Index{0} : last_votes_.rbegin()->first;
@@ -73,6 +80,7 @@ void MultiPaxos::begin_phase_2(const Entry& entry, Context& ctx) {
   for (const NodeId server : config_.servers) {
     if (server != ctx.id()) ctx.send(server, Accept{own, chosen_.last_index()});
   }
+
   vote(own, ctx);
   count_vote(own.slot, ctx.id(), ctx);
 }
@@ -101,6 +109,7 @@ void MultiPaxos::on(const HeartbeatTimeout&, Context& ctx) {
       if (!voters.contains(server)) ctx.send(server, Accept{votes_.at(slot), chosen_.last_index()});
     }
   }
+
   ctx.set_timer(HeartbeatTimeout{}, config_.heartbeat_interval);
 }
 

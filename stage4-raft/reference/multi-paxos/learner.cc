@@ -37,6 +37,7 @@ void MultiPaxos::on(const FetchChosen& request, NodeId learner, Context& ctx) {
 /// voted for those proposals learn the wrong entries.
 void MultiPaxos::on(const Chosen& chosen, NodeId sender, Context& ctx) {
   if (role_ == Role::leader || chosen.first != next_to_learn()) return;
+
   ctx.persist(chosen);
   for (const Entry& entry : chosen.entries) learn(entry, ctx);
   ctx.send(sender, FetchChosen{next_to_learn()});

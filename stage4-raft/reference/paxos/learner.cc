@@ -7,9 +7,11 @@ namespace octet::paxos {
 /// chosen.
 void Learner::on(const Accepted& accepted, NodeId acceptor, Context& ctx) {
   if (has_learned_) return;
+
   std::set<NodeId>& voters = voters_[accepted.vote.ballot];
   voters.insert(acceptor);
   if (voters.size() < config_.majority()) return;
+
   has_learned_ = true;
   ctx.emit(Chosen{accepted.vote.value});
 }

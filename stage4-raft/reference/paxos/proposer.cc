@@ -25,8 +25,10 @@ void Proposer::begin_ballot(Context& ctx) {
   promisers_.clear();
   last_vote_ = {};
   voters_.clear();
+
   ctx.persist(LastTried{ballot_});
   for (const NodeId acceptor : config_.acceptors) ctx.send(acceptor, Prepare{ballot_});
+
   // Randomizing the timeout prevents dueling proposers from preempting each other forever.
   ctx.set_timer(RetryTimeout{}, config_.retry_timeout, 2 * config_.retry_timeout);
 }
@@ -34,9 +36,11 @@ void Proposer::begin_ballot(Context& ctx) {
 void Proposer::on(const Promise& promise, NodeId acceptor, Context& ctx) {
   const bool is_in_phase_2 = promisers_.size() >= config_.majority();
   if (promise.ballot != ballot_ || is_in_phase_2) return;
+
   promisers_.insert(acceptor);
   if (promise.vote && promise.vote->ballot > last_vote_.ballot) last_vote_ = *promise.vote;
   if (promisers_.size() < config_.majority()) return;
+
   const Vote vote{ballot_, value()};
   for (const NodeId each : config_.acceptors) ctx.send(each, Accept{vote});
 }

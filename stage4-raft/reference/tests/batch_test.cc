@@ -15,9 +15,11 @@ std::uint64_t commands_for(std::uint64_t puts, const std::string& value) {
   world.add(1, [] { return make_kv_server({.servers = {1}}, consensus::Algorithm::raft); });
   world.add(2, [] { return make_kv_client({.servers = {1}}); });
   world.run_for(1s);
+
   const Index before = world.view<View>(1).applied;
   for (std::uint64_t i = 1; i <= puts; ++i) world.input(2, ClientInput(Call{i, Put{"k", value}}));
   world.run_for(ClientConfig().retry_interval / 2);
+
   EXPECT_EQ(world.outputs<ClientOutput>(2).size(), puts) << "no put should need a retry";
   return world.view<View>(1).applied - before;
 }

@@ -17,8 +17,10 @@ TEST(Overload, ALeaderStillServesReads) {
   sim::World world(1, {.network = {.min_latency = 10ms, .max_latency = 10ms}});
   for (const NodeId id : config.servers) world.add(id, [=] { return make_server(config); });
   world.run_for(5s);
+
   const NodeId leader = config.servers[world.view<View>(1).role == Role::leader ? 0U : 1U];
   for (std::uint64_t i = 1; i <= 200; ++i) world.input(leader, Input(Read{i})).run_for(1ms);
+
   const auto is_served = [](const Output& each) { return std::holds_alternative<ReadAt>(each); };
   EXPECT_GE(std::ranges::count_if(world.outputs<Output>(leader), is_served), 15);
 }

@@ -11,6 +11,7 @@ void Viewstamped::begin_normal_operation(Context& ctx) {
   const NodeId primary = primary_of(view_, config_);
   mode_ = primary == ctx.id() ? Mode::primary : Mode::backup;
   backups_ = {};
+
   if (mode_ == Mode::primary) return send_heartbeats(ctx);
   reset_view_timer(ctx);
   ctx.send(primary, PrepareOk{view_, log_.last_index()});
@@ -20,6 +21,7 @@ void Viewstamped::on(const Propose& proposal, Context& ctx) {
   if (mode_ == Mode::backup)
     return ctx.emit(NotLeader{proposal.command, primary_of(view_, config_)});
   if (mode_ != Mode::primary) return ctx.emit(NotLeader{proposal.command});
+
   log_.replace(log_.last_index() + 1, std::vector<Entry>{{view_, proposal.command}});
   commit_and_replicate(ctx);
 }
@@ -40,13 +42,16 @@ void Viewstamped::on(const Prepare& prepare, NodeId primary, Context& ctx) {
   // Hearing from the primary resets our timer during a state transfer, even if we are recovering.
   // Otherwise a long transfer would time out and start over.
   if (transfer_ && prepare.view == view_) reset_view_timer(ctx);
+
   if (mode_ == Mode::recovering || prepare.view < view_) return;
   if (prepare.view > view_) enter_view(prepare.view, ctx);
   reset_view_timer(ctx);
+
   if (mode_ == Mode::view_change) {
     if (!transfer_) fetch(primary, view_, prepare.op_number, ctx);
     return;
   }
+
   log_.replace(log_.last_index() + 1, prepare.batch.after(log_));
   ctx.send(primary, PrepareOk{view_, log_.last_index()});
   commit_up_to(std::min(prepare.commit_number, log_.last_index()), ctx);

@@ -30,8 +30,10 @@ void Viewstamped::on(const RecoveryResponse& response, NodeId replica, Context& 
   const std::uint64_t nonce = response.report.crash_vector.at(ctx.id());
   const bool has_nonce = nonce == reports_.crash_vector().at(ctx.id());
   if (mode_ != Mode::recovering || transfer_ || !has_nonce) return;
+
   reports_.add(replica, response.report);
   if (reports_.all().size() < config_.majority()) return;
+
   // Any majority of our peers includes one that knows the latest view, but only that view's primary
   // is guaranteed to have every entry that we acknowledged before crashing.
   for (const auto& [sender, report] : reports_.all()) view_ = std::max(view_, report.view);

@@ -26,8 +26,10 @@ void Viewstamped::on(const DoViewChange& change, NodeId replica, Context& ctx) {
   if (mode_ == Mode::recovering || change.report.view < view_) return;
   if (change.report.view > view_) start_view_change(change.report.view, ctx);
   if (is_normal() || transfer_ || primary_of(view_, config_) != ctx.id()) return;
+
   reports_.add(replica, change.report);
   if (reports_.all().size() < config_.majority()) return;
+
   // Every committed entry is in the longest log from the latest normal view. We break ties in favor
   // of our own log to avoid a transfer.
   const auto rank = [&](const auto& report) {

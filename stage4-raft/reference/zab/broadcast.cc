@@ -9,8 +9,10 @@ namespace octet::zab {
 /// followers' disks.
 void Zab::on(const Propose& proposal, Context& ctx) {
   if (phase_ != Phase::broadcast) return ctx.emit(NotLeader{proposal.command, leader_});
+
   const Batch batch{history_.last_index() + 1, {{promised_, proposal.command}}};
   history_.replace(batch.first, batch.entries);
+
   send_new_proposals(ctx);
   ctx.persist(Accepted{current_epoch_, batch, commit_index_});
   commit(ctx);  // a lone server commits without any replies
@@ -26,6 +28,7 @@ void Zab::on(const Tick&, Context& ctx) {
       ctx.send(server, NewLeader{promised_, history_.last_index()});
     }
   }
+
   ctx.set_timer(Tick{}, config_.heartbeat_interval);
 }
 
@@ -43,8 +46,10 @@ void Zab::send_proposal(NodeId follower, Context& ctx) {
 /// No consistency check is required, because only synchronized followers receive proposals.
 void Zab::on(const Proposal& proposal, NodeId leader, Context& ctx) {
   if (!follow(proposal.epoch, leader, ctx)) return;
+
   const std::span<const Entry> fresh = proposal.batch.after(history_);
   if (!fresh.empty()) accept(history_.last_index() + 1, fresh, ctx);
+
   ctx.send(leader, Ack{promised_, history_.last_index()});
   deliver_up_to(std::min(proposal.commit_index, history_.last_index()), ctx);
 }

@@ -12,9 +12,11 @@ void Zab::on(const ElectionTimeout&, Context& ctx) {
   if (has_followers()) return;
   promise(promised_ + 1, ctx);
   phase_ = Phase::discovery;
+
   for (const NodeId server : config_.servers) {
     if (server != ctx.id()) ctx.send(server, NewEpoch{promised_});
   }
+
   on(AckEpoch{promised_, current_epoch_, history_.last_index()}, ctx.id(), ctx);
 }
 
@@ -27,8 +29,10 @@ void Zab::on(const NewEpoch& request, NodeId candidate, Context& ctx) {
 
 void Zab::on(const AckEpoch& ack, NodeId follower, Context& ctx) {
   if (phase_ != Phase::discovery || ack.epoch != promised_ || transfer_) return;
+
   epoch_acks_[follower] = ack;
   if (epoch_acks_.size() < config_.majority()) return;
+
   // Every committed transaction is in the longest history from the latest epoch. We break ties in
   // favor of our own history to avoid a transfer.
   const auto rank = [&](const auto& each) {

@@ -20,8 +20,10 @@ void Zab::fetch(NodeId source, Epoch epoch, Index last, Context& ctx) {
 
 void Zab::continue_transfer(Context& ctx) {
   if (!transfer_->is_complete()) return transfer_->send_request(config_, ctx);
+
   accept(transfer_->first, transfer_->entries, ctx);
   transfer_.reset();
+
   if (phase_ == Phase::following) return ctx.send(*leader_, Ack{promised_, history_.last_index()});
   phase_ = Phase::synchronization;
   on(Tick{}, ctx);

@@ -23,6 +23,7 @@ void Zab::recover(const Accepted& record, Context& ctx) {
 void Zab::promise(Epoch epoch, Context& ctx) {
   promised_ = epoch;
   ctx.persist(Promised{epoch});
+
   phase_ = Phase::following;
   leader_.reset();
   epoch_acks_.clear();
@@ -37,6 +38,7 @@ bool Zab::follow(Epoch epoch, NodeId leader, Context& ctx) {
     ctx.send(leader, Nack{promised_});
     return false;
   }
+
   if (epoch > promised_) promise(epoch, ctx);
   phase_ = Phase::following;  // we might have been competing for the same epoch
   leader_ = leader;

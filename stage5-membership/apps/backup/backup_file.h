@@ -40,11 +40,13 @@ inline Bytes encode_backup(const Backup& backup) {
 /// `name`.
 inline Backup decode_backup(const Bytes& bytes, const std::string& name) {
   if (!bytes.starts_with(backup_header)) throw DecodeError(name + " is not a backup of this store");
+
   const std::size_t header_bytes = sizeof(backup_header) - 1 + sizeof(std::uint32_t);
   const Bytes body = bytes.substr(std::min(header_bytes, bytes.size()));
   if (!bytes.starts_with(backup_header + encode(crc32c(body))) || body.empty()) {
     throw DecodeError(name + " is damaged or truncated; use another backup");
   }
+
   Backup backup;
   decode(body, backup);
   return backup;

@@ -59,6 +59,7 @@ class Server {
   void on(const Answer& answer, NodeId, Context& ctx) {
     if (answer.session != session_ || waiting_.empty()) return;
     if (answer.number != waiting_.front().number) return;
+
     ctx.emit(answer);
     waiting_.pop_front();
     on(RetryTimeout{}, ctx);

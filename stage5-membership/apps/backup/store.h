@@ -46,6 +46,7 @@ struct Store {
       return file.size() <= max_backup_bytes ? resp::bulk(file)
                                              : resp::error("ERR too large to back up");
     }
+
     auto& last = sessions[command.session];
     if (command.number > last.first) last = {command.number, execute(command.words)};
     return last.second;
@@ -59,9 +60,11 @@ struct Store {
       values[words[1]] = words[2];
       return resp::simple("OK");
     }
+
     if (is_command(words, "DEL", 2)) return resp::integer(values.erase(words[1]) > 0 ? 1 : 0);
     if (!is_command(words, "INCR", 2))
       return resp::error("ERR expected GET key, DEL key, INCR key or SET key value");
+
     const auto old = kv::demo::number_of(values[words[1]]);
     if (!old || *old == INT64_MAX) return resp::error("ERR value is not an integer, or too large");
     values[words[1]] = std::to_string(*old + 1);

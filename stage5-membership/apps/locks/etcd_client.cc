@@ -61,6 +61,7 @@ class EtcdClient final : public LockService {
     request.set_name(lock);
     request.set_lease(lease_);
     const std::string key = call(locks_, &Lock::Stub::Lock, request).key();
+
     etcdserverpb::RangeRequest own;
     own.set_key(key);
     const auto found = call(keys_, &KV::Stub::Range, own);

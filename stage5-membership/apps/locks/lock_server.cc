@@ -104,13 +104,16 @@ asio::awaitable<std::string> LockServer::handle_request(const resp::Request& req
 asio::awaitable<std::string> LockServer::execute(Operation operation) {
   co_await runner_.wait_for_capacity();
   if (!check_leadership()) co_return not_leader;
+
   const auto call = calls_.insert(
       calls_.end(), Call{operation, entry_of(operation), asio::steady_timer(io_, reply_timeout)});
   propose(call->entry);
+
   asio::error_code ignored;  // cancelling the timer wakes this coroutine
   if (call->reply.empty()) {
     co_await call->timer.async_wait(asio::redirect_error(asio::use_awaitable, ignored));
   }
+
   const std::string reply = call->reply.empty() ? waiting_error : call->reply;
   calls_.erase(call);
   co_return reply;
@@ -137,6 +140,7 @@ bool LockServer::check_leadership() {
   if (is_leader && view.term == term_) return true;
   complete_calls([](const Call&) { return true; }, not_leader);
   if (!is_leader) return false;
+
   term_ = view.term;
   propose(entry_of(Elected{}));
   return true;
@@ -158,6 +162,7 @@ void LockServer::handle(const raft::AnyOutput& output) {
     return complete_calls([&](const Call& call) { return call.entry == refusal->command; },
                           not_leader);
   }
+
   replica_.handle(output, std::bind_front(&LockServer::on_applied, this));
   if (const auto snapshot = replica_.snapshot_if_due()) {
     // Defer the input, since we are still inside the node's output callback.
@@ -183,6 +188,7 @@ void LockServer::notify(const Event& event) {
     };
     return complete_calls(is_waiting, resp::integer(static_cast<std::int64_t>(granted->token)));
   }
+
   const SessionId expired = std::holds_alternative<Expired>(event)
                                 ? std::get<Expired>(event).session
                                 : std::get<NoSession>(event).session;

@@ -33,14 +33,17 @@ asio::awaitable<void> Scenario::run() {
   co_await leader();
   log(fmt::format("three servers of {} are ready", service_));
   for (const char* const worker : {"Ann", "Bob", "Cem"}) start(worker);
+
   co_await wait_for_lines(4);
   const std::size_t leading = co_await leader();
   servers_.kill(leading);
   log(fmt::format("server {}, the leader, is killed", leading));
+
   co_await wait_for_lines(4);
   to_pause_ = "Bob";
   co_await wait_until([this] { return to_pause_.empty(); }, "Bob never acquired the lock");
   co_await wait_for_lines(2);  // by now Bob's lease has expired and the lock has moved on
+
   log("Bob continues");
   workers_.resume("Bob");
   co_await wait_until([this] { return writer_ == "Bob"; }, "Bob never tried to write his line");

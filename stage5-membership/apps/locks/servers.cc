@@ -44,6 +44,7 @@ CommandLine zookeeper_command(const ServerConfig& server, const ServerConfigs& a
     file << fmt::format("server.{}=127.0.0.1:{}:{}\n", each.number, each.peer_port,
                         each.extra_port);
   }
+
   return {"java",
           "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
           "-cp",
@@ -106,6 +107,7 @@ LockServers::LockServers(const std::string& service, const std::string& program,
     std::filesystem::create_directory(own);
     servers_.push_back({i + 1, own, free[3 * i], free[3 * i + 1], free[3 * i + 2]});
   }
+
   for (const ServerConfig& server : servers_) {
     fleet_.start(name_of(server.number), kind_of(service).command(server, servers_, program));
   }

@@ -30,6 +30,7 @@ class ZooKeeperClient final : public LockService {
     for (const std::uint16_t port : servers) {
       hosts += (hosts.empty() ? "127.0.0.1:" : ",127.0.0.1:") + std::to_string(port);
     }
+
     // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): level 0 turns the log off
     zoo_set_debug_level(ZooLogLevel());  // we report errors from return codes instead
     const auto lease_ms = std::chrono::duration_cast<std::chrono::milliseconds>(lease).count();
@@ -95,6 +96,7 @@ class ZooKeeperClient final : public LockService {
     std::vector<std::string> znodes;
     for (int i = 0; i < names.count; ++i) znodes.push_back(queue + "/" + names.data[i]);
     deallocate_String_vector(&names);
+
     std::ranges::sort(znodes);
     const auto found = std::ranges::find(znodes, own_znode);
     if (found == znodes.end()) throw SessionExpired("our znode is no longer in the lock's queue");
@@ -108,6 +110,7 @@ class ZooKeeperClient final : public LockService {
     std::unique_lock lock(mutex_);
     watch_fired_ = false;
     lock.unlock();
+
     const auto watch = [&] {
       int size = 0;
       return zoo_wget(session_, znode.c_str(), watcher, this, nullptr, &size, nullptr);

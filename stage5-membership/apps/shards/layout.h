@@ -32,10 +32,12 @@ inline Config config_of(const std::vector<NodeId>& nodes) {
   Config config{.controllers = {}, .groups = {}, .initial_map = {Epoch{1}, 1, {}}};
   config.raft.max_bytes = 256 * 1024;      // large, since each handover chunk costs two commits
   config.raft.reads = raft::Reads::index;  // a solution is free to ignore this option
+
   for (const NodeId node : nodes) {
     const std::uint32_t group = group_of(node.value);
     (group == 0 ? config.controllers : config.groups[group_id(group)]).push_back(node);
   }
+
   for (std::uint32_t shard = 0; shard < shard_count; ++shard) {
     config.initial_map.owners.push_back(group_id(1 + shard * initial_group_count / shard_count));
   }

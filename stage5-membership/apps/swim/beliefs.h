@@ -35,10 +35,12 @@ inline std::string format_row(const Beliefs& beliefs, std::size_t columns, bool 
           has_colors ? fmt::format("\x1b[{}m{}\x1b[0m", color, letter) : std::string(1, letter);
     }
   };
+
   fill(beliefs.alive, 'a', 32);    // green
   fill(beliefs.suspect, 'S', 93);  // yellow
   fill(beliefs.failed, 'F', 91);   // red
   fill(beliefs.left, 'L', 90);     // gray
+
   std::string row;
   for (const std::string& cell : cells) row += " " + cell;
   return row;

@@ -45,6 +45,7 @@ void Participant::prepare(AttemptId id, const Prepare& request, const Values& va
       lock_requests_.try_emplace(id, LockRequest{request.timestamp, request.subtransaction});
   if (lock->second.has_locks) vote(id, values, outbox);  // the first vote may have been lost
   if (!is_new) return;
+
   grant_locks(values, outbox);
   if (!lock->second.has_locks) wound_younger(outbox);
 }
@@ -53,8 +54,10 @@ void Participant::prepare(AttemptId id, const Prepare& request, const Values& va
 void Participant::finish(AttemptId id, const Decision& decision, Values& values, Outbox& outbox) {
   finished_.insert(id);
   outbox.messages.push_back({self_, id.coordinator, id.number, DecisionAck{}});
+
   const auto lock = lock_requests_.extract(id);
   if (lock.empty()) return;
+
   if (decision.commits) {
     for (const kv::Operation& step : lock.mapped().subtransaction.steps) values.execute(step);
   }

@@ -28,12 +28,15 @@ double PhiDetector::phi(Time now) const {
   const auto count = static_cast<double>(intervals_.size());
   double mean = 0;
   for (const Duration interval : intervals_) mean += seconds(interval) / count;
+
   double variance = 0;
   for (const Duration interval : intervals_) {
     variance += std::pow(seconds(interval) - mean, 2) / count;
   }
+
   const double deviation = std::max(std::sqrt(variance), seconds(config_.min_deviation));
   const double y = (seconds(now - last_heartbeat_) - mean) / deviation;
+
   // Approximate the tail probability as 1 / (1 + e^x) (Bowling et al. 2009). Computing the
   // logarithm directly gives a finite result even when the probability would underflow a double.
   const double x = 1.5976 * y + 0.07056 * y * y * y;

@@ -38,10 +38,12 @@ void Member::shorten_suspicions(MemberContext& ctx) {
 Duration Member::extend_suspicion(const Rumor& suspicion, Duration min_timeout) const {
   std::size_t present = 0;
   for (const auto& [member, state] : members_) present += is_present(member) ? 1 : 0;
+
   // Any member other than the suspect and the first accuser can provide a confirmation.
   const std::size_t expected =
       std::min(expected_confirmations, std::max<std::size_t>(present, 2) - 2);
   if (expected == 0) return min_timeout;
+
   const double agreement = std::log(suspicion.accusers.size()) / std::log(1 + expected);
   const double factor = max_suspicion - (max_suspicion - 1) * std::min(agreement, 1.0);
   return std::chrono::duration_cast<Duration>(factor * min_timeout);
@@ -51,6 +53,7 @@ Duration Member::extend_suspicion(const Rumor& suspicion, Duration min_timeout) 
 void Member::confirm_suspicion(const Update& update, MemberContext& ctx) {
   const MemberState& state = members_.at(update.member);
   if (update.state != state || state.status != Status::suspect) return;
+
   std::set<NodeId>& accusers = rumors_.at(update.member).accusers;
   const std::size_t before = accusers.size();
   if (before > expected_confirmations) return;

@@ -11,6 +11,7 @@ std::vector<Event> LockTable::apply(const Command& command) {
     // Expiry times from the old leader's clock are meaningless now, so we restart every lease.
     for (auto& [id, session] : sessions_) session.expires_at = now_ + session.lease;
   }
+
   expire_sessions();
   std::visit([this](const auto& what) { execute(what); }, command.what);
   return std::exchange(events_, {});
@@ -20,6 +21,7 @@ void LockTable::execute(const Open& open) {
   if (opened_.insert(open.session).second) sessions_[open.session] = {};
   Session* const session = session_of(open.session);
   if (session == nullptr) return;  // delayed retry for a closed or expired session
+
   session->lease = open.lease;
   session->expires_at = now_ + open.lease;
 }
@@ -32,15 +34,18 @@ void LockTable::execute(const Renew& renewal) {
 void LockTable::execute(const Acquire& acquire) {
   Session* const session = session_of(acquire.session);
   if (session == nullptr) return;
+
   std::uint64_t& latest = session->requests[acquire.lock];
   if (acquire.request > latest) {
     latest = acquire.request;
     queues_[acquire.lock].push_back({acquire.session, acquire.request});
     return grant(acquire.lock);
   }
+
   // This is a retry. If the request holds the lock, repeat the grant in case the first was lost.
   const auto queue = queues_.find(acquire.lock);
   if (queue == queues_.end()) return;
+
   const Waiter& holder = queue->second.front();
   const bool is_held = holder.session == acquire.session && holder.request == acquire.request;
   if (is_held) emit_grant(acquire.lock, holder);
@@ -49,9 +54,11 @@ void LockTable::execute(const Acquire& acquire) {
 void LockTable::execute(const Release& release) {
   Session* const session = session_of(release.session);
   if (session == nullptr) return;
+
   // Record the request number so that we will ignore the Acquire if it arrives after this Release.
   std::uint64_t& latest = session->requests[release.lock];
   latest = std::max(latest, release.request);
+
   std::erase_if(queues_[release.lock], [&](const Waiter& waiter) {
     return waiter.session == release.session && waiter.request == release.request;
   });
@@ -87,6 +94,7 @@ void LockTable::end(const std::vector<SessionId>& sessions) {
     for (const auto& [lock, request] : sessions_.at(id).requests) locks.insert(lock);
     sessions_.erase(id);
   }
+
   for (const std::string& lock : locks) {
     std::erase_if(queues_[lock],
                   [this](const Waiter& waiter) { return !sessions_.contains(waiter.session); });
@@ -101,6 +109,7 @@ void LockTable::grant(const std::string& lock) {
     queues_.erase(lock);
     return;
   }
+
   Waiter& first = queue.front();
   if (first.token != 0) return;
   first.token = ++last_token_;

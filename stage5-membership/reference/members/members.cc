@@ -27,11 +27,14 @@ void resume_after_match(Progress& progress) {
 void Raft::on(const ChangeMembers& change, Context& ctx) {
   std::vector<NodeId> different;
   std::ranges::set_symmetric_difference(members(), change.members, std::back_inserter(different));
+
   if (!may_change() || different.size() != 1 || change.members.empty()) {
     return ctx.emit(ChangeRefused{change.members});
   }
+
   const NodeId server = different.front();
   if (members().contains(server)) return change_to(change.members, ctx);
+
   learner_ = {.id = server, .goal = log_.last_index(), .begun = ctx.now()};
   followers_[server] = {.next = log_.last_index() + 1};
   send_entries(server, ctx);
@@ -71,15 +74,18 @@ void Raft::change_to(const std::set<NodeId>& members, Context& ctx) {
 /// within an election timeout shows that few entries remain (dissertation, §4.2.1).
 void Raft::maybe_promote(NodeId server, Context& ctx) {
   if (!learner_ || learner_->id != server) return;
+
   ctx.set_timer(LearnerTimeout{}, 2 * config_.election_timeout);
   resume_after_match(followers_.at(server));
   if (followers_.at(server).match < learner_->goal) return;
+
   if (ctx.now() > learner_->begun + config_.election_timeout) {
     if (learner_->round == max_rounds) return reject_learner(ctx);
     learner_ = {
         .id = server, .goal = log_.last_index(), .begun = ctx.now(), .round = learner_->round + 1};
     return;
   }
+
   std::set<NodeId> members = this->members();
   members.insert(server);
   learner_.reset();

@@ -37,6 +37,7 @@ void Client::send_request(std::uint64_t number, Context& ctx) {
                                   .first_open = calls_.begin()->first,
                                   .operation = call.operation};
   for (const NodeId to : servers_for(call.operation, map_)) ctx.send(to, request);
+
   const Duration left = std::max(call.deadline - ctx.now(), Duration::zero());
   ctx.set_timer(RetryTimeout{number}, std::min(config_.retry_interval, left));
 }
@@ -50,6 +51,7 @@ void Client::handle(const Reply& reply, Context& ctx) {
 /// Adopts a newer map and immediately resends the calls whose shard has changed owner.
 void Client::handle(const NewMap& update, Context& ctx) {
   if (update.map.epoch <= map_.epoch) return;
+
   const Map old = std::exchange(map_, update.map);
   for (const auto& [number, call] : calls_) {
     if (servers_for(call.operation, old) != servers_for(call.operation, map_))

@@ -8,11 +8,13 @@ Envelopes ControllerState::apply(const Message& message) {
   const auto& request = std::get<Request>(message);
   sessions_.handle(request);
   if (sessions_.has_ended(request.id)) return {};
+
   if (!sessions_.result_of(request.id)) {
     std::visit([this](const auto& command) { change(command); },
                std::get<Change>(request.operation));
     sessions_.remember(request.id, map_);
   }
+
   return {{{request.id.client}, Reply{request.id, *sessions_.result_of(request.id)}}};
 }
 

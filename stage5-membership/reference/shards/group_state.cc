@@ -45,6 +45,7 @@ std::map<Shard, View::Held> GroupState::held() const {
 void GroupState::on(const Request& request, Envelopes& out) {
   const Shard shard = home_of(map_, request.operation);
   if (arriving_.contains(shard)) return forward(shard, request, out);
+
   if (is_copying(shard)) record(shard, request);
   const auto home = served_.find(shard);
   if (home == served_.end()) return out.push_back({{request.id.client}, NewMap{map_}});

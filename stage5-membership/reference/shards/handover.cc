@@ -14,6 +14,7 @@ ShardState replay(std::string_view content, const Map& map) {
   codec::Reader read(content);
   ShardState state;
   read(state);
+
   while (read.left() > 0) {
     Message message;
     read(message);
@@ -45,6 +46,7 @@ void GroupState::record(Shard shard, const Message& message) {
 void GroupState::maybe_stop_serving(Shard shard) {
   if (!is_copying(shard)) return;
   const Leaving& leaving = leaving_.at(shard);
+
   const bool is_far_from_done = leaving.acknowledged + config_.raft.max_bytes < leaving.state_size;
   if (is_far_from_done && leaving.content.size() < leaving.state_size * 3 / 2) return;
   served_.erase(shard);
@@ -65,6 +67,7 @@ void GroupState::on(const ChunkAck& ack, Envelopes& out) {
   if (!leaving_.contains(ack.shard)) return;
   Leaving& leaving = leaving_.at(ack.shard);
   if (ack.epoch != leaving.map.epoch || ack.received <= leaving.acknowledged) return;
+
   leaving.acknowledged = ack.received;
   maybe_stop_serving(ack.shard);
   out.push_back(next_chunk(ack.shard));
@@ -79,12 +82,15 @@ void GroupState::on(const HandoverAck& received, Envelopes&) {
 void GroupState::on(const Handover& handover, Envelopes& out) {
   const Epoch epoch = handover.map.epoch;
   if (epoch > arrived_[handover.shard] && !collect(handover, out)) return;
+
   out.push_back({config_.groups.at(handover.from), HandoverAck{handover.shard, epoch}});
   if (epoch <= arrived_[handover.shard]) return;
+
   arrived_[handover.shard] = epoch;
   served_[handover.shard] = replay(arriving_.at(handover.shard).content, map_);
   arriving_.erase(handover.shard);
   leaving_.erase(handover.shard);  // a returning shard proves that our own handover completed
+
   // Adopt the sender's map, since an older one would make us send the shard back. If our map is
   // newer, this might pass the shard on to yet another group.
   on(NewMap{handover.map}, out);

@@ -61,6 +61,7 @@ class Replica {
       if (state_.map().epoch > query->known) ctx.send(from, Message(NewMap{state_.map()}));
       return;
     }
+
     if (leads() && skips_log(message)) return begin_read(std::get<Request>(message), ctx);
     if (leads()) propose(encode(state_.trimmed(message)), ctx);
   }
@@ -133,11 +134,13 @@ class Replica {
       if (const auto* entry = std::get_if<raft::Committed>(&output)) apply(*entry, ctx);
       if (const auto* snapshot = std::get_if<raft::Install>(&output)) install(*snapshot);
     }
+
     // Handle reads last, because they need to observe the entries applied above.
     for (const auto& output : outputs) {
       if (const auto* read = std::get_if<raft::ReadAt>(&output)) finish_read(*read, ctx);
       if (const auto* read = std::get_if<raft::NoRead>(&output)) open_reads_.erase(read->number);
     }
+
     if (applied_ - saved_ < snapshot_interval_) return;
     saved_ = applied_;
     step_raft(raft::SaveSnapshot{saved_, encode(state_)}, ctx);
@@ -148,6 +151,7 @@ class Replica {
     decode(entry.command, message);
     const Envelopes envelopes = state_.apply(message);
     applied_ = entry.index;
+
     // Send messages only for entries from the current term. Otherwise a restarted leader would
     // repeat every old reply while replaying the log.
     if (leads() && entry.term == raft_.view().term) send(envelopes, ctx);

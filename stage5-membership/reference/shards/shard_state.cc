@@ -25,6 +25,7 @@ Outbox ShardState::apply(const Request& request, const Map& map) {
 
 Outbox ShardState::apply(const CommitMessage& message) {
   clock_ = std::max(clock_, message.clock);
+
   Outbox outbox;
   coordinator_.apply(message, outbox);
   participant_.apply(message, values_, outbox);

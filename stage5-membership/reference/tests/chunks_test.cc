@@ -20,6 +20,7 @@ class LargeStore {
                         .raft = {.servers = {}, .reads = raft::Reads::index},
                         .request_timeout = 1min,
                         .snapshot_interval = snapshot_interval};
+
     world.add(91, [=] { return make_controller(config); });
     world.add(client, [=] { return make_store_client(config); });
     for (const NodeId id : {11, 12, 13, 21, 22, 23}) {
@@ -100,6 +101,7 @@ TEST(LargeShard, MovesInChunksWithBackoffAndIsWrittenOnce) {
   sim::World world(1);
   LargeStore store(world, 10'000);
   store.fill();
+
   const SlowChunks link(
       world, [](const sim::Envelope& message) { return message.from < 20 && message.to == 21; });
   world.delay([](const sim::Envelope& message) { return message.from < 20 && message.to > 21; },
@@ -107,10 +109,12 @@ TEST(LargeShard, MovesInChunksWithBackoffAndIsWrittenOnce) {
   // Slow replies make the client retry, and thereby learn the new map long before the shard
   // arrives.
   world.delay([](const sim::Envelope& message) { return message.to == 200; }, 100ms);
+
   EXPECT_LT(store.move_to(20), 2s)
       << "a write should not have to wait for the whole move, which takes seven seconds";
   link.expect_backoff();
   EXPECT_LT(encode(world.run_for(2s).durable_records(21)).size(), total_bytes * 11 / 10);
+
   const std::size_t records = world.durable_records(21).size();
   store.expect_values();
   EXPECT_EQ(world.durable_records(21).size(), records) << "reads must write nothing";
@@ -120,12 +124,15 @@ TEST(LargeShard, StopsRecordingCallsIfTheNewOwnerIsDown) {
   sim::World world(1);
   LargeStore store(world, 10'000);
   store.fill();
+
   world.cut_off({21, 22, 23});
   store.call(Move{Shard{0}, 20});
+
   world.run_for(1s).at(world.now() + 10s, [&] {
     EXPECT_FALSE(store.serves(11));
     world.heal();
   });
+
   EXPECT_TRUE(store.serves(11));
   store.fill();
   store.expect_values();
@@ -138,10 +145,12 @@ TEST(LargeShard, SurvivesRandomFaults) {
     sim::World world(seed, {.network = lossy_network, .keep_fingerprint = false});
     LargeStore store(world, 8);
     store.fill();
+
     grading::run_nemesis(world,
                          {.nodes = {11, 12, 13, 21, 22, 23},
                           .timeout = 300ms,
                           .workload = {[&](NodeId, Random& random) { store.step(random); }}});
+
     store.move_to(20);
     store.expect_values();
   }

@@ -13,7 +13,9 @@ TEST(Suspicion, StopsWaitingForAMemberThatFailsMeanwhile) {
   const SwimConfig config{.seeds = all, .suspicion_periods = 100, .lifeguard = true};
   sim::World world(1);
   for (const NodeId id : all) world.add(id, [=] { return make_member(config); });
+
   world.run_for(30s).crash(3).run_for(30s).crash(2).run_for(150s);
+
   EXPECT_TRUE(world.view<SwimView>(1).members.at(2).status == Status::failed);
 }
 

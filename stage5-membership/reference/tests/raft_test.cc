@@ -40,6 +40,7 @@ struct Application {
     broadcast(Propose{std::string(1, static_cast<char>(random.below(256)))});
     reads.push_back(committed);
     broadcast(Read{reads.size()});
+
     const NodeId id = servers[random.below(servers.size())];
     std::set<NodeId> changed = members;
     if (changed.erase(id) == 0) changed.insert(id);
@@ -65,6 +66,7 @@ TEST(Raft, EveryCombinationOfFeaturesSurvivesRandomFaults) {
                         .reads = grading::one_of<Reads>(options, {Reads::index, Reads::lease}),
                         .pre_vote = grading::one_in(options, 2),
                         .max_in_flight = grading::one_of<std::size_t>(options, {1, 4})};
+
     sim::World world(seed, {});
     Application application{world, grading::one_of<std::size_t>(options, {1, 3, 3})};
     for (const NodeId id : servers) {
@@ -74,6 +76,7 @@ TEST(Raft, EveryCombinationOfFeaturesSurvivesRandomFaults) {
         std::visit([&](const auto& content) { application.on(id, content); }, output);
       });
     }
+
     using enum grading::Outsiders;
     grading::run_nemesis(world,
                          {.nodes = servers,
@@ -85,6 +88,7 @@ TEST(Raft, EveryCombinationOfFeaturesSurvivesRandomFaults) {
                           .is_quorum = grading::at_least(application.min_members < 3 ? 5 : 4),
                           .outsiders = config.pre_vote ? partly_connected : silent,
                           .expect_progress = [&](const auto&) { application.expect_a_commit(); }});
+
     ASSERT_EQ(world.failure(), "");
   }
   EXPECT_EQ(seen.size(), std::variant_size_v<AnyOutput>) << "each kind of output occurs";
@@ -108,11 +112,14 @@ TEST(Raft, AReadAfterASnapshotDoesNotStallTheRepairOfALog) {
   start_with_leader_1(world);
   world.input(1, AnyInput(Propose{"a"})).run_for(1s);
   const Index common = world.view<View>(1).commit_index;
+
   world.isolate(1).input(1, AnyInput(Propose{"b"})).run_for(5s);
   transfer_to(world, 2);
   transfer_to(world, 3);  // server 3's `next` for server 1 now lies beyond the conflict
+
   world.input(3, AnyInput(SaveSnapshot{common, "a"}));
   world.heal().input(3, AnyInput(Read{1})).run_for(5s);
+
   EXPECT_EQ(world.view<View>(1).commit_index, world.view<View>(3).commit_index);
 }
 

@@ -27,14 +27,17 @@ class Parser {
     const bool was_inside = !record_.text.empty();
     record_.text += line;
     is_complete_ = false;
+
     const std::size_t parsed = csv_parse(
         &parser_, line.data(), line.size(),
         [](void* text, std::size_t size, void* self) {
           static_cast<Parser*>(self)->record_.columns.emplace_back(static_cast<char*>(text), size);
         },
         [](int, void* self) { static_cast<Parser*>(self)->is_complete_ = true; }, this);
+
     if (parsed < line.size()) return State::invalid;
     if (is_complete_) return State::complete;
+
     const bool is_blank = !was_inside && line.find_first_not_of(" \t\r\n") == line.npos;
     if (!is_blank) return State::inside;
     record_ = {};
@@ -67,11 +70,13 @@ std::string read_bytes(const std::filesystem::path& file, const Position& from,
   if (!in) throw Incomplete("cannot read " + file.string());
   const auto size = static_cast<std::uint64_t>(in.tellg());
   if (size < from.byte) throw Incomplete(file.string() + " is shorter than before");
+
   const std::size_t context_bytes = from.before.size();
   std::string bytes(context_bytes + std::min<std::uint64_t>(size - from.byte, max_bytes), '\0');
   in.seekg(static_cast<std::streamoff>(from.byte - context_bytes));
   in.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   if (!in) throw Incomplete("cannot read " + file.string());
+
   if (!bytes.starts_with(from.before)) {
     throw parse_error(file, from.line,
                       "the lines before this one have changed; a source may only grow");
@@ -110,16 +115,19 @@ Chunk parse(const std::filesystem::path& file, std::string_view lines, const Pos
     const std::size_t size = lines.find('\n') + 1;
     if (size == 0) break;
     next = position_after(next, lines.substr(0, std::min<std::uint64_t>(size, end - next.byte)));
+
     const auto state = parser.add(lines.substr(0, size));
     if (state == Parser::State::invalid) {
       if (!chunk.records.empty()) return chunk;  // deliver the valid records before failing
       throw parse_error(file, chunk.end.line,
                         "a quote is in the wrong place; write \"\" for a quote inside quotes");
     }
+
     if (state == Parser::State::complete) chunk.records.push_back(parser.take());
     if (state != Parser::State::inside) chunk.end = next;
     lines.remove_prefix(size);
   }
+
   chunk.is_open = next != chunk.end;
   return chunk;
 }
@@ -135,9 +143,11 @@ Chunk read_csv(const std::filesystem::path& file, const Position& from, const Ch
   std::string bytes = read_bytes(file, from, limits.bytes);
   const std::uint64_t end = from.byte + bytes.size();
   const bool is_truncated = bytes.size() == limits.bytes;  // the last line might continue
+
   const Position first = skip_byte_order_mark(file, from, bytes);
   if (is_final && !is_truncated) complete_last_line(bytes);
   Chunk chunk = parse(file, bytes, first, limits.records, end);
+
   if (is_truncated && chunk.end == first) {
     throw parse_error(
         file, from.line,

@@ -74,6 +74,7 @@ Settings read_settings(const std::filesystem::path& file) {
   if (!in) throw std::runtime_error("cannot read " + file.string());
   Settings settings;
   const auto properties = setters_of(settings);
+
   std::size_t number = 0;
   for (std::string line; std::getline(in, line);) {
     if (number++ == 0 && line.starts_with(byte_order_mark)) line.erase(0, byte_order_mark.size());
@@ -83,6 +84,7 @@ Settings read_settings(const std::filesystem::path& file) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, error.what()));
     }
   }
+
   if (settings.name.empty() || settings.file.empty() || settings.topic.empty()) {
     throw std::runtime_error(file.string() + " needs the properties name, file and topic");
   }

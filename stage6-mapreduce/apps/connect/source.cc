@@ -115,6 +115,7 @@ void Source::send(const Chunk& chunk) {
     const auto partitions = static_cast<std::uint32_t>(batches.size());
     batches.at(topics::partition_of(key.value_or(text), partitions)).add(key, text);
   }
+
   for (std::size_t partition = 0; partition < batches.size(); ++partition) {
     if (batches[partition].count() == 0) continue;
     std::int32_t& sequence = intent_.sequences[partition];
@@ -123,6 +124,7 @@ void Source::send(const Chunk& chunk) {
                    batches[partition].finish(numbering, settings_.compression));
     sequence += batches[partition].count();
   }
+
   intent_.begin = intent_.end;
 }
 

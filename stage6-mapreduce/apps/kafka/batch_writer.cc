@@ -35,6 +35,7 @@ std::string compress(const std::string& records, Compression compression) {
   const std::size_t size =
       is_zstd ? ZSTD_compress(out.data(), out.size(), records.data(), records.size(), 3)
               : LZ4F_compressFrame(out.data(), out.size(), records.data(), records.size(), nullptr);
+
   if (is_zstd ? ZSTD_isError(size) != 0 : LZ4F_isError(size) != 0) {
     throw std::runtime_error("cannot compress a batch");
   }
@@ -69,6 +70,7 @@ std::string BatchWriter::finish(const ProducerSequence& numbering, Compression c
                      .sequence = numbering.sequence,
                      .count = count_};
   if (numbering.producer >= 0) header.epoch = 0;
+
   const std::string body = write(header) + compress(records_, compression);
   const BatchPrefix prefix{
       .size = static_cast<std::int32_t>(prefix_bytes - log_overhead_bytes + body.size()),

@@ -20,11 +20,13 @@ std::string name_of(const std::string& topic, std::size_t partition) {
 
 void Broker::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   incarnation_ = ctx.choose(std::numeric_limits<IncarnationId>::max());
+
   std::map<PartitionId, std::vector<Bytes>> records;
   for (const auto& any : recovered) {
     const auto& [id, record] = std::get<ReplicaRecord>(any);
     records[id].push_back(record);
   }
+
   for (const auto& [id, own] : records) add_replica(id, own, ctx);
 }
 
@@ -51,9 +53,11 @@ void Broker::on(const ClusterMap& map, NodeId from, Context& ctx) {
   BrokerHeartbeat heartbeat{incarnation_, {}};
   for (const auto& [id, replica] : replicas_) heartbeat.ends[id] = view_of(replica).end;
   ctx.send(from, std::move(heartbeat));
+
   const auto known = map.brokers.find(ctx.id());
   if (known == map.brokers.end() || known->second != incarnation_ || map.version <= map_.version)
     return;
+
   map_ = map;
   for (const auto& [id, decision] : map_.partitions) {
     if (decision.replicas.contains(ctx.id())) on(ReplicaRequest{id, decision}, ctx);

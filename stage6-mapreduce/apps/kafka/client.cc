@@ -30,10 +30,12 @@ Connection::Connection(const std::string& address) {
   asio::ip::tcp::resolver resolver(io_);
   const auto endpoints = resolver.resolve(host, std::to_string(port), error);
   if (error) throw RequestTimeout(fmt::format("cannot resolve host {}", host));
+
   asio::async_connect(socket_, endpoints,
                       [&](asio::error_code result, const auto&) { error = result; });
   run("connect");
   if (error) throw RequestTimeout(fmt::format("cannot connect to {}:{}", host, port));
+
   socket_.set_option(asio::ip::tcp::no_delay(true), error);
 }
 
@@ -53,10 +55,12 @@ std::string Connection::exchange(const std::string& request) {
   const std::string size = write(static_cast<std::uint32_t>(request.size()));
   asio::async_write(socket_, std::array{asio::buffer(size), asio::buffer(request)}, on_done);
   run("read");
+
   std::string head(2 * sizeof(std::uint32_t), '\0');  // size and correlation ID
   if (!error) asio::async_read(socket_, asio::buffer(head), on_done);
   run("answer");
   if (error) throw RequestTimeout("the broker closed the connection");
+
   const auto body_size = read<std::uint32_t>(head) - sizeof(std::uint32_t);
   if (body_size > 100U << 20) throw RequestTimeout("the server is not a Kafka broker");
   std::string reply(body_size, '\0');
@@ -81,6 +85,7 @@ void Producer::find_leaders() {
   if (topic.error == Error::invalid_topic) {
     throw std::runtime_error(fmt::format("\"{}\" is not a valid topic name", topic_));
   }
+
   leaders_.assign(topic.partitions.size(), "");
   for (const Metadata::Partition& partition : topic.partitions) {
     for (const Metadata::Broker& broker : cluster.brokers) {
@@ -88,6 +93,7 @@ void Producer::find_leaders() {
       leaders_.at(static_cast<std::size_t>(partition.number)) = endpoint_of(broker);
     }
   }
+
   if (leaders_.empty()) std::this_thread::sleep_for(retry_backoff);
 }
 
@@ -96,6 +102,7 @@ Metadata::Reply Producer::fetch_metadata() {
   Metadata request;
   request.topics.emplace().push_back(topic_);
   request.allow_auto_creation.value = true;
+
   while (true) {
     std::string problem;
     std::istringstream servers(servers_);
@@ -106,6 +113,7 @@ Metadata::Reply Producer::fetch_metadata() {
         problem = error.what();
       }
     }
+
     log_(problem + "; trying again");
     std::this_thread::sleep_for(retry_backoff);
   }
@@ -122,10 +130,12 @@ void Producer::send(std::int32_t partition, const std::string& batch) {
 bool Producer::try_to_send(std::int32_t partition, const std::string& batch) {
   partitions();
   const std::string leader = leaders_.at(static_cast<std::size_t>(partition));
+
   Produce request;
   request.timeout_ms = 5'000;
   request.topics.push_back({topic_, {}});
   request.topics.back().partitions.push_back({partition, {batch}});
+
   try {
     if (leader.empty()) return false;
     Connection& broker = brokers_.try_emplace(leader, leader).first->second;

@@ -44,11 +44,13 @@ std::map<NodeId, IncarnationId> Controller::live_brokers(Time now) const {
 bool Controller::reconcile(const std::map<NodeId, IncarnationId>& found, Time now) {
   const auto last = std::exchange(map_.brokers, found);
   bool has_changed = found != last;
+
   std::set<NodeId> survivors;  // live brokers that haven't restarted
   for (const auto& [id, incarnation] : found) {
     const auto known = last.find(id);
     if (known != last.end() && known->second == incarnation) survivors.insert(id);
   }
+
   for (auto& [id, decision] : map_.partitions) {
     const bool had_leader = last.contains(decision.leader);
     topics::LeaderAndIsr next = elect_leader(id, had_leader ? survivors : std::set<NodeId>(), now);
@@ -72,6 +74,7 @@ topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<Nod
   std::set<NodeId> candidates;
   std::ranges::set_intersection(next.in_sync, survivors,
                                 std::inserter(candidates, candidates.end()));
+
   if (candidates.empty()) {
     for (const NodeId broker : next.in_sync) {
       if (map_.brokers.contains(broker) || !may_return(broker, now)) continue;
@@ -82,6 +85,7 @@ topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<Nod
     if (candidates.empty()) return next;
     candidates = {preferred_leader(id, candidates)};
   }
+
   next.in_sync = candidates;
   if (!candidates.contains(next.leader)) next.leader = preferred_leader(id, candidates);
   return next;
@@ -113,6 +117,7 @@ void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
   const bool is_valid = !map_.brokers.empty() && topic.partitions > 0 &&
                         map_.partitions.size() + topic.partitions <= max_partitions;
   if (!is_valid || map_.topics.contains(topic.name)) return;
+
   for (std::uint32_t number = 0; number < topic.partitions; ++number) {
     const auto id = static_cast<PartitionId>(map_.partitions.size());
     map_.partitions[id] = initial_assignment(id);
@@ -127,6 +132,7 @@ topics::LeaderAndIsr Controller::initial_assignment(PartitionId id) const {
   for (std::size_t i = 0; i < std::min(max_replicas, brokers_.size()); ++i) {
     decision.replicas.insert(brokers_[(id + i) % brokers_.size()]);
   }
+
   decision.in_sync = live_subset(decision.replicas);
   // If all replicas are down, we treat them all as in sync so that any of them can lead later.
   if (decision.in_sync.empty()) decision.in_sync = decision.replicas;
@@ -146,8 +152,10 @@ void Controller::on(const AlterPartition& proposal, NodeId from, Context& ctx) {
   topics::LeaderAndIsr& decision = found->second;
   const topics::AlterIsr& change = proposal.change;
   if (change.epoch != decision.epoch || from != decision.leader) return;
+
   const std::set<NodeId> in_sync = live_subset(change.in_sync);
   if (!in_sync.contains(from) || in_sync == decision.in_sync) return;
+
   decision.in_sync = in_sync;
   ++decision.epoch;
   publish(ctx);

@@ -74,6 +74,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
   const auto result = co_await partitions_.read(log, next_offset_, 1 << 20);
   const auto* const records = std::get_if<topics::Records>(&result);
   if (records == nullptr) co_return false;
+
   for (const topics::Batch& batch : records->batches) {
     const GroupCommand command = command_of(batch);
     const auto call = results_.find(command.call);
@@ -81,6 +82,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
     if (call != results_.end()) call->second = std::move(events);
     next_offset_ = batch.offset + batch.count;
   }
+
   if (records->batches.empty() && std::exchange(ready_epoch_, epoch) != epoch) {
     clock_offset_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
   }
@@ -126,6 +128,7 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
                                                                          Operation what) {
   const auto log = partitions_.find(topic, 0);
   if (check_ready() != Error::none) co_return std::nullopt;
+
   const std::uint64_t call = ++calls_;
   const GroupCommand command{
       call, std::move(group), std::move(topic_sizes), {now(), std::move(what)}};
@@ -133,6 +136,7 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
   topics::Batch batch{.records = encode(command)};
   const auto result = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
                                                   topics::Acks::all, command_timeout);
+
   const auto deadline = steady_clock::now() + command_timeout;
   while (std::holds_alternative<topics::Offset>(result) && !results_[call]) {
     if (steady_clock::now() >= deadline || check_ready() == Error::not_coordinator) break;
@@ -149,10 +153,12 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
   reply.member = request.member;
   reply.error = is_consumer_protocol(request) ? check_ready() : Error::inconsistent_group_protocol;
   if (reply.error != Error::none) co_return reply;
+
   const TopicSizes subscribed = current_sizes(topics_of(request));
   if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
   Operation what = topics::Join{reply.member};
   auto events = co_await execute(request.group, subscribed, std::move(what));
+
   while (events) {
     const Groups::Member* const member = groups_.find(request.group, reply.member);
     if (member == nullptr) break;
@@ -161,12 +167,14 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
       reply.protocol = request.protocols.front().name;
       co_return reply;
     }
+
     const std::uint64_t seen = executed_.count();
     co_await executed_.wait(seen, steady_clock::now() + seconds(1));
     if (executed_.count() != seen) continue;
     Operation tick = topics::Tick{};
     events = co_await execute(request.group, subscribed, std::move(tick));
   }
+
   reply.error = events ? Error::unknown_member : Error::not_coordinator;
   co_return reply;
 }
@@ -178,6 +186,7 @@ asio::awaitable<SyncGroup::Reply> Coordinator::sync(SyncGroup request) {
   const Groups::Member* const member = groups_.find(request.group, request.member);
   reply.error = check_member(member, request.generation);
   if (reply.error != Error::none) co_return reply;
+
   Assignment assignment;
   for (const auto& [topic_name, assigned] : member->assigned) {
     assignment.topics.push_back({topic_name, {}});
@@ -196,10 +205,12 @@ asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
   Heartbeat::Reply reply;
   reply.error = check_member(member, request.generation);
   if (reply.error != Error::none) co_return reply;
+
   if (member->must_join || current_sizes(member->subscribed) != member->subscribed) {
     reply.error = Error::rebalance_in_progress;
     co_return reply;
   }
+
   Operation what = topics::Heartbeat{request.member};
   const auto events = co_await execute(request.group, member->subscribed, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
@@ -215,6 +226,7 @@ asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
   reply.error = check_ready();
   if (reply.error == Error::none && member == nullptr) reply.error = Error::unknown_member;
   if (reply.error != Error::none) co_return reply;
+
   Operation what = topics::Leave{request.member};
   const auto events = co_await execute(request.group, member->subscribed, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
@@ -241,13 +253,16 @@ asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std:
       is_member ? check_member(groups_.find(request.group, request.member), request.generation)
                 : check_ready();
   if (error != Error::none) co_return error;
+
   const TopicSizes sizes = current_sizes({{topic_name, 0}});
   const auto number = static_cast<std::uint32_t>(position.number);
   if (number >= sizes.at(topic_name)) co_return Error::unknown_topic_or_partition;
+
   Operation what =
       topics::Commit{request.member, 0, number, static_cast<topics::Offset>(position.offset)};
   const auto events = co_await execute(request.group, sizes, std::move(what));
   if (!events) co_return Error::not_coordinator;
+
   const auto is_committed = [](const topics::Event& event) {
     return std::holds_alternative<topics::Committed>(event);
   };

@@ -52,15 +52,18 @@ std::vector<topics::Event> Groups::apply(const GroupCommand& command) {
   now_ = std::max(now_, command.command.now);
   const MemberId sender = {command.group, sender_of(command.command)};
   update_members(command, sender);
+
   const auto first = members_.lower_bound({command.group, ""});
   const bool has_members = first != members_.end() && first->first.first == command.group;
   const bool is_standalone = sender.second.empty() && !has_members &&
                              std::holds_alternative<topics::Commit>(command.command.what);
+
   std::vector<topics::Event> all;
   for (const auto& [topic, partitions] : command.topic_sizes) {
     if (partitions == 0) continue;
     auto& group = groups_[{command.group, topic}];
     if (!group) group = topics::make_group({.partitions = partitions});
+
     topics::Command topic_command{now_, command.command.what};
     set_generation(topic_command, generation(sender, topic));
     const auto events =
@@ -98,15 +101,18 @@ void Groups::track(const std::string& group, const std::string& topic, const top
   if (const auto* const done = std::get_if<topics::Committed>(&event)) {
     positions_[{group, topic, done->partition}] = done->position;
   }
+
   const auto* const assigned = std::get_if<topics::Assigned>(&event);
   if (assigned == nullptr) return;
   for (const auto& [partition, position] : assigned->partitions) {
     const auto committed = positions_.find({group, topic, partition});
     if (committed != positions_.end()) committed->second = position;
   }
+
   const auto found = members_.find({group, assigned->member});
   if (found == members_.end()) return;
   Member& member = found->second;
+
   member.last_heartbeat = now_;
   const bool was_waiting = member.is_waiting();
   topics::Assigned& last = member.assigned[topic];

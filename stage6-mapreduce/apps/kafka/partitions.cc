@@ -71,15 +71,18 @@ asio::awaitable<Result<topics::Output>> Partitions::call_replica(PartitionId id,
                                                                  topics::Input what,
                                                                  Duration timeout) {
   co_await runner_.wait_for_capacity();
+
   PendingCall& pending =
       pending_.try_emplace(call, PendingCall{id, asio::steady_timer(io_, timeout)}).first->second;
   runner_.input(encode(Broker::Protocol::Input(ReplicaRequest{id, std::move(what)})));
+
   if (!pending.answer) {
     asio::error_code ignored;  // cancelling the timer wakes this coroutine
     co_await pending.timer.async_wait(asio::redirect_error(asio::use_awaitable, ignored));
   }
   std::optional<topics::Output> answer = std::move(pending.answer);
   pending_.erase(call);
+
   if (!answer) co_return is_leader(id) ? Error::request_timed_out : Error::not_leader;
   if (const auto* const refused = std::get_if<topics::Refused>(&*answer)) {
     co_return error_of(refused->reason);
@@ -122,6 +125,7 @@ void Partitions::handle(ClusterMap map) {
       if (view.high_watermark < view.end) epoch_start_offsets_[id] = view.end;
     }
   }
+
   for (auto& [call, pending] : pending_) {
     if (!is_leader(pending.partition)) pending.timer.cancel();
   }
@@ -137,6 +141,7 @@ void Partitions::handle(ReplicaResponse response) {
     }
     return changes_.notify_all();
   }
+
   const auto pending = pending_.find(call_of(response.what));
   if (pending == pending_.end() || pending->second.answer) return;
   pending->second.answer = std::move(response.what);

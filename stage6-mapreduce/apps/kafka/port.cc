@@ -57,9 +57,11 @@ class Port {
     server_.add<CreateTopics>(std::bind_front(&Port::create, this));
     server_.add<FindCoordinator>(std::bind_front(&Port::find_coordinator, this));
     server_.add<InitProducerId>(std::bind_front(&Port::init_producer_id, this));
+
     server_.add<Produce>(std::bind_front(produce, std::ref(partitions_)));
     server_.add<Fetch>(std::bind_front(fetch, std::ref(partitions_)));
     server_.add<ListOffsets>(std::bind_front(list_offsets, std::ref(partitions_)));
+
     server_.add<JoinGroup>(std::bind_front(&Coordinator::join, &coordinator_));
     server_.add<SyncGroup>(std::bind_front(&Coordinator::sync, &coordinator_));
     server_.add<Heartbeat>(std::bind_front(&Coordinator::heartbeat, &coordinator_));
@@ -79,20 +81,24 @@ class Port {
     const ClusterMap& map = partitions_.map();
     Metadata::Reply reply;
     reply.cluster.value = "octet";
+
     // Clients expect the controller to be one of the listed brokers, and any broker will do.
     if (!map.brokers.empty()) {
       reply.controller.value = static_cast<std::int32_t>(map.brokers.begin()->first.value);
     }
+
     for (const auto& [id, incarnation] : map.brokers) {
       const net::Address at = advertised(id);
       reply.brokers.push_back({static_cast<std::int32_t>(id.value), at.host, at.port, {}});
     }
+
     const bool wants_all = request.version.number == 0 && request.topics && request.topics->empty();
     if (!request.topics || wants_all) {
       request.topics.emplace();
       for (const auto& [name, ids] : map.topics) request.topics->push_back(name);
       std::erase(*request.topics, Coordinator::topic);  // internal topic
     }
+
     for (const std::string& name : *request.topics) {
       reply.topics.push_back(describe_topic(name, request.allow_auto_creation.value));
     }
@@ -104,10 +110,12 @@ class Port {
     const ClusterMap& map = partitions_.map();
     Metadata::Topic topic;
     topic.name = name;
+
     if (!is_valid_topic_name(name)) {
       topic.error = Error::invalid_topic;
       return topic;
     }
+
     const auto found = map.topics.find(name);
     if (found == map.topics.end()) {
       topic.error =
@@ -115,6 +123,7 @@ class Port {
       if (allow_auto_creation) partitions_.create(name, options_.default_partitions);
       return topic;
     }
+
     for (std::size_t number = 0; number < found->second.size(); ++number) {
       topic.partitions.push_back(describe_partition(map, found->second[number], number));
     }
@@ -138,6 +147,7 @@ class Port {
     if (!is_valid_topic_name(topic.name)) co_return Error::invalid_topic;
     if (partitions_.map().topics.contains(topic.name)) co_return Error::topic_already_exists;
     if (validate_only) co_return Error::none;
+
     partitions_.create(topic.name, topic.partitions > 0
                                        ? static_cast<std::uint32_t>(topic.partitions)
                                        : options_.default_partitions);
@@ -155,13 +165,16 @@ class Port {
     reply.error = request.kind.value == 0 ? Error::coordinator_not_available
                                           : Error::transactions_not_supported;
     if (reply.error == Error::transactions_not_supported) co_return reply;
+
     const auto found = map.topics.find(Coordinator::topic);
     if (found == map.topics.end()) {
       partitions_.create(Coordinator::topic, 1);
       co_return reply;
     }
+
     const NodeId leader = map.partitions.at(found->second.front()).leader;
     if (!map.brokers.contains(leader)) co_return reply;
+
     reply.error = Error::none;
     reply.id = static_cast<std::int32_t>(leader.value);
     reply.host = advertised(leader).host;

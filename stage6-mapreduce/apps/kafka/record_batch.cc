@@ -30,11 +30,13 @@ std::optional<topics::Batch> batch_of(std::string records) try {
   reader.read(prefix);
   BatchHeader header;
   reader.read(header);
+
   const bool is_non_transactional = (header.attributes & transaction_bits) == 0;
   const bool has_valid_count = header.count > 0 && header.last_offset == header.count - 1;
   const bool is_idempotent = header.producer >= 0;
   if (!is_valid(prefix, records) || !is_non_transactional || !has_valid_count) return std::nullopt;
   if (is_idempotent && (header.epoch < 0 || header.sequence < 0)) return std::nullopt;
+
   topics::Batch batch;
   batch.count = static_cast<std::uint32_t>(header.count);
   if (is_idempotent) {

@@ -18,12 +18,15 @@ constexpr std::int32_t max_timeout_ms = 60'000;
 asio::awaitable<Produce::Outcome> append(Partitions& partitions, const Produce& request,
                                          const std::string& topic, Produce::Partition& what) {
   const auto failure = [&](Error error) { return Produce::Outcome{what.number, error}; };
+
   // Clients can't write to the internal topic, where every record must be a valid command.
   if (topic == Coordinator::topic) co_return failure(Error::invalid_topic);
   const auto found = partitions.find(topic, what.number);
   if (const auto* const error = std::get_if<Error>(&found)) co_return failure(*error);
+
   auto batch = batch_of(std::move(what.records.bytes));
   if (!batch) co_return failure(Error::corrupt_message);
+
   const auto acks = request.acks == -1 ? topics::Acks::all : topics::Acks::leader;
   const milliseconds timeout(std::clamp(request.timeout_ms, 0, max_timeout_ms));
   const auto result =
@@ -44,6 +47,7 @@ asio::awaitable<Fetch::PartitionData> fetch_partition(Partitions& partitions,
     found.error = *error;
     co_return found;
   }
+
   const auto size = std::min(max_bytes, static_cast<std::size_t>(std::max(what.max_bytes, 0)));
   auto result = co_await partitions.read(std::get<PartitionId>(id),
                                          static_cast<topics::Offset>(what.offset), size);
@@ -53,6 +57,7 @@ asio::awaitable<Fetch::PartitionData> fetch_partition(Partitions& partitions,
     found.error = *error == Error::request_timed_out ? Error::not_leader : *error;
     co_return found;
   }
+
   auto& records = std::get<topics::Records>(result);
   found.high_watermark = found.last_stable = static_cast<std::int64_t>(records.high_watermark);
   for (topics::Batch& batch : records.batches) {
@@ -101,6 +106,7 @@ asio::awaitable<Fetch::Reply> fetch(Partitions& partitions, Fetch request) {
   const auto min_bytes = static_cast<std::size_t>(std::max(request.min_bytes, 0));
   const milliseconds timeout(std::clamp(request.max_wait_ms, 0, max_timeout_ms));
   const auto deadline = steady_clock::now() + timeout;
+
   while (true) {
     const std::uint64_t seen = partitions.changes().count();
     FetchResult result = co_await try_fetch(partitions, request);
@@ -120,6 +126,7 @@ asio::awaitable<ListOffsets::Reply> list_offsets(const Partitions& partitions,
     for (const auto& [number, time] : requested) {
       ListOffsets::PartitionData found;
       found.number = number;
+
       const auto id = partitions.find(topic, number);
       if (const auto* const error = std::get_if<Error>(&id)) {
         found.error = *error;
@@ -131,6 +138,7 @@ asio::awaitable<ListOffsets::Reply> list_offsets(const Partitions& partitions,
         // Clients would take UNSUPPORTED_FOR_MESSAGE_FORMAT to mean that no record is that new.
         found.error = Error::invalid_request;
       }
+
       reply.topics.back().partitions.push_back(found);
     }
   }

@@ -40,6 +40,7 @@ asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
   asio::error_code error;
   tcp::Connections::Entry entry(connections_, socket);
   socket.set_option(asio::ip::tcp::no_delay(true), error);
+
   while (true) {
     std::string head(sizeof(std::uint32_t), '\0');
     co_await asio::async_read(socket, asio::buffer(head),
@@ -47,15 +48,18 @@ asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
     if (error) co_return;
     const std::size_t size = read<std::uint32_t>(head);
     if (size > max_request_bytes) throw DecodeError("the request is too long");
+
     std::string request;
     co_await asio::async_read(socket, asio::dynamic_buffer(request, size),
                               asio::transfer_exactly(size),
                               asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return;
+
     entry.set_busy();
     const std::string reply = co_await answer(request);
     entry.set_idle();
     if (reply.empty()) continue;
+
     head = write(static_cast<std::uint32_t>(reply.size()));
     const std::array<asio::const_buffer, 2> both = {asio::buffer(head), asio::buffer(reply)};
     co_await asio::async_write(socket, both, asio::redirect_error(asio::use_awaitable, error));
@@ -69,8 +73,10 @@ asio::awaitable<std::string> Server::answer(std::string_view request) const {
   Reader reader(request, 0);
   RequestHeader header;
   reader.read(header);
+
   std::string reply = write(header.correlation_id);
   if (header.key == ApiVersions::api.key) co_return reply + versions(header.version);
+
   const auto found = handlers_.find(header.key);
   if (found == handlers_.end() || header.version < found->second.api.first ||
       header.version > found->second.api.last) {
@@ -79,6 +85,7 @@ asio::awaitable<std::string> Server::answer(std::string_view request) const {
                     "kafka.apache.org/protocol names the requests",
                     header.client.value_or(""), header.key, header.version));
   }
+
   const std::string body = co_await found->second.answer(reader.remaining(), header.version);
   if (body.empty()) co_return body;
   co_return reply + body;

@@ -29,6 +29,7 @@ class Signal {
   /// Waits until count() differs from `seen` or the deadline `until` passes.
   asio::awaitable<void> wait(std::uint64_t seen, TimePoint until) {
     if (count_ != seen) co_return;
+
     asio::steady_timer timer(io_, until);
     waiting_.insert(&timer);
     asio::error_code ignored;

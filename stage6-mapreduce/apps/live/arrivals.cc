@@ -74,6 +74,7 @@ Arrivals taxis(std::uint32_t minutes, double speed) {
   return [=, random = std::mt19937(1),
           now = duration<double>(0)](double rate) mutable -> std::optional<Line> {
     if (now >= end) return std::nullopt;
+
     const double slowdown = 1 + 0.4 * std::sin(now / seconds(50));  // some minutes have fewer lines
     now += duration<double>(speed / rate * slowdown);
     const auto departure =

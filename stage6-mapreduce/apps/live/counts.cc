@@ -22,11 +22,13 @@ void Counts::add(const streams::Result& result) {
   Minute& sum = minutes_[result.begin];
   sum.on_time -= window.on_time;
   sum.late -= window.late;
+
   if (result.pane == streams::Pane::late) {
     window.late = result.count - window.on_time;
   } else {
     window.on_time = result.count;
   }
+
   sum.on_time += window.on_time;
   sum.late += window.late;
 }
@@ -49,12 +51,14 @@ Verdict Counts::compare(const std::map<Instant, std::uint64_t>& lines) const {
   std::map<Instant, std::pair<std::uint64_t, std::uint64_t>> both;
   for (const auto& [minute, count] : lines) both[minute].first = count;
   for (const auto& [minute, counts] : minutes_) both[minute].second = counts.total();
+
   for (const auto& [minute, counts] : both) {
     const auto& [sent, found] = counts;
     if (sent == found) continue;
     return {false, fmt::format("{} lines were sent for the minute {}, but the workers counted {}.",
                                sent, to_string(minute), found)};
   }
+
   const Minute all = sum();
   return {
       true,

@@ -49,10 +49,12 @@ streams::Item item_of(const std::string& text) {
   const std::size_t comma = text.find(',');
   const auto time =
       time_of(is_watermark ? text.substr(watermark_prefix.size()) : text.substr(0, comma));
+
   if (!time || (!is_watermark && comma == text.npos)) {
     throw std::runtime_error("unexpected record in the topic, probably from another producer: " +
                              text);
   }
+
   if (is_watermark) return streams::Watermark{*time};
   return streams::Event{text.substr(comma + 1), 1, *time};
 }

@@ -71,11 +71,13 @@ tcp::Runner controller_of(asio::io_context& io, const Options& options) {
   };
   tcp::RunnerOptions runner{
       .id = controller_id, .protocol = protocol, .listen = address_of(controller_id), .peers = {}};
+
   std::vector<NodeId> brokers;
   for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
     brokers.emplace_back(broker);
     runner.peers[broker] = address_of(broker);
   }
+
   return {io, runner, make_node(kafka::Controller(brokers)),
           std::make_unique<FileDisk>(options.folder + "/controller", protocol)};
 }
@@ -104,11 +106,13 @@ class Live {
         server_(io_, {asio::ip::address_v4::loopback(), options.port},
                 [this](const http::Request& request) { return answer(request); }) {
     controller_.start();
+
     for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
       supervise(fmt::format("broker-{}", broker),
                 cluster::command_of(setup_of(options), static_cast<int>(broker)),
                 [] { return true; });
     }
+
     for (std::uint32_t worker = 1; worker <= partition_count; ++worker) {
       supervise(worker_name(worker), worker_command(options, worker),
                 [this, worker] { return worker <= job_.workers(); });
@@ -134,6 +138,7 @@ class Live {
       processes_.start(name, command);
       while (processes_.is_up(name)) co_await wait(source_interval);
       processes_.check();  // throws if the process exited without being killed
+
       if (!is_needed()) continue;
       on_exit(name);
       co_await wait(restart_delay);

@@ -34,6 +34,7 @@ class Meter {
   /// line.
   std::vector<Load> measure(const Source& source, const Job& job, double now) {
     const double seconds = now - std::exchange(measured_at_, now);
+
     std::vector<Load> loads;
     Load sum;
     for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
@@ -42,6 +43,7 @@ class Meter {
                        .lag = static_cast<double>(lag_of(source, job, partition))});
       sum = {sum.rate + loads.back().rate, sum.lag + loads.back().lag};
     }
+
     samples_.push_back({sum, job.workers()});
     if (samples_.size() > max_samples) samples_.pop_front();
     return loads;

@@ -34,6 +34,7 @@ class Scaler {
     // We scale by doubling, because three workers can't share four partitions evenly.
     std::uint32_t needed = 1;
     while (needed <= loads.size() / 2 && utilization(loads, needed) > target) needed *= 2;
+
     low_load_seconds_ = needed < workers_ ? low_load_seconds_ + 1 : 0;
     if (utilization(loads, workers_) > 1 || low_load_seconds_ == cooldown_seconds) {
       workers_ = needed;

@@ -17,13 +17,16 @@ void Source::send_due() {
   constexpr std::size_t max_unacknowledged = 50'000;  // records
   topic_.receive();
   if (is_done()) return;
+
   const Instant before = newest_;
   const auto now = Clock::now();
   due_ += rate_ * std::chrono::duration<double>(now - std::exchange(polled_at_, now)).count();
+
   for (; next_ && due_ >= 1 && topic_.waiting() < max_unacknowledged; next_ = arrivals_(rate_)) {
     send(*next_);
     --due_;
   }
+
   if (newest_ > before) send_to_all(to_string(streams::Watermark{newest_ - max_out_of_orderness}));
   if (is_done()) send_to_all(to_string(streams::Watermark{newest_ + std::chrono::days(1)}));
 }
@@ -35,8 +38,10 @@ void Source::send(const Line& line) {
         fmt::format("partition_of(\"{}\", {}) must return less than {}, but it returns {} (6d.1)",
                     line.place, partition_count, partition_count, number));
   }
+
   const std::string text = to_string(line);
   topic_.send(number, line.place, text);
+
   Partition& partition = partitions_.at(number);
   ++partition.lines;
   partition.last = text;

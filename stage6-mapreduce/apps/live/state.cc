@@ -39,6 +39,7 @@ void add_counts(json& all, const State& state) {
     watermark = std::min(watermark, progress.watermark);
     for (const auto& [minute, lines] : progress.minutes) seen[minute] += lines;
   }
+
   auto results = state.job.counts().minutes();
   std::uint64_t all_sent = 0;
   std::uint64_t all_seen = 0;
@@ -52,6 +53,7 @@ void add_counts(json& all, const State& state) {
     counts["passed"] = std::clamp(passed.count(), 0.0, 1.0);
     minutes.push_back(std::move(counts));
   }
+
   if (minutes.size() > max_minutes) minutes.erase(minutes.begin(), minutes.end() - max_minutes);
   all["minutes"] = std::move(minutes);
   all["totals"] = counts_json(all_sent, all_seen, state.job.counts().sum());
@@ -68,14 +70,17 @@ json partition_json(const State& state, std::uint32_t number) {
               {"leader", 0},
               {"inSync", json::array()},
               {"worker", worker_of(number, state.job.workers())}};
+
   const auto known = state.brokers.topics.find(topic_name);
   if (known == state.brokers.topics.end()) return all;
+
   const topics::LeaderAndIsr& decision = state.brokers.partitions.at(known->second.at(number));
   // We also check the process, because the controller takes a while to detect a crash.
   const auto is_up = [&](NodeId broker) {
     return state.brokers.brokers.contains(broker) &&
            state.processes.is_up(fmt::format("broker-{}", broker.value));
   };
+
   if (is_up(decision.leader)) all["leader"] = decision.leader.value;
   for (const NodeId broker : decision.in_sync) {
     if (is_up(broker)) all["inSync"].push_back(broker.value);
@@ -98,14 +103,17 @@ std::string json_of(const State& state) {
   for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
     partitions.push_back(partition_json(state, partition));
   }
+
   json events = json::array();
   for (const LogEntry& each : state.events) {
     events.push_back({{"at", each.at}, {"text", each.text}});
   }
+
   json samples = json::array();
   for (const auto& [load, workers] : state.meter.samples()) {
     samples.push_back({{"load", load.rate}, {"lag", load.lag}, {"workers", workers}});
   }
+
   json all = {{"partitions", partitions},
               {"brokers", processes_json(state, "broker", broker_count)},
               {"workers", processes_json(state, "worker", state.job.workers())},
@@ -114,6 +122,7 @@ std::string json_of(const State& state) {
               {"samples", samples},
               {"checkpoint", state.job.latest()},
               {"events", events}};
+
   if (state.verdict) {
     all["verdict"] = {{"isRight", state.verdict->is_correct}, {"text", state.verdict->text}};
   }

@@ -35,6 +35,7 @@ TopicWriter::TopicWriter(const std::string& servers) {
   const auto settings = settings_for(servers);
   set(*settings, "enable.idempotence", "true");
   set(*settings, "message.timeout.ms", "0");  // retry forever
+
   std::string problem;
   settings->set("dr_cb", static_cast<RdKafka::DeliveryReportCb*>(this), problem);
   producer_ = checked(RdKafka::Producer::create(settings.get(), problem), problem);
@@ -71,9 +72,11 @@ TopicReader::TopicReader(const std::string& servers,
   set(*settings, "allow.auto.create.topics", "true");
   set(*settings, "auto.offset.reset", "error");
   set(*settings, "fetch.error.backoff.ms", "100");
+
   std::string problem;
   consumer_ = checked(RdKafka::Consumer::create(settings.get(), problem), problem);
   topic_ = checked(RdKafka::Topic::create(consumer_.get(), topic_name, nullptr, problem), problem);
+
   for (const auto& [partition, offset] : begin_) {
     consumer_->start(topic_.get(), static_cast<std::int32_t>(partition),
                      static_cast<std::int64_t>(offset));

@@ -37,9 +37,11 @@ Instructions post_reports(std::uint16_t port, const std::vector<Report>& reports
   io.run();
   const auto response = answer.get();
   if (!response) throw std::runtime_error("the job did not respond to a worker's report");
+
   if (response->status != 200) {
     throw std::runtime_error("the job rejected a worker's report: " + response->body);
   }
+
   Instructions instructions;
   decode(response->body, instructions);
   return instructions;
@@ -59,6 +61,7 @@ class Worker {
       if (instructions.checkpoint > 0) restore(input, instructions.checkpoint);
       offsets[partition] = input.counter.progress().offset;
     }
+
     task_ = streams::make_task(inputs_.size());
     topic_ = std::make_unique<TopicReader>(servers_of(options), offsets);
   }
@@ -122,6 +125,7 @@ class Worker {
     const auto end = steady_clock::now() + report_interval;
     // Limit the burst that can follow an idle period.
     busy_until_ = std::max(busy_until_, steady_clock::now() - report_interval);
+
     while (steady_clock::now() < end) {
       const auto before = busy_until_;
       for (std::size_t i = 0; i < inputs_.size() && before < steady_clock::now(); ++i) {
@@ -135,12 +139,14 @@ class Worker {
   bool read(std::size_t index) {
     if (!task_->reads(index)) return false;
     Input& input = inputs_[index];
+
     if (!input.items.empty()) {
       const std::string item = std::move(input.items.front());
       input.items.pop_front();
       perform(task_->receive(index, item));
       return true;
     }
+
     const auto record = topic_->next(input.report.partition);
     if (!record) return false;
     input.counter.progress().offset = record->offset + 1;

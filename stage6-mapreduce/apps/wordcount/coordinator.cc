@@ -70,14 +70,17 @@ class Cluster {
     for (std::uint32_t id = 1; id <= options.workers; ++id) {
       workers_.try_emplace(id, launch_of(job_, id));
     }
+
     for (auto& [worker, process] : workers_) {
       process.read_line();  // waits for the worker to print "ready"
       asio::co_spawn(io_, listen(worker), tcp::rethrow);
     }
+
     node_.on_output = [this](const Bytes& output) {
       decode(output, outcome_.emplace());
       kill_all();
     };
+
     if (!options.kill_after) return;
     kill_timer_.expires_after(std::chrono::duration_cast<std::chrono::nanoseconds>(
         std::chrono::duration<double>(*options.kill_after)));
@@ -94,8 +97,10 @@ class Cluster {
       log(fmt::format("worker {} is process {}", worker.value, process.pid()));
       all_workers.insert(worker);
     }
+
     asio::signal_set interrupts(io_, SIGINT, SIGTERM);
     interrupts.async_wait([this](asio::error_code, int) { kill_all(); });
+
     asio::co_spawn(io_, show_progress(), tcp::rethrow);
     node_.start();
     node_.input(encode(mapreduce::CoordinatorInput(
@@ -155,6 +160,7 @@ class Cluster {
     workers_.erase(worker);
     fs::remove_all(disk_of(job_, worker));
     if (workers_.empty()) io_.stop();
+
     if (outcome_) return timeline_.end(worker, Attempt::Status::wasted, now());
     timeline_.crash(worker, now());
     log(fmt::format("worker {} exited, and its files are lost", worker.value));
@@ -196,6 +202,7 @@ void check_input(const std::string& path) {
   if (!file.is_open() || file.bad()) {
     throw std::system_error(errno, std::generic_category(), "cannot read " + path);
   }
+
   const std::size_t zero = begin.find('\0');
   if (zero == std::string::npos) return;
   throw std::runtime_error(fmt::format("{} is not a text file: byte {} is zero", path, zero));
@@ -229,16 +236,20 @@ void run_job(Options options) {
   check_input(options.job.input);
   check_no_old_results(options.output);
   fs::create_directories(options.output);
+
   const TemporaryFolder folder(options.output);
   options.job.folder = folder.path();
   if (options.job.split_bytes == 0) options.job.split_bytes = default_split_bytes(options);
   options.job.endpoints = free_endpoints(options.workers);
+
   Cluster cluster(options);
   cluster.run();
+
   const std::uint64_t bytes = cluster.result().records;
   for (std::uint32_t task = 0; task < options.job.reduce_tasks; ++task) {
     fs::rename(folder.path() / result_name(task), fs::path(options.output) / result_name(task));
   }
+
   write_file(fs::path(options.output) / "timeline.svg", to_svg(cluster.timeline()));
   fmt::print("counted the words of {} bytes; see {}/\n", bytes, options.output);
 }

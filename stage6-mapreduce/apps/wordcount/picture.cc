@@ -62,6 +62,7 @@ std::string bar(const Layout& layout, const Attempt& attempt) {
   const bool is_map = attempt.task.phase == mapreduce::Phase::map;
   const std::string number = std::to_string(attempt.task.number);
   const bool has_room = length > 8 * static_cast<double>(number.size()) + 4;
+
   return fmt::format(
       "<g><title>{} {}, {:.2f} s to {:.2f} s, {}</title><rect class=\"{}\" x=\"{:.1f}\" "
       "y=\"{:.1f}\" width=\"{:.1f}\" height=\"{}\"/>{}</g>\n",
@@ -73,6 +74,7 @@ std::string bar(const Layout& layout, const Attempt& attempt) {
 std::string grid(const Layout& layout) {
   double step = std::pow(10, std::floor(std::log10(layout.duration())));
   while (layout.duration() / step < 5) step /= 2;
+
   std::string lines;
   for (int tick = 0; tick * step <= layout.duration(); ++tick) {
     const double time = tick * step;
@@ -104,10 +106,13 @@ std::string to_svg(const Timeline& timeline) {
       "height=\"{1}\">\n<style>{2}</style>\n<path fill=\"#fff\" d=\"M0 0h{0}v{1}H0z\"/>\n",
       left + width + 30, layout.bottom() + 28, style);
   svg += legend() + grid(layout);
+
   for (const NodeId worker : layout.workers()) {
     svg += text(12, layout.y(worker) + 16, fmt::format("worker {}", worker.value));
   }
+
   for (const Attempt& attempt : timeline.attempts()) svg += bar(layout, attempt);
+
   for (const auto& [worker, time] : timeline.crashes()) {
     if (!layout.workers().contains(worker)) continue;
     svg += fmt::format("<text class=\"crash\" x=\"{:.1f}\" y=\"{:.1f}\">✕</text>\n", layout.x(time),

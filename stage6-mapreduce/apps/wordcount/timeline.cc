@@ -14,6 +14,7 @@ void Timeline::begin(NodeId worker, const mapreduce::Task& task, double now) {
 void Timeline::end(NodeId worker, Status status, double now) {
   const auto latest = latest_.find(worker);
   if (latest == latest_.end()) return;
+
   Attempt& attempt = attempts_[latest->second];
   if (attempt.status != Status::running) return;
   attempt.status = status;
@@ -22,9 +23,11 @@ void Timeline::end(NodeId worker, Status status, double now) {
 
 void Timeline::succeed(NodeId worker, double now) {
   end(worker, Status::useful, now);
+
   const std::size_t latest = latest_.at(worker);
   const auto [result, is_first] = results_.try_emplace(attempts_[latest].task, latest);
   if (is_first) return;
+
   const bool is_lost = crashes_.contains(attempts_[result->second].worker);
   attempts_[is_lost ? result->second : latest].status = Status::wasted;
   if (is_lost) result->second = latest;

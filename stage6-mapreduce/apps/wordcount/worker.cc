@@ -102,10 +102,12 @@ void run_worker(const Job& job, std::uint32_t number) {
   asio::io_context io(1);
   asio::thread_pool task_thread(1);
   tcp::Runner node = connect(io, job, number, mapreduce::make_worker(cluster_config));
+
   const auto execute = [&](const mapreduce::Execute& what) {
     const mapreduce::WorkerInput result = executor.execute(what);
     asio::post(io, [&node, result] { node.input(encode(result)); });
   };
+
   node.on_output = [&](const Bytes& bytes) {
     mapreduce::WorkerOutput output;
     decode(bytes, output);
@@ -113,6 +115,7 @@ void run_worker(const Job& job, std::uint32_t number) {
     asio::post(task_thread,
                [&execute, what = std::get<mapreduce::Execute>(output)] { execute(what); });
   };
+
   log("ready");
   node.start();
   io.run();

@@ -12,9 +12,11 @@ std::uint64_t CheckpointCoordinator::begin() {
 void CheckpointCoordinator::confirmed(const std::string& task, std::uint64_t checkpoint) {
   const auto found = pending_.find(checkpoint);
   if (found == pending_.end()) return;  // aborted by a crash, or no newer than latest_
+
   std::set<std::string>& tasks = found->second;
   tasks.erase(task);
   if (!tasks.empty()) return;
+
   latest_ = checkpoint;
   pending_.erase(pending_.begin(), std::next(found));
 }

@@ -38,7 +38,9 @@ void Driver::on(const Computed& result, Context& ctx) {
 void Driver::on(const Missing& result, Context& ctx) {
   const auto location = running(result.attempt);
   if (location == locations_.end()) return;
+
   locations_.erase(location);
+
   // If we recomputed the input after issuing the failed attempt, the report could be about the old
   // copy and must not discard the new one.
   const auto input = locations_.find(result.input);
@@ -64,6 +66,7 @@ void Driver::schedule(Context& ctx) {
 /// Because partitions can share an input, we use `seen` to visit each only once.
 void Driver::materialize(const Partition& wanted, std::set<Partition>& seen, Context& ctx) {
   if (locations_.contains(wanted) || !seen.insert(wanted).second) return;
+
   bool is_ready = true;
   for (const Partition& input : inputs_of(wanted)) {
     materialize(input, seen, ctx);
@@ -74,6 +77,7 @@ void Driver::materialize(const Partition& wanted, std::set<Partition>& seen, Con
 
 void Driver::compute(const Partition& what, Context& ctx) {
   if (executors_.empty()) return;
+
   if (datasets_.at(what.dataset).is_nondeterministic) invalidate_descendants(what);
   locations_[what] = {++last_attempt_, next_executor(), false};
   ctx.emit(Compute{last_attempt_, what, last_executor_});

@@ -28,9 +28,11 @@ Piece first_piece(std::string_view text) {
   } else {
     std::memcpy(&bytes, text.data(), text.size());
   }
+
   // In `blanks`, the lowest set bit lies in the first byte whose value is below 33.
   constexpr std::uint64_t each_byte = 0x0101010101010101;
   const std::uint64_t blanks = (bytes - 33 * each_byte) & ~bytes & (128 * each_byte);
+
   const auto length = static_cast<std::size_t>(std::countr_zero(blanks)) / 8;
   if (length < sizeof bytes) bytes &= (std::uint64_t{1} << (8 * length)) - 1;
   return {bytes, length};
@@ -124,6 +126,7 @@ void count_words(std::string_view lines, const Emit& emit) {
     } else if (length > 0) {
       table.add({begin.bytes, end.bytes});
     }
+
     lines.remove_prefix(std::min(length + 1, lines.size()));
   }
   table.finish();

@@ -17,6 +17,7 @@ void write_output(const Job& job, const std::vector<MappedFile>& files, OutputFi
       runs.push_back(take_length_prefixed(rest));
     }
   }
+
   Merge pairs(runs);
   reduce_all(pairs, job.reduce, [&](std::string_view key, std::string_view value) {
     output.write(key);

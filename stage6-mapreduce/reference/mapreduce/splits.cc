@@ -8,6 +8,7 @@ namespace octet::mapreduce {
 std::vector<Split> make_splits(const std::string& file, std::uint64_t split_bytes) {
   const MappedFile input(file);
   const std::string_view bytes = input.bytes();
+
   std::vector<Split> splits;
   std::uint64_t begin = 0;
   while (begin < bytes.size()) {

@@ -11,14 +11,17 @@ TEST(InSyncSet, AFollowerInACrashLoopIsRemoved) {
   std::set<NodeId> requested;
   sim::World world(1);
   for (const NodeId id : all) world.add(id, [] { return make_replica({}); });
+
   world.listen<Output>(1, [&](const Output& output) {
     if (const auto* const request = std::get_if<AlterIsr>(&output)) requested = request->in_sync;
   });
+
   for (Epoch epoch = 1; epoch <= 30; ++epoch) {
     world.crash(2).restart(2).crash(3).restart(3);  // neither lives long enough to fetch
     world.input(1, Input(LeaderAndIsr{epoch, 1, all, all}));
     world.run_for(ReplicaConfig().max_lag / 10);
   }
+
   EXPECT_TRUE(requested.size() == 1 && requested.contains(1));
 }
 

@@ -35,10 +35,12 @@ void Replica::on(const EpochEndOffset& response, NodeId, Context& ctx) {
 void Replica::on(const FetchResponse& response, NodeId, Context& ctx) {
   if (response.epoch != epoch_ || response.offset < log_.end()) return;  // late, or a duplicate
   if (response.offset > log_.end()) truncate(response.offset, response.offset, ctx);
+
   for (const Entry& entry : response.entries) {
     log_.append(entry);
     ctx.persist(entry);
   }
+
   high_watermark_ = std::max(high_watermark_, std::min(response.high_watermark, log_.end()));
   send_request(ctx);
 }

@@ -9,6 +9,7 @@ std::vector<Event> Group::apply(const Command& command) {
   now_ = command.now;
   expire_sessions();
   std::visit([this](const auto& what) { execute(what); }, command.what);
+
   const auto is_waiting = [](const auto& member) { return member.second.is_waiting; };
   if (is_rebalancing_ && std::ranges::all_of(members_, is_waiting)) begin_generation();
   return std::exchange(events_, {});
@@ -44,11 +45,13 @@ void Group::execute(const Heartbeat& heartbeat) {
 /// During a rebalance, a member can still commit its progress before rejoining.
 void Group::execute(const Commit& commit) {
   const auto owner = owners_.find(commit.partition);
+
   if (active_member(commit.member, commit.generation) == nullptr || owner == owners_.end() ||
       owner->second != commit.member) {
     events_.push_back(Rejoin{commit.member});
     return;
   }
+
   positions_[commit.partition] = commit.position;
   events_.push_back(Committed{commit.member, commit.partition, commit.position});
 }
@@ -64,6 +67,7 @@ Group::Member* Group::active_member(const std::string& name, std::uint64_t gener
 void Group::begin_generation() {
   is_rebalancing_ = false;
   ++generation_;
+
   std::uint32_t first = 0;
   for (auto& [name, member] : members_) {
     member = {.is_waiting = false, .expires_at = now_ + config_.session_timeout};

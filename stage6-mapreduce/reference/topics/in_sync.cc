@@ -48,16 +48,19 @@ void Replica::maybe_alter_isr(Context& ctx) {
 /// not only the ISR but also the followers that are about to join it.
 void Replica::advance_high_watermark(Context& ctx) {
   if (in_sync_.size() < config_.min_in_sync) return;
+
   Offset committed = log_.end();
   for (const auto& [id, follower] : followers_) {
     const bool counts =
         in_sync_.contains(id) || pending_isr_.contains(id) || is_caught_up(follower, ctx.now());
     if (counts) committed = std::min(committed, follower.end);
   }
+
   if (committed > high_watermark_) {
     high_watermark_ = committed;
     ctx.emit(HighWatermarkAdvanced{high_watermark_});
   }
+
   const auto end = pending_acks_.upper_bound(high_watermark_);
   for (auto response = pending_acks_.begin(); response != end; ++response) {
     ctx.emit(response->second);

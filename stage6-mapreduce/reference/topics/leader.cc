@@ -11,6 +11,7 @@ namespace octet::topics {
 void Replica::become_leader(const std::set<NodeId>& replicas, Context& ctx) {
   const bool keeps_timer = !followers_.empty();  // a reset would postpone the ISR check
   pending_isr_.clear();
+
   for (const NodeId id : replicas) {
     if (id == ctx.id()) continue;
     const Duration lag = in_sync_.contains(id) ? Duration() : config_.max_lag;
@@ -20,6 +21,7 @@ void Replica::become_leader(const std::set<NodeId>& replicas, Context& ctx) {
     follower.end = 0;
     follower.is_idle = false;
   }
+
   if (in_sync_.size() < config_.min_in_sync) refuse_pending(Reason::not_enough_replicas, ctx);
   advance_high_watermark(ctx);
   if (!keeps_timer) ctx.set_timer(IsrCheckTimeout{}, config_.max_lag / 4);
@@ -36,18 +38,21 @@ void Replica::on(const Append& append, Context& ctx) {
   if (append.acks == Acks::all && in_sync_.size() < config_.min_in_sync) {
     return refuse(Reason::not_enough_replicas);
   }
+
   std::optional<Offset> offset = log_.producers().offset_of(append.batch);
   if (!offset) {
     const bool has_deleted = log_.start() > 0;
     if (!log_.producers().is_next(append.batch, has_deleted)) return refuse(Reason::out_of_order);
     offset = add(append.batch, ctx);
   }
+
   const Appended response{append.call, *offset};
   if (append.acks == Acks::leader) {
     ctx.emit(response);
   } else {
     pending_acks_.emplace(*offset + append.batch.count, response);
   }
+
   advance_high_watermark(ctx);
 }
 
@@ -67,6 +72,7 @@ void Replica::on(const Read& read, Context& ctx) {
   if (read.offset < log_.start() || read.offset > log_.end()) {
     return ctx.emit(Refused{read.call, Reason::out_of_range});
   }
+
   Records records{read.call, {}, high_watermark_};
   for (Entry& entry : log_.read(read.offset, high_watermark_, read.max_bytes)) {
     records.batches.push_back(std::move(entry.batch));
@@ -83,6 +89,7 @@ void Replica::on(const Fetch& fetch, NodeId from, Context& ctx) {
   if (fetch.epoch != epoch_) return;
   Follower& follower = followers_.at(from);
   if (fetch.end < follower.end) return;  // a late duplicate
+
   follower.end = fetch.end;
   // Under continuous writes, even a healthy follower might never reach our current log end. We
   // therefore compare with the log end at the time of the previous fetch.
@@ -90,6 +97,7 @@ void Replica::on(const Fetch& fetch, NodeId from, Context& ctx) {
   follower.last_fetch_at = ctx.now();
   follower.leader_end = log_.end();
   follower.is_idle = true;
+
   advance_high_watermark(ctx);
   send_records(from, follower, ctx);
   if (pending_isr_.empty()) maybe_alter_isr(ctx);
@@ -99,6 +107,7 @@ void Replica::on(const Fetch& fetch, NodeId from, Context& ctx) {
 void Replica::send_records(NodeId id, Follower& follower, Context& ctx) {
   if (!follower.is_idle || follower.end >= log_.end()) return;
   follower.is_idle = false;
+
   const Offset offset = std::max(follower.end, log_.start());
   ctx.send(id, FetchResponse{epoch_, offset, log_.read(offset, log_.end(), config_.max_bytes),
                              high_watermark_});

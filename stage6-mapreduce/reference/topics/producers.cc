@@ -7,6 +7,7 @@ namespace octet::topics {
 void Producers::remember(const Batch& batch) {
   constexpr std::size_t max_in_flight = 5;  // batches per producer (6d.8)
   if (batch.producer == 0) return;
+
   std::deque<BatchMetadata>& sent = latest_[batch.producer];
   sent.push_back({batch.sequence, batch.sequence + batch.count, batch.offset});
   if (sent.size() > max_in_flight) sent.pop_front();

@@ -19,9 +19,11 @@ void Replica::start(std::span<const Protocol::Record> recovered, Context&) {
 void Replica::on(const LeaderAndIsr& decision, Context& ctx) {
   if (decision.epoch <= epoch_) return;
   forget_followers(decision);
+
   epoch_ = decision.epoch;
   leader_ = decision.leader;
   in_sync_ = decision.in_sync;
+
   if (is_leader(ctx)) {
     become_leader(decision.replicas, ctx);
   } else {
@@ -32,11 +34,13 @@ void Replica::on(const LeaderAndIsr& decision, Context& ctx) {
 /// Reclaims disk space by rewriting the log without the deleted records.
 void Replica::on(const Trim& trim, Context& ctx) {
   log_.truncate(trim.offset, log_.end());
+
   std::vector<Protocol::Record> records = {Truncation{log_.start(), log_.start()}};
   constexpr std::size_t all = std::numeric_limits<std::size_t>::max();
   for (Entry& entry : log_.read(log_.start(), log_.end(), all)) {
     records.emplace_back(std::move(entry));
   }
+
   ctx.compact(std::move(records));
 }
 

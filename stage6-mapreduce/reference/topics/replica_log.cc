@@ -30,9 +30,11 @@ void ReplicaLog::truncate(Offset start, Offset end) {
     producers_ = {};
     for (const Entry& entry : entries_) producers_.remember(entry.batch);
   }
+
   // When we skip records, we forget all producers, whose sequence numbers might have advanced in
   // those records.
   if (start > this->end()) producers_ = {};
+
   while (!entries_.empty() && end_of(entries_.front()) <= start) entries_.pop_front();
   start_ = entries_.empty() ? std::max(start_, start) : entries_.front().batch.offset;
 }

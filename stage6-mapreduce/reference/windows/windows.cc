@@ -17,6 +17,7 @@ std::vector<Output> Windows::receive(std::size_t input, const Item& item) {
   } else {
     watermarks_.erase(input);
   }
+
   if (watermarks_.empty()) return {};
   const Instant slowest = std::ranges::min(watermarks_ | std::views::values);
   // Our watermark must not regress when an idle input resumes with an older one.
@@ -30,12 +31,14 @@ std::vector<Output> Windows::add(const Event& event) {
     merge_existing(window);
     if (is_expired(window)) continue;
     is_too_late = false;
+
     if (window.end <= watermark_) {
       window.pane = Pane::late;
       outputs.emplace_back(window);
     }
     windows_[event.key].push_back(window);
   }
+
   if (is_too_late) outputs.emplace_back(TooLate{event});
   return outputs;
 }
@@ -45,6 +48,7 @@ std::vector<Output> Windows::add(const Event& event) {
 void Windows::merge_existing(Result& window) {
   const auto entry = windows_.find(window.key);
   if (entry == windows_.end()) return;
+
   const auto parts = std::ranges::partition(
       entry->second, [&](const Result& other) { return !should_merge(window, other); });
   for (const Result& part : parts) {
@@ -53,12 +57,14 @@ void Windows::merge_existing(Result& window) {
     window.sum += part.sum;
     window.count += part.count;
   }
+
   entry->second.erase(parts.begin(), parts.end());
 }
 
 /// Returns the windows that the new watermark completes, and discards expired ones.
 std::vector<Output> Windows::advance_watermark(Instant now) {
   const Instant before = std::exchange(watermark_, now);
+
   std::vector<Output> outputs;
   for (auto& [key, windows] : windows_) {
     for (const Result& window : windows) {
@@ -66,6 +72,7 @@ std::vector<Output> Windows::advance_watermark(Instant now) {
     }
     std::erase_if(windows, [this](const Result& window) { return is_expired(window); });
   }
+
   std::erase_if(windows_, [](const auto& entry) { return entry.second.empty(); });
   return outputs;
 }
@@ -75,6 +82,7 @@ std::vector<Result> Windows::assign_windows(const Event& event) const {
   if (const auto* const sessions = std::get_if<Sessions>(&config_.windows)) {
     return {{event.key, event.time, event.time + sessions->gap, event.value, 1}};
   }
+
   const auto [size, slide] = std::get<Sliding>(config_.windows);
   std::vector<Result> windows;
   // Normalize the remainder, which is negative for times before 1970.

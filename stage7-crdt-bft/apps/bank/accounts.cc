@@ -34,12 +34,14 @@ std::string format_accounts(const std::map<NodeId, ReplicaStatus>& replicas) {
   const std::set<std::string> names = accounts_in(replicas);
   std::string table = fmt::format("{:<26}{:>8}{:>10}", "", "primary", "payments");
   for (const std::string& name : names) table += fmt::format(" {:>9}", name);
+
   for (const auto& [id, status] : replicas) {
     table += fmt::format("\nreplica {:<3}{:<15}", id.value, status.behavior);
     if (!status.view) {
       table += "  does not answer";
       continue;
     }
+
     table += fmt::format("{:>8}{:>10}", status.view->primary.value, status.view->executed);
     for (const std::string& name : names) {
       const auto account = status.view->bank.accounts.find(name);
@@ -47,6 +49,7 @@ std::string format_accounts(const std::map<NodeId, ReplicaStatus>& replicas) {
       table += fmt::format(" {:>9}", has_account ? std::to_string(account->second) : "");
     }
   }
+
   return table + (agree(replicas) ? "\nthe correct replicas agree"
                                   : "\nTHE CORRECT REPLICAS HAVE DIFFERENT ACCOUNTS");
 }

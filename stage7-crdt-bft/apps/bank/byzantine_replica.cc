@@ -87,6 +87,7 @@ class ByzantineReplica {
   void run(std::uint32_t twin, Context& ctx, Handler handler, const Arguments&... arguments) {
     std::vector<AnyEffect> effects;
     std::invoke(handler, *twins_[twin], arguments..., ctx.environment(), effects);
+
     for (const AnyEffect& effect : effects) {
       if (effect.kind != AnyEffect::Kind::emit) continue;
       pbft::ReplicaOutput output;

@@ -54,6 +54,7 @@ std::optional<Pay> parse_payments(std::string_view text) {
   std::vector<std::string> words = split_at_spaces(text);
   if (words.empty() || words[0] != "pay") return std::nullopt;
   words.emplace_back("and");
+
   Pay pay;
   std::vector<std::string> clause;
   for (std::size_t i = 1; i < words.size(); ++i) {
@@ -66,6 +67,7 @@ std::optional<Pay> parse_payments(std::string_view text) {
     pay.payments.push_back(*payment);
     clause.clear();
   }
+
   return pay;
 }
 

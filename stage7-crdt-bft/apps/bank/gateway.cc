@@ -70,6 +70,7 @@ class Gateway {
         ctx.emit(Refused{payment});
         continue;
       }
+
       Client& client = free->second;
       client.pending = payment;
       const Bytes input = encode(pbft::ClientInput(pbft::Invoke{++client.number, payment}));

@@ -21,6 +21,7 @@ struct Setup {
   std::map<NodeId, pbft::Config> configs() const {
     std::vector<NodeId> all = common.replicas;
     for (std::uint32_t i = 0; i < clients; ++i) all.emplace_back(first_client + i);
+
     std::map<NodeId, pbft::Config> own;
     for (const auto& [id, keys] : make_keys(all, Signing::ed25519, 1)) {
       own.emplace(id, common).first->second.keys = keys;

@@ -30,9 +30,11 @@ void BrowserPage::edit(const LocalEdit& typed, Document& document) {
   if (typed.at > shown_.size() || typed.erased > shown_.size() - typed.at) {
     throw std::runtime_error("an edit is outside of the text");
   }
+
   const auto begin = shown_.begin() + static_cast<std::ptrdiff_t>(typed.at);
   const auto end = begin + static_cast<std::ptrdiff_t>(typed.erased);
   document.erase({begin, end});
+
   const std::size_t index = map_position(typed.at, shown_, document.text());
   const Characters inserted = document.insert(index, typed.inserted);
   shown_.insert(shown_.erase(begin, end), inserted.begin(), inserted.end());

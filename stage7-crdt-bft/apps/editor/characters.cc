@@ -40,6 +40,7 @@ Characters read_characters(std::string_view text) {
 }
 
 std::vector<Edit> difference(const Characters& before, const Characters& after) {
+  // Only the part between the common prefix and the common suffix can differ.
   auto [old, next] = std::ranges::mismatch(before, after);
   auto old_end = before.end();
   auto end = after.end();
@@ -47,8 +48,10 @@ std::vector<Edit> difference(const Characters& before, const Characters& after) 
     --old_end;
     --end;
   }
+
   std::set<Stamp> ahead;  // ids of the characters in [next, end)
   std::for_each(next, end, [&](const Character& character) { ahead.insert(character.stamp); });
+
   std::vector<Edit> edits;
   while (old != old_end || next != end) {
     Edit edit{.at = static_cast<std::size_t>(next - after.begin())};
@@ -58,6 +61,7 @@ std::vector<Edit> difference(const Characters& before, const Characters& after) 
       ahead.erase(next->stamp);
     }
     if (edit.erased + edit.inserted.size() > 0) edits.push_back(std::move(edit));
+
     if (old == old_end) continue;
     ahead.erase(old->stamp);  // this character is in both texts, so we skip it
     ++old;

@@ -23,6 +23,7 @@ Characters Document::insert(std::size_t index, std::u32string_view typed) {
   if (typed.size() > max_characters - characters_) {
     throw std::runtime_error("the editor has run out of character ids for this author; restart it");
   }
+
   Characters inserted;
   while (!typed.empty()) {
     Characters piece;
@@ -44,6 +45,7 @@ void Document::erase(std::span<const Character> characters) {
     const auto count = static_cast<std::size_t>(end - begin);
     characters = characters.subspan(std::max<std::size_t>(count, 1));
     if (count == 0) continue;  // already erased by another author
+
     const std::size_t index = offset(static_cast<std::size_t>(begin - text_.begin()));
     replica_->erase(index, with_stamps({begin, end}).size());
     publish();
@@ -64,6 +66,7 @@ void Document::publish() {
 void Document::receive(const Message& message) {
   const VectorClock ours = known_;
   VectorClock theirs = ours;
+
   for (const Change& change : message.changes) {
     if (change.author != message.from || change.author == self_ ||
         change.author >= authors.size()) {
@@ -76,9 +79,11 @@ void Document::receive(const Message& message) {
       throw std::runtime_error("the message skips one of the sender's earlier changes");
     apply_remote(change);
   }
+
   if (message.was_delayed && known_ != ours && !dominates(theirs, ours)) {
     merges_.push_back({message.from, ours, theirs});
   }
+
   if (!message.cursor || message.from >= authors.size()) return;
   const auto left = std::ranges::find(text_, *message.cursor, &Character::stamp);
   if (*message.cursor == 0) cursors_[message.from] = 0;
@@ -104,9 +109,11 @@ void Document::apply_remote(const Change& change) {
 void Document::record(const Change& change) {
   const Characters before = std::exchange(text_, read_characters(replica_->text()));
   changes_.push_back(change);
+
   std::vector<Edit> edits = difference(before, text_);
   if (edits.empty()) return;  // the change is waiting for a dependency or had no effect
   history_.push_back({change.author, std::move(edits)});
+
   for (auto& cursor : cursors_) {
     if (cursor) cursor = map_position(*cursor, before, text_);
   }
@@ -148,6 +155,7 @@ MergeTexts Document::explain(const Merge& merge) {
     both[author] = std::min(ours[author], merge.theirs[author]);
     all[author] = std::max(ours[author], merge.theirs[author]);
   }
+
   const auto text_with = [&](const VectorClock& known) {
     return read_characters(replay(known)->text());
   };

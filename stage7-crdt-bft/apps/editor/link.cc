@@ -54,19 +54,23 @@ asio::awaitable<void> Link::send() {
                   .was_delayed = has_failed_,
                   .cursor = document_.own_cursor()};
   std::size_t next = confirmed_;
+
   for (std::size_t size = 0; next < document_.changes().size() && size < max_bytes; ++next) {
     const Change& change = document_.changes()[next];
     if (change.author != document_.self()) continue;
     message.changes.push_back(change);
     size += change.bytes.size();
   }
+
   const http::Request request{
       .method = "POST", .target = "/changes", .headers = {}, .body = encode(message)};
   std::optional<http::Response> response;
   if (!is_cut_) response = co_await peer_.ask(request, reply_timeout);
+
   has_failed_ = !response || response->status != 200;
   const bool is_refused = has_failed_ && response && response->status != 503;
   refusal_ = is_refused ? response->body : "";
+
   if (has_failed_) co_return;
   confirmed_ = next;
   cursor_ = message.cursor;

@@ -28,10 +28,12 @@ std::string quoted(Characters::const_iterator begin, Characters::const_iterator 
 std::string describe_order(const MergeTexts& merge) {
   const std::set<Stamp> ours = stamps_of(merge.ours);
   const std::set<Stamp> theirs = stamps_of(merge.theirs);
+
   const auto side = [&](const Character& character) {
     const int is_ours = ours.contains(character.stamp) ? 1 : 0;
     return is_ours - (theirs.contains(character.stamp) ? 1 : 0);
   };
+
   const Characters& text = merge.merged;
   const auto meet = [&](const Character& a, const Character& b) { return side(a) * side(b) < 0; };
   const auto last = std::ranges::adjacent_find(text, meet);
@@ -46,6 +48,7 @@ std::string describe_order(const MergeTexts& merge) {
     return side(character) == side(*second);
   };
   const auto end = std::find_if_not(second, text.end(), is_second);
+
   return fmt::format(
       "{0} wrote {1} and {2} wrote {3} at the same place. All replicas put {0}'s text first, "
       "because they all break the tie by comparing the characters' ids.",

@@ -67,6 +67,7 @@ http::Response Server::answer(const http::Request& request) {
   const std::string_view target = request.target;
   const std::string_view argument = target.substr(target.rfind('/') + 1);
   json result;
+
   if (target == "/") return html(editor_page);
   if (request.method == "POST" && target == "/changes") {
     if (is_cut_) return http::Response{.status = 503, .body = "this server is cut off\n"};
@@ -91,6 +92,7 @@ http::Response Server::answer(const http::Request& request) {
 json Server::exchange(const json& request) {
   BrowserPage& page = this->page(request.at("page"));
   page.accept(request.at("offer"));
+
   std::vector<LocalEdit> edits;
   for (const json& edit : request.at("edits")) {
     edits.push_back({edit.at(0), edit.at(1), code_points(edit.at(2).get<std::string>())});
@@ -98,6 +100,7 @@ json Server::exchange(const json& request) {
   page.edit(request.at("first"), edits, document_);
   if (request.at("cursor").is_number()) page.move_cursor(request.at("cursor"), document_);
   for (auto& [author, link] : links_) link.wake();
+
   const BrowserPage::Offer offer = page.make_offer(document_);
   json reply = state();
   reply["offer"] = offer.number;
@@ -111,6 +114,7 @@ json Server::state() const {
     const auto& cursor = document_.cursors()[author];
     if (cursor && author != document_.self()) cursors.push_back(json::array({author, *cursor}));
   }
+
   json waiting = json::array();
   std::string problem;
   for (const auto& [author, link] : links_) {
@@ -119,8 +123,10 @@ json Server::state() const {
       problem = authors[author] + (" refuses a change: " + link.refusal());
     }
   }
+
   json merges = json::array();
   for (const Merge& merge : document_.merges()) merges.push_back(merge.from);
+
   return {{"self", document_.self()},
           {"people", authors},
           {"cursors", cursors},
@@ -139,9 +145,11 @@ json Server::unsent_characters() const {
   for (const auto& [author, link] : links_) {
     if (link.waiting() > 0) received = std::min(received, link.characters());
   }
+
   const auto is_unsent = [&](const Character& character) {
     return author_of(character.stamp) == document_.self() && number_of(character.stamp) >= received;
   };
+
   json ranges = json::array();
   const Characters& text = document_.text();
   for (auto end = text.begin(); end != text.end();) {

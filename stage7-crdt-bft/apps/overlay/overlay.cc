@@ -47,10 +47,12 @@ class LookupRun {
     std::vector<AnyEffect> effects;
     PeerEnvironment environment(initiator_, now_, random_);
     peer_.input(encode(kademlia::Input(find)), environment, effects);
+
     for (int i = 0; i < max_events; ++i) {
       for (const AnyEffect& effect : std::exchange(effects, {})) perform(effect, answer);
       if (is_done_ && !lookup_.found.empty()) return std::move(lookup_);
       if (is_done_ || events_.empty()) break;
+
       const auto next = events_.extract(events_.begin());
       now_ = next.key();
       handle(next.mapped(), effects);
@@ -70,6 +72,7 @@ class LookupRun {
       peer_.deliver(event.bytes, *event.from, environment, effects);
       return;
     }
+
     const auto timer = timers_.find(event.bytes);
     if (timer == timers_.end() || timer->second != now_) return;  // canceled or rescheduled
     timers_.erase(timer);
@@ -98,10 +101,12 @@ class LookupRun {
   void send(const AnyEffect& message, const Answer& answer) {
     const std::string name = peer_.show(List::message, message.bytes).name;
     if (query_.empty()) query_ = name;
+
     if (name == query_) {
       if (std::exchange(last_query_, now_) != now_) ++round_;
       lookup_.queries.push_back({message.to, round_});
     }
+
     for (AnyEffect& effect : answer(message.to, message.bytes, initiator_)) {
       if (effect.kind != AnyEffect::Kind::send || effect.to != initiator_) continue;
       events_.emplace(now_ + 2 * latency, Event{message.to, std::move(effect.bytes)});
@@ -133,6 +138,7 @@ Overlay::Overlay(const Options& options)
   std::set<NodeId> ids;
   while (ids.size() < options.nodes) ids.insert(static_cast<std::uint32_t>(random_.next()));
   nodes_.assign(ids.begin(), ids.end());
+
   if (std::ranges::all_of(nodes_, [this](NodeId id) { return has_departed(id); })) {
     throw std::runtime_error("all nodes have left; choose more --nodes or a smaller --gone");
   }
@@ -171,6 +177,7 @@ Lookup Overlay::look_up(NodeId initiator, Key key) {
 AnyNode& Overlay::peer(NodeId id) {
   std::unique_ptr<AnyNode>& peer = peers_[id];
   if (peer) return *peer;
+
   peer = make_peer(Config());
   PeerEnvironment environment(id, {}, random_);
   std::vector<AnyEffect> lost;
@@ -188,6 +195,7 @@ std::vector<NodeId> Overlay::contacts_of(NodeId id) {
     const auto begin = std::ranges::lower_bound(nodes_, NodeId(first));
     const auto end = std::ranges::upper_bound(nodes_, NodeId(first + (size - 1)));
     const auto count = static_cast<std::size_t>(end - begin);
+
     std::set<std::size_t> chosen;
     while (chosen.size() < std::min(count, Config().k)) chosen.insert(random_.below(count));
     for (const std::size_t index : chosen) {
@@ -204,11 +212,13 @@ void Overlay::introduce(NodeId contact, NodeId to, AnyNode& peer) {
   PeerEnvironment environment(contact, {}, random_);
   std::vector<AnyEffect> effects;
   newcomer->start({}, environment, effects);
+
   const auto is_greeting = [&](const AnyEffect& effect) {
     return effect.kind == AnyEffect::Kind::send && effect.to == to;
   };
   const auto greeting = std::ranges::find_if(effects, is_greeting);
   if (greeting == effects.end()) return;
+
   PeerEnvironment receiver(to, {}, random_);
   std::vector<AnyEffect> lost;
   peer.deliver(greeting->bytes, contact, receiver, lost);

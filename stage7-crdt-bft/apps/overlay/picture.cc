@@ -127,11 +127,13 @@ std::string draw_buckets(Overlay& overlay, const Line& line, NodeId initiator) {
       all += fmt::format("<circle class=\"contact\" cx=\"{:.1f}\" cy=\"{}\" r=\"2.5\"/>\n",
                          line.x(id), line.y - 14);
     }
+
     const int number = std::bit_width(bucket.front().value ^ initiator.value) - 1;
     const Region region{bucket.front().value >> number << number, number};
     const double from = line.x(region.first) + 1;
     const double to = line.x(region.last()) - 1;
     if (to - from < 20) continue;
+
     all += fmt::format("<path class=\"bucket\" d=\"M{:.1f} {}v-6H{:.1f}v6\"/>\n", from, line.y - 22,
                        to);
     all += text((from + to) / 2, line.y - 33, std::to_string(number), "number");
@@ -169,6 +171,7 @@ std::string picture_of(Overlay& overlay, NodeId initiator, Key key, const Lookup
   Line line{Region(), top};
   std::string drawing = draw_line(line, overlay.nodes()) + draw_buckets(overlay, line, initiator) +
                         draw_key(line, key);
+
   for (int round = 1; round <= lookup.hops(); ++round) {
     const std::vector<NodeId> asked = queried_in(lookup, round);
     const Region near = region_around(key, asked);
@@ -176,12 +179,14 @@ std::string picture_of(Overlay& overlay, NodeId initiator, Key key, const Lookup
     drawing += draw_round(overlay, key, asked, round, line, lower);
     line = lower;
   }
+
   const double end = line.y + thickness + 30;
   drawing +=
       text(left, end,
            fmt::format("One of them is the closest node of all. The lookup goes on until the {} "
                        "closest nodes have answered: {} questions in {} rounds.",
                        lookup.found.size(), lookup.queries.size(), lookup.queries.back().round));
+
   const std::string title = fmt::format("A lookup among {} nodes", overlay.nodes().size());
   return fmt::format("{}<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\">\n{}",
                      file_marker, width + 2 * left, end + 20, style) +

@@ -16,6 +16,7 @@ void Replica::start(std::span<const Protocol::Record> recovered, ReplicaContext&
     state_.merge(delta.payload);
     sequence_ = delta.number;
   }
+
   for (const NodeId neighbor : config_.neighbors) acked_[neighbor] = 0;
   ctx.set_timer(SendTimeout{}, Duration::zero(), config_.interval);
 }
@@ -50,6 +51,7 @@ void Replica::on(const SendTimeout&, ReplicaContext& ctx) {
 /// Starting from the last acknowledgment ensures that lost messages leave no gap.
 crdt::DotKernel Replica::deltas_after(std::uint64_t number) const {
   if (deltas_.empty() || deltas_.front().number > number + 1) return state_;
+
   crdt::DotKernel joined;
   for (const Delta& delta : deltas_) {
     if (delta.number > number) joined.merge(delta.payload);

@@ -37,12 +37,14 @@ Order General::majority_for(const Path& path) const {
   const auto received = received_.find(path);
   const Order own = received == received_.end() ? Order::retreat : received->second;
   if (path.size() > config_.max_traitors) return own;
+
   std::vector<Order> votes = {own};
   for (const GeneralId other : others(path)) {
     Path longer = path;
     longer.push_back(other);
     votes.push_back(majority_for(longer));
   }
+
   const auto attacks = static_cast<std::size_t>(std::ranges::count(votes, Order::attack));
   return 2 * attacks > votes.size() ? Order::attack : Order::retreat;
 }

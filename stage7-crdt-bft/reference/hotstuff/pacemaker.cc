@@ -52,11 +52,14 @@ void Replica::send_new_view(std::uint64_t turn, ReplicaContext& ctx) {
 void Replica::on(const NewView& next, NodeId from, ReplicaContext& ctx) {
   if (!is_valid(next.high_qc)) return;
   update_high_qc(next.high_qc, ctx);
+
   requested_turns_[from] = std::max(requested_turns_[from], next.turn);
   const std::uint64_t joined = turn_requested_by(max_faulty() + 1);
   if (joined > std::max(turn_of(view_), requested_turns_[ctx.id()])) send_new_view(joined, ctx);
+
   const std::uint64_t begun = turn_requested_by(quorum());
   if (begun <= turn_of(view_)) return;
+
   view_ = begun * views_per_turn;
   timeout_ = std::min(2 * timeout_, config_.max_view_timeout);
   reset_view_timer(ctx);

@@ -27,6 +27,7 @@ std::vector<NodeId> Lookup::next(std::size_t alpha) {
   auto candidates = first(shortlist_, k_);
   auto in_flight = static_cast<std::size_t>(std::ranges::count_if(
       candidates, [](const auto& node) { return node.second == State::asked; }));
+
   std::vector<NodeId> next;
   for (auto& [node, state] : candidates) {
     if (state != State::known || in_flight >= alpha) continue;

@@ -24,6 +24,7 @@ void Peer::on(const RefreshTimeout&, PeerContext& ctx) {
 /// if we have no contacts.
 void Peer::finish(const SelfLookup&, const PendingLookup&, PeerContext& ctx) {
   if (table_.empty()) return ctx.set_timer(RefreshTimeout{}, config_.reply_timeout);
+
   for (int i = table_.nearest_bucket(); i < std::numeric_limits<std::uint32_t>::digits; ++i) {
     const std::uint32_t least = std::uint32_t{1} << i;
     const std::uint32_t distance = least + static_cast<std::uint32_t>(ctx.choose(least));
@@ -78,6 +79,7 @@ void Peer::continue_lookup(std::uint64_t number, PeerContext& ctx) {
     ctx.send(node, FindRequest{number, lookup.key()});
     ctx.set_timer(RpcTimeout{number, node}, config_.reply_timeout);
   }
+
   if (!lookup.is_done()) return;
   const PendingLookup search = std::move(lookups_.extract(number).mapped());
   std::visit([&](const auto& purpose) { finish(purpose, search, ctx); }, search.purpose);
@@ -86,20 +88,24 @@ void Peer::continue_lookup(std::uint64_t number, PeerContext& ctx) {
 void Peer::on(const FindReply& reply, NodeId from, PeerContext& ctx) {
   update_contact(from, ctx);
   ctx.cancel_timer(RpcTimeout{reply.number, from});
+
   const auto found = lookups_.find(reply.number);
   if (found == lookups_.end()) return;
+
   PendingLookup& search = found->second;
   search.lookup.answered(from);
   search.lookup.add_candidates(reply.closest);
   if (reply.copy) {
     search.newest = std::max(search.newest, std::optional(value_of(*reply.copy, ctx)));
   }
+
   continue_lookup(reply.number, ctx);
 }
 
 void Peer::on(const RpcTimeout& timer, PeerContext& ctx) {
   table_.remove(timer.node);
   finish_store_at(timer.number, timer.node, ctx);
+
   const auto search = lookups_.find(timer.number);
   if (search == lookups_.end()) return;
   search->second.lookup.failed(timer.node);

@@ -19,10 +19,12 @@ std::optional<NodeId> RoutingTable::update_contact(NodeId from) {
     bucket.back().replacement.reset();
     return std::nullopt;
   }
+
   if (bucket.size() < k_) {
     bucket.push_back({from});
     return std::nullopt;
   }
+
   // The bucket is full. We prefer old contacts, because long-lived nodes will probably remain
   // online (§2.2), so the newcomer gets in only if one of them fails to respond.
   const auto oldest =
@@ -35,9 +37,11 @@ std::optional<NodeId> RoutingTable::update_contact(NodeId from) {
 void RoutingTable::remove(NodeId node) {
   const auto found = buckets_.find(bucket_of(node));
   if (found == buckets_.end()) return;
+
   std::vector<Contact>& bucket = found->second;
   const auto known = std::ranges::find(bucket, node, &Contact::node);
   if (known == bucket.end()) return;
+
   const std::optional<NodeId> replacement = known->replacement;
   bucket.erase(known);
   if (replacement) {
@@ -54,6 +58,7 @@ std::vector<NodeId> RoutingTable::closest(Key key, NodeId except) const {
       if (contact.node != except) nodes.push_back(contact.node);
     }
   }
+
   const auto count = static_cast<std::ptrdiff_t>(std::min(nodes.size(), k_));
   std::ranges::partial_sort(nodes, nodes.begin() + count, CloserTo{key});
   nodes.erase(nodes.begin() + count, nodes.end());

@@ -50,17 +50,20 @@ void Peer::replicate(const PendingLookup& search, const Value& value,
   std::vector<NodeId> replicas = search.lookup.closest();
   replicas.insert(std::ranges::upper_bound(replicas, ctx.id(), CloserTo{key}), ctx.id());
   replicas.resize(std::min(replicas.size(), config_.k));
+
   if (std::erase(replicas, ctx.id()) > 0) {
     store_locally(key, value, ctx);
   } else {
     values_.erase(key);
   }
+
   // Use a fresh number so that a late FindReply cannot cancel the store's timer.
   const std::uint64_t number = ++last_request_;
   for (const NodeId node : replicas) {
     ctx.send(node, StoreRequest{number, key, copy_of(value, ctx)});
     ctx.set_timer(RpcTimeout{number, node}, config_.reply_timeout);
   }
+
   pending_stores_[number] = {call, {replicas.begin(), replicas.end()}};
   finish_store_at(number, ctx.id(), ctx);
 }
@@ -87,6 +90,7 @@ void Peer::on(const StoreReply& ack, NodeId from, PeerContext& ctx) {
 void Peer::finish_store_at(std::uint64_t number, NodeId receiver, PeerContext& ctx) {
   const auto found = pending_stores_.find(number);
   if (found == pending_stores_.end()) return;
+
   PendingStore& pending = found->second;
   pending.receivers.erase(receiver);
   if (!pending.receivers.empty()) return;

@@ -9,6 +9,7 @@ void Client::on(const Invoke& invoke, ClientContext& ctx) {
   const Authenticator codes = config_.keys.authenticate(request, config_.replicas);
   request_ = {ctx.id(), request, config_.keys.sign(AuthenticatedRequest{request, codes}), codes};
   replies_.clear();
+
   ctx.send(config_.replicas[view_ % config_.replicas.size()], *request_);
   ctx.set_timer(RetryTimeout{}, config_.request_timeout);
 }
@@ -25,11 +26,13 @@ void Client::on(const RetryTimeout& timer, ClientContext& ctx) {
 void Client::on(const Reply& reply, NodeId replica, ClientContext& ctx) {
   const LastReply& answer = reply.answer;
   if (!request_ || answer.number != request_->request.number || !is_replica(replica)) return;
+
   replies_[replica] = answer;
   const auto equal =
       std::ranges::count_if(replies_, [&](const auto& other) { return other.second == answer; });
   const auto max_faulty = static_cast<std::ptrdiff_t>((config_.replicas.size() - 1) / 3);
   if (equal <= max_faulty) return;
+
   view_ = reply.view;
   request_.reset();
   ctx.cancel_timer(RetryTimeout{});

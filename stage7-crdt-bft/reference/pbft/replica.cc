@@ -30,9 +30,11 @@ void Replica::accept(std::uint64_t sequence, const Batch& batch, ReplicaContext&
     latest = std::max(latest, request.request.number);
     add_pending(request, ctx);
   }
+
   if (!is_within_watermarks(sequence) || sequence <= stable_.checkpoint.sequence) return;
   Slot& slot = log_[sequence];
   if (slot.own && slot.own->view == view_) return;
+
   slot.batch = batch;
   slot.own = Vote{Phase::prepare, view_, sequence, digest_of(batch)};
   cast_vote(*slot.own, ctx);
@@ -50,6 +52,7 @@ void Replica::on(const SignedVote& message, NodeId from, ReplicaContext& ctx) {
   if (!is_within_watermarks(vote.sequence) || !is_replica(from)) return;
   if (log_[vote.sequence].has_certificate_for(vote)) return;  // skip the costly signature check
   if (!config_.keys.is_signed(vote, from, message.signature)) return;
+
   log_[vote.sequence].add(from, message);
   count_votes(vote.sequence, ctx);
 }
@@ -58,9 +61,11 @@ void Replica::on(const SignedVote& message, NodeId from, ReplicaContext& ctx) {
 void Replica::count_votes(std::uint64_t sequence, ReplicaContext& ctx) {
   Slot& slot = log_.at(sequence);
   if (!slot.own) return;
+
   const Vote prepare = *slot.own;
   const Vote commit{Phase::commit, prepare.view, sequence, prepare.batch};
   const bool is_prepared = slot.prepared && slot.prepared->vote == prepare;
+
   if (prepare.view == view_ && !is_prepared) {
     const Signatures prepares = slot.signatures_of(prepare);
     if (prepares.size() >= quorum()) {
@@ -68,6 +73,7 @@ void Replica::count_votes(std::uint64_t sequence, ReplicaContext& ctx) {
       return cast_vote(commit, ctx);  // calls count_votes() in turn
     }
   }
+
   const Signatures commits = slot.signatures_of(commit);
   if (slot.committed || commits.size() < quorum()) return;
   slot.committed = Certificate{commit, slot.batch, commits};
@@ -86,6 +92,7 @@ void Replica::execute(ReplicaContext& ctx) {
     }
     if (last_executed_ % config_.checkpoint_interval == 0) take_checkpoint(ctx);
   }
+
   finish_requests(ctx);
 }
 
@@ -93,11 +100,13 @@ void Replica::finish_requests(ReplicaContext& ctx) {
   const auto is_executed = [this](const SignedRequest& request) {
     return service_.has_executed(request.client, request.request.number);
   };
+
   // We reset the timeout's backoff only when our oldest request executes. Otherwise, a primary that
   // censors the request could leave its successors too little time to order it.
   const bool is_served = !pending_.empty() && is_executed(pending_.front());
   if (is_served && !is_changing_view_) last_active_view_ = view_;
   std::erase_if(pending_, is_executed);
+
   update_request_timer(ctx);
   propose(ctx);
 }

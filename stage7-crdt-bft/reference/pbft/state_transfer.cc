@@ -13,6 +13,7 @@ void Replica::on(const Status& status, NodeId from, ReplicaContext& ctx) {
   if (!is_replica(from)) return;
   on(status.latest, from, ctx);
   adopt_checkpoint(status.stable, ctx);
+
   if (is_changing_view_) ctx.send(from, view_changes_.at(ctx.id()));
   const auto snapshot = snapshots_.find(stable_.checkpoint.sequence);
   const auto needed = log_.find(status.executed + 1);
@@ -20,6 +21,7 @@ void Replica::on(const Status& status, NodeId from, ReplicaContext& ctx) {
   if (is_forgotten && snapshot != snapshots_.end() && status.executed < snapshot->first) {
     ctx.send(from, Snapshot{stable_, snapshot->second});
   }
+
   for (auto next = log_.upper_bound(status.executed); next != log_.end(); ++next) {
     retransmit(next->second, from, ctx);
   }
@@ -28,8 +30,10 @@ void Replica::on(const Status& status, NodeId from, ReplicaContext& ctx) {
 /// Sends the slot's commit certificate if there is one, and otherwise resends our own messages.
 void Replica::retransmit(const Slot& slot, NodeId to, ReplicaContext& ctx) {
   if (slot.committed) return ctx.send(to, *slot.committed);
+
   if (!slot.own) return;
   const auto& [phase, view, sequence, digest] = *slot.own;
+
   if (primary_of(view) == ctx.id()) ctx.send(to, PrePrepare{view, sequence, slot.batch});
   ctx.send(to, slot.prepares.at(ctx.id()));
   const auto commit = slot.commits.find(ctx.id());
@@ -41,6 +45,7 @@ void Replica::on(const Certificate& committed, NodeId, ReplicaContext& ctx) {
   if (vote.phase != Phase::commit || !is_within_watermarks(vote.sequence) || !is_valid(committed)) {
     return;
   }
+
   log_[vote.sequence].committed = committed;
   execute(ctx);
 }
@@ -50,6 +55,7 @@ void Replica::on(const Snapshot& snapshot, NodeId, ReplicaContext& ctx) {
   const std::uint64_t sequence = proof.checkpoint.sequence;
   if (sequence <= last_executed_ || !is_valid(proof)) return;
   if (digest_of(service) != proof.checkpoint.state) return;
+
   service_ = service;
   last_executed_ = sequence;
   collect_garbage(proof);

@@ -11,6 +11,7 @@ void Replica::update_request_timer(ReplicaContext& ctx) {
   if (is_changing_view_) return;  // the timer is in use for the view change
   const auto oldest = pending_.empty() ? std::nullopt : std::optional(pending_.front());
   if (timed_request_ == oldest) return;
+
   timed_request_ = oldest;
   if (!oldest) return ctx.cancel_timer(ViewChangeTimeout{});
   ctx.set_timer(ViewChangeTimeout{}, view_change_timeout());
@@ -34,11 +35,13 @@ void Replica::start_view_change(std::uint64_t view, ReplicaContext& ctx) {
   is_changing_view_ = true;
   timed_request_.reset();
   ctx.cancel_timer(ViewChangeTimeout{});
+
   ViewChange change{view, stable_, {}};
   for (const auto& [sequence, slot] : log_) {
     const bool is_open = sequence > stable_.checkpoint.sequence;
     if (is_open && slot.prepared) change.prepared.push_back(*slot.prepared);
   }
+
   const SignedViewChange message{change, config_.keys.sign(change)};
   multicast(message, ctx);
   on(message, ctx.id(), ctx);
@@ -49,6 +52,7 @@ void Replica::on(const SignedViewChange& message, NodeId from, ReplicaContext& c
   const auto known = view_changes_.find(from);
   const std::uint64_t before = known == view_changes_.end() ? 0 : known->second.change.view;
   if (view <= before || !is_valid(message, from)) return;
+
   view_changes_[from] = message;
   join_view_change(ctx);
   if (is_changing_view_ && before < view_ && view_ <= view) try_new_view(ctx);
@@ -77,8 +81,10 @@ void Replica::try_new_view(ReplicaContext& ctx) {
     if (message.change.view >= view_) ++left;
     if (message.change.view == view_) next.changes.emplace(replica, message);
   }
+
   if (left < quorum()) return;
   ctx.set_timer(ViewChangeTimeout{}, view_change_timeout());
+
   if (next.changes.size() < quorum() || primary_of(view_) != ctx.id()) return;
   multicast(next, ctx);
   enter_view(next, ctx);
@@ -87,6 +93,7 @@ void Replica::try_new_view(ReplicaContext& ctx) {
 void Replica::on(const NewView& next, NodeId from, ReplicaContext& ctx) {
   const bool is_later = next.view > view_ || (next.view == view_ && is_changing_view_);
   if (!is_later || from != primary_of(next.view) || next.changes.size() < quorum()) return;
+
   const bool are_valid = std::ranges::all_of(next.changes, [&](const auto& change) {
     const auto& [replica, message] = change;
     return message.change.view == next.view && is_valid(message, replica);
@@ -97,6 +104,7 @@ void Replica::on(const NewView& next, NodeId from, ReplicaContext& ctx) {
 /// Enters the view by rerunning the protocol for every batch that might have committed earlier.
 /// Each replica derives the same batches from NEW-VIEW, so the primary does not need to send them.
 void Replica::enter_view(const NewView& next, ReplicaContext& ctx) {
+  // Find the latest stable checkpoint, and the batches that any replica has prepared.
   StableCheckpoint stable;
   std::map<std::uint64_t, Certificate> latest;  // highest-view certificate per sequence number
   for (const auto& [replica, message] : next.changes) {
@@ -107,17 +115,20 @@ void Replica::enter_view(const NewView& next, ReplicaContext& ctx) {
       if (best.vote.view <= prepared.vote.view) best = prepared;
     }
   }
+
   collect_garbage(stable);
   view_ = next.view;
   is_changing_view_ = false;
   proposed_.clear();
   timed_request_.reset();
   ctx.cancel_timer(ViewChangeTimeout{});
+
   const std::uint64_t first = stable.checkpoint.sequence + 1;
   next_sequence_ = latest.empty() ? first : std::max(first, latest.rbegin()->first + 1);
   for (std::uint64_t sequence = first; sequence < next_sequence_; ++sequence) {
     accept(sequence, latest[sequence].batch, ctx);  // an empty batch fills a gap
   }
+
   // Drop requests with bad signatures, which came from a Byzantine primary. We accepted them for
   // their authenticators, but the other replicas might not.
   std::erase_if(pending_, [this](const SignedRequest& request) { return !is_signed(request); });

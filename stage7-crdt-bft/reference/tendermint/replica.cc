@@ -25,7 +25,9 @@ void Replica::start_round(std::uint64_t round) {
 bool Replica::propose(ReplicaContext& ctx) {
   if (step_ != Step::propose || has_timer_ || mempool_.empty()) return false;
   set_timer(ctx);
+
   if (proposer_of(height_, round_) != ctx.id()) return true;
+
   Vote proposal{height_, round_, Step::propose, mempool_};
   for (const Vote& valid : votes_with(Step::prevote, quorum())) {  // the latest round wins
     if (valid.block.empty()) continue;
@@ -41,11 +43,13 @@ bool Replica::propose(ReplicaContext& ctx) {
 bool Replica::prevote(ReplicaContext& ctx) {
   if (step_ != Step::propose) return false;
   const std::vector<Vote> proofs = votes_with(Step::prevote, quorum());
+
   for (const Vote& proposal : votes_with(Step::propose, 1)) {
     const auto& [height, round, step, block, valid_round] = proposal;
     const Vote proof{height, valid_round, Step::prevote, block};
     const bool is_proven = valid_round == 0 || std::ranges::count(proofs, proof) > 0;
     if (round != round_ || !is_proven) continue;
+
     const bool is_safe = locked_.round <= valid_round || locked_.block == block;
     vote(Step::prevote, is_safe ? block : Block(), ctx);
     return true;
@@ -74,6 +78,7 @@ bool Replica::commit(ReplicaContext& ctx) {
       mempool_.erase(command);
       if (committed_.insert(command).second) ctx.emit(Committed{committed_.size(), command});
     }
+
     adapt_timeout();
     ++height_;
     locked_ = Vote();

@@ -15,6 +15,7 @@ bool Run::try_append(const Run& next) {
   const CharacterId expected{id.clock + length, id.replica};
   const bool is_contiguous = next.id == expected && next.side == Side::right;
   if (!is_contiguous || next.is_erased() != is_erased()) return false;
+
   length += next.length;
   text += next.text;
   return true;

@@ -25,6 +25,7 @@ void RunList::move_to_child(CharacterId child, CharacterId parent, Side side) {
     throw std::invalid_argument(
         "a change is forged: it inserts text before the start of the document");
   }
+
   if (side == Side::right) {
     split(1);
     step_right();
@@ -63,11 +64,13 @@ void RunList::move_before(CharacterId character) {
     throw std::invalid_argument(
         "a change is forged: it refers to a character that was never inserted");
   }
+
   if (is_at(right_, distance)) {
     move(Side::right, distance);
   } else {
     move(Side::left, distance + 1);
   }
+
   const std::uint64_t before = character.clock - right_.back().id.clock;
   if (before == 0) return;
   split(before);

@@ -17,15 +17,18 @@ void Text::insert(std::size_t index, const std::string& text) {
   if (text.empty()) return;
   runs_.move_to(index);
   runs_.move_before_tombstones();
+
   const CharacterId left = runs_.left();
   const CharacterId right = runs_.right();
   const bool follows_left =
       left >= right || (left.replica == replica_ && right.replica != replica_);
+
   const Insertion insertion{.id = {clock_ + 1, replica_},
                             .previous = version_vector_[replica_],
                             .parent = follows_left ? left : right,
                             .side = follows_left ? Side::right : Side::left,
                             .text = text};
+
   apply(insertion);
   unsent_.emplace_back(insertion);
 }
@@ -54,6 +57,7 @@ void Text::receive(const Bytes& changes) {
   std::vector<Change> received;
   decode(changes, received);
   std::ranges::move(received, std::back_inserter(buffered_));
+
   const auto is_done = [this](const Change& change) {
     return std::visit([this](const auto& what) { return apply(what); }, change);
   };
@@ -68,6 +72,7 @@ bool Text::apply(const Insertion& insertion) {
   if (knows(insertion.id)) return true;
   const bool is_next = version_vector_[insertion.id.replica] == insertion.previous;
   if (!is_next || !knows(insertion.parent)) return false;
+
   runs_.move_to_child(insertion.id, insertion.parent, insertion.side);
   const Run run{insertion.id, insertion.side, insertion.text.size(), insertion.text};
   runs_.insert(run);

@@ -59,6 +59,7 @@ Task<void> Clients::serve(Stream::Socket socket) {
   ClientConnection client(std::move(socket));
   const std::string startup = co_await handshake(client);
   if (startup.empty()) co_return;
+
   if (startup_code(startup) == cancel_request) {
     const auto found = sessions_.find(startup.substr(8));
     const std::shared_ptr<ServerConnection> connection =
@@ -66,6 +67,7 @@ Task<void> Clients::serve(Stream::Socket socket) {
     if (connection) co_await connection->cancel();
     co_return;
   }
+
   const SessionId id = ++last_;
   const std::string key = new_key();
   {
@@ -77,6 +79,7 @@ Task<void> Clients::serve(Stream::Socket socket) {
     }
     sessions_.erase(key);
   }
+
   co_await pool_.clean(id);
 }
 
@@ -121,12 +124,15 @@ void run_balancer(const Layout& layout, const MetricsPage& page) {
   Pool pool(io, layout, pool_size);
   HealthChecker health(io, layout, pool);
   Clients clients(io, pool, health);
+
   tcp::acceptor acceptor(io, net::endpoint_of({layout.host, layout.port}));
   asio::co_spawn(io, accept(io, acceptor, health, clients), asio::detached);
+
   const http::Server metrics(io, loopback(layout.metrics_port()),
                              [&](const http::Request&) -> asio::awaitable<http::Response> {
                                co_return page(health.statuses());
                              });
+
   run_until_stopped(io);
   std::quick_exit(0);  // skips the destructors of interdependent sessions
 }

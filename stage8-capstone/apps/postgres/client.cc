@@ -39,6 +39,7 @@ asio::awaitable<void> Client::Connection::open() {
   PGconn* const connection = connection_.get();
   if (PQstatus(connection) == CONNECTION_BAD) fail();
   socket_.assign(dup(PQsocket(connection)));
+
   auto next = PGRES_POLLING_WRITING;
   while (next != PGRES_POLLING_OK) {
     if (next == PGRES_POLLING_FAILED) fail();
@@ -47,6 +48,7 @@ asio::awaitable<void> Client::Connection::open() {
     co_await socket_.async_wait(event, asio::use_awaitable);
     next = PQconnectPoll(connection);
   }
+
   PQsetnonblocking(connection, 1);
   PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);
 }
@@ -66,23 +68,28 @@ asio::awaitable<Rows> Client::Connection::query(const char* sql, const Values& v
     OCTET_CHECK(value.find('\0') == value.npos, "a zero byte would truncate the value");
     texts.push_back(value.c_str());
   }
+
   if (PQsendQueryParams(connection, sql, static_cast<int>(texts.size()), nullptr, texts.data(),
                         nullptr, nullptr, 0) == 0) {
     fail();
   }
   co_await flush();
+
   Rows rows;
   for (;;) {
     while (PQisBusy(connection) != 0) {
       co_await socket_.async_wait(stream_descriptor::wait_read, asio::use_awaitable);
       if (PQconsumeInput(connection) == 0) fail();
     }
+
     const std::unique_ptr<PGresult, decltype(&PQclear)> result(PQgetResult(connection), PQclear);
     if (!result) co_return rows;
+
     const ExecStatusType status = PQresultStatus(result.get());
     if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
       fail(PQresultErrorMessage(result.get()));
     }
+
     for (int row = 0; row < PQntuples(result.get()); ++row) {
       rows.emplace_back();
       for (int column = 0; column < PQnfields(result.get()); ++column) {
@@ -105,6 +112,7 @@ asio::awaitable<Rows> Client::query(const char* sql, const Values& values) {
     connection = std::move(idle_.back());
     idle_.pop_back();
   }
+
   Rows rows = co_await connection->query(sql, values);
   idle_.push_back(std::move(connection));
   co_return rows;

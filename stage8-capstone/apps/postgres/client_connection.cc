@@ -20,9 +20,11 @@ Task<std::string> ClientConnection::handshake() {
           received().size() < 4 || read_uint32(received()) <= max_startup_bytes;
       if (!is_valid_length || !co_await receive()) co_return "";
     }
+
     const std::string startup(received().substr(0, read_uint32(received())));
     if (startup.size() < 8) co_return "";
     consume(startup.size());
+
     const std::uint32_t code = startup_code(startup);
     if (code == cancel_request || code >> 16 == version_3 >> 16) co_return startup;
     const bool asks_for_encryption = code == ssl_request || code == gss_request;

@@ -49,6 +49,7 @@ HealthChecker::HealthChecker(asio::io_context& io, const Layout& layout, Pool& p
   roles_ = {.primary = lease_.server, .replicas = {all.begin() + 1, all.end()}, .epoch = 0};
   router_ = make_router(roles_);
   monitor_ = make_monitor({.servers = all});
+
   for (const NodeId id : all) {
     servers_[id].client = std::make_unique<Client>(
         io, fmt::format("host=127.0.0.1 port={} user=postgres password={} dbname=postgres "
@@ -86,16 +87,19 @@ asio::awaitable<void> HealthChecker::poll_once(NodeId id) {
   const Values none;
   const Rows rows = co_await server.client->query(status_query, none);
   const Values& answer = rows.at(0);
+
   server.is_replica = answer.at(0) == "t";
   const Position stored = std::stoull(answer.at(1));
   const bool is_old_primary = !server.is_replica && id != lease_.server;
   if (is_old_primary) co_return mark_down(id);  // it must be restarted as a replica
+
   server.is_up = true;
   server.last_heartbeat = Clock::now();
   server.position = std::stoull(answer.at(2));
   router_->reported(id, server.position);
   monitor_->on_heartbeat(id, stored, server.last_heartbeat);
   assign_roles();
+
   if (server.is_replica) {
     co_await reconcile(id, answer.at(3));
   } else {
@@ -129,11 +133,13 @@ void HealthChecker::assign_roles() {
     roles.primary = lease_.server;
     roles.epoch = lease_.epoch;
   }
+
   roles.replicas.clear();
   for (const auto& [id, server] : servers_) {
     if (is_replica(id)) roles.replicas.push_back(id);
   }
   if (roles.replicas.empty()) roles.replicas = {roles.primary};  // the primary also serves reads
+
   if (roles.epoch == roles_.epoch && roles.replicas == roles_.replicas) return;
   roles_ = roles;
   router_->set_roles(roles_);
@@ -155,13 +161,16 @@ asio::awaitable<void> HealthChecker::run_monitor() {
   const Clock::time_point begin = Clock::now();
   for (;;) {
     co_await wait_for(interval);
+
     const Clock::time_point now = Clock::now();
     for (auto& [id, server] : servers_) {
       if (now - server.last_heartbeat > failover_timeout) mark_down(id);
     }
+
     // At startup, we avoid failing over merely because the primary is the last server to come up.
     const bool knows_primary = servers_.at(lease_.server).is_up || now - begin > failover_timeout;
     if (!knows_primary) continue;
+
     for (const Lease& lease : monitor_->tick(now)) {
       if (lease.server != lease_.server) {
         layout_.set_primary(lease.server);

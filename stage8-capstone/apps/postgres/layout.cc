@@ -64,6 +64,7 @@ void Layout::prepare(const fs::path& data) {
   if (program("postgres").empty()) {
     throw std::runtime_error("PostgreSQL is missing; install it: sudo apt-get install postgresql");
   }
+
   const bool is_root = geteuid() == 0;
   fs::create_directories(data);
   folder = fs::absolute(data) / "postgres";
@@ -72,10 +73,12 @@ void Layout::prepare(const fs::path& data) {
   }
   fs::create_directories(folder);
   fs::permissions(folder, fs::perms::owner_all);
+
   if (!fs::exists(folder / "password")) {
     write(folder / "password", random_password());
     set_primary(1);
   }
+
   if (!is_root) return;
   const auto change_owner = [&](const fs::path& file) {
     check(lchown(file.c_str(), postgres_user().pw_uid, postgres_user().pw_gid),

@@ -54,10 +54,13 @@ std::shared_ptr<ServerConnection> Pool::idle(NodeId server, const std::string& s
     if (connection->startup() != startup) return unusable;
     return !connection->needs_reset ? clean : connection->user == session ? own : foreign;
   };
+
   const auto best = std::ranges::min_element(idle.rbegin(), idle.rend(), {}, choice);
   if (best == idle.rend() || choice(*best) == unusable) return nullptr;
+
   prune_closed(all);
   if (choice(*best) == foreign && all.size() < max_connections_) return nullptr;
+
   auto connection = std::move(*best);
   idle.erase(std::next(best).base());
   return connection;

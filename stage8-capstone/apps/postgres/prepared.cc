@@ -40,9 +40,11 @@ std::string PreparedStatements::missing(std::string_view request, Statements& kn
   while (!request.empty()) {
     const std::string_view next = first_message(request);
     request.remove_prefix(next.size());
+
     const char type = next.front();
     if (!is_about_statement(type, payload_of(next))) continue;
     const std::string name(statement_name(type, payload_of(next)));
+
     if (type == 'C') {
       statements_.erase(name);
       known.erase(name);
@@ -55,6 +57,7 @@ std::string PreparedStatements::missing(std::string_view request, Statements& kn
       known[name] = own->second;
     }
   }
+
   if (statements_.size() > max_statements) throw std::runtime_error("too many prepared statements");
   return messages;
 }

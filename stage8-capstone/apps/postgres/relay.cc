@@ -33,6 +33,7 @@ Task<bool> relay_copy_data(Exchange& exchange) {
     if (ends.find(rows.last) != ends.npos) break;
     if (!co_await exchange.client.receive()) co_return false;
   }
+
   // The server ignores a Flush that precedes the rows, so we have to send another one afterward.
   const std::string flush = message('H', "");
   if (exchange.request.last == 'H') co_await exchange.server.send(flush);
@@ -46,6 +47,7 @@ Task<bool> relay_response(Exchange& exchange) {
     if (!co_await exchange.server.receive()) break;
     std::string_view bytes = exchange.server.received();
     exchange.response.feed(bytes);
+
     const bool may_refuse =
         exchange.may_refuse && !exchange.server.is_cancelled && !exchange.has_begun;
     const bool is_refused = may_refuse && exchange.response.has_error();
@@ -59,6 +61,7 @@ Task<bool> relay_response(Exchange& exchange) {
         is_connected = co_await relay_copy_data(exchange);
       if (!is_connected) co_return false;
     }
+
     exchange.server.consume(exchange.server.received().size());
   }
   co_return true;
@@ -85,6 +88,7 @@ Task<RelayStatus> relay(ClientConnection& client, Batch& request, ServerConnecti
   } else {
     is_client_connected = co_await relay_duplex(exchange, rest);
   }
+
   const ResponseParser& response = exchange.response;
   server.awaits_sync = request.last == 'H';
   if (response.has_error()) {
@@ -92,13 +96,16 @@ Task<RelayStatus> relay(ClientConnection& client, Batch& request, ServerConnecti
     client.on_error();
   }
   if (!response.is_complete()) server.close();
+
   if (!is_client_connected || !client.is_open()) co_return RelayStatus::client_lost;
   if (may_refuse && !exchange.has_begun) {
     co_return response.is_complete() ? RelayStatus::refused : RelayStatus::server_lost;
   }
+
   if (response.is_complete()) {
     co_return response.is_in_transaction() ? RelayStatus::in_transaction : RelayStatus::complete;
   }
+
   if (!response.is_between_messages()) co_return RelayStatus::client_lost;
   const bool is_sent = co_await client.fail(
       "08007", "lost the connection to the server; the statement may have been executed");

@@ -81,17 +81,20 @@ void exec_server(const Layout& layout, NodeId server) {
   drop_privileges();
   fs::current_path("/");
   setenv("PGPASSWORD", layout.password().c_str(), 1);
+
   const fs::path data = layout.folder / layout.name_of(server);
   const int log = open((data.string() + ".log").c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
   if (log < 0 || dup2(log, STDOUT_FILENO) < 0 || dup2(log, STDERR_FILENO) < 0) {
     throw std::system_error(errno, std::generic_category(),
                             "cannot write to " + data.string() + ".log");
   }
+
   while (!(layout.primary() == server && fs::exists(data)) && !make_data(layout, server, data)) {
     if (layout.primary() == server)
       throw std::runtime_error("initdb failed to create the database");
     std::this_thread::sleep_for(std::chrono::milliseconds(300));  // wait for the primary to start
   }
+
   std::vector<std::string> command = server_command(layout, server, data);
   std::vector<char*> arguments;
   for (std::string& word : command) arguments.push_back(word.data());

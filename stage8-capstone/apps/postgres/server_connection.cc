@@ -41,6 +41,7 @@ Task<void> ServerConnection::open(const asio::ip::tcp::endpoint& server) {
   socket().set_option(asio::ip::tcp::no_delay(true));
   socket().non_blocking(true);
   co_await send(startup_);
+
   std::string next;
   while (!next.starts_with('Z')) {
     next = co_await next_message();
@@ -88,6 +89,7 @@ Task<void> ServerConnection::reset() {
 Task<void> ServerConnection::cancel() {
   is_cancelled = true;
   const std::string request = cancel_message(cancel_key_);
+
   Socket other(socket().get_executor());
   asio::error_code error;
   co_await other.async_connect(server_, asio::redirect_error(use_task, error));

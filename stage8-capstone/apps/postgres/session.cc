@@ -66,15 +66,18 @@ void Session::check_client() {
 Task<bool> Session::handshake(std::string_view key) {
   if (!pool_.acquire(id_)) co_await pool_.wait_for_slot(id_);
   has_slot_ = true;
+
   for (std::uint32_t i = 0; !connection_ && startup_error_.empty() && i < Layout::servers; ++i) {
     kind_ = health_.is_writable() ? Statement::write : Statement::read;
     if (choose_server(kind_) && !has_own_connection()) co_await open();
   }
+
   const bool is_admitted = connection_ != nullptr;
   if (startup_error_.empty()) startup_error_ = error_message("57P03", last_error_);
   const std::string answer =
       is_admitted ? connection_->startup_response() + message('K', key) + ready_message()
                   : startup_error_;
+
   end_request(false);
   release_slot();
   if (!co_await client_.send(answer)) co_return false;
@@ -89,6 +92,7 @@ void Session::release_slot() {
 
 Task<RelayStatus> Session::serve(Batch& request) {
   if (!has_slot_ && !pool_.acquire(id_)) co_await pool_.wait_for_slot(id_);
+
   const std::string_view sql = prepared_.sql_of(request.bytes);
   const Classification statement = classify(sql);
   // We can route by the statement's kind only if no other statement shares its transaction.
@@ -96,6 +100,7 @@ Task<RelayStatus> Session::serve(Batch& request) {
   kind_ = is_standalone ? statement.kind : Statement::write;
   is_stateless_ = request.statements == 1 && statement.is_stateless;
   has_slot_ = true;
+
   const bool changes_connection = statement.changes_connection ||
                                   (request.statements > 1 && any_changes_connection(request.bytes));
   const bool needs_pin = changes_connection && !(is_standalone && add_to_startup(sql));
@@ -104,12 +109,14 @@ Task<RelayStatus> Session::serve(Batch& request) {
                           "too many sessions have pinned a connection by changing its state");
     co_return RelayStatus::client_lost;
   }
+
   RelayStatus status = co_await answer(request);
   if (!is_answered(status)) {
     // SQLSTATE 40001 tells the client that the request had no effect and can be retried.
     const bool is_sent = co_await client_.fail("40001", last_error_);
     status = is_sent ? RelayStatus::complete : RelayStatus::client_lost;
   }
+
   release_slot();
   const bool has_lost_connection = is_pinned_ && (!connection_ || !connection_->is_open());
   co_return has_lost_connection ? RelayStatus::client_lost : status;
@@ -142,6 +149,7 @@ Task<RelayStatus> Session::answer(Batch& request) {
     status = co_await forward(request, read_for_router());
   }
   if (is_answered(status)) co_return status;
+
   status = co_await forward(request, at_primary(kind_));
   if (is_answered(status) && request.last != 'H') wrote_at_ = Clock::now();
   co_return status;
@@ -150,6 +158,7 @@ Task<RelayStatus> Session::answer(Batch& request) {
 /// Forwards the request to the server that the router chooses for a statement of kind `routed`.
 Task<RelayStatus> Session::forward(Batch& request, Statement routed) {
   if (choose_server(routed) && !has_own_connection()) co_await open();
+
   RelayStatus status = RelayStatus::server_lost;
   if (connection_) {
     health_.count_request(server_);
@@ -159,6 +168,7 @@ Task<RelayStatus> Session::forward(Batch& request, Statement routed) {
         co_await relay(client_, request, *connection_, reads(kind_) && health_.is_replica(server_));
     if (status == RelayStatus::server_lost) health_.suspect(server_);
   }
+
   // A client that has only prepared a statement might not send its Sync for hours, so we send one
   // ourselves to free the connection.
   const bool only_prepares = request.last == 'H' && request.statements == 0 && !is_in_transaction_;
@@ -166,6 +176,7 @@ Task<RelayStatus> Session::forward(Batch& request, Statement routed) {
     co_await connection_->sync();
     status = RelayStatus::complete;
   }
+
   end_request(status == RelayStatus::in_transaction);
   co_return status;
 }
@@ -191,13 +202,16 @@ bool Session::choose_server(Statement routed) {
     connection_.reset();
     return false;
   }
+
   if (routed == Statement::begin || routed == Statement::begin_read_only) is_in_transaction_ = true;
   if (connection_) return true;
+
   if (reads(kind_) ? !health_.is_up(*server) : !health_.is_writable()) {
     last_error_ = reads(kind_) ? "no database server is available for reads"
                                : "no database server is available for writes";
     return false;
   }
+
   server_ = *server;
   connection_ = pool_.idle(server_, startup_, id_);
   return true;
@@ -229,9 +243,11 @@ Task<void> Session::prepare(const Batch& request) {
 /// open. We treat a pinned session as one endless transaction.
 void Session::end_request(bool is_in_transaction) {
   is_in_transaction = is_in_transaction || (is_pinned_ && connection_);
+
   if (is_in_transaction != is_in_transaction_) {
     health_.router().route(id_, is_in_transaction ? Statement::begin : Statement::end);
   }
+
   is_in_transaction_ = is_in_transaction;
   if (is_in_transaction) return;
   if (connection_) pool_.release_connection(server_, std::move(connection_));

@@ -46,6 +46,7 @@ bool changes_connection(const ParseTree& tree) {
     return tree.has(R"("kind":"VAR_SET)") && !tree.has(R"("is_local":true)") &&
            !tree.has(R"("name":"TRANSACTION)");
   }
+
   if (tree.is("DeclareCursorStmt")) return (tree.last_number(R"("options":)") & with_hold) != 0;
   return tree.is("PrepareStmt") || tree.is("ListenStmt") || tree.is("LoadStmt") ||
          tree.has(R"("relpersistence":"t")") || tree.calls("set_config") ||
@@ -54,11 +55,13 @@ bool changes_connection(const ParseTree& tree) {
 
 Classification classify_one(const ParseTree& tree) {
   if (changes_connection(tree)) return {.changes_connection = true};
+
   if (tree.has(R"("kind":"TRANS_STMT_BEGIN")") || tree.has(R"("kind":"TRANS_STMT_START")")) {
     const bool is_read_only =
         tree.has(R"("transaction_read_only","arg":{"A_Const":{"ival":{"ival":1})");
     return {.kind = is_read_only ? Statement::begin_read_only : Statement::begin};
   }
+
   const bool is_query =
       tree.is("SelectStmt") || tree.is("VariableShowStmt") || tree.is("ExplainStmt");
   // Only INSERT, UPDATE, DELETE and MERGE have a "relation" field. We also treat locking as a
@@ -93,6 +96,7 @@ Classification classify(std::string_view sql) {
 
 std::optional<Setting> driver_setting(std::string_view sql) {
   if (sql == "SET extra_float_digits = 3") return Setting{"extra_float_digits", "3"};
+
   constexpr std::string_view prefix = "SET application_name = '";
   if (!sql.starts_with(prefix)) return std::nullopt;
   sql.remove_prefix(prefix.size());

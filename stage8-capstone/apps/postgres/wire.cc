@@ -120,6 +120,7 @@ void ResponseParser::feed(std::string_view bytes) {
       has_error_ = has_error_ || type() == 'E';
       if (is_flushed_ && reply_types.find(type()) != reply_types.npos) ++replies_;
     }
+
     const std::string_view content = bytes.substr(0, left_);
     if (type() == 'Z' && !content.empty()) state_ = content.front();
     left_ -= content.size();

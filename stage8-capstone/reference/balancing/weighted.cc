@@ -19,12 +19,14 @@ void Weighted::set_hosts(const std::vector<Host>& hosts) {
         std::ranges::find(peers_, host.id, [](const Peer& peer) { return peer.host.id; });
     peers.push_back({host, known == peers_.end() ? 0 : known->current_weight});
   }
+
   // Since a turn costs the sum of the weights, we need to rescale the credits when that sum
   // changes.
   const double scale = peers_.empty() ? 1 : sum_of_weights(peers) / sum_of_weights(peers_);
   for (Peer& peer : peers) {
     peer.current_weight = std::llround(static_cast<double>(peer.current_weight) * scale);
   }
+
   peers_ = std::move(peers);
 }
 
@@ -32,12 +34,14 @@ void Weighted::set_hosts(const std::vector<Host>& hosts) {
 /// host with the most credit, and charge that host the sum of all weights.
 std::optional<NodeId> Weighted::pick(const Client&) {
   if (peers_.empty()) return std::nullopt;
+
   std::int64_t total = 0;
   for (Peer& peer : peers_) {
     OCTET_CHECK(peer.host.weight > 0, "a drained host can't spend leftover credit");
     peer.current_weight += peer.host.weight;
     total += peer.host.weight;
   }
+
   Peer& selected = *std::ranges::max_element(peers_, {}, &Peer::current_weight);
   selected.current_weight -= total;
   return selected.host.id;

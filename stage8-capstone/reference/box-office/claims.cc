@@ -22,6 +22,7 @@ kv::Operation Claims::read(std::uint32_t section) {
 
 void Claims::merge(const std::string& log) {
   if (log.size() <= merged_bytes_) return;
+
   std::istringstream claims(log.substr(merged_bytes_));
   merged_bytes_ = log.size();
   for (std::uint64_t seat = 0, order = 0; claims >> seat >> order;) {

@@ -16,6 +16,7 @@ class ClientLimiter {
   /// Takes one of the client's tokens, or returns false if none is left.
   bool admits(std::uint64_t client, Time now) {
     forget_full_buckets(now);
+
     Time& full_at = full_at_.try_emplace(client, now).first->second;
     const Time postponed = std::max(full_at, now) + token_interval;
     if (postponed - now > refill_time) return false;

@@ -60,10 +60,12 @@ Clock::duration freshness_lifetime(const CacheRequest& request, const CacheRespo
                           (request.headers.contains("authorization") && !has_directive("public"));
   const bool varies_with_all =
       std::ranges::count(split_list(value_of(response.headers, "vary")), "*") > 0;
+
   if (request.method != "GET" || response.status != 200 || is_private || has_directive("private") ||
       has_directive("no-store") || has_directive("no-cache") || varies_with_all) {
     return {};
   }
+
   const std::string prefix = has_directive("s-maxage") ? "s-maxage=" : "max-age=";
   for (const std::string_view word : control) {
     if (!word.starts_with(prefix)) continue;

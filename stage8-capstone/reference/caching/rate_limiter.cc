@@ -15,6 +15,7 @@ RateLimiter::RateLimiter(const RateConfig& config)
 bool RateLimiter::admits(const std::string& client, Clock::time_point now) {
   const std::scoped_lock lock(mutex_);
   forget_full_buckets(now);
+
   Clock::time_point& full_at = full_at_[client];
   const Clock::time_point then = std::max(full_at, now) + interval_;
   if (then - now > burst_window_) return false;

@@ -23,6 +23,7 @@ bool Monitor::is_alive(NodeId server, Clock::time_point now) const {
 /// heartbeat might not have arrived yet.
 std::vector<Lease> Monitor::tick(Clock::time_point now) {
   if (lease_end_ == Clock::time_point::min()) lease_end_ = now + config_.failover_timeout;
+
   if (!is_alive(primary_, now)) {
     const bool is_free = now >= lease_end_ + config_.max_clock_error;
     const auto next = successor(now);
@@ -31,6 +32,7 @@ std::vector<Lease> Monitor::tick(Clock::time_point now) {
     ++epoch_;
     forget_lost_writes();
   }
+
   lease_end_ = std::max(lease_end_, now + config_.failover_timeout);
   return {{primary_, epoch_, lease_end_}};
 }

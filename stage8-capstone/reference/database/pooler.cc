@@ -18,6 +18,7 @@ std::optional<SessionId> Pooler::release(SessionId session) {
     std::erase(waiting_, session);
     return std::nullopt;
   }
+
   if (waiting_.empty()) return std::nullopt;
   const SessionId next = waiting_.front();
   waiting_.pop_front();

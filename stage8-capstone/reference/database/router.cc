@@ -26,8 +26,10 @@ std::optional<NodeId> Router::route(SessionId id, Statement statement) {
     if (is_lost || statement == Statement::end) session.transaction.reset();
     return is_lost ? std::nullopt : std::optional(server);
   }
+
   const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
   const NodeId server = reads ? pick_reader(session.written) : roles_.primary;
+
   if (statement == Statement::begin || statement == Statement::begin_read_only) {
     session.transaction = server;
     session.epoch = roles_.epoch;

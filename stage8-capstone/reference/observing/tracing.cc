@@ -24,15 +24,18 @@ bool is_id(std::string_view text) {
 std::optional<Span> parse(std::string_view header) {
   constexpr std::size_t size = 55;
   if (header.size() < size || header[2] != '-' || header[35] != '-' || header[52] != '-') return {};
+
   const std::string_view version = header.substr(0, 2);
   const std::string_view trace = header.substr(3, 32);
   const std::string_view parent = header.substr(36, 16);
   const std::string_view flags = header.substr(53, 2);
+
   const bool has_valid_length = header.size() == size || (version != "00" && header[size] == '-');
   if (!has_valid_length || !is_hexadecimal(version) || version == "ff" || !is_id(trace) ||
       !is_id(parent) || !is_hexadecimal(flags)) {
     return {};
   }
+
   return Span{.trace_id = std::string(trace),
               .span_id = {},
               .parent_id = std::string(parent),

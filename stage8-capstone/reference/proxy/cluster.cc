@@ -30,6 +30,7 @@ void Cluster::set_upstreams(const std::vector<Upstream>& upstreams, Algorithm al
     retry_balancer_ = make_balancer(algorithm, balancer_config_);
   }
   algorithm_ = algorithm;
+
   auto before = std::exchange(members_, {});
   std::vector<Host> hosts;
   for (const Upstream& upstream : upstreams) {
@@ -43,10 +44,12 @@ void Cluster::set_upstreams(const std::vector<Upstream>& upstreams, Algorithm al
       asio::co_spawn(io_, check_until_removed(member), asio::detached);
     }
   }
+
   for (const auto& [host, member] : before) {
     member->is_removed = true;
     member->removed.expires_at(Clock::now());
   }
+
   health_->set_hosts(hosts);
   update_balancer();
 }
@@ -100,6 +103,7 @@ Cluster::ActiveAttempt::~ActiveAttempt() {
   --member_->in_progress;
   balancer_->finished(attempt.host);
   if (cluster_.on_attempt_) cluster_.on_attempt_(attempt);
+
   if (member_->is_removed) return;
   cluster_.health_->responded(attempt.host, attempt.outcome, attempt.end);
   if (attempt.outcome == Outcome::failure) cluster_.update_balancer();
@@ -118,12 +122,15 @@ asio::awaitable<void> Cluster::check(Member& member) {
   http::Client client(io_, member.upstream.endpoint);
   const http::Request request{.target = "/health"};
   Timer next_check(io_);
+
   while (!member.is_removed) {
     next_check.expires_after(check_interval_);
     co_await next_check.async_wait(asio::use_awaitable);
+
     const std::uint64_t number = ++checks_;
     const auto response = co_await client.ask(request, check_interval_);
     if (member.is_removed) co_return;
+
     const bool passed = response && response->status < 500;
     health_->checked(member.upstream.host.id, number, passed, Clock::now());
     update_balancer();

@@ -36,9 +36,11 @@ asio::awaitable<const http::Head*> receive_head(RequestContext& context, Message
     const http::Head* const head =
         co_await responses.next(context.requests.head().method == "HEAD");
     if (head == nullptr || head->status >= 200) co_return head;
+
     if (context.has_response) continue;  // another attempt is already responding
     context.client.send(forwarded_response(*head, ""));
     if (context.client.queued_bytes() <= Connection::high_watermark) continue;
+
     // Wait for the slow client, but only until the deadline. We need our own timer, because the
     // watchdog aborts only the upstream connection.
     const auto executor = co_await asio::this_coro::executor;
@@ -53,11 +55,14 @@ asio::awaitable<Result> relay_response(RequestContext& context, UpstreamConnecti
   const Clock::time_point begin = Clock::now();
   const http::Head* const response = co_await receive_head(context, upstream.responses);
   if (response == nullptr || context.has_response) co_return Result::failed;
+
   context.has_response = true;
   context.response_time = Clock::now() - begin;
+
   const bool closes = !context.requests.head().keeps_alive || response->ends_with_connection;
   const std::string_view line = http::connection_line(context.requests.head(), closes);
   context.client.send(forwarded_response(*response, line));
+
   co_await relay_body(upstream.responses, context.client);
   if (!upstream.responses.is_complete()) {
     context.client.abort();  // lets the client detect the truncation
@@ -70,8 +75,10 @@ asio::awaitable<Result> relay_response(RequestContext& context, UpstreamConnecti
 asio::awaitable<Result> relay_both(RequestContext& context, UpstreamConnection& upstream) {
   const auto ended = co_await (relay_response(context, upstream) ||
                                relay_upload(context.requests, *upstream.connection));
+
   const bool has_upload = ended.index() == 0 && context.requests.is_complete();
   upstream.is_request_sent = has_upload;
+
   if (ended.index() == 0 && !context.has_response) co_return Result::failed;
   co_return has_upload ? std::get<0>(ended) : Result::closing;
 }

@@ -61,6 +61,7 @@ void Forwarder::stop() {
 asio::awaitable<void> Forwarder::serve(std::shared_ptr<Connection> client) {
   MessageReader requests(client, http::Kind::requests);
   const Client downstream = {client->peer().address().to_string(), client->peer().port()};
+
   bool has_response = false;
   while (co_await requests.next() != nullptr) {
     RequestContext context = begin(*client, requests, downstream);
@@ -70,6 +71,7 @@ asio::awaitable<void> Forwarder::serve(std::shared_ptr<Connection> client) {
     has_response = false;
     co_await client->drain(Connection::high_watermark);  // backpressure for bodiless responses
   }
+
   if (requests.is_broken() && !has_response) {
     client->send(local_reply(400, "malformed HTTP/1.1 request", true));
   }
@@ -81,16 +83,19 @@ RequestContext Forwarder::begin(Connection& client, MessageReader& requests,
   const bool can_repeat = requests.is_complete() && is_idempotent(head.method);
   const Clock::time_point now = Clock::now();
   const auto deadline = call_deadline_of(value_of(head, time_left_header), response_timeout_, now);
+
   RequestContext context{.client = client,
                          .requests = requests,
                          .downstream = downstream,
                          .needs_new_connection = !can_repeat,
                          .attempt = {.is_idempotent = can_repeat, .deadline = deadline}};
+
   if (traces_) {
     const auto parent = value_of(head, "traceparent");
     const Span span = call_begin_span(parent, random_());
     context.trace = span.parent_id.empty() ? call_traceparent(span) : *parent;
   }
+
   retries_->begin(now);
   return context;
 }
@@ -102,11 +107,13 @@ asio::awaitable<Result> Forwarder::respond(RequestContext& context) {
     const Result result = co_await attempt_or_hedge(context, *host);
     if (result == Result::stale) continue;
     if (result != Result::failed) co_return result;
+
     const auto delay = retries_->retry(context.attempt, Clock::now());
     if (!delay) break;
     ++context.attempt.number;
     co_await pause_or_stop(*delay);
   }
+
   const bool is_late = !call_time_left(context.attempt.deadline, Clock::now());
   context.client.send(is_late ? local_reply(504, "timed out waiting for an upstream", true)
                       : context.attempt.was_sent
@@ -148,14 +155,17 @@ asio::awaitable<Result> Forwarder::backup_attempt(RequestContext& context,
                                                   Clock::duration hedge_delay, int& in_flight) {
   const Clock::time_point begin = Clock::now();
   co_await pause(hedge_delay);
+
   if (context.has_response || cluster_.others(context.tried).empty()) co_await until_cancelled();
   const auto delay = retries_->retry(context.attempt, Clock::now());
   if (!delay) co_await until_cancelled();
   co_await pause(*delay);
+
   const auto host = cluster_.pick(context.downstream, context.tried);
   if (!host) co_await until_cancelled();
   ++context.attempt.number;  // counted only now, as the hedge can be canceled during the delay
   const Result result = co_await race_attempt(context, *host, in_flight);
+
   // Record the elapsed time as a lower bound on the first attempt's latency.
   if (context.has_response) retries_->responded(Clock::now() - begin);
   co_return result;
@@ -166,6 +176,7 @@ asio::awaitable<Result> Forwarder::attempt(RequestContext& context, NodeId host)
   const bool is_retry = !context.tried.empty();
   context.tried.push_back(host);
   std::vector<http::Header> overrides;
+
   Span span;
   if (traces_) span = call_begin_span(context.trace, random_());
   const std::string traceparent = traces_ ? call_traceparent(span) : "";
@@ -176,15 +187,18 @@ asio::awaitable<Result> Forwarder::attempt(RequestContext& context, NodeId host)
   if (active.attempt.is_shed) co_return Result::failed;
   const Pool::Lease upstream = co_await pool_.acquire(
       host, context.client, context.needs_new_connection, context.attempt.deadline);
+
   const auto left = call_time_left(context.attempt.deadline, Clock::now());
   active.attempt.is_shed = !left && !upstream;
   if (!left) co_return Result::failed;
   overrides.push_back({.name = time_left_header, .value = *left});
+
   Result result = Result::failed;
   if (upstream && !context.has_response && !is_gone(context.client)) {
     context.attempt.was_sent = true;
     result = co_await exchange(context, *upstream, overrides);
   }
+
   const auto state = co_await asio::this_coro::cancellation_state;
   if (state.cancelled() != asio::cancellation_type::none) co_return result;
   if (result == Result::failed && is_gone(context.client)) co_return Result::closing;
@@ -198,6 +212,7 @@ asio::awaitable<Result> Forwarder::attempt(RequestContext& context, NodeId host)
     std::erase(context.tried, host);
     co_return Result::stale;
   }
+
   active.attempt.outcome = outcome_of(context, upstream, result);
   if (result != Result::failed && context.has_response) {
     const unsigned status = (*upstream).responses.head().status;

@@ -41,6 +41,7 @@ void append_headers(std::string& out, const http::Head& head,
   // We keep the framing headers even if Connection lists them, because the upstream would otherwise
   // parse the body as another request (request smuggling).
   constexpr std::array<std::string_view, 2> lengths{"Content-Length", "Transfer-Encoding"};
+
   const std::string list = connection_options(head);
   for (const http::Header& header : head.headers) {
     const auto is_in = [&](const auto& names) {
@@ -54,6 +55,7 @@ void append_headers(std::string& out, const http::Head& head,
     if (is_hop_by_hop || is_replaced) continue;
     out.append(header.name).append(": ").append(header.value).append("\r\n");
   }
+
   for (const http::Header& header : overrides) {
     out.append(header.name).append(": ").append(header.value).append("\r\n");
   }
@@ -69,6 +71,7 @@ std::string forwarded_request(const http::Head& request, const Client& client,
   out.reserve(typical_head_size);
   out.append(request.method).append(" ").append(request.target);
   out.append(request.is_http_1_0 ? " HTTP/1.0\r\n" : " HTTP/1.1\r\n");
+
   append_headers(out, request, overrides);
   out.append(http::connection_line(request, false));
   out.append("X-Forwarded-For: ").append(client.address).append("\r\n\r\n");

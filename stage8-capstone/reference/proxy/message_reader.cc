@@ -22,6 +22,7 @@ asio::awaitable<const http::Head*> MessageReader::next(bool has_no_body) {
   reader_.next(has_no_body);
   current_ = std::exchange(unparsed_, {});
   std::string_view bytes = current_;
+
   for (;;) {
     const std::size_t taken = reader_.feed(bytes);
     if (reader_.is_broken()) co_return nullptr;
@@ -29,6 +30,7 @@ asio::awaitable<const http::Head*> MessageReader::next(bool has_no_body) {
       unparsed_ = bytes.substr(taken);
       co_return &reader_.head();
     }
+
     bytes = co_await connection_->read();
     if (bytes.empty()) co_return nullptr;
   }
@@ -43,6 +45,7 @@ asio::awaitable<std::string_view> MessageReader::body() {
     if (!is_gone(*connection_)) reader_.end();  // some bodies are delimited by EOF
     co_return bytes;
   }
+
   const std::size_t taken = reader_.feed(bytes);
   unparsed_ = bytes.substr(taken);
   co_return bytes.substr(0, taken);

@@ -51,6 +51,7 @@ void Pool::set_upstreams(const std::vector<Upstream>& upstreams) {
       host_pools_.emplace(upstream.host.id, std::make_shared<HostPool>(io_, upstream.endpoint));
     }
   }
+
   std::erase_if(draining_, [](const auto& pool) { return pool.expired(); });
   for (const auto& [host, pool] : before) {
     pool->drain();
@@ -96,14 +97,18 @@ asio::awaitable<Pool::Lease> Pool::acquire(NodeId host, const Connection& client
                                            Clock::time_point deadline) {
   const std::shared_ptr<HostPool> pool = host_pools_.at(host);
   if (pool->leased >= max_connections_) co_await wait_for_capacity(pool, client, deadline);
+
   Lease lease(pool);
   if (pool->leased > max_connections_) co_return lease;  // we gave up waiting for capacity
   if (pool->is_gone || Clock::now() >= deadline) co_return lease;
+
   if (!is_new) lease.leased_ = pool->take_idle();
   if (lease) co_return lease;
+
   if (pool->idle.size() + pool->leased > max_connections_) pool->drop_oldest();
   const auto socket = std::make_shared<tcp::socket>(io_);
   if (!co_await connect(socket, *pool, deadline)) co_return lease;
+
   const int descriptor = socket->native_handle();
   const auto connection = std::make_shared<Connection>(std::move(*socket));
   pool->open.insert(connection);
@@ -120,6 +125,7 @@ asio::awaitable<void> Pool::wait_for_capacity(std::shared_ptr<HostPool> pool,
   late.async_wait([pool](asio::error_code cancelled) {
     if (!cancelled) pool->freed.cancel();
   });
+
   asio::error_code error;
   while (!pool->is_gone && pool->leased >= max_connections_ && Clock::now() < deadline) {
     if (is_gone(client)) co_return;
@@ -138,6 +144,7 @@ asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, HostPoo
     asio::error_code ignored;
     if (!cancelled) socket->close(ignored);
   });
+
   asio::error_code error;
   co_await socket->async_connect(pool.endpoint, asio::redirect_error(asio::use_awaitable, error));
   connecting_.erase(socket);
@@ -146,8 +153,10 @@ asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, HostPoo
 
 void Pool::close() {
   set_upstreams({});
+
   asio::error_code ignored;
   for (const auto& socket : connecting_) socket->close(ignored);
+
   for (const auto& gone : draining_) {
     const auto pool = gone.lock();
     if (!pool) continue;
@@ -159,9 +168,11 @@ Pool::Lease::~Lease() {
   if (!host_pool_) return;
   --host_pool_->leased;
   host_pool_->freed.cancel_one();
+
   if (!leased_) return;
   host_pool_->lease_time += (Clock::now() - begin_ - host_pool_->lease_time) / 16;
   leased_->watchdog->end();
+
   const bool can_continue = leased_->responses.can_continue() && leased_->is_request_sent &&
                             leased_->connection->queued_bytes() == 0;
   if (!host_pool_->is_gone && can_continue) {

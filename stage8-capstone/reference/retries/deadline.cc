@@ -18,6 +18,7 @@ std::optional<std::string> time_left(Clock::time_point deadline, Clock::time_poi
 Clock::time_point deadline_of(const std::optional<std::string>& header, Clock::duration max_time,
                               Clock::time_point now) {
   if (!header) return now + max_time;
+
   std::uint32_t left = 0;
   const char* const end = header->data() + header->size();
   const auto read = std::from_chars(header->data(), end, left);

@@ -14,9 +14,12 @@ std::uint32_t Autoscaler::servers(const LoadReport& report, Clock::time_point no
   const std::uint32_t present = report.running + report.starting;
   const std::uint32_t need = needed(report);
   begin_ = std::min(begin_, now);
+
+  // Dropping every recommendation that a later one reaches keeps the window's maximum in front.
   while (!recent_.empty() && recent_.back().servers <= need) recent_.pop_back();
   recent_.push_back({now, need});
   while (now - recent_.front().at > config_.stabilization_window) recent_.pop_front();
+
   const bool has_full_window = now - begin_ >= config_.stabilization_window;
   const std::uint32_t max_recommended = recent_.front().servers;
   const std::uint32_t wanted =
@@ -29,6 +32,7 @@ std::uint32_t Autoscaler::servers(const LoadReport& report, Clock::time_point no
 std::uint32_t Autoscaler::needed(const LoadReport& report) const {
   const std::uint32_t present = report.running + report.starting;
   if (report.busy_percent.empty()) return present;
+
   const auto sum =
       std::accumulate(report.busy_percent.begin(), report.busy_percent.end(), std::uint64_t{0});
   const std::uint64_t reported = report.busy_percent.size();

@@ -47,6 +47,7 @@ TEST_F(HttpCache, OnlyASuccessfulWriteInvalidates) {
   fetch({.method = "HEAD", .target = "/"}, {});
   fetch({.method = "PUT", .target = "/"}, {}, 403);
   EXPECT_TRUE(std::holds_alternative<Hit>(look_up()));
+
   fetch({.method = "POST", .target = "/"}, {}, 303);
   EXPECT_TRUE(std::holds_alternative<Fetch>(look_up()));
 }

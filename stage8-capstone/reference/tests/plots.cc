@@ -96,6 +96,7 @@ std::string all_combinations() {
       {"A slow server", Incident::slow_server},
       {"Cold caches", Incident::cold_caches},
       {"A store outage", Incident::store_outage}};
+
   nlohmann::json data = {{"defenses", defenses}};
   std::vector<nlohmann::json> runs;
   for (const auto& [name, incident] : incidents) {
@@ -109,11 +110,13 @@ std::string all_combinations() {
       indexes.push_back(std::ranges::find(runs, run) - runs.begin());
       if (indexes.back() == std::ssize(runs)) runs.push_back(run);
     }
+
     OCTET_CHECK(
         !runs.at(static_cast<std::size_t>(indexes.front()))["miss"].get<std::string>().empty(),
         "with all defenses disabled, every incident must cause a missed objective");
     data["incidents"].push_back({{"name", name}, {"runs", indexes}});
   }
+
   data["runs"] = runs;
   return data.dump(0) + '\n';
 }

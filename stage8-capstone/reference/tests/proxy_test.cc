@@ -157,13 +157,16 @@ class ProxyOverload : public testing::Test {
 
 TEST_F(ProxyOverload, RejectsARequestThatWouldWaitTooLong) {
   for (int i = 0; i < 30; ++i) serve(3s, "200 OK");
+
   const tcp::socket served = ask(io_, proxy_->port());
   receive_head(io_, upstream_);
   const tcp::socket waiting = ask(io_, proxy_->port());
   while (proxy_->upstreams().front().in_progress < 2) io_.run_one();
   io_.poll();
+
   tcp::socket rejected = ask(io_, proxy_->port());
   const std::string response = receive_head(io_, rejected);
+
   EXPECT_TRUE(response.starts_with("HTTP/1.1 503")) << response;
   EXPECT_NE(response.find("Retry-After"), response.npos) << response;
   EXPECT_TRUE(proxy_->upstreams().front().is_usable);
@@ -172,13 +175,16 @@ TEST_F(ProxyOverload, RejectsARequestThatWouldWaitTooLong) {
 
 TEST_F(ProxyOverload, LessThanAMillisecondLeftIsATimeout) {
   serve(1ms, "200 OK");
+
   const tcp::socket served = ask(io_, proxy_->port());
   receive_head(io_, upstream_);
   tcp::socket waiting = ask(io_, proxy_->port());
   while (proxy_->upstreams().front().in_progress < 2) io_.run_one();
+
   clock_.advance(io_, 4s - 500us);
   asio::write(upstream_, asio::buffer(std::string_view("HTTP/1.1 204 No Content\r\n\r\n")));
   const std::string response = receive_head(io_, waiting);
+
   EXPECT_TRUE(response.starts_with("HTTP/1.1 504")) << response;
 }
 
@@ -204,15 +210,18 @@ TEST_F(ProxyOverload, InterimResponsesWaitForASlowClientUntilTheDeadline) {
   serve(1ms, "200 OK");
   const tcp::socket client = ask(io_, proxy_->port());
   receive_head(io_, upstream_);
+
   const std::string hint = "HTTP/1.1 103 Hints\r\nLink: " + std::string(4'000, 'x') + "\r\n\r\n";
   std::string hints;
   while (hints.size() < 64'000'000) hints += hint;
   bool is_sent = false;
   asio::async_write(upstream_, asio::buffer(hints),
                     [&](asio::error_code, std::size_t) { is_sent = true; });
+
   while (io_.run_one_for(100ms) > 0) {
   }
   EXPECT_FALSE(is_sent);
+
   clock_.advance(io_, 4s);
   io_.poll();
   EXPECT_EQ(proxy_->upstreams().front().in_progress, 0U);
@@ -253,6 +262,7 @@ TEST_F(Hedge, ALoserThatOwesItsFinalResponseIsClosed) {
   while (!second_.is_open()) io_.run_one();
   receive_head(io_, second_);
   asio::write(second_, asio::buffer(std::string_view("HTTP/1.1 204 No Content\r\n\r\n")));
+
   bool is_closed = false;
   upstream_.async_wait(tcp::socket::wait_read, [&](asio::error_code) { is_closed = true; });
   while (!is_closed && io_.run_one_for(10s) > 0) {
@@ -267,11 +277,13 @@ class QueuedHedge : public Hedge {
     downloader_ = ask(io_, proxy_->port());
     receive_head(io_, upstream_);
     begin_response(upstream_, downloader_);
+
     set_weights(0, 1);
     client_ = ask(io_, proxy_->port());
     second_listener_.async_accept(second_, [](asio::error_code) {});
     while (!second_.is_open()) io_.run_one();
     receive_head(io_, second_);
+
     set_weights(1, 0);
     clock_.advance(io_, 3s);
     while (at_host_1() < 2) io_.run_one();

@@ -41,6 +41,7 @@ class Scenario {
   std::vector<Line> run() {
     write("A", a_, "tea");
     read("B", b_);
+
     link_.cut();
     note("--- the link is cut ---");
     write("A", a_, "milk");
@@ -48,6 +49,7 @@ class Scenario {
     read("A", a_);
     read("B", b_);
     note("    messages lost", std::to_string(link_.lost()));
+
     heal();
     read("A", a_);
     read("B", b_);
@@ -95,6 +97,7 @@ int main(int argc, char** argv) {
   return octet::run_main(app, argc, argv, [&] {
     const auto consistent = Scenario(Choice::consistency, votes).run();
     const auto available = Scenario(Choice::availability, votes).run();
+
     fmt::print("Votes: A {}, B {}.\n\n", votes.a, votes.b);
     fmt::print("{:46}{:16}{}\n", "", "consistency", "availability");
     for (std::size_t i = 0; i < consistent.size(); ++i) {

@@ -75,6 +75,7 @@ class Requester {
   void send_periodically() {
     send(fmt::format("hello {}", sent_ + 1));
     if (sent_ == options_.count) return end_input();
+
     next_.expires_after(milliseconds(options_.every_ms));
     next_.async_wait([this](asio::error_code) { send_periodically(); });
   }
@@ -107,6 +108,7 @@ class Requester {
 void run(const Options& options) {
   asio::io_context io(1);
   Requester requester(io, options);
+
   std::thread keyboard;
   if (options.every_ms > 0) {
     requester.send_periodically();
@@ -118,6 +120,7 @@ void run(const Options& options) {
       asio::post(io, [&requester] { requester.end_input(); });
     });
   }
+
   io.run();
   if (keyboard.joinable()) keyboard.join();
 }

@@ -34,6 +34,7 @@ void talk(const octet::net::Address& server) {
   asio::io_context io;
   asio::ip::tcp::socket socket(io);
   socket.connect(endpoint_of(server));
+
   FrameDecoder decoder(octet::sockets::default_max_payload);
   for (std::string line; std::getline(std::cin, line);) {
     std::string frame;
@@ -50,6 +51,7 @@ int main(int argc, char** argv) {
   octet::net::Address server = octet::net::loopback(7000);
   octet::net::add_address(app, "--server,--port", server, "address of the server")
       ->default_str("7000");
+
   CLI11_PARSE(app, argc, argv);
   try {
     talk(server);

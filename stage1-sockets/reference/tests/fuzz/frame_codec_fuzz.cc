@@ -42,11 +42,13 @@ bool is_unfinished(std::string_view rest, bool too_long) {
 
 void check(std::string_view bytes) {
   const Decoded decoded = decode(bytes, 64);
+
   std::string encoded;
   for (const std::string& payload : decoded.payloads) append_frame(encoded, payload);
   require(bytes.substr(0, encoded.size()) == encoded, "re-encoded frames differ from the input");
   require(is_unfinished(bytes.substr(encoded.size()), decoded.too_long),
           "decoding stopped too early");
+
   require(decode(bytes, 1) == decoded, "feeding single bytes changes the frames");
   require(decode(bytes, 7) == decoded, "feeding small pieces changes the frames");
 }

@@ -56,6 +56,7 @@ std::vector<Stamps> scenario(std::int64_t skew_of_bob_us) {
   Person cem(3, 0);
   std::int64_t now = base_time_us;
   const auto next = [&now] { return now += step_us; };
+
   std::vector<Stamps> events;
   events.push_back(ann.tick("a  Ann: buy tea? --> Bob", next()));
   events.push_back(bob.receive("b  Bob hears a", events[0], next()));
@@ -115,6 +116,7 @@ int main(int argc, char** argv) {
   return octet::run_main(app, argc, argv, [&] {
     const auto events = scenario(static_cast<std::int64_t>(skew_ms * 1000));
     print(events);
+
     fmt::print("\n         wall   Lamport    hybrid vector\n");
     print_order(events[0], events[1]);
     print_order(events[0], events[4]);

@@ -25,6 +25,7 @@ void print_read(std::string_view title, std::string_view bytes) {
     fmt::print("  {} reads: malformed\n", title);
     return;
   }
+
   fmt::print("  {} reads: order {} of {}, balance {}", title, order.id, order.customer,
              order.balance_cents);
   for (const auto& item : order.items) fmt::print(", {} {}", item.count, item.name);
@@ -49,6 +50,7 @@ void print_all() {
                            .items = {{"tea", 2, 0}},
                            .due_day = {},
                            .labels = {}};
+
   print_order("version 1 writes", encode<FieldWriter>(older));
   const std::string bytes = encode<FieldWriter>(newer);
   print_order("version 2 writes", bytes);

@@ -17,6 +17,7 @@ void check(std::string_view bytes) {
   FieldReader reader(bytes);
   Order order;
   if (!decode(reader, order)) return;
+
   FieldReader skipping(bytes);
   require(skipping.finish(), "decode() reads an order, but finish() alone finds it malformed");
 

@@ -40,6 +40,7 @@ int main(int argc, char** argv) {
   const auto make = [&](NodeId, const std::vector<NodeId>& members) {
     return store::make_store_node(config_of(settings, members));
   };
+
   const auto open = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                         tcp::Runner& runner) {
     const std::chrono::seconds call_timeout(2 * settings.request_timeout);
@@ -47,6 +48,7 @@ int main(int argc, char** argv) {
     resp::print_usage(listen);
     return gateway;
   };
+
   const auto add_options = [&](CLI::App& app) {
     const CLI::Range replicas(std::size_t{1}, std::size_t{slots::demo::max_replicas_in_demo});
     app.add_option("--reads", settings.reads, "How many replicas must respond to a read")
@@ -57,5 +59,6 @@ int main(int argc, char** argv) {
     app.add_option("--timeout", settings.request_timeout, "Request timeout in seconds")
         ->check(CLI::Range(1, 600));
   };
+
   return tcp::run_process(argc, argv, {"octet store", make, parse_input, open, add_options});
 }

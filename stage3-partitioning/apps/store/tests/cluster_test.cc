@@ -60,11 +60,13 @@ TEST(Store, SiblingsStayUntilSomebodyHasSeenThem) {
   EXPECT_EQ(client.ask({"SET", "x", "a", "CONTEXT", ""}), "OK");
   EXPECT_EQ(client.ask({"SET", "x", "b", "CONTEXT", ""}), "OK");
   EXPECT_EQ(client.ask("GET x"), "[a b]");
+
   const std::string seen = client.ask("GETC x");
   const std::string context = seen.substr(1, seen.find(' ') - 1);
   EXPECT_EQ(client.ask({"SET", "x", "c", "CONTEXT", ""}), "OK");
   EXPECT_EQ(client.ask("SET x ab CONTEXT " + context), "OK");
   EXPECT_EQ(client.ask("GET x"), "[ab c]");
+
   EXPECT_EQ(client.ask("SET x abc"), "OK");
   EXPECT_EQ(client.ask("GET x"), "abc");
   EXPECT_TRUE(client.ask("SET x d CONTEXT 00").starts_with("FAILED "));
@@ -98,11 +100,14 @@ TEST(Store, AConnectionHasALevel) {
 TEST(Store, WritesSurviveKillingAllNodes) {
   Store store;
   RedisClient client(store.resp(1));
+
   store.type("kill 2");
   for (int key = 0; key < 20; ++key)
     EXPECT_EQ(client.ask(fmt::format("SET {} {}", key, key)), "OK");
+
   for (const std::string node : {"1", "3", "4"}) store.type("kill " + node);
   for (const std::string node : {"1", "2", "3", "4"}) store.restart(node);
+
   RedisClient other(store.resp(2));
   for (int key = 0; key < 20; ++key)
     EXPECT_EQ(other.ask(fmt::format("GET {}", key)), fmt::to_string(key));
@@ -135,22 +140,28 @@ TEST(Store, NodesLeaveAndJoin) {
   RedisClient client(store.resp(1));
   for (int key = 0; key < 20; ++key)
     EXPECT_EQ(client.ask(fmt::format("SET {} {}", key, key)), "OK");
+
   store.type("leave 4");
   EXPECT_TRUE(store.wait_for_text("map 2 (node 4 leaves): 12 slots with "));
+
   store.type("kill 4");
   store.type("kill 3");
   for (int key = 0; key < 20; ++key) {
     EXPECT_EQ(client.ask(fmt::format("GET {}", key)), fmt::to_string(key))
         << "two replicas are left";
   }
+
   store.restart("3");
   store.type("join 5");
   EXPECT_TRUE(store.wait_for_text("map 3 (node 5 joins): 12 slots with "));
+
   store.restart("4");
   store.type("join 4");
   EXPECT_TRUE(store.wait_for_text("map 4 (node 4 joins): "));
+
   for (int key = 0; key < 20; ++key)
     EXPECT_EQ(client.ask(fmt::format("GET {}", key)), fmt::to_string(key));
+
   store.type("status");
   EXPECT_TRUE(
       store.wait_for_line("map 4: 16 partitions, 3 replicas of each; 5 nodes have their 48 slots"));

@@ -26,9 +26,12 @@ void play(sim::World& world, Algorithm algorithm) {
   const NodeId leader = find_leader(world);
   const NodeId behind = leader.value % 3 + 1;
   const NodeId ahead = behind.value % 3 + 1;
+
   world.skew_clock(ahead, -500'000).run_for(1s);  // a slow clock, so that `behind` times out first
+
   world.drop([=](const sim::Envelope& sent) { return sent.from == leader && sent.to == behind; });
   world.input(leader, command).run_for(1ms).crash(leader);
+
   const std::size_t before =
       world.outputs<Output>(ahead).size() + world.outputs<Output>(behind).size();
   const auto is_reported = [&] {
@@ -43,14 +46,17 @@ void run(const std::string& protocol, const std::string& file) {
   const auto scenario = [&](sim::World& world) { play(world, algorithms.at(protocol)); };
   trace::Trace whole = traced({.seed = 3, .options = fixed_latency, .play = scenario}, sim::Plan());
   whole.title = protocol + ": the leader dies in the middle of a command";
+
   const auto is_input = [](const trace::Event& event) { return event.kind == Kind::input; };
   const auto proposal = std::find_if(whole.events.rbegin(), whole.events.rend(), is_input);
   const trace::Trace trace =
       excerpt(whole, static_cast<std::uint64_t>(whole.events.rend() - proposal));
+
   for (const trace::Event& event : trace.events) {
     fmt::print("{}  {}: {}\n", trace::time_text(event.at), trace::actor_of(event),
                trace::to_sentence(event));
   }
+
   if (file.empty()) return;
   std::ofstream out(file);
   write_json_lines(out, trace);
@@ -70,6 +76,7 @@ int main(int argc, char** argv) {
       ->check(CLI::IsMember(algorithms));
   app.add_option("--trace", file, "Write the run to this file, for ./lab view");
   app.footer("Example: ./lab run 4 leader_dies -- --protocol zab --trace zab.jsonl");
+
   CLI11_PARSE(app, argc, argv);
   try {
     run(protocol, file);

@@ -40,12 +40,14 @@ int main(int argc, char** argv) {
     return kv::make_kv_client({.servers = servers});
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+
   const auto serve = [](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                         tcp::Runner& runner) {
     auto port = std::make_shared<kv::demo::RedisFrontend>(io, listen, runner);
     resp::print_usage(listen);
     return port;
   };
+
   tcp::Program program{"octet store on a log", make, parse, serve};
   program.is_gateway = true;
   return tcp::run_process(argc, argv, program);

@@ -12,6 +12,7 @@ int main(int argc, char** argv) {
   using consensus::demo::algorithms;
   std::string protocol = "raft";
   std::string reads = "log";
+
   const auto add_options = [&](CLI::App& app) {
     app.add_option("--protocol", protocol, "Consensus protocol; default: raft")
         ->check(CLI::IsMember(algorithms));
@@ -19,11 +20,13 @@ int main(int argc, char** argv) {
         ->check(CLI::IsMember({"log", "index"}))
         ->excludes("--protocol");
   };
+
   const auto make = [&](NodeId, const std::vector<NodeId>& servers) {
     const raft::Reads mode = reads == "log" ? raft::Reads::log : raft::Reads::index;
     return kv::make_kv_server({.servers = servers, .reads = mode}, algorithms.at(protocol));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+
   tcp::Program program{"octet store on a log", make, parse, {}, add_options};
   program.replacement = tcp::copy_the_leader;
   program.inner_message_types = [&] {

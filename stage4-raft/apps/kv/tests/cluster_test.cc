@@ -46,6 +46,7 @@ TEST(Store, WritesSurviveKillingEachServer) {
   RedisClient client(store.resp());
   EXPECT_EQ(client.ask("GET x"), "nil");
   EXPECT_EQ(client.ask("SET x ."), "OK");
+
   std::string written = ".";
   for (const std::string server : {"1", "2", "3"}) {
     store.type("kill " + server);
@@ -54,6 +55,7 @@ TEST(Store, WritesSurviveKillingEachServer) {
     EXPECT_EQ(client.ask("GET x"), written);
     store.restart(server);
   }
+
   for (const std::string server : {"1", "2", "3"}) store.type("kill " + server);
   for (const std::string server : {"1", "2", "3"}) store.restart(server);
   EXPECT_EQ(client.ask("CAS x other y"), "0");
@@ -75,18 +77,22 @@ TEST_P(StoreOn, SurvivesAKillAPauseAndACutOfEachServer) {
   for (int server = 1; server <= 3; ++server) {
     const int next = server % 3 + 1;
     const int last = next % 3 + 1;
+
     store.type(fmt::format("kill {}", server));
     append("k");
     store.restart(std::to_string(server));
     // Wait for recovery, because the next fault makes this server necessary for a majority.
     while (!store.has_recovered(server)) append("r");
+
     store.type(fmt::format("pause {}", next));
     append("p");
     store.type(fmt::format("resume {}", next));
+
     store.type(fmt::format("cut {} {}", last, server));
     store.type(fmt::format("cut {} {}", last, next));
     append("c");
     store.type("heal");
+
     EXPECT_EQ(client.ask("GET x"), written);
   }
 }
@@ -142,6 +148,7 @@ TEST(Store, AnswersComeInTheOrderOfTheRequests) {
     client.pipeline("GET x");
     client.pipeline(fmt::format("PING {}", i));
   }
+
   for (int i = 0; i < 50; ++i) {
     written += fmt::format("{},", i);
     EXPECT_EQ(client.next(), "OK");
@@ -154,12 +161,14 @@ TEST(Store, ConcurrentIncrementsAreAtomic) {
   Store store;
   std::list<RedisClient> clients;
   for (int i = 0; i < 20; ++i) clients.emplace_back(store.resp());
+
   std::set<std::string> replies;
   for (int round = 0; round < 2; ++round) {
     for (RedisClient& client : clients) client.pipeline("INCR x");
     for (RedisClient& client : clients) replies.insert(client.next());
   }
   EXPECT_EQ(replies.size(), 40);
+
   EXPECT_EQ(clients.front().ask("INCRBY x -40"), "0");
   EXPECT_EQ(clients.front().ask("SET x word"), "OK");
   EXPECT_TRUE(clients.front().ask("INCR x").starts_with("ERR "));

@@ -106,11 +106,13 @@ class Clients {
     std::this_thread::sleep_for(std::chrono::milliseconds(20));  // keeps the history small
     RedisClient gateway(redis_port);
     if (gateway.ask("PING") != "PONG") return;
+
     const bool reads = client % 2 == 0;
     const int start = clock_++;
     const std::string value = fmt::format("{},", start);
     const auto reply = reads ? gateway.call({"GET", "x"}) : gateway.call({"APPEND", "x", value});
     const bool is_ok = reply.kind == RedisClient::Reply::Kind::value;
+
     const std::scoped_lock lock(mutex_);
     history_ << fmt::format(R"({{"client":{},"call":{},"return":{},"outcome":"{}",)", client, start,
                             clock_++, is_ok ? "ok" : "unknown");
@@ -122,6 +124,7 @@ class Clients {
       history_ << fmt::format(R"("op":"Append","arguments":{{"key":"x","value":"{}"}})", value);
     }
     history_ << "}\n";
+
     if (is_ok) ++results_.at(client);
   }
 
@@ -140,16 +143,19 @@ void disturb_each(hosts::Network& network, Laptops& laptops, Clients& clients) {
   ASSERT_TRUE(clients.make_progress());
   for (const int number : {1, 2, 3}) {
     SCOPED_TRACE(laptop(number));
+
     network.isolate(laptop(number));
     ASSERT_TRUE(clients.make_progress(number))
         << "the other laptops made no progress while this one was isolated";
     network.heal();
     ASSERT_TRUE(clients.make_progress())
         << "some client made no progress after the partition healed";
+
     network.isolate(laptop(number));
     laptops.kill(number);
     ASSERT_TRUE(clients.make_progress(number))
         << "the other laptops made no progress after this one was killed";
+
     network.move(laptop(number));
     laptops.start(number);
     ASSERT_TRUE(clients.make_progress())
@@ -161,6 +167,7 @@ TEST(StoreOnHosts, IsLinearizableThroughPartitionsKillsAndNewAddresses) {
   const auto network = hosts::network_or_skip();
   if (!network) return;
   std::signal(SIGPIPE, SIG_IGN);  // Hiredis writes to gateways that were killed
+
   const TemporaryFolder folder;
   const std::filesystem::path history = folder.path() / "history.jsonl";
   {
@@ -168,6 +175,7 @@ TEST(StoreOnHosts, IsLinearizableThroughPartitionsKillsAndNewAddresses) {
     Clients clients(*network, history);
     disturb_each(*network, laptops, clients);
   }
+
   setenv("LAB_ROOT", folder.path().c_str(), 1);
   EXPECT_EQ(ChildProcess({{OCTET_LAB, "check-history", history}}).wait(), ExitStatus{});
 }
@@ -191,9 +199,11 @@ TEST(StoreOnHosts, RejectsAnUntrustedCertificate) {
   forged.data = forged.certificates = folder.path();
   tls::make_certificates(forged.certificates, certified_ids(forged));
   std::ofstream(tls::authority_file(forged.certificates), std::ios::app) << our_authority;
+
   Fleet stranger;
   stranger.place("gateway", network->add("stranger"));
   stranger.start("gateway", command_of(forged, Gateway::id));
+
   network->run_on("stranger", [&] {
     stranger.wait_for(redis_port);
     EXPECT_NE(RedisClient(redis_port, std::chrono::seconds(1)).ask("SET x theirs"), "OK");
@@ -202,6 +212,7 @@ TEST(StoreOnHosts, RejectsAnUntrustedCertificate) {
                 asio::error::connection_refused);
     }
   });
+
   for (const int node : {1, 2, 3}) {
     ASSERT_TRUE(eventually([&] {
       return laptops.errors_of(node).find("certificate") != std::string::npos;
@@ -215,6 +226,7 @@ TEST(StoreOnHosts, ConsoleCutsLinksAndMovesHosts) {
   if (!network) return;
   Fixture store(store_setup(), network.get());
   ASSERT_TRUE(store.wait_for_line("Ctrl-C stops"));
+
   store.type("cut 1 2");
   network->run_on("node-1", [&] {
     asio::io_context io;
@@ -224,9 +236,11 @@ TEST(StoreOnHosts, ConsoleCutsLinksAndMovesHosts) {
     });
     io.run_for(std::chrono::milliseconds(200));
   });
+
   for (const char* const line : {"heal", "kill 3", "kill gateway", "move gateway"})
     store.type(line);
   EXPECT_TRUE(store.wait_for_line("gateway | has the address 10.77.0.5"));
+
   store.restart("gateway");
   RedisClient client(store.setup().gateway->port.value());
   EXPECT_TRUE(eventually([&] { return client.ask("SET x 1") == "OK"; }));

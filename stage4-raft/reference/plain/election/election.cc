@@ -31,6 +31,7 @@ void Raft::on(const ElectionTimeout&, Context& ctx) {
 /// committed entry is on a majority, a candidate that lacks one can't win (§5.4.1).
 void Raft::on(const RequestVote& request, NodeId candidate, Context& ctx) {
   update_term(request.term, ctx);
+
   const bool can_vote = !voted_for_ || voted_for_ == candidate;
   const bool is_up_to_date = log_.is_up_to_date(request.last_log_index, request.last_log_term);
   const bool granted = request.term == current_term_ && can_vote && is_up_to_date;
@@ -40,12 +41,14 @@ void Raft::on(const RequestVote& request, NodeId candidate, Context& ctx) {
     persist_term_and_vote(ctx);
     reset_election_timer(ctx);
   }
+
   ctx.send(candidate, VoteReply{.term = current_term_, .granted = granted});
 }
 
 void Raft::on(const VoteReply& vote, NodeId voter, Context& ctx) {
   update_term(vote.term, ctx);
   if (role_ != Role::candidate || vote.term != current_term_ || !vote.granted) return;
+
   votes_.insert(voter);  // a set, because the network can duplicate a vote
   if (votes_.size() >= majority()) become_leader(ctx);
 }
@@ -60,6 +63,7 @@ void Raft::become_leader(Context& ctx) {
   for (const NodeId server : config_.servers) {
     if (server != ctx.id()) followers_[server] = {.next = log_.last_index() + 1, .match = Index{0}};
   }
+
   // Entries from earlier terms can only be committed together with an entry from our own term,
   // which is why we append a no-op instead of waiting for the next proposal (§8).
   append("", ctx);

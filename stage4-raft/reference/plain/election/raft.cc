@@ -36,12 +36,14 @@ void Raft::update_term(Term term, Context& ctx) {
 
 void Raft::become_follower(Context& ctx) {
   leader_.reset();
+
   // Other roles already have an election timer. Restarting it here would allow a candidate that
   // can't win to keep delaying the servers that can.
   if (role_ == Role::leader) {
     ctx.cancel_timer(HeartbeatTimeout{});
     reset_election_timer(ctx);
   }
+
   role_ = Role::follower;
 }
 

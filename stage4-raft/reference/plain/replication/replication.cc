@@ -11,6 +11,7 @@ namespace octet::raft {
 
 void Raft::on(const Propose& proposal, Context& ctx) {
   if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
+
   append(proposal.command, ctx);
   for (const auto& [server, follower] : followers_) {
     if (!follower.waiting) send_entries(server, ctx);  // otherwise, its reply triggers the send
@@ -40,6 +41,7 @@ void Raft::send_entries(NodeId to, Context& ctx) {
   const Index prev = follower.next - 1;
   const std::vector<Entry> entries = log_.read(follower.next, config_.max_bytes);
   follower.waiting = !entries.empty();
+
   ctx.send(to, AppendEntries{.term = current_term_,
                              .prev_log_index = prev,
                              .prev_log_term = log_.term_at(prev),
@@ -101,6 +103,7 @@ void Raft::on(const AppendReply& reply, NodeId server, Context& ctx) {
   } else {
     return;  // nothing new, and responding to duplicates would multiply the traffic
   }
+
   follower.waiting = false;
   if (follower.next <= log_.last_index()) send_entries(server, ctx);
 }

@@ -23,6 +23,7 @@ void KvServer::on(const Request& request, NodeId client, ServerContext& ctx) {
   if (const auto result = store_.result_of(request.id)) {
     return ctx.send(client, Reply{request.id, *result});
   }
+
   // Even a Get goes through the log, because we might have been deposed without knowing it.
   const raft::Input proposal = raft::Propose{encode(request)};
   handle(octet::inside(log_, ctx, proposal), ctx);
@@ -53,6 +54,7 @@ void KvServer::handle(const std::vector<raft::Output>& outputs, ServerContext& c
 void KvServer::apply(const raft::Committed& committed, ServerContext& ctx) {
   const Request request = request_in(committed.command);
   const auto result = store_.apply(request);
+
   const consensus::Status log = log_.status();
   const bool proposed_here = log.role == raft::Role::leader && log.term == committed.term;
   if (result && proposed_here) ctx.send(request.id.client, Reply{request.id, *result});

@@ -38,6 +38,7 @@ void write_exclusive(const fs::path& file, const Backup& backup) {
   check(out.is_open() && out.write_all(encode_backup(backup)) && fsync(out.number()) == 0, file);
   check(link(temporary.c_str(), file.c_str()) == 0, file);
   fsync_parent(file);
+
   fmt::print("{} has {}, as of entry {}\n", file.string(), count_of(backup.values.size(), "key"),
              backup.index - Index{0});
 }
@@ -68,13 +69,16 @@ int main(int argc, char** argv) try {
   std::string file;
   std::string folder;
   octet::net::Address server = octet::net::loopback(7500);
+
   CLI::App* const save = app.add_subcommand("save", "Back up the running store to a new file");
   save->add_option("FILE", file)->required();
   octet::net::add_address(*save, "--server,--port", server,
                           "Redis port of any server; default: 7500");
+
   CLI::App* const restore = app.add_subcommand("restore", "Create a new cluster's data folder");
   restore->add_option("FILE", file)->required();
   restore->add_option("FOLDER", folder)->required();
+
   try {
     app.require_subcommand(1)->parse(argc, argv);
   } catch (const CLI::Success& help) {

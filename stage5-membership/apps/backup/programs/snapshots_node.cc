@@ -50,8 +50,10 @@ int main(int argc, char** argv) try {
     return make_store_server<raft::Raft>(all, origin);
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+
   tcp::Program program{"octet snapshots", make, parse, serve};
   program.replacement = tcp::copy_the_leader;
+
   const auto read_origin = [&](const std::filesystem::path& data) {
     if (!exists(data.parent_path() / origin_name)) return;
     origin = read_backup(data.parent_path() / origin_name);
@@ -59,6 +61,7 @@ int main(int argc, char** argv) try {
     // another name, and so the new cluster can't mix with the old one.
     program.protocol += fmt::format(" {:x}", origin.cluster);
   };
+
   program.add_options = [&](CLI::App& app) { app.get_option("--data")->each(read_origin); };
   return tcp::run_process(argc, argv, program);
 } catch (const std::exception& error) {

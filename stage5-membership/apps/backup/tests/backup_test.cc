@@ -33,6 +33,7 @@ TEST(Backup, RestoresANewClusterWithoutOverwriting) {
   const TemporaryFolder folder;
   const std::string file = folder.path() / "file";
   const std::string restored = folder.path() / "restored";
+
   Fleet old;
   const std::uint16_t port = start_store(old, folder.path() / "old", 3);
   EXPECT_EQ(resp::RedisClient(port).ask("SET n 41"), "OK");

@@ -41,10 +41,12 @@ void play(sim::World& world) {
   for (const NodeId id : {connected, isolated})
     world.add(id, [=] { return make_participant(config); });
   world.always("all participants decide the same", [&] { return check_agreement(world); });
+
   const std::vector<Write> writes = {{connected, "seat", "Ann", {}}, {isolated, "seat", "Ann", {}}};
   world.input(coordinator, Input(Begin{1, writes}));
   world.run_until([&] { return world.view<ParticipantView>(isolated).locked.contains("seat"); },
                   1s);
+
   // Participant 3's yes vote is the last message to cross the partition.
   world.cut_one_way(coordinator, isolated)
       .cut_one_way(connected, isolated)
@@ -55,11 +57,13 @@ void play(sim::World& world) {
 void run(const std::string& file) {
   sim::World world(1);
   play(world);
+
   fmt::print("The network breaks after both participants have voted yes.\n");
   fmt::print("  coordinator 1    {}\n", outcome_at(world, coordinator));
   fmt::print("  participant 2    {}, on the side of the coordinator\n",
              outcome_at(world, connected));
   fmt::print("  participant 3    {}, alone\n", outcome_at(world, isolated));
+
   if (file.empty()) return;
   trace::Trace trace = traced({.seed = 1, .play = play}, sim::Plan());
   trace.title = "Three-phase commit and a partition";

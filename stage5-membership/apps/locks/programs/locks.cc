@@ -35,6 +35,7 @@ int serve(int argc, char** argv) {
     return std::make_shared<LockServer>(io, listen, runner,
                                         std::make_unique<SavedTableOf<LockTable>>());
   };
+
   tcp::Program program{"octet locks", make, parse, open_port};
   program.replacement = tcp::copy_the_leader;
   return tcp::run_process(argc, argv, program);
@@ -87,6 +88,7 @@ bool run(const std::string& service, bool has_fence) {
   asio::io_context io(1);
   asio::signal_set stop(io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
+
   Scenario scenario(io, service, std::filesystem::read_symlink("/proc/self/exe"), has_fence);
   bool is_over = false;
   const auto end = [&](std::exception_ptr error) {
@@ -94,6 +96,7 @@ bool run(const std::string& service, bool has_fence) {
     is_over = true;
     io.stop();
   };
+
   asio::co_spawn(io, [&] { return scenario.run(); }, end);
   io.run();
   return !is_over || scenario.check() == has_fence;
@@ -103,6 +106,7 @@ bool run(const std::string& service, bool has_fence) {
 
 int main(int argc, char** argv) try {
   if (argc > 1 && std::string_view(argv[1]) == "server") return serve(argc - 1, argv + 1);
+
   CLI::App app("Run workers that share a lock, then kill a lock server and pause a worker.");
   WorkerOptions worker;
   bool has_no_fence = false;
@@ -110,6 +114,7 @@ int main(int argc, char** argv) try {
       ->default_val("octet")
       ->check(CLI::IsMember({"octet", "zookeeper", "etcd"}));
   app.add_flag("--no-fence", has_no_fence, "Accept writes without checking tokens");
+
   // Internal subcommands for child processes, which the empty group hides from --help.
   for (const char* const role : {"worker", "hold"}) {
     CLI::App* const process = app.add_subcommand(role)->group("");
@@ -118,6 +123,7 @@ int main(int argc, char** argv) try {
     process->add_option("--servers", worker.servers);
     process->add_option("--file", worker.file);
   }
+
   CLI11_PARSE(app, argc, argv);
   std::signal(SIGPIPE, SIG_IGN);  // a broken connection should fail the call, not the process
   if (app.got_subcommand("worker")) work(worker);

@@ -23,6 +23,7 @@ TEST(LockService, AClientLeavesAPausedLeader) {
   const std::size_t leader = leader_of(servers);
   const auto client = connect("octet", servers.ports(), std::chrono::hours(1));
   const std::uint64_t token = client->acquire("a");
+
   servers.pause(leader);
   client->release("a");
   EXPECT_EQ(client->acquire("a"), token + 1);  // no request was executed twice

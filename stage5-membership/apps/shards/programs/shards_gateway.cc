@@ -100,6 +100,7 @@ int main(int argc, char** argv) {
     config = shards::demo::config_of(nodes);
     return shards::make_store_client(config);
   };
+
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                          tcp::Runner& runner) {
@@ -107,6 +108,7 @@ int main(int argc, char** argv) {
     resp::print_usage(listen);
     return port;
   };
+
   tcp::Program program{"octet shards", make, parse, serve};
   program.is_gateway = true;
   return tcp::run_process(argc, argv, program);

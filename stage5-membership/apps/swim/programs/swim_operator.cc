@@ -108,6 +108,7 @@ class Operator {
     for (const auto& [id, member] : members_)
       status[id] = {member.control->is_up(), member.beliefs, member.is_spare};
     const std::string table = format_table(status, on_terminal_);
+
     if (on_terminal_) return draw(table);
     if (table != last_table_) tcp::print(table);
     last_table_ = table;

@@ -24,10 +24,12 @@ class Members : public Fixture {
 TEST(Members, AKilledMemberIsSuspectedAndFails) {
   Members members;
   ASSERT_TRUE(members.wait_for_line("node 1 believes a a a  "));
+
   members.type("kill 3");
   EXPECT_TRUE(members.wait_for_line("node 1 believes a a S  "));
   EXPECT_TRUE(members.wait_for_line("node 3 is down"));
   EXPECT_TRUE(members.wait_for_line("node 1 believes a a F  "));
+
   members.type("restart 3");
   EXPECT_TRUE(members.wait_for_line("node 1 believes a a a  "));
 }
@@ -36,8 +38,10 @@ TEST(Members, ASpareJoinsAndLeaves) {
   Members members;
   ASSERT_TRUE(members.wait_for_line("node 1 believes a a a  "));
   EXPECT_TRUE(members.wait_for_line("node 4 is a spare; to start it, type: join 4"));
+
   members.type("join 4");
   EXPECT_TRUE(members.wait_for_line("node 1 believes a a a a"));
+
   members.type("leave 4");
   EXPECT_TRUE(members.wait_for_line("node 1 believes a a a L"));
 }
@@ -45,8 +49,10 @@ TEST(Members, ASpareJoinsAndLeaves) {
 TEST(Members, APausedMemberRefutes) {
   Members members;
   ASSERT_TRUE(members.wait_for_line("node 1 believes a a a  "));
+
   members.type("pause 2");
   EXPECT_TRUE(members.wait_for_line("node 1 believes a S a  "));
+
   members.type("resume 2");
   EXPECT_TRUE(members.wait_for_line("node 1 believes a a a  "));
 }

@@ -8,6 +8,7 @@ namespace octet::raft {
 /// be the only one that can win (dissertation, §4.2.2).
 void Raft::on(const ElectionTimeout&, Context& ctx) {
   if (!members().contains(ctx.id()) && !is_being_removed(ctx.id())) return;
+
   if (config_.pre_vote) return start_pre_vote(ctx);
   become_candidate(Campaign::election, ctx);
 }
@@ -20,9 +21,11 @@ void Raft::become_candidate(Campaign campaign, Context& ctx) {
   current_term_ = current_term_ + 1;
   voted_for_ = ctx.id();
   votes_ = {ctx.id()};
+
   persist_term_and_vote(ctx);
   reset_election_timer(ctx);  // retry after a split vote
   reject_reads(ctx);
+
   const RequestVote request{.term = current_term_,
                             .last_log_index = log_.last_index(),
                             .last_log_term = log_.last_term()};
@@ -31,6 +34,7 @@ void Raft::become_candidate(Campaign campaign, Context& ctx) {
     if (campaign == Campaign::election) ctx.send(server, request);
     if (campaign == Campaign::transfer) ctx.send(server, RequestTransferVote{request});
   }
+
   if (is_majority(votes_)) become_leader(ctx);  // a lone server wins immediately
 }
 
@@ -43,6 +47,7 @@ void Raft::on(const RequestVote& request, NodeId candidate, Context& ctx) {
 
 void Raft::handle_vote_request(const RequestVote& request, NodeId candidate, Context& ctx) {
   update_term(request.term, ctx);
+
   const bool can_vote = voted_for_.value_or(candidate) == candidate;
   const bool granted = request.term == current_term_ && can_vote &&
                        log_.is_up_to_date(request.last_log_index, request.last_log_term);  // §5.4.1
@@ -52,12 +57,14 @@ void Raft::handle_vote_request(const RequestVote& request, NodeId candidate, Con
     persist_term_and_vote(ctx);
     reset_election_timer(ctx);
   }
+
   ctx.send(candidate, VoteReply{.term = current_term_, .granted = granted});
 }
 
 void Raft::on(const VoteReply& vote, NodeId voter, Context& ctx) {
   update_term(vote.term, ctx);
   if (role_ != Role::candidate || vote.term != current_term_ || !vote.granted) return;
+
   votes_.insert(voter);
   if (is_majority(votes_)) become_leader(ctx);
 }
@@ -70,10 +77,12 @@ void Raft::become_leader(Context& ctx) {
   transferee_.reset();
   has_sent_timeout_now_ = false;
   ctx.cancel_timer(ElectionTimeout{});
+
   followers_.clear();
   for (const NodeId server : members()) {
     if (server != ctx.id()) followers_[server] = {.next = log_.last_index() + 1};
   }
+
   // Entries from earlier terms can only be committed together with an entry from our own term,
   // which is why we append a no-op instead of waiting for the next proposal (§5.4.2, §8).
   persisted_ = log_.last_index();

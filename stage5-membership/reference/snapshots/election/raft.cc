@@ -8,8 +8,10 @@ void Raft::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   for (const auto& record : recovered) {
     std::visit([this](const auto& content) { recover(content); }, record);
   }
+
   commit_index_ = log_.snapshot().index;
   if (commit_index_ > Index{0}) ctx.emit(Install{commit_index_, log_.snapshot().state});
+
   started_ = ctx.now();
   last_contact_ = ctx.now();  // we might have extended a leader's lease just before crashing
   reset_election_timer(ctx);
@@ -50,6 +52,7 @@ void Raft::become_follower(Context& ctx) {
     ctx.cancel_timer(HeartbeatTimeout{});
     reset_election_timer(ctx);
   }
+
   role_ = Role::follower;
   reject_reads(ctx);
 }

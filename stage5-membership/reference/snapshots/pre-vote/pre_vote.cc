@@ -13,14 +13,17 @@ void Raft::start_pre_vote(Context& ctx) {
   leader_.reset();
   reject_reads(ctx);
   reset_election_timer(ctx);  // retry if too few servers agree
+
   pre_vote_request_ = {.term = current_term_ + 1,
                        .last_log_index = log_.last_index(),
                        .last_log_term = log_.last_term(),
                        .sent_at = ctx.now()};
   pre_votes_ = {ctx.id()};
+
   for (const NodeId server : members()) {
     if (server != ctx.id()) ctx.send(server, pre_vote_request_);
   }
+
   if (is_majority(pre_votes_)) become_candidate(Campaign::election, ctx);
 }
 
@@ -29,6 +32,7 @@ void Raft::start_pre_vote(Context& ctx) {
 /// catch up, and every one of its requests would fail.
 void Raft::on(const RequestPreVote& request, NodeId requester, Context& ctx) {
   if (has_active_leader(ctx)) return;
+
   const bool granted = request.term > current_term_ &&
                        log_.is_up_to_date(request.last_log_index, request.last_log_term);  // §5.4.1
   ctx.send(requester, PreVoteReply{.term = current_term_, .request = request, .granted = granted});
@@ -39,6 +43,7 @@ void Raft::on(const PreVoteReply& reply, NodeId voter, Context& ctx) {
   update_term(reply.term, ctx);
   const bool is_pre_candidate = !leader_ && pre_vote_request_.term == current_term_ + 1;
   if (!is_pre_candidate || reply.request != pre_vote_request_ || !reply.granted) return;
+
   pre_votes_.insert(voter);
   if (is_majority(pre_votes_)) become_candidate(Campaign::election, ctx);
 }

@@ -11,11 +11,14 @@ namespace octet::raft {
 
 void Raft::on(const Read& read, Context& ctx) {
   if (!leader_) return ctx.emit(NoRead{read.number, leader_});
+
   // A follower with too many pending reads rejects them all to make room. The leader's replies
   // might have been lost, in which case those reads would otherwise wait forever.
   if (role_ != Role::leader && open_reads_.size() == config_.max_waiting_reads) reject_reads(ctx);
+
   open_reads_.insert(read.number);
   const ReadIndexRequest request{.number = read.number, .incarnation = started_};
+
   if (role_ == Role::leader) return on(request, ctx.id(), ctx);
   ctx.send(*leader_, request);
 }
@@ -24,6 +27,7 @@ void Raft::on(const ReadIndexRequest& request, NodeId requester, Context& ctx) {
   const bool is_full = reads_.size() == config_.max_waiting_reads;
   const WaitingRead read{.requester = requester, .request = request, .round = round_.number + 1};
   if (role_ != Role::leader || is_full) return answer_read(read, std::nullopt, ctx);
+
   reads_.push_back(read);
   OCTET_CHECK(reads_.size() <= config_.max_waiting_reads, "an isolated leader has a bounded queue");
   serve_reads(ctx);
@@ -31,6 +35,7 @@ void Raft::on(const ReadIndexRequest& request, NodeId requester, Context& ctx) {
 
 void Raft::on(const ReadIndexReply& reply, NodeId, Context& ctx) {
   if (reply.request.incarnation != started_ || open_reads_.erase(reply.request.number) == 0) return;
+
   if (!reply.index) return ctx.emit(NoRead{reply.request.number, leader_});
   ctx.emit(ReadAt{reply.request.number, *reply.index});
 }
@@ -43,6 +48,7 @@ void Raft::on(const ReadIndexReply& reply, NodeId, Context& ctx) {
 void Raft::serve_reads(Context& ctx) {
   if (reads_.empty() || log_.term_at(commit_index_) != current_term_) return;
   OCTET_CHECK(role_ == Role::leader, "a leader rejects its waiting reads when it steps down");
+
   const Round confirmed = confirmed_round();
   OCTET_CHECK(confirmed.number <= round_.number, "a round is confirmed only after it has begun");
   const bool is_leased = has_lease(ctx);
@@ -50,6 +56,7 @@ void Raft::serve_reads(Context& ctx) {
     answer_read(reads_.front(), commit_index_, ctx);
     reads_.pop_front();
   }
+
   // Start a heartbeat round only after the previous one is confirmed, so that all the reads that
   // arrived in the meantime share one round.
   if (!reads_.empty() && round_ == confirmed) begin_round(ctx);
@@ -78,6 +85,7 @@ void Raft::begin_round(Context& ctx) {
     // from. We would then ignore those rejections as stale.
     send_append(server, std::max(follower.next - 1, log_.snapshot().index), {}, ctx);
   }
+
   serve_reads(ctx);  // a lone server has no replies to wait for
 }
 

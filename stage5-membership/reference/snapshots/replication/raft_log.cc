@@ -37,6 +37,7 @@ void RaftLog::replace(Index from, std::span<const Entry> entries) {
   OCTET_CHECK(first_index() <= from && from <= last_index() + 1, "the log never has gaps");
   entries_.resize(from - first_index());
   changes_.erase(changes_.lower_bound(from), changes_.end());
+
   for (const Entry& entry : entries) {
     entries_.push_back(entry);
     Payload payload = payload_of(entry);

@@ -12,6 +12,7 @@ namespace octet::raft {
 void Raft::on(const Propose& proposal, Context& ctx) {
   if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
   if (transferee_) return ctx.emit(NotLeader{proposal.command, transferee_});
+
   append(command_of({.command = proposal.command}));
   replicate(ctx);
 }
@@ -23,12 +24,14 @@ void Raft::append(std::string command) {
 
 void Raft::on(const HeartbeatTimeout&, Context& ctx) {
   if (!is_quorum_active(ctx)) return become_follower(ctx);
+
   if (config_.reads == Reads::lease) round_ = next_round(ctx);  // renews the lease
   for (auto& [server, follower] : followers_) {
     // Heartbeats double as retransmissions of whatever is still unacknowledged.
     follower.rewind();
     send_entries(server, ctx);
   }
+
   persist_and_commit(ctx);
   ctx.set_timer(HeartbeatTimeout{}, config_.heartbeat_interval);
   maybe_send_timeout_now(ctx);
@@ -58,6 +61,7 @@ void Raft::persist_and_commit(Context& ctx) {
 void Raft::persist_new_entries(Context& ctx) {
   OCTET_CHECK(persisted_ <= log_.last_index(), "a leader never truncates its own log");
   if (persisted_ == log_.last_index()) return;
+
   const auto entries = log_.all().subspan(persisted_ - log_.snapshot().index);
   ctx.persist(LogFrom{persisted_ + 1, {entries.begin(), entries.end()}});
   persisted_ = log_.last_index();
@@ -69,6 +73,7 @@ void Raft::send_entries(NodeId to, Context& ctx) {
     follower.window.resize(config_.max_in_flight, follower.next);  // a snapshot fills the window
     return send_chunk(to, ctx);
   }
+
   const Index prev = follower.next - 1;
   std::vector<Entry> entries = log_.read(follower.next, config_.max_bytes);
   if (!entries.empty()) follower.window.push_back(follower.next);
@@ -92,6 +97,7 @@ bool Raft::accept_leader(Term term, NodeId leader, Context& ctx) {
     ctx.send(leader, AppendReply{.term = current_term_, .success = false});
     return false;
   }
+
   OCTET_CHECK(role_ != Role::leader, "a term has at most one leader");
   role_ = Role::follower;
   leader_ = leader;
@@ -102,6 +108,7 @@ bool Raft::accept_leader(Term term, NodeId leader, Context& ctx) {
 
 void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
   if (!accept_leader(request.term, leader, ctx)) return;
+
   const Index prev = request.prev_log_index;
   if (!log_.matches(prev, request.prev_log_term)) {
     return ctx.send(leader, AppendReply{.term = current_term_,
@@ -109,6 +116,7 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
                                         .next = log_.conflict_index(prev),
                                         .round = request.round});
   }
+
   // Truncate only from the first conflicting entry, because this request might be a delayed one,
   // and we must not discard later entries that we have already acknowledged.
   const std::size_t known = log_.count_matching(prev + 1, request.entries);
@@ -119,10 +127,12 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
     log_.replace(prev + 1 + known, unknown);
     ctx.persist(LogFrom{prev + 1 + known, unknown});
   }
+
   // Entries beyond this request have not been checked against the leader's log, and must not be
   // committed even if the leader's commit index is higher.
   const Index last_new = prev + request.entries.size();
   commit_up_to(std::min(request.leader_commit, last_new), ctx);
+
   ctx.send(
       leader,
       AppendReply{
@@ -133,13 +143,16 @@ void Raft::on(const AppendReply& reply, NodeId server, Context& ctx) {
   update_term(reply.term, ctx);
   if (role_ != Role::leader || reply.term != current_term_) return;
   if (!followers_.contains(server)) return;  // removed from the cluster
+
   Progress& follower = followers_.at(server);
   follower.last_reply = ctx.now();
   follower.round = std::max(follower.round, reply.round);
   reply.success ? follower.on_accepted(reply.next) : follower.on_rejected(reply.next);
+
   advance_commit_index(ctx);
   replicate(ctx);
   maybe_send_timeout_now(ctx);
+
   maybe_promote(server, ctx);
   // If we have removed ourselves, we step down once that change is committed.
   if (!members().contains(ctx.id()) && is_change_committed()) become_follower(ctx);
@@ -154,6 +167,7 @@ void Raft::advance_commit_index(Context& ctx) {
     matches.push_back(server == ctx.id() ? persisted_ : followers_.at(server).match);
   }
   std::ranges::sort(matches, std::greater());
+
   const Index quorum_index = std::max(matches[majority() - 1], log_.snapshot().index);
   if (log_.term_at(quorum_index) == current_term_) commit_up_to(quorum_index, ctx);
   serve_reads(ctx);

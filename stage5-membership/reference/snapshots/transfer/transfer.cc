@@ -8,6 +8,7 @@ void Raft::on(const Transfer& transfer, Context& ctx) {
   if (role_ != Role::leader || !followers_.contains(transfer.to)) return;
   if (!members().contains(transfer.to)) return;  // a learner cannot lead
   reject_learner(ctx);                           // adding it would grow the log mid-transfer
+
   transferee_ = transfer.to;
   ctx.set_timer(TransferTimeout{}, config_.election_timeout);
   maybe_send_timeout_now(ctx);

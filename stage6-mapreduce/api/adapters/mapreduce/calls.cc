@@ -49,6 +49,7 @@ std::shared_ptr<const char> guarded_copy(std::string_view text) {
   void* const memory = mmap(nullptr, size + page, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED || mprotect(memory, size, PROT_READ | PROT_WRITE) != 0)
     throw std::bad_alloc();
+
   char* const begin = static_cast<char*>(memory) + size - text.size();
   text.copy(begin, text.size());
   return {begin, [=](const char*) { munmap(memory, size + page); }};

@@ -31,10 +31,12 @@ void map_line(std::string_view line, const Emit& emit) {
   const std::size_t first = line.find(' ');
   const std::size_t last = line.rfind(' ');
   if (first == std::string_view::npos || first == last) return;
+
   std::size_t times = 0;
   std::from_chars(line.data() + last + 1, line.data() + line.size(), times);
   const std::string key = translated(line.substr(0, first), written, meant);
   const std::string value = translated(line.substr(first + 1, last - first - 1), written, meant);
+
   for (; times > 0; --times) {
     std::string lent_key = key;
     std::string lent_value = value;

@@ -62,11 +62,13 @@ int main(int argc, char** argv) {
   bool once = false;
   app.add_option("PROPERTIES", file, "The file that describes the source")->required();
   app.add_flag("--once", once, "Exit at the end of the file instead of waiting for more");
+
   return octet::run_main(app, argc, argv, [&] {
     const connect::Settings settings = connect::read_settings(file);
     connect::FileWatch watch(settings.file, settings.poll_interval);
     const auto log = [](const std::string& what) { fmt::print(stderr, "{}\n", what); };
     connect::Source source(settings, log);
+
     for (std::uint64_t line = 0; true;) {
       source.send_all(once);
       if (std::exchange(line, source.last_line()) != source.last_line()) {

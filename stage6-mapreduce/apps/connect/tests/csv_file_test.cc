@@ -101,10 +101,13 @@ TEST(CsvFile, RejectsUtf16) {
 TEST(CsvFile, AFileThatIsBeingSavedWaits) {
   const CsvFile file("1\n");
   const Position end = file.read().end;
+
   file.save("");
   EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
+
   std::filesystem::remove(file.path);
   EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
+
   file.save("1\n2\n");
   EXPECT_EQ(texts_of(read_csv(file.path, end, {}, false)), Texts({"2"}));
 }
@@ -112,6 +115,7 @@ TEST(CsvFile, AFileThatIsBeingSavedWaits) {
 TEST(CsvFile, ChangesBeforeThePositionAreRefused) {
   const CsvFile file("one\ntwo\n");
   const Chunk chunk = file.read();
+
   file.save("one\n2\nthree\n");
   // The error must not be an Incomplete, which would tell the caller to wait and retry. If it were,
   // error_of<Incomplete>() would swallow it and EXPECT_THROW would fail.

@@ -66,8 +66,10 @@ TEST(Kafka, ASourceDetectsEachWayToSaveAFile) {
   brokers.write("source.properties",
                 "\xef\xbb\xbfname=test\nfile=data.csv\ntopic=data\nbootstrap.servers=" +
                     brokers.servers() + "\n");
+
   ChildProcess source = brokers.start("exec " + std::string(OCTET_CONNECT) + " source.properties");
   wait_for_line(source, 1);
+
   brokers.run("echo 2 >> data.csv");
   wait_for_line(source, 2);
   brokers.run("{ cat data.csv; echo 3; } > new; mv new data.csv");
@@ -83,10 +85,12 @@ TEST(Kafka, ASourceSendsEachLineOnceThoughItIsKilled) {
   std::string file;
   for (int i = 1; i <= 50'000; ++i) file += fmt::format("{},\"two\nlines\"\n", i);
   brokers.write("data.csv", file);
+
   brokers.write("source.properties",
                 "name=test\nfile=data.csv\ntopic=data\nbatch.records=100\nbootstrap.servers=" +
                     brokers.servers() + "\n");
   const std::string connect = "exec " + std::string(OCTET_CONNECT) + " source.properties --once";
+
   // We alternate between killing the source after it has saved an intent and after it has sent the
   // records, always before the end of the file.
   for (int kill = 0; kill < 10; ++kill) {
@@ -96,6 +100,7 @@ TEST(Kafka, ASourceSendsEachLineOnceThoughItIsKilled) {
     if (kill % 2 == 1) watch.wait_for("test.offsets.new");
     source.kill();
   }
+
   brokers.run(connect);
   const std::string records =
       "kcat -C -b $B -t data -e -q -f '%s;' | tr -d '\\n' | tr ';' '\\n' | "

@@ -13,6 +13,7 @@ int main(int argc, char** argv) {
   topics::ReplicaConfig config{.max_lag = std::chrono::seconds(10)};
   std::uint32_t partitions = 4;
   std::vector<std::string> advertised;
+
   const auto make = [&](NodeId, const std::vector<NodeId>&) {
     return make_node(kafka::Broker([config] { return topics::make_replica(config); }));
   };
@@ -21,6 +22,7 @@ int main(int argc, char** argv) {
                          tcp::Runner& runner) {
     return kafka::open_port(io, listen, runner, {partitions, tcp::parse_endpoints(advertised)});
   };
+
   const auto add_options = [&](CLI::App& app) {
     app.add_option("--partitions", partitions, "Number of partitions in a new topic")
         ->check(CLI::Range(1, 100));
@@ -28,6 +30,7 @@ int main(int argc, char** argv) {
     app.add_option("--min-in-sync", config.min_in_sync, "How many replicas must have each record")
         ->check(CLI::Range(1, 3));
   };
+
   tcp::Program program{"octet topics", make, parse, serve, add_options};
   program.inner_message_types = [&] { return topics::make_replica(config)->message_types(); };
   return tcp::run_process(argc, argv, program);

@@ -31,6 +31,7 @@ class Cluster {
           last_ = response->what;
       });
     }
+
     world.run_for(seconds(3));
     world.input(1, Broker::Protocol::Input(CreateTopic{"orders", 3}));
     world.run_for(seconds(1));
@@ -87,11 +88,13 @@ TEST(Brokers, AnotherOneLeadsAfterACrash) {
   for (const char* const letter : {"a", "b", "c"}) {
     cluster.append(letter);
     written += letter;
+
     const NodeId leader = cluster.decision(0).leader;
     cluster.world.crash(leader);
     cluster.world.run_for(seconds(3));
     EXPECT_NE(cluster.decision(0).leader, leader);
     EXPECT_EQ(cluster.read(), written);
+
     cluster.world.restart(leader);
     cluster.world.run_for(seconds(3));
     EXPECT_EQ(cluster.decision(0).in_sync.size(), 3);
@@ -113,10 +116,13 @@ TEST(Brokers, ADamagedLogDoesNotLead) {
     Cluster cluster;
     cluster.append("a");
     cluster.append("b");
+
     for (const NodeId id : cluster.brokers) cluster.world.crash(id);
     if (controller_crashes) cluster.world.crash(Cluster::controller);
+
     cluster.world.restart_without_last(1, 2).restart(Cluster::controller).run_for(seconds(5));
     cluster.world.restart_without_last(3, 1).restart(2).run_for(seconds(5));
+
     EXPECT_EQ(cluster.read(), "ab");
     EXPECT_EQ(cluster.decision(0).in_sync.size(), 3);
   }

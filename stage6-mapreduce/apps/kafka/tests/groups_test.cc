@@ -43,11 +43,13 @@ TEST(KafkaGroups, AMemberMayReadSeveralTopics) {
   log.run(both, topics::Join{"ann"});
   log.run(payments, topics::Join{"bob"});
   EXPECT_TRUE(log.groups.find("readers", "bob")->is_waiting());
+
   log.run(both, topics::Join{"ann"});
   EXPECT_FALSE(log.groups.find("readers", "ann")->is_waiting());
   EXPECT_EQ(log.share("ann", "orders"), 4);
   EXPECT_EQ(log.share("ann", "payments"), 2);
   EXPECT_EQ(log.share("bob", "payments"), 2);
+
   log.run(payments, topics::Commit{"ann", 0, 0, 7});
   log.run(orders, topics::Commit{"ann", 0, 0, 8});
   EXPECT_EQ(log.groups.position("readers", "payments", 0), 7);
@@ -78,11 +80,14 @@ TEST(KafkaGroups, OnlyAnEmptyGroupAcceptsStandaloneCommits) {
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
   EXPECT_EQ(log.groups.position("readers", "orders", 2), -1);
   EXPECT_EQ(log.groups.position("others", "orders", 3), -1);
+
   log.run(orders, topics::Join{"ann"});
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
+
   log.run(orders, topics::Commit{"", 0, 3, 5});
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
   EXPECT_EQ(log.share("ann", "orders"), 4);
+
   log.now += topics::GroupConfig().session_timeout;
   log.run(orders, topics::Commit{"", 0, 3, 5});
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 5);

@@ -17,10 +17,13 @@ TEST(Kafka, RecordsArriveOnceThroughTheKillOfEachBroker) {
         "rm -f killed; { seq 1 10000; while [ ! -e killed ]; do sleep 0.1; done; seq 10001 20000; }"
         " | kcat -P -b $B -t " +
         topic + " -X enable.idempotence=true");
+
     brokers.run("while [ $(kcat -C -b $B -t " + topic +
                 " -e -q | wc -l) = 0 ]; do sleep 0.1; done");
+
     brokers.type(fmt::format("kill {}", broker));
     brokers.write("killed", "");
+
     EXPECT_EQ(producer.wait().exit_code, 0);
     EXPECT_EQ(brokers.records(topic), numbers(20'000));
     brokers.restart(std::to_string(broker));
@@ -31,10 +34,13 @@ TEST(Kafka, RecordsArriveOnceThroughTheKillOfEachBroker) {
 TEST(Kafka, ANewLeaderTellsConsumersToRetry) {
   Brokers brokers;
   brokers.run("echo committed | kcat -P -b $B -t words -p 0");
+
   brokers.type("cut 1 3");
   brokers.type("cut 2 3");
+
   brokers.run("echo pending | kcat -P -b $B -t words -p 0 -X acks=1");
   brokers.type("kill 1");
+
   EXPECT_EQ(brokers.run("timeout 60 kcat -E -C -b $B -t words -p 0 -o 0 -c 1 -d fetch 2> log"),
             "committed\n");
   // The broker must never have returned this error, which is fatal to Java's consumer.
@@ -49,6 +55,7 @@ TEST(Kafka, AGroupOutlivesItsCoordinator) {
       "timeout 60 kcat -E -G readers numbers -b $B -X auto.offset.reset=earliest -q -c 1000"
       " | sort -n";
   EXPECT_EQ(brokers.run(consume), numbers(1'000));
+
   for (int broker = 1; broker <= 3; ++broker) {
     brokers.type(fmt::format("kill {}", broker));
     brokers.run("seq 1 1000 | kcat -P -b $B -t numbers");

@@ -54,6 +54,7 @@ TEST(KafkaWire, OlderVersionsLackFields) {
   const auto none = read<Metadata>(bytes_of("0000000000"), 4);
   EXPECT_EQ(none.topics, std::vector<std::string>());
   EXPECT_FALSE(none.allow_auto_creation.value);
+
   Metadata::Reply reply;
   reply.brokers.push_back({1, "a", 9092, {}});
   EXPECT_EQ(write(reply, 0), bytes_of("00000001000000010001610000238400000000"));

@@ -28,6 +28,7 @@ int main(int argc, char** argv) {
   using namespace octet::live;
   Options options;
   options.broker = OCTET_KAFKA_NODE;
+
   CLI::App app("Count a stream's lines per minute while you kill brokers and workers.");
   app.add_option("--input", options.input,
                  "CSV file of times and places; default: generated taxi departures");
@@ -50,6 +51,7 @@ int main(int argc, char** argv) {
   std::uint32_t worker = 0;
   app.add_option("--worker", worker)->group("");
   app.add_option("--folder", options.folder)->group("");
+
   return octet::run_main(app, argc, argv, [&] {
     if (worker != 0) return run_worker(options, worker);
     run_with_hint(options);

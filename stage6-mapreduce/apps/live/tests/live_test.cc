@@ -86,8 +86,10 @@ TEST(Live, EachLineCountsOnceThoughABrokerAndAWorkerAreKilled) {
   // Generates four minutes of taxi departures, which take three seconds of real time.
   RunningJob job({"--minutes=4", "--speed=80", "--rate=500", "--workers=2"});
   job.wait_for(1, 500);
+
   job.ask({.method = "POST", .target = "/kill/broker-1"});
   job.ask({.method = "POST", .target = "/kill/worker-2"});
+
   // Because --workers disables rescaling, no line should match, and we get the verdict instead.
   const std::string verdict = job.wait_for_line("workers goes");
   EXPECT_NE(verdict.find("A plain count has the same"), verdict.npos) << verdict;
@@ -102,13 +104,17 @@ TEST(Live, EachLineCountsOnceThoughWorkersComeAndGo) {
     lines << fmt::format("2026-05-04 08:{:02}:00,place {}\n", i / 100, i % 20);
   }
   lines.close();
+
   RunningJob job({"--input", file, "--rate=20"});
   job.wait_for(1, 20);
+
   job.ask({.method = "POST", .target = "/rate/2000"});
   const std::string growth = job.wait_for_line("from 1 to");
   ASSERT_NE(growth.find("from 1 to"), growth.npos) << growth;
+
   job.ask({.method = "POST", .target = "/rate/20"});
   job.wait_for_line("to 1,");
+
   job.ask({.method = "POST", .target = "/rate/2000"});
   const std::string verdict = job.wait_for_line(" were sent");
   EXPECT_NE(verdict.find("A plain count has the same"), verdict.npos) << verdict;

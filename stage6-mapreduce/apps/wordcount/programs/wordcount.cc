@@ -12,6 +12,7 @@ int main(int argc, char** argv) {
   using namespace octet::wordcount;
   Options options;
   options.workers = std::clamp(std::thread::hardware_concurrency(), 1U, 64U);
+
   CLI::App app("Count the words in a file using worker processes that you can kill.");
   app.add_option("--input", options.job.input, "A text file")->required();
   app.add_option("--output", options.output, "The folder for the results")->capture_default_str();
@@ -33,6 +34,7 @@ int main(int argc, char** argv) {
   app.add_option("--worker", worker)->group("");
   app.add_option("--nodes", options.job.endpoints)->group("");
   app.add_option("--folder", options.job.folder)->group("");
+
   return octet::run_main(app, argc, argv, [&] {
     if (options.job.reduce_tasks == 0) options.job.reduce_tasks = options.workers;
     if (worker != 0) return run_worker(options.job, worker);

@@ -14,11 +14,13 @@ int main(int argc, char** argv) {
     quorum = (replicas.size() - 1) / 3 + 1;
     return make_gateway({.common = {.replicas = replicas}});
   };
+
   const auto parse = [](std::string_view line) -> std::optional<Bytes> {
     const auto pay = parse_payments(line);
     if (!pay) return std::nullopt;
     return encode(GatewayInput(*pay));
   };
+
   const auto print_output = [&](const Bytes& bytes) {
     GatewayOutput output;
     decode(bytes, output);
@@ -26,6 +28,7 @@ int main(int argc, char** argv) {
                std::visit([&](const auto& event) { return to_string(event, quorum); }, output));
     std::fflush(stdout);
   };
+
   return tcp::run_process(argc, argv,
                           {.protocol = "octet bank",
                            .make = make,

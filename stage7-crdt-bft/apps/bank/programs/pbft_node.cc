@@ -18,6 +18,7 @@ int main(int argc, char** argv) {
     if (!behavior) return std::nullopt;
     return encode(ReplicaInput(*behavior));
   };
+
   tcp::Program program{"octet bank", make, parse};
   program.inner_message_types = [&] { return pbft::make_replica(config)->message_types(); };
   program.trusts_peers = false;

@@ -45,6 +45,7 @@ class Operator {
     std::uint32_t id = 0;
     std::string how;
     words >> command >> id >> how;
+
     if (parse_payments(line)) {
       connections_.at(gateway).ask("input " + std::string(line));
     } else if (command == "accounts") {
@@ -69,6 +70,7 @@ class Operator {
       if (behavior.kind == Behavior::Kind::equivocate) behavior.colluders = colluders;
       send(id);
     }
+
     const auto faulty_nodes = std::ranges::count_if(behaviors_, [](const auto& behavior) {
       return behavior.second.kind != Behavior::Kind::honest;
     });
@@ -93,6 +95,7 @@ class Operator {
       connections_.at(id).ask(
           "view", [=](std::string_view view) { (*status)[id].view = parse_view(view); });
     }
+
     asio::steady_timer timer(io_, reply_timeout);
     co_await timer.async_wait(asio::use_awaitable);
     tcp::print(format_accounts(*status));

@@ -47,6 +47,7 @@ void run(const net::Address& listen, const asio::ip::tcp::endpoint& at) {
     return static_cast<std::uint16_t>(listen.port + count);
   };
   Servers servers(io, {after(1), after(2), after(3)}, at.address());
+
   const std::string host = is_wildcard(listen) ? asio::ip::host_name() : listen.host;
   fmt::print("all three  http://{}\n", net::to_string({host, listen.port}));
   for (Author author = 0; author < authors.size(); ++author) {
@@ -54,6 +55,7 @@ void run(const net::Address& listen, const asio::ip::tcp::endpoint& at) {
   }
   fmt::print("Ctrl-C stops\n");
   std::fflush(stdout);
+
   asio::signal_set stop(io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
   io.run();
@@ -80,7 +82,9 @@ int main(int argc, char** argv) try {
                           "Port of the overview page; the servers use the next three")
       ->default_str("7700");
   octet::net::add_open_flag(app, is_open);
+
   CLI11_PARSE(app, argc, argv);
+
   octet::editor::smoke_test();
   octet::editor::run(listen, octet::editor::checked_endpoint(listen, is_open));
 } catch (const std::invalid_argument& error) {

@@ -39,9 +39,11 @@ class FakePage {
                                {"edits", edits_},
                                {"cursor", cursor_}});
     meanwhile();
+
     edits_.erase(edits_.begin(), edits_.begin() + static_cast<std::ptrdiff_t>(sent));
     confirmed_ += sent;
     if (!edits_.empty()) return;
+
     offer_ = state_.at("offer");
     for (const json& edit : state_.at("updates")) apply(edit);
   }
@@ -133,11 +135,14 @@ TEST(Editor, ThreePagesAgreeAfterAPartition) {
 
 TEST(Editor, AMergeShowsWhatBothSidesDid) {
   Editors editors;
+
   editors.pages[0].ask("/cut", true);
   editors.type({U"tea", U"ale", U"rum"});
   editors.wait_until([](const FakePage& page) { return !page.state().at("waiting").empty(); });
+
   editors.pages[0].ask("/cut", false);
   editors.wait_for(9);
+
   const auto merge = editors.pages[0].ask("/merges/0", {});
   const json& texts = merge.at("texts");
   EXPECT_EQ(texts[0].dump(), R"(["before",[]])");
@@ -155,8 +160,10 @@ TEST(Editor, ARetransmittedEditIsAppliedOnce) {
                         {"first", 0},
                         {"edits", json::array({json::array({0, 0, "a"})})},
                         {"cursor", nullptr}};
+
   editors.pages[0].ask("/exchange", request);
   editors.pages[0].ask("/exchange", request);
+
   editors.pages[0].exchange();
   EXPECT_EQ(editors.pages[0].text(), U"a");
 }
@@ -168,12 +175,14 @@ TEST(Editor, AGarbledMessageDoesNoHarm) {
   ann.erase(ann.text());
   ann.insert(0, U"d");
   const Bytes message = encode(Message{.from = 0, .changes = ann.changes(), .cursor = {}});
+
   std::size_t refused = 0;
   for (std::size_t i = 0; i < message.size(); ++i) {
     for (const int flipped : {1, 128, 255}) {
       Document bob(1);
       Bytes garbled = message;
       garbled[i] = static_cast<char>(garbled[i] ^ flipped);
+
       Message received;
       try {
         decode(garbled, received);
@@ -181,10 +190,12 @@ TEST(Editor, AGarbledMessageDoesNoHarm) {
       } catch (const std::exception&) {
         ++refused;
       }
+
       const Characters inserted = bob.insert(0, U"b");
       EXPECT_EQ(bob.text().front(), inserted.front()) << "byte " << i << " xor " << flipped;
     }
   }
+
   EXPECT_GT(refused, 0u);
 }
 

@@ -10,6 +10,7 @@ int main(int argc, char** argv) try {
   editor::Servers servers(io);
   const std::string page =
       "<!doctype html><body></body><script>" + read_file(argv[2]) + "</script>";
+
   // Serve editor N under /N/, since the script can type only into pages of the same origin.
   const auto answer = [&](http::Request request) -> asio::awaitable<http::Response> {
     if (request.target == "/") co_return editor::html(page);
@@ -18,6 +19,7 @@ int main(int argc, char** argv) try {
     request.target.erase(0, 2);
     co_return servers.all[number].answer(request);
   };
+
   return http::passes_in_browser(io, argv[1], answer) ? 0 : 1;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());

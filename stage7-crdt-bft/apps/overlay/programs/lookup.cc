@@ -49,11 +49,14 @@ void print_rounds(const Lookup& lookup, Key key) {
 
 void run(const Overlay::Options& options, const std::string& file) {
   check_replaceable(file);
+
   Overlay overlay(options);
   const NodeId initiator = overlay.random_node();
   const Key key = overlay.random_key();
   const Lookup lookup = overlay.look_up(initiator, key);
+
   print_rounds(lookup, key);
+
   std::ofstream out(file);
   out << picture_of(overlay, initiator, key, lookup);
   if (!out.flush()) throw std::runtime_error("cannot write " + file);

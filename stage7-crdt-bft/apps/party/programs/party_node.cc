@@ -110,8 +110,10 @@ std::optional<Bytes> parse_input(std::string_view line) {
   if (space == line.npos) return std::nullopt;
   const std::string_view verb = line.substr(0, space);
   const std::string rest(line.substr(space + 1));
+
   if (verb == "add") return encode(Protocol::Input(Add{rest}));
   if (verb == "remove") return encode(Protocol::Input(Remove{rest}));
+
   const auto guests = to_integer<std::uint32_t>(rest);
   if (guests && verb == "invite") return encode(Protocol::Input(Invite{*guests}));
   if (guests && verb == "cancel") return encode(Protocol::Input(Cancel{*guests}));

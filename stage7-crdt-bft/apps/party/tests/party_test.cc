@@ -14,11 +14,13 @@ class Planners : public Fixture {
 
 TEST(Party, ReplicasDivergeAndMerge) {
   Planners planners;
+
   planners.type("cut 1 2");
   planners.type("input 1 add cake");
   ASSERT_TRUE(planners.wait_for_line(R"(1 | output Party {"guests":0,"list":["cake"]})"));
   planners.type("input 2 invite 3");
   ASSERT_TRUE(planners.wait_for_line(R"(2 | output Party {"guests":3,"list":[]})"));
+
   planners.type("heal");
   EXPECT_TRUE(planners.wait_for_text(R"({"guests":3,"list":["cake"]})"));
   EXPECT_TRUE(planners.wait_for_text(R"({"guests":3,"list":["cake"]})"));

@@ -88,6 +88,7 @@ int main(int argc, char** argv) try {
   app.add_option("--threads", options.threads, "number of proxy threads")
       ->check(CLI::Range(1, 64))
       ->capture_default_str();
+
   CLI11_PARSE(app, argc, argv);
   for (const std::string& text : upstreams) {
     options.upstreams.push_back({octet::net::parse_address(text)});

@@ -55,8 +55,10 @@ GRADED_TEST(MyPart, DeliversEveryText, 1, "without faults, every text is deliver
 GRADED_TEST(MyPart, SurvivesAPartition, 2, "a text is delivered after a partition heals (9z.1)") {
   simulate({}, [](World& world) {
     add_nodes(world);
+
     world.isolate(receiver);
     send(world, "a");
+
     world.run_for(5s).heal().run_for(1s);
     expect_delivered(world, "a");
   });
@@ -66,8 +68,10 @@ GRADED_TEST(MyPart, IgnoresDuplicates, 2, "each Send is delivered at most once (
   const sim::NetworkOptions network{.duplication = 100_percent};
   simulate({.options = {.network = network, .max_events = 100'000}, .runs = 10}, [](World& world) {
     add_nodes(world);
+
     send(world, "a");
     world.run_for(1s);
+
     expect_delivered(world, "a");  // otherwise a node that does nothing would pass
     if (const auto count = deliveries(world, "a"); count > 1) {
       world.fail("no text is delivered twice",

@@ -44,11 +44,14 @@ TEST(Maps, TheFileRemembersTheLastTwo) {
   SlotMap second = first;
   second.epoch = Epoch{2};
   second.owners[0] = 3;
+
   store::demo::MapFile(folder.path(), first).add(second);
   const store::demo::MapFile again(folder.path(), first);
   EXPECT_EQ(again.maps().now, second);
   EXPECT_EQ(again.maps().before, first);
+
   EXPECT_THROW(store::demo::MapFile(folder.path(), make_initial_map({1, 2})), std::runtime_error);
+
   std::ofstream(folder.path() / "maps") << "something else\n";
   EXPECT_THROW(store::demo::MapFile(folder.path(), first), std::runtime_error);
 }

@@ -34,6 +34,7 @@ TEST(Report, CountsDivergentKeys) {
        {true,
         view_with({{Slot{1}, {{"a", {"1", "2"}}, {"c", {"1"}}}}}, {{Slot{0}, {{"c", {"1"}}}}})}},
       {3, {}}};
+
   const Report report = report_of(maps, states);
   EXPECT_EQ(report.keys, 3);
   EXPECT_EQ(report.siblings, 1);
@@ -51,6 +52,7 @@ TEST(Report, CountsWhatHasToMove) {
   EXPECT_EQ(report.moved, 2);
   EXPECT_EQ(report.moved_keys, 4);
   EXPECT_EQ(report.in_transit, 2);
+
   states[1].view->slots = {{Slot{0}, {}}, {Slot{2}, keys}};
   states[3].view->slots = {{Slot{3}, keys}};
   report = report_of(maps, states);

@@ -59,12 +59,15 @@ TEST(BankDemo, OneFaultyReplicaOfFourChangesNothing) {
     for (const NodeId faulty : replicas) {
       Demo demo;
       EXPECT_EQ(demo.pay({{"", "till", 100}}), Balances{100});
+
       demo.set_behavior(kind, {faulty});
       Balances both = demo.pay({{"till", "bob", 100}, {"till", "dan", 100}});
       std::ranges::sort(both);
       EXPECT_EQ(both, (Balances{std::nullopt, 100})) << faulty.value;
+
       demo.set_behavior(Kind::honest, {faulty});
       EXPECT_EQ(demo.pay({{"", "till", 5}}), Balances{5});
+
       const NodeId correct = faulty == NodeId(1) ? 2 : 1;
       for (const NodeId id : replicas) {
         EXPECT_TRUE(id == faulty || demo.bank(id) == demo.bank(correct)) << id.value;

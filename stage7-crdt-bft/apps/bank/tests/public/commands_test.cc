@@ -12,6 +12,7 @@ TEST(BankCommands, PaymentsAreReadAndMistakesRefused) {
   ASSERT_TRUE(pay.has_value());
   const std::vector<Payment> expected = {{"", "till", 100}, {"till", "bob", 30}};
   EXPECT_EQ(pay->payments, expected);
+
   for (const char* wrong : {"", "pay", "pay 100", "pay till", "pay till bob", "pay till 1 and",
                             "pay till -1", "pay till 1e3", "pay a b c 1", "steal till 100"}) {
     EXPECT_FALSE(parse_payments(wrong).has_value()) << wrong;
@@ -35,6 +36,7 @@ TEST(BankCommands, TheTableShowsWhetherCorrectReplicasAgree) {
   const std::string same = format_accounts({{1, {"silent", view(5)}}, {2, {"", view(7)}}, {3, {}}});
   EXPECT_NE(same.find("the correct replicas agree"), std::string::npos) << same;
   EXPECT_NE(same.find("does not answer"), std::string::npos) << same;
+
   const std::string different = format_accounts({{1, {"", view(5)}}, {2, {"", view(7)}}});
   EXPECT_NE(different.find("DIFFERENT ACCOUNTS"), std::string::npos) << different;
 }

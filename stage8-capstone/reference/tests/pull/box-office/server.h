@@ -41,7 +41,9 @@ class Server {
 
   void on(const Worked& worked, Context& ctx) {
     const Job job = working_.extract(worked.job).mapped();
+
     announce(ctx);
+
     const auto* const browse = std::get_if<Browse>(&job.request.operation);
     if (browse == nullptr) return claim(job, ctx);
     if (!uses("polling")) refresh(ctx);
