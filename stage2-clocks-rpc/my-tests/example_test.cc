@@ -20,7 +20,9 @@ MY_TEST(ALostReply, "a call whose reply is lost is executed once, and returns") 
     });
 
     world.input(client, ClientInput(Call{.tag = 1, .body = "ping"}));
-    world.run_for(2s).heal().run_for(3s);
+    world.run_for(2s);
+    world.heal();
+    world.run_for(3s);
 
     EXPECT_EQ(world.outputs<ServerOutput>(server).size(), 1u) << "the number of executions";
     const auto results = world.outputs<ClientOutput>(client);

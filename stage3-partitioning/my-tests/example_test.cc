@@ -17,7 +17,9 @@ MY_TEST(BothSidesCount, "after a partition, each leader has counted each Add onc
     world.isolate(1);
     world.input(1, Input(Add{"likes", 3}));
     world.input(2, Input(Add{"likes", 4}));
-    world.run_for(1s).heal().run_for(5s);
+    world.run_for(1s);
+    world.heal();
+    world.run_for(5s);
 
     for (const NodeId id : {1, 2}) {
       View view = world.view<View>(id);

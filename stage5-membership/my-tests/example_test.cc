@@ -13,9 +13,13 @@ MY_TEST(APauseLooksLikeACrash, "a paused node is suspected, and trusted again wh
     for (const NodeId id : {1, 2}) world.add(id, [] { return make_heartbeats({.nodes = {1, 2}}); });
     const auto is_suspected = [&] { return world.view<HeartbeatView>(1).suspected.contains(2); };
 
-    world.run_for(1s).pause(2).run_for(1s);
+    world.run_for(1s);
+    world.pause(2);
+    world.run_for(1s);
     EXPECT_TRUE(is_suspected());
-    world.resume(2).run_for(1s);
+
+    world.resume(2);
+    world.run_for(1s);
     EXPECT_FALSE(is_suspected());
   });
 }

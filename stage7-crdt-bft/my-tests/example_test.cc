@@ -17,7 +17,9 @@ MY_TEST(AnAddWins, "an element stays if one node adds it while another one remov
     world.isolate(1);
     world.input(1, Input(Remove{"milk"}));
     world.input(2, Input(Add{"milk"}));
-    world.run_for(1s).heal().run_for(10s);
+    world.run_for(1s);
+    world.heal();
+    world.run_for(10s);
 
     EXPECT_TRUE(world.view<View>(1).elements.contains("milk"));
     EXPECT_TRUE(world.view<View>(2).elements.contains("milk"));

@@ -17,7 +17,10 @@ void answer(RequestId request, std::string value, RegisterEffects& effects) {
 Register::Register(RegisterConfig config) : config_(config) {}
 
 void Register::read(RequestId request, RegisterEffects& effects) {
-  if (is_majority_alone()) return answer(request, stored_.value, effects);
+  if (is_majority_alone()) {
+    answer(request, stored_.value, effects);
+    return;
+  }
 
   pending_[request] = {.phase = PendingRequest::Phase::read};
   effects.to_peer.push_back(Query{request});
@@ -26,7 +29,8 @@ void Register::read(RequestId request, RegisterEffects& effects) {
 void Register::write(RequestId request, std::string value, RegisterEffects& effects) {
   if (is_majority_alone()) {
     stored_ = {std::move(value), next_version()};
-    return answer(request, {}, effects);
+    answer(request, {}, effects);
+    return;
   }
 
   pending_[request] = {.phase = PendingRequest::Phase::write_query,
@@ -87,7 +91,10 @@ void Register::on_peer_timeout(RequestId request, RegisterEffects& effects) {
   }
 
   PendingRequest& pending = found.mapped();
-  if (pending.phase == PendingRequest::Phase::read) return answer(request, stored_.value, effects);
+  if (pending.phase == PendingRequest::Phase::read) {
+    answer(request, stored_.value, effects);
+    return;
+  }
 
   // If we already sent the Update, the write has to keep that version because the peer might have
   // stored it.

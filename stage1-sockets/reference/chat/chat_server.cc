@@ -84,7 +84,10 @@ class Chat {
         if (!connections_.contains(id)) co_return;  // disconnected for being slow
       }
 
-      if (lines.too_long()) co_return send_all({{"ERROR that line is too long\n", {id}}});
+      if (lines.too_long()) {
+        send_all({{"ERROR that line is too long\n", {id}}});
+        co_return;
+      }
     }
   }
 

@@ -239,10 +239,12 @@ RespValue expire(const Call& call) {
 /// returns 10 right after EXPIRE k 10.
 template <class Unit>
 RespValue time_left(const Call& call) {
-  if (!call.keys.find(call.args[0], call.now)) return integer(-2);
+  constexpr int no_such_key = -2;
+  constexpr int no_expiry = -1;
+  if (!call.keys.find(call.args[0], call.now)) return integer(no_such_key);
 
   const auto expiry = call.keys.expiry(call.args[0], call.now);
-  if (expiry == Keyspace::never) return integer(-1);
+  if (expiry == Keyspace::never) return integer(no_expiry);
   const Clock::duration unit = Unit(1);
   return integer((expiry - call.now + unit / 2) / unit);
 }

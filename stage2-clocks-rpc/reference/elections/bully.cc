@@ -28,8 +28,11 @@ void Bully::hold_election(Context& ctx) {
     ctx.send(member, AreYouUp{});
   }
 
-  if (is_highest) return halt_all_below(ctx);
-  ctx.set_timer(AnswerTimeout{}, 2 * config_.max_delay);
+  if (is_highest) {
+    halt_all_below(ctx);
+  } else {
+    ctx.set_timer(AnswerTimeout{}, 2 * config_.max_delay);
+  }
 }
 
 void Bully::on(const AreYouUp&, NodeId from, Context& ctx) {

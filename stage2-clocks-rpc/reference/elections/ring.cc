@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "runtime/contains.h"
+
 namespace octet::election::ring {
 namespace {
 
 bool has_passed_us(const Token& token, const Context& ctx) {
-  return std::ranges::count(token.passed, ctx.id()) > 0;
+  return contains(token.passed, ctx.id());
 }
 
 }  // namespace
@@ -58,13 +60,20 @@ void Ring::handle(Token token, Context& ctx) {
   // the one we know. In the second case, the token must have skipped our leader while that process
   // was down.
   const bool is_low = token.id < ctx.id() || (token.is_elected && token.id < leader_);
-  if (is_low) return hold_election(ctx);
-  if (token.is_elected) return handle_leader(std::move(token), ctx);
-  handle_candidate(std::move(token), ctx);
+  if (is_low) {
+    hold_election(ctx);
+  } else if (token.is_elected) {
+    handle_leader(std::move(token), ctx);
+  } else {
+    handle_candidate(std::move(token), ctx);
+  }
 }
 
 void Ring::handle_candidate(Token token, Context& ctx) {
-  if (token.id == ctx.id()) return become_leader(ctx);
+  if (token.id == ctx.id()) {
+    become_leader(ctx);
+    return;
+  }
 
   // Seeing a token twice means that its owner is down, and it would circulate forever unless we
   // drop it.
@@ -77,7 +86,10 @@ void Ring::handle_candidate(Token token, Context& ctx) {
 /// Called when our candidate token has made it around the ring. However, a higher process that the
 /// token skipped might have restarted and become leader in the meantime.
 void Ring::become_leader(Context& ctx) {
-  if (leader_ > ctx.id()) return hold_election(ctx);
+  if (leader_ > ctx.id()) {
+    hold_election(ctx);
+    return;
+  }
   set_leader(ctx.id(), ctx);
   forward({.id = ctx.id(), .is_elected = true}, ctx);
 }
@@ -85,7 +97,10 @@ void Ring::become_leader(Context& ctx) {
 void Ring::handle_leader(Token token, Context& ctx) {
   const bool is_own = token.id == ctx.id();
   // A token that comes by twice has skipped its leader, which must have crashed.
-  if (!is_own && has_passed_us(token, ctx)) return hold_election(ctx);
+  if (!is_own && has_passed_us(token, ctx)) {
+    hold_election(ctx);
+    return;
+  }
   if (is_own && !leader_) return;  // stale token, such as from before a crash; keep electing
 
   // Even the leader leaves the election timer running until its announcement returns, since a
@@ -113,7 +128,8 @@ void Ring::send(std::uint64_t hop, Context& ctx) {
   const Hop& of = hops_.at(hop);
   if (of.to != ctx.id()) {
     ctx.send(of.to, Forward{hop, of.token});
-    return ctx.set_timer(AckTimeout{hop}, 2 * config_.max_delay);
+    ctx.set_timer(AckTimeout{hop}, 2 * config_.max_delay);
+    return;
   }
 
   const Token back = of.token;  // we skipped every other process and are next in line

@@ -175,7 +175,11 @@ void FieldReader::skip_field() {
   const bool is_number = next_kind_ == Kind::number || next_kind_ == Kind::numbers;
   const std::uint64_t count = is_list ? read_varint() : 1;
   for (std::uint64_t i = 0; i < count && !malformed_; ++i) {
-    is_number ? void(read_varint()) : void(read_block());
+    if (is_number) {
+      read_varint();
+    } else {
+      read_block();
+    }
   }
   if (!malformed_) read_key();
 }

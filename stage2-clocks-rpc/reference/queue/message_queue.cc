@@ -47,7 +47,10 @@ void MessageQueue::on(const Enqueue& enqueue, Context& ctx) {
 void MessageQueue::on(const Receive& receive, Context& ctx) {
   const auto first =
       std::ranges::find(messages_, 0U, [](const auto& message) { return message.second.receipt; });
-  if (first == messages_.end()) return ctx.emit(Empty{receive.tag});
+  if (first == messages_.end()) {
+    ctx.emit(Empty{receive.tag});
+    return;
+  }
 
   auto& [number, message] = *first;
   ++message.deliveries;
@@ -77,7 +80,10 @@ void MessageQueue::on(const Acknowledge& acknowledge, Context& ctx) {
 void MessageQueue::on(const VisibilityTimeout& timer, Context& ctx) {
   const std::uint64_t number = in_flight_.at(timer.receipt);
   const Message& message = messages_.at(number);
-  if (message.deliveries < config_.max_deliveries) return hide(number, 0);
+  if (message.deliveries < config_.max_deliveries) {
+    hide(number, 0);
+    return;
+  }
 
   // Emit before logging the removal, so that a crash in between will duplicate the dead letter
   // rather than lose it.

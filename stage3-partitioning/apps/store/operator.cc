@@ -44,7 +44,8 @@ void Operator::execute(std::string_view line) {
   } else if ((words[0] == "join" || words[0] == "leave") && words.size() == 2) {
     const std::optional<NodeId> node = to_integer<std::uint32_t>(words[1]);
     if (!node || !connections_.contains(*node)) {
-      return tcp::print(fmt::format("there is no node \"{}\"", words[1]));
+      tcp::print(fmt::format("there is no node \"{}\"", words[1]));
+      return;
     }
     change(words[0] == "join" ? Change::join : Change::leave, *node);
   } else {
@@ -59,20 +60,31 @@ void Operator::change(Change how, NodeId node) {
 
   std::vector<NodeId> members = slots::demo::members_of(maps().now);
   const bool was_member = std::erase(members, node) > 0;
-  if (how == Change::join && was_member) return reject("has slots already");
-  if (how == Change::leave && !was_member) return reject("has no slots");
+  if (how == Change::join && was_member) {
+    reject("has slots already");
+    return;
+  }
+  if (how == Change::leave && !was_member) {
+    reject("has no slots");
+    return;
+  }
   if (how == Change::join) members.push_back(node);
-  if (members.empty()) return reject("can't leave, because no other node could take its slots");
+  if (members.empty()) {
+    reject("can't leave, because no other node could take its slots");
+    return;
+  }
 
   SlotMap next;
   try {
     next = plan_(maps().now, members);
   } catch (const std::exception& error) {
-    return tcp::print(error.what());
+    tcp::print(error.what());
+    return;
   }
   if (!is_valid_successor(next, maps().now)) {
-    return tcp::print(
+    tcp::print(
         "plan() must return a map with a higher epoch and the same numbers of slots and replicas");
+    return;
   }
 
   file_.add(next);

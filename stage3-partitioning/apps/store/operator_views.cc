@@ -15,6 +15,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Duration poll_timeout = 1s;  // slower nodes are reported as silent
+constexpr Duration poll_interval = 200ms;
+constexpr int polls_before_notice = 50;  // about ten seconds
 
 }  // namespace
 
@@ -34,8 +36,9 @@ asio::awaitable<void> Operator::report_when_moved(std::string what) {
       co_return;
     }
 
-    if (polls == 50) tcp::print(what + ": not all slots have arrived yet; see status");
-    co_await wait(200ms);
+    if (polls == polls_before_notice)
+      tcp::print(what + ": not all slots have arrived yet; see status");
+    co_await wait(poll_interval);
   }
 }
 

@@ -32,10 +32,16 @@ std::size_t StoreNode::quorum_size(const Pending& request) const {
 /// to wait, and a strong read might have to write back. Any other read succeeds.
 void StoreNode::finish_read(std::uint64_t number, Context& ctx) {
   const Pending& request = pending_.at(number);
-  if (request.write) return make_version(number, ctx);
+  if (request.write) {
+    make_version(number, ctx);
+    return;
+  }
   if (!request.session.allows(request.key, request.copy)) return;  // too stale: keep waiting
-  if (!can_answer(request)) return store(number, ctx);
-  succeed(number, ctx);
+  if (!can_answer(request)) {
+    store(number, ctx);
+  } else {
+    succeed(number, ctx);
+  }
 }
 
 /// Returns false if a strong read has to write its result back to a majority before responding.

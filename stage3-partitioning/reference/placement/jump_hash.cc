@@ -1,8 +1,7 @@
 #include "jump_hash.h"
 
-#include <algorithm>
-
 #include "runtime/check.h"
+#include "runtime/contains.h"
 
 namespace octet::placement {
 
@@ -26,7 +25,7 @@ std::uint32_t jump_bucket(std::uint64_t hash, std::uint32_t buckets) {
 JumpPlacement::JumpPlacement(Hash hash) : hash_(hash) {}
 
 void JumpPlacement::add(NodeId id) {
-  const bool is_new = std::ranges::find(nodes_, id) == nodes_.end();
+  const bool is_new = !contains(nodes_, id);
   if (is_new) nodes_.push_back(id);
 }
 

@@ -15,7 +15,8 @@ void ShardServer::on(const NewMap& input, Context& ctx) {
 
 void ShardServer::on(const Request& request, Context& ctx) {
   if (!slots_.serves(slot_of(key_of(request.operation)))) {
-    return ctx.emit(NotOwner{request.id, slots_.map()});
+    ctx.emit(NotOwner{request.id, slots_.map()});
+    return;
   }
   ctx.emit(Done{request.id, result_of(request, ctx)});
 }

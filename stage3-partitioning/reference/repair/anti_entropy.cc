@@ -60,7 +60,10 @@ void StoreNode::compare(const SlotPair& slots, NodeId with, Context& ctx) {
 /// Descends one level into each differing subtree, switching to individual keys at the leaves.
 void StoreNode::on(const CompareSubtrees& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
-  if (!slots_.serves(slot)) return send(node, NotServed{slots_.map()}, ctx);
+  if (!slots_.serves(slot)) {
+    send(node, NotServed{slots_.map()}, ctx);
+    return;
+  }
 
   const MerkleTree& tree = trees_.at(slot);
   CompareSubtrees below{back(theirs.slots), {}};

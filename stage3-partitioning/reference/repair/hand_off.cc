@@ -22,7 +22,10 @@ void StoreNode::offer_hints(Slot slot, Context& ctx) {
 }
 
 void StoreNode::on(const HandOff& offer, NodeId fallback, Context& ctx) {
-  if (!slots_.serves(offer.slot)) return send(fallback, NotServed{slots_.map()}, ctx);
+  if (!slots_.serves(offer.slot)) {
+    send(fallback, NotServed{slots_.map()}, ctx);
+    return;
+  }
 
   HandOffAck answer{offer.slot, {}};
   for (const auto& [key, copy] : offer.copies) {

@@ -28,7 +28,10 @@ void Replica::retry_fail_over(Context& ctx) {
 }
 
 void Replica::on(const Fence& fence, NodeId initiator, Context& ctx) {
-  if (is_stale(fence.epoch)) return ctx.send(initiator, Refused{promise_.epoch});
+  if (is_stale(fence.epoch)) {
+    ctx.send(initiator, Refused{promise_.epoch});
+    return;
+  }
   if (promise_.epoch < fence.epoch || !promise_.to) promise({fence.epoch, initiator}, ctx);
   if (promise_.to != initiator) return;
   ctx.send(initiator, Promised{promise_.epoch, log_.end()});
@@ -61,13 +64,19 @@ void Replica::choose_leader(Context& ctx) {
     return std::pair(end, replica == ctx.id());  // prefer ourselves in a tie
   });
 
-  if (best->first == ctx.id()) return become_leader(ctx);
+  if (best->first == ctx.id()) {
+    become_leader(ctx);
+    return;
+  }
   fail_over_->chosen = best->first;
   retry_fail_over(ctx);
 }
 
 void Replica::on(const BecomeLeader& order, NodeId initiator, Context& ctx) {
-  if (is_stale(order.epoch)) return ctx.send(initiator, Refused{promise_.epoch});
+  if (is_stale(order.epoch)) {
+    ctx.send(initiator, Refused{promise_.epoch});
+    return;
+  }
   if (promise_ != Promise{order.epoch, initiator}) return;
   // Ignore a duplicate if we have already led this epoch, possibly before a restart.
   if (log_.end().epoch == order.epoch) return;

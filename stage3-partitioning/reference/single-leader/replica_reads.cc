@@ -6,7 +6,10 @@ namespace octet::single_leader {
 
 void Replica::on(const Read& read, Context& ctx) {
   if (answer(read, ctx)) return;
-  if (reads_.size() >= config_.max_waiting_reads) return ctx.emit(Busy{read.number});
+  if (reads_.size() >= config_.max_waiting_reads) {
+    ctx.emit(Busy{read.number});
+    return;
+  }
   reads_.push_back(read);
 }
 

@@ -8,7 +8,10 @@
 namespace octet::single_leader {
 
 void Replica::on(const Submit& submit, Context& ctx) {
-  if (role_ == Role::follower) return ctx.emit(NotLeader{submit.number, leader_});
+  if (role_ == Role::follower) {
+    ctx.emit(NotLeader{submit.number, leader_});
+    return;
+  }
 
   submitted_[log_.last() + 1] = submit.number;
   append({promise_.epoch, submit.write}, ctx);
@@ -49,14 +52,18 @@ void Replica::send_entries(NodeId to, Context& ctx) {
 }
 
 void Replica::on(const Replicate& request, NodeId leader, Context& ctx) {
-  if (is_stale(request.epoch)) return ctx.send(leader, Refused{promise_.epoch});
+  if (is_stale(request.epoch)) {
+    ctx.send(leader, Refused{promise_.epoch});
+    return;
+  }
   if (promise_.epoch < request.epoch) promise({request.epoch}, ctx);
   leader_ = leader;
   fail_over_.reset();
 
   const Index prev = request.prev.index;
   if (!log_.has(request.prev)) {
-    return ctx.send(leader, Mismatch{promise_.epoch, log_.retry_from(prev)});
+    ctx.send(leader, Mismatch{promise_.epoch, log_.retry_from(prev)});
+    return;
   }
 
   // Skip entries that we already have instead of truncating, or else a delayed message could erase

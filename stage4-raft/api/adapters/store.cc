@@ -60,22 +60,28 @@ void lift_effect(Algorithm algorithm, const AnyEffect& effect, AnyLog::Context& 
   using Record = Encoded<List::record>;
   switch (effect.kind) {
     case AnyEffect::Kind::send:
-      return ctx.send(effect.to, Encoded<List::message>{algorithm, effect.bytes});
+      ctx.send(effect.to, Encoded<List::message>{algorithm, effect.bytes});
+      return;
     case AnyEffect::Kind::set_timer:
-      return ctx.set_timer(Timer{algorithm, effect.bytes}, effect.min, effect.max);
+      ctx.set_timer(Timer{algorithm, effect.bytes}, effect.min, effect.max);
+      return;
     case AnyEffect::Kind::cancel_timer:
-      return ctx.cancel_timer(Timer{algorithm, effect.bytes});
+      ctx.cancel_timer(Timer{algorithm, effect.bytes});
+      return;
     case AnyEffect::Kind::persist:
-      return ctx.effects().push_back(Of::Persist{Record{algorithm, effect.bytes}, effect.owner});
+      ctx.effects().push_back(Of::Persist{Record{algorithm, effect.bytes}, effect.owner});
+      return;
     case AnyEffect::Kind::compact: {
       Of::Compact all{.records = {}, .owner = effect.owner};
       for (const Bytes& bytes : effect.records) all.records.push_back(Record{algorithm, bytes});
-      return ctx.effects().push_back(std::move(all));
+      ctx.effects().push_back(std::move(all));
+      return;
     }
     case AnyEffect::Kind::emit: {
       Output output;
       decode(effect.bytes, output);
-      return codec::visit_one(output, [&](const auto& content) { ctx.emit(content); });
+      codec::visit_one(output, [&](const auto& content) { ctx.emit(content); });
+      return;
     }
   }
 }
@@ -124,7 +130,8 @@ Status AnyLog::status() const {
 void AnyLog::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   const std::vector<Bytes> records = encoded_records(algorithm_of(server_), recovered);
   if (auto* const server = std::get_if<raft::Raft>(&server_)) {
-    return emit(octet::start_inside(*server, ctx, recovered), ctx);
+    emit(octet::start_inside(*server, ctx, recovered), ctx);
+    return;
   }
 
   pass_to(algorithm_of(server_), server_, ctx, [&](AnyNode& node, auto& effects) {
@@ -136,15 +143,21 @@ void AnyLog::start(std::span<const Protocol::Record> recovered, Context& ctx) {
 
 void AnyLog::on(const Propose& proposal, Context& ctx) {
   const Algorithm algorithm = algorithm_of(server_);
-  if (algorithm == Algorithm::raft) return pass_to_raft(server_, raft::Input(proposal), ctx);
+  if (algorithm == Algorithm::raft) {
+    pass_to_raft(server_, raft::Input(proposal), ctx);
+    return;
+  }
   pass_to(algorithm, server_, ctx, [&](AnyNode& node, auto& effects) {
     node.input(encode(Input(proposal)), ctx.environment(), effects);
   });
 }
 
 void AnyLog::on(const raft::Read& read, Context& ctx) {
-  if (algorithm_of(server_) != Algorithm::raft) return ctx.emit(raft::NoRead{read.number});
-  pass_to_raft(server_, raft::Input(read), ctx);
+  if (algorithm_of(server_) != Algorithm::raft) {
+    ctx.emit(raft::NoRead{read.number});
+  } else {
+    pass_to_raft(server_, raft::Input(read), ctx);
+  }
 }
 
 void AnyLog::on(const raft::Transfer& transfer, Context& ctx) {

@@ -58,7 +58,10 @@ void MultiPaxos::maybe_become_leader(Context& ctx) {
 }
 
 void MultiPaxos::on(const Propose& proposal, Context& ctx) {
-  if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
+  if (role_ != Role::leader) {
+    ctx.emit(NotLeader{proposal.command, leader_});
+    return;
+  }
   propose(Entry{promised_, proposal.command}, ctx);
 }
 

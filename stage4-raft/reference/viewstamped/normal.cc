@@ -12,15 +12,23 @@ void Viewstamped::begin_normal_operation(Context& ctx) {
   mode_ = primary == ctx.id() ? Mode::primary : Mode::backup;
   backups_ = {};
 
-  if (mode_ == Mode::primary) return send_heartbeats(ctx);
+  if (mode_ == Mode::primary) {
+    send_heartbeats(ctx);
+    return;
+  }
   reset_view_timer(ctx);
   ctx.send(primary, PrepareOk{view_, log_.last_index()});
 }
 
 void Viewstamped::on(const Propose& proposal, Context& ctx) {
-  if (mode_ == Mode::backup)
-    return ctx.emit(NotLeader{proposal.command, primary_of(view_, config_)});
-  if (mode_ != Mode::primary) return ctx.emit(NotLeader{proposal.command});
+  if (mode_ == Mode::backup) {
+    ctx.emit(NotLeader{proposal.command, primary_of(view_, config_)});
+    return;
+  }
+  if (mode_ != Mode::primary) {
+    ctx.emit(NotLeader{proposal.command});
+    return;
+  }
 
   log_.replace(log_.last_index() + 1, std::vector<Entry>{{view_, proposal.command}});
   commit_and_replicate(ctx);

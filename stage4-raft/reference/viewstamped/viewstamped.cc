@@ -11,14 +11,20 @@ void Viewstamped::start(std::span<const Protocol::Record> recovered, Context& ct
 
 void Viewstamped::on(const Tick&, Context& ctx) {
   ctx.set_timer(Tick{}, config_.heartbeat_interval);
-  if (transfer_) return continue_transfer(ctx);
+  if (transfer_) {
+    continue_transfer(ctx);
+    return;
+  }
   if (mode_ == Mode::primary) send_heartbeats(ctx);
   if (mode_ == Mode::view_change) broadcast(DoViewChange{report()}, ctx);
   if (mode_ == Mode::recovering) broadcast(Recovery{reports_.crash_vector()}, ctx);
 }
 
 void Viewstamped::on(const ViewTimeout&, Context& ctx) {
-  if (mode_ == Mode::recovering) return transfer_.reset();  // the next tick resends Recovery
+  if (mode_ == Mode::recovering) {  // the next tick resends Recovery
+    transfer_.reset();
+    return;
+  }
   if (mode_ != Mode::primary) start_view_change(view_ + 1, ctx);
 }
 
@@ -42,7 +48,10 @@ void Viewstamped::fetch(NodeId source, Term view, Index last, Context& ctx) {
 }
 
 void Viewstamped::continue_transfer(Context& ctx) {
-  if (!transfer_->is_complete()) return transfer_->send_request(config_, ctx);
+  if (!transfer_->is_complete()) {
+    transfer_->send_request(config_, ctx);
+    return;
+  }
   log_.replace(transfer_->first, transfer_->entries);
   transfer_.reset();
   begin_normal_operation(ctx);

@@ -8,7 +8,10 @@ namespace octet::zab {
 /// We send the transaction before persisting it, so that our disk writes in parallel with the
 /// followers' disks.
 void Zab::on(const Propose& proposal, Context& ctx) {
-  if (phase_ != Phase::broadcast) return ctx.emit(NotLeader{proposal.command, leader_});
+  if (phase_ != Phase::broadcast) {
+    ctx.emit(NotLeader{proposal.command, leader_});
+    return;
+  }
 
   const Batch batch{history_.last_index() + 1, {{promised_, proposal.command}}};
   history_.replace(batch.first, batch.entries);

@@ -22,7 +22,10 @@ void Zab::on(const ElectionTimeout&, Context& ctx) {
 
 /// Promising each epoch only once ensures that at most one prospective leader wins a majority.
 void Zab::on(const NewEpoch& request, NodeId candidate, Context& ctx) {
-  if (request.epoch <= promised_) return ctx.send(candidate, Nack{promised_});
+  if (request.epoch <= promised_) {
+    ctx.send(candidate, Nack{promised_});
+    return;
+  }
   promise(request.epoch, ctx);
   ctx.send(candidate, AckEpoch{promised_, current_epoch_, history_.last_index()});
 }

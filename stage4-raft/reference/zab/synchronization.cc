@@ -6,8 +6,14 @@ namespace octet::zab {
 /// Because NewLeader is resent until we acknowledge, this handler also retries a stalled transfer.
 void Zab::on(const NewLeader& request, NodeId leader, Context& ctx) {
   if (!follow(request.epoch, leader, ctx)) return;
-  if (current_epoch_ == promised_) return ctx.send(leader, Ack{promised_, history_.last_index()});
-  if (transfer_) return continue_transfer(ctx);
+  if (current_epoch_ == promised_) {
+    ctx.send(leader, Ack{promised_, history_.last_index()});
+    return;
+  }
+  if (transfer_) {
+    continue_transfer(ctx);
+    return;
+  }
   fetch(leader, promised_, request.last_index, ctx);
 }
 
@@ -19,12 +25,18 @@ void Zab::fetch(NodeId source, Epoch epoch, Index last, Context& ctx) {
 }
 
 void Zab::continue_transfer(Context& ctx) {
-  if (!transfer_->is_complete()) return transfer_->send_request(config_, ctx);
+  if (!transfer_->is_complete()) {
+    transfer_->send_request(config_, ctx);
+    return;
+  }
 
   accept(transfer_->first, transfer_->entries, ctx);
   transfer_.reset();
 
-  if (phase_ == Phase::following) return ctx.send(*leader_, Ack{promised_, history_.last_index()});
+  if (phase_ == Phase::following) {
+    ctx.send(*leader_, Ack{promised_, history_.last_index()});
+    return;
+  }
   phase_ = Phase::synchronization;
   on(Tick{}, ctx);
   commit(ctx);  // a lone server has no followers to synchronize

@@ -159,8 +159,8 @@ void LockServer::propose(const Bytes& entry) {
 
 void LockServer::handle(const raft::AnyOutput& output) {
   if (const auto* refusal = std::get_if<raft::NotLeader>(&output)) {
-    return complete_calls([&](const Call& call) { return call.entry == refusal->command; },
-                          not_leader);
+    complete_calls([&](const Call& call) { return call.entry == refusal->command; }, not_leader);
+    return;
   }
 
   replica_.handle(output, std::bind_front(&LockServer::on_applied, this));
@@ -186,7 +186,8 @@ void LockServer::notify(const Event& event) {
       return acquire != nullptr && acquire->session == granted->session &&
              acquire->lock == granted->lock && acquire->request == granted->request;
     };
-    return complete_calls(is_waiting, resp::integer(static_cast<std::int64_t>(granted->token)));
+    complete_calls(is_waiting, resp::integer(static_cast<std::int64_t>(granted->token)));
+    return;
   }
 
   const SessionId expired = std::holds_alternative<Expired>(event)

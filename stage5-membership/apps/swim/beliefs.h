@@ -53,11 +53,15 @@ inline std::string format_table(const std::map<NodeId, ProcessStatus>& members, 
   for (const auto& [id, status] : members) table += fmt::format(" {}", id.value);
   for (const auto& [id, status] : members) {
     table += fmt::format("\nnode {} ", id.value);
-    table += status.is_spare ? fmt::format("is a spare; to start it, type: join {}", id.value)
-             : !status.is_up ? "is down"
-             : !status.beliefs
-                 ? "does not answer"
-                 : "believes" + format_row(*status.beliefs, members.size(), has_colors);
+    if (status.is_spare) {
+      table += fmt::format("is a spare; to start it, type: join {}", id.value);
+    } else if (!status.is_up) {
+      table += "is down";
+    } else if (!status.beliefs) {
+      table += "does not answer";
+    } else {
+      table += "believes" + format_row(*status.beliefs, members.size(), has_colors);
+    }
   }
   return table + "\na alive   S suspected   F failed   L left";
 }

@@ -39,7 +39,8 @@ void LockTable::execute(const Acquire& acquire) {
   if (acquire.request > latest) {
     latest = acquire.request;
     queues_[acquire.lock].push_back({acquire.session, acquire.request});
-    return grant(acquire.lock);
+    grant(acquire.lock);
+    return;
   }
 
   // This is a retry. If the request holds the lock, repeat the grant in case the first was lost.

@@ -29,11 +29,15 @@ void Raft::on(const ChangeMembers& change, Context& ctx) {
   std::ranges::set_symmetric_difference(members(), change.members, std::back_inserter(different));
 
   if (!may_change() || different.size() != 1 || change.members.empty()) {
-    return ctx.emit(ChangeRefused{change.members});
+    ctx.emit(ChangeRefused{change.members});
+    return;
   }
 
   const NodeId server = different.front();
-  if (members().contains(server)) return change_to(change.members, ctx);
+  if (members().contains(server)) {
+    change_to(change.members, ctx);
+    return;
+  }
 
   learner_ = {.id = server, .goal = log_.last_index(), .begun = ctx.now()};
   followers_[server] = {.next = log_.last_index() + 1};
@@ -80,7 +84,10 @@ void Raft::maybe_promote(NodeId server, Context& ctx) {
   if (followers_.at(server).match < learner_->goal) return;
 
   if (ctx.now() > learner_->begun + config_.election_timeout) {
-    if (learner_->round == max_rounds) return reject_learner(ctx);
+    if (learner_->round == max_rounds) {
+      reject_learner(ctx);
+      return;
+    }
     learner_ = {
         .id = server, .goal = log_.last_index(), .begun = ctx.now(), .round = learner_->round + 1};
     return;

@@ -21,7 +21,10 @@ void Client::on(const Call& call, Context& ctx) {
 /// case the group has lost its shards and been shut down.
 void Client::on(const RetryTimeout& timer, Context& ctx) {
   const std::uint64_t number = timer.number;
-  if (ctx.now() >= calls_.at(number).deadline) return end(number, Unknown{number}, ctx);
+  if (ctx.now() >= calls_.at(number).deadline) {
+    end(number, Unknown{number}, ctx);
+    return;
+  }
   for (const NodeId to : config_.controllers) ctx.send(to, Message(QueryMap{map_.epoch}));
   send_request(number, ctx);
 }

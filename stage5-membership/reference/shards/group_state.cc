@@ -44,18 +44,27 @@ std::map<Shard, View::Held> GroupState::held() const {
 /// We check ownership at apply time, because the shard might have moved since the proposal.
 void GroupState::on(const Request& request, Envelopes& out) {
   const Shard shard = home_of(map_, request.operation);
-  if (arriving_.contains(shard)) return forward(shard, request, out);
+  if (arriving_.contains(shard)) {
+    forward(shard, request, out);
+    return;
+  }
 
   if (is_copying(shard)) record(shard, request);
   const auto home = served_.find(shard);
-  if (home == served_.end()) return out.push_back({{request.id.client}, NewMap{map_}});
+  if (home == served_.end()) {
+    out.push_back({{request.id.client}, NewMap{map_}});
+    return;
+  }
   route(home->second.apply(request, map_), out);
 }
 
 /// We drop a message for a shard that we don't hold, because the sender will retransmit it and
 /// eventually use a newer map.
 void GroupState::on(const CommitMessage& message, Envelopes& out) {
-  if (arriving_.contains(message.to)) return forward(message.to, message, out);
+  if (arriving_.contains(message.to)) {
+    forward(message.to, message, out);
+    return;
+  }
   if (is_copying(message.to)) record(message.to, message);
   const auto receiver = served_.find(message.to);
   if (receiver != served_.end()) route(receiver->second.apply(message), out);

@@ -62,7 +62,10 @@ class Replica {
       return;
     }
 
-    if (leads() && skips_log(message)) return begin_read(std::get<Request>(message), ctx);
+    if (leads() && skips_log(message)) {
+      begin_read(std::get<Request>(message), ctx);
+      return;
+    }
     if (leads()) propose(encode(state_.trimmed(message)), ctx);
   }
 
@@ -121,8 +124,11 @@ class Replica {
   /// are the leader and have already applied the log that far.
   void finish_read(const raft::ReadAt& read, Context& ctx) {
     const Request get = std::move(open_reads_.extract(read.number).mapped());
-    if (const auto answer = state_.read(get)) return ctx.send(get.id.client, *answer);
-    propose(encode(Message(get)), ctx);
+    if (const auto answer = state_.read(get)) {
+      ctx.send(get.id.client, *answer);
+    } else {
+      propose(encode(Message(get)), ctx);
+    }
   }
 
   void step_raft(const raft::Protocol::Input& input, Context& ctx) {

@@ -14,7 +14,11 @@ TEST(Suspicion, StopsWaitingForAMemberThatFailsMeanwhile) {
   sim::World world(1);
   for (const NodeId id : all) world.add(id, [=] { return make_member(config); });
 
-  world.run_for(30s).crash(3).run_for(30s).crash(2).run_for(150s);
+  world.run_for(30s);
+  world.crash(3);
+  world.run_for(30s);
+  world.crash(2);
+  world.run_for(150s);
 
   EXPECT_TRUE(world.view<SwimView>(1).members.at(2).status == Status::failed);
 }

@@ -8,7 +8,7 @@
 namespace octet::kafka {
 namespace {
 
-topics::ReplicaView view_of(const ReplicaNode& replica) {
+topics::ReplicaView view_of(const NestedNode& replica) {
   return std::any_cast<topics::ReplicaView>(replica->view());
 }
 
@@ -123,7 +123,8 @@ void Broker::handle_output(PartitionId id, std::string_view output, Context& ctx
   topics::Output what;
   decode(output, what);
   if (const auto* const change = std::get_if<topics::AlterIsr>(&what)) {
-    return ctx.send(controller_, AlterPartition{id, *change});
+    ctx.send(controller_, AlterPartition{id, *change});
+    return;
   }
   ctx.emit(ReplicaResponse{id, std::move(what)});
 }

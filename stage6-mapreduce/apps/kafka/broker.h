@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "runtime/type_erasure/any_node.h"
+#include "runtime/type_erasure/nested_node.h"
 #include "stage6-mapreduce/apps/kafka/cluster_map.h"
 
 namespace octet::kafka {
@@ -32,29 +33,6 @@ struct ReplicaRequest {
 struct ReplicaResponse {
   PartitionId partition = 0;
   topics::Output what;
-};
-
-/// Wraps a type-erased node so that it can be copied and compared like a value.
-class ReplicaNode {
- public:
-  explicit ReplicaNode(std::unique_ptr<AnyNode> node) : node_(std::move(node)) {}
-  ReplicaNode(const ReplicaNode& other) : node_(other.node_->clone()) {}
-  ReplicaNode(ReplicaNode&&) = default;
-  ReplicaNode& operator=(ReplicaNode other) {
-    node_ = std::move(other.node_);
-    return *this;
-  }
-  bool operator==(const ReplicaNode& other) const { return node_->equals(*other.node_); }
-  template <class Archive>
-  void serialize(Archive& archive) {
-    archive(node_->state());
-  }
-
-  AnyNode& operator*() const { return *node_; }
-  AnyNode* operator->() const { return node_.get(); }
-
- private:
-  std::unique_ptr<AnyNode> node_;
 };
 
 /// Hosts one replica for each assigned partition, multiplexing them all onto a single node.
@@ -104,7 +82,7 @@ class Broker {
   IncarnationId incarnation_ = 0;
   NodeId controller_;
   ClusterMap map_;
-  std::map<PartitionId, ReplicaNode> replicas_;
+  std::map<PartitionId, NestedNode> replicas_;
 };
 
 /// Returns Kafka's name for a partition, such as "orders-0".

@@ -18,6 +18,9 @@ namespace {
 
 constexpr auto retry_backoff = std::chrono::milliseconds(200);
 
+/// A larger size is most likely the beginning of a reply in another protocol.
+constexpr std::size_t max_reply_bytes = 100U << 20;
+
 std::string endpoint_of(const Metadata::Broker& broker) {
   return net::to_string({broker.host, static_cast<std::uint16_t>(broker.port)});
 }
@@ -62,7 +65,7 @@ std::string Connection::exchange(const std::string& request) {
   if (error) throw RequestTimeout("the broker closed the connection");
 
   const auto body_size = read<std::uint32_t>(head) - sizeof(std::uint32_t);
-  if (body_size > 100U << 20) throw RequestTimeout("the server is not a Kafka broker");
+  if (body_size > max_reply_bytes) throw RequestTimeout("the server is not a Kafka broker");
   std::string reply(body_size, '\0');
   asio::async_read(socket_, asio::buffer(reply), on_done);
   run("answer");

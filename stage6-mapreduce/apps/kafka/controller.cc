@@ -27,7 +27,10 @@ void Controller::on(const ReconcileTimeout&, Context& ctx) {
   const std::map<NodeId, IncarnationId> found = live_brokers(ctx.now());
   const bool knows_all =
       found.size() == brokers_.size() || ctx.now() - started_at_ >= broker_timeout;
-  if (knows_all && reconcile(found, ctx.now())) return publish(ctx);
+  if (knows_all && reconcile(found, ctx.now())) {
+    publish(ctx);
+    return;
+  }
   for (const NodeId id : brokers_) ctx.send(id, map_);
 }
 

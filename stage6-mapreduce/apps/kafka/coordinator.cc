@@ -9,6 +9,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::kafka {
@@ -47,7 +48,7 @@ GroupCommand command_of(const topics::Batch& batch) try {
 }
 
 bool requires_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
-  return std::ranges::find(events, topics::Event(topics::Rejoin{member})) != events.end();
+  return contains(events, topics::Event(topics::Rejoin{member}));
 }
 
 }  // namespace

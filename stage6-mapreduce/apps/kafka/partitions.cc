@@ -139,7 +139,8 @@ void Partitions::handle(ReplicaResponse response) {
         advanced->high_watermark >= epoch_start->second) {
       epoch_start_offsets_.erase(epoch_start);
     }
-    return changes_.notify_all();
+    changes_.notify_all();
+    return;
   }
 
   const auto pending = pending_.find(call_of(response.what));

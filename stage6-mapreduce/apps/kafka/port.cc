@@ -18,8 +18,9 @@ namespace {
 
 /// Applies Kafka's naming rules, and also hides the coordinator's internal topic from clients.
 bool is_valid_topic_name(const std::string& name) {
+  constexpr std::size_t max_length = 249;
   constexpr auto allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
-  return !name.empty() && name.size() <= 249 && name != "." && name != ".." &&
+  return !name.empty() && name.size() <= max_length && name != "." && name != ".." &&
          name != Coordinator::topic && name.find_first_not_of(allowed) == name.npos;
 }
 

@@ -67,7 +67,11 @@ void write_to(std::string& out, const T& value, int version) {
   } else if constexpr (IsVersioned<T>) {
     if (version >= T::since) add(value.value);
   } else if constexpr (codec::is_a<T, std::optional>) {
-    value ? add(*value) : add(LengthPrefix<typename T::value_type>(-1));
+    if (value) {
+      add(*value);
+    } else {
+      add(LengthPrefix<typename T::value_type>(-1));
+    }
   } else if constexpr (codec::is_a<T, std::vector>) {
     add(static_cast<std::int32_t>(value.size()));
     for (const auto& element : value) add(element);

@@ -53,7 +53,7 @@ class CsvLines {
 
  private:
   void read() {
-    chunk_ = connect::read_csv(file_, chunk_.end, {}, true);
+    chunk_ = connect::read_csv(file_, chunk_.end, {}, /*is_final=*/true);
     next_ = 0;
   }
 

@@ -55,16 +55,17 @@ Verdict Counts::compare(const std::map<Instant, std::uint64_t>& lines) const {
   for (const auto& [minute, counts] : both) {
     const auto& [sent, found] = counts;
     if (sent == found) continue;
-    return {false, fmt::format("{} lines were sent for the minute {}, but the workers counted {}.",
-                               sent, to_string(minute), found)};
+    return {.is_correct = false,
+            .text = fmt::format("{} lines were sent for the minute {}, but the workers counted {}.",
+                                sent, to_string(minute), found)};
   }
 
   const Minute all = sum();
-  return {
-      true,
-      fmt::format("{} lines were sent: {} were counted on time and {} late, and {} came too late. "
-                  "A plain count has the same number in each minute.",
-                  all.total(), all.on_time, all.late, all.too_late)};
+  return {.is_correct = true,
+          .text = fmt::format(
+              "{} lines were sent: {} were counted on time and {} late, and {} came too late. "
+              "A plain count has the same number in each minute.",
+              all.total(), all.on_time, all.late, all.too_late)};
 }
 
 }  // namespace octet::live

@@ -156,6 +156,9 @@ class Live {
   }
 
   asio::awaitable<http::Response> answer(const http::Request& request) {
+    constexpr std::string_view rate = "/rate/";
+    constexpr std::string_view kill = "/kill/";
+
     http::Response response;
     if (request.target == "/report") {
       std::vector<Report> reports;
@@ -169,10 +172,9 @@ class Live {
     } else if (request.target == "/") {
       response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
       response.body = live_page;
-    } else if (request.method == "POST" && request.target.starts_with("/rate/")) {
-      response = set_rate(std::string_view(request.target).substr(sizeof "/rate"));
+    } else if (request.method == "POST" && request.target.starts_with(rate)) {
+      response = set_rate(std::string_view(request.target).substr(rate.size()));
     } else {
-      const std::string kill = "/kill/";
       const bool is_kill = request.method == "POST" && request.target.starts_with(kill);
       const bool is_done = is_kill && processes_.kill(request.target.substr(kill.size()));
       response.status = is_done ? 200 : 404;

@@ -17,9 +17,10 @@ using nlohmann::json;
 
 constexpr std::size_t max_minutes = 30;
 
-/// Returns the first `length` characters of the time as HH:MM:SS.
-std::string time_of_day(Instant time, std::size_t length) {
-  return to_string(time).substr(11, length);
+/// Returns as much of the time of day as `format` shows, which is "HH:MM" or "HH:MM:SS".
+std::string time_of_day(Instant time, std::string_view format) {
+  constexpr std::string_view date = "YYYY-MM-DD ";
+  return to_string(time).substr(date.size(), format.size());
 }
 
 json counts_json(std::uint64_t sent, std::uint64_t seen, const Counts::Minute& counts) {
@@ -49,7 +50,7 @@ void add_counts(json& all, const State& state) {
     all_sent += sent;
     all_seen += seen[minute];
     json counts = counts_json(sent, seen[minute], results[minute]);
-    counts["name"] = time_of_day(minute, 5);
+    counts["name"] = time_of_day(minute, "HH:MM");
     counts["passed"] = std::clamp(passed.count(), 0.0, 1.0);
     minutes.push_back(std::move(counts));
   }
@@ -57,7 +58,7 @@ void add_counts(json& all, const State& state) {
   if (minutes.size() > max_minutes) minutes.erase(minutes.begin(), minutes.end() - max_minutes);
   all["minutes"] = std::move(minutes);
   all["totals"] = counts_json(all_sent, all_seen, state.job.counts().sum());
-  all["watermark"] = time_of_day(watermark, 8);
+  all["watermark"] = time_of_day(watermark, "HH:MM:SS");
 }
 
 json partition_json(const State& state, std::uint32_t number) {
@@ -127,7 +128,7 @@ std::string json_of(const State& state) {
     all["verdict"] = {{"isRight", state.verdict->is_correct}, {"text", state.verdict->text}};
   }
   add_counts(all, state);
-  return all.dump(-1, ' ', false, json::error_handler_t::replace);
+  return all.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false, json::error_handler_t::replace);
 }
 
 }  // namespace octet::live

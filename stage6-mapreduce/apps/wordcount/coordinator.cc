@@ -161,7 +161,10 @@ class Cluster {
     fs::remove_all(disk_of(job_, worker));
     if (workers_.empty()) io_.stop();
 
-    if (outcome_) return timeline_.end(worker, Attempt::Status::wasted, now());
+    if (outcome_) {
+      timeline_.end(worker, Attempt::Status::wasted, now());
+      return;
+    }
     timeline_.crash(worker, now());
     log(fmt::format("worker {} exited, and its files are lost", worker.value));
   }

@@ -111,7 +111,10 @@ void run_worker(const Job& job, std::uint32_t number) {
   node.on_output = [&](const Bytes& bytes) {
     mapreduce::WorkerOutput output;
     decode(bytes, output);
-    if (std::holds_alternative<mapreduce::Released>(output)) return io.stop();
+    if (std::holds_alternative<mapreduce::Released>(output)) {
+      io.stop();
+      return;
+    }
     asio::post(task_thread,
                [&execute, what = std::get<mapreduce::Execute>(output)] { execute(what); });
   };

@@ -34,15 +34,22 @@ void Replica::refuse_pending(Reason reason, Context& ctx) {
 
 void Replica::on(const Append& append, Context& ctx) {
   const auto refuse = [&](Reason reason) { ctx.emit(Refused{append.call, reason}); };
-  if (!is_leader(ctx)) return refuse(Reason::not_leader);
+  if (!is_leader(ctx)) {
+    refuse(Reason::not_leader);
+    return;
+  }
   if (append.acks == Acks::all && in_sync_.size() < config_.min_in_sync) {
-    return refuse(Reason::not_enough_replicas);
+    refuse(Reason::not_enough_replicas);
+    return;
   }
 
   std::optional<Offset> offset = log_.producers().offset_of(append.batch);
   if (!offset) {
     const bool has_deleted = log_.start() > 0;
-    if (!log_.producers().is_next(append.batch, has_deleted)) return refuse(Reason::out_of_order);
+    if (!log_.producers().is_next(append.batch, has_deleted)) {
+      refuse(Reason::out_of_order);
+      return;
+    }
     offset = add(append.batch, ctx);
   }
 
@@ -68,9 +75,13 @@ Offset Replica::add(Batch batch, Context& ctx) {
 }
 
 void Replica::on(const Read& read, Context& ctx) {
-  if (!is_leader(ctx)) return ctx.emit(Refused{read.call, Reason::not_leader});
+  if (!is_leader(ctx)) {
+    ctx.emit(Refused{read.call, Reason::not_leader});
+    return;
+  }
   if (read.offset < log_.start() || read.offset > log_.end()) {
-    return ctx.emit(Refused{read.call, Reason::out_of_range});
+    ctx.emit(Refused{read.call, Reason::out_of_range});
+    return;
   }
 
   Records records{read.call, {}, high_watermark_};

@@ -3,9 +3,10 @@
 #include <functional>
 #include <map>
 
+#include "runtime/contains.h"
 #include "runtime/type_erasure/erased_node.h"
+#include "runtime/type_erasure/nested_node.h"
 #include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/apps/bank/nested_node.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
 
 namespace octet::bank {
@@ -70,8 +71,8 @@ class ByzantineReplica {
   }
 
  private:
-  bool is_replica(NodeId id) const { return std::ranges::count(replicas_, id) > 0; }
-  bool is_colluder(NodeId id) const { return std::ranges::count(behavior_.colluders, id) > 0; }
+  bool is_replica(NodeId id) const { return contains(replicas_, id); }
+  bool is_colluder(NodeId id) const { return contains(behavior_.colluders, id); }
 
   /// Assigns correct replicas and clients alternately to the two twins.
   std::uint32_t twin_for(NodeId receiver) const {
@@ -112,10 +113,16 @@ class ByzantineReplica {
 
   void send(std::uint32_t twin, const AnyEffect& message, Context& ctx) {
     const NodeId to = message.to;
-    if (is_colluder(to)) return ctx.send(to, Envelope{{}, twin + 1, message.bytes});
+    if (is_colluder(to)) {
+      ctx.send(to, Envelope{{}, twin + 1, message.bytes});
+      return;
+    }
     if (behavior_.kind == Behavior::Kind::silent || twin_for(to) != twin) return;
-    if (is_replica(to)) return ctx.send(to, Envelope{{}, 0, message.bytes});
-    ctx.send(gateway, Envelope{to, 0, falsified(message.bytes, to)});
+    if (is_replica(to)) {
+      ctx.send(to, Envelope{{}, 0, message.bytes});
+    } else {
+      ctx.send(gateway, Envelope{to, 0, falsified(message.bytes, to)});
+    }
   }
 
   void record_balance(const pbft::Executed& executed) {

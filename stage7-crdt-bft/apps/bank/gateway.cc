@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "runtime/type_erasure/erased_node.h"
+#include "runtime/type_erasure/nested_node.h"
 #include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/apps/bank/nested_node.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
 
 namespace octet::bank {

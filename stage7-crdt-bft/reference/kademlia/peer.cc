@@ -23,7 +23,10 @@ void Peer::on(const RefreshTimeout&, PeerContext& ctx) {
 /// Refreshes the buckets by looking up a random key in each, or schedules another attempt to join
 /// if we have no contacts.
 void Peer::finish(const SelfLookup&, const PendingLookup&, PeerContext& ctx) {
-  if (table_.empty()) return ctx.set_timer(RefreshTimeout{}, config_.reply_timeout);
+  if (table_.empty()) {
+    ctx.set_timer(RefreshTimeout{}, config_.reply_timeout);
+    return;
+  }
 
   for (int i = table_.nearest_bucket(); i < std::numeric_limits<std::uint32_t>::digits; ++i) {
     const std::uint32_t least = std::uint32_t{1} << i;

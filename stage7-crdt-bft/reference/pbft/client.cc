@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
+
 namespace octet::pbft {
 
 void Client::on(const Invoke& invoke, ClientContext& ctx) {
@@ -40,7 +42,7 @@ void Client::on(const Reply& reply, NodeId replica, ClientContext& ctx) {
 }
 
 bool Client::is_replica(NodeId id) const {
-  return std::ranges::find(config_.replicas, id) != config_.replicas.end();
+  return contains(config_.replicas, id);
 }
 
 }  // namespace octet::pbft

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
+
 namespace octet::pbft {
 
 void Replica::start(std::span<const Protocol::Record>, ReplicaContext& ctx) {
@@ -70,7 +72,8 @@ void Replica::count_votes(std::uint64_t sequence, ReplicaContext& ctx) {
     const Signatures prepares = slot.signatures_of(prepare);
     if (prepares.size() >= quorum()) {
       slot.prepared = Certificate{prepare, slot.batch, prepares};
-      return cast_vote(commit, ctx);  // calls count_votes() in turn
+      cast_vote(commit, ctx);  // calls count_votes() in turn
+      return;
     }
   }
 
@@ -112,7 +115,7 @@ void Replica::finish_requests(ReplicaContext& ctx) {
 }
 
 bool Replica::is_replica(NodeId id) const {
-  return std::ranges::find(config_.replicas, id) != config_.replicas.end();
+  return contains(config_.replicas, id);
 }
 
 void Replica::multicast(const Message& message, ReplicaContext& ctx) const {

@@ -29,7 +29,10 @@ void Replica::on(const Status& status, NodeId from, ReplicaContext& ctx) {
 
 /// Sends the slot's commit certificate if there is one, and otherwise resends our own messages.
 void Replica::retransmit(const Slot& slot, NodeId to, ReplicaContext& ctx) {
-  if (slot.committed) return ctx.send(to, *slot.committed);
+  if (slot.committed) {
+    ctx.send(to, *slot.committed);
+    return;
+  }
 
   if (!slot.own) return;
   const auto& [phase, view, sequence, digest] = *slot.own;

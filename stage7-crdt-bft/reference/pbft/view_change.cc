@@ -13,8 +13,11 @@ void Replica::update_request_timer(ReplicaContext& ctx) {
   if (timed_request_ == oldest) return;
 
   timed_request_ = oldest;
-  if (!oldest) return ctx.cancel_timer(ViewChangeTimeout{});
-  ctx.set_timer(ViewChangeTimeout{}, view_change_timeout());
+  if (!oldest) {
+    ctx.cancel_timer(ViewChangeTimeout{});
+  } else {
+    ctx.set_timer(ViewChangeTimeout{}, view_change_timeout());
+  }
 }
 
 /// Doubles with each view that fails to execute our oldest request, so that the timeout will

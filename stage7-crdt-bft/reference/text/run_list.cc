@@ -100,7 +100,13 @@ Erasure RunList::erase(std::uint64_t count) {
 }
 
 void RunList::move(Side side, std::size_t runs) {
-  for (; runs > 0; --runs) side == Side::left ? step_left() : step_right();
+  for (; runs > 0; --runs) {
+    if (side == Side::left) {
+      step_left();
+    } else {
+      step_right();
+    }
+  }
 }
 
 void RunList::step_left() {

@@ -66,6 +66,10 @@ class NamedUpstreams {
   using Endpoint = asio::ip::tcp::endpoint;
   using Found = std::pair<std::string, Endpoint>;
 
+  bool is_target(const net::Address& address) const {
+    return std::ranges::find(targets_, address, &Target::address) != targets_.end();
+  }
+
   static bool is_name(const net::Address& address) {
     asio::error_code error;
     asio::ip::make_address(address.host, error);
@@ -77,7 +81,7 @@ class NamedUpstreams {
   asio::awaitable<void> watch(net::Address address) {
     const auto is_v6 = [](const Endpoint& endpoint) { return endpoint.address().is_v6(); };
     std::set<Endpoint>& known = endpoints_.at(to_string(address));
-    while (std::ranges::count(targets_, address, &Target::address) > 0) {
+    while (is_target(address)) {
       const std::vector<Endpoint> answer = co_await net::resolve(address);
       std::set<Endpoint> current(answer.begin(), answer.end());
       // Prefer IPv4, so that a dual-stack server is not counted twice.

@@ -91,7 +91,10 @@ asio::awaitable<void> HealthChecker::poll_once(NodeId id) {
   server.is_replica = answer.at(0) == "t";
   const Position stored = std::stoull(answer.at(1));
   const bool is_old_primary = !server.is_replica && id != lease_.server;
-  if (is_old_primary) co_return mark_down(id);  // it must be restarted as a replica
+  if (is_old_primary) {  // it must be restarted as a replica
+    mark_down(id);
+    co_return;
+  }
 
   server.is_up = true;
   server.last_heartbeat = Clock::now();

@@ -78,7 +78,7 @@ Task<bool> Session::handshake(std::string_view key) {
       is_admitted ? connection_->startup_response() + message('K', key) + ready_message()
                   : startup_error_;
 
-  end_request(false);
+  end_request(/*is_in_transaction=*/false);
   release_slot();
   if (!co_await client_.send(answer)) co_return false;
   co_return is_admitted;

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "runtime/contains.h"
+
 namespace octet::service {
 namespace {
 
@@ -58,8 +60,7 @@ Clock::duration freshness_lifetime(const CacheRequest& request, const CacheRespo
   };
   const bool is_private = response.headers.contains("set-cookie") ||
                           (request.headers.contains("authorization") && !has_directive("public"));
-  const bool varies_with_all =
-      std::ranges::count(split_list(value_of(response.headers, "vary")), "*") > 0;
+  const bool varies_with_all = contains(split_list(value_of(response.headers, "vary")), "*");
 
   if (request.method != "GET" || response.status != 200 || is_private || has_directive("private") ||
       has_directive("no-store") || has_directive("no-cache") || varies_with_all) {

@@ -31,9 +31,9 @@ Outcome outcome_of(const RequestContext& context, const Pool::Lease& upstream, R
   if (status == 503 && (*upstream).responses.head().find("Retry-After") != nullptr) {
     return Outcome::client_error;
   }
-  return status >= 500   ? Outcome::failure
-         : status >= 400 ? Outcome::client_error
-                         : Outcome::success;
+  if (status >= 500) return Outcome::failure;
+  if (status >= 400) return Outcome::client_error;
+  return Outcome::success;
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ asio::awaitable<void> Forwarder::serve(std::shared_ptr<Connection> client) {
   }
 
   if (requests.is_broken() && !has_response) {
-    client->send(local_reply(400, "malformed HTTP/1.1 request", true));
+    client->send(local_reply(400, "malformed HTTP/1.1 request", /*closes=*/true));
   }
 }
 
@@ -115,10 +115,13 @@ asio::awaitable<Result> Forwarder::respond(RequestContext& context) {
   }
 
   const bool is_late = !call_time_left(context.attempt.deadline, Clock::now());
-  context.client.send(is_late ? local_reply(504, "timed out waiting for an upstream", true)
-                      : context.attempt.was_sent
-                          ? local_reply(502, "the upstream did not respond", true)
-                          : local_reply(503, "no server can take this request", true));
+  if (is_late) {
+    context.client.send(local_reply(504, "timed out waiting for an upstream", /*closes=*/true));
+  } else if (context.attempt.was_sent) {
+    context.client.send(local_reply(502, "the upstream did not respond", /*closes=*/true));
+  } else {
+    context.client.send(local_reply(503, "no server can take this request", /*closes=*/true));
+  }
   co_return Result::closing;
 }
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "runtime/contains.h"
+
 namespace octet::service {
 namespace {
 
@@ -73,7 +75,7 @@ std::string forwarded_request(const http::Head& request, const Client& client,
   out.append(request.is_http_1_0 ? " HTTP/1.0\r\n" : " HTTP/1.1\r\n");
 
   append_headers(out, request, overrides);
-  out.append(http::connection_line(request, false));
+  out.append(http::connection_line(request, /*closes=*/false));
   out.append("X-Forwarded-For: ").append(client.address).append("\r\n\r\n");
   return out;
 }
@@ -98,7 +100,7 @@ std::string local_reply(unsigned status, std::string_view text, bool closes) {
 bool is_idempotent(std::string_view method) {
   constexpr std::array<std::string_view, 6> methods{"GET", "HEAD",   "OPTIONS",
                                                     "PUT", "DELETE", "TRACE"};
-  return std::ranges::find(methods, method) != methods.end();
+  return contains(methods, method);
 }
 
 }  // namespace octet::service

@@ -170,7 +170,8 @@ Pool::Lease::~Lease() {
   host_pool_->freed.cancel_one();
 
   if (!leased_) return;
-  host_pool_->lease_time += (Clock::now() - begin_ - host_pool_->lease_time) / 16;
+  constexpr int smoothing = 16;  // of the exponential moving average
+  host_pool_->lease_time += (Clock::now() - begin_ - host_pool_->lease_time) / smoothing;
   leased_->watchdog->end();
 
   const bool can_continue = leased_->responses.can_continue() && leased_->is_request_sent &&

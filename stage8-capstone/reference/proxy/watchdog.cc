@@ -27,8 +27,11 @@ void Watchdog::wait() {
 void Watchdog::check() {
   if (context_ == nullptr) return;
   const bool is_late = !context_->has_response && Clock::now() >= context_->attempt.deadline;
-  if (!is_late && !is_gone(context_->client)) return wait();
-  upstream_.abort();
+  if (!is_late && !is_gone(context_->client)) {
+    wait();
+  } else {
+    upstream_.abort();
+  }
 }
 
 }  // namespace octet::service

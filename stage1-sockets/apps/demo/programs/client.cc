@@ -74,7 +74,10 @@ class Requester {
 
   void send_periodically() {
     send(fmt::format("hello {}", sent_ + 1));
-    if (sent_ == options_.count) return end_input();
+    if (sent_ == options_.count) {
+      end_input();
+      return;
+    }
 
     next_.expires_after(milliseconds(options_.every_ms));
     next_.async_wait([this](asio::error_code) { send_periodically(); });

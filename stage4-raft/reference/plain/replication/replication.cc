@@ -10,7 +10,10 @@
 namespace octet::raft {
 
 void Raft::on(const Propose& proposal, Context& ctx) {
-  if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
+  if (role_ != Role::leader) {
+    ctx.emit(NotLeader{proposal.command, leader_});
+    return;
+  }
 
   append(proposal.command, ctx);
   for (const auto& [server, follower] : followers_) {
@@ -55,7 +58,8 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
 
   // 1. Reject a deposed leader, which will step down when it sees our term.
   if (request.term < current_term_) {
-    return ctx.send(leader, AppendReply{.term = current_term_, .success = false});
+    ctx.send(leader, AppendReply{.term = current_term_, .success = false});
+    return;
   }
   OCTET_CHECK(role_ != Role::leader, "a term has at most one leader");
   role_ = Role::follower;  // if we were a candidate, we have lost
@@ -67,7 +71,8 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
   const Index prev = request.prev_log_index;
   if (!log_.matches(prev, request.prev_log_term)) {
     const Index hint = log_.conflict_index(prev);
-    return ctx.send(leader, AppendReply{.term = current_term_, .success = false, .next = hint});
+    ctx.send(leader, AppendReply{.term = current_term_, .success = false, .next = hint});
+    return;
   }
 
   // 3 and 4. Delete conflicting entries, and append the new ones.

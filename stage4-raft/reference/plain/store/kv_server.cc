@@ -21,7 +21,8 @@ void KvServer::start(std::span<const Protocol::Record> recovered, ServerContext&
 /// Proposes the request as a command, unless it is a retry of a call whose result we already have.
 void KvServer::on(const Request& request, NodeId client, ServerContext& ctx) {
   if (const auto result = store_.result_of(request.id)) {
-    return ctx.send(client, Reply{request.id, *result});
+    ctx.send(client, Reply{request.id, *result});
+    return;
   }
 
   // Even a Get goes through the log, because we might have been deposed without knowing it.

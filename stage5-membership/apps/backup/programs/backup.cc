@@ -84,7 +84,12 @@ int main(int argc, char** argv) try {
   } catch (const CLI::Success& help) {
     return app.exit(help);
   }
-  *save ? octet::backup::demo::save(server, file) : octet::backup::demo::restore(file, folder);
+
+  if (*save) {
+    octet::backup::demo::save(server, file);
+  } else {
+    octet::backup::demo::restore(file, folder);
+  }
 } catch (const CLI::ParseError& error) {
   fmt::print(stderr, "{}; usage: save FILE, or restore FILE FOLDER\n", error.what());
   return 2;

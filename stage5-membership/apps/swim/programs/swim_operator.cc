@@ -109,7 +109,10 @@ class Operator {
       status[id] = {member.control->is_up(), member.beliefs, member.is_spare};
     const std::string table = format_table(status, on_terminal_);
 
-    if (on_terminal_) return draw(table);
+    if (on_terminal_) {
+      draw(table);
+      return;
+    }
     if (table != last_table_) tcp::print(table);
     last_table_ = table;
   }

@@ -9,8 +9,11 @@ namespace octet::raft {
 void Raft::on(const ElectionTimeout&, Context& ctx) {
   if (!members().contains(ctx.id()) && !is_being_removed(ctx.id())) return;
 
-  if (config_.pre_vote) return start_pre_vote(ctx);
-  become_candidate(Campaign::election, ctx);
+  if (config_.pre_vote) {
+    start_pre_vote(ctx);
+  } else {
+    become_candidate(Campaign::election, ctx);
+  }
 }
 
 /// Starts an election by incrementing the term, voting for ourselves and requesting votes (§5.2).

@@ -10,8 +10,14 @@
 namespace octet::raft {
 
 void Raft::on(const Propose& proposal, Context& ctx) {
-  if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
-  if (transferee_) return ctx.emit(NotLeader{proposal.command, transferee_});
+  if (role_ != Role::leader) {
+    ctx.emit(NotLeader{proposal.command, leader_});
+    return;
+  }
+  if (transferee_) {
+    ctx.emit(NotLeader{proposal.command, transferee_});
+    return;
+  }
 
   append(command_of({.command = proposal.command}));
   replicate(ctx);
@@ -23,7 +29,10 @@ void Raft::append(std::string command) {
 }
 
 void Raft::on(const HeartbeatTimeout&, Context& ctx) {
-  if (!is_quorum_active(ctx)) return become_follower(ctx);
+  if (!is_quorum_active(ctx)) {
+    become_follower(ctx);
+    return;
+  }
 
   if (config_.reads == Reads::lease) round_ = next_round(ctx);  // renews the lease
   for (auto& [server, follower] : followers_) {
@@ -71,7 +80,8 @@ void Raft::send_entries(NodeId to, Context& ctx) {
   Progress& follower = followers_.at(to);
   if (follower.next <= log_.snapshot().index) {
     follower.window.resize(config_.max_in_flight, follower.next);  // a snapshot fills the window
-    return send_chunk(to, ctx);
+    send_chunk(to, ctx);
+    return;
   }
 
   const Index prev = follower.next - 1;
@@ -111,10 +121,11 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
 
   const Index prev = request.prev_log_index;
   if (!log_.matches(prev, request.prev_log_term)) {
-    return ctx.send(leader, AppendReply{.term = current_term_,
-                                        .success = false,
-                                        .next = log_.conflict_index(prev),
-                                        .round = request.round});
+    ctx.send(leader, AppendReply{.term = current_term_,
+                                 .success = false,
+                                 .next = log_.conflict_index(prev),
+                                 .round = request.round});
+    return;
   }
 
   // Truncate only from the first conflicting entry, because this request might be a delayed one,
@@ -147,7 +158,11 @@ void Raft::on(const AppendReply& reply, NodeId server, Context& ctx) {
   Progress& follower = followers_.at(server);
   follower.last_reply = ctx.now();
   follower.round = std::max(follower.round, reply.round);
-  reply.success ? follower.on_accepted(reply.next) : follower.on_rejected(reply.next);
+  if (reply.success) {
+    follower.on_accepted(reply.next);
+  } else {
+    follower.on_rejected(reply.next);
+  }
 
   advance_commit_index(ctx);
   replicate(ctx);

@@ -40,7 +40,10 @@ class FileWatch {
 
   /// No change can be missed, because the kernel queues events between calls.
   void wait() {
-    if (poll_interval_) return std::this_thread::sleep_for(*poll_interval_);
+    if (poll_interval_) {
+      std::this_thread::sleep_for(*poll_interval_);
+      return;
+    }
     alignas(inotify_event) std::array<char, 4096> events;
     if (read(events_.number(), events.data(), events.size()) < 0 && errno != EINTR) {
       throw std::system_error(errno, std::generic_category(), "wait for the file to change");

@@ -26,7 +26,8 @@ class CsvFile {
 
   /// Returns the error from reading the file, without the leading path.
   std::string problem(const ChunkLimits& limits = {}) const {
-    return error_of<std::runtime_error>([&] { read(limits, true); }).erase(0, path.string().size());
+    return error_of<std::runtime_error>([&] { read(limits, /*is_final=*/true); })
+        .erase(0, path.string().size());
   }
 
   TemporaryFolder folder;
@@ -51,15 +52,15 @@ TEST(CsvFile, ALineBreakInQuotesBelongsToTheRecord) {
 TEST(CsvFile, WaitsForTheLineBreak) {
   const CsvFile file("1\n2");
   EXPECT_EQ(texts_of(file.read()), Texts({"1"}));
-  const Chunk whole = file.read({}, true);
+  const Chunk whole = file.read({}, /*is_final=*/true);
   EXPECT_EQ(texts_of(whole), Texts({"1", "2"}));
   EXPECT_EQ(whole.end.byte, 3);
-  EXPECT_TRUE(read_csv(file.path, whole.end, {}, true).records.empty());
+  EXPECT_TRUE(read_csv(file.path, whole.end, {}, /*is_final=*/true).records.empty());
 }
 
 TEST(CsvFile, RecordsBetweenTwoPositionsStayTheSame) {
   const CsvFile file("1\n2");
-  const Chunk whole = file.read({}, true);
+  const Chunk whole = file.read({}, /*is_final=*/true);
   std::ofstream(file.path, std::ios::app) << "3\n4\n";
   EXPECT_EQ(texts_of(read_csv_between(file.path, {}, whole.end)), Texts({"1", "2"}));
 }
@@ -67,7 +68,7 @@ TEST(CsvFile, RecordsBetweenTwoPositionsStayTheSame) {
 TEST(CsvFile, ReportsAnUnclosedQuote) {
   const CsvFile file("1\n2,\"a\nb\n");
   EXPECT_EQ(texts_of(file.read()), Texts({"1"}));
-  EXPECT_THROW(read_csv(file.path, file.read().end, {}, false), Incomplete);
+  EXPECT_THROW(read_csv(file.path, file.read().end, {}, /*is_final=*/false), Incomplete);
   EXPECT_EQ(CsvFile("\"a\nb\n").problem(), ":1: a quote is not closed");
   EXPECT_EQ(CsvFile("\"a\nb\n").problem({.bytes = 4}),
             ":1: a record has more than 4 bytes; maybe a quote is not closed");
@@ -77,7 +78,7 @@ TEST(CsvFile, ReportsAMisplacedQuote) {
   const CsvFile file("1\n2\n\"a\"b\n");
   const Chunk chunk = file.read();
   EXPECT_EQ(texts_of(chunk), Texts({"1", "2"}));
-  EXPECT_THROW(read_csv(file.path, chunk.end, {}, false), std::runtime_error);
+  EXPECT_THROW(read_csv(file.path, chunk.end, {}, /*is_final=*/false), std::runtime_error);
   EXPECT_EQ(CsvFile("a\"b\n").problem(),
             ":1: a quote is in the wrong place; write \"\" for a quote inside quotes");
 }
@@ -87,7 +88,7 @@ TEST(CsvFile, SkipsTheByteOrderMark) {
   const Chunk chunk = file.read({.records = 1});
   EXPECT_EQ(texts_of(chunk), Texts({"\"x\",y"}));
   EXPECT_EQ(chunk.records[0].columns, Texts({"x", "y"}));
-  EXPECT_EQ(texts_of(read_csv(file.path, chunk.end, {}, false)), Texts({"2"}));
+  EXPECT_EQ(texts_of(read_csv(file.path, chunk.end, {}, /*is_final=*/false)), Texts({"2"}));
   EXPECT_EQ(texts_of(read_csv_between(file.path, {}, chunk.end)), texts_of(chunk));
 }
 
@@ -103,13 +104,13 @@ TEST(CsvFile, AFileThatIsBeingSavedWaits) {
   const Position end = file.read().end;
 
   file.save("");
-  EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
+  EXPECT_THROW(read_csv(file.path, end, {}, /*is_final=*/false), Incomplete);
 
   std::filesystem::remove(file.path);
-  EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
+  EXPECT_THROW(read_csv(file.path, end, {}, /*is_final=*/false), Incomplete);
 
   file.save("1\n2\n");
-  EXPECT_EQ(texts_of(read_csv(file.path, end, {}, false)), Texts({"2"}));
+  EXPECT_EQ(texts_of(read_csv(file.path, end, {}, /*is_final=*/false)), Texts({"2"}));
 }
 
 TEST(CsvFile, ChangesBeforeThePositionAreRefused) {
@@ -119,8 +120,9 @@ TEST(CsvFile, ChangesBeforeThePositionAreRefused) {
   file.save("one\n2\nthree\n");
   // The error must not be an Incomplete, which would tell the caller to wait and retry. If it were,
   // error_of<Incomplete>() would swallow it and EXPECT_THROW would fail.
-  EXPECT_THROW(error_of<Incomplete>([&] { read_csv(file.path, chunk.end, {}, false); }),
-               std::runtime_error);
+  EXPECT_THROW(
+      error_of<Incomplete>([&] { read_csv(file.path, chunk.end, {}, /*is_final=*/false); }),
+      std::runtime_error);
   EXPECT_THROW(read_csv_between(file.path, {}, chunk.end), std::runtime_error);
 }
 

@@ -53,7 +53,10 @@ int main(int argc, char** argv) {
   app.add_option("--folder", options.folder)->group("");
 
   return octet::run_main(app, argc, argv, [&] {
-    if (worker != 0) return run_worker(options, worker);
-    run_with_hint(options);
+    if (worker != 0) {
+      run_worker(options, worker);
+    } else {
+      run_with_hint(options);
+    }
   });
 }

@@ -25,7 +25,7 @@ int main(int argc, char** argv) {
   app.add_option(
          "--split-size", options.job.split_bytes,
          "Input size per map task, such as 16MB; default: two tasks per worker, up to 256 MB each")
-      ->transform(CLI::AsSizeValue(false));
+      ->transform(CLI::AsSizeValue(/*kb_is_1000=*/false));
   app.add_option("--kill-after", options.kill_after, "Kill a worker after this many seconds")
       ->check(CLI::NonNegativeNumber);
 
@@ -37,7 +37,10 @@ int main(int argc, char** argv) {
 
   return octet::run_main(app, argc, argv, [&] {
     if (options.job.reduce_tasks == 0) options.job.reduce_tasks = options.workers;
-    if (worker != 0) return run_worker(options.job, worker);
-    run_job(options);
+    if (worker != 0) {
+      run_worker(options.job, worker);
+    } else {
+      run_job(options);
+    }
   });
 }

@@ -9,6 +9,7 @@
 #include <memory>
 #include <sstream>
 
+#include "runtime/contains.h"
 #include "runtime/tcp/control_connection.h"
 #include "runtime/tcp/operator.h"
 #include "runtime/tcp/spawn.h"
@@ -50,8 +51,7 @@ class Operator {
       connections_.at(gateway).ask("input " + std::string(line));
     } else if (command == "accounts") {
       asio::co_spawn(io_, [this] { return show_accounts(); }, tcp::rethrow);
-    } else if (command == "lie" && std::ranges::count(replicas_, NodeId(id)) > 0 &&
-               parse_behavior(how)) {
+    } else if (command == "lie" && contains(replicas_, NodeId(id)) && parse_behavior(how)) {
       behaviors_[id] = *parse_behavior(how);
       find_colluders();
     } else if (!command.empty()) {

@@ -63,8 +63,9 @@ void run(const net::Address& listen, const asio::ip::tcp::endpoint& at) {
 
 /// Throws std::invalid_argument if the command line is wrong.
 asio::ip::tcp::endpoint checked_endpoint(const net::Address& listen, bool is_open) try {
-  if (listen.port == 0 || listen.port > 65532)
+  if (listen.port == 0 || listen.port > 65532) {  // the editors use the next three ports
     throw std::invalid_argument("choose a port from 1 to 65532");
+  }
   check_open_port(listen, is_open);
   return endpoint_of(listen);
 } catch (const std::runtime_error& unknown_host) {

@@ -59,7 +59,10 @@ GRADED_TEST(MyPart, SurvivesAPartition, 2, "a text is delivered after a partitio
     world.isolate(receiver);
     send(world, "a");
 
-    world.run_for(5s).heal().run_for(1s);
+    world.run_for(5s);
+
+    world.heal();
+    world.run_for(1s);
     expect_delivered(world, "a");
   });
 }

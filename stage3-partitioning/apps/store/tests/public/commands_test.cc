@@ -53,7 +53,7 @@ TEST(StoreCommands, SiblingsAreAnArray) {
   EXPECT_EQ(shown({}), "$-1\r\n");
   EXPECT_EQ(shown({""}), "$0\r\n\r\n");
   EXPECT_EQ(shown({"a", "b"}), "*2\r\n$1\r\na\r\n$1\r\nb\r\n");
-  EXPECT_EQ(shown({"a"}, true), "*2\r\n$2\r\n63\r\n$1\r\na\r\n");
+  EXPECT_EQ(shown({"a"}, /*with_context=*/true), "*2\r\n$2\r\n63\r\n$1\r\na\r\n");
   EXPECT_TRUE(failure(Failed{1}).starts_with("-FAILED "));
   EXPECT_TRUE(failure(Unknown{1}).starts_with("-UNKNOWN "));
 }

@@ -63,7 +63,7 @@ TEST(Report, CountsWhatHasToMove) {
 TEST(Report, FormatsAsATable) {
   const States states = {
       {1, {true, view_with({{Slot{0}, {{"a", {"1"}}}}, {Slot{2}, {}}})}}, {2, {true, {}}}, {3, {}}};
-  EXPECT_EQ(to_string(report_of(maps, states), maps, false),
+  EXPECT_EQ(to_string(report_of(maps, states), maps, /*with_colors=*/false),
             R"(map 2: 2 partitions, 2 replicas of each; 3 nodes have their 4 slots
 since map 1, 2 slots with 0 keys had to move; not arrived yet: 0
 

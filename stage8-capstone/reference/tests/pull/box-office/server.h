@@ -45,7 +45,10 @@ class Server {
     announce(ctx);
 
     const auto* const browse = std::get_if<Browse>(&job.request.operation);
-    if (browse == nullptr) return claim(job, ctx);
+    if (browse == nullptr) {
+      claim(job, ctx);
+      return;
+    }
     if (!uses("polling")) refresh(ctx);
     job.reply(ctx.now() < expiry_ ? Result(maps_.at(browse->section)) : Unavailable{}, ctx);
   }
@@ -103,13 +106,19 @@ class Server {
 
   void claim(const Job& job, Context& ctx) {
     const auto check_owner = [=, this](const kv::Result& owner, Context& later) {
-      if (std::get<kv::Value>(owner).value == job.order()) return sell(job, later);
+      if (std::get<kv::Value>(owner).value == job.order()) {
+        sell(job, later);
+        return;
+      }
       job.reply(SoldOut{}, later);
     };
     call(kv::Cas{job.seat(), "", job.order()}, ctx,
          [=, this](const kv::Result& result, Context& later) {
            if (later.now() > job.deadline) return;  // the next attempt will finish the purchase
-           if (std::get<kv::Swapped>(result).swapped) return sell(job, later);
+           if (std::get<kv::Swapped>(result).swapped) {
+             sell(job, later);
+             return;
+           }
            call(kv::Get{job.seat()}, later, check_owner);
          });
   }

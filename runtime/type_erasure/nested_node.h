@@ -5,7 +5,7 @@
 
 #include "runtime/type_erasure/any_node.h"
 
-namespace octet::bank {
+namespace octet {
 
 /// Gives a type-erased node value semantics, allowing it to be a member of another node.
 class NestedNode {
@@ -31,4 +31,4 @@ class NestedNode {
   std::unique_ptr<AnyNode> node_;
 };
 
-}  // namespace octet::bank
+}  // namespace octet
