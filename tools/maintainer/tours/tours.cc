@@ -116,6 +116,7 @@ Checks check_tours(const Request& request) {
           request.project, stage, lab::SolutionKind::reference,
           lab::grader_target(stage, lab::SolutionKind::reference) + '.' + part.id);
       const fs::path lesson = stage.folder / part.lesson();
+
       jobs.emplace_back(
           "the tour of " + part.id + " shows a run of the reference",
           [=, &request, &stage, id = part.id, tour = *runs.tour] {

@@ -163,6 +163,7 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
   std::map<std::string, CompilerErrors> errors;  // by failed output file
   CompilerErrors* current = nullptr;
   std::optional<Progress> progress(std::in_place, "building " + title_of(request));
+
   const int status = log.run(command, [&](std::string_view line) {
     int done = 0;
     int total = 0;

@@ -109,6 +109,7 @@ void CompilerErrors::read(std::string_view full_line) {
       is_out_of_resources_ = true;
       return;
     }
+
     errors_.push_back({location, readable(match[3])});
     name_handler(errors_.back());
   } else if (std::regex_search(line.begin(), line.end(), match, undefined)) {

@@ -74,6 +74,7 @@ int grade_submission(const GradingJob& job) {
     const Submission submission = read_submission(job.submission, job.stage);
     remarks = remarks_on(submission, job);
     if (!remarks.empty()) fmt::print(stderr, "{}\n", remarks);
+
     const int status = compile_and_grade(job, submission);
     gradescope::add_remarks(job.settings.gradescope, remarks);
     return status;

@@ -183,6 +183,7 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
     if (bare == version_header)
       std::erase_if(contents, [](char c) { return c >= '0' && c <= '9'; });
     contents.insert(0, access(path.c_str(), X_OK) == 0 ? "x" : "-");
+
     if (name.starts_with(in_tree)) input.file = bare.substr(in_tree.size());
     next = included_by(contents);
   }

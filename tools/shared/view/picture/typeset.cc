@@ -138,6 +138,7 @@ Label label_beside(const Row& row, const std::string& text, const Layout& layout
           .at = {row.mark.x + (is_left ? -offset : offset), row.mark.y + baseline_offset + shift},
           .is_left = is_left,
           .text = ellipsize(text, room, label_size)};
+
       // Prefer a label that is untruncated, level with the mark and to its right.
       const double cost = overlap_length(label, layout.arrows) + (shift == 0 ? 0 : shift_cost) +
                           (is_left ? left_cost : 0) + (preferred - room) / 2 +

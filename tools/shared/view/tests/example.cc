@@ -160,6 +160,7 @@ Trace faulty_run(std::uint32_t requests) {
     world.note("node 4 is back");
   });
   world.at(1500ms, [&world] { world.heal(); });
+
   world.run_for(requests * 60ms - 1ms);
 
   return {.title = "Ping.RandomFaults",
