@@ -60,7 +60,9 @@ class FreshTree {
   void commit() const {
     const char* const script = R"sh(
       export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME,EMAIL}=x
-      git init -qb main; git add .; git commit -qm work)sh";
+      git init --quiet --initial-branch main
+      git add .
+      git commit --quiet --message work)sh";
     must_run({"env", "-C", tree_, "bash", "-ec", script});
   }
 
@@ -107,6 +109,10 @@ TEST(Launcher, HelpFitsEightyColumns) {
       EXPECT_LE(line.size(), 80U) << file << ": " << line;
     }
   }
+}
+
+TEST(Launcher, TheListOfSubcommandsFitsOneScreen) {
+  EXPECT_LE(lines_of(read_file(OCTET_ROOT "/tools/help/lab.txt")).size(), 24U);
 }
 
 TEST(Launcher, PrintsTheVersionWithoutABuild) {
@@ -229,13 +235,7 @@ TEST(SshAdvice, GivesACommandOnlyOverSsh) {
 
 TEST(Connect, ACopyOfATemplateGetsAReleaseThatItHasMissed) {
   const TemporaryFolder folder;
-  const char* const script = R"sh(
-    export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME,EMAIL}=x
-    save() { git -C $1 init -qb main; echo $1 >$1/$2; git -C $1 add .; git -C $1 commit -qm $1; }
-    mkdir -p course/tools; cp "$0"/tools/connect course/tools; save course lab; save course stage1
-    mkdir copy; cp -r course/* copy; save copy notes; save copy stage1; save course stage2
-    cd copy; tools/connect ../course; git pull -q --no-rebase --no-edit course main; cat stage?)sh";
-  const Captured ran = capture({"env", "-C", folder.path(), "bash", "-ec", script, OCTET_ROOT});
+  const Captured ran = capture({OCTET_ROOT "/tools/tests/scripts/connect-copy", folder.path()});
   EXPECT_TRUE(ran.output.ends_with("copy\ncourse\n")) << ran.output;
 }
 

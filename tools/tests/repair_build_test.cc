@@ -9,14 +9,7 @@ namespace {
 /// Builds a program that prints "old", runs `fault`, rebuilds, and returns the program's output.
 std::string output_after(const std::string& fault) {
   const TemporaryFolder tree;
-  const std::string script = R"sh(
-    set -e; cd "$0"; mkdir -p build/dev stage1; repair=$1
-    printf '%s\n' 'rule cc' ' command = c++ $in -o $out' 'build grader: cc ../../stage1/a.cc' >build/dev/build.ninja
-    write() { echo "int main() { __builtin_puts(\"$1\"); }" >$2; }
-    build() { "$repair"; ninja -C build/dev >/dev/null; }
-    write new copy.cc; write old stage1/a.cc; build; eval "$2"; build; build/dev/grader)sh";
-  constexpr auto repair = OCTET_ROOT "/tools/repair-build";
-  return capture({"bash", "-c", script, tree.path(), repair, fault}).output;
+  return capture({OCTET_ROOT "/tools/tests/scripts/build-after-fault", tree.path(), fault}).output;
 }
 
 TEST(RepairBuild, AnOlderFileIsCompiled) {
@@ -28,7 +21,7 @@ TEST(RepairBuild, AFileThatCameWithItsFolderIsCompiled) {
 }
 
 TEST(RepairBuild, WhatAnotherCommandHasBuiltStays) {
-  EXPECT_EQ(output_after("write new stage1/a.cc; ninja -C build/dev >/dev/null; $repair; "
+  EXPECT_EQ(output_after("write new stage1/a.cc; ninja -C build/dev >/dev/null; repair; "
                          "ninja -C build/dev | tail -n 1"),
             "ninja: no work to do.\nnew\n");
 }
@@ -36,7 +29,7 @@ TEST(RepairBuild, WhatAnotherCommandHasBuiltStays) {
 TEST(RepairBuild, ANewDrillIsCompiledOnce) {
   EXPECT_EQ(output_after("mkdir d; ln -s ../d stage1/drill; write new stage1/drill/a.cc; "
                          "sed -i s,a.cc,drill/a.cc, build/dev/build.ninja; "
-                         "ninja -C build/dev >/dev/null; $repair; $repair; "
+                         "ninja -C build/dev >/dev/null; repair; repair; "
                          "ninja -C build/dev | tail -n 1"),
             "ninja: no work to do.\nnew\n");
 }

@@ -10,19 +10,8 @@ namespace {
 /// exit status, followed by the words in `files`: by default, two of part a and one of part b.
 std::string update_after(const std::string& work, const std::string& files = "stage1/starter/*/*") {
   const TemporaryFolder tree;
-  const std::string script = R"sh(
-    set -e; cd "$0"; a=stage1/starter/a b=stage1/starter/b
-    export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME,EMAIL}=ann
-    commit() { git add --all; git commit -qm work; }
-    publish() (
-      cd ours; rm -rf old.h; mkdir -p $a $b; echo $1 | tee $a/1 $a/2 $b/1 >lab; echo code >$1.h
-      echo "add_part(1a POINTS 5 SAFETY $1)" >stage1/CMakeLists.txt
-      printf "$1 %s\n" a b >stage1/starter.digests; commit)
-    git init -q -b main ours; publish old; git clone -q ours hers; publish new
-    cd hers; eval "$2"; git fetch -q
-    set +e; bash <"$1" &>/dev/null; echo $? $(cat $3))sh";
-  constexpr auto update = OCTET_ROOT "/tools/update";
-  return capture({"bash", "-c", script, tree.path(), update, work, files}).output;
+  constexpr auto script = OCTET_ROOT "/tools/tests/scripts/update-after-work";
+  return capture({script, tree.path(), work, files}).output;
 }
 
 TEST(Update, KeepsEveryFileOfABegunPart) {

@@ -27,7 +27,12 @@ Command some_files_in(const fs::path& path) {
 
 bool can_read_one(const jail::Jail& jail, const Command& files) {
   constexpr int none_is_readable = 7;
-  Command command = {"sh", "-c", R"(for file; do true <"$file" && exit; done; exit 7)", "sh"};
+  const char* const script = R"(
+      for file in "$@"; do
+        if true <"$file"; then exit 0; fi
+      done
+      exit 7)";
+  Command command = {"sh", "-c", script, "sh"};
   add_words(command, files);
   const Captured ran = capture(jail::jailed(command, jail));
   if (ran.status == 0 || ran.status == none_is_readable) return ran.status == 0;

@@ -46,8 +46,14 @@ std::string preprocessed(const lab::SolutionFiles& files, const std::string& fol
   lab::write_file(root / "@unit.cc", unit);
 
   // The first pass lists the headers, so that empty files can stand in for the missing ones.
-  const char* const script = R"sh(exec 2>@errors; set -- "$0" -std=c++20 -w -nostdinc -I. ./@unit.cc
-      headers=$("$@" -M -MG); mkdir -p $(dirname $headers); touch $headers; exec "$@" -E -P)sh";
+  const char* const script = R"sh(
+      exec 2>@errors
+      preprocess() { "$0" -std=c++20 -w -nostdinc -I. ./@unit.cc "$@"; }
+
+      headers=$(preprocess -M -MG)
+      mkdir -p $(dirname $headers)
+      touch $headers
+      preprocess -E -P)sh";
   const lab::Captured ran = lab::capture(
       jail::jailed({"sh", "-c", script, OCTET_COMPILER}, {.writable = {root},
                                                           .folder = root,

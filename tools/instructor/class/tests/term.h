@@ -47,7 +47,11 @@ class Term {
   /// Commits the student's files, amending the last commit if `amends` is set, and returns the
   /// hash.
   std::string commit(const std::string& student, plan::Timestamp date, bool amends = false) const {
-    const char* const script = R"(cd "$0" && git init -q -b main --template= && git add . &&
+    const char* const script = R"(
+        set -e
+        cd "$0"
+        git init -q -b main --template=
+        git add .
         git -c user.name=x -c user.email=x@y commit -q --allow-empty -m $$ --date "$1" $2)";
     lab::must_run({"sh", "-c", script, path(student),
                    fmt::format("@{} +0000", date.time_since_epoch().count()),

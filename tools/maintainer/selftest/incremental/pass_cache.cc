@@ -40,11 +40,22 @@ PassCache PassCache::of_machine(const lab::Project& project) {
     return lab::capture({"env", "-C", project.root(), "sh", "-c", "exec 2>/dev/null; " + script})
         .output;
   };
-  const std::filesystem::path folder = lab::last_line(ask(
-      R"(d=${XDG_CACHE_HOME:-$HOME/.cache}/octet; mkdir -p "$d" || d=$PWD/.lab/cache; echo "$d")"));
-  const std::string machine =
-      ask("uname -srm; id -u; ls .conda/conda-meta; rpm -qa; pacman -Q; "
-          "grep -hE 'COMPILER_(ID|VERSION) ' build/dev/CMakeFiles/*/CMakeCXXCompiler.cmake");
+
+  const std::filesystem::path folder = lab::last_line(ask(R"(
+      folder=${XDG_CACHE_HOME:-$HOME/.cache}/octet
+      if ! mkdir -p "$folder"; then
+        folder=$PWD/.lab/cache
+      fi
+      echo "$folder")"));
+
+  // A package manager that this machine lacks prints nothing.
+  const std::string machine = ask(R"(
+      uname -srm
+      id -u
+      ls .conda/conda-meta
+      rpm -qa
+      pacman -Q
+      grep -hE 'COMPILER_(ID|VERSION) ' build/dev/CMakeFiles/*/CMakeCXXCompiler.cmake)");
   return {folder / file_name_of(machine), ask("dpkg-query -W")};
 }
 

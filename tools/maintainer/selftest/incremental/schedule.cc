@@ -70,8 +70,10 @@ void sort_by_urgency(std::vector<StaleTask>& tasks, const std::map<std::string, 
 std::pair<lab::Captured, Timing> capture_timed(lab::Command command) {
   const TemporaryFolder folder;
   const std::string file = folder.path() / "time";
-  command.insert(command.begin(),
-                 {"bash", "-c", R"(TIMEFORMAT='%R %U %S'; { time "$@" 2>&1; } 2>"$0")", file});
+  const char* const script = R"(
+      TIMEFORMAT='%R %U %S'
+      { time "$@" 2>&1; } 2>"$0")";
+  command.insert(command.begin(), {"bash", "-c", script, file});
   const lab::Captured ran = lab::capture(command);
 
   double elapsed = 0;

@@ -16,8 +16,8 @@ std::string problem_if(const std::string& fails) {
   const TemporaryFolder folder;
   const auto program = folder.path() / "grader";
   lab::write_file(program, "#!/bin/sh\nfirst=$2 last=$(($2 + $4 - 1))\nfails=$((" + fails + R"())
-for results; do :; done
-[ $fails = 1 ] && passed=false || passed=true
+for argument in "$@"; do results=$argument; done
+if [ $fails = 1 ]; then passed=false; else passed=true; fi
 cat > "$results" <<END
 {"score": 0, "parts": [],
  "tests": [{"name": "A.B", "part": "1a", "passed": $passed, "output": "why", "fingerprint": "$first"},
