@@ -180,6 +180,7 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
            });
   };
   const auto is_missing_subcommand = [&](const std::string& line) {
+    if (line.starts_with("For instructors")) return true;  // lists all of the staff's subcommands
     return line.starts_with("  ") &&
            !can_run("./lab " + line.substr(2, line.find(' ', 2) - 2), tree, stages);
   };
@@ -191,13 +192,7 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
     Lines lines = visible_lines(lab::lines_of(read_file(file)), tree, stages);
     if (file == tree / "README.md" || file == tree / "docs/README.md")
       std::erase_if(lines, names_missing);
-    if (file == tree / "tools/help/lab.txt") {
-      std::erase_if(lines, is_missing_subcommand);
-      for (std::size_t i = 1; i < lines.size(); ++i) {
-        if (lines[i].empty() && lines[i - 1].ends_with(':'))
-          lines[i - 1].clear();  // heading of an empty group
-      }
-    }
+    if (file == tree / "tools/help/lab.txt") std::erase_if(lines, is_missing_subcommand);
 
     lines = without_commands_that_fail(lines, tree, stages);
     lab::write_file(file, to_string(lines, file.parent_path(), shown));
