@@ -8,6 +8,7 @@
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/code_rules.h"
+#include "tools/maintainer/selftest/incremental/shell_scripts.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/source/declarations.h"
@@ -120,6 +121,17 @@ Check check_test_files(const lab::Project& project) {
   return {"every test file can be hidden on its own", problems};
 }
 
+Check check_shell_scripts(const fs::path& root) {
+  if (!lab::is_installed("shellcheck")) return skipped("shellcheck is missing");
+
+  lab::Command command = {"env", "-C", root, "shellcheck", "--norc", "--format=gcc"};
+  lab::add_words(command, shell_scripts(root));
+  const lab::Captured ran = lab::capture(command);
+  return {
+      "every shell script passes ShellCheck",
+      ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
+}
+
 }  // namespace
 
 Checks check_format(const Request& request) {
@@ -128,8 +140,12 @@ Checks check_format(const Request& request) {
   for (const fs::path& file : lab::tree_files(root, {".cc", ".h"}))
     files[file.lexically_relative(root)] = read_file(file);
 
-  Checks checks = {check_names(files), check_includes(files), check_draws(files),
-                   check_assertions(files), check_test_files(request.project)};
+  Checks checks = {check_names(files),
+                   check_includes(files),
+                   check_draws(files),
+                   check_assertions(files),
+                   check_test_files(request.project),
+                   check_shell_scripts(root)};
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
     return checks;
@@ -137,11 +153,17 @@ Checks check_format(const Request& request) {
 
   lab::Command command = {clang_format, "--dry-run", "-Werror"};
   for (const auto& [name, code] : files) command.push_back(root / name);
-  const std::string diagnostics = lab::capture(command).output;
+  const lab::Captured ran = lab::capture(command);
   for (const auto& [name, code] : files) {
-    const bool is_unformatted = diagnostics.find((root / name).string() + ":") != name.npos;
+    const bool is_unformatted = ran.output.find((root / name).string() + ":") != name.npos;
     checks.push_back({name + " is formatted",
                       is_unformatted ? fmt::format("run {} -i {}", clang_format, name) : ""});
+  }
+
+  // If clang-format crashes or rejects its configuration, it names no file.
+  if (ran.status != 0 && ran.output.find("clang-format-violations") == std::string::npos) {
+    checks.push_back({"clang-format can check the files",
+                      fmt::format("it exited with status {}\n{}", ran.status, ran.output)});
   }
   return checks;
 }

@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 #include <fnmatch.h>
 
+#include <algorithm>
+#include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <regex>
 
 #include "runtime/read_file.h"
+#include "tools/maintainer/selftest/incremental/shell_scripts.h"
 #include "tools/maintainer/selftest/texts/shown_commands.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/system/errors.h"
@@ -182,6 +185,12 @@ std::vector<Task> list_tasks(const lab::Project& project) {
                                          "tools/packages/test.txt"});
     for (const std::string& label : task.labels)
       task.reads.push_back("tools/packages/test-" + label + ".*");
+
+    // Most scripts have no extension, so no pattern in READS could select them.
+    if (task.name == "format") {
+      std::ranges::copy(shell_scripts(project.root()), std::back_inserter(task.reads));
+    }
+
     for (const lab::StageFolder& stage : stages) {
       for (const lab::Part& part : stage.parts) {
         if (task.name.ends_with("mutants." + part.id)) add_parts_of_catalog(task, stage, part);

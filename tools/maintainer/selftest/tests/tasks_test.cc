@@ -83,6 +83,12 @@ TEST(Editing, AnyReadmeOrUnitTestAffectsFewTasks) {
   }
 }
 
+TEST(Editing, AShellScript) {
+  for (const char* script : {"lab", "tools/progress.sh", ".ci/gate"}) {
+    expect_edit(script, "format", "digests");
+  }
+}
+
 TEST(Editing, APackageList) {
   expect_edit("tools/packages/build.txt", ".*", "");
   expect_edit("tools/packages/test-lint.txt", "lint.*", "mutants.*");
