@@ -1,12 +1,20 @@
+# Runs the fixed gate on each pull request, and again once it is merged. nightly.yml runs everything else.
 name: test
 on:
-  push:
   pull_request:
-  schedule: [{cron: '17 */6 * * *'}]  # catches up on whatever the pushes still owe
+  push:
+    branches: [main]
+
 permissions:
   contents: read
+
+# A new commit cancels the run that it supersedes.
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
-  test:
+  gate:
     strategy:
       fail-fast: false
       matrix:
@@ -17,21 +25,16 @@ jobs:
       options: --privileged --init  # the jail and the hosts need namespaces
     timeout-minutes: 90
     env:
-      XDG_CACHE_HOME: /var/cache/ci
-      CCACHE_MAXSIZE: 2G
+      CCACHE_DIR: /var/cache/ccache
+      CCACHE_MAXSIZE: 1G
     steps:
       - run: apt-get update && apt-get install -y git
       - uses: actions/checkout@v4
         with: {fetch-depth: 31}  # the last 30 commits decide the order of the tests
-      - uses: actions/cache/restore@v4
-        id: cache
+      - uses: actions/cache@v4  # only object files, which make the gate faster but can't change its verdict
         with:
-          path: /var/cache/ci
-          key: ${{ matrix.image }}-${{ github.run_id }}-${{ github.run_attempt }}
+          path: ${{ env.CCACHE_DIR }}
+          key: ${{ matrix.image }}-${{ github.sha }}
           restore-keys: ${{ matrix.image }}-
-      - run: chown -R root . && .ci/run
-      - uses: actions/cache/save@v4
-        if: always()
-        with:
-          path: /var/cache/ci
-          key: ${{ steps.cache.outputs.cache-primary-key }}
+      - run: chown -R root .
+      - run: .ci/gate

@@ -151,7 +151,7 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
   for (const lab::StageFolder& stage : stages) withhold_solutions(tree, stage, solved);
 
   fs::create_directories(tree / ".github/workflows");
-  for (const char* name : {"book.yml", "grade.yml", "grade-last-stage"}) {
+  for (const char* name : {"grade.yml", "grade-last-stage"}) {
     fs::copy(ours / "github" / name, tree / ".github/workflows");
   }
 

@@ -7,6 +7,7 @@
 
 #include "runtime/contains.h"
 #include "tools/maintainer/selftest/incremental/schedule.h"
+#include "tools/maintainer/selftest/incremental/shards.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/system/files.h"
@@ -21,6 +22,7 @@ constexpr int owed_status = 4;
 struct Options {
   std::vector<std::string> words;  // names of suites, tasks, stages and parts
   selftest::Settings settings;
+  std::string shard;  // empty if the run is not divided
   unsigned minutes = 45;
   bool list = false;
   bool fresh = false;
@@ -188,6 +190,17 @@ int print_durations(const Project& project, const std::vector<selftest::Task>& t
   return 0;
 }
 
+/// Narrows `tasks` down to those of a shard, if one is named.
+std::vector<selftest::Task> in_shard(const Project& project, const std::string& name,
+                                     const std::vector<selftest::Task>& tasks) {
+  if (name.empty()) return tasks;
+
+  const selftest::Shard shard = selftest::find_shard(project, name, tasks);
+  fmt::print("shard {}: {} of {} tasks, about {:.0f} minutes on two cores from scratch\n", name,
+             shard.tasks.size(), tasks.size(), shard.predicted_minutes());
+  return shard.tasks;
+}
+
 int run_tasks(const selftest::Request& request, const Labels& suites, const Labels& subjects,
               const Options& options) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(options.minutes);
@@ -201,7 +214,8 @@ int run_tasks(const selftest::Request& request, const Labels& suites, const Labe
   }
   // Installing packages can enable more tests, so we select the tasks again afterward.
   install_packages(project, {lists.begin(), lists.end()});
-  const auto tasks = select_tasks(project, suites, subjects);
+  // Every shard has installed the same packages, so they all divide up the same list.
+  const auto tasks = in_shard(project, options.shard, select_tasks(project, suites, subjects));
 
   const auto outcomes = run_stale(project, tasks, selftest::PassCache::of_machine(project),
                                   {deadline, options.fresh});
@@ -237,7 +251,13 @@ int test(const Project& project, const Options& options) {
     throw UsageError(
         "these options require a suite that supports them, as in: ./lab test grades 4 --seeds 20");
   }
-  if (options.durations) return print_durations(project, select_tasks(project, suites, subjects));
+  if (!options.shard.empty() && options.words != Labels{"all"}) {
+    throw UsageError("--shard divides the complete run, as in: ./lab test all --shard stage4");
+  }
+  if (options.durations) {
+    const auto tasks = select_tasks(project, suites, subjects);
+    return print_durations(project, in_shard(project, options.shard, tasks));
+  }
 
   install_packages(project, {"test.txt"});
   const int status = named.empty() ? 0 : run_suites(named, request);
@@ -248,6 +268,7 @@ int test(const Project& project, const Options& options) {
 
 void define(CLI::App& app, Options& options) {
   app.add_option("SUITE", options.words);
+  app.add_option("--shard", options.shard);
   app.add_flag("--list", options.list);
   app.add_flag("--fresh", options.fresh);
   app.add_flag("--durations", options.durations);
