@@ -13,6 +13,7 @@
 
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
+#include "runtime/process/crash_report.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/storage/first_members.h"
 #include "runtime/tcp/endpoints.h"
@@ -166,6 +167,8 @@ const char* explain(const std::system_error& error) {
 }  // namespace
 
 int run_process(int argc, char** argv, const Program& program) {
+  report_crashes();
+
   CLI::App app("Run a node of the protocol " + program.protocol + " as a process.");
   Arguments arguments;
   app.add_option("--id", arguments.id, "Id of this node")->required();

@@ -1,8 +1,9 @@
 find_files(files RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/*_test.cc)
 add_library(runtime_tests OBJECT ${files})
 group_by_folder(runtime_tests ${files})
+set_source_files_properties(crash_report_test.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it has a #line
 target_link_libraries(runtime_tests
-  PUBLIC octet_tcp octet_fleet octet_examples GTest::gtest_main PRIVATE octet_strict fmt::fmt)
+  PUBLIC octet_tcp octet_crash_report octet_fleet octet_examples GTest::gtest_main PRIVATE octet_strict fmt::fmt)
 
 # Adds the test program for the regular runtime, or for a sanitized one if `suffix` is, say,
 # "_thread".
