@@ -56,7 +56,7 @@ asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
   }
 
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline.expiry() - Clock::now());
-  auto connected = co_await net::connect(server_, left);
+  auto connected = co_await net::connect(server_, left, source_);
   if (!connected) co_return std::nullopt;
   const auto socket = std::make_shared<asio::ip::tcp::socket>(std::move(*connected));
   deadline.async_wait([socket](asio::error_code cancelled) {

@@ -17,8 +17,10 @@ namespace octet::http {
 /// connections are pooled for reuse.
 class Client {
  public:
-  /// The address is resolved anew for each connection.
-  Client(asio::io_context& io, net::Address server) : io_(io), server_(std::move(server)) {}
+  /// The address is resolved anew for each connection, which comes from `source` if there is one.
+  Client(asio::io_context& io, net::Address server,
+         std::optional<asio::ip::address> source = std::nullopt)
+      : io_(io), server_(std::move(server)), source_(std::move(source)) {}
   Client(asio::io_context& io, const asio::ip::tcp::endpoint& server)
       : Client(io, net::address_of(server)) {}
 
@@ -33,6 +35,7 @@ class Client {
 
   asio::io_context& io_;
   net::Address server_;
+  std::optional<asio::ip::address> source_;
   std::vector<Socket> idle_;
 };
 

@@ -12,6 +12,7 @@ struct Request {
   std::string target = "/";
   std::vector<std::pair<std::string, std::string>> headers = {};
   std::string body = {};
+  std::string client_address = {};  // the sender's IP address, filled in by a Server
 };
 
 struct Response {

@@ -124,16 +124,18 @@ asio::awaitable<Response> handle(const Server::Handler& handler, const Request& 
 
 }  // namespace
 
-Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& at, Handler handler)
-    : acceptor_(io, at), handler_(std::move(handler)) {
-  const auto begin = [this, &io](tcp::socket socket) {
-    asio::co_spawn(io, serve(std::move(socket)), asio::detached);
+Server::Server(asio::ip::tcp::acceptor acceptor, Handler handler)
+    : acceptor_(std::move(acceptor)), handler_(std::move(handler)) {
+  const auto executor = acceptor_.get_executor();
+  const auto begin = [this, executor](tcp::socket socket) {
+    asio::co_spawn(executor, serve(std::move(socket)), asio::detached);
   };
-  asio::co_spawn(io, octet::tcp::accept_each(acceptor_, begin), asio::detached);
+  asio::co_spawn(executor, octet::tcp::accept_each(acceptor_, begin), asio::detached);
 }
 
 asio::awaitable<void> Server::serve(tcp::socket socket) {
   asio::error_code error;
+  const std::string client_address = socket.remote_endpoint(error).address().to_string();
   socket.set_option(tcp::no_delay(true), error);
   octet::tcp::Connections::Entry entry(connections_, socket);
 
@@ -160,7 +162,8 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
 
     Response response;
     if (refusal == 0) {
-      const Request request = request_of(reader.head(), std::exchange(body, {}));
+      Request request = request_of(reader.head(), std::exchange(body, {}));
+      request.client_address = client_address;
       entry.set_busy();
       response = co_await handle(handler_, request);
       entry.set_idle();

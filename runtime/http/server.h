@@ -5,6 +5,7 @@
 #include <asio/ip/tcp.hpp>
 #include <cstdint>
 #include <functional>
+#include <utility>
 
 #include "runtime/http/message.h"
 #include "runtime/tcp/connections.h"
@@ -18,7 +19,11 @@ class Server {
   using Handler = std::function<asio::awaitable<Response>(const Request&)>;
 
   /// Starts listening immediately, throwing std::system_error on failure.
-  Server(asio::io_context& io, const asio::ip::tcp::endpoint& at, Handler handler);
+  Server(asio::io_context& io, const asio::ip::tcp::endpoint& at, Handler handler)
+      : Server({io, at}, std::move(handler)) {}
+
+  /// Serves the connections of an acceptor that is already listening.
+  Server(asio::ip::tcp::acceptor acceptor, Handler handler);
 
   std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
 

@@ -26,8 +26,15 @@ struct Race {
   std::optional<asio::ip::tcp::socket> winner;
 };
 
-void attempt(const std::shared_ptr<Race>& race, const asio::ip::tcp::endpoint& endpoint) {
+void attempt(const std::shared_ptr<Race>& race, const asio::ip::tcp::endpoint& endpoint,
+             const std::optional<asio::ip::address>& source) {
   auto& socket = race->sockets.emplace_back(race->deadline.get_executor());
+  if (source) {
+    asio::error_code ignored;  // we would rather connect from another address than not at all
+    socket.open(endpoint.protocol(), ignored);
+    socket.bind({*source, 0}, ignored);
+  }
+
   socket.async_connect(endpoint, [weak = std::weak_ptr(race), &socket](asio::error_code error) {
     const auto running = weak.lock();
     if (!running || running->winner) return;
@@ -39,8 +46,8 @@ void attempt(const std::shared_ptr<Race>& race, const asio::ip::tcp::endpoint& e
 
 }  // namespace
 
-asio::awaitable<std::optional<asio::ip::tcp::socket>> connect(Address address,
-                                                              std::chrono::milliseconds timeout) {
+asio::awaitable<std::optional<asio::ip::tcp::socket>> connect(
+    Address address, std::chrono::milliseconds timeout, std::optional<asio::ip::address> source) {
   const auto executor = co_await asio::this_coro::executor;
   const auto race = std::make_shared<Race>(executor);
   race->deadline.expires_after(timeout);
@@ -48,7 +55,7 @@ asio::awaitable<std::optional<asio::ip::tcp::socket>> connect(Address address,
   const auto endpoints = co_await resolve(address, timeout);
   if (endpoints.empty()) co_return std::nullopt;
 
-  for (const auto& endpoint : endpoints) attempt(race, endpoint);
+  for (const auto& endpoint : endpoints) attempt(race, endpoint, source);
   asio::error_code cancelled;
   co_await race->deadline.async_wait(asio::redirect_error(asio::use_awaitable, cancelled));
   co_return std::move(race->winner);
