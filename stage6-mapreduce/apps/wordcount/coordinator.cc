@@ -53,6 +53,7 @@ Launch launch_of(const Job& job, NodeId worker) {
                                       "--input=" + job.input,
                                       "--split-size=" + std::to_string(job.split_bytes),
                                       "--reduce-tasks=" + std::to_string(job.reduce_tasks),
+                                      "--task-time=" + std::to_string(job.task_time_ms),
                                       "--folder=" + job.folder,
                                       "--nodes"};
   command.insert(command.end(), job.endpoints.begin(), job.endpoints.end());
@@ -65,6 +66,7 @@ class Cluster {
   /// Launches the workers and waits until all are ready.
   explicit Cluster(const Options& options)
       : job_(options.job),
+        on_progress_(options.on_progress),
         splits_(mapreduce::make_splits(job_.input, job_.split_bytes).size()),
         node_(connect(io_, job_, coordinator, mapreduce::make_coordinator(cluster_config))) {
     for (std::uint32_t id = 1; id <= options.workers; ++id) {
@@ -101,6 +103,7 @@ class Cluster {
     asio::signal_set interrupts(io_, SIGINT, SIGTERM);
     interrupts.async_wait([this](asio::error_code, int) { kill_all(); });
 
+    asio::co_spawn(io_, kill_workers_on_request(), tcp::rethrow);
     asio::co_spawn(io_, show_progress(), tcp::rethrow);
     node_.start();
     node_.input(encode(mapreduce::CoordinatorInput(
@@ -128,6 +131,13 @@ class Cluster {
 
   void kill_all() {
     for (auto& [worker, process] : workers_) process.signal(SIGKILL);
+  }
+
+  asio::awaitable<void> kill_workers_on_request() {
+    while (true) {
+      co_await kill_requests_.async_wait(asio::use_awaitable);
+      if (workers_.size() > 1) workers_.begin()->second.signal(SIGKILL);
+    }
   }
 
   asio::awaitable<void> listen(NodeId worker) {
@@ -181,15 +191,16 @@ class Cluster {
   }
 
   void log(const std::string& text) const {
-    fmt::print("{:5.1f} s  {}\n", now(), text);
-    std::fflush(stdout);
+    on_progress_(fmt::format("{:5.1f} s  {}", now(), text));
   }
 
   const std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   Job job_;
+  std::function<void(const std::string&)> on_progress_;
   std::size_t splits_;
   asio::io_context io_{1};
   asio::steady_timer kill_timer_{io_};
+  asio::signal_set kill_requests_{io_, SIGUSR1};
   tcp::Runner node_;
   std::map<NodeId, ChildProcess> workers_;  // workers that are still running
   Timeline timeline_;
@@ -235,7 +246,11 @@ void write_file(const fs::path& path, const std::string& content) {
 
 }  // namespace
 
-void run_job(Options options) {
+std::string result_name(std::uint32_t reduce_task) {
+  return fmt::format("out-{:05}", reduce_task);
+}
+
+std::uint64_t run_job(Options options) {
   check_input(options.job.input);
   check_no_old_results(options.output);
   fs::create_directories(options.output);
@@ -254,7 +269,7 @@ void run_job(Options options) {
   }
 
   write_file(fs::path(options.output) / "timeline.svg", to_svg(cluster.timeline()));
-  fmt::print("counted the words of {} bytes; see {}/\n", bytes, options.output);
+  return bytes;
 }
 
 }  // namespace octet::wordcount

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <memory>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "runtime/storage/null_disk.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
 #include "stage6-mapreduce/api/solution.h"
@@ -20,13 +20,6 @@ constexpr NodeId coordinator = 1000;  // workers are numbered from 1
 
 inline const mapreduce::ClusterConfig cluster_config{.coordinator = coordinator};
 
-/// Discards all records, since the processes of a job are never restarted.
-class NoDisk final : public Disk {
- public:
-  std::vector<Bytes> read() const override { return {}; }
-  void write(std::span<const AnyEffect>) override {}
-};
-
 /// Returns a runner that knows every peer and is already listening, but has yet to be started.
 inline tcp::Runner connect(asio::io_context& io, const Job& job, NodeId id,
                            std::unique_ptr<AnyNode> node) {
@@ -35,17 +28,13 @@ inline tcp::Runner connect(asio::io_context& io, const Job& job, NodeId id,
                              .listen = {},
                              .peers = tcp::parse_endpoints(job.endpoints)};
   options.listen = options.peers.extract(id).mapped();
-  return {io, std::move(options), std::move(node), std::make_unique<NoDisk>()};
+  return {io, std::move(options), std::move(node), std::make_unique<NullDisk>()};
 }
 
 /// Returns the folder that stands in for a worker's local disk, which we delete when the worker
 /// exits.
 inline std::string disk_of(const Job& job, NodeId worker) {
   return fmt::format("{}/worker-{}", job.folder, worker.value);
-}
-
-inline std::string result_name(std::uint32_t reduce) {
-  return fmt::format("out-{:05}", reduce);
 }
 
 }  // namespace octet::wordcount

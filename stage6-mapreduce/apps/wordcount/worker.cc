@@ -2,9 +2,12 @@
 
 #include <asio/post.hpp>
 #include <asio/thread_pool.hpp>
+#include <chrono>
 #include <cstdio>
 #include <exception>
 #include <filesystem>
+#include <thread>
+#include <utility>
 #include <variant>
 
 #include "runtime/temporary_folder.h"
@@ -35,8 +38,11 @@ mapreduce::Unreachable missing_outputs(const std::vector<std::string>& map_outpu
 /// The last line can also be "unreachable", or "failed" with the reason.
 class Executor {
  public:
-  Executor(const Job& job, NodeId worker)
-      : job_(job), worker_(worker), splits_(mapreduce::make_splits(job.input, job.split_bytes)) {
+  Executor(const Job& job, NodeId worker, mapreduce::Job functions)
+      : job_(job),
+        functions_(std::move(functions)),
+        worker_(worker),
+        splits_(mapreduce::make_splits(job.input, job.split_bytes)) {
     std::filesystem::create_directory(disk_of(job, worker));
   }
 
@@ -44,6 +50,8 @@ class Executor {
   mapreduce::WorkerInput execute(const mapreduce::Execute& what) const try {
     const bool is_map = what.task.phase == mapreduce::Phase::map;
     log(fmt::format("begin {} {}", is_map ? "map" : "reduce", what.task.number));
+    std::this_thread::sleep_for(std::chrono::milliseconds(job_.task_time_ms));
+
     mapreduce::WorkerInput result = is_map ? map(what.task.number) : reduce(what);
     log(std::holds_alternative<mapreduce::Executed>(result) ? "done" : "unreachable");
     return result;
@@ -57,7 +65,7 @@ class Executor {
     const mapreduce::Split& split = splits_.at(task);
     const TemporaryFolder folder(disk_of(job_, worker_));
     const std::vector<std::string> files = mapreduce::run_map(
-        mapreduce::word_count(), split, {.folder = folder.path(), .partitions = job_.reduce_tasks});
+        functions_, split, {.folder = folder.path(), .partitions = job_.reduce_tasks});
     for (std::uint32_t reduce = 0; reduce < job_.reduce_tasks; ++reduce) {
       std::filesystem::rename(files.at(reduce), map_output(worker_, task, reduce));
     }
@@ -71,8 +79,7 @@ class Executor {
       files.push_back(map_output(source, map, what.task.number));
     }
     try {
-      mapreduce::run_reduce(mapreduce::word_count(), files,
-                            job_.folder + "/" + result_name(what.task.number));
+      mapreduce::run_reduce(functions_, files, job_.folder + "/" + result_name(what.task.number));
       return mapreduce::Executed();
     } catch (const std::exception&) {
       mapreduce::Unreachable lost = missing_outputs(files);
@@ -90,6 +97,7 @@ class Executor {
   }
 
   Job job_;
+  mapreduce::Job functions_;
   NodeId worker_;
   std::vector<mapreduce::Split> splits_;
 };
@@ -97,8 +105,8 @@ class Executor {
 }  // namespace
 
 /// Tasks run on a second thread so that the node can keep handling messages.
-void run_worker(const Job& job, std::uint32_t number) {
-  const Executor executor(job, number);
+void run_worker(const Job& job, std::uint32_t number, const mapreduce::Job& functions) {
+  const Executor executor(job, number, functions);
   asio::io_context io(1);
   asio::thread_pool task_thread(1);
   tcp::Runner node = connect(io, job, number, mapreduce::make_worker(cluster_config));
