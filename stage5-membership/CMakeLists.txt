@@ -30,7 +30,7 @@ add_stage(NUMBER 5 NAME membership NODES)
 
 add_app(swim USES 5b)
 add_app(backup USES 5c)
-add_app(locks USES 5f)
+add_app(locks USES 5c 5f)
 add_app(shards USES 5h)
 
 add_folders(reference/tests)

@@ -46,6 +46,18 @@ std::vector<Part> parts_of_demo(const Project& project, const StageFolder& stage
   return parts;
 }
 
+/// A part of the main path may call an elective, as 8k may call 8c, but it never requires one.
+/// Borrowing that elective would also switch it on for the rest of the program.
+std::vector<Part> without_links_to_electives(const StageFolder& stage, std::vector<Part> parts) {
+  for (const Part& elective : stage.compiled_parts()) {
+    if (elective.on_main_path) continue;
+    for (Part& part : parts) {
+      if (part.on_main_path) std::erase(part.links, elective.folder);
+    }
+  }
+  return parts;
+}
+
 /// The programs of a cluster all use the same parts, which we mention only once.
 void print_once(const std::string& notice) {
   static std::set<std::string> printed;
@@ -113,7 +125,8 @@ std::filesystem::path build_borrowing_demo(const Project& project, const StageFo
   if (kind != SolutionKind::starter) return build_demo(project, stage, kind, name, preset);
 
   const std::vector<Part> users = parts_of_demo(project, stage, name);
-  const std::vector<Part> borrowed = borrowable_parts(stage, users);
+  const std::vector<Part> borrowed =
+      borrowable_parts(stage, without_links_to_electives(stage, users));
   if (!on_reference) {
     suggest_borrowing(borrowed, users);
     return build_demo(project, stage, kind, name, preset);
