@@ -19,13 +19,18 @@ function(add_unit_tests name)
   endif()
   add_executable(${name} ${TEST_UNPARSED_ARGUMENTS})
   target_link_libraries(${name} PRIVATE ${TEST_LIBRARIES} octet_strict GTest::gtest_main)
-  foreach(program IN LISTS TEST_PROGRAMS)
+  define_programs(${name} ${TEST_PROGRAMS})
+  add_program_test(${name} COMMAND ${name} --gtest_brief=1 LABELS ${TEST_LABELS})
+endfunction()
+
+# define_programs(NAME MACRO=target...): builds these programs before the target NAME, and gives it their paths.
+function(define_programs name)
+  foreach(program IN LISTS ARGN)
     string(REPLACE "=" ";" program ${program})
     list(POP_FRONT program macro)
     target_compile_definitions(${name} PRIVATE ${macro}="$<TARGET_FILE:${program}>")
     add_dependencies(${name} ${program})
   endforeach()
-  add_program_test(${name} COMMAND ${name} --gtest_brief=1 LABELS ${TEST_LABELS})
 endfunction()
 
 # add_program_test(NAME COMMAND target arguments... [LABELS ...]): a unit test that is a whole program. It counts as

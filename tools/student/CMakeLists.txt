@@ -2,4 +2,4 @@
 add_library(octet_progress STATIC compare/measures.cc plan/pace.cc plan/route.cc plan/schedule.cc subcommands/watch.cc)
 target_link_libraries(octet_progress PUBLIC octet_lab PRIVATE octet_runtime octet_strict)
 
-add_folders(chaos compare drill hints plan play quiz subcommands)
+add_folders(chaos compare drill hints plan play quiz service subcommands)

@@ -58,9 +58,7 @@ class NamedUpstreams {
   }
 
   /// Returns the HOST:PORT from which a current or former upstream was resolved.
-  const std::string& target_of(NodeId upstream) const {
-    return found_.at(upstream.value - 1).first;
-  }
+  const std::string& target_of(NodeId upstream) const { return found_.at(upstream).first; }
 
  private:
   using Endpoint = asio::ip::tcp::endpoint;
@@ -92,17 +90,22 @@ class NamedUpstreams {
     endpoints_.erase(to_string(address));
   }
 
+  /// We hash the address rather than count upstreams as they appear, because two balancers have to
+  /// agree on the IDs in order to build the same hash ring.
   NodeId id_of(const Found& upstream) {
-    const auto index = std::ranges::find(found_, upstream) - found_.begin();
-    if (index == std::ssize(found_)) found_.push_back(upstream);
-    return static_cast<std::uint32_t>(index + 1);
+    constexpr std::size_t id_count = 1'000'000'000;
+    const std::size_t hash = std::hash<std::string>()(to_string(net::address_of(upstream.second)));
+
+    NodeId id = static_cast<std::uint32_t>(1 + hash % id_count);
+    while (found_.try_emplace(id, upstream).first->second != upstream) ++id.value;  // a collision
+    return id;
   }
 
   asio::io_context& io_;
   std::function<void()> on_change_;
   std::vector<Target> targets_;
   std::map<std::string, std::set<Endpoint>> endpoints_;  // keyed by the target's HOST:PORT
-  std::vector<Found> found_;                             // indexed by id - 1
+  std::map<NodeId, Found> found_;
 };
 
 }  // namespace octet::service::app

@@ -2,13 +2,13 @@
 groups:
   - name: service
     rules:
-      # A balancer reports no errors while it is down or has no upstreams, so count() merges three conditions into one alert.
+      # The balancers report no errors while both are down or have no upstreams, so count() merges three conditions.
       - alert: ClientsSeeErrors
         expr: |
           count(
             rate(octet_client_errors_total{job="balancer-1"}[5s])
               / rate(octet_client_requests_total{job="balancer-1"}[5s]) > 0.05
-            or up{job="balancer-1"} == 0
+            or sum(up{job="balancer-1"}) == 0
             or sum(octet_upstream_usable{job="balancer-1"}) == 0
           )
         for: 10s

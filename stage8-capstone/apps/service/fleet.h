@@ -5,40 +5,48 @@
 #include <string>
 #include <vector>
 
-#include "runtime/process/fleet.h"
 #include "stage8-capstone/apps/service/topology.h"
 
 namespace octet::service::app {
 
-/// Starts and stops the service's servers and injects faults into them.
+/// The dashboard's list of servers, which it has its supervisor start, stop and isolate.
 class Fleet {
  public:
   using Servers = std::vector<std::shared_ptr<Server>>;
 
-  /// Starts all servers except the sharded store's groups, unless they are managed externally.
+  /// Starts all servers except the sharded store's groups, unless they are managed externally or
+  /// an earlier dashboard has started them.
   Fleet(asio::io_context& io, const FleetConfig& config);
 
   const Servers& servers() const { return servers_; }
-  std::uint16_t port() const { return config_.listen.port; }  // for browsers
-  net::Address entrance() const { return {config_.host_of("balancer-1"), port()}; }
-  const std::string& secret() const { return config_.secret; }
-  bool starts_servers() const { return config_.starts_servers; }
-  bool has_network() const { return config_.network != nullptr; }
-  bool is_sharded() const { return config_.is_sharded(); }
+  const FleetConfig& config() const { return config_; }
+
+  /// Whether an earlier dashboard of the same supervisor has started the servers.
+  bool was_running() const { return was_running_; }
+
+  /// Tells the supervisor that the dashboard has started, so that it will be restarted if it ends.
+  void announce() { ask_supervisor({.action = ProcessAction::announce}); }
+
+  /// Updates the state of each server's process.
+  void refresh();
 
   /// The name of the server with this address, or the address if it is unknown.
   std::string name_at(const std::string& address) const;
 
-  /// tier() returns the servers in a tier, and upstreams_of() the servers behind a balancer.
+  /// Return the servers in a tier, those behind a balancer, and the balancers in front of a tier.
   Servers tier(const std::string& name) const;
   Servers upstreams_of(const Server& balancer) const { return tier(balancer.upstream_tier); }
+  Servers balancers_of(const std::string& tier) const;
 
-  /// Applies "start", any action of Server::apply_action() or, given a network, "isolate" or
-  /// "reconnect". Returns false if the server or action is unknown or unsupported; externally
-  /// managed servers support only changes to their settings.
+  /// The distinct addresses at which users reach the service.
+  std::vector<net::Address> entrances() const;
+
+  /// Applies "start", "kill", "pause", "resume", "remove", any action of Server::change_setting()
+  /// or, given a network, "isolate" or "reconnect". Returns false if the server or action is
+  /// unknown or unsupported; externally managed servers support only changes to their settings.
   bool apply_action(const std::string& action, const std::string& server);
 
-  /// Returns false if the balancer or the algorithm is unknown.
+  /// Switches a balancer and its twin. Returns false if the balancer or the algorithm is unknown.
   bool set_algorithm(const std::string& balancer, const std::string& algorithm);
 
   /// Adds a server to a tier, or returns false if the tier cannot grow. Only the frontends can,
@@ -54,20 +62,24 @@ class Fleet {
   /// Kills a server and removes it from the fleet.
   void remove(const std::shared_ptr<Server>& server);
 
-  /// Returns the desired settings to send to a server's control port, as the body of POST
-  /// /upstreams for a balancer or POST /delay for any other server.
+  /// Returns the JSON for POST /settings at a server's control port.
   std::string settings_for(const Server& server) const;
 
+  /// Describes the crash that made the balancers give up the hash ring, if there has been one.
+  const std::string& ring_problem() const { return ring_problem_; }
+
  private:
+  std::shared_ptr<Server> find(const std::string& name) const;
   void add(Server server);
-  void set_isolated(Server& server, bool is_isolated);
-  void start(const std::shared_ptr<Server>& server);
-  void on_output(Server& server, const std::string& line);
+  void start(Server& server);
+  void ask_supervisor(const ProcessRequest& request);
 
   asio::io_context& io_;
   FleetConfig config_;
   Servers servers_;
-  octet::Fleet processes_;
+  ProcessTable processes_;  // the supervisor's latest reply
+  bool was_running_ = false;
+  std::string ring_problem_;
 };
 
 }  // namespace octet::service::app

@@ -1,12 +1,20 @@
 #include "stage8-capstone/apps/service/parts.h"
 
 #include <fmt/format.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
 
 #include <chrono>
+#include <fstream>
+#include <functional>
+#include <map>
 #include <optional>
+#include <system_error>
 #include <variant>
 
-#include "runtime/check.h"
+#include "runtime/descriptor.h"
+#include "runtime/process/crash_report.h"
+#include "runtime/support/missing_code.h"
 #include "stage8-capstone/api/box-office/solution.h"
 
 namespace octet::service::app {
@@ -70,22 +78,55 @@ const Part histogram_part{"8i", "servers do not know how long their requests tak
 const Part tracing_part{"8i", "requests leave no traces",
                         [] { call_traceparent(call_begin_span(std::nullopt, 1)); }};
 
-bool Part::is_written() const {
-  try {
-    probe();
-  } catch (const NotWritten&) {
-    return false;
+namespace {
+
+/// Runs a probe in a child process, and returns that child's last line on stderr if it fails.
+std::string failure_of(const std::function<void()>& probe) {
+  constexpr std::chrono::seconds max_probe_time(2);
+
+  const Descriptor errors(memfd_create("errors", MFD_CLOEXEC));
+  const pid_t child = fork();
+  if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot fork");
+  if (child == 0) {
+    dup2(errors.number(), STDERR_FILENO);
+    report_crashes();
+    limit_processor_time(max_probe_time);
+    [&]() noexcept { probe(); }();  // no caller of ours may catch an exception
+    _exit(0);
   }
-  return true;
+
+  int status = 0;
+  while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
+  if (status == 0) return "";
+
+  std::string last_line = "crashed";
+  std::ifstream lines(fmt::format("/proc/self/fd/{}", errors.number()));
+  for (std::string line; std::getline(lines, line);) last_line = line;
+  return last_line;
 }
 
-std::string missing_code(Algorithm algorithm) try {
-  const auto balancer = make_balancer(algorithm, {});
-  balancer->set_hosts({{.id = 1}, {.id = 2}});
-  if (const auto host = balancer->pick({"127.0.0.1"})) balancer->finished(*host);
-  return "";
-} catch (const NotWritten& unwritten) {
-  return unwritten.what();
+/// Probing once is enough, since the code can't change while we run.
+const std::string& failure_of(const Part& part) {
+  static std::map<const Part*, std::string> failures;
+  if (!failures.contains(&part)) failures[&part] = failure_of(part.probe);
+  return failures.at(&part);
+}
+
+}  // namespace
+
+bool Part::is_written() const {
+  return failure_of(*this).empty();
+}
+
+std::string missing_code(Algorithm algorithm) {
+  static std::map<Algorithm, std::string> failures;
+  if (failures.contains(algorithm)) return failures.at(algorithm);
+
+  return failures[algorithm] = failure_of([algorithm] {
+           const auto balancer = make_balancer(algorithm, {});
+           balancer->set_hosts({{.id = 1}, {.id = 2}});
+           if (const auto host = balancer->pick({"127.0.0.1"})) balancer->finished(*host);
+         });
 }
 
 void print_missing_parts() {
@@ -93,7 +134,10 @@ void print_missing_parts() {
        {&health_part, &proxy_part, &deadline_part, &sessions_part, &cache_part, &limiter_part,
         &resolver_part, &histogram_part, &tracing_part, &box_office_part}) {
     if (part->is_written()) continue;
+
     fmt::print("without part {}, {}\n", part->id, part->degradation);
+    const bool is_unwritten = !missing_code_in(failure_of(*part)).empty();
+    if (!is_unwritten) fmt::print("  because it {}\n", failure_of(*part));
   }
 }
 

@@ -14,6 +14,7 @@ struct Part {
   std::string_view degradation;  // what happens while the part is unimplemented
   void (*probe)();               // calls all functions that the service needs
 
+  /// Also false if the probe crashes, which this process survives.
   bool is_written() const;
 };
 
@@ -28,7 +29,8 @@ extern const Part resolver_part;
 extern const Part histogram_part;
 extern const Part tracing_part;
 
-/// Describes the unwritten code that an algorithm of part 8a reaches, or returns an empty string.
+/// Describes the unwritten or crashing code that an algorithm of part 8a reaches when it picks its
+/// first host, or returns an empty string.
 std::string missing_code(Algorithm algorithm);
 
 /// Creates a substitute for part 8d that buffers whole messages and routes them with 8a and 8b.

@@ -7,9 +7,9 @@ rule_files: [alerts.yml]
 
 scrape_configs:
   - job_name: balancer-1
-    static_configs: [{targets: ["127.0.0.1:18100"]}]
+    static_configs: [{targets: ["127.0.0.1:18100", "127.0.0.1:18102"]}]
   - job_name: balancer-2
-    static_configs: [{targets: ["127.0.0.1:18120"]}]
+    static_configs: [{targets: ["127.0.0.1:18120", "127.0.0.1:18119"]}]
   - job_name: frontends
     static_configs: [{targets: ["127.0.0.1:18011", "127.0.0.1:18012", "127.0.0.1:18013"]}]
   - job_name: gateways

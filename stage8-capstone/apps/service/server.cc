@@ -10,36 +10,39 @@
 
 namespace octet::service::app {
 
-bool Server::apply_action(const std::string& action) {
-  const auto with_children = [&](int signal) -> octet::Fleet& {
-    if (is_up()) signal_children(processes->pid(name), signal);
-    return *processes;
-  };
-  if (action == "kill") {
-    with_children(SIGKILL).kill(name);
-  } else if (action == "pause") {
-    is_paused = with_children(SIGSTOP).pause(name);
-  } else if (action == "resume") {
-    is_paused = !with_children(SIGCONT).resume(name);
-  } else if (action == "slow" || action == "fast") {
+bool Server::change_setting(const std::string& action) {
+  if (action == "slow" || action == "fast") {
     is_slow = action == "slow";
+  } else if (tier == "frontends" && (action == "partition" || action == "heal")) {
+    is_partitioned = action == "partition";
   } else if (action == "drain") {
     is_drained = true;
   } else if (action == "undrain") {
     is_drained = is_leaving = is_idle = false;
-  } else if (action == "remove") {
-    is_drained = is_leaving = true;
   } else {
     return false;
   }
   return true;
 }
 
+std::string Server::problem() const {
+  if (is_up()) return settings_error;
+  if (process.failure.empty() || code.empty()) return process.failure;
+
+  // An exception that was caught on its way up has no location, but we know the folders.
+  const bool has_location = process.failure.find(".cc:") != std::string::npos ||
+                            process.failure.find(".h:") != std::string::npos;
+  return has_location ? process.failure : fmt::format("{}, running {}", process.failure, code);
+}
+
 asio::awaitable<void> probe(std::shared_ptr<Server> server) {
+  constexpr std::chrono::seconds connect_timeout(1);
+  constexpr std::chrono::milliseconds probe_interval(500);
+
   const net::Address address = server->address();
   for (;;) {
-    server->is_reachable = (co_await net::connect(address, std::chrono::seconds(1))).has_value();
-    co_await wait_for(std::chrono::milliseconds(500));
+    server->process.is_up = (co_await net::connect(address, connect_timeout)).has_value();
+    co_await wait_for(probe_interval);
   }
 }
 

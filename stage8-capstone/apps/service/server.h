@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "runtime/net/address.h"
-#include "runtime/process/fleet.h"
+#include "stage8-capstone/apps/service/supervisor/messages.h"
 
 namespace octet::service::app {
 
@@ -24,42 +24,41 @@ struct Server {
   std::uint16_t metrics = 0;  // port that serves /metrics, or 0
   std::uint16_t view = 0;     // port that exposes a store node's view, or 0
   std::vector<std::string> command = {};
+  std::string code = {};           // the student's folders that it runs, for error messages
   std::string upstream_tier = {};  // the tier behind a balancer
   std::string algorithm = {};      // for balancers only
 
-  bool is_new = false;  // just added; receives no traffic until it responds
-  bool is_paused = false;
-  bool is_isolated = false;  // the network drops all of the host's packets
+  bool is_new = false;  // just added, and hasn't responded yet
   bool is_slow = false;
-  bool is_drained = false;  // receives no new requests
-  bool is_leaving = false;  // will be removed once idle
-  bool is_idle = false;     // drained, with no requests in progress
+  bool is_partitioned = false;  // a frontend that can't gossip with the other frontends
+  bool is_drained = false;      // receives no new requests
+  bool is_leaving = false;      // will be removed once idle
+  bool is_idle = false;         // drained, with no requests in progress
 
-  octet::Fleet* processes = nullptr;  // owns the process; null if managed externally
-  bool is_reachable = false;          // result of probe(), if managed externally
-  std::string settings = {};          // the settings most recently accepted
-  std::string settings_error = {};    // why the settings were rejected
-  std::string last_line = {};         // most recent line on stderr
-  std::string failure = {};           // why the process exited unexpectedly
+  ProcessState process = {};
+  std::string settings = {};        // the settings most recently accepted
+  std::string settings_error = {};  // why the settings were rejected
 
   net::Address address() const { return {host, port}; }
-  bool is_up() const { return processes ? processes->is_up(name) : is_reachable; }
-  bool is_running() const { return is_up() && !is_paused && !is_isolated; }
+  net::Address control_address() const { return {host, control}; }
 
-  /// Applies "kill", "pause", "resume", "slow", "fast", "drain", "undrain" or "remove", returning
-  /// false for any other action.
-  bool apply_action(const std::string& action);
+  bool is_balancer() const { return !upstream_tier.empty(); }
+  bool is_up() const { return process.is_up; }
+  bool is_running() const { return is_up() && !process.is_paused && !process.is_isolated; }
+
+  /// Applies "slow", "fast", "partition", "heal", "drain" or "undrain", and returns false for any
+  /// other action.
+  bool change_setting(const std::string& action);
 
   /// Explains what is wrong, or returns an empty string if the server is healthy or was killed
   /// deliberately.
-  std::string problem() const { return is_up() ? settings_error : failure; }
+  std::string problem() const;
 };
 
-/// Keeps `is_reachable` up to date, for as long as the event loop runs.
+/// Keeps is_up() current for a server that isn't our process, for as long as the event loop runs.
 asio::awaitable<void> probe(std::shared_ptr<Server> server);
 
-/// Signals the children of `process`, which we need because PostgreSQL's per-connection backends
-/// are outside its process group.
+/// Signals the children of `process`, even those that have left its process group.
 void signal_children(pid_t process, int signal);
 
 }  // namespace octet::service::app

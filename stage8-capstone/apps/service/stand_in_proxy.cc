@@ -2,12 +2,14 @@
 #include <exception>
 #include <map>
 
+#include "runtime/contains.h"
 #include "runtime/http/client.h"
 #include "runtime/http/server.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/parts.h"
 #include "stage8-capstone/apps/service/routing.h"
 #include "stage8-capstone/apps/service/web/fields.h"
+#include "stage8-capstone/apps/service/web/shared_port.h"
 
 namespace octet::service::app {
 namespace {
@@ -23,7 +25,8 @@ class StandInProxy final : public AnyProxy {
       : io_(io),
         config_(config),
         routing_(config),
-        server_(io, at, std::bind_front(&StandInProxy::forward, this)) {
+        server_(listen_on(io, at, config.shares_port),
+                std::bind_front(&StandInProxy::forward, this)) {
     set_upstreams(config.upstreams, config.algorithm);
   }
 
@@ -48,7 +51,7 @@ class StandInProxy final : public AnyProxy {
     std::vector<UpstreamState> states;
     for (const auto& [host, endpoint] : config_.upstreams) {
       states.push_back({.host = host.id,
-                        .is_usable = std::ranges::count(usable, host.id, &Host::id) > 0,
+                        .is_usable = contains(usable, host.id, &Host::id),
                         .in_progress = peers_.at(host.id).in_progress});
     }
     return states;
@@ -71,22 +74,26 @@ class StandInProxy final : public AnyProxy {
 
   /// Failing over is safe because all requests of the box office are idempotent, even purchases.
   asio::awaitable<http::Response> forward(http::Request request) {
-    keep_headers(request.headers, {"Client", "Cookie", time_left_header});
+    keep_headers(request.headers, {"Client", "Cookie", time_left_header, timestamp_header});
+    request.headers.emplace_back("X-Forwarded-For", request.client_address);
     // We forward HEAD as GET, because our server computes Content-Length from the response's body.
     if (request.method == "HEAD") request.method = "GET";
+
     const Span span{.trace_id = std::to_string(++requests_), .span_id = {}, .is_sampled = false};
     const Clock::time_point deadline = Clock::now() + config_.response_timeout;
-    // Simulated users share one address, so we tell them apart as the gateways do.
-    const Client client{find_header(request.headers, "Client").value_or("127.0.0.1")};
+    const Client client{visitor_of(request)};
+
     std::vector<NodeId> tried;
     for (Clock::time_point begin = Clock::now(); begin < deadline; begin = Clock::now()) {
       const std::optional<Routing::Route> route = routing_.pick(client, tried, begin);
       if (!route) break;
       tried.push_back(route->host);
+
       Peer& peer = peers_.at(route->host);
       ++peer.in_progress;
       const auto response = co_await peer.client.ask(request, deadline - begin);
       --peer.in_progress;
+
       const Outcome outcome = outcome_of(response);
       routing_.finished(*route, outcome, Clock::now());
       const bool is_shed = response && response->status == 429;

@@ -10,7 +10,7 @@ register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READ
 set(stages 1 2 3 4 5 6 7 8)
 list(TRANSFORM stages PREPEND whole-stage-)
 add_lab_test(term COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/term 1 8 SHARES lab_staff LABELS term PROPERTIES COST 1500 RUN_SERIAL ON
-             READS whole-lab ${stages} "stage*#structure" "README.md#structure" "docs/*#structure")
+             READS whole-lab ${stages} */selftest/finale "stage*#structure" "README.md#structure" "docs/*#structure")
 set(class READS whole-lab whole-stage-2 graders/attacks/*)
 add_suite(class class BUILDS lab SHARES grade_2_judge ${class} PROPERTIES COST 300)
 add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} docs/SEALED.md PROPERTIES COST 200)
@@ -35,3 +35,5 @@ add_visit(editor visit_editor ${BROWSER} $<TARGET_PROPERTY:visit_editor,SOURCE_D
 add_visit(service.dashboard visit_service $<TARGET_FILE:lab> ${BROWSER} $<TARGET_PROPERTY:visit_service,SOURCE_DIR>/dashboard.js
           BUILDS lab demo_8_service_reference READS whole-stage-8 LABELS service stage8)
 add_visit(service.shards shards_trial READS whole-stage-8 LABELS service stage8)
+add_visit(service.pieces pieces_test READS whole-stage-8 LABELS service stage8)
+add_visit(service.availability availability_test READS whole-stage-8 LABELS service stage8)

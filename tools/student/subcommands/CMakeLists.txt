@@ -7,7 +7,8 @@ list(REMOVE_ITEM others ${first} watch.cc staff.cc)
 add_library(lab_subcommands OBJECT ${others})
 existing(of_nodes octet_cluster octet_history octet_quiz octet_replay octet_view)
 target_link_libraries(lab_subcommands
-  PUBLIC octet_chaos octet_compare octet_drill octet_hints octet_hosts octet_jailed octet_net octet_plan ${of_nodes}
+  PUBLIC octet_chaos octet_compare octet_drill octet_hints octet_hosts octet_jailed octet_net octet_plan
+         octet_service_pieces ${of_nodes}
   PRIVATE octet_strict)
 target_compile_definitions(lab_subcommands PRIVATE OCTET_HAS_VIEW=$<TARGET_EXISTS:octet_view>)
 set_target_properties(lab_subcommands PROPERTIES UNITY_BUILD OFF)  # each file defines its own Options

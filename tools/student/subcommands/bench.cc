@@ -2,6 +2,7 @@
 
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/build.h"
+#include "tools/student/service/pieces.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
 
@@ -55,6 +56,11 @@ Command subjects(const Project& project, const StageFolder& stage, const Options
     return {"--others", project.root() / "bench/stage7/others.mjs", "--libraries",
             project.state() / "bench-7"};
   }
+
+  // The service finds its pieces in the environment, which it inherits through the benchmark.
+  const bool wants_ours = options.on_reference || options.kind() == SolutionKind::reference;
+  provide_pieces(project, wants_ours, options.preset());
+
   const StageFolder store = project.stage("4");
   return {"--balancer", demo(stage, "balancer"), "--service",    demo(stage, "service"),
           "--kv-node",  demo(store, "kv_node"),  "--kv-gateway", demo(store, "kv_gateway")};

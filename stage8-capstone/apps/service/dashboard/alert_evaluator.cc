@@ -14,7 +14,6 @@
 namespace octet::service::app {
 namespace {
 
-constexpr const char* first_balancer = "balancer-1";
 constexpr Clock::duration reading_interval = std::chrono::seconds(1);
 constexpr std::size_t max_scrapes = 6;  // spans the last five seconds
 
@@ -23,8 +22,11 @@ double error_ratio_between(const std::string& earlier, const std::string& later)
   Gauges after;
   read_gauges(earlier, before);
   read_gauges(later, after);
+  if (after.empty()) return 0;
+
+  const std::string& balancer = after.begin()->first;
   const auto increase = [&](const char* name) {
-    return after[first_balancer][name] - before[first_balancer][name];
+    return after[balancer][name] - before[balancer][name];
   };
   const double requests = increase("octet_client_requests_total");
   return requests > 0 ? increase("octet_client_errors_total") / requests : 0;
@@ -40,6 +42,7 @@ Readings readings_between(const std::string& earlier, const std::string& later) 
     recent.merge(traffic.since(before[address]));
     has_upstream |= traffic.is_usable;
   }
+
   // Without usable upstreams, a balancer rejects every request but records no attempts, so we
   // report an error ratio of 1 in that case.
   return {.error_ratio = has_upstream ? error_ratio_between(earlier, later) : 1,
@@ -63,31 +66,49 @@ Metrics AlertEvaluator::metrics() const {
 asio::awaitable<void> AlertEvaluator::watch() {
   for (;;) {
     co_await wait_for(reading_interval);
-    Readings readings = co_await scrape_first_balancer();
+
+    Readings readings = co_await scrape_entrance();
     for (const auto& server : fleet_.servers()) {
       if (!server->is_running()) readings.down.push_back(server->name);
     }
+
     for (const std::string& line : alerts_.update(readings, Clock::now())) {
       fmt::print(stderr, "{}\n", line);
     }
   }
 }
 
-/// We treat an unresponsive balancer as a 100% error ratio, since it cannot report its clients'
-/// errors.
-asio::awaitable<Readings> AlertEvaluator::scrape_first_balancer() {
-  const auto balancer = std::ranges::find(fleet_.servers(), first_balancer, &Server::name);
-  http::Client client(io_, net::Address{(*balancer)->host, (*balancer)->control});
+/// Returns the worse readings of the two outer balancers. If neither responds, we assume that all
+/// clients see errors, since there is nobody left to count them.
+asio::awaitable<Readings> AlertEvaluator::scrape_entrance() {
+  std::optional<Readings> worst;
+  const Fleet::Servers balancers = fleet_.balancers_of("frontends");
+  for (const auto& balancer : balancers) {
+    const std::optional<Readings> readings = co_await scrape(balancer);
+    if (!readings) continue;
+
+    if (!worst) worst.emplace();
+    worst->error_ratio = std::max(worst->error_ratio, readings->error_ratio);
+    worst->p99_ms = std::max(worst->p99_ms, readings->p99_ms);
+  }
+  co_return worst.value_or(Readings{.error_ratio = 1});
+}
+
+asio::awaitable<std::optional<Readings>> AlertEvaluator::scrape(std::shared_ptr<Server> balancer) {
+  http::Client client(io_, balancer->control_address());
   const http::Request request{.target = "/metrics"};
   const auto response = co_await client.ask(request, reading_interval);
+
+  std::deque<std::string>& scrapes = scrapes_[balancer->name];
   if (!response) {
-    scrapes_.clear();
-    co_return Readings{.error_ratio = 1};
+    scrapes.clear();
+    co_return std::nullopt;
   }
-  if (response->status != 200) co_return Readings();  // upstreams() is not implemented yet
-  scrapes_.push_back(response->body);
-  if (scrapes_.size() > max_scrapes) scrapes_.pop_front();
-  co_return readings_between(scrapes_.front(), scrapes_.back());
+  if (response->status != 200) co_return Readings();  // on standby, or upstreams() is unwritten
+
+  scrapes.push_back(response->body);
+  if (scrapes.size() > max_scrapes) scrapes.pop_front();
+  co_return readings_between(scrapes.front(), scrapes.back());
 }
 
 }  // namespace octet::service::app

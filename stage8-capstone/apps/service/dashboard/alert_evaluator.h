@@ -3,6 +3,8 @@
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
 #include <deque>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,7 +14,7 @@
 
 namespace octet::service::app {
 
-/// Computes the error ratio and p99 latency between two scrapes of the outer balancer.
+/// Computes the error ratio and p99 latency between two scrapes of an outer balancer.
 Readings readings_between(const std::string& earlier, const std::string& later);
 
 /// Evaluates the alerts once a second and prints any that fire or resolve.
@@ -27,11 +29,12 @@ class AlertEvaluator {
 
  private:
   asio::awaitable<void> watch();
-  asio::awaitable<Readings> scrape_first_balancer();
+  asio::awaitable<Readings> scrape_entrance();
+  asio::awaitable<std::optional<Readings>> scrape(std::shared_ptr<Server> balancer);
 
   asio::io_context& io_;
   const Fleet& fleet_;
-  std::deque<std::string> scrapes_;  // recent metrics from the outer balancer, one per second
+  std::map<std::string, std::deque<std::string>> scrapes_;  // by outer balancer, one per second
   Alerts alerts_;
 };
 

@@ -2,68 +2,75 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <memory>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "runtime/http/message.h"
-#include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
+#include "stage8-capstone/apps/service/dashboard/books.h"
+#include "stage8-capstone/apps/service/dashboard/crowd.h"
 #include "stage8-capstone/apps/service/dashboard/groups.h"
-#include "stage8-capstone/apps/service/dashboard/load_generator.h"
-#include "stage8-capstone/apps/service/dashboard/monitor.h"
-#include "stage8-capstone/apps/service/fleet.h"
-#include "stage8-capstone/apps/service/observing/metrics.h"
+#include "stage8-capstone/apps/service/dashboard/history.h"
+#include "stage8-capstone/apps/service/dashboard/latest_purchase.h"
+#include "stage8-capstone/apps/service/dashboard/scaler.h"
+#include "stage8-capstone/apps/service/dashboard/scraper.h"
 
 namespace octet::service::app {
 
-/// The page on which a person watches the servers and breaks them:
+/// The page on which a person watches the servers and breaks them. This class routes requests to
+/// the components that do the work, and assembles their states.
 ///
 ///     GET /                                     the page
 ///     GET /state                                what the page shows
+///     GET /books/timeline.svg                   the attempts of the latest MapReduce job
 ///     GET /names/caches                         where frontends find the caches
 ///     GET /metrics                              which servers run, for Prometheus
 ///     POST /kill/server-2                       and all other actions of Fleet::apply_action()
+///     POST /kill/dashboard
 ///     POST /add/frontends                       starts one more
 ///     POST /add/groups                          lets a group join the sharded store
 ///     POST /remove/group-2                      lets it leave
 ///     POST /algorithm/balancer-1/two-choices
 ///     POST /crowd/steady                        sends in simulated users
 ///     POST /scale/on                            lets part 8h decide how many frontends there are
+///     POST /books/close                         starts the MapReduce job
+///     POST /books/kill-worker
 class Dashboard {
  public:
-  /// `shop_urls` are displayed so that an audience can buy seats.
-  Dashboard(asio::io_context& io, Fleet& fleet, std::vector<std::string> shop_urls);
+  Dashboard(asio::io_context& io, Fleet& fleet);
 
   asio::awaitable<http::Response> answer(const http::Request& request);
 
  private:
-  nlohmann::json state() const;
-  bool apply_action(const std::string& target);
+  struct Action {
+    std::string verb;     // "algorithm"
+    std::string subject;  // "balancer-1"
+    std::string value;    // "two-choices", or empty
+  };
 
-  /// Pushes settings to the servers and scrapes their metrics once a second.
-  asio::awaitable<void> watch();
-  asio::awaitable<void> push_settings();
-  asio::awaitable<void> poll(std::shared_ptr<Server> balancer);
-  asio::awaitable<Gauges> scrape_gauges();
-  asio::awaitable<void> read_charges();
-  void scale();
+  nlohmann::json state() const;
+  nlohmann::json state_of(const Server& server) const;
+  nlohmann::json stages() const;
+
+  bool apply(const std::string& target);
+  bool change_servers(const Action& action);
+
+  asio::awaitable<void> tick();
 
   asio::io_context& io_;
   Fleet& fleet_;
-  std::vector<std::string> shop_urls_;
-  std::string charges_ = "{}";  // the payment provider's ledger, as JSON
+
+  Scraper scraper_{io_, fleet_};
+  AlertEvaluator alert_evaluator_{io_, fleet_};
   StoreViews views_{io_, fleet_};
   std::optional<Groups> groups_;  // only with the sharded store
-  LoadGenerator load_generator_{io_, fleet_.entrance()};
-  Monitor monitor_;
-  AlertEvaluator alert_evaluator_{io_, fleet_};
-  Gauges gauges_;
-  std::string annotation_;  // the operator's latest action since the previous sample
-  bool is_scaling_ = false;
-  std::unique_ptr<AnyAutoscaler> scaler_;
-  std::string scaling_error_;  // why autoscaling was turned off
+  Scaler scaler_;
+
+  Crowd crowd_{io_, fleet_.entrances()};
+  History history_;
+
+  LatestPurchase latest_purchase_{io_, fleet_};
+  Books books_{io_, fleet_, scraper_};
 };
 
 }  // namespace octet::service::app

@@ -5,59 +5,77 @@
 #include <utility>
 
 namespace octet::service::app {
-namespace {
 
-constexpr std::size_t max_history = 60;
+/// Adds up the traffic on several links, each from a reporter to an upstream.
+class Monitor::Sum {
+ public:
+  void add(const Report& report, const std::string& upstream) {
+    const UpstreamStats& total = report.totals.at(upstream);
+    const UpstreamStats& recent = report.recent.at(upstream);
+    const auto attempts = static_cast<double>(recent.attempts());
 
-/// `traffic` is cumulative, whereas `recent` covers only the last `seconds`.
-Monitor::Stats stats_of(const UpstreamStats& traffic, const UpstreamStats& recent, double seconds) {
-  const auto served = static_cast<double>(recent.attempts() - recent.failures);
-  Monitor::Stats stats{{"rate", std::round(static_cast<double>(recent.attempts()) / seconds)},
-                       {"goodput", std::round(served / seconds)},
-                       {"load", recent.seconds / seconds},  // mean concurrency (Little's law)
-                       {"inProgress", static_cast<double>(traffic.in_progress)},
-                       {"failures", static_cast<double>(traffic.failures)}};
-  if (recent.attempts() == 0) return stats;
-  stats["p50"] = recent.percentile(0.5);
-  stats["p99"] = recent.percentile(0.99);
+    stats_["rate"] += attempts / report.seconds;
+    stats_["goodput"] += (attempts - static_cast<double>(recent.failures)) / report.seconds;
+    stats_["load"] += recent.seconds / report.seconds;  // mean concurrency (Little's law)
+    stats_["inProgress"] += static_cast<double>(total.in_progress);
+    stats_["failures"] += static_cast<double>(total.failures);
+    stats_["usable"] = std::max(stats_["usable"], total.is_usable ? 1.0 : 0.0);
+    latencies_.merge(recent);
+  }
+
+  Stats result() {
+    if (stats_.empty()) return {};
+
+    for (const char* const name : {"rate", "goodput"}) stats_[name] = std::round(stats_[name]);
+    if (latencies_.attempts() > 0) {
+      stats_["p50"] = latencies_.percentile(0.5);
+      stats_["p99"] = latencies_.percentile(0.99);
+    }
+    return stats_;
+  }
+
+ private:
+  Stats stats_;
+  UpstreamStats latencies_;
+};
+
+void Monitor::read(const std::string& reporter, std::map<std::string, UpstreamStats> upstreams,
+                   Clock::time_point now) {
+  Report& report = reports_[reporter];
+  report.recent.clear();
+  for (const auto& [upstream, total] : upstreams) {
+    report.recent[upstream] = total.since(report.totals[upstream]);
+  }
+
+  report.totals = std::move(upstreams);
+  report.seconds = std::chrono::duration<double>(now - std::exchange(report.at, now)).count();
+  report.is_current = true;
+}
+
+void Monitor::forget(const std::string& reporter) {
+  reports_[reporter].is_current = false;
+}
+
+Monitor::Stats Monitor::of_reporter(const std::string& reporter) const {
+  const auto report = reports_.find(reporter);
+  if (report == reports_.end() || !report->second.is_current) return {};
+
+  Sum sum;
+  for (const auto& [upstream, total] : report->second.totals) sum.add(report->second, upstream);
+
+  Stats stats = sum.result();
+  stats.erase("usable");
   return stats;
 }
 
-}  // namespace
+Monitor::Stats Monitor::of_upstream(const net::Address& server) const {
+  const std::string upstream = to_string(server);
 
-void Monitor::read(const net::Address& balancer, const std::string& metrics,
-                   Clock::time_point now) {
-  forget(balancer);
-  Report& report = reports_[to_string(balancer)];
-  const double seconds = std::chrono::duration<double>(now - report.at).count();
-  Report next{.at = now, .upstreams = parse_upstream_stats(metrics)};
-  UpstreamStats all;
-  UpstreamStats all_recent;
-  for (const auto& [address, traffic] : next.upstreams) {
-    const UpstreamStats recent = traffic.since(report.upstreams[address]);
-    stats_[address] = stats_of(traffic, recent, seconds);
-    stats_[address]["usable"] = traffic.is_usable ? 1 : 0;
-    all.merge(traffic);
-    all_recent.merge(recent);
+  Sum sum;
+  for (const auto& [reporter, report] : reports_) {
+    if (report.is_current && report.totals.contains(upstream)) sum.add(report, upstream);
   }
-  stats_[to_string(balancer)] = stats_of(all, all_recent, seconds);
-  report = std::move(next);
-}
-
-void Monitor::forget(const net::Address& balancer) {
-  stats_.erase(to_string(balancer));
-  for (const auto& [address, traffic] : reports_[to_string(balancer)].upstreams)
-    stats_.erase(address);
-}
-
-Monitor::Stats Monitor::stats(const net::Address& server) const {
-  const auto known = stats_.find(to_string(server));
-  return known == stats_.end() ? Stats() : known->second;
-}
-
-void Monitor::record_sample(const net::Address& balancer, const std::string& annotation) {
-  history_.push_back({.stats = stats(balancer), .annotation = annotation});
-  if (history_.size() > max_history) history_.pop_front();
+  return sum.result();
 }
 
 }  // namespace octet::service::app

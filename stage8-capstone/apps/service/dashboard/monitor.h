@@ -1,6 +1,5 @@
 #pragma once
 
-#include <deque>
 #include <map>
 #include <string>
 
@@ -10,41 +9,39 @@
 
 namespace octet::service::app {
 
-/// Converts the balancers' counters into rates and retains one minute of history.
+/// Converts cumulative counters into rates. A *reporter* is whoever counts requests to upstreams,
+/// such as a balancer or the crowd.
 class Monitor {
  public:
-  /// Statistics keyed by dashboard name, such as "rate" or "p99", with the percentiles omitted if
-  /// there were no requests.
+  /// Statistics keyed by their name on the page, such as "rate" or "p99". The percentiles are
+  /// omitted if there were no requests, and everything if nobody has reported.
   using Stats = std::map<std::string, double>;
 
-  struct Sample {
-    Stats stats;             // for the whole service
-    std::string annotation;  // what an operator did
-  };
+  /// Takes a reporter's current counters, by upstream.
+  void read(const std::string& reporter, std::map<std::string, UpstreamStats> upstreams,
+            Clock::time_point now);
 
-  /// Updates the statistics from a balancer's metrics page.
-  void read(const net::Address& balancer, const std::string& metrics, Clock::time_point now);
+  /// Ignores a reporter that could not be scraped, until its next report.
+  void forget(const std::string& reporter);
 
-  /// Discards the statistics of a balancer that could not be scraped.
-  void forget(const net::Address& balancer);
+  /// Returns the rates between the latest two reports of one reporter, over all of its upstreams.
+  Stats of_reporter(const std::string& reporter) const;
 
-  /// Returns the latest statistics, if any, for an upstream or for all of a balancer's upstreams
-  /// combined.
-  Stats stats(const net::Address& server) const;
-
-  /// Appends the balancer's current statistics to the history.
-  void record_sample(const net::Address& balancer, const std::string& annotation);
-  const std::deque<Sample>& history() const { return history_; }
+  /// Returns the rates of one upstream over all of its reporters. It counts as "usable" if any of
+  /// them sends it requests.
+  Stats of_upstream(const net::Address& server) const;
 
  private:
   struct Report {
     Clock::time_point at;
-    std::map<std::string, UpstreamStats> upstreams;
+    bool is_current = true;
+    double seconds = 0;                           // since the previous report
+    std::map<std::string, UpstreamStats> totals;  // by upstream
+    std::map<std::string, UpstreamStats> recent;  // since the previous report
   };
+  class Sum;
 
-  std::map<std::string, Report> reports_;  // by balancer
-  std::map<std::string, Stats> stats_;     // by address
-  std::deque<Sample> history_;
+  std::map<std::string, Report> reports_;  // by reporter
 };
 
 }  // namespace octet::service::app

@@ -21,4 +21,9 @@ RUN cmake --preset dev \
  && cp "build/dev/stage4-raft/demo_4_kv_node_$SERVICE" /usr/local/bin/kv_node \
  && cp "build/dev/stage4-raft/demo_4_kv_gateway_$SERVICE" /usr/local/bin/kv_gateway \
  && cp build/dev/runtime/tls/octet_certificates /usr/local/bin/ \
+ && for piece in collector clock membership books audience; do \
+      cmake --build build/dev --parallel "$(tools/build-jobs)" --target "piece_${piece}_$SERVICE" \
+      && cp "build/dev/stage8-capstone/piece_${piece}_$SERVICE" "/usr/local/bin/octet_$piece" \
+      || echo "the image has no octet_$piece, so the service will run without it"; \
+    done \
  && rm -r build

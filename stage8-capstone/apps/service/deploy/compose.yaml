@@ -1,5 +1,5 @@
 # The service of ./lab up 8, with a container and an address for each server. lessons/many-machines.md has the commands.
-# The servers find each other by the names of their containers. Only this machine reaches the two published ports.
+# The servers find each other by the names of their containers. Only this machine reaches the three published ports.
 
 x-server: &server
   image: octet-service
@@ -8,16 +8,32 @@ x-server: &server
   environment:
     OCTET_SECRET: "${OCTET_SECRET:?set it to a long random text}"
     OCTET_DASHBOARD: dashboard:8081
+    OCTET_COLLECTOR: octet_collector
+    OCTET_CLOCK: octet_clock
+    OCTET_MEMBERSHIP: octet_membership
+    OCTET_BOOKS: octet_books
+    OCTET_AUDIENCE: octet_audience
 
-x-balancer: &balancer {<<: *server, entrypoint: octet_service proxy --open}
+# The outer balancers use --next only while the membership lists no frontend.
+x-outer-balancer: &outer-balancer
+  <<: *server
+  entrypoint: >-
+    octet_service proxy --open --seeds balancer-1:18100 balancer-1b:18102
+    --next frontend-1:18011 frontend-2:18012 frontend-3:18013
+x-inner-balancer: &inner-balancer
+  <<: *server
+  entrypoint: octet_service proxy --open --listen '*:18020' --next gateway-1:18021 gateway-2:18022
 x-frontend: &frontend
   <<: *server
-  entrypoint: octet_service frontend --open --next balancer-2:18020 --dashboard-url http://127.0.0.1:8081
+  entrypoint: >-
+    octet_service frontend --open --dashboard-url http://127.0.0.1:8081 --next balancer-2:18020 balancer-2b:18020
+    --seeds balancer-1:18100 balancer-1b:18102 --collectors collector-1:18095 collector-2:18096 --clock-skew 800
+x-collector: &collector {<<: *server, entrypoint: octet_collector --data /data}
 x-cache: &cache {<<: *server, entrypoint: kv_server --open}
 x-gateway: &gateway
   <<: *server
   entrypoint: >-
-    octet_service gateway --open --certificates /certificates
+    octet_service gateway --open --certificates /certificates --collectors collector-1:18095 collector-2:18096
     --gateways 201=gateway-1:18025 202=gateway-2:18026
     --servers 211=server-1:18035 212=server-2:18036 213=server-3:18037 214=server-4:18038
   volumes: ["certificates:/certificates:ro"]
@@ -25,6 +41,7 @@ x-application: &application
   <<: *server
   entrypoint: >-
     octet_service server --open --certificates /certificates --service-time 50 --payments provider-1:18001
+    --collectors collector-1:18095 collector-2:18096 --clock-skew=-1200
     --next store-client-1:18041 store-client-2:18042 store-client-3:18043
     --gateways 201=gateway-1:18025 202=gateway-2:18026
     --servers 211=server-1:18035 212=server-2:18036 213=server-3:18037 214=server-4:18038
@@ -59,21 +76,26 @@ services:
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:8081/state}
 
   balancer-1:
-    <<: *balancer
-    command: --name balancer-1 --listen '*:8080' --control '*:18100' --next frontend-1:18011 frontend-2:18012 frontend-3:18013
+    <<: *outer-balancer
+    command: --name balancer-1 --listen '*:8080' --control '*:18100' --gossip balancer-1:18100
     ports: ["127.0.0.1:8080:8080"]
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18100/metrics}
+  balancer-1b:
+    <<: *outer-balancer
+    command: --name balancer-1b --listen '*:8082' --control '*:18102' --gossip balancer-1b:18102
+    ports: ["127.0.0.1:8082:8082"]
+    healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18102/metrics}
   frontend-1:
     <<: *frontend
-    command: --name frontend-1 --listen '*:18011' --control '*:18111'
+    command: --name frontend-1 --listen '*:18011' --control '*:18111' --gossip frontend-1:18111
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18011/health}
   frontend-2:
     <<: *frontend
-    command: --name frontend-2 --listen '*:18012' --control '*:18112'
+    command: --name frontend-2 --listen '*:18012' --control '*:18112' --gossip frontend-2:18112
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18012/health}
   frontend-3:
     <<: *frontend
-    command: --name frontend-3 --listen '*:18013' --control '*:18113'
+    command: --name frontend-3 --listen '*:18013' --control '*:18113' --gossip frontend-3:18113
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18013/health}
   cache-1:
     <<: *cache
@@ -85,9 +107,13 @@ services:
     healthcheck: {<<: *check, test: bash -c '</dev/tcp/127.0.0.1/18092'}
 
   balancer-2:
-    <<: *balancer
-    command: --name balancer-2 --listen '*:18020' --control '*:18120' --next gateway-1:18021 gateway-2:18022
+    <<: *inner-balancer
+    command: --name balancer-2 --control '*:18120'
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18120/metrics}
+  balancer-2b:
+    <<: *inner-balancer
+    command: --name balancer-2b --control '*:18119'
+    healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18119/metrics}
   gateway-1:
     <<: *gateway
     command: --name gateway-1 --id 201 --listen '*:18021' --control '*:18121'
@@ -116,6 +142,17 @@ services:
     <<: *server
     entrypoint: octet_service provider --open --name provider-1 --listen '*:18001' --control '*:18101'
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18001/health}
+
+  collector-1:
+    <<: *collector
+    command: --listen '*:18095'
+    volumes: ["collector-1:/data"]
+    healthcheck: {<<: *check, test: bash -c '</dev/tcp/127.0.0.1/18095'}
+  collector-2:
+    <<: *collector
+    command: --listen '*:18096'
+    volumes: ["collector-2:/data"]
+    healthcheck: {<<: *check, test: bash -c '</dev/tcp/127.0.0.1/18096'}
 
   store-client-1:
     <<: *store-client
@@ -151,6 +188,8 @@ services:
 # Store clients also need a disk, where they count restarts so that the store can tell new calls from old ones.
 volumes:
   certificates: {}
+  collector-1: {}
+  collector-2: {}
   store-client-1: {}
   store-client-2: {}
   store-client-3: {}

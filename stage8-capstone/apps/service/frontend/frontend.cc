@@ -6,8 +6,10 @@
 #include <optional>
 #include <random>
 
+#include "runtime/parse.h"
 #include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/service/frontend/shared_responses.h"
+#include "stage8-capstone/apps/service/office/orders.h"
 #include "stage8-capstone/apps/service/parts.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
@@ -30,16 +32,17 @@ http::Response too_many_requests() {
 
 }  // namespace
 
-Frontend::Frontend(asio::io_context& io, const net::Address& gateways, const Caches& caches,
-                   std::uint32_t max_rate, std::string dashboard_url)
-    : balancer_(gateways),
-      dashboard_url_(std::move(dashboard_url)),
-      gateways_(io, gateways),
+Frontend::Frontend(asio::io_context& io, const FrontendOptions& options, const Caches& caches,
+                   Audience& audience, OrderLog& log)
+    : options_(options),
+      gateways_(io, options.balancers),
       caches_(caches),
+      audience_(audience),
+      log_(log),
       local_cache_(io),
       visitors_(caches) {
-  if (max_rate == 0 || !limiter_part.is_written()) return;
-  limiter_ = make_rate_limiter({.burst = max_rate, .per_second = max_rate});
+  if (options.max_rate == 0 || !limiter_part.is_written()) return;
+  limiter_ = make_rate_limiter({.burst = options.max_rate, .per_second = options.max_rate});
 }
 
 /// We identify clients by X-Forwarded-For, since all of our connections come from the balancer.
@@ -53,20 +56,25 @@ asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
                                                  const CallContext& context) {
   if (!admits(request)) co_return too_many_requests();
   const auto [path, query] = split_target(request.target);
-  if (path != "/") co_return co_await call_gateway(request, context);
+  if (path != "/") co_return co_await pass_on(request, context);
+
   std::optional<std::uint32_t> section;
   if (!query.empty()) section = form_number(query, "section", 0, box_office::sections - 1);
 
   SeatPage page{.section = section.value_or(0), .customer = new_customer()};
+  audience_.add_view(visitor_of(request), page.section);
+  page.audience = audience_.of(page.section);
+
   if (request.method == "POST") co_await buy(page, request, context);
   const unsigned status = co_await load_seat_map(page, context);
   page.visitor = co_await visitors_.visit(request, section, context);
-  if (!dashboard_url_.empty() && !context.span.span.trace_id.empty()) {
-    page.trace_url = dashboard_url_ + "/trace/" + context.span.span.trace_id;
+  if (!options_.dashboard_url.empty() && !context.span.span.trace_id.empty()) {
+    page.trace_url = options_.dashboard_url + "/trace/" + context.span.span.trace_id;
   }
+
   http::Response response = html_response(to_html(page));
-  static const bool has_box_office = box_office_part.is_written();
-  if (has_box_office) response.status = page.purchase ? page.purchase->status : status;
+  if (box_office_part.is_written())
+    response.status = page.purchase ? page.purchase->status : status;
   if (!page.visitor.set_cookie.empty()) {
     response.headers.emplace_back("Set-Cookie", page.visitor.set_cookie);
   }
@@ -83,8 +91,9 @@ asio::awaitable<void> Frontend::buy(SeatPage& page, const http::Request& request
   const std::string seats = seats_target(page.section);
   const http::Request order{
       .method = "PUT", .target = fmt::format("{}&seat={}&customer={}", seats, seat, page.customer)};
-  const http::Response response = co_await call_gateway(order, context);
+  const http::Response response = co_await place_order(order, context);
   page.purchase = {seat, response.status};
+
   // We invalidate the shared cache first, because it could otherwise refill the local cache with
   // the old seat map.
   co_await invalidate_shared(caches_, seats, context);
@@ -107,19 +116,48 @@ asio::awaitable<unsigned> Frontend::load_seat_map(SeatPage& page, const CallCont
   co_return response.status;
 }
 
+/// Relays a request to a gateway, which also rejects the invalid ones.
+asio::awaitable<http::Response> Frontend::pass_on(const http::Request& request,
+                                                  const CallContext& context) {
+  const auto [path, query] = split_target(request.target);
+  if (path == "/seats" && request.method == "PUT") co_return co_await place_order(request, context);
+
+  const auto section = to_integer<std::uint32_t>(form_value(query, "section"));
+  if (path == "/seats" && section && *section < box_office::sections) {
+    audience_.add_view(visitor_of(request), *section);
+  }
+  co_return co_await call_gateway(request, context);
+}
+
+/// Sends a PUT to a gateway, and logs the order's first and last event.
+asio::awaitable<http::Response> Frontend::place_order(const http::Request& request,
+                                                      const CallContext& context) {
+  const std::uint64_t order = parse_order(split_target(request.target).second).order;
+  co_await log_.record(OrderEvent::received, order);
+
+  const http::Response response = co_await call_gateway(request, context);
+  log_.observe(response.headers);
+  co_await log_.record(OrderEvent::answered, order);
+  co_return response;
+}
+
 /// A HEAD becomes a GET, because our own response has to state the length of the body.
 asio::awaitable<http::Response> Frontend::call_gateway(const http::Request& request,
                                                        const CallContext& context) {
-  const SpanRecord span = context.begin_span("ask a gateway", to_string(balancer_));
+  const SpanRecord span =
+      context.begin_span("ask a gateway", to_string(options_.balancers.front()));
   http::Request outgoing{.method = request.method == "HEAD" ? "GET" : request.method,
                          .target = request.target,
                          .headers = request.headers};
   keep_headers(outgoing.headers, {"Client"});
+  if (request.method == "PUT") log_.add_timestamp(outgoing.headers);
+
   std::optional<http::Response> answer;
   if (context.inject_headers(outgoing, span)) {
     answer = co_await gateways_.ask(outgoing, context.deadline - Clock::now());
   }
   context.tracer.finish(span, !answer || answer->status >= 500);
+
   if (!answer) co_return error_response("no gateway responded in time", 504);
   co_return forwarded(*answer);
 }

@@ -5,17 +5,29 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
-#include "runtime/http/client.h"
 #include "runtime/http/message.h"
 #include "stage8-capstone/apps/service/frontend/response_cache.h"
 #include "stage8-capstone/apps/service/frontend/seat_page.h"
 #include "stage8-capstone/apps/service/frontend/visitors.h"
+#include "stage8-capstone/apps/service/gossip/audience.h"
+#include "stage8-capstone/apps/service/logs/order_log.h"
 #include "stage8-capstone/apps/service/web/call_context.h"
+#include "stage8-capstone/apps/service/web/failover_client.h"
 
 namespace octet::service::app {
 
-/// A stateless web server that builds pages for browsers from the responses of the gateways:
+struct FrontendOptions {
+  std::vector<net::Address> balancers;  // in front of the gateways; at least one
+  /// Limits each client to this many requests per second, in bursts of the same size (part 8f). A
+  /// rate of 0 means unlimited.
+  std::uint32_t max_rate = 0;
+  std::string dashboard_url = {};  // where pages link to their traces, or empty for no links
+};
+
+/// A web server that builds pages for browsers from the responses of the gateways. It keeps nothing
+/// that the service would miss, apart from views that it hasn't gossiped yet.
 ///
 ///     GET /               the first section; caches may add two seconds to its seat map's age
 ///     GET /?section=3     any section; begins a session (visitors.h)
@@ -23,10 +35,8 @@ namespace octet::service::app {
 ///     /seats              passed on to a gateway, bypassing the caches (office/gateway_host.h)
 class Frontend {
  public:
-  /// Limits each client to `max_rate` requests per second, in bursts of up to `max_rate` (part 8f).
-  /// A rate of 0 means unlimited. Pages link to their traces at `dashboard_url` unless it is empty.
-  Frontend(asio::io_context& io, const net::Address& gateways, const Caches& caches,
-           std::uint32_t max_rate, std::string dashboard_url = {});
+  Frontend(asio::io_context& io, const FrontendOptions& options, const Caches& caches,
+           Audience& audience, OrderLog& log);
 
   asio::awaitable<http::Response> answer(const http::Request& request, const CallContext& context);
 
@@ -35,13 +45,17 @@ class Frontend {
   asio::awaitable<void> buy(SeatPage& page, const http::Request& request,
                             const CallContext& context);
   asio::awaitable<unsigned> load_seat_map(SeatPage& page, const CallContext& context);
+  asio::awaitable<http::Response> pass_on(const http::Request& request, const CallContext& context);
+  asio::awaitable<http::Response> place_order(const http::Request& request,
+                                              const CallContext& context);
   asio::awaitable<http::Response> call_gateway(const http::Request& request,
                                                const CallContext& context);
 
-  net::Address balancer_;
-  std::string dashboard_url_;
-  http::Client gateways_;
+  FrontendOptions options_;
+  FailoverClient gateways_;
   const Caches& caches_;
+  Audience& audience_;
+  OrderLog& log_;
   ResponseCache local_cache_;
   Visitors visitors_;
   std::unique_ptr<AnyRateLimiter> limiter_;  // null if rate limiting is disabled

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "stage8-capstone/apps/service/frontend/visitors.h"
+#include "stage8-capstone/apps/service/gossip/messages.h"
 
 namespace octet::service::app {
 
@@ -20,6 +21,7 @@ struct SeatPage {
   std::uint32_t customer = 0;                         // submitted with each purchase
   std::optional<Purchase> purchase = {};              // the attempt that led to this page
   std::optional<std::set<std::uint32_t>> taken = {};  // nullopt if the seat map is unavailable
+  std::optional<SectionAudience> audience = {};       // nullopt without stage 7
   Visitor visitor = {};
   std::string servers = {};    // the servers that handled the request
   std::string trace_url = {};  // empty to omit the link

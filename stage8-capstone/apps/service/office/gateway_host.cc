@@ -6,6 +6,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "stage8-capstone/apps/service/office/orders.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -17,11 +18,14 @@ using box_office::sections;
 using Operation = std::variant<box_office::Browse, box_office::Buy>;
 
 Operation parse_operation(const std::string& method, std::string_view query) {
-  const std::uint32_t section = form_number(query, "section", 0, sections - 1);
-  if (method != "PUT") return box_office::Browse{section};
-  const std::uint32_t seat = form_number(query, "seat", 0, seats_per_section - 1);
-  const std::uint64_t customer = form_number(query, "customer", 1, UINT32_MAX);
-  return box_office::Buy{(customer * sections + section) * seats_per_section + seat, section, seat};
+  if (method == "PUT") return parse_order(query);
+  return box_office::Browse{form_number(query, "section", 0, sections - 1)};
+}
+
+OrderEvent event_of(const box_office::Result& result) {
+  if (std::holds_alternative<box_office::Confirmed>(result)) return OrderEvent::confirmed;
+  if (std::holds_alternative<box_office::SoldOut>(result)) return OrderEvent::sold_out;
+  return OrderEvent::rejected;
 }
 
 struct ToHttp {
@@ -51,8 +55,11 @@ struct ToHttp {
 
 }  // namespace
 
-GatewayHost::GatewayHost(asio::io_context& io, const NodeOptions& options)
-    : io_(io), runner_(make_runner(io, options)), last_id_(runner_.choose(1ULL << 52)) {
+GatewayHost::GatewayHost(asio::io_context& io, const NodeOptions& options, OrderLog& log)
+    : io_(io),
+      log_(log),
+      runner_(make_runner(io, options, log)),
+      last_id_(runner_.choose(1ULL << 52)) {
   runner_.on_output = std::bind_front(&GatewayHost::on_output, this);
   start_node(runner_);
 }
@@ -65,12 +72,30 @@ asio::awaitable<http::Response> GatewayHost::answer(const http::Request& request
     response.headers.emplace_back("Allow", "GET, HEAD, PUT");
     co_return response;
   }
+
   const std::uint64_t id = ++last_id_;
   const std::optional<std::string> client = find_header(request.headers, "Client");
   const box_office::Request input = {id, client ? std::hash<std::string>()(*client) : id,
                                      parse_operation(request.method, query)};
+  if (request.method == "PUT") co_return co_await sell(request, input);
+
   const box_office::Result result = co_await call(input);
   co_return std::visit(ToHttp{input.operation}, result);
+}
+
+/// Handles an order, and logs both its arrival and its outcome.
+asio::awaitable<http::Response> GatewayHost::sell(const http::Request& request,
+                                                  box_office::Request input) {
+  const std::uint64_t order = std::get<box_office::Buy>(input.operation).order;
+  log_.observe(request.headers);
+  co_await log_.record(OrderEvent::forwarded, order);
+
+  const box_office::Result result = co_await call(input);
+  co_await log_.record(event_of(result), order);
+
+  http::Response response = std::visit(ToHttp{input.operation}, result);
+  log_.add_timestamp(response.headers);
+  co_return response;
 }
 
 /// We need our own timeout, because a gateway is not required to respond after the user has given

@@ -21,7 +21,7 @@ namespace octet::service::app {
 /// header `Client`.
 class GatewayHost {
  public:
-  GatewayHost(asio::io_context& io, const NodeOptions& options);
+  GatewayHost(asio::io_context& io, const NodeOptions& options, OrderLog& log);
 
   asio::awaitable<http::Response> answer(const http::Request& request);
 
@@ -31,10 +31,12 @@ class GatewayHost {
     std::optional<box_office::Result> result = {};
   };
 
+  asio::awaitable<http::Response> sell(const http::Request& request, box_office::Request input);
   asio::awaitable<box_office::Result> call(box_office::Request request);
   void on_output(const Bytes& bytes);
 
   asio::io_context& io_;
+  OrderLog& log_;
   tcp::Runner runner_;
   std::uint64_t last_id_;  // starts at random, to be unique across gateways and restarts
   std::map<std::uint64_t, OpenRequest> open_;

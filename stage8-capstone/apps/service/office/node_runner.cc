@@ -2,27 +2,19 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <random>
 #include <stdexcept>
 #include <utility>
 
+#include "runtime/contains.h"
+#include "runtime/storage/null_disk.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tls/transport.h"
 #include "stage8-capstone/api/box-office/solution.h"
+#include "stage8-capstone/apps/service/logs/timestamped_node.h"
 
 namespace octet::service::app {
-namespace {
-
-class NullDisk final : public Disk {
- public:
-  std::vector<Bytes> read() const override { return {}; }
-  void write(std::span<const AnyEffect>) override {}
-};
-
-}  // namespace
-
-tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options) {
+tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log) {
   tcp::RunnerOptions runner{.id = options.id, .protocol = "box office", .listen = {}, .peers = {}};
   const auto add_peers = [&](const std::vector<std::string>& endpoints) {
     std::vector<NodeId> ids;
@@ -39,6 +31,7 @@ tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options) {
                                   .servers = add_peers(options.servers),
                                   .cores = options.cores,
                                   .seed = std::random_device()()};
+
   const auto own = runner.peers.extract(runner.id);
   if (!own) {
     throw std::invalid_argument(
@@ -48,9 +41,9 @@ tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options) {
   if (!options.certificates.empty()) {
     runner.transport = tls::mutual_tls(options.certificates, options.id);
   }
-  const bool is_gateway = std::ranges::count(config.gateways, runner.id) > 0;
-  return {io, runner, is_gateway ? make_gateway(config) : make_server(config),
-          std::make_unique<NullDisk>()};
+
+  auto node = contains(config.gateways, runner.id) ? make_gateway(config) : make_server(config);
+  return {io, runner, with_timestamps(std::move(node), log), std::make_unique<NullDisk>()};
 }
 
 void start_node(tcp::Runner& runner) {

@@ -9,6 +9,7 @@
 
 #include "runtime/tcp/runner.h"
 #include "stage8-capstone/api/box_office.h"
+#include "stage8-capstone/apps/service/logs/order_log.h"
 
 namespace octet::service::app {
 
@@ -22,8 +23,9 @@ struct NodeOptions {
 };
 
 /// Connects a gateway or an application server to its peers over TCP, without starting it. As in
-/// the simulator, its records do not survive a crash. Throws std::invalid_argument for bad options.
-tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options);
+/// the simulator, its records do not survive a crash. Its messages carry the timestamps of `log`.
+/// Throws std::invalid_argument for bad options.
+tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log);
 
 /// Starts the node, and reports on stderr when it rejects a peer or a message.
 void start_node(tcp::Runner& runner);

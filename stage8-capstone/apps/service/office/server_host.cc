@@ -31,9 +31,10 @@ asio::awaitable<std::optional<kv::Result>> try_execute(Store& store, kv::Operati
 }  // namespace
 
 ServerHost::ServerHost(asio::io_context& io, const NodeOptions& options, Workers& cores,
-                       std::unique_ptr<Store> store, const net::Address& payments)
+                       std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log)
     : io_(io),
-      runner_(make_runner(io, options)),
+      log_(log),
+      runner_(make_runner(io, options, log)),
       cores_(cores),
       store_(std::move(store)),
       payments_(io, payments) {
@@ -56,11 +57,16 @@ asio::awaitable<void> ServerHost::perform(box_office::Work work) {
 }
 
 asio::awaitable<void> ServerHost::perform(box_office::Charge charge) {
+  co_await log_.record(OrderEvent::charging, charge.order);
+
   const http::Request request{.method = "POST",
                               .target = fmt::format("/charges?order={}", charge.order),
                               .body = charge.idempotency_key};
   const auto response = co_await payments_.ask(request, call_timeout);
-  if (response && response->status == 200) deliver(box_office::Charged{charge.idempotency_key});
+  if (!response || response->status != 200) co_return;
+
+  co_await log_.record(OrderEvent::charged, charge.order);
+  deliver(box_office::Charged{charge.idempotency_key});
 }
 
 asio::awaitable<void> ServerHost::perform(kv::Call call) {
@@ -68,9 +74,14 @@ asio::awaitable<void> ServerHost::perform(kv::Call call) {
   ++store_calls_;
   const auto first = co_await (try_execute(*store_, call.operation) || wait_for(call_timeout));
   --store_calls_;
+
   const std::optional<kv::Result> result = first.index() == 0 ? std::get<0>(first) : std::nullopt;
   is_store_failing_ = !result;
-  if (result) co_return deliver(kv::Done{call.number, *result});
+  if (result) {
+    deliver(kv::Done{call.number, *result});
+    co_return;
+  }
+
   // We delay the failure so that a node that retries immediately does not spin in a tight loop.
   co_await wait_for(kv::ClientConfig().retry_interval);
   deliver(kv::Unknown{call.number});

@@ -18,7 +18,7 @@ namespace octet::service::app {
 class ServerHost {
  public:
   ServerHost(asio::io_context& io, const NodeOptions& options, Workers& cores,
-             std::unique_ptr<Store> store, const net::Address& payments);
+             std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log);
 
   /// Reports the load on the cores in the format that a balancer uses for an upstream, counting
   /// each Work as one attempt.
@@ -31,6 +31,7 @@ class ServerHost {
   void deliver(const box_office::ServerInput& input);
 
   asio::io_context& io_;
+  OrderLog& log_;
   tcp::Runner runner_;
   Workers& cores_;
   std::unique_ptr<Store> store_;

@@ -44,6 +44,7 @@ Fleet::Command Compose::command_of(const std::string& service) const {
       resp::parse_inline_command(get("entrypoint").Scalar() + " " + get("command").Scalar())
           .value();
   words.front() = image_.at(words.front());
+
   std::map<std::string, std::string> folders;  // by their paths in the container
   for (const auto& volume : get("volumes")) {  // NAME:PATH[:ro]
     const std::string& text = volume.Scalar();
@@ -56,11 +57,13 @@ Fleet::Command Compose::command_of(const std::string& service) const {
     if (!folders.contains(*word)) throw std::runtime_error(service + " has no volume at " + *word);
     *word = folders.at(*word);
   }
+
   Fleet::Command command = {"env"};
   for (const auto& variable : get("environment")) {
-    const std::string& value = variable.second.Scalar();
-    command.push_back(variable.first.Scalar() + "=" +
-                      (value.starts_with("${") ? "a-value-that-the-user-has-chosen" : value));
+    std::string value = variable.second.Scalar();
+    if (value.starts_with("${")) value = "a-value-that-the-user-has-chosen";
+    if (image_.contains(value)) value = image_.at(value);
+    command.push_back(variable.first.Scalar() + "=" + value);
   }
   command.insert(command.end(), words.begin(), words.end());
   return command;

@@ -21,12 +21,20 @@ const visit = async () => {
   const answered = async () => Number(await (await fetch('/answered')).text());
   const frontends = ['frontend-1', 'frontend-2', 'frontend-3'];
 
+  await next('the page says whose code each stage is');
+  await until(() => document.querySelectorAll('#stages li[data-origin=borrowed]').length === 8);
+
+  // The test's own requests all come from one visitor, whom the hash ring would keep on one frontend.
   await next('all frontends serve requests');
+  choose('balancer-1', 'least-connections');
   await until(() => frontends.every(serves));
 
   await next('a killed server is shown as down, and its balancer notices it');
   click('frontend-2', 'kill');
   await until(() => text('frontend-2').includes('down, gets no requests'));
+
+  await next('the membership drops it');
+  await until(() => text('frontend-2').includes('SWIM: failed'));
 
   await next('the service goes on without it');
   const before = await answered();
@@ -74,6 +82,19 @@ const visit = async () => {
   const seat = document.querySelectorAll('#hall i')[7 * 64 + 63];
   const order = {method: 'POST', mode: 'no-cors', body: new URLSearchParams({seat: 63, customer: 1})};
   await until(async () => await fetch(seat.parentNode.href, order) && seat.className === 'sold');
+
+  await next('its records appear in two orders');
+  await until(() => ['by-wall-clock', 'by-hybrid-clock'].every(id => text(id).includes('confirmed')));
+
+  await next('the books report the sale');
+  const closeBooks = document.getElementById('close-books');
+  await until(() => {
+    if (text('books-status').startsWith('1 sale ')) return true;
+    closeBooks.click();  // does nothing while a job runs
+  });
+
+  await next('the frontends count the views');
+  await until(() => frontends.every(name => / [1-9][\d,]* views/.test(text(name))));
 
   await next('a crowd buys more seats');
   const sold = () => document.querySelectorAll('#hall .sold').length;

@@ -41,6 +41,7 @@ TEST(Fleet, ASecondInstanceUsesNoneOfTheDefaultPorts) {
   for (const char* const database : {"store", "shards"}) {
     FleetConfig config;
     config.kv_server = "cache";
+    config.pieces.collector = "collector";
     config.database = database;
     config.port_offset = 300;
     for (const Server& server : initial_servers(config)) {

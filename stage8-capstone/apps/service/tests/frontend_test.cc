@@ -75,7 +75,8 @@ class Service {
   void change_frontend() {
     const Caches& found =
         found_.emplace_back(io_, net::loopback(collector_.port()), caches.empty() ? "" : "secret");
-    frontends_.emplace_back(io_, net::loopback(gateway_server_.port()), found, 0);
+    const FrontendOptions options{.balancers = {net::loopback(gateway_server_.port())}};
+    frontends_.emplace_back(io_, options, found, audience_, log_);
     while (!caches.empty() && found.current().empty()) io_.run_one();
   }
 
@@ -136,6 +137,9 @@ class Service {
   WebServer gateway_server_{io_, "gateway-1", loopback(0), net::loopback(collector_.port()),
                             std::bind_front(&FakeGateway::answer, &gateway)};
   std::deque<Caches> found_;
+  GossipSocket gossip_{io_, {}, ""};
+  Audience audience_{io_, gossip_, /*program=*/"", {}};
+  OrderLog log_{io_, {}};
   std::deque<Frontend> frontends_;
   WebServer frontend_server_{io_, "frontend-1", loopback(0), net::loopback(collector_.port()),
                              [this](const http::Request& r, const CallContext& context) {

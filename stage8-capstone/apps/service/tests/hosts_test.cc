@@ -64,28 +64,46 @@ TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
                    {"octet_certificates", OCTET_CERTIFICATES},
                    {"kv_server", OCTET_KV_SERVER},
                    {"kv_node", OCTET_KV_NODE},
-                   {"kv_gateway", OCTET_KV_GATEWAY}});
+                   {"kv_gateway", OCTET_KV_GATEWAY},
+                   {"octet_collector", OCTET_COLLECTOR},
+                   {"octet_clock", OCTET_CLOCK},
+                   {"octet_membership", OCTET_MEMBERSHIP},
+                   {"octet_books", OCTET_BOOKS},
+                   {"octet_audience", OCTET_AUDIENCE}});
   ASSERT_TRUE(eventually([&] { return compose.unhealthy().empty(); })) << compose.unhealthy();
+
   network->add("browser");
   network->enter("browser");
   Customer customer("balancer-1:8080");
   ASSERT_TRUE(customer.buys_seats());
+
+  // The gossip and the logs cross the hosts, too.
+  EXPECT_TRUE(eventually([] {
+    const auto status = nlohmann::json::parse(fetch("balancer-1b:18102/status").value_or("{}"));
+    return status.value("members", nlohmann::json::object()).value("frontend-3", "") == "alive";
+  }));
+  EXPECT_TRUE(eventually([] {
+    return nlohmann::json::parse(fetch("dashboard:8081/state").value_or("{}"))["purchase"]
+        .is_object();
+  }));
+
   for (const char* const host : {"database-1", "database-2", "database-3", "store-client-1",
                                  "server-1", "gateway-1", "balancer-2"}) {
     network->isolate(host);  // prevents peers from seeing the connections close
     compose.kill(host);
-    if (host != std::string("balancer-2")) {
-      ASSERT_TRUE(customer.buys_seats()) << "without " << host;
-    }
+    ASSERT_TRUE(customer.buys_seats()) << "without " << host;
+
     network->move(host);
     compose.start(host);
   }
   ASSERT_TRUE(customer.buys_seats());
+
   for (const char* const server : {"server-1", "server-2", "server-3", "server-4"}) {
     compose.kill(server);  // so that the seat map comes from the store
     compose.start(server);
   }
   EXPECT_TRUE(customer.sees_all_seats());
+
   const auto charges = nlohmann::json::parse(fetch("provider-1:18001/charges").value());
   EXPECT_EQ(charges.size(), customer.seats());
   for (const nlohmann::json& count : charges) EXPECT_EQ(count, 1);
@@ -98,6 +116,7 @@ TEST(ServiceOnHosts, TheDashboardIsolatesHosts) {
   network->add("machine");  // a fresh host, on which the service's fixed ports are free
   network->enter("machine");
   umount2("/etc/hosts", MNT_DETACH);  // lets the service mount its own /etc/hosts
+
   const TemporaryFolder data;
   Fleet service;
   service.start("the service", {OCTET_SERVICE, "--netns", "--data", data.path(), "--kv-node",
@@ -105,10 +124,12 @@ TEST(ServiceOnHosts, TheDashboardIsolatesHosts) {
   service.wait_for(8080);
   Customer customer("127.0.0.1:8080");
   ASSERT_TRUE(customer.buys_seats());
+
   ASSERT_TRUE(fetch("127.0.0.1:8081/isolate/database-1", "POST"));
   ASSERT_TRUE(fetch("127.0.0.1:8081/isolate/database-2", "POST"));
   EXPECT_FALSE(customer.try_to_buy())
       << "a purchase succeeded without a majority of the database servers";
+
   ASSERT_TRUE(fetch("127.0.0.1:8081/reconnect/database-1", "POST"));
   ASSERT_TRUE(customer.buys_seats());
   EXPECT_TRUE(customer.sees_all_seats());

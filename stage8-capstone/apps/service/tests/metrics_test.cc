@@ -10,7 +10,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-const net::Address balancer{"balancer", 80};
+const std::string balancer = "balancer-1";
 constexpr const char* fast = "fast:80";
 constexpr const char* slow = "[fd00::1]:80";
 
@@ -62,34 +62,47 @@ TEST(Monitor, StatsCoverOnlyTheLatestInterval) {
   Monitor monitor;
   const Clock::time_point begin(1h);
   UpstreamStats traffic = traffic_of(700ms, 100);
-  monitor.read(balancer, page_of({{fast, traffic}}), begin);
+  monitor.read(balancer, {{fast, traffic}}, begin);
   traffic.merge(traffic_of(3ms, 50));
-  monitor.read(balancer, page_of({{fast, traffic}, {slow, traffic_of(250ms, 10)}}), begin + 2s);
-  EXPECT_EQ(monitor.stats(net::parse_address(fast))["rate"], 25);
-  EXPECT_LT(monitor.stats(net::parse_address(fast))["p99"], 4);
-  EXPECT_EQ(monitor.stats(balancer)["rate"], 30);
-  EXPECT_GT(monitor.stats(balancer)["p99"], 190);
+  monitor.read(balancer, {{fast, traffic}, {slow, traffic_of(250ms, 10)}}, begin + 2s);
+  EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 25);
+  EXPECT_LT(monitor.of_upstream(net::parse_address(fast))["p99"], 4);
+  EXPECT_EQ(monitor.of_reporter(balancer)["rate"], 30);
+  EXPECT_GT(monitor.of_reporter(balancer)["p99"], 190);
 }
 
 TEST(Monitor, GoodputIsZeroWhileEveryRequestFails) {
   Monitor monitor;
   const Clock::time_point begin(1h);
   UpstreamStats traffic = traffic_of(3ms, 100);
-  monitor.read(balancer, page_of({{fast, traffic}}), begin);
+  monitor.read(balancer, {{fast, traffic}}, begin);
   for (int i = 0; i < 20; ++i) traffic.add(3ms, true);
-  monitor.read(balancer, page_of({{fast, traffic}}), begin + 1s);
-  EXPECT_EQ(monitor.stats(balancer).at("rate"), 20);
-  EXPECT_EQ(monitor.stats(balancer).at("goodput"), 0);
+  monitor.read(balancer, {{fast, traffic}}, begin + 1s);
+  EXPECT_EQ(monitor.of_reporter(balancer).at("rate"), 20);
+  EXPECT_EQ(monitor.of_reporter(balancer).at("goodput"), 0);
 }
 
 TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
   Monitor monitor;
   const Clock::time_point begin(1h);
-  monitor.read(balancer, page_of({{fast, traffic_of(3ms, 100)}}), begin);
+  monitor.read(balancer, {{fast, traffic_of(3ms, 100)}}, begin);
   monitor.forget(balancer);
-  EXPECT_TRUE(monitor.stats(net::parse_address(fast)).empty());
-  monitor.read(balancer, page_of({{fast, traffic_of(3ms, 8)}}), begin + 2s);
-  EXPECT_EQ(monitor.stats(net::parse_address(fast))["rate"], 4);
+  EXPECT_TRUE(monitor.of_upstream(net::parse_address(fast)).empty());
+  monitor.read(balancer, {{fast, traffic_of(3ms, 8)}}, begin + 2s);
+  EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 4);
+}
+
+TEST(Monitor, AddsUpTheTrafficOfTwinBalancers) {
+  const Clock::time_point begin(1h);
+  Monitor monitor;
+  for (const char* const twin : {"balancer-1", "balancer-1b"}) {
+    monitor.read(twin, {{fast, {}}}, begin);
+    monitor.read(twin, {{fast, traffic_of(3ms, 10)}}, begin + 1s);
+  }
+  EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 20);
+
+  monitor.forget("balancer-1");
+  EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 10);
 }
 
 }  // namespace

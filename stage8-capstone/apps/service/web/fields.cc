@@ -26,9 +26,14 @@ void keep_headers(HeaderList& headers, const std::vector<std::string_view>& name
 }
 
 http::Response forwarded(http::Response response) {
-  keep_headers(response.headers,
-               {"Content-Type", "Cache-Control", "Passed", "Retry-After", "Allow", "Set-Cookie"});
+  keep_headers(response.headers, {"Content-Type", "Cache-Control", "Passed", "Retry-After", "Allow",
+                                  "Set-Cookie", timestamp_header});
   return response;
+}
+
+std::string visitor_of(const http::Request& request) {
+  if (const auto client = find_header(request.headers, "Client")) return *client;
+  return find_header(request.headers, "X-Forwarded-For").value_or(request.client_address);
 }
 
 std::string cookie_value(const HeaderList& headers, const std::string& name) {

@@ -14,6 +14,9 @@ namespace octet::service::app {
 
 using HeaderList = std::vector<std::pair<std::string, std::string>>;
 
+/// Carries the sender's hybrid timestamp along with an order (logs/order_log.h).
+inline constexpr const char* timestamp_header = "Timestamp";
+
 /// Looks up a header, ignoring case. We return the last match because a balancer appends its
 /// headers after the client's.
 std::optional<std::string> find_header(const HeaderList& headers, std::string_view name);
@@ -24,6 +27,10 @@ void keep_headers(HeaderList& headers, const std::vector<std::string_view>& name
 /// Prepares a response from the next tier for relaying by keeping only the end-to-end headers that
 /// we use.
 http::Response forwarded(http::Response response);
+
+/// Identifies the user who has sent a request through a balancer. Since simulated users might
+/// share an address, they name themselves in the header `Client`.
+std::string visitor_of(const http::Request& request);
 
 /// Returns the value of a request's cookie, or an empty string.
 std::string cookie_value(const HeaderList& headers, const std::string& name);

@@ -4,11 +4,12 @@ const cards = new Map();  // by server name
 
 // What a click on each button would do now: an action, its label, and whether it undoes another one.
 const buttons = [
-  server => server.condition === 'down' ? ['start', 'restart', true] : ['kill', 'kill -9'],
+  server => server.condition === 'down' ? ['start', 'restart', true] : ['kill', 'kill'],
   server => ({up: ['pause', 'pause'], paused: ['resume', 'resume', true]})[server.condition],
   server => server.canIsolate && (server.isIsolated ? ['reconnect', 'isolate', true] : ['isolate', 'isolate']),
   server => server.canSlow && (server.isSlow ? ['fast', 'slow', true] : ['slow', 'slow']),
   server => document.getElementById('to-' + server.tier) && (server.isDrained ? ['undrain', 'drain', true] : ['drain', 'drain']),
+  server => server.status.audience && (server.isPartitioned ? ['heal', 'partition', true] : ['partition', 'partition']),
   server => server.tier === 'frontends' && ['remove', '×'],
 ];
 
@@ -35,7 +36,8 @@ function hasMajority({tier}, servers) {
 // Returns the CSS class and label for a server's condition, including whether the balancer has noticed it.
 function conditionOf(server, servers) {
   const {usable, inProgress, rate, goodput} = server.numbers;
-  const hasNoticed = usable === undefined ? '' : usable ? ', but still gets requests' : ', gets no requests';
+  const isBalanced = document.getElementById('to-' + server.tier);
+  const hasNoticed = !isBalanced ? '' : usable ? ', but still gets requests' : ', gets no requests';
   const lag = lagOf(server.gauges);
   if (server.condition === 'down') return ['bad', 'down' + hasNoticed + lag];
   if (server.condition === 'paused') return ['warn', 'paused' + hasNoticed + lag];
@@ -44,6 +46,7 @@ function conditionOf(server, servers) {
   if (server.role) return [server.role === 'leader' ? 'leads' : '', server.role];
   if (server.gauges.octet_primary) return ['', 'primary'];
   if (lag) return ['', 'replica' + lag];
+  if (server.status.isStandby) return ['idle', 'standby'];
   if (server.isNew) return ['idle', 'starting'];
   if (server.isIdle) return ['idle', 'drained, can be stopped'];
   if (server.isDrained) return ['idle', inProgress ? 'draining, ' + inProgress + ' left' : 'draining'];
@@ -53,6 +56,16 @@ function conditionOf(server, servers) {
   const failing = rate ? Math.round(100 * (1 - goodput / rate)) : 0;
   if (failing > 0) return [failing < 50 ? 'warn' : 'bad', `${failing}% of requests fail`];
   return server.isSlow ? ['warn', 'slow: 200 ms more'] : ['', usable === undefined ? 'running' : 'healthy'];
+}
+
+// Describes what the balancers' membership lists say about a frontend (part 5b), and what it has counted (7a, 7b).
+function gossipOf({name, tier, status: {audience}}, servers) {
+  if (tier !== 'frontends') return '';
+
+  const opinions = new Set(servers.map(({status}) => status.members?.[name]).filter(Boolean));
+  const facts = opinions.size ? ['SWIM: ' + [...opinions].sort().join(' or ')] : [];
+  if (audience) facts.push(`${audience.views.toLocaleString('en-US')} views`, `${audience.watchers} watching`);
+  return facts.join(' · ');
 }
 
 function makeCard(server, algorithms) {
@@ -76,13 +89,17 @@ function updateCard(card, server, servers) {
   const texts = {
     name: server.name, condition, rate,
     waits: p99 === undefined ? '' : `p50 ${milliseconds(p50)} · p99 ${milliseconds(p99)}`,
-    // An application server reports only the work of its cores, not what became of the requests.
-    counts: `${inProgress} in progress` + (server.tier === 'servers' ? '' : ` · ${failures} failed`),
+    gossip: gossipOf(server, servers),
   };
+  // An application server reports only the work of its cores, not what became of the requests.
+  const failed = server.tier === 'servers' ? '' : `, ${failures} failed`;
+  card.title = rate === undefined ? '' : `${inProgress} in progress${failed}`;
+
   card.classList.remove('bad', 'warn', 'idle', 'leads');
   if (style) card.classList.add(style);
   for (const place of card.querySelectorAll('[data-is]')) place.textContent = texts[place.dataset.is];
-  for (const place of card.querySelectorAll('.numbers')) place.hidden = rate === undefined;
+  card.querySelector('.rate').hidden = rate === undefined;
+
   const select = card.querySelector('select');
   if (select && select !== document.activeElement) select.value = server.algorithm;
   card.querySelectorAll('button').forEach((button, i) => {
@@ -95,10 +112,15 @@ function updateCard(card, server, servers) {
   });
 }
 
+function sectionOf({tier, balances}) {
+  if (balances) return document.getElementById('to-' + balances);
+  return document.getElementById(tier === 'store-clients' ? 'database' : tier);
+}
+
 // We update cards in place, since replacing one could swallow a click.
 function showCards(servers, algorithms) {
   for (const server of servers) {
-    const tier = document.getElementById(server.balances ? 'to-' + server.balances : server.tier);
+    const tier = sectionOf(server);
     if (!tier) continue;
     if (!cards.has(server.name)) {
       cards.set(server.name, makeCard(server, algorithms));

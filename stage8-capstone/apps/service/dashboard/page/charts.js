@@ -31,10 +31,13 @@ function drawChart(id, history, series, textOf) {
 
 function drawHistory(history) {
   if (!history.length) return;
-  const {rate = 0, goodput = 0, p99} = history[history.length - 1].numbers;
+  const {numbers: {rate = 0, goodput = 0, p99}, isFromCrowd} = history[history.length - 1];
+  document.getElementById('vantage').textContent = isFromCrowd ? 'at the crowd:' : 'at the balancers:';
+  document.getElementById('offered').textContent = rate;
   document.getElementById('goodput').textContent = goodput;
   document.getElementById('failed').textContent = rate - goodput;
   document.getElementById('p99').textContent = p99 ? milliseconds(p99) : '–';
+
   const metric = name => ({numbers}) => numbers[name] || 0;
   // Goodput covers part of the area of all requests, so what remains visible has failed.
   drawChart('rates', history, {bad: metric('rate'), good: metric('goodput')}, value => value);

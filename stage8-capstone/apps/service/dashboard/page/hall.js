@@ -7,7 +7,8 @@ function buildHall(sections, seatsPerSection, shop) {
   for (let section = 0; section < sections; ++section) {
     const link = hall.appendChild(document.createElement('a'));
     Object.assign(link, {href: `${shop}?section=${section}`, target: '_blank'});
-    link.innerHTML = '<i></i>'.repeat(seatsPerSection) + `<span>section ${section}</span>`;
+    link.innerHTML = '<i></i>'.repeat(seatsPerSection) + `<span>${section}</span>`;
+    link.ariaLabel = `section ${section}`;
   }
 }
 
@@ -15,7 +16,7 @@ function showHall({sections, seatsPerSection, charges, shopUrls}, shop) {
   if (!hall.children.length) buildHall(sections, seatsPerSection, shop);
   const seats = hall.querySelectorAll('i');
   const payments = Array(seats.length).fill(0);
-  // The order number modulo the number of seats identifies the seat (office/gateway_host.cc).
+  // The order number modulo the number of seats identifies the seat (office/orders.h).
   for (const [order, count] of Object.entries(charges)) payments[order % seats.length] += count;
   seats.forEach((seat, i) => seat.className = ['', 'sold'][payments[i]] ?? 'oversold');
   const sold = payments.filter(count => count > 0).length;

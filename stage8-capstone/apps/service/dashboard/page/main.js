@@ -20,15 +20,27 @@ async function act(...words) {
 }
 
 // Servers with the same problem share a line.
-function problems({servers, problem}) {
+function problems({servers, stages, problem}) {
   const names = new Map([[problem, ['scaling']]]);
-  for (const server of servers) names.set(server.problem, [...names.get(server.problem) || [], server.name]);
+  const add = (text, name) => names.set(text, [...names.get(text) || [], name]);
+  for (const stage of stages) add(stage.problem, 'stage ' + stage.number);
+  for (const server of servers) {
+    for (const text of [server.problem, ...Object.values(server.status.problems || {})]) add(text, server.name);
+  }
   names.delete('');
+
   const lines = [...names].map(([text, who]) => `${text} (${who.join(', ')})`);
   if (lines.some(line => line.includes('not written yet'))) {
     lines.push("If you have our solutions, ./lab up 8 --on-reference borrows the earlier stages and the parts you haven't begun.");
   }
   return lines.join('\n');
+}
+
+// Says how well the balancers keep each visitor on one frontend.
+function showMoves({since, returned, moved}) {
+  const percent = Math.round(100 * moved / returned);
+  document.getElementById('moves').textContent =
+    returned ? `Since “${since},” ${percent}% of ${returned} visitors have changed frontends.` : '';
 }
 
 function showAlerts(alerts) {
@@ -54,14 +66,21 @@ async function show() {
   try {
     state = await (await fetch('/state')).json();
   } catch {
-    return complain('The service has ended. Start it again and reload this page.');
+    return complain("The dashboard doesn't respond. If you have killed only the dashboard, the shop is still open.");
   }
+
   complain(problems(state));
+  showStages(state);
   showAlerts(state.alerts);
   showCrowd(state.crowd);
+  showMoves(state.moves);
+
   const shop = `http://${location.hostname}:${state.port}/`;
   document.getElementById('shop').href = shop;
   showHall(state.hall, shop);
+  showPurchase(state);
+  showBooks(state);
+
   scaling.checked = state.isScaling;
   document.body.classList.toggle('watching', !state.startsServers);
   if (state.store) showShards(state.store);
@@ -70,6 +89,7 @@ async function show() {
   drawHistory(state.history);
 }
 
+document.getElementById('kill-dashboard').onclick = () => act('kill', 'dashboard').catch(show);
 scaling.onchange = () => act('scale', scaling.checked ? 'on' : 'off');
 for (const button of document.querySelectorAll('[data-tier]')) {
   button.onclick = () => act('add', button.dataset.tier);

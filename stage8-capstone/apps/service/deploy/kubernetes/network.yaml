@@ -42,3 +42,13 @@ apiVersion: v1
 kind: Service
 metadata: {name: store}
 spec: {selector: {app: store}, clusterIP: None, publishNotReadyAddresses: true}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: seeds}
+spec: {selector: {app: balancer-1}, clusterIP: None, publishNotReadyAddresses: true}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: collector}
+spec: {selector: {app: collector}, clusterIP: None}

@@ -1,9 +1,12 @@
-# The servers without a fixed identity, in the order in which a request passes them.
+# The stateless servers, in the order in which a request passes them. The outer balancers need stable names because
+# they are the seeds of the gossip. They use --next only while the membership lists no frontend.
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata: {name: balancer-1}
 spec:
+  serviceName: seeds
   replicas: 2
+  podManagementPolicy: Parallel
   selector: {matchLabels: {app: balancer-1}}
   template:
     metadata: {labels: {app: balancer-1}}
@@ -12,8 +15,11 @@ spec:
         - name: proxy
           image: octet-service
           command: [octet_service, proxy, --name, $(POD), --listen, "*:8080", --open]
-          args: [--next, "frontend:8080"]
+          args: [
+            --gossip, "$(POD).seeds:7946", --seeds, "balancer-1-0.seeds:7946", "balancer-1-1.seeds:7946",
+            --next, "frontend:8080"]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          envFrom: [{configMapRef: {name: pieces}}, {secretRef: {name: secret}}]
           readinessProbe: {tcpSocket: {port: 8080}}
           livenessProbe: {tcpSocket: {port: 8080}}
 ---
@@ -30,8 +36,14 @@ spec:
         - name: frontend
           image: octet-service
           command: [octet_service, frontend, --name, $(POD), --listen, "*:8080", --open]
-          args: [--next, "balancer-2:8080"]
-          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          args: [
+            --gossip, "$(IP):7946", --seeds, "balancer-1-0.seeds:7946", "balancer-1-1.seeds:7946",
+            --collectors, "collector-0.collector:7800", "collector-1.collector:7800",
+            --next, "balancer-2:8080"]
+          env:
+            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+          envFrom: [{configMapRef: {name: pieces}}, {secretRef: {name: secret}}]
           readinessProbe: {httpGet: {path: /health, port: 8080}}
           livenessProbe: {httpGet: {path: /health, port: 8080}}
 ---

@@ -1,0 +1,26 @@
+# The sidecars run inside their servers' containers, which find them through these variables.
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: pieces}
+data: {OCTET_CLOCK: octet_clock, OCTET_MEMBERSHIP: octet_membership, OCTET_AUDIENCE: octet_audience}
+---
+# Every server sends its log to both collectors.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: collector}
+spec:
+  serviceName: collector
+  replicas: 2
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: collector}}
+  template:
+    metadata: {labels: {app: collector}}
+    spec:
+      containers:
+        - name: collector
+          image: octet-service
+          command: [octet_collector, --listen, "*:7800", --data, /data]
+          envFrom: [{secretRef: {name: secret}}]
+          volumeMounts: [{name: data, mountPath: /data}]
+          readinessProbe: {tcpSocket: {port: 7800}}
+      volumes: [{name: data, emptyDir: {}}]

@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "runtime/node.h"
+
+/// What a server and the sidecars that gossip for it say to each other.
+namespace octet::service::app {
+
+// The server sends its member (pieces/membership.cc) a JoinGroup, and then each SwimMessage that
+// arrives. The member sends FromMember.
+
+struct JoinGroup {
+  NodeId id;
+  std::vector<NodeId> seeds;
+};
+
+struct SwimMessage {
+  NodeId peer;  // the sender or the receiver
+  std::string bytes;
+};
+
+enum class MemberStatus : std::uint8_t { alive, suspect, failed };
+
+struct MemberList {
+  std::map<NodeId, MemberStatus> members;
+};
+
+using FromMember = std::variant<SwimMessage, MemberList>;
+
+// A frontend sends its replica of the audience (pieces/audience.cc) the number of sections, and
+// then ToAudience. The replica responds to each ReportAudience with an AudienceReport.
+
+struct SectionViewed {
+  std::string visitor;
+  std::uint32_t section = 0;
+};
+
+struct MergeAudience {
+  std::string state;  // from another frontend's AudienceReport
+};
+
+struct ReportAudience {};
+
+using ToAudience = std::variant<SectionViewed, MergeAudience, ReportAudience>;
+
+struct SectionAudience {
+  std::uint64_t views = 0;
+  std::uint64_t watchers = 0;
+};
+
+struct AudienceReport {
+  std::vector<SectionAudience> sections;
+  std::string state;  // the serialized CRDTs
+};
+
+}  // namespace octet::service::app

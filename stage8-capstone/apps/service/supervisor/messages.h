@@ -1,0 +1,42 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+/// The dashboard sends its supervisor a ProcessRequest, and always receives a ProcessTable.
+namespace octet::service::app {
+
+/// The dashboard inherits its end of the connection as stdin.
+inline constexpr int supervisor_socket = 0;
+
+enum class ProcessAction : std::uint8_t {
+  list,      // changes nothing
+  announce,  // the dashboard has started successfully
+  start,
+  kill,
+  pause,
+  resume,
+  remove,  // kills the process and forgets it
+  isolate,
+  reconnect,
+};
+
+struct ProcessRequest {
+  ProcessAction action = ProcessAction::list;
+  std::string server = {};
+  std::vector<std::string> command = {};  // for `start`
+};
+
+struct ProcessState {
+  bool is_up = false;  // running or paused
+  bool is_paused = false;
+  bool is_isolated = false;  // the network drops all of the host's packets
+  std::string failure = {};  // why the process has ended, unless it was killed
+};
+
+/// Every server that has been started and not removed, by name.
+using ProcessTable = std::map<std::string, ProcessState>;
+
+}  // namespace octet::service::app

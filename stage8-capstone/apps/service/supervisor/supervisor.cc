@@ -1,0 +1,150 @@
+#include "stage8-capstone/apps/service/supervisor/supervisor.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/posix/stream_descriptor.hpp>
+#include <chrono>
+#include <csignal>
+#include <ranges>
+#include <system_error>
+
+#include "runtime/codec/bytes.h"
+#include "runtime/contains.h"
+#include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/next_packet.h"
+#include "stage8-capstone/apps/service/server.h"
+
+namespace octet::service::app {
+namespace {
+
+/// Long enough to buy a seat while the dashboard is gone.
+constexpr std::chrono::seconds dashboard_restart_delay(5);
+
+/// Keeps the table small enough for one packet, whatever a server prints.
+constexpr std::size_t max_failure_size = 500;
+
+}  // namespace
+
+asio::awaitable<int> Supervisor::supervise(Command dashboard) {
+  for (;;) {
+    const ExitStatus status = co_await run_dashboard(dashboard);
+    if (status == ExitStatus()) co_return 0;  // it has received the user's Ctrl-C
+    if (!has_dashboard_started_) co_return std::max(status.exit_code, 1);
+
+    fmt::print(stderr, "the dashboard has ended with {}; restarting it in {} s\n",
+               to_string(status), dashboard_restart_delay.count());
+    co_await wait_for(dashboard_restart_delay);
+  }
+}
+
+asio::awaitable<ExitStatus> Supervisor::run_dashboard(const Command& command) {
+  PacketSockets sockets = make_packet_sockets();
+  const Launch launch{.command = command,
+                      .prepare = [&] { dup2(sockets.child.number(), supervisor_socket); }};
+  ChildProcess dashboard(launch);
+  sockets.child.close();
+
+  asio::posix::stream_descriptor socket(io_, sockets.parent.release());
+  while (const std::optional<Bytes> packet = co_await next_packet(socket)) {
+    ProcessRequest request;
+    decode(*packet, request);
+    perform(request);
+
+    for (auto& [server, state] : table_) state.is_up = processes_.is_up(server);
+    send_packet(socket.native_handle(), encode(table_));
+  }
+  co_return dashboard.wait();
+}
+
+void Supervisor::perform(const ProcessRequest& request) {
+  const std::string& server = request.server;
+  switch (request.action) {
+    case ProcessAction::list:
+      break;
+    case ProcessAction::announce:
+      has_dashboard_started_ = true;
+      break;
+    case ProcessAction::start:
+      if (!processes_.is_up(server)) start(server, request.command);
+      break;
+    case ProcessAction::kill:
+      signal_backends(server, SIGKILL);
+      processes_.kill(server);
+      break;
+    case ProcessAction::pause:
+      signal_backends(server, SIGSTOP);
+      table_[server].is_paused = processes_.pause(server);
+      break;
+    case ProcessAction::resume:
+      signal_backends(server, SIGCONT);
+      processes_.resume(server);
+      table_[server].is_paused = false;
+      break;
+    case ProcessAction::remove:
+      processes_.kill(server);
+      table_.erase(server);
+      break;
+    case ProcessAction::isolate:
+    case ProcessAction::reconnect:
+      table_[server].is_isolated = request.action == ProcessAction::isolate;
+      apply_isolation(server);
+      break;
+  }
+}
+
+void Supervisor::start(const std::string& server, const Command& command) {
+  const bool is_new = !table_.contains(server);
+  ProcessState& state = table_[server];
+  state.is_paused = false;
+  state.failure.clear();
+  last_lines_.erase(server);
+
+  if (is_new && network_ != nullptr) {
+    processes_.place(server, network_->add(server));
+    apply_isolation(server);
+  }
+
+  try {
+    processes_.start(server, command,
+                     {.io = io_,
+                      .on_line = std::bind_front(&Supervisor::on_output, this, server),
+                      .on_end = std::bind_front(&Supervisor::on_end, this, server),
+                      .output = Launch::Output::discard});
+  } catch (const std::system_error& error) {
+    state.failure = error.what();
+    on_output(server, state.failure);
+  }
+}
+
+/// PostgreSQL's backends are outside the process group of their server.
+void Supervisor::signal_backends(const std::string& server, int signal) {
+  if (processes_.is_up(server)) signal_children(processes_.pid(server), signal);
+}
+
+/// Since reconnecting a host restores all of its links, we then isolate the other hosts again.
+void Supervisor::apply_isolation(const std::string& server) {
+  if (network_ == nullptr) return;
+
+  if (!table_.at(server).is_isolated) network_->reconnect(server);
+  for (const auto& [name, state] : table_) {
+    if (state.is_isolated) network_->isolate(name);
+  }
+}
+
+/// Echoes a server's stderr, but only once if a whole tier reports the same error.
+void Supervisor::on_output(const std::string& server, const std::string& line) {
+  if (!contains(std::views::values(last_lines_), line))
+    fmt::print(stderr, "{}: {}\n", server, line);
+  last_lines_[server] = line;
+}
+
+void Supervisor::on_end(const std::string& server, const ExitStatus& status) {
+  if (status.signal == SIGKILL || !table_.contains(server)) return;
+
+  const std::string& last_line = last_lines_[server];
+  table_.at(server).failure = last_line.empty() ? "the process ended with " + to_string(status)
+                                                : last_line.substr(0, max_failure_size);
+}
+
+}  // namespace octet::service::app

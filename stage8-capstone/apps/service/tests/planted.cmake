@@ -1,0 +1,64 @@
+# Builds the service's programs with a known mistake in one stage, for pieces_test.cc. As in a stage's catalog, the
+# mistake takes effect only if the environment variable OCTET_VARIANT selects it.
+
+# add_planted(NAME MUTANT name PARTS ... HEADER nodes SOURCE file LIBRARIES ...): the program planted_NAME, which has
+# the reference of these parts with one mutant from the catalog of the first.
+function(add_planted name)
+  cmake_parse_arguments(PLANTED "" "MUTANT;HEADER;SOURCE" "PARTS;LIBRARIES" ${ARGN})
+  list(GET PLANTED_PARTS 0 id)
+  read_part(${id} STAGE FOLDER)
+  get_filename_component(stage_name ${part_stage} NAME)
+  set(schemata ${CMAKE_CURRENT_BINARY_DIR}/planted/${name})
+
+  # Copy the mutant into a catalog of its own, since compiling all of the others would take minutes.
+  set(catalog ${CMAKE_SOURCE_DIR}/graders/${stage_name}/${part_folder}/mutants.md)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalog})
+  file(READ ${catalog} entries)
+  string(FIND "${entries}" "## ${PLANTED_MUTANT}\n" begin)
+  if(begin EQUAL -1)
+    message(FATAL_ERROR "${catalog} no longer has the mutant ${PLANTED_MUTANT}")
+  endif()
+  string(SUBSTRING "${entries}" ${begin} -1 entry)
+  string(FIND "${entry}" "\n## " length)
+  string(SUBSTRING "${entry}" 0 ${length} entry)
+  file(CONFIGURE OUTPUT ${schemata}-catalog/mutants.md CONTENT "@entry@\n" @ONLY)
+
+  set(originals)
+  set(adapters)
+  linked_folders(folders ${PLANTED_PARTS})
+  foreach(folder IN LISTS folders)
+    find_files(files ${part_stage}/reference/${folder}/*)
+    list(APPEND originals ${files})
+    find_files(files ${part_stage}/api/adapters/${folder}.cc ${part_stage}/api/adapters/${folder}/*.cc)
+    list(APPEND adapters ${files})
+  endforeach()
+  string(REPLACE ${part_stage}/reference ${schemata} copies "${originals}")
+  add_custom_command(
+    OUTPUT ${copies}
+    COMMAND write_schemata ${part_stage} ${schemata} ${schemata}-catalog/mutants.md
+    DEPENDS write_schemata ${originals} ${schemata}-catalog/mutants.md
+    COMMENT "Planting ${PLANTED_MUTANT}"
+    VERBATIM)
+
+  add_library(planted_${name}_code OBJECT EXCLUDE_FROM_ALL ${copies} ${adapters})
+  group_by_folder(planted_${name}_code ${copies} ${adapters})
+  use_header(planted_${name}_code ${PLANTED_HEADER})
+  target_compile_options(planted_${name}_code PUBLIC -idirafter${schemata} PRIVATE -w)
+  target_link_libraries(planted_${name}_code PUBLIC octet_chosen_variant octet_codec)
+
+  add_executable(planted_${name} EXCLUDE_FROM_ALL ${PLANTED_SOURCE})
+  target_link_libraries(planted_${name} PRIVATE planted_${name}_code ${PLANTED_LIBRARIES} octet_crash_report)
+endfunction()
+
+add_planted(collector MUTANT 107_least_significant_byte_first PARTS 1a HEADER sockets
+  SOURCE ../pieces/collector.cc LIBRARIES octet_http CLI11::CLI11)
+add_planted(clock MUTANT 961_lazy_clocks_ignore_messages PARTS 2a HEADER nodes SOURCE ../pieces/clock.cc)
+add_planted(membership MUTANT 218_accepts_its_death PARTS 5b HEADER nodes SOURCE ../pieces/membership.cc)
+add_planted(books MUTANT 603_splits_cut_lines PARTS 6a 6b HEADER nodes
+  SOURCE ../pieces/books.cc LIBRARIES app_wordcount fmt::fmt nlohmann_json::nlohmann_json)
+add_planted(audience MUTANT 740_adds_when_it_merges PARTS 7a 7b HEADER nodes SOURCE ../pieces/audience.cc)
+
+# The ring runs inside the balancers. Given two definitions, the linker takes the first, which is the planted one.
+add_planted(ring MUTANT 127_tokens_on_half_of_the_ring PARTS 3a HEADER nodes
+  SOURCE ../programs/service.cc LIBRARIES app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
+target_link_options(planted_ring PRIVATE -Wl,--allow-multiple-definition)
