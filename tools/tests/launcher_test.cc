@@ -314,6 +314,22 @@ TEST(FirstVerdict, WaitsForNoOtherSubcommandAndNoBench) {
   }
 }
 
+TEST(FirstHelp, WaitsOnlyForWhatItRuns) {
+  const auto builds = [](const char* program, const char* library) {
+    const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", program});
+    EXPECT_EQ(needed.status, 0) << needed.output;
+    return needed.output.find(fmt::format("/{}.dir/", library)) != std::string::npos;
+  };
+
+  for (const char* const program :
+       {"lab_compare", "lab_drill", "lab_hint", "lab_plan", "lab_run"}) {
+    EXPECT_FALSE(builds(program, "octet_worlds")) << program;
+  }
+  EXPECT_TRUE(builds("lab_view", "octet_view"));
+  EXPECT_FALSE(builds("lab_view", "octet_history"));
+  EXPECT_FALSE(builds("lab_replay", "octet_view"));
+}
+
 /// Fakes the system files that tools/build-jobs reads, for a machine with four CPUs.
 class Machine {
  public:

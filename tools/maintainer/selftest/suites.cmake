@@ -12,7 +12,7 @@ list(TRANSFORM stages PREPEND whole-stage-)
 add_lab_test(term COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/term 1 8 SHARES lab_staff LABELS term PROPERTIES COST 1500 RUN_SERIAL ON
              READS whole-lab ${stages} */selftest/finale "stage*#structure" "README.md#structure" "docs/*#structure")
 set(class READS whole-lab whole-stage-2 graders/attacks/*)
-add_suite(class class BUILDS lab SHARES grade_2_judge ${class} PROPERTIES COST 300)
+add_suite(class class SHARES grade_2_judge ${class} PROPERTIES COST 300)
 add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} docs/SEALED.md PROPERTIES COST 200)
 foreach(suite designs survivors debian)
   add_suite(${suite} ${suite} LABELS manual PROPERTIES RUN_SERIAL ON)

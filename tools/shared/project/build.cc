@@ -237,6 +237,11 @@ std::filesystem::path build_folder(const Project& project, const std::string& pr
   return project.root() / "build" / preset;
 }
 
+std::filesystem::path build_tool(const Project& project, const std::string& target) {
+  build(project, {.target = target, .folder = "tools/", .owner = "the lab program"});
+  return build_folder(project, "dev") / "tools" / target;
+}
+
 std::filesystem::path build_stage_program(const Project& project, const StageFolder& stage,
                                           SolutionKind kind, const std::string& target,
                                           const std::string& preset) {

@@ -56,6 +56,9 @@ void install_packages(const Project& project, const std::vector<std::filesystem:
 /// Returns the path of build/PRESET.
 std::filesystem::path build_folder(const Project& project, const std::string& preset);
 
+/// Builds a program of tools/, such as "lab_view", and returns its path.
+std::filesystem::path build_tool(const Project& project, const std::string& target);
+
 /// Builds one of a stage's targets, such as "grade_1_starter", and returns the program's path.
 std::filesystem::path build_stage_program(const Project& project, const StageFolder& stage,
                                           SolutionKind kind, const std::string& target,

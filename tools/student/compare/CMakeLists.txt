@@ -1,10 +1,15 @@
 # Measures and compares solutions, for ./lab compare and ./lab release.
 add_library(octet_compare STATIC measurements.cc reading_list.cc released.cc table.cc)
 target_link_libraries(octet_compare PUBLIC octet_progress PRIVATE octet_source octet_strict)
+
+# Only some comparisons need traces, so a separate program reads them. It arrives with the first stage that has nodes.
 if(TARGET octet_replay)
-  target_sources(octet_compare PRIVATE causes.cc)
-  target_link_libraries(octet_compare PUBLIC octet_replay)
+  add_library(octet_causes STATIC causes.cc)
+  target_link_libraries(octet_causes PUBLIC octet_lab octet_replay PRIVATE octet_strict)
+  add_executable(explain_cost explain_cost.cc)
+  target_link_libraries(explain_cost PRIVATE octet_causes octet_strict)
+  set_target_properties(explain_cost PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)
 endif()
 
-add_unit_tests(compare_test tests/compare_test.cc LIBRARIES octet_compare)
+add_unit_tests(compare_test tests/compare_test.cc LIBRARIES octet_causes octet_compare)
 set_source_files_properties(tests/compare_test.cc PROPERTIES COMPILE_DEFINITIONS OCTET_ROOT="${CMAKE_SOURCE_DIR}")

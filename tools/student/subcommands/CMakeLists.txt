@@ -1,14 +1,42 @@
-set(first main.cc grade.cc grade_submission.cc gradescope.cc grading_job.cc status.cc)
-add_library(lab_first OBJECT ${first})
-target_link_libraries(lab_first PUBLIC octet_progress PRIVATE octet_runtime octet_strict)
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)
 
-find_files(others RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc)
-list(REMOVE_ITEM others ${first} watch.cc staff.cc)
-add_library(lab_subcommands OBJECT ${others})
-existing(of_nodes octet_cluster octet_history octet_quiz octet_replay octet_view)
-target_link_libraries(lab_subcommands
-  PUBLIC octet_chaos octet_compare octet_drill octet_hints octet_hosts octet_jailed octet_net octet_plan
-         octet_service_pieces ${of_nodes}
-  PRIVATE octet_strict)
-target_compile_definitions(lab_subcommands PRIVATE OCTET_HAS_VIEW=$<TARGET_EXISTS:octet_view>)
-set_target_properties(lab_subcommands PROPERTIES UNITY_BUILD OFF)  # each file defines its own Options
+# The command line and `grade`. Every program includes these, since a student has already built them for her first verdict.
+add_library(lab_first OBJECT main.cc grade.cc grade_submission.cc gradescope.cc grading_job.cc status.cc)
+target_link_libraries(lab_first PUBLIC octet_progress PRIVATE octet_runtime octet_strict)
+link_program(lab_grade lab_first)
+
+# All subcommands for students.
+add_library(lab_subcommands INTERFACE)
+target_sources(lab_subcommands INTERFACE $<TARGET_OBJECTS:lab_first>)
+target_link_libraries(lab_subcommands INTERFACE lab_first)
+
+# add_subcommand(NAME LIBRARIES...): builds NAME.cc into the program lab_NAME, unless this release leaves the file out.
+function(add_subcommand name)
+  if(NOT EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${name}.cc)
+    return()
+  endif()
+
+  set(library subcommand_${name})
+  add_library(${library} OBJECT EXCLUDE_FROM_ALL ${name}.cc)
+  target_link_libraries(${library} PUBLIC octet_lab octet_runtime ${ARGN} PRIVATE octet_strict)
+  link_program(lab_${name} lab_first ${library})
+  target_sources(lab_subcommands INTERFACE $<TARGET_OBJECTS:${library}>)
+  target_link_libraries(lab_subcommands INTERFACE ${library})
+endfunction()
+
+add_subcommand(bench octet_service_pieces)
+add_subcommand(certificates octet_cluster)
+add_subcommand(chaos octet_chaos octet_net)
+add_subcommand(check_history octet_history_view)
+add_subcommand(cluster octet_cluster)
+add_subcommand(compare octet_compare)
+add_subcommand(drill octet_drill)
+add_subcommand(hint octet_hints)
+add_subcommand(hosts octet_hosts)
+add_subcommand(plan octet_plan)
+add_subcommand(play octet_fleet octet_view)
+add_subcommand(quiz octet_quiz)
+add_subcommand(replay octet_replay)
+add_subcommand(run)
+add_subcommand(up octet_service_pieces)
+add_subcommand(view octet_view)

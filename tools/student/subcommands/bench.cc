@@ -93,10 +93,11 @@ int run_bench(const Project& project, Options options) {
 
   install_packages(project, {"bench.txt", "bench-" + options.stage + ".txt"});
   if (options.stage == "runtime") return run({build_other(project, "runtime", options.preset())});
-  // The histories benchmark times this very executable, in which the checker is always optimized,
-  // so the dev preset is enough.
+  // The histories benchmark times ./lab check-history, in which the checker is always optimized, so
+  // the dev preset is enough.
   if (options.stage == "histories") {
-    return run({build_other(project, "histories", "dev"), fs::read_symlink("/proc/self/exe")});
+    return run(
+        {build_other(project, "histories", "dev"), build_tool(project, "lab_check_history")});
   }
 
   const StageFolder stage = project.stage(options.stage);

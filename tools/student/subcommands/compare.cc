@@ -1,10 +1,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <cstdio>
 #include <optional>
 #include <set>
 
 #include "runtime/terminal/screen.h"
+#include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/compare/reading_list.h"
 #include "tools/student/compare/released.h"
@@ -12,12 +14,6 @@
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
-
-#if OCTET_HAS_VIEW  // the viewer is released with the first stage that has nodes
-#include "tools/shared/replay/record.h"
-#include "tools/shared/view/page.h"
-#include "tools/student/compare/causes.h"
-#endif
 
 namespace octet::lab {
 namespace {
@@ -47,40 +43,41 @@ Measurements released(const StageFolder& stage, std::uint64_t seed) {
   return *ours;
 }
 
-#if OCTET_HAS_VIEW
+/// Prints what contributes most to a row's cost in one solution, and returns the trace of that run.
+fs::path print_causes(const Project& project, const Row& row, const compare::Solution& solution,
+                      std::uint64_t seed) {
+  const bool is_ours = solution.kind() == SolutionKind::reference;
+  fs::path trace = project.state() / "compare" / name_of(solution.kind()) / "run.jsonl";
+
+  std::fflush(stdout);
+  Command command = {build_tool(project, "explain_cost"), "--test", row.measure.test};
+  add_words(command, {"--seed", std::to_string(seed), "--out", trace});
+  add_words(command, {"--counted", std::to_string(static_cast<int>(row.measure.counted))});
+  add_words(command, {"--label", is_ours ? "our solution" : "your solution", "--"});
+  add_words(command, solution.grader());
+  if (run(command) != 0) throw Failure("cannot explain the cost of " + row.measure.test);
+  return trace;
+}
+
 /// Prints a breakdown of a row's cost and, if our solution is available, draws both runs side by
 /// side.
 void explain(const Project& project, const Row& row, const compare::Solution& yours,
              const compare::Solution* ours, std::uint64_t seed) {
-  const fs::path folder = project.state() / "compare";
-  const auto run = [&](const compare::Solution& solution, const char* name) {
-    trace::Trace trace = replay::record({.grader = solution.grader(),
-                                         .test = row.measure.test,
-                                         .seed = seed,
-                                         .folder = folder / name_of(solution.kind())});
-    trace.world = name;  // labels the two runs, which have the same title
-    print_wrapped(fmt::format("  {}\n{}", name, compare::causes(trace, row.measure.counted)));
-    return trace;
-  };
-
   constexpr const char* shares[] = {"messages", "bytes", "records", "timers that fire"};
   print_wrapped(fmt::format("\n{}: {}\nThe {} in one run of {}:\n", row.part, row.measure.title,
                             shares[static_cast<std::size_t>(row.measure.counted)],
                             row.measure.test));
 
-  const trace::Trace your_run = run(yours, "your solution");
-  if (ours != nullptr) {
-    const trace::Trace our_run = run(*ours, "our solution");
-    const fs::path page = folder / (row.measure.test + ".html");
-    view::write_page(page,
-                     view::page(your_run, &our_run, {}, view::drawings_of(project, your_run)));
-    print_wrapped("Both runs side by side: " + fs::proximate(page).string());
-    suggest_scp(page);
-  }
+  const fs::path your_run = print_causes(project, row, yours, seed);
+  if (ours == nullptr) return;
+
+  const fs::path our_run = print_causes(project, row, *ours, seed);
+  const fs::path page = project.state() / "compare" / (row.measure.test + ".html");
+  must_run(
+      {build_tool(project, "lab_view"), "view", your_run, "--compare", our_run, "--out", page});
+  print_wrapped("Both runs side by side: " + fs::proximate(page).string());
+  suggest_scp(page);
 }
-#else
-void explain(const auto&...) {}
-#endif
 
 /// Names the lesson's sections about the costs that are much higher than ours.
 void suggest_sections(const StageFolder& stage, const Part& part, const std::vector<Row>& rows) {
@@ -120,7 +117,7 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
   }
 
   for (const Row& row : rows) {
-    if (!row.is_much_worse() || !row.measure.logged.empty()) continue;
+    if (!stage.nodes || !row.is_much_worse() || !row.measure.logged.empty()) continue;
     explain(project, row, starter, reference ? &*reference : nullptr, options.seed);
   }
 

@@ -44,10 +44,15 @@ int prepare_exam(const Project& project) {
   if (folders.empty()) throw Failure("first put the exam's folders bug-1 to bug-3 next to ./lab");
 
   install_packages(project, {"exam.txt"});
-  build(project, {.target = "lab_grade", .owner = "the lab program"});
+  build_tool(project, "lab_grade");
   for (const fs::path& folder : folders) {
     const std::string part = YamlValue::load(folder / incident_file).at("part").text();
     const StageFolder stage = project.stage(part.substr(0, 1));
+    if (stage.nodes) {
+      build_tool(project, "lab_replay");
+      build_tool(project, "lab_view");
+    }
+
     drill::open_drill(project, stage, folder);
     for (const char* const sanitizer : {"", "debug"}) {
       const GraderProgram built(

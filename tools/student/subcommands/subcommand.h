@@ -16,8 +16,10 @@
 ///   1. Define a Subcommand in tools/student/subcommands/NAME.cc. One function declares the
 ///      options, and another runs once they are parsed. The latter returns the exit status, or
 ///      throws UsageError (status 2) or Failure (status 1) with one line of text.
-///   2. Describe it and its options in tools/help/NAME.txt, and list it in tools/help/lab.txt.
-///   3. List packages that only this subcommand needs in tools/packages/NAME.txt, and call
+///   2. Declare its program and its libraries with add_subcommand() in this folder's
+///   CMakeLists.txt.
+///   3. Describe it and its options in tools/help/NAME.txt, and list it in tools/help/lab.txt.
+///   4. List packages that only this subcommand needs in tools/packages/NAME.txt, and call
 ///      install_packages().
 namespace octet::lab {
 

@@ -25,7 +25,7 @@ class SampleClass {
  public:
   explicit SampleClass(const Request& request)
       : stage_(request.project.stage("2")),
-        program_(lab::build_folder(request.project, "dev") / "tools/lab"),
+        program_(lab::build_folder(request.project, "dev") / "tools/lab_staff"),
         folder_(lab::build_folder(request.project, "dev") / "class") {
     fs::remove_all(folder_);
     fs::create_directories(submissions());
