@@ -1,12 +1,43 @@
 #include "tools/shared/project/page.h"
 
 #include <algorithm>
+#include <optional>
 #include <regex>
+#include <span>
 
 #include "runtime/read_file.h"
 #include "tools/shared/system/files.h"
 
 namespace octet::lab {
+namespace {
+
+std::string without_markup(const std::string& text) {
+  static const std::regex markup(R"(\[([^\]]*)\]\([^)]*\)|\*\*)");
+  return std::regex_replace(text, markup, "$1");
+}
+
+/// Reads the hint whose summary is the first of `lines`, or returns nullopt if that line is not a
+/// hint's summary or the block never ends.
+std::optional<StepHint> hint_at(std::span<const Page::Line> lines) {
+  static const std::regex summary(R"(<details><summary><b>Hint(?: \d)?:</b> (.*)</summary>)");
+  std::smatch found;
+  if (!std::regex_match(lines.front().text, found, summary)) return std::nullopt;
+
+  std::string text;
+  for (const Page::Line& line : lines.subspan(1)) {
+    if (line.text.starts_with("<details>")) break;
+    if (line.text == "</details>") {
+      text.erase(text.find_last_not_of('\n') + 1);
+      return StepHint{found[1], text + '\n'};
+    }
+
+    if (text.empty() && line.text.empty()) continue;
+    text += (line.fence.empty() ? without_markup(line.text) : line.text) + '\n';
+  }
+  return std::nullopt;
+}
+
+}  // namespace
 
 Page::Page(std::string text) : text_(std::move(text)) {
   std::string fence;
@@ -35,6 +66,24 @@ Page Page::section(const std::string& heading) const {
     }
   }
   return Page(text);
+}
+
+std::string Page::unwrapped() const {
+  static const std::regex item_or_row(R"(^ *(- |\d+\. |\|))");
+  std::string text;
+  bool is_in_paragraph = false;
+  for (const Line& line : lines_) {
+    const std::size_t indentation = line.text.find_first_not_of(' ');
+    const bool is_prose = line.fence.empty() && indentation != std::string::npos;
+    if (is_prose && is_in_paragraph && !std::regex_search(line.text, item_or_row)) {
+      text.back() = ' ';
+      text += line.text.substr(indentation) + '\n';
+    } else {
+      text += line.text + '\n';
+    }
+    is_in_paragraph = is_prose;
+  }
+  return text;
 }
 
 std::vector<std::string> Page::code_blocks(const std::string& language) const {
@@ -71,12 +120,19 @@ std::vector<Step> Page::steps() const {
   static const std::regex heading(R"(### Step \d+: (.*))");
   std::vector<Step> steps;
   bool is_list = false;  // inside a "**Tests:**" paragraph
-  for (const auto& [text, fence, is_fence] : lines_) {
+  for (std::size_t i = 0; i < lines_.size(); ++i) {
+    const std::string& text = lines_[i].text;
     if (std::smatch found; std::regex_match(text, found, heading)) steps.push_back({found[1]});
+    if (steps.empty()) continue;
+
     is_list = text.starts_with("**Tests:**") || (is_list && !text.empty());
-    if (!is_list || steps.empty()) continue;
-    std::ranges::copy(Page(text).find_all(R"(`(\w+\.\w+)`)"),
-                      std::back_inserter(steps.back().tests));
+    if (is_list) {
+      std::ranges::copy(Page(text).find_all(R"(`(\w+\.\w+)`)"),
+                        std::back_inserter(steps.back().tests));
+    } else if (text.starts_with("<details>")) {
+      if (const auto hint = hint_at(std::span(lines_).subspan(i)))
+        steps.back().hints.push_back(*hint);
+    }
   }
   return steps;
 }
@@ -88,9 +144,7 @@ std::string Page::item(const std::string& beginning) const {
     if (!item.empty() && !text.starts_with(' ')) break;
     item += text + '\n';
   }
-
-  static const std::regex markup(R"(\[([^\]]*)\]\([^)]*\)|\*\*)");
-  return std::regex_replace(item, markup, "$1");
+  return without_markup(item);
 }
 
 }  // namespace octet::lab

@@ -6,10 +6,17 @@
 
 namespace octet::lab {
 
+/// A folded hint at the end of a step.
+struct StepHint {
+  std::string topic;      // "Which byte comes first?"
+  std::string text = {};  // Markdown, without link and bold markup
+};
+
 /// A step of a lesson (docs/LESSONS.md).
 struct Step {
   std::string title;                    // "Count events"
   std::vector<std::string> tests = {};  // expected to pass from this step on; can be empty
+  std::vector<StepHint> hints = {};     // the gentlest comes first
 };
 
 /// Minimal Markdown parser for the structure that our tools need.
@@ -25,6 +32,9 @@ class Page {
 
   /// Treats a missing file as an empty page.
   static Page load(const std::filesystem::path& file);
+
+  /// Returns the text with each paragraph and list item on a single line. Code is left as it is.
+  std::string unwrapped() const;
 
   const std::string& text() const { return text_; }
   const std::vector<Line>& lines() const { return lines_; }

@@ -31,7 +31,14 @@ constexpr double min_loose_fit = 0.45;
 // If more tests than this fail, we offer only guesses, because serious mistakes all look alike.
 constexpr std::size_t max_telling_failures = 10;
 
-Tests failures_to_explain(const lab::Grade& grade, const std::string& part) {
+/// Whether the test ran and failed, if only because it reached unwritten code.
+bool has_failed(const TestResult& test) {
+  return !test.passed && test.part_state == lab::PartState::compiled;
+}
+
+/// Returns the tests of one part for which `is_failure` holds.
+Tests failures_to_explain(const lab::Grade& grade, const std::string& part,
+                          const std::function<bool(const TestResult&)>& is_failure) {
   std::set<std::string> parts = {part};
   for (const TestResult& test : grade.tests) {
     if (part.empty() && !test.earlier) parts.insert(test.part);
@@ -39,7 +46,7 @@ Tests failures_to_explain(const lab::Grade& grade, const std::string& part) {
 
   Tests failures;
   for (const TestResult& test : grade.tests) {
-    if (test.shows_mistake() && parts.contains(test.part)) failures.push_back(test);
+    if (is_failure(test) && parts.contains(test.part)) failures.push_back(test);
   }
   if (failures.empty()) return {};
 
@@ -160,9 +167,40 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
     guesses.insert(0, " These fail in a similar way, but they are only guesses:\n\n- ");
   }
   return fmt::format(
-      "No known mistake fits well.{}\n\nA whole mechanism may be missing. For each rule of the "
-      "part, find the code that enforces it.\n",
+      "No known mistake fits well.{}\n\nThe failing run is the best evidence. Look for the first "
+      "step that surprises you.\n",
       guesses);
+}
+
+/// Quotes the lesson's hints for the earliest step with one of the `failures`.
+std::vector<std::string> step_hints(const Tests& failures, const fs::path& stage) {
+  const std::vector<lab::Step> steps = find_steps(stage, failures.front().part);
+  const auto step = std::ranges::find_if(steps, [&](const lab::Step& each) {
+    return std::ranges::any_of(
+        failures, [&](const TestResult& test) { return contains(each.tests, test.name); });
+  });
+  if (step == steps.end()) return {};
+
+  std::vector<std::string> hints;
+  for (const auto& [topic, text] : step->hints) {
+    hints.push_back(fmt::format("from step {} of the lesson, \"{}\".\n\n{}\n\n{}",
+                                step - steps.begin() + 1, step->title, topic, text));
+  }
+  return hints;
+}
+
+/// Returns a hint about the rules that the `mistakes` break, and one about similar known mistakes.
+std::vector<std::string> failure_hints(const lab::Grade& grade, const Tests& mistakes,
+                                       const fs::path& stage) {
+  const bool is_shown = contains(mistakes, grade.first_failure, &TestResult::name);
+  const std::string first = is_shown ? grade.first_failure : mistakes.front().name;
+  std::string heading = "your solution has failed " + first;
+  if (mistakes.size() > 1) heading += fmt::format(" and {} more", mistakes.size() - 1);
+  heading += ".\n\n";
+
+  const Evidence evidence = evidence_of(grade, mistakes);
+  return {heading + crash_hint(mistakes) + rules_hint(evidence, first, stage.parent_path()),
+          heading + mistakes_hint(evidence, stage)};
 }
 
 }  // namespace
@@ -182,20 +220,21 @@ std::optional<lab::Grade> latest_grade(const lab::Project& project,
 
 std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stage,
                                    const std::string& part) {
-  const Tests failures = failures_to_explain(grade, part);
+  const Tests mistakes = failures_to_explain(grade, part, &TestResult::shows_mistake);
+  const Tests failures =
+      failures_to_explain(grade, mistakes.empty() ? part : mistakes.front().part, has_failed);
   if (failures.empty()) return {};
 
-  const Evidence evidence = evidence_of(grade, failures);
-  const std::string first = failures.front().name;
-  std::string subject = first;
-  if (failures.size() > 1) subject += fmt::format(" and {} more", failures.size() - 1);
+  std::vector<std::string> hints = step_hints(failures, stage);
+  if (!mistakes.empty()) {
+    std::ranges::copy(failure_hints(grade, mistakes, stage), std::back_inserter(hints));
+  }
 
-  const auto heading = [&](int number) {
-    return fmt::format("Hint {} of 2 for part {}: your solution has failed {}.\n\n", number,
-                       failures.front().part, subject);
-  };
-  return {heading(1) + crash_hint(failures) + rules_hint(evidence, first, stage.parent_path()),
-          heading(2) + mistakes_hint(evidence, stage)};
+  for (std::size_t i = 0; i < hints.size(); ++i) {
+    hints[i].insert(
+        0, fmt::format("Hint {} of {} for part {}: ", i + 1, hints.size(), failures.front().part));
+  }
+  return hints;
 }
 
 std::string next_hint(const std::vector<std::string>& hints, const fs::path& shown) {

@@ -3,7 +3,6 @@
 #include <regex>
 
 #include "runtime/read_file.h"
-#include "tools/shared/project/page.h"
 #include "tools/shared/system/tree_files.h"
 
 namespace octet::hints {
@@ -30,6 +29,16 @@ Rule find_rule(const fs::path& root, const std::string& number) {
       if (read_file(page).find("**" + number) == std::string::npos) continue;
       const std::string text = lab::Page::load(page).rule(number);
       if (!text.empty()) return {page.lexically_relative(root), text};
+    }
+  }
+  return {};
+}
+
+std::vector<lab::Step> find_steps(const fs::path& stage, const std::string& part) {
+  std::error_code is_missing;
+  for (const fs::directory_entry& lesson : fs::directory_iterator(stage / "lessons", is_missing)) {
+    if (lesson.path().filename().string().starts_with(part + "-")) {
+      return lab::Page::load(lesson.path() / "README.md").steps();
     }
   }
   return {};

@@ -4,7 +4,9 @@
 #include <string>
 #include <vector>
 
-/// Looks up the numbered rules in the lessons.
+#include "tools/shared/project/page.h"
+
+/// Looks up the numbered rules and the steps in the lessons.
 namespace octet::hints {
 
 /// Returns the rules cited in `text`, such as "4a.2" or the cross-part rule "L3", in order of
@@ -16,5 +18,8 @@ struct Rule {
   std::string text;            // empty if the tree has no such rule
 };
 Rule find_rule(const std::filesystem::path& root, const std::string& number);
+
+/// Returns the steps in the lesson of a part such as "4a", or none if `stage` lacks that lesson.
+std::vector<lab::Step> find_steps(const std::filesystem::path& stage, const std::string& part);
 
 }  // namespace octet::hints

@@ -4,11 +4,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <regex>
 
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
+#include "tools/shared/project/page.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -64,9 +64,7 @@ int hint(const Project& project, const Options& options) {
       printable(options.all ? fmt::to_string(fmt::join(steps, "\n"))
                             : hints::next_hint(steps, project.state() / "hints"));
   const std::optional<Screen> screen = stdout_screen();
-  static const std::regex soft_break(R"(\n +(?![- ]))");  // a line break within a list item
-  fmt::print("{}",
-             screen ? wrap_text(regex_replace(text, soft_break, " "), screen->columns) : text);
+  fmt::print("{}", screen ? wrap_text(Page(text).unwrapped(), screen->columns) : text);
   return 0;
 }
 

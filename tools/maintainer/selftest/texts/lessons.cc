@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::size_t min_steps = 3;
 constexpr std::size_t max_steps = 8;
+constexpr std::size_t max_hints = 2;  // in one step
 
 /// Strips indentation so that excerpts match regardless of nesting depth.
 std::string unindented(const std::string& text) {
@@ -21,6 +22,21 @@ std::string unindented(const std::string& text) {
     lines += line.substr(std::min(line.find_first_not_of(' '), line.size())) + '\n';
   }
   return lines;
+}
+
+/// Checks that ./lab hint can read every hint in the lesson's steps.
+void check_hints(const lab::Page& page, std::vector<std::string>& problems) {
+  std::size_t readable = 0;
+  for (const lab::Step& step : page.steps()) {
+    readable += step.hints.size();
+    if (step.hints.size() > max_hints) {
+      problems.push_back(fmt::format("\"{}\" has more than {} hints", step.title, max_hints));
+    }
+  }
+
+  if (readable < page.find_all("(<b>Hint)").size()) {
+    problems.emplace_back("a hint does not have the format that docs/LESSONS.md describes");
+  }
 }
 
 }  // namespace
@@ -58,6 +74,7 @@ std::vector<std::string> problems_of_lesson(const std::string& page, std::set<st
   }
 
   for (const std::string& test : tests) problems.push_back("no step names " + test);
+  check_hints(lab::Page(page), problems);
   return problems;
 }
 

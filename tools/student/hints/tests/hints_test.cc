@@ -116,6 +116,65 @@ TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
   EXPECT_NE(hints[1].find(":\n\n- Drops the carry.\n\n"), std::string::npos) << hints[1];
 }
 
+/// Creates a stage whose lesson 1a has one hint in step 1 and two in step 2.
+fs::path make_stage_with_lesson(const TemporaryFolder& root) {
+  const fs::path stage = make_stage(root);
+  lab::write_with_folders(stage / "lessons/1a-sums/README.md", R"(
+### Step 1: Add
+
+**Tests:** `A.One`
+
+<details><summary><b>Hint:</b> Where to start</summary>
+
+Start on the right.
+
+</details>
+
+### Step 2: Carry
+
+**Tests:** `A.Two`
+
+<details><summary><b>Hint 1:</b> Large digits</summary>
+
+What is **5 + 5**?
+
+</details>
+
+<details><summary><b>Hint 2:</b> In detail</summary>
+
+Keep the [carry](carry.md).
+
+</details>
+)");
+  return stage;
+}
+
+TEST(Hints, BeginWithThoseOfTheStepThatFails) {
+  const TemporaryFolder root;
+  const Texts hints =
+      hints_for(grade_of({failed("A.Two", "1a", "")}), make_stage_with_lesson(root));
+
+  ASSERT_EQ(hints.size(), 4U);
+  EXPECT_EQ(hints[0],
+            "Hint 1 of 4 for part 1a: from step 2 of the lesson, \"Carry\".\n\n"
+            "Large digits\n\nWhat is 5 + 5?\n");
+  EXPECT_TRUE(hints[1].ends_with("In detail\n\nKeep the carry.\n")) << hints[1];
+}
+
+TEST(Hints, ComeOnlyFromTheLessonForUnwrittenCode) {
+  const TemporaryFolder root;
+  const lab::TestResult unwritten{.name = "A.One", .part = "1a", .missing_code = "sums.cc:3"};
+  const Texts hints = hints_for(grade_of({unwritten}), make_stage_with_lesson(root));
+
+  ASSERT_EQ(hints.size(), 1U);
+  EXPECT_TRUE(hints[0].ends_with("Start on the right.\n")) << hints[0];
+}
+
+TEST(Pages, AreUnwrappedExceptForCode) {
+  EXPECT_EQ(lab::Page("a\nb\n\n- c\n  d\n- e\n```\nf\n  g\n```\n").unwrapped(),
+            "a b\n\n- c d\n- e\n```\nf\n  g\n```\n");
+}
+
 TEST(Hints, QuoteTheRuleOfTheFirstFailure) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
