@@ -1,6 +1,13 @@
-add_library(octet_catalog STATIC catalog.cc mutant_schemata.cc)
-target_include_directories(octet_catalog PUBLIC ${CMAKE_SOURCE_DIR})
-target_link_libraries(octet_catalog PRIVATE octet_source octet_strict fmt::fmt)
-optimize(octet_catalog)  # it looks for each of 1,000 variants in all lines
+# ./lab hint only reads the catalogs, so it doesn't wait for the rest.
+add_library(octet_catalog_reader STATIC catalog.cc)
+target_include_directories(octet_catalog_reader PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_libraries(octet_catalog_reader PRIVATE octet_strict fmt::fmt)
+
+add_library(octet_apply_variant STATIC apply_variant.cc)
+target_link_libraries(octet_apply_variant PUBLIC octet_catalog_reader PRIVATE octet_strict fmt::fmt)
+optimize(octet_apply_variant)  # it looks for each of 1,000 variants in all lines
+
+add_library(octet_catalog STATIC mutant_schemata.cc)
+target_link_libraries(octet_catalog PUBLIC octet_apply_variant PRIVATE octet_source octet_strict fmt::fmt)
 
 add_library(octet_chosen_variant STATIC chosen.cc)

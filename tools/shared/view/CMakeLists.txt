@@ -13,7 +13,6 @@ add_library(octet_view STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_pa
 target_link_libraries(octet_view
   PUBLIC octet_worlds
   PRIVATE octet_lab octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
-optimize(octet_view)  # fast enough for long runs in everyday work
 
 # Draws the checker's findings. Keeping this apart lets ./lab view do without the checker.
 add_library(octet_history_view STATIC ${of_histories})
