@@ -27,7 +27,7 @@ def stage_contents(stage):
     """The stage's pages on the main path, and then a section with all others."""
     ids = re.findall(r"^add_part\((\w+) [^)]*\bMAIN_PATH\b", (stage / "CMakeLists.txt").read_text(), re.M)
     lessons = " ".join(f"lessons/{part}-*/README.md" for part in ids)
-    path = find(stage, f"{lessons} lessons/try-it.md lessons/design-document.md")
+    path = find(stage, f"{lessons} lessons/try-it.md lessons/one-request.md lessons/design-document.md")
     others = [page for page in find(stage, "lessons/[0-9]*/README.md lessons/*.md apps/*/README.md") if page not in path]
     return [{f"Overview of stage {stage.name[5]}": stage / "README.md"}, *path, {"Electives and extras": others}]
 
