@@ -32,10 +32,13 @@ std::optional<http::Response> ControlPort::refusal(const http::Request& request)
   if (is_loopback(address_) && has_loopback_host(request)) return std::nullopt;
   if (secret_.empty())
     return http::Response{.status = 403, .body = "use localhost as the host name\n"};
+
   const auto [name, expected] = authorization(secret_);
   const std::string given = find_header(request.headers, name).value_or("");
+
   // We compare signatures because comparing the strings directly would allow a timing attack.
   if (http::signature(secret_, given) == http::signature(secret_, expected)) return std::nullopt;
+
   return http::Response{
       .status = 401,
       .headers = {{"WWW-Authenticate", "Bearer"}},

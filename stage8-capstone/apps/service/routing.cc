@@ -15,6 +15,7 @@ void Routing::set_hosts(const std::vector<Host>& hosts, Algorithm algorithm) {
   hosts_ = hosts;
   if (health_) health_->set_hosts(hosts);
   if (std::exchange(algorithm_, algorithm) == algorithm) return;
+
   balancer_ =
       missing_code(algorithm).empty() ? make_balancer(algorithm, balancer_config_) : nullptr;
   listed_.clear();
@@ -31,8 +32,10 @@ std::optional<Routing::Route> Routing::pick(const Client& client, const std::vec
   std::vector<Host> hosts = usable(now);
   std::erase_if(hosts, [&](const Host& host) { return std::ranges::count(tried, host.id) > 0; });
   if (hosts.empty()) return std::nullopt;
+
   // A retry bypasses the balancer, whose rotation a shortened list would disturb.
   if (!balancer_ || !tried.empty()) return Route{hosts[turn_++ % hosts.size()].id};
+
   if (std::exchange(listed_, hosts) != hosts) balancer_->set_hosts(hosts);
   const std::optional<NodeId> host = balancer_->pick(client);
   if (!host) return std::nullopt;

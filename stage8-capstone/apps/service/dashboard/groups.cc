@@ -38,6 +38,7 @@ Groups::Groups(asio::io_context& io, Fleet& fleet, const StoreViews& views)
       start(group, Phase::leaving);
     }
   }
+
   asio::co_spawn(io, watch(), tcp::rethrow);
   asio::co_spawn(io, send_to_controllers(), tcp::rethrow);
 }
@@ -55,6 +56,7 @@ bool Groups::remove(const std::string& name) {
   for (auto& [number, group] : groups_) {
     if (group_name(number) != name || group.phase != Phase::member) continue;
     if (members().size() == 1) return false;
+
     group.phase = Phase::leaving;
     return true;
   }
@@ -64,6 +66,7 @@ bool Groups::remove(const std::string& name) {
 nlohmann::json Groups::state() const {
   static const std::map<Phase, std::string> phases = {
       {Phase::starting, "starting"}, {Phase::member, "member"}, {Phase::leaving, "leaving"}};
+
   nlohmann::json groups = nlohmann::json::array();
   for (const auto& [number, group] : groups_) {
     const nlohmann::json view = view_of(number);
@@ -73,6 +76,7 @@ nlohmann::json Groups::state() const {
                       {"hasLeader", is_leader(view)},
                       {"held", view.is_null() ? nlohmann::json::object() : view.at("held")}});
   }
+
   return {{"groups", groups},
           {"shardCount", shard_count},
           {"maxGroups", max_groups},
@@ -105,6 +109,7 @@ void Groups::admit_new_groups() {
 void Groups::stop_old_groups() {
   if (!is_migration_done()) last_migration_ = Clock::now();
   if (Clock::now() - last_migration_ < linger_time) return;
+
   std::erase_if(groups_, [this](const auto& entry) {
     const auto& [number, group] = entry;
     if (group.phase != Phase::leaving) return false;
@@ -119,8 +124,10 @@ asio::awaitable<void> Groups::send_to_controllers() {
     co_await wait_for(poll_interval);
     const std::set<std::uint32_t> desired = members();
     if (desired == confirmed_) continue;
+
     std::vector<StoreClient::Command> commands = {{"GROUPS"}};
     for (const std::uint32_t group : desired) commands[0].push_back(std::to_string(group));
+
     confirmed_.clear();
     try {
       co_await store_.execute(commands);
@@ -144,6 +151,7 @@ nlohmann::json Groups::view_of(std::uint32_t group) const {
   const auto rank = [](const nlohmann::json& view) {
     return std::pair(is_leader(view), view.at("applied").get<std::uint64_t>());
   };
+
   nlohmann::json best;
   for (const auto& server : fleet_.tier(group_name(group))) {
     const nlohmann::json view = views_.of(server->name);
@@ -158,13 +166,16 @@ bool Groups::is_migration_done() const {
   std::set<std::string> served;
   for (const auto& [number, group] : groups_) {
     if (group.phase == Phase::starting) continue;
+
     const nlohmann::json view = view_of(number);
     if (!is_leader(view) || view.at("held").empty() != (group.phase == Phase::leaving))
       return false;
+
     for (const auto& [shard, held] : view.at("held").items()) {
       if (!held.at("serves").get<bool>() || !served.insert(shard).second) return false;
     }
   }
+
   return served.size() == shard_count && members() == confirmed_;
 }
 

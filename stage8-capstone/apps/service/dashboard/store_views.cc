@@ -38,8 +38,10 @@ void StoreViews::poll(const Server& server) {
   if (!probe.connection) {
     probe.connection = std::make_unique<tcp::ControlConnection>(io_, loopback(server.view), [] {});
   }
+
   if (!probe.connection->is_up() || server.process.is_paused) probe.view = nullptr;
   if (probe.connection->is_waiting()) return;
+
   probe.connection->ask("view", [&probe](std::string_view view) {
     probe.view = nlohmann::json::parse(view, nullptr, /*allow_exceptions=*/false);
     if (!probe.view.is_object()) probe.view = nullptr;

@@ -40,6 +40,7 @@ asio::awaitable<void> Caches::watch() {
         resolver->answered(name, answer, now);
         resolved = resolver->resolve(name, now);
       }
+
       set_current(resolved.addresses);
       co_await wait_for(resolve_interval);
     }
@@ -52,6 +53,7 @@ asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
   const http::Request request{.target = "/names/caches"};
   const auto response = co_await name_server_.ask(request, name_timeout);
   if (!response || response->status != 200) co_return std::nullopt;
+
   const nlohmann::json json = nlohmann::json::parse(response->body);
   DnsAnswer answer{.addresses = {}, .ttl = std::chrono::seconds(json.at("ttl_s").get<int>())};
   for (const auto& server : json.at("addresses").items()) {
@@ -59,6 +61,7 @@ asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
     known_.try_emplace(address, server.key(), net::parse_address(address), secret_);
     answer.addresses.push_back(address);
   }
+
   co_return answer;
 }
 

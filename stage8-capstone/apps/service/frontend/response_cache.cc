@@ -33,14 +33,17 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
                                                    Clock::time_point deadline,
                                                    const Fetcher& fetcher) {
   if (!cache_) co_return co_await fetcher();
+
   const std::uint64_t caller = ++last_caller_;
   const CacheRequest request{.target = target};
   int failures = 0;
+
   while (Clock::now() < deadline) {
     const Decision decision = cache_->look_up(request, caller, Clock::now());
     if (const auto* const hit = std::get_if<Hit>(&decision)) {
       co_return from_cached(hit->response, "its cache");
     }
+
     if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
       http::Response response{.status = 502};
       try {
@@ -49,14 +52,18 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
         finish(fetch->number, response);  // release the waiters
         throw;
       }
+
       finish(fetch->number, response);
       co_return response;
     }
+
+    // Another request is already fetching this target, so we wait for its result.
     Waiter& waiting = waiting_.emplace(caller, Waiter{Timer(io_, deadline)}).first->second;
     asio::error_code woken;
     co_await waiting.wake.async_wait(asio::redirect_error(asio::use_awaitable, woken));
     const std::optional<http::Response> response = std::move(waiting.response);
     waiting_.erase(caller);
+
     if (response && (response->status < 400 || ++failures == 2)) co_return *response;
   }
   co_return http::Response{.status = 504};
@@ -66,12 +73,14 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
 void ResponseCache::finish(std::uint64_t fetch, const http::Response& response) {
   const CacheResponse cached = to_cached(response);
   const Fetched fetched = cache_->fetched(fetch, cached, Clock::now());
+
   const auto wake = [&](std::uint64_t caller, const std::optional<http::Response>& result) {
     const auto found = waiting_.find(caller);
     if (found == waiting_.end()) return;
     found->second.response = result;
     found->second.wake.cancel();
   };
+
   const http::Response shared = from_cached(cached, cached.headers.at("passed"));
   const auto failure = response.status >= 400 ? std::optional(response) : std::nullopt;
   for (const std::uint64_t caller : fetched.respond) wake(caller, shared);

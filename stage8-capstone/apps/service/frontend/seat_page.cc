@@ -53,6 +53,7 @@ std::string section_links(const SeatPage& page) {
 
 std::string status_line(const SeatPage& page) {
   if (!page.purchase) return "Choose a seat to buy it.";
+
   const auto [seat, status] = *page.purchase;
   if (status == 200) return fmt::format("Seat {} is yours. Enjoy the concert!", seat);
   if (status == 409) return fmt::format("Someone else has seat {}. You were not charged.", seat);
@@ -64,6 +65,7 @@ std::string status_line(const SeatPage& page) {
 /// We let the outcome of the customer's own purchase override the seat map, which might be stale.
 std::string seat_buttons(const SeatPage& page) {
   if (!page.taken) return "<p>The seat map is unavailable at the moment.</p>";
+
   std::string buttons;
   for (std::uint32_t seat = 0; seat < box_office::seats_per_section; ++seat) {
     const unsigned status =
@@ -72,6 +74,7 @@ std::string seat_buttons(const SeatPage& page) {
     buttons += fmt::format(R"(<button name="seat" value="{0}"{1}{2}>{0}</button>)", seat,
                            is_taken ? " disabled" : "", status == 200 ? R"( class="yours")" : "");
   }
+
   return R"(<div id="seats" role="group" aria-label="Seats">)" + buttons + "</div>";
 }
 

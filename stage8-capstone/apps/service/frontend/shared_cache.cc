@@ -29,9 +29,11 @@ Clock::duration SharedCache::timeout_for(const CallContext& context) {
 asio::awaitable<SharedCache::Answers> SharedCache::execute(const CallContext& context,
                                                            const Commands& commands) {
   using asio::experimental::awaitable_operators::operator||;
+
   const SpanRecord span = context.begin_span("ask a cache", name_);
   auto first = co_await (try_request(commands) || wait_for(timeout_for(context)));
   Answers answers = first.index() == 0 ? std::move(std::get<0>(first)) : Answers();
+
   context.tracer.finish(span, answers.empty());
   co_return answers;
 }
@@ -56,8 +58,10 @@ std::string SharedCache::sign(const std::string& key, const std::string& value) 
 std::optional<std::string> SharedCache::verify(const std::string& key,
                                                const StoreClient::Answer& answer) {
   if (!answer) return std::nullopt;
+
   std::string value = answer->substr(answer->find(' ') + 1);
   if (sign(key, value) == *answer) return value;
+
   log_failure();
   return std::nullopt;
 }

@@ -38,6 +38,7 @@ StoreClient::Command release_lease_command(const SharedCache& cache, const std::
                                            Clock::time_point expiry) {
   const auto left_ms = std::chrono::floor<std::chrono::milliseconds>(expiry - Clock::now()).count();
   if (response.status != 200 || left_ms < 1) return {"DEL", target};
+
   const std::string value = fmt::format("{} {}", wall_time_of(expiry), response.body);
   return {"SET", target, cache.sign(target, value), "XX", "PX", std::to_string(left_ms)};
 }
@@ -47,6 +48,7 @@ asio::awaitable<http::Response> fetch_and_fill(SharedCache& cache, const std::st
                                                const ResponseCache::Fetcher& fetcher) {
   const Clock::time_point expiry = Clock::now() + lifetime;
   const http::Response response = co_await fetcher();
+
   const SharedCache::Commands commands = {release_lease_command(cache, target, response, expiry)};
   co_await cache.execute(context, commands);
   co_return response;
@@ -58,20 +60,26 @@ asio::awaitable<http::Response> get_shared(const Caches& caches, const std::stri
                                            const CallContext& context,
                                            const ResponseCache::Fetcher& fetcher) {
   if (caches.current().empty()) co_return co_await fetcher();
+
   SharedCache& cache = *caches.current().front();
   const SharedCache::Commands poll = {
       {"SET", target, lease_marker, "NX", "PX", std::to_string(lifetime.count())}, {"GET", target}};
+
   const Clock::time_point wait_deadline = Clock::now() + SharedCache::timeout_for(context);
   while (Clock::now() < wait_deadline) {
     const SharedCache::Answers answers = co_await cache.execute(context, poll);
     if (answers.empty()) break;
+
+    // Our SET succeeds only if the key was missing, in which case we now hold the lease.
     if (answers[0]) co_return co_await fetch_and_fill(cache, target, context, fetcher);
     if (answers[1] != lease_marker) {
       if (auto response = response_of(cache, target, answers[1])) co_return *response;
       break;
     }
+
     co_await wait_for(lease_interval);
   }
+
   co_return co_await fetcher();
 }
 

@@ -22,18 +22,22 @@ std::map<std::string, std::string> conditions_in(const Readings& readings) {
 
 std::vector<std::string> Alerts::update(const Readings& readings, Clock::time_point now) {
   const auto conditions = conditions_in(readings);
+
   std::vector<std::string> lines;
   for (const auto& [name, alert] : alerts_) {
     if (alert.is_firing && !conditions.contains(name)) lines.push_back("alert resolved: " + name);
   }
   std::erase_if(alerts_, [&](const auto& entry) { return !conditions.contains(entry.first); });
+
   for (const auto& [name, words] : conditions) {
     Alert& alert = alerts_.try_emplace(name, Alert{.since = now}).first->second;
     alert.text = name + words;
     if (alert.is_firing || now - alert.since < hold_time) continue;
+
     alert.is_firing = true;
     lines.push_back("alert fires: " + alert.text);
   }
+
   return lines;
 }
 

@@ -82,6 +82,7 @@ http::Response Collector::ingest(const std::string& spans) {
   } catch (const std::exception& error) {
     return {.status = 400, .body = error.what()};
   }
+
   if (mirror_) asio::co_spawn(io_, send_copy(*mirror_, spans), asio::detached);
   return {.headers = {{"Content-Type", "application/json"}}, .body = "{}"};
 }
@@ -91,7 +92,9 @@ void Collector::store(SpanRecord span) {
   const auto [trace, is_new] = traces_.try_emplace(id);
   if (is_new) order_.push_back(id);
   if (trace->second.size() == max_spans) return;
+
   bytes_ += bytes_of(trace->second.emplace_back(std::move(span)));
+
   while (order_.size() > max_traces || bytes_ > max_bytes) {
     const auto oldest = traces_.extract(order_.front());
     for (const SpanRecord& each : oldest.mapped()) bytes_ -= bytes_of(each);
@@ -104,11 +107,14 @@ http::Response Collector::list() const {
   for (auto id = order_.rbegin(); id != order_.rend(); ++id) {
     latest.push_back({*id, summary_of(traces_.at(*id))});
   }
+
   std::vector<Row> slowest = latest;
   std::ranges::stable_sort(slowest, std::ranges::greater(),
                            [](const Row& row) { return row.summary.duration; });
+
   std::vector<Row> failed = latest;
   std::erase_if(failed, [](const Row& row) { return row.summary.failures == 0; });
+
   const std::string tables =
       table("The slowest", slowest) + table("With a failure", failed) + table("The latest", latest);
   return {.headers = {{"Content-Type", "text/html; charset=utf-8"}},
@@ -123,6 +129,7 @@ http::Response Collector::show(const std::string& trace) const {
                 "Trace not found. Traces arrive about half a second after the request, and under "
                 "high load only a sample is kept.\n"};
   }
+
   std::vector<SpanRecord> spans = found->second;
   for (SpanRecord& span : spans) span.callee = name_of_(span.callee);
   return {.headers = {{"Content-Type", "image/svg+xml"}}, .body = request_picture(spans)};

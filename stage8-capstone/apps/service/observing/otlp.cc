@@ -77,6 +77,7 @@ SpanRecord record_of(const std::string& server, const Json& span) {
 std::string write_otlp(const std::string& server, const std::vector<SpanRecord>& spans) {
   Json list = Json::array();
   for (const SpanRecord& record : spans) list.push_back(json_of(record));
+
   const Json scope = {{"scope", {{"name", "octet"}}}, {"spans", list}};
   const Json resource = {{"resource", {{"attributes", attributes("service.name", server)}}},
                          {"scopeSpans", Json::array({scope})}};

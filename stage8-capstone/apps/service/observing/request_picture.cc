@@ -51,6 +51,7 @@ class Drawing {
       draw_arrows(span);
       if (has_untraced_callee(span)) draw_untraced_callee(span);
     }
+
     const double width = left_margin + column_width * static_cast<double>(servers_.size());
     const double height = y_of(*timestamps_.rbegin()) + 50;
     return fmt::format(
@@ -98,12 +99,14 @@ class Drawing {
     add(R"(<text x="16" y="48" fill="#66707b">trace {}. Dark: the server works. )"
         R"(Light: it waits for another one.</text>)",
         xml_escaped(spans_.front().span.trace_id));
+
     const double bottom = y_of(*timestamps_.rbegin()) + 20;
     for (const std::string& server : servers_) {
       add(R"(<text x="{0}" y="82" text-anchor="middle" font-weight="bold">{1}</text>)"
           R"(<line x1="{0}" x2="{0}" y1="90" y2="{2:.1f}" stroke="#98a2ad"/>)",
           x_of(server), xml_escaped(server), bottom);
     }
+
     for (const Time moment : timestamps_) {
       add(R"(<text x="76" y="{:.1f}" text-anchor="end" fill="#66707b" font-size="11">{}</text>)",
           y_of(moment) + 4, milliseconds(moment - *timestamps_.begin()));
@@ -116,10 +119,12 @@ class Drawing {
     const double to = y_of(span.end);
     const std::string_view color = span.has_failed ? failure_color : success_color;
     const std::string_view light = span.has_failed ? "#f8d9cf" : "#c7e0f0";
+
     add(R"(<rect x="{}" y="{:.1f}" width="{}" height="{:.1f}" fill="{}" stroke="{}">)"
         R"(<title>{}: {}</title></rect>)",
         x - half_bar, from, 2 * half_bar, to - from, span.callee.empty() ? color : light, color,
         xml_escaped(span.name), milliseconds(span.duration()));
+
     const bool is_within = std::ranges::any_of(spans_, [&](const SpanRecord& other) {
       return is_child(span, other) && other.server == span.server && other.end >= span.end;
     });
@@ -145,11 +150,13 @@ class Drawing {
     const auto parent = std::ranges::find_if(
         spans_, [&](const SpanRecord& other) { return is_child(span, other); });
     if (parent == spans_.end() || parent->server == span.server) return;
+
     const auto is_sibling = [&](const SpanRecord& other) {
       return is_child(other, *parent) && other.server == span.server;
     };
     const SpanRecord& first = *std::ranges::find_if(spans_, is_sibling);
     const SpanRecord& last = *std::find_if(spans_.rbegin(), spans_.rend(), is_sibling);
+
     const double here = x_of(span.server);
     const double there = x_of(parent->server);
     if (&span == &first) arrow(there, y_of(parent->begin), here, y_of(span.begin), success_color);
@@ -166,10 +173,12 @@ class Drawing {
     const double from = y_of(span.begin);
     const double to = y_of(span.end);
     const std::string_view color = span.has_failed ? failure_color : success_color;
+
     arrow(here, from, there, from, color);
     add(R"(<rect x="{}" y="{:.1f}" width="{}" height="{:.1f}" fill="#fff" stroke="{}" )"
         R"(stroke-dasharray="3"/>)",
         there - half_bar, from, 2 * half_bar, to - from, color);
+
     if (span.has_failed) {
       add(R"(<path d="M{} {:.1f}l10 10m0 -10l-10 10" stroke="{}" stroke-width="3"/>)", there - 5,
           to - 5, color);
@@ -191,17 +200,20 @@ RequestSummary summary_of(const std::vector<SpanRecord>& trace) {
   const auto first = std::ranges::min_element(trace, {}, &SpanRecord::begin);
   const auto last = std::ranges::max_element(trace, {}, &SpanRecord::end);
   RequestSummary summary{.name = first->name, .duration = last->end - first->begin};
+
   Time earliest = Time::max();
   for (const SpanRecord& span : trace) {
     if (span.callee.empty() && span.begin < earliest) {
       summary.name = span.name;
       earliest = span.begin;
     }
+
     const bool is_cause = span.has_failed && std::ranges::none_of(trace, [&](const auto& other) {
                             return other.has_failed && is_child(other, span);
                           });
     if (is_cause) ++summary.failures;
   }
+
   return summary;
 }
 

@@ -67,9 +67,11 @@ void Tracer::finish(const Attempt& attempt, std::string callee) {
 /// sample the same traces and those traces are complete.
 void Tracer::record(SpanRecord span) {
   if (!is_enabled_ || !span.span.is_sampled) return;
+
   std::string trace = span.span.trace_id;
   finished_.emplace(std::move(trace), std::move(span));
   if (finished_.size() > max_finished) finished_.erase(std::prev(finished_.end()));
+
   if (!std::exchange(is_sending_, true)) asio::co_spawn(io_, send(), asio::detached);
 }
 

@@ -14,6 +14,7 @@
 #include "stage8-capstone/apps/service/logs/timestamped_node.h"
 
 namespace octet::service::app {
+
 tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log) {
   tcp::RunnerOptions runner{.id = options.id, .protocol = "box office", .listen = {}, .peers = {}};
   const auto add_peers = [&](const std::vector<std::string>& endpoints) {
@@ -27,6 +28,7 @@ tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderL
     }
     return ids;
   };
+
   const box_office::Config config{.gateways = add_peers(options.gateways),
                                   .servers = add_peers(options.servers),
                                   .cores = options.cores,

@@ -24,6 +24,7 @@ class RaftStore final : public Store {
       const auto values = co_await client_.execute(commands);
       co_return kv::Value{values.at(0).value_or("")};
     }
+
     const auto replies = co_await client_.execute(commands, StoreClient::Delivery::at_most_once);
     if (std::holds_alternative<kv::Cas>(operation)) co_return kv::Swapped{replies.at(0) == "1"};
     co_return kv::Stored{};

@@ -64,9 +64,11 @@ class SqlStore final : public Store {
     const postgres::Values none;
     if (!has_table_) co_await database_.query(create_table, none);
     has_table_ = true;
+
     Query query = std::visit(ToQuery(), operation);
     for (std::string& value : query.values) value = to_bytea(value);
     const postgres::Rows rows = co_await database_.query(query.sql.c_str(), query.values);
+
     if (std::holds_alternative<kv::Cas>(operation)) co_return kv::Swapped{!rows.empty()};
     if (!std::holds_alternative<kv::Get>(operation)) co_return kv::Stored{};
     co_return kv::Value{rows.empty() ? "" : from_bytea(rows.at(0).at(0))};

@@ -43,6 +43,7 @@ bool take_reply(const Reader& reader, std::vector<StoreClient::Answer>& answers)
     throw std::runtime_error("the database's reply is not valid RESP");
   }
   if (found == nullptr) return false;
+
   const std::unique_ptr<void, decltype(&freeReplyObject)> owner(found, freeReplyObject);
   add_answers(*static_cast<const redisReply*>(found), answers);
   return true;
@@ -56,6 +57,7 @@ asio::awaitable<StoreClient::Socket> StoreClient::connect() {
     idle_.pop_back();
     co_return socket;
   }
+
   const net::Address& server = servers_[failovers_ % servers_.size()];
   std::optional<Socket> socket = co_await net::connect(server, connect_timeout);
   if (!socket) {
@@ -79,6 +81,7 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute(
         ++failovers_;
         idle_.clear();
       }
+
       if (error.code() == asio::error::operation_aborted || tries == servers_.size()) throw;
       const bool was_sent = error.code() != make_error_code(std::errc::not_connected);
       if (was_sent && delivery == Delivery::at_most_once) throw;
@@ -90,9 +93,11 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     const std::vector<Command>& commands) {
   std::string bytes;
   for (const Command& command : commands) bytes += resp::array(command);
+
   const std::size_t failovers = failovers_;
   Socket socket = co_await connect();
   co_await asio::async_write(socket, asio::buffer(bytes), asio::use_awaitable);
+
   const Reader reader(redisReaderCreate(), redisReaderFree);
   std::vector<Answer> answers;
   std::array<char, 16 << 10> buffer;
@@ -103,9 +108,12 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     redisReaderFeed(reader.get(), buffer.data(), size);
     while (take_reply(reader, answers)) ++replies;
   }
+
   if (replies > commands.size() || answers.size() < replies) {
     throw std::runtime_error("the database returned the wrong number of replies");
   }
+
+  // After a failover, this connection leads to a server that we have given up on.
   if (failovers == failovers_) idle_.push_back(std::move(socket));
   co_return answers;
 }

@@ -30,10 +30,12 @@ TEST(Alerts, FireOnceAfterTenSecondsAndResolveOnce) {
   EXPECT_EQ(alerts.update({.error_ratio = 0.2}, second(100)), Texts());
   EXPECT_EQ(alerts.update({.error_ratio = 0.2}, second(109)), Texts());
   EXPECT_EQ(alerts.firing(), Texts());
+
   EXPECT_EQ(alerts.update({.error_ratio = 0.3}, second(110)),
             Texts{"alert fires: ClientsSeeErrors (30 %)"});
   EXPECT_EQ(alerts.update({.error_ratio = 0.4}, second(111)), Texts());
   EXPECT_EQ(alerts.firing(), Texts{"ClientsSeeErrors (40 %)"});
+
   EXPECT_EQ(alerts.update({.error_ratio = 0.05}, second(112)),
             Texts{"alert resolved: ClientsSeeErrors"});
   EXPECT_EQ(alerts.update({}, second(113)), Texts());
@@ -44,6 +46,7 @@ TEST(Alerts, HoldTimeRestartsWhenTheConditionClears) {
   Alerts alerts;
   alerts.update({.p99_ms = 200}, second(0));
   EXPECT_EQ(alerts.update({.p99_ms = 150}, second(8)), Texts());
+
   alerts.update({.p99_ms = 200}, second(9));
   EXPECT_EQ(alerts.update({.p99_ms = 200}, second(18)), Texts());
   EXPECT_EQ(alerts.update({.p99_ms = 200}, second(19)),
@@ -62,9 +65,11 @@ TEST(Readings, OnlyTheLastAttemptOfARequestCounts) {
   RequestCounter requests;
   requests.add("too early", true, second(0));
   const std::string earlier = balancer_page(requests, second(5));
+
   requests.add("retried", true, second(5));
   requests.add("lost", true, second(5));
   EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(6))).error_ratio, 0);
+
   requests.add("retried", false, second(6));
   requests.add("lost", true, second(6));
   EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(8))).error_ratio, 0.5);

@@ -104,6 +104,7 @@ TEST(Databases, SettingsStayInTheirSession) {
   Session hidden;
   EXPECT_EQ(one.ask("select set_config('search_path', 'pg_temp', false)"), "pg_temp");
   hidden.ask("do $$ begin execute 'set search' || '_path = pg_temp'; end $$");
+
   for (int i = 0; i < 30; ++i) {
     Session other;
     EXPECT_EQ(path_of(other), "\"$user\", public");
@@ -115,6 +116,7 @@ TEST(Databases, ATableBehavesLikeTheReplicatedStore) {
   using namespace std::string_literals;
   asio::io_context io(1);
   const auto store = app::make_sql_store(io, net::loopback(port));
+
   const std::string key = "\0\xff"s;
   const std::vector<std::pair<kv::Operation, kv::Result>> history = {
       {kv::Get{key}, kv::Value{""}},
@@ -126,6 +128,7 @@ TEST(Databases, ATableBehavesLikeTheReplicatedStore) {
       {kv::Put{key, "c"}, kv::Stored{}},
       {kv::Cas{key, "c", ""}, kv::Swapped{true}},
       {kv::Cas{key, "", "d"}, kv::Swapped{true}}};
+
   for (std::size_t i = 0; i < history.size(); ++i) {
     io.restart();
     EXPECT_TRUE(app::block_on(io, store->execute(history[i].first)) == history[i].second) << i;
@@ -157,6 +160,7 @@ TEST(Databases, OnlyOneSessionHasALock) {
   Session other;
   EXPECT_EQ(owner->ask("select pg_try_advisory_lock(1)"), "t");
   EXPECT_EQ(other.ask("select pg_try_advisory_lock(1)"), "f");
+
   owner.reset();
   EXPECT_EQ(other.ask("select pg_advisory_lock(1)"), "")
       << "the lock is free when its owner leaves";
@@ -172,12 +176,15 @@ TEST(Databases, AHiddenLockEndsWithItsSession) {
     EXPECT_EQ(primary.ask("select pg_try_advisory_xact_lock(2)"), "f");
   };
   const auto becomes_free = [&] { return primary.ask("select pg_advisory_xact_lock(2)").empty(); };
+
   for (int i = 0; i < 5; ++i) {
     auto first = std::make_unique<Session>();
     lock(*first);
+
     auto second = std::make_unique<Session>();
     first.reset();
     ASSERT_TRUE(becomes_free());
+
     lock(*second);
     second.reset();
     ASSERT_TRUE(becomes_free());
@@ -199,6 +206,7 @@ TEST(Databases, AClientCanCancelItsStatement) {
   Session session;
   session.begin(sql);
   wait_for(sql);
+
   session.cancel();
   EXPECT_EQ(session.answer(), "57014");
   EXPECT_EQ(session.ask("select 1"), "1");

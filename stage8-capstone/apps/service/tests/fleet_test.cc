@@ -20,8 +20,10 @@ TEST(Fleet, SeesWhichServersOfAnotherProgramAreUp) {
   asio::ip::tcp::acceptor acceptor(io, loopback(0));
   const auto server = std::make_shared<Server>();
   server->port = acceptor.local_endpoint().port();
+
   asio::co_spawn(io, probe(server), asio::detached);
   while (!server->is_up()) io.run_one();
+
   acceptor.close();
   while (server->is_up()) io.run_one();
 }
@@ -31,6 +33,7 @@ TEST(Fleet, ChangesOnlySettingsOfAnotherProgramsServers) {
   FleetConfig config;
   config.starts_servers = false;
   Fleet fleet(io, config);
+
   EXPECT_TRUE(fleet.apply_action("slow", "frontend-1"));
   EXPECT_FALSE(fleet.apply_action("kill", "frontend-1"));
   EXPECT_FALSE(fleet.scale_up("frontends"));
@@ -44,6 +47,7 @@ TEST(Fleet, ASecondInstanceUsesNoneOfTheDefaultPorts) {
     config.pieces.collector = "collector";
     config.database = database;
     config.port_offset = 300;
+
     for (const Server& server : initial_servers(config)) {
       for (const std::string& word : server.command) {
         EXPECT_FALSE(std::regex_search(word, default_port)) << server.name << ": " << word;
@@ -57,12 +61,14 @@ TEST(StandInProxy, SkipsDrainedServersAndFailsOver) {
   const http::Server echo(io, loopback(0), [](auto request) -> asio::awaitable<http::Response> {
     co_return http::Response{.body = request.body};
   });
+
   std::vector<NodeId> tried;
   const auto alive = loopback(echo.port());
   const ProxyConfig config{.upstreams = {{{1, 0}, alive}, {{2, 1}, loopback(0)}, {{3, 1}, alive}},
                            .check_interval = std::chrono::hours(1),
                            .on_attempt = [&](const Attempt& each) { tried.push_back(each.host); }};
   const auto proxy = make_stand_in_proxy(io, loopback(0), config);
+
   http::Client client(io, loopback(proxy->port()));
   const http::Request order{.method = "PUT", .body = "seat=5"};
   EXPECT_EQ(block_on(io, client.ask(order, config.check_interval)).value().body, order.body);
@@ -76,8 +82,10 @@ TEST(ControlPort, IsLocalOrNeedsTheSecret) {
   EXPECT_TRUE(open.refusal({.method = "POST"}));
   EXPECT_TRUE(open.refusal({.method = "POST", .headers = {authorization("wrong")}}));
   EXPECT_FALSE(open.refusal({.method = "POST", .headers = {authorization("right")}}));
+
   const ControlPort local(net::loopback(1), "");
   EXPECT_FALSE(local.refusal({.method = "POST"}));
+
   for (const char* const host : {"localhost", "127.0.0.1:8081", "[::1]", "[::1]:8081"})
     EXPECT_FALSE(local.refusal({.method = "POST", .headers = {{"Host", host}}})) << host;
   for (const char* const host : {"evil.test:8081", "127.0.0.1.evil.test", "80", "?"})

@@ -85,6 +85,7 @@ class Service {
     const http::Response page =
         ask({{.target = target, .headers = {{"Cookie", "a=b; " + cookie}}}}).at(0);
     EXPECT_EQ(page.status, 200u) << page.body;
+
     const auto given = find_header(page.headers, "Set-Cookie");
     if (given) cookie = given->substr(0, given->find(';'));
     return page.body;
@@ -99,6 +100,7 @@ class Service {
       if (response) responses[i] = *response;
       --missing;
     };
+
     for (std::size_t i = 0; i < requests.size(); ++i) {
       asio::co_spawn(io_, ask_one(i), asio::detached);
     }
@@ -162,16 +164,19 @@ TEST(Frontend, WaitingReadersGiveUpAfterTwoFailures) {
   asio::io_context io(1);
   ResponseCache cache(io);
   int fetches = 0;
+
   const ResponseCache::Fetcher fail = [&]() -> asio::awaitable<http::Response> {
     ++fetches;
     for (int turn = 0; turn < 10; ++turn) co_await asio::post(io, asio::use_awaitable);
     co_return http::Response{.status = fetches == 1 ? 429u : 503u};
   };
+
   const std::string target = "/seats";
   for (int i = 0; i < 20; ++i) {
     asio::co_spawn(io, cache.get(target, Clock::now() + 1h, fail), asio::detached);
   }
   io.run();
+
   EXPECT_EQ(fetches, 2);
 }
 
@@ -183,6 +188,7 @@ TEST(Frontend, APurchaseIsOnTheNextPage) {
   const FakeClock clock;
   Service service;
   EXPECT_FALSE(has(service.browse("/"), taken_seat));
+
   EXPECT_TRUE(has(service.ask({purchase}).at(0).body, "Seat 5 is yours"));
   EXPECT_EQ(service.gateway.targets.at(1), "/seats?section=0&seat=5&customer=70");
   EXPECT_TRUE(has(service.browse("/"), taken_seat));
@@ -200,9 +206,11 @@ TEST(Frontend, FrontendsShareASeatMapUntilAPurchase) {
   const FakeClock clock;
   Service service(1);
   service.browse("/");
+
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/"), "through frontend-1, cache-1."));
   EXPECT_EQ(service.gateway.targets.size(), 1u);
+
   service.ask({purchase});
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/"), taken_seat));
@@ -212,6 +220,7 @@ TEST(Frontend, SharedSeatMapsExpireEvenIfTheCacheKeepsThem) {
   FakeClock clock;
   Service service(1);
   service.browse("/");
+
   clock.advance(1s);
   service.change_frontend();
   service.browse("/");
@@ -222,6 +231,7 @@ TEST(Frontend, TheFrontPageCreatesNoSession) {
   const FakeClock clock;
   Service service(1);
   service.browse("/");
+
   service.caches[0].commands = 0;
   service.browse("/");
   EXPECT_EQ(service.caches[0].commands, 0);
@@ -234,11 +244,14 @@ TEST(Frontend, ASessionServesAllFrontendsAndMovesOnce) {
   service.caches[1].is_listed = false;
   service.change_frontend();
   service.browse("/?section=1");
+
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/?section=2"), "cache-1: 2, 1<"));
+
   std::swap(service.caches[0].is_listed, service.caches[1].is_listed);
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/?section=3"), "cache-2: 3<"));
+
   service.caches[0].is_listed = true;
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/"), "cache-2: 3<"));
@@ -249,9 +262,11 @@ TEST(Frontend, NobodySeesTheSessionOfAnother) {
   Service service(1);
   service.browse("/?section=1");
   const std::string genuine = service.cookie;
+
   const std::string chosen(32, '0');
   service.caches[0].values["session:" + chosen] = service.caches[0].values.begin()->second;
   const std::string forged = "session=" + chosen + genuine.substr(genuine.find('.'));
+
   for (const std::string& cookie : {forged, genuine + "0", genuine.substr(0, 12)}) {
     service.cookie = cookie;
     EXPECT_FALSE(has(service.browse("/?section=3"), "3, 1<")) << cookie;
@@ -324,12 +339,14 @@ TEST(Frontend, NothingBeginsAfterTheDeadline) {
 TEST(Frontend, ARequestLeavesOneTrace) {
   Service service;
   service.ask({{.target = "/seats"}});
+
   std::set<std::string> traces;
   std::set<std::string> names;
   for (const SpanRecord& span : service.spans(3)) {
     traces.insert(span.span.trace_id);
     names.insert(fmt::format("{}: {}", span.server, span.name));
   }
+
   EXPECT_EQ(traces.size(), 1u);
   EXPECT_EQ(names, (std::set<std::string>{"gateway-1: GET /seats", "frontend-1: GET /seats",
                                           "frontend-1: ask a gateway"}));
@@ -339,9 +356,11 @@ TEST(Frontend, PrometheusUnderstandsTheNumbers) {
   if (std::system("promtool --version > /dev/null 2>&1") != 0) {
     GTEST_SKIP() << "promtool is missing: sudo apt-get install -y prometheus";
   }
+
   Service service;
   service.ask({{}, {.target = "/nothing"}});
   const http::Response metrics = service.ask({{.target = "/metrics"}}).at(0);
+
   std::FILE* const promtool = popen("promtool check metrics", "w");
   if (promtool == nullptr) throw std::runtime_error("cannot start promtool");
   std::fputs(metrics.body.c_str(), promtool);

@@ -37,6 +37,7 @@ TEST(UpstreamStats, MetricsAreReadAsTheyWereWritten) {
   traffic.add(20s, true);
   traffic.is_usable = false;
   traffic.in_progress = 7;
+
   const auto read = parse_upstream_stats(page_of({{fast, traffic}, {slow, UpstreamStats()}}));
   ASSERT_EQ(read.size(), 2U);
   EXPECT_EQ(read.at(fast).buckets, traffic.buckets);
@@ -63,8 +64,10 @@ TEST(Monitor, StatsCoverOnlyTheLatestInterval) {
   const Clock::time_point begin(1h);
   UpstreamStats traffic = traffic_of(700ms, 100);
   monitor.read(balancer, {{fast, traffic}}, begin);
+
   traffic.merge(traffic_of(3ms, 50));
   monitor.read(balancer, {{fast, traffic}, {slow, traffic_of(250ms, 10)}}, begin + 2s);
+
   EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 25);
   EXPECT_LT(monitor.of_upstream(net::parse_address(fast))["p99"], 4);
   EXPECT_EQ(monitor.of_reporter(balancer)["rate"], 30);
@@ -76,8 +79,10 @@ TEST(Monitor, GoodputIsZeroWhileEveryRequestFails) {
   const Clock::time_point begin(1h);
   UpstreamStats traffic = traffic_of(3ms, 100);
   monitor.read(balancer, {{fast, traffic}}, begin);
+
   for (int i = 0; i < 20; ++i) traffic.add(3ms, true);
   monitor.read(balancer, {{fast, traffic}}, begin + 1s);
+
   EXPECT_EQ(monitor.of_reporter(balancer).at("rate"), 20);
   EXPECT_EQ(monitor.of_reporter(balancer).at("goodput"), 0);
 }
@@ -86,8 +91,10 @@ TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
   Monitor monitor;
   const Clock::time_point begin(1h);
   monitor.read(balancer, {{fast, traffic_of(3ms, 100)}}, begin);
+
   monitor.forget(balancer);
   EXPECT_TRUE(monitor.of_upstream(net::parse_address(fast)).empty());
+
   monitor.read(balancer, {{fast, traffic_of(3ms, 8)}}, begin + 2s);
   EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 4);
 }

@@ -25,6 +25,7 @@ const SpanRecord attempt{
 TEST(Otlp, IsWhatCollectorsExpect) {
   const auto request = nlohmann::json::parse(write_otlp("balancer", {attempt}));
   const auto& resource = request.at("resourceSpans").at(0);
+
   EXPECT_EQ(
       resource.at("resource").at("attributes"),
       nlohmann::json::parse(R"([{"key": "service.name", "value": {"stringValue": "balancer"}}])"));

@@ -46,6 +46,7 @@ class ShardFixture {
                       std::to_string(ports_[0]), "--dashboard", std::to_string(ports_[1])});
     processes_.wait_for(ports_[1]);
     for (std::uint16_t i = 0; i < 3; ++i) processes_.wait_for(gateway_port + i);
+
     is_load_running_ = true;
     for (std::uint16_t i = 0; i < 3; ++i) {
       asio::co_spawn(io_, write_and_read(gateway_port + i), tcp::rethrow);
@@ -87,6 +88,7 @@ class ShardFixture {
       }
       return !name.empty();
     });
+
     click("/kill/" + name);
     then();
     await_keys();
@@ -98,6 +100,7 @@ class ShardFixture {
     end_load();
     const auto store = make_raft_store({net::loopback(gateway_port)});
     for (const std::string& key : keys_) block_on(io_, read_back(*store, key));
+
     wait_until([&] {
       const json groups = state().at("store").at("groups");
       std::size_t keys = 0;
@@ -131,6 +134,7 @@ class ShardFixture {
     const std::vector gateways = {net::loopback(gateway)};
     const std::unique_ptr<Store> store = make_raft_store(gateways);
     ++client_count_;
+
     while (is_load_running_) {
       const std::string key = fmt::format("key/{}", ++key_count_);
       const kv::Operation append = kv::Append{key, key};
@@ -139,6 +143,7 @@ class ShardFixture {
       co_await read_back(*store, key);
       co_await wait_for(20ms);
     }
+
     --client_count_;
   }
 

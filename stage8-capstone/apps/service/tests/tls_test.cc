@@ -42,17 +42,21 @@ class SecureEcho {
   /// TLS shutdown.
   std::string ask(const std::string& body) {
     asio::ip::tcp::socket socket = connect();
+
     const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
     SSL_CTX_load_verify_file(context.get(), certificate_.file().c_str());
     SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
+
     const std::shared_ptr<SSL> tls(SSL_new(context.get()), SSL_free);
     X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(tls.get()), "127.0.0.1");
     SSL_set1_host(tls.get(), "localhost");
     SSL_set_fd(tls.get(), socket.native_handle());
     if (SSL_connect(tls.get()) != 1) return "";
+
     const std::string request =
         "POST / HTTP/1.0\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
     SSL_write(tls.get(), request.data(), static_cast<int>(request.size()));
+
     std::string response;
     std::array<char, 4096> bytes{};
     for (std::size_t size = 0; SSL_read_ex(tls.get(), bytes.data(), bytes.size(), &size) == 1;) {
@@ -87,6 +91,7 @@ TEST(Tls, PlaintextAndSilentClientsDoNotBlockOthers) {
   auto plain = server.connect();
   asio::write(plain, asio::buffer(std::string("GET / HTTP/1.0\r\n\r\n")));
   EXPECT_TRUE(is_rejected(plain));
+
   auto oldest = server.connect();
   const auto silent = server.connect();
   const std::string body(100'000, 'x');
@@ -107,10 +112,13 @@ TEST(Certificate, IsKeptUntilItExpiresOrIsDamaged) {
     certificate.ensure_valid(1'800'000'000 + day * 86'400);
     return read_file(certificate.file());
   };
+
   const std::string first = on_day(0);
   EXPECT_EQ(on_day(88), first);
+
   const std::string renewed = on_day(90);
   EXPECT_NE(renewed, first);
+
   std::ofstream(certificate.key_file()) << "damaged";
   using enum std::filesystem::perms;
   std::filesystem::permissions(certificate.key_file(),

@@ -43,10 +43,12 @@ class BrowserTest {
       asio::co_spawn(io_, generate_load("/seats?section=0", 10ms), asio::detached);
       co_return http::Response();
     }
+
     const http::Request outgoing{
         .method = request.method, .target = request.target, .body = request.body};
     const auto response = co_await dashboard_.ask(outgoing, step_timeout);
     if (!response) co_return http::Response{.status = 502};
+
     http::Response shown{.status = response->status, .body = response->body};
     if (request.target == "/") shown.body += "<script>" + script_ + "</script>";
     co_return shown;
@@ -78,15 +80,18 @@ int main(int argc, char** argv) try {
   using namespace octet;
   using namespace octet::service::app;
   if (argc != 4) throw std::runtime_error("start this test with: ./lab test service");
+
   const std::string port = std::to_string(service_port);
   ChildProcess up({.command = {argv[1], "up", "8", "--reference", "--port", port},
                    .output = Launch::Output::pipe,
                    .errors = Launch::Output::pipe});
   wait_until_ready(up);
+
   asio::io_context io(1);
   BrowserTest visit(io, read_file(argv[3]));
   const bool has_passed =
       http::passes_in_browser(io, argv[2], std::bind_front(&BrowserTest::answer, &visit));
+
   up.signal(SIGTERM);
   up.wait();
   return has_passed ? 0 : 1;

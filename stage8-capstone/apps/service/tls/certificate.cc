@@ -28,8 +28,10 @@ bool is_usable(const Certificate& files, std::time_t now) {
   const File file(BIO_new_file(files.file().c_str(), "r"), BIO_free);
   const File key_file(BIO_new_file(files.key_file().c_str(), "r"), BIO_free);
   if (!file || !key_file) return false;
+
   const X509Ptr certificate(PEM_read_bio_X509(file.get(), nullptr, nullptr, nullptr), X509_free);
   const Key key(PEM_read_bio_PrivateKey(key_file.get(), nullptr, nullptr, nullptr), EVP_PKEY_free);
+
   std::time_t tomorrow = now + seconds_per_day;
   return certificate && key && X509_check_private_key(certificate.get(), key.get()) == 1 &&
          X509_cmp_time(X509_get0_notBefore(certificate.get()), &now) < 0 &&
@@ -48,6 +50,7 @@ X509Ptr self_signed(EVP_PKEY* key, std::time_t now) {
   X509Ptr certificate(X509_new(), X509_free);
   X509* const x509 = certificate.get();
   require(x509 != nullptr, "make a certificate");
+
   X509_NAME* const name = X509_get_subject_name(x509);
   const unsigned char owner[] = "Octet";
   require(X509_set_version(x509, X509_VERSION_3) &&
@@ -60,6 +63,7 @@ X509Ptr self_signed(EVP_PKEY* key, std::time_t now) {
               add_extension(x509, NID_basic_constraints, "critical,CA:FALSE") &&
               X509_sign(x509, key, EVP_sha256()),
           "sign a certificate");
+
   return certificate;
 }
 
@@ -75,9 +79,11 @@ File create_file(const std::filesystem::path& path, mode_t mode) {
 
 void Certificate::ensure_valid(std::time_t now) const {
   if (is_usable(*this, now)) return;
+
   const Key key(EVP_EC_gen("P-256"), EVP_PKEY_free);
   require(key != nullptr, "make a key");
   const X509Ptr certificate = self_signed(key.get(), now);
+
   std::filesystem::create_directories(folder);
   require(PEM_write_bio_PrivateKey(create_file(key_file(), 0600).get(), key.get(), nullptr, nullptr,
                                    0, nullptr, nullptr) &&

@@ -81,8 +81,10 @@ struct Terminator {
   asio::awaitable<void> serve(std::shared_ptr<Tunnel> tunnel) {
     const bool is_secure = co_await handshake(tunnel);  // GCC 12 miscompiles co_await in an if
     if (!is_secure) co_return;
+
     co_await tunnel->server.async_connect(config.server, asio::use_awaitable);
     tunnel->server.set_option(asio::ip::tcp::no_delay(true));
+
     asio::co_spawn(acceptor.get_executor(), relay_requests(tunnel), asio::detached);
     co_await relay_responses(tunnel, config.handshake_timeout);
   }
@@ -93,6 +95,7 @@ struct Terminator {
     tunnel->client.next_layer().set_option(asio::ip::tcp::no_delay(true));
     tunnel->close_after(config.handshake_timeout);
     const octet::tcp::Connections::Entry stranger(handshakes, tunnel->client.next_layer());
+
     asio::error_code error;
     co_await tunnel->client.async_handshake(asio::ssl::stream_base::server, into(error));
     tunnel->timer.cancel();
@@ -121,6 +124,7 @@ void terminate_tls(asio::ip::tcp::acceptor acceptor, const TlsConfig& config) {
   std::unique_ptr<Terminator> terminator(new Terminator{std::move(acceptor), config});
   terminator->tls.use_certificate_chain_file(config.certificate.file());
   terminator->tls.use_private_key_file(config.certificate.key_file(), asio::ssl::context::pem);
+
   asio::co_spawn(executor, accept_clients(std::move(terminator)), asio::detached);
 }
 

@@ -39,6 +39,7 @@ bool CallContext::inject_headers(http::Request& outgoing, const SpanRecord& call
   if (const auto parent = traceparent_of(call_span)) {
     outgoing.headers.emplace_back("traceparent", *parent);
   }
+
   if (!has_deadlines()) return true;
   const auto left = call_time_left(deadline, Clock::now());
   if (left) outgoing.headers.emplace_back(time_left_header, *left);

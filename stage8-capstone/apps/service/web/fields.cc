@@ -40,6 +40,7 @@ std::string cookie_value(const HeaderList& headers, const std::string& name) {
   const std::string cookies = "; " + find_header(headers, "Cookie").value_or("");
   const std::size_t found = cookies.find("; " + name + "=");
   if (found == std::string::npos) return {};
+
   const std::size_t begin = cookies.find('=', found) + 1;
   return cookies.substr(begin, cookies.find(';', begin) - begin);
 }

@@ -25,9 +25,11 @@ WebServer::WebServer(asio::io_context& io, const std::string& name,
 asio::awaitable<http::Response> WebServer::answer(const http::Request& request) {
   if (request.target == "/health") co_return http::Response();
   if (request.target == "/metrics") co_return metrics();
+
   const Clock::time_point begin = Clock::now();
   const CallContext context(tracer_, request);
   http::Response response = co_await handle(request, context);
+
   tracer_.finish(context.span, response.status >= 500);
   count(Clock::now() - begin, response.status);
   add_trace_headers(response, context.span);
@@ -43,6 +45,7 @@ void WebServer::count(Clock::duration duration, unsigned status) {
 
 http::Response WebServer::metrics() const {
   const auto seconds = [](std::chrono::duration<double> time) { return time.count(); };
+
   prometheus::ClientMetric durations;
   durations.label = {{"server", name_}};
   durations.summary = {.sample_count = requests_, .sample_sum = seconds(sum_), .quantile = {}};
@@ -50,6 +53,7 @@ http::Response WebServer::metrics() const {
     durations.summary.quantile = {{0.5, seconds(durations_->percentile(50))},
                                   {0.99, seconds(durations_->percentile(99))}};
   }
+
   Metrics all = {
       counter("octet_requests_total", "Requests handled by this server.", name_,
               static_cast<double>(requests_)),
@@ -57,6 +61,7 @@ http::Response WebServer::metrics() const {
               static_cast<double>(errors_)),
       {"octet_duration_seconds", "Request latency.", prometheus::MetricType::Summary, {durations}}};
   if (extra_metrics_) std::ranges::move(extra_metrics_(), std::back_inserter(all));
+
   return metrics_page(all);
 }
 
