@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "stage8-capstone/apps/service/parts.h"
 
 namespace octet::service::app {
@@ -30,7 +31,7 @@ std::vector<Host> Routing::usable(Clock::time_point now) const {
 std::optional<Routing::Route> Routing::pick(const Client& client, const std::vector<NodeId>& tried,
                                             Clock::time_point now) {
   std::vector<Host> hosts = usable(now);
-  std::erase_if(hosts, [&](const Host& host) { return std::ranges::count(tried, host.id) > 0; });
+  std::erase_if(hosts, [&](const Host& host) { return contains(tried, host.id); });
   if (hosts.empty()) return std::nullopt;
 
   // A retry bypasses the balancer, whose rotation a shortened list would disturb.

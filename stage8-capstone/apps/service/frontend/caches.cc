@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "runtime/contains.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/parts.h"
@@ -68,7 +69,7 @@ asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
 void Caches::set_current(const std::vector<std::string>& addresses) {
   current_.clear();
   for (auto& [address, cache] : known_) {
-    if (std::ranges::count(addresses, address) > 0) current_.push_back(&cache);
+    if (contains(addresses, address)) current_.push_back(&cache);
   }
 }
 

@@ -82,7 +82,7 @@ std::string write_otlp(const std::string& server, const std::vector<SpanRecord>&
   const Json resource = {{"resource", {{"attributes", attributes("service.name", server)}}},
                          {"scopeSpans", Json::array({scope})}};
   const Json request = {{"resourceSpans", Json::array({resource})}};
-  return request.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return request.dump(-1, ' ', /*ensure_ascii=*/false, Json::error_handler_t::replace);
 }
 
 std::vector<SpanRecord> read_otlp(const std::string& request) {

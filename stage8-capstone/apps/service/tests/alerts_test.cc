@@ -63,15 +63,15 @@ TEST(Alerts, EachServerHasItsOwn) {
 
 TEST(Readings, OnlyTheLastAttemptOfARequestCounts) {
   RequestCounter requests;
-  requests.add("too early", true, second(0));
+  requests.add("too early", /*has_failed=*/true, second(0));
   const std::string earlier = balancer_page(requests, second(5));
 
-  requests.add("retried", true, second(5));
-  requests.add("lost", true, second(5));
+  requests.add("retried", /*has_failed=*/true, second(5));
+  requests.add("lost", /*has_failed=*/true, second(5));
   EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(6))).error_ratio, 0);
 
-  requests.add("retried", false, second(6));
-  requests.add("lost", true, second(6));
+  requests.add("retried", /*has_failed=*/false, second(6));
+  requests.add("lost", /*has_failed=*/true, second(6));
   EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(8))).error_ratio, 0.5);
 }
 

@@ -16,7 +16,7 @@ constexpr const char* slow = "[fd00::1]:80";
 
 UpstreamStats traffic_of(Clock::duration duration, int count) {
   UpstreamStats traffic;
-  for (int i = 0; i < count; ++i) traffic.add(duration, false);
+  for (int i = 0; i < count; ++i) traffic.add(duration, /*has_failed=*/false);
   return traffic;
 }
 
@@ -34,7 +34,7 @@ TEST(UpstreamStats, PercentilesAreCloseToTheDurations) {
 
 TEST(UpstreamStats, MetricsAreReadAsTheyWereWritten) {
   UpstreamStats traffic = traffic_of(3ms, 5);
-  traffic.add(20s, true);
+  traffic.add(20s, /*has_failed=*/true);
   traffic.is_usable = false;
   traffic.in_progress = 7;
 
@@ -80,7 +80,7 @@ TEST(Monitor, GoodputIsZeroWhileEveryRequestFails) {
   UpstreamStats traffic = traffic_of(3ms, 100);
   monitor.read(balancer, {{fast, traffic}}, begin);
 
-  for (int i = 0; i < 20; ++i) traffic.add(3ms, true);
+  for (int i = 0; i < 20; ++i) traffic.add(3ms, /*has_failed=*/true);
   monitor.read(balancer, {{fast, traffic}}, begin + 1s);
 
   EXPECT_EQ(monitor.of_reporter(balancer).at("rate"), 20);

@@ -31,7 +31,7 @@ TEST(Routing, TheSelectedAlgorithmPicksTheHosts) {
 
 TEST(Routing, FailedChecksEjectAHost) {
   Routing routing = two_hosts(Algorithm::round_robin);
-  for (int i = 0; i < 3; ++i) routing.checked(1, false, {});
+  for (int i = 0; i < 3; ++i) routing.checked(1, /*passed=*/false, {});
   EXPECT_EQ(stuck_requests(routing), 0);
 }
 

@@ -94,7 +94,8 @@ http::Response html_response(std::string_view page) {
 http::Response json_response(const nlohmann::json& value, unsigned status) {
   return {.status = status,
           .headers = {{"Content-Type", "application/json"}},
-          .body = value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
+          .body = value.dump(-1, ' ', /*ensure_ascii=*/false,
+                             nlohmann::json::error_handler_t::replace)};
 }
 
 std::string passed_header(const http::Response& response) {
