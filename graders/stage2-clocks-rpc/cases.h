@@ -16,6 +16,8 @@ void simulate_each(const sim::WorldOptions& options, const std::vector<Case>& ca
   const auto simulate_one = [&](const Case& one) {
     simulate({.options = options}, [&](sim::World& world) { play(world, one); });
   };
+
+  // The first case always runs with tracing, so that a passing test also has a trace.
   simulate_one(cases.front());
 
   for (const Case& one : cases) {

@@ -99,6 +99,7 @@ void interleave(RegisterPair& pair, ChoiceEnumerator& choice) {
   }
 }
 
+/// Plays the scenario once, then reads on both sides to reveal what the replicas hold.
 RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
                  ChoiceEnumerator& choice) {
   RegisterPair pair(options);
@@ -109,7 +110,9 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
   interleave(pair, choice);
 
   enum class Leftovers { dropped, delivered_before_the_reads, delivered_during_the_reads };
-  const auto leftovers = static_cast<Leftovers>(pair.in_flight() == 0 ? 0 : choice.choose(3));
+  constexpr std::size_t kinds_of_leftovers = 3;
+  const auto leftovers =
+      static_cast<Leftovers>(pair.in_flight() == 0 ? 0 : choice.choose(kinds_of_leftovers));
   if (leftovers == Leftovers::dropped) pair.drop_all();
   if (leftovers == Leftovers::delivered_before_the_reads) pair.deliver_all();
 

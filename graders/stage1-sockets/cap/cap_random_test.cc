@@ -14,6 +14,8 @@ Side any_side(Random& random) {
   return random.below(2) == 0 ? left : right;
 }
 
+/// Takes one random step. Of twelve steps, one reports a timeout, one drops a message, three
+/// duplicate one, and the rest deliver one.
 void inject_fault(RegisterPair& pair, Random& random) {
   const std::uint64_t event = random.below(12);
   if (event == 0) {
@@ -92,23 +94,30 @@ void expect_agreement(RegisterPair& pair, Random& random) {
                   one.value, another.value));
 }
 
+/// Cycles through a minority, a tie and a majority for the left replica, and through unusual IDs.
+RegisterPair::Options options_of_run(Choice choice, int run) {
+  const bool has_extreme_ids = run % 5 == 0;
+  return {.choice = choice,
+          .left_votes = static_cast<std::uint32_t>(1 + run % 3),
+          .right_votes = 2,
+          .left_id = has_extreme_ids ? 1u << 31 : 3,
+          .right_id = has_extreme_ids ? 0u : 7,
+          .descending_ids = run % 2 == 1};
+}
+
 /// Runs concurrent requests under various vote assignments while dropping, duplicating, delaying
 /// and reordering messages, and fails at the first run that violates a rule for `choice`.
 void expect_random_runs_to_hold(Choice choice) {
   Random random(grading::seed(), "random runs");
   for (int run = 0; run < 1000; ++run) {
     grading::log_step(fmt::format("random run {} begins", run));
-    const auto votes = static_cast<std::uint32_t>(1 + run % 3);
-    RegisterPair pair({.choice = choice,
-                       .left_votes = votes,
-                       .right_votes = 2,
-                       .left_id = run % 5 == 0 ? 1u << 31 : 3,
-                       .right_id = run % 5 == 0 ? 0u : 7,
-                       .descending_ids = run % 2 == 1});
+    const RegisterPair::Options options = options_of_run(choice, run);
+    RegisterPair pair(options);
     make_requests(pair, choice, random);
 
     for (const Operation& each : pair.history()) {
-      const bool is_majority = each.request.at == left ? votes > 2 : votes < 2;
+      const bool is_majority = each.request.at == left ? options.left_votes > options.right_votes
+                                                       : options.right_votes > options.left_votes;
       if (each.has_succeeded() || (choice == Choice::consistency && !is_majority)) continue;
       fail(
           fmt::format("expected the {} replica to proceed without its peer, but it rejected "

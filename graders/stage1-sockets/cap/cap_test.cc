@@ -148,6 +148,7 @@ GRADED_TEST(
                                            "effect later (1e.1)";
   }
 
+  // With equal votes, neither side is a majority.
   RegisterPair tied({.left_votes = 2, .right_votes = 2});
   EXPECT_EQ(tied.write(left, "before"), write_ok)
       << "a write must succeed without a partition (1e.3)";
@@ -245,7 +246,8 @@ GRADED_TEST(
     Cap, WritesOutlastAPartition, 1,
     "with availability, a write survives a partition that starts at any point during it (1e.2)") {
   for (const Side side : {left, right}) {
-    for (const int messages : {0, 1, 2, 3, 4, 100}) {
+    constexpr int until_acknowledged = 100;  // more messages than any write needs
+    for (const int messages : {0, 1, 2, 3, 4, until_acknowledged}) {
       expect_a_write_to_outlast_a_partition(side, messages);
     }
   }

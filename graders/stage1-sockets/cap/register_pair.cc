@@ -92,7 +92,9 @@ RegisterPair::RegisterPair(Options options)
 
 Request RegisterPair::begin(Side at, std::optional<std::string> value) {
   const RequestId count = ++last_request_[at];
-  const Request request{at, descending_ids_ ? (100 - count) << 32 : count};
+  constexpr RequestId countdown_start = 100;  // more requests than a test with such IDs makes
+  const Request request{.at = at,
+                        .number = descending_ids_ ? (countdown_start - count) << 32 : count};
   history_.push_back({.request = request, .written = value, .began = ++step_});
   if (is_logged_) log_step(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
 

@@ -64,6 +64,7 @@ using ChatClients = std::vector<std::unique_ptr<ChatClient>>;
 ChatClient& add_member(ChatClients& users, ServerProcess& server, const std::string& name,
                        Wire::Options options = {});
 
+/// Splits `text` into lines without their newlines, failing the test if the last one is unfinished.
 std::vector<std::string> lines_of(std::string_view text);
 
 }  // namespace octet::sockets::grader

@@ -17,6 +17,7 @@ namespace {
 struct Disconnect {
   std::string name;
   std::function<void(ChatClient&)> perform;
+  bool is_abrupt = false;  // if so, the member reads nothing more
 };
 
 std::vector<Disconnect> disconnect_kinds() {
@@ -26,8 +27,12 @@ std::vector<Disconnect> disconnect_kinds() {
          user.send_line("QUIT");
          user.wire().expect_close_after("BYE\n");
        }},
-      {"close", [](ChatClient& user) { user.wire().close(); }},
-      {"reset", [](ChatClient& user) { user.wire().reset(); }},
+      {.name = "close",
+       .perform = [](ChatClient& user) { user.wire().close(); },
+       .is_abrupt = true},
+      {.name = "reset",
+       .perform = [](ChatClient& user) { user.wire().reset(); },
+       .is_abrupt = true},
       {"end of stream",
        [](ChatClient& user) {
          user.wire().shut_down_sending();
@@ -138,7 +143,7 @@ GRADED_TEST(Chat, ANameIsFreeAfterADisconnect, 2,
   ChatClient ann(server, "ann");
   ann.join("den");
   for (const Disconnect& disconnect : disconnect_kinds()) {
-    const bool is_abrupt = disconnect.name == "close" || disconnect.name == "reset";
+    const bool is_abrupt = disconnect.is_abrupt;
     log_step("bob disconnects by " + disconnect.name +
              (is_abrupt ? " while the server writes a lot to him" : ""));
     auto bob = std::make_unique<ChatClient>(server, "bob",
@@ -194,6 +199,7 @@ GRADED_TEST(Chat, NoLeaks, 2,
     server.settle();
   };
 
+  // The first batch lets the server open any descriptors that it creates lazily.
   churn_clients(20);
   const std::size_t descriptors = server.open_descriptors();
   for (int batch = 0; batch < 3; ++batch) churn_clients(20);

@@ -35,6 +35,7 @@ void Flood::send_round(std::initializer_list<ChatClient*> readers) {
   for (ChatClient* reader : readers) expect_round(*reader, std::string_view(text_).substr(start));
 }
 
+/// Receives one round, taking out and recording the LEFT lines that arrive in between.
 void Flood::expect_round(ChatClient& reader, std::string_view expected) {
   std::string received;
   while (received.size() < expected.size()) {
@@ -80,11 +81,12 @@ void Flood::build_backlog(ServerProcess& server, ChatClient& slow, std::size_t b
 
 std::vector<int> Flood::numbers_of(const ChatClient& user, std::string_view received) const {
   const std::string start = "MSG den " + sender_->name() + " ";
+  constexpr int no_number = -1;  // below the number of any line
   std::vector<int> numbers;
   for (const std::string& line : lines_of(received)) {
     if (line.starts_with("LEFT den ")) continue;
-    const int number = line.starts_with(start) ? std::atoi(line.c_str() + start.size()) : -1;
-    const bool is_next = number > (numbers.empty() ? -1 : numbers.back()) && number < lines_;
+    const int number = line.starts_with(start) ? std::atoi(line.c_str() + start.size()) : no_number;
+    const bool is_next = number > (numbers.empty() ? no_number : numbers.back()) && number < lines_;
     if (!is_next || line != start + line_text(number)) {
       fail("expected whole lines in order, each once; " + user.name() + " received \"" +
            line.substr(0, 40) + "\" (" + std::to_string(line.size()) + " bytes) (1c.4, 1c.1)");

@@ -124,6 +124,8 @@ GRADED_TEST(
   for (int step = 0; step < 400; ++step) {
     const std::string& name = all_names[random.below(all_names.size())];
     const std::string& room = all_rooms[random.below(all_rooms.size())];
+
+    // Of 20 actions, 6 are joins, 9 are texts, 3 are leaves, 1 is a reset and 1 is a close.
     const std::uint64_t choice = random.below(20);
     if (!model.is_connected(name)) {
       model.connect(name);
@@ -139,6 +141,7 @@ GRADED_TEST(
     if (step % 50 == 49) model.check();
   }
 
+  // Finally, put every user in every room, which exercises the order of the names in WHO.
   for (const std::string& name : all_names) {
     if (!model.is_connected(name)) model.connect(name);
     for (const std::string& room : all_rooms) model.join(name, room);

@@ -15,6 +15,10 @@ namespace {
 /// lines, because a solution doesn't have to count the write in flight.
 constexpr std::size_t overflow_bytes = 2 * ChatConfig().max_queued_bytes + (32 << 10);
 
+/// A large queue, and a backlog that stays well within it even if the last round overshoots.
+constexpr std::size_t large_queue_bytes = 1 << 20;
+constexpr std::size_t tolerated_backlog = large_queue_bytes * 6 / 10;
+
 /// Reads and returns the backlog of `slow`, failing the test if the server itself had queued too
 /// much. `members` is the expected membership of "den".
 std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string& members) {
@@ -56,7 +60,7 @@ void expect_prefix(const Flood& flood, ChatClient& user) {
       << "; it closed the connection gracefully instead (1c.3)";
 
   received.erase(received.rfind('\n') + 1);
-  flood.numbers_of(user, received);
+  flood.numbers_of(user, received);  // called for its checks
 }
 
 /// Checks that the lines a slow member missed are consistent with the declared policy.
@@ -197,15 +201,14 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
 GRADED_TEST(
     Chat, SlowWithinTheLimitLosesNothing, 1,
     "a slow reader loses nothing while at most `max_queued_bytes` are queued for it (1c.3)") {
-  constexpr std::size_t limit = 1 << 20;
-  ServerProcess server(chat_server({.max_queued_bytes = limit}));
+  ServerProcess server(chat_server({.max_queued_bytes = large_queue_bytes}));
   ChatClient ann(server, "ann");
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
 
   Flood flood(ann);
-  flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
+  flood.build_backlog(server, bob, tolerated_backlog, {&ann});
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
       << "bob's backlog is within max_queued_bytes, so he must stay connected (1c.3)";
 
@@ -258,15 +261,14 @@ GRADED_TEST(Chat, ASlowMemberMayDisconnect, 3,
          user.wire().expect_close();
        }}};
 
-  constexpr std::size_t limit = 1 << 20;
-  ServerProcess server(chat_server({.max_queued_bytes = limit}));
+  ServerProcess server(chat_server({.max_queued_bytes = large_queue_bytes}));
   ChatClient ann(server, "ann");
   ann.join("den");
   for (const LateDisconnect& disconnect : disconnect_kinds) {
     ChatClient bob(server, "bob", {.receive_buffer = 4096});
     bob.join("den", {&ann});
     Flood flood(ann);
-    flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
+    flood.build_backlog(server, bob, tolerated_backlog, {&ann});
 
     bob.send_line("SAY den I do not read");
     ann.expect("MSG den bob I do not read");
@@ -321,14 +323,14 @@ void expect_the_limit_to_count(const std::string& what,
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
-  Flood(ann).build_backlog(server, bob, 0, {&ann});
+  Flood(ann).build_backlog(server, bob, /*bytes=*/0, {&ann});
 
   log_step("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
   cause(server, ann, bob);
   server.settle();
 
   if (chat_slow_consumer_policy() == SlowConsumer::disconnect) {
-    ann.receive_pending("den", "ann");
+    ann.receive_pending("den", "ann");  // fails if bob is still a member
   } else {
     catch_up(server, bob, "ann bob");
   }

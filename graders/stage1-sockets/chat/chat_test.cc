@@ -47,6 +47,7 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 1,
   for (ChatClient* member : {&cat, &bob}) member->expect("MSG den cat still here");
   ann.expect_only("7", "ann cat");
 
+  // The server must ignore whatever follows QUIT, even a line that is too long.
   cat.wire().send("QUIT\nNAME cat\n" + std::string(5000, 'x'));
   cat.wire().expect_close_after("BYE\n");
   bob.expect("LEFT den cat");
@@ -232,6 +233,7 @@ GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
     ann.expect("LEFT den bob");
   }
 
+  // A line without an end must not accumulate in the server's memory.
   ChatClient flood(server, "flood");
   flood.wire().send_until_full(std::string(64 << 20, 'x'));
   server.settle();

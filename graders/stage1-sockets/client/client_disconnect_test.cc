@@ -102,6 +102,7 @@ GRADED_TEST(Client, RepliesCountUntilTheDisconnect, 1,
             "the client delivers the replies that precede the end of a connection, and none that "
             "follow it (1d.7)") {
   for (const Disconnect& disconnect : disconnect_kinds()) {
+    // A reset may discard a reply that the client hasn't read yet.
     if (disconnect.name != "resets") expect_the_last_reply_to_count(disconnect);
   }
   log_step("a frame that is too short and a reply arrive together");
@@ -138,7 +139,8 @@ void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
 
 GRADED_TEST(Client, NoRequestIsSentTwice, 2,
             "the client never resends a request once any part of it has been sent (1d.6)") {
-  for (std::size_t i = 0; i < 3; ++i) {
+  constexpr std::size_t kinds_without_data = 3;  // close, reset and end of stream
+  for (std::size_t i = 0; i < kinds_without_data; ++i) {
     expect_half_a_request_to_be_lost(disconnect_kinds()[i]);
     if (testing::Test::HasFailure()) return;
   }
@@ -202,6 +204,7 @@ void expect_closed(ClientFixture& fixture, std::size_t open_request, End how) {
 GRADED_TEST(Client, CloseEndsEverything, 1,
             "close() ends every request as lost and leaves no work on the event loop (1d.5)") {
   for (const End how : {End::close, End::destroy}) {
+    // While a request awaits its reply.
     {
       ClientFixture fixture;
       const std::size_t open = fixture.request("outstanding", hours(1));
@@ -209,6 +212,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       expect_closed(fixture, open, how);
     }
 
+    // During the pause after a refused connection.
     {
       ClientFixture fixture;
       fixture.peer.stop_listening();
@@ -219,6 +223,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       expect_closed(fixture, open, how);
     }
 
+    // During a connection attempt.
     {
       ClientFixture fixture({}, /*backlog=*/0);
       fixture.peer.fill_accept_queue();
@@ -227,11 +232,13 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       expect_closed(fixture, open, how);
     }
 
+    // Before the event loop has run at all.
     {
       ClientFixture fixture;
       expect_closed(fixture, fixture.request("closed before it began", hours(1)), how);
     }
 
+    // In the middle of a write.
     {
       ClientFixture fixture({.max_payload = huge_payload});
       const std::size_t open = fixture.request_oversized(hours(1));
@@ -239,6 +246,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       expect_closed(fixture, open, how);
     }
 
+    // After a disconnect, with nothing to send.
     {
       ClientFixture fixture;
       fixture.expect_round_trip("before a pause without requests");
@@ -248,6 +256,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       fixture.expect_no_work_left();
     }
 
+    // On an idle connection.
     ClientFixture idle;
     idle.expect_round_trip("before it is idle");
     idle.end(how);

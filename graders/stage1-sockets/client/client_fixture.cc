@@ -15,6 +15,7 @@ using grading::fail;
 // Maximum number of handlers to run between polls of the server.
 constexpr int handlers_per_poll = 1000;
 
+// await_request() advances the clock by the backoff cap in this many steps.
 constexpr int steps_per_backoff = 20;
 
 constexpr std::size_t max_echoed_bytes = 100;  // how much of a request its reply repeats
@@ -127,12 +128,15 @@ void ClientFixture::answer_until_ended(const std::vector<std::size_t>& requests)
                                [&](std::size_t request_id) { return has_ended(request_id); });
   };
 
-  for (int step = 0; step < 100 && !all_ended(); ++step) {
+  // We give up silently after 25 s, since the callers check the outcomes.
+  constexpr int max_steps = 100;
+  constexpr milliseconds step_time{250};
+  for (int step = 0; step < max_steps && !all_ended(); ++step) {
     for (const ScriptedPeer::Request& received : peer.take_requests()) {
       peer.reply(received, "answer to " + received.body.substr(0, max_echoed_bytes));
     }
     settle();
-    if (!all_ended()) advance(std::chrono::milliseconds(250));
+    if (!all_ended()) advance(step_time);
   }
 }
 

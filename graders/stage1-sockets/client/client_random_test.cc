@@ -16,17 +16,20 @@ GRADED_TEST(Client, RandomRequests, 2,
   log_step("a client with a max_waiting of 4 runs through random events");
   grading::Random random(grading::seed(), "random requests");
   const auto time_up_to = [&](nanoseconds max_time) {
-    return max_time * (1 + random.below(997)) / 997;
+    constexpr std::uint64_t fractions = 997;  // a prime, so that the times are rarely round
+    return max_time * (1 + random.below(fractions)) / fractions;
   };
 
   ClientFixture fixture(
-      {.backoff = {milliseconds(3), milliseconds(31)}, .max_waiting = max_waiting});
+      {.backoff = {.base = milliseconds(3), .cap = milliseconds(31)}, .max_waiting = max_waiting});
   std::size_t request_count = 0;  // the body of a request is its index
   std::set<std::size_t> open;
   std::vector<ScriptedPeer::Request> unanswered;
 
   for (int step = 0; step < 600; ++step) {
     std::map<std::size_t, std::optional<Reply>> expected;
+
+    // Of 20 events, 8 are requests, 5 are replies and 1 is a disconnect. Otherwise, time passes.
     const std::uint64_t event = random.below(20);
     if (event < 8) {
       if (open.size() == max_waiting) expected[request_count] = lost;
@@ -43,6 +46,7 @@ GRADED_TEST(Client, RandomRequests, 2,
       fixture.advance(time_up_to(milliseconds(30)));
     }
 
+    // A request that the server has received is lost once its connection has ended.
     fixture.settle();
     for (const auto& request : fixture.peer.take_requests()) unanswered.push_back(request);
     for (const auto& request : unanswered) {
@@ -66,6 +70,7 @@ GRADED_TEST(Client, RandomRequests, 2,
     std::erase_if(open, [&](std::size_t request_id) { return fixture.has_ended(request_id); });
   }
 
+  // Let the remaining requests time out, and discard those that reached the server.
   fixture.advance(seconds(1));
   fixture.peer.take_requests();
   fixture.expect_round_trip("after random events");

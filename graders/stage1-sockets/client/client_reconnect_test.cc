@@ -11,6 +11,8 @@
 namespace octet::sockets::grader {
 namespace {
 
+constexpr hours distant_timeout{1000};  // no test waits for it to pass
+
 GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
             "unsent requests wait until the client can reconnect (1d.2, 1d.7)") {
   ClientFixture fixture;
@@ -87,7 +89,7 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
   const std::size_t accepted = fixture.peer.accepted();
   std::string body = "something to send " + std::to_string(accepted);
   body.resize(std::max(body.size(), size), '.');
-  fixture.request(std::move(body), hours(1000));
+  fixture.request(std::move(body), distant_timeout);
   fixture.settle();
 
   Clock::duration passed = Clock::duration::zero();
@@ -113,7 +115,7 @@ void refuse_attempts(ClientFixture& fixture, int count) {
   fixture.peer.close(fixture.peer.newest());
   fixture.settle();
   fixture.peer.stop_listening();
-  fixture.request("something to send meanwhile", hours(1000));
+  fixture.request("something to send meanwhile", distant_timeout);
   for (int i = 0; i < count; ++i) fixture.advance(fixture.max_backoff());
 
   const std::size_t accepted = fixture.peer.accepted();
@@ -133,7 +135,7 @@ GRADED_TEST(Client, ReconnectsBackOff, 2,
   const ClientConfig config = short_delays();
   const auto backoff = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
-  fixture.request("the first", hours(1000));
+  fixture.request("the first", distant_timeout);
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
 
@@ -143,6 +145,8 @@ GRADED_TEST(Client, ReconnectsBackOff, 2,
 
   log_step("at least 60 more attempts fail");
   refuse_attempts(fixture, 60);
+
+  // So far there were 6 failures, 1 more disconnect and 60 refusals, enough to overflow a shift.
   for (std::uint64_t attempt = 68; attempt <= 69; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt);
   }
@@ -178,6 +182,7 @@ std::vector<InterveningEvent> intervening_events() {
   };
 
   const auto request_too_much = [](ClientFixture& fixture) {
+    // Together with its 8-byte number, this body is one byte too long.
     fixture.request(std::string(default_max_payload - 7, 'x'), hours(1));
   };
   const auto disconnect_and_idle = [](ClientFixture& fixture) {
@@ -204,7 +209,7 @@ GRADED_TEST(Client, OnlyAReplyResetsTheBackoff, 1,
   for (const InterveningEvent& event : intervening_events()) {
     const auto backoff = make_backoff(config.backoff, config.seed);
     ClientFixture fixture(config);
-    fixture.request("the first", hours(1000));
+    fixture.request("the first", distant_timeout);
     fixture.await_request();
     for (const std::uint64_t k : {1, 2}) expect_delay_in_range(fixture, backoff->range(k), k);
 
@@ -225,7 +230,7 @@ GRADED_TEST(Client, ABrokenWriteIsOneFailure, 1,
   config.max_payload = huge_payload;
   const auto backoff = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
-  fixture.request_oversized(hours(1000));
+  fixture.request_oversized(distant_timeout);
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
 
@@ -311,7 +316,7 @@ GRADED_TEST(Client, NoThunderingHerd, 1,
   std::vector<std::unique_ptr<AnyClient>> many_clients;
   for (; config.seed <= clients; ++config.seed) {
     many_clients.push_back(make_client(loop.io(), peer.endpoint(), config));
-    many_clients.back()->request("the first", hours(1000), [](const Reply&) {});
+    many_clients.back()->request("the first", distant_timeout, [](const Reply&) {});
   }
   advance(Clock::duration::zero());
   ASSERT_EQ(peer.accepted(), clients)
@@ -320,7 +325,7 @@ GRADED_TEST(Client, NoThunderingHerd, 1,
   for (std::size_t i = 0; i < clients; ++i) peer.reset(i);
   advance(Clock::duration::zero());
   for (const auto& client : many_clients) {
-    client->request("another", hours(1000), [](const Reply&) {});
+    client->request("another", distant_timeout, [](const Reply&) {});
   }
   advance(range.min);
 

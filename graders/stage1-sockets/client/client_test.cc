@@ -13,6 +13,8 @@
 namespace octet::sockets::grader {
 namespace {
 
+constexpr std::size_t number_size = 8;  // bytes of each payload that hold the request's number
+
 std::string body(std::size_t request) {
   return "request " + std::to_string(request);
 }
@@ -46,9 +48,10 @@ GRADED_TEST(Client, EachRequestGetsItsOwnReply, 3,
     ASSERT_EQ(fixture.outcome(i), ok("answer to " + body(i)))
         << "a request must end with its own reply (1d.1)";
 
+  // Bodies can be empty, binary, or as long as the default limit allows.
   std::string all_bytes;
   for (int byte = 0; byte < 256; ++byte) all_bytes += static_cast<char>(byte);
-  const std::string longest((1 << 20) - 8, 'x');
+  const std::string longest((1 << 20) - number_size, 'x');
   for (const std::string& sent : {std::string(), all_bytes, longest}) {
     const std::size_t request_id = fixture.request(sent, hours(1));
     const ScriptedPeer::Request received = fixture.await_request();
@@ -93,7 +96,7 @@ GRADED_TEST(Client, AnEarlyReplyLeavesFramesWhole, 1,
   fixture.request_oversized(hours(1));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
-  fixture.peer.reply(0, fixture.peer.next_number(0), "I know enough");
+  fixture.peer.reply(/*connection=*/0, fixture.peer.next_number(/*connection=*/0), "I know enough");
   fixture.settle();
   fixture.expect_next_request_succeeds(
       "the next request must arrive intact after one that got an early reply");
@@ -105,6 +108,8 @@ void expect_exact_deadlines(ClientFixture& fixture) {
                                                 fixture.request("to end at 1 s", seconds(1)),
                                                 fixture.request("to end at 2 s", seconds(2))};
   fixture.settle();
+
+  // Visit the requests in the order of their deadlines.
   for (const std::size_t index : {1u, 2u, 0u}) {
     fixture.advance(seconds(1) - nanoseconds(1));
     EXPECT_FALSE(fixture.has_ended(request_ids[index]))
@@ -310,21 +315,22 @@ GRADED_TEST(
     Client, PayloadsAreLimited, 1,
     "a request or a reply that exceeds `max_payload` makes the request end as lost (1d.1, 1d.7)") {
   ClientFixture fixture({.max_payload = 1000, .max_waiting = 5});
+  constexpr std::size_t max_body = 1000 - number_size;
   fixture.expect_round_trip("the first");
 
-  const std::size_t too_long = fixture.request(std::string(1000 - 7, 'x'), hours(1));
+  const std::size_t too_long = fixture.request(std::string(max_body + 1, 'x'), hours(1));
   fixture.settle();
   EXPECT_EQ(fixture.outcome(too_long), lost) << "the request must end as lost: its number and body "
                                                 "take 1001 bytes, but max_payload is 1000";
 
-  const std::size_t longest = fixture.request(std::string(1000 - 8, 'y'), hours(1));
+  const std::size_t longest = fixture.request(std::string(max_body, 'y'), hours(1));
   fixture.peer.reply(fixture.await_request(), "fits");
   fixture.settle();
   EXPECT_EQ(fixture.outcome(longest), ok("fits"))
       << "a payload may be as long as max_payload (1d.1)";
 
   const std::size_t flooded = fixture.request("a short question", hours(1));
-  fixture.peer.reply(fixture.await_request(), std::string(1000 - 7, 'z'));
+  fixture.peer.reply(fixture.await_request(), std::string(max_body + 1, 'z'));
   fixture.settle();
   EXPECT_EQ(fixture.outcome(flooded), lost)
       << "a reply above max_payload ends its connection (1d.7)";

@@ -75,6 +75,7 @@ std::string shown(const std::string& body) {
 }  // namespace
 
 std::uint32_t oversized_body_bytes() {
+  // We need only the last of the kernel's three sizes, and keep the default if we can't read it.
   std::uint32_t smallest = 0;
   std::uint32_t usual = 0;
   std::uint32_t largest_send_buffer = 4 << 20;
@@ -106,7 +107,7 @@ void ScriptedPeer::stop_listening() {
 
 void ScriptedPeer::resume_listening() {
   log_step("the server accepts connections again");
-  listen(16);
+  listen(/*backlog=*/16);
 }
 
 void ScriptedPeer::fill_accept_queue() {
@@ -122,7 +123,7 @@ void ScriptedPeer::fill_accept_queue() {
     constexpr int connect_timeout_ms = 50;
     poll(&established, 1, connect_timeout_ms);
   }
-  fillers_.pop_back();
+  fillers_.pop_back();  // the last one didn't fit, and would count as an attempt of the client
 }
 
 std::size_t ScriptedPeer::attempts_in_flight() const {

@@ -72,7 +72,11 @@ GRADED_TEST(
 std::uint16_t free_port() {
   grading::depend_on(grading::Need::sockets);
   const Descriptor probe(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  for (int port = 10'000 + getpid() % 20'000; probe.number() >= 0 && port < 32'768; ++port) {
+
+  // Starting from our process ID keeps concurrent runs apart.
+  constexpr int first_ephemeral_port = 32'768;
+  const int first_candidate = 10'000 + getpid() % 20'000;
+  for (int port = first_candidate; probe.number() >= 0 && port < first_ephemeral_port; ++port) {
     const Endpoint at(asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port));
     if (::bind(probe.number(), at.data(), sizeof(sockaddr_in)) == 0) return at.port();
   }

@@ -27,7 +27,7 @@ GRADED_TEST(Commands, IntegersHave64Bits, 1,
   StoreFixture keys;
 
   keys.expect({"SET", "k", "9223372036854775806"}, ok());
-  keys.expect("INCR k", integer(9223372036854775807));
+  keys.expect("INCR k", integer(INT64_MAX));
   keys.expect_error("INCR k");
   keys.expect_error("INCRBY k 1");
   keys.expect_error({"INCRBY", "k", max_integer});
@@ -36,7 +36,7 @@ GRADED_TEST(Commands, IntegersHave64Bits, 1,
   keys.expect({"INCRBY", "k", min_integer}, integer(-1));
   keys.expect_error({"INCRBY", "k", min_integer});
   keys.expect("GET k", bulk("-1"));
-  keys.expect({"INCRBY", "k", "-9223372036854775807"}, integer(-9223372036854775807 - 1));
+  keys.expect({"INCRBY", "k", "-9223372036854775807"}, integer(INT64_MIN));
   keys.expect("GET k", bulk(min_integer));
 
   keys.expect_error("DECR k");
@@ -44,12 +44,12 @@ GRADED_TEST(Commands, IntegersHave64Bits, 1,
   keys.expect_error({"INCRBY", "k", min_integer});
   keys.expect("GET k", bulk(min_integer));
 
-  keys.expect("INCRBY k 0", integer(-9223372036854775807 - 1));
+  keys.expect("INCRBY k 0", integer(INT64_MIN));
   keys.expect({"INCRBY", "k", max_integer}, integer(-1));
   keys.expect("INCR k", integer(0));
   keys.expect("GET k", bulk("0"));
 
-  keys.expect({"INCRBY", "new", min_integer}, integer(-9223372036854775807 - 1));
+  keys.expect({"INCRBY", "new", min_integer}, integer(INT64_MIN));
   keys.expect("INCRBY k 5000000000", integer(5000000000));
   keys.expect("DECR k", integer(4999999999));
 }

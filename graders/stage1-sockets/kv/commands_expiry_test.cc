@@ -7,14 +7,18 @@ namespace {
 
 using namespace std::chrono_literals;
 
+// The special replies of TTL and PTTL.
+constexpr std::int64_t ttl_without_expiry = -1;
+constexpr std::int64_t ttl_of_absent_key = -2;
+
 /// Checks that commands consistently treat `key` as absent.
 void expect_gone(StoreFixture& keys, const std::string& key) {
   keys.expect({"DBSIZE"}, integer(0));
   keys.expect({"GET", key}, null());
   keys.expect({"MGET", key, key}, list({null(), null()}));
   keys.expect({"EXISTS", key}, integer(0));
-  keys.expect({"TTL", key}, integer(-2));
-  keys.expect({"PTTL", key}, integer(-2));
+  keys.expect({"TTL", key}, integer(ttl_of_absent_key));
+  keys.expect({"PTTL", key}, integer(ttl_of_absent_key));
   keys.expect({"EXPIRE", key, "10"}, integer(0));
   keys.expect({"PEXPIRE", key, "10"}, integer(0));
   keys.expect({"SET", key, "v", "XX"}, null());
@@ -63,8 +67,8 @@ void expect_each_command_to_notice_expiry(int others) {
 
   first_after_expiry("GET k", null());
   first_after_expiry("MGET k", list({null()}));
-  first_after_expiry("TTL k", integer(-2));
-  first_after_expiry("PTTL k", integer(-2));
+  first_after_expiry("TTL k", integer(ttl_of_absent_key));
+  first_after_expiry("PTTL k", integer(ttl_of_absent_key));
   first_after_expiry("SET k v XX", null()).expect("EXISTS k", integer(0));
 
   struct Creation {
@@ -79,7 +83,7 @@ void expect_each_command_to_notice_expiry(int others) {
       {"MSET k v", ok(), "v"}};
   for (const auto& [command, reply, value] : creating) {
     StoreFixture keys = first_after_expiry(command, reply);
-    keys.expect("TTL k", integer(-1));
+    keys.expect("TTL k", integer(ttl_without_expiry));
     keys.expect("DBSIZE", integer(1));
     keys.advance(1h);
     keys.expect("GET k", bulk(value));
@@ -101,6 +105,8 @@ GRADED_TEST(Commands, ManyKeysExpireAtOnce, 1,
     const char* seconds = i % 40 == 0 ? "3" : i % 40 == 1 ? "2" : "1";
     keys.expect({"SET", std::to_string(i), "v", "EX", seconds}, ok());
   }
+
+  // Of the 4,400 keys, 110 last for two seconds and another 110 for three.
   for (const int left : {220, 110, 0}) {
     keys.advance(1s);
     keys.expect("DBSIZE", integer(left));
@@ -139,7 +145,7 @@ GRADED_TEST(
     keys.run(command);
     keys.expect("EXISTS k", integer(0));
     keys.expect("APPEND k w", integer(1));
-    keys.expect("TTL k", integer(-1));
+    keys.expect("TTL k", integer(ttl_without_expiry));
     keys.advance(10s);
     keys.expect("DBSIZE", integer(1));
     keys.expect("GET k", bulk("w"));
@@ -188,7 +194,7 @@ GRADED_TEST(
     keys.expect(command, integer(1));
     keys.expect("DBSIZE", integer(0));
     keys.expect("GET k", null());
-    keys.expect("TTL k", integer(-2));
+    keys.expect("TTL k", integer(ttl_of_absent_key));
   }
 }
 
@@ -235,19 +241,20 @@ void expect_refused_or_honored(const std::string& command, const std::string& ti
   const bool replaced = reply == ok();
   const RespValue left = keys.run("TTL k");
   constexpr std::int64_t min_seconds = std::int64_t{1000} * 3600;  // any clock can hold this (1b.9)
-  if (left != integer(-1) && left.integer < min_seconds) {
+  if (left != integer(ttl_without_expiry) && left.integer < min_seconds) {
     fail("expected a TTL of at least 1000 hours, or -1 for no expiry, but TTL k returned " +
          shown(left) + " (1b.9)");
   }
 
   keys.advance(1000h);
   keys.expect("GET k", bulk(replaced ? drawn("new") : drawn("old")));
-  if (is_error(reply)) keys.expect("TTL k", integer(-1));
+  if (is_error(reply)) keys.expect("TTL k", integer(ttl_without_expiry));
 }
 
 GRADED_TEST(
     Commands, HugeTimesDoNotWrapAround, 1,
     "a time that is too long for the clock is rejected or honored, but never shortened (1b.9)") {
+  // These times lie near the points where a conversion to a finer unit overflows 64 bits.
   for (const char* command : {"EXPIRE", "PEXPIRE", "SET EX", "SET PX"}) {
     for (const char* time : {"10000000000", "9223372037", "18446744074", "9223372036854",
                              "9223372036855", "18446744073710", "9223372036854775",
@@ -263,14 +270,14 @@ GRADED_TEST(
       keys.expect("SET k v", ok());
       const RespValue reply = keys.run({command, "k", time});
       keys.expect("EXISTS k", integer(is_error(reply) ? 1 : 0));
-      keys.expect("TTL k", integer(is_error(reply) ? -1 : -2));
+      keys.expect("TTL k", integer(is_error(reply) ? ttl_without_expiry : ttl_of_absent_key));
     }
 
     StoreFixture keys;
     keys.expect("SET k v", ok());
     keys.expect_error({command, "k", "9223372036854775808"});
     keys.expect_error({command, "k", "99999999999999999999"});
-    keys.expect("TTL k", integer(-1));
+    keys.expect("TTL k", integer(ttl_without_expiry));
   }
 }
 

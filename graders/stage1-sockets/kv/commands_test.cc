@@ -220,7 +220,9 @@ GRADED_TEST(Commands, RandomCommandsAgreeWithRedis, 4,
   StoreFixture keys;
   std::istringstream lines(recorded_commands);
   for (std::string line; std::getline(lines, line);) {
-    const std::size_t end = line.find(" -> ");
+    // A line is either "COMMAND -> reply" or "N ms pass".
+    constexpr std::string_view arrow = " -> ";
+    const std::size_t end = line.find(arrow);
     if (end == std::string::npos) {
       if (!line.empty()) keys.advance(std::chrono::milliseconds(std::stoi(line)));
       continue;
@@ -228,7 +230,7 @@ GRADED_TEST(Commands, RandomCommandsAgreeWithRedis, 4,
 
     Words command(line.substr(0, end).c_str());
     std::ranges::replace(command, "\"\"", "");
-    const std::string expected = line.substr(end + 4);
+    const std::string expected = line.substr(end + arrow.size());
     const RespValue reply = keys.run(command);
     if (expected == "error" ? is_error(reply) : expected == shown(reply)) continue;
     fail("expected " + expected + "; " + shown(command) + " replies " + shown(reply) +

@@ -128,12 +128,13 @@ void expect_the_last_reply(KeyValueClient& client, const std::string& last) {
 void expect_the_last_reply_to_queue(ServerProcess& server, const std::string& last) {
   KeyValueClient slow(server, {.name = "client that reads late", .receive_buffer = 32 * kibibyte});
   const std::string value(100'000, 'v');
+  constexpr std::size_t max_echoes = 600;  // 60 MB, more than any kernel will buffer
   std::size_t count = 0;
   do {
     slow.send({"ECHO", value});
     ++count;
     server.settle();
-  } while (count < 600 && slow.wire().written_by_server() >= count * value.size());
+  } while (count < max_echoes && slow.wire().written_by_server() >= count * value.size());
 
   slow.wire().send(last);
   server.settle();
@@ -214,7 +215,8 @@ GRADED_TEST(KeyValue, DelayedCommandsSeeTheCurrentTime, 1,
 
   // 2. Find out whether the INCR has already run, which depends on how much the server buffers.
   client.send("GET n");
-  const bool has_run = client.wire().receive(7) == "$1\r\n5\r\n";
+  const std::string incremented = encode_bulk("5");
+  const bool has_run = client.wire().receive(incremented.size()) == incremented;
 
   // 3. Let the key expire before reading. If the INCR was held back, it must start over from 0.
   server.advance(sockets::grader::almost_a_minute);

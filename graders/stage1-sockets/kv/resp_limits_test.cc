@@ -91,6 +91,7 @@ GRADED_TEST(Resp, LimitsHold, 1,
   const std::string line(36, 'x');
   const RespValue three = list({ok(), ok(), ok()});
 
+  // Values right at the limits are accepted.
   DecoderFixture(small_limits).expect("$10\r\n" + ten + "\r\n+OK\r\n", {bulk(ten), ok()});
   DecoderFixture(small_limits)
       .expect("*3\r\n$10\r\n" + ten + "\r\n$0\r\n\r\n$-1\r\n+OK\r\n",
@@ -102,8 +103,9 @@ GRADED_TEST(Resp, LimitsHold, 1,
   DecoderFixture(small_limits)
       .expect("+" + line + "\r\n+OK\r\n", {RespValue::make_simple(line), ok()});
   DecoderFixture(small_limits)
-      .expect(":-9223372036854775808\r\n+OK\r\n", {integer(-9223372036854775807 - 1), ok()});
+      .expect(":-9223372036854775808\r\n+OK\r\n", {integer(INT64_MIN), ok()});
 
+  // A size above its limit is refused as soon as it is announced.
   for (const std::string& header : numbers_too_large('$', small_limits.max_bulk)) {
     DecoderFixture(small_limits).expect_refused("+OK\r\n" + header, {ok()});
     DecoderFixture(small_limits).expect_refused("*2\r\n:1\r\n" + header);
@@ -113,6 +115,7 @@ GRADED_TEST(Resp, LimitsHold, 1,
     DecoderFixture(small_limits).expect_refused("*2\r\n:1\r\n" + header);
   }
 
+  // A line that is too long is refused, whether or not it has ended.
   for (const char type : {'+', '-', ':', '$', '*'}) {
     DecoderFixture(small_limits).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
   }

@@ -120,9 +120,12 @@ GRADED_TEST(
 void play_sequence(World& world, const std::vector<int>& arrival_order) {
   BroadcastGroup group(world, members_of_size(2), kind);
   for (std::size_t i = 0; i < arrival_order.size(); ++i) {
-    world.heal().delay(grading::every_message, arrival_order[i] * 20ms);
+    world.heal();
+    world.delay(grading::every_message, arrival_order[i] * 20ms);
     group.broadcast(group.members().front(), fmt::format("text {}", i + 1));
   }
+
+  // The last position is delayed by three steps.
   world.run_for(3 * 20ms + settle_time);
   group.expect_all_delivered();
 }

@@ -41,6 +41,7 @@ Description check_dependencies(const Snapshot& at) {
   return {};
 }
 
+/// True if member 4 has delivered three texts, each of which depends on the one after it.
 bool has_chain_backwards(const Snapshot& at) {
   const auto& texts = at.outputs<Output>(4);
   const auto depends_on_next = [&](std::size_t i) {

@@ -35,7 +35,7 @@ std::vector<Participant> random_participants(Random& random) {
 /// with probability 3/5.
 Execution random_execution(Random& random, std::size_t events) {
   const std::vector<Participant> all = random_participants(random);
-  std::int64_t now_us = 1'700'000'000'000'000;
+  std::int64_t now_us = 1'700'000'000'000'000;  // in November 2023
   int messages = 0;
   std::vector<std::pair<int, std::size_t>> in_flight;  // a message and its receiver
   Execution execution;
@@ -44,6 +44,7 @@ Execution random_execution(Random& random, std::size_t events) {
   };
 
   while (execution.size() < events) {
+    // Physical time stands still for three events in four, so that timestamps often tie.
     now_us += static_cast<std::int64_t>(random.below(4) == 0 ? random.below(300) : 0);
     if (!in_flight.empty() && random.below(5) < 3) {
       const auto chosen =
@@ -53,6 +54,7 @@ Execution random_execution(Random& random, std::size_t events) {
       continue;
     }
 
+    // Otherwise, a random process sends to another one or takes a local step.
     const std::size_t at = random.below(all.size());
     const bool sends = all.size() > 1 && random.below(4) > 0;
     add(at, sends ? Kind::send : Kind::local, sends ? ++messages : 0);
@@ -72,6 +74,7 @@ Execution without(Execution execution, std::size_t left_out) {
   return execution;
 }
 
+/// Removes events for as long as the execution still fails, then reports what is left.
 [[noreturn]] void shrink_and_report(Execution execution, const Checker& checker) {
   for (std::size_t i = 0; i < execution.size();) {
     Execution smaller = without(execution, i);

@@ -16,6 +16,7 @@ using grading::log_step;
 
 constexpr std::int64_t two_to_the_32 = std::int64_t{1} << 32;
 
+/// Checks that a clock accepts a message exactly `max_ahead_us` ahead, and none beyond that.
 void expect_limit(std::int64_t max_ahead_us) {
   log_step(fmt::format("--- the limit is {} us", max_ahead_us));
   HybridProcess process({.max_ahead_us = max_ahead_us});
@@ -95,6 +96,8 @@ GRADED_TEST(Hybrid, ARejectedMessageChangesNothing, 1,
   for (int i = 0; i < 200; ++i) expect_no_trace_of_refused(random);
 }
 
+/// Describes the first timestamp that breaks causal order or strays from its physical clock, or
+/// returns an empty string.
 std::string find_violation(const Execution& execution,
                            const std::vector<HybridTimestamp>& timestamps) {
   const auto pasts = causal_pasts(execution);

@@ -16,6 +16,7 @@ using grading::log_step;
 /// once its own counter plus the received message's counter reaches this value.
 constexpr std::int64_t min_counter_limit = 1000;
 
+/// Formats a time relative to base_time_us(), unless it is very far from that.
 std::string time_text(std::int64_t time_us) {
   const std::int64_t offset = time_us - base_time_us();
   if (offset == 0) return "base";
@@ -29,7 +30,9 @@ std::string time_text(std::int64_t time_us) {
 }  // namespace
 
 std::int64_t base_time_us() {
-  return (1'700'000'000 + static_cast<std::int64_t>((grading::seed() - 1) % 100'000)) * second_us;
+  constexpr std::int64_t november_2023_s = 1'700'000'000;
+  const auto offset_s = static_cast<std::int64_t>((grading::seed() - 1) % 100'000);
+  return (november_2023_s + offset_s) * second_us;
 }
 
 std::string text(const HybridTimestamp& timestamp) {

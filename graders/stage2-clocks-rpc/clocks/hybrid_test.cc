@@ -84,12 +84,12 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
             "previous one of its process (2a.5)") {
   const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000, max_counter};
   for (const int own_counter : {0, 5, 9}) {
-    for (const std::int64_t message_at : {-1000, -1, 0, 1, 1000}) {
+    for (const std::int64_t message_offset_us : {-1000, -1, 0, 1, 1000}) {
       for (const std::uint16_t counter : counters) {
-        for (const std::int64_t now : {-2000, -1000, -1, 0, 1, 999, 1000, 1001, 5000}) {
+        for (const std::int64_t now_offset_us : {-2000, -1000, -1, 0, 1, 999, 1000, 1001, 5000}) {
           expect_sound_receive({.own_counter = own_counter,
-                                .message = {base_time_us() + message_at, counter},
-                                .now_us = base_time_us() + now});
+                                .message = {base_time_us() + message_offset_us, counter},
+                                .now_us = base_time_us() + now_offset_us});
         }
       }
     }
@@ -148,22 +148,23 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
             "timestamps still increase when the counter has reached its largest value (2a.8)") {
   const std::uint16_t below_max = max_counter - 1;
   for (const std::uint16_t counter : {below_max, max_counter}) {
-    for (const std::int64_t now : {-5, 0}) {
+    for (const std::int64_t offset_us : {-5, 0}) {
       log_step("--- the message's counter is at or near its maximum");
       HybridProcess process;
-      process.receive({base_time_us(), counter}, base_time_us() + now);
-      for (int i = 0; i < 3; ++i) process.tick(base_time_us() + now);
+      process.receive({base_time_us(), counter}, base_time_us() + offset_us);
+      for (int i = 0; i < 3; ++i) process.tick(base_time_us() + offset_us);
 
       log_step("--- the receiver's counter is at or near its maximum");
       HybridProcess other;
-      other.receive({base_time_us(), counter}, base_time_us() + now);
-      for (int i = 0; i < 3; ++i) other.receive({base_time_us() - 100, 7}, base_time_us() + now);
+      other.receive({base_time_us(), counter}, base_time_us() + offset_us);
+      for (int i = 0; i < 3; ++i)
+        other.receive({base_time_us() - 100, 7}, base_time_us() + offset_us);
 
       log_step("--- both counters are at or near their maximum");
       HybridProcess both;
-      both.receive({base_time_us(), counter}, base_time_us() + now);
-      both.receive({base_time_us(), counter}, base_time_us() + now);
-      both.receive({base_time_us(), max_counter}, base_time_us() + now);
+      both.receive({base_time_us(), counter}, base_time_us() + offset_us);
+      both.receive({base_time_us(), counter}, base_time_us() + offset_us);
+      both.receive({base_time_us(), max_counter}, base_time_us() + offset_us);
     }
   }
 
@@ -202,7 +203,7 @@ GRADED_TEST(
   for (const std::int64_t now :
        {base_time_us() - hour_us, base_time_us() - 1, base_time_us(), base_time_us() + 1}) {
     log_step("--- a step after the restart");
-    HybridProcess process = process_at(base_time_us(), 3);
+    HybridProcess process = process_at(base_time_us(), /*more_events=*/3);
     process.restart();
     process.tick(now);
 

@@ -174,6 +174,7 @@ void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence
   if (!expects_silence) return;
   cluster.expect_silence();
 
+  // Messages must also stop after an election during which processes crash for good.
   cluster.elect(cluster.id(0));
   while (cluster.up().size() > 1 && !grading::one_in(draws, 3)) {
     world.run_for(1ms * draws.below(10 * cluster.size()));

@@ -89,4 +89,12 @@ void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence
 /// Returns three networks with latencies below default_delay: mixed, all fast and all slow.
 std::vector<sim::NetworkOptions> latencies();
 
+/// The first two of latencies(), in which a message takes 1 to 9.9 ms, or exactly 1 ms.
+inline sim::NetworkOptions mixed_network() {
+  return latencies()[0];
+}
+inline sim::NetworkOptions fast_network() {
+  return latencies()[1];
+}
+
 }  // namespace octet::election::grader

@@ -19,6 +19,9 @@ using grading::simulate;
 using grading::simulate_each;
 using sim::World;
 
+/// On the fast network, this brings a link to 9.8 ms, just under max_delay.
+constexpr Duration slow_link_delay = 8'800us;
+
 /// Describes a scenario in which the highest of four processes is down, and a second process
 /// crashes during the election to replace it. `initiator` and `victim` are ranks, with 0 the lowest
 /// ID.
@@ -70,7 +73,7 @@ void detect_leader_failure(World& world, ElectionCluster& cluster) {
 }
 
 void play_crash(World& world, NodeFactory make, const CrashAt& at) {
-  ElectionCluster cluster(world, make, 4);
+  ElectionCluster cluster(world, make, /*size=*/4);
   const NodeId old_leader = cluster.highest_up();
   const NodeId victim = cluster.id(at.victim);
   const NodeId initiator = cluster.id(at.initiator);
@@ -159,7 +162,7 @@ void crash_during_an_election(World& world, NodeFactory make, Duration max_delay
 /// Crashes the initiator, the winner or a bystander at various points within a handler, with and
 /// without a restart.
 void try_a_crash_at_any_step(NodeFactory make) {
-  simulate_each({.network = latencies()[0]}, all_crashes(),
+  simulate_each({.network = mixed_network()}, all_crashes(),
                 [&](World& world, const CrashAt& at) { play_crash(world, make, at); });
   for (const Duration delay : {Duration(1'900us), Duration(3s)}) {
     const sim::NetworkOptions network{.min_latency = delay / 20, .max_latency = delay - 1us};
@@ -178,8 +181,9 @@ GRADED_TEST(Ring, ACrashAtAnyStep, 4,
   try_a_crash_at_any_step(grading::audited<make_ring>);
 }
 
+/// Restarts the crashed leader `after` the election of its replacement has begun.
 void play_recovery(World& world, NodeFactory make, Duration after) {
-  ElectionCluster cluster(world, make, 5);
+  ElectionCluster cluster(world, make, /*size=*/5);
   const NodeId highest = cluster.highest_up();
 
   world.crash(highest);
@@ -194,7 +198,7 @@ void play_recovery(World& world, NodeFactory make, Duration after) {
 /// Pausing the highest process violates the timing assumption and lets another become leader, which
 /// the next election has to correct.
 void play_pause(World& world, NodeFactory make, Duration after, std::size_t initiator) {
-  ElectionCluster cluster(world, make, 4);
+  ElectionCluster cluster(world, make, /*size=*/4);
   const NodeId highest = cluster.highest_up();
 
   cluster.elect(cluster.id(initiator));
@@ -230,10 +234,11 @@ std::vector<SlowLink> all_slow_links() {
 /// Slows one link to 9.8 ms, just under max_delay, so that stale messages arrive after newer ones
 /// from other processes.
 void play_slow_link(World& world, NodeFactory make, const SlowLink& at) {
-  ElectionCluster cluster(world, make, 3);
+  ElectionCluster cluster(world, make, /*size=*/3);
   const NodeId highest = cluster.highest_up();
 
-  world.delay(grading::sent_from_to(cluster.id(at.slow_from), cluster.id(at.slow_to)), 8'800us);
+  world.delay(grading::sent_from_to(cluster.id(at.slow_from), cluster.id(at.slow_to)),
+              slow_link_delay);
   world.crash(highest);
   cluster.elect(cluster.id(1));
   world.run_for(at.after);
@@ -243,6 +248,7 @@ void play_slow_link(World& world, NodeFactory make, const SlowLink& at) {
   cluster.expect_agreement("the restart of the highest, over a slow link");
 }
 
+/// Returns times throughout an election, and one long after it.
 std::vector<Duration> fault_times() {
   std::vector<Duration> fault_times;
   for (Duration at = 0ms; at < 120ms; at += 3ms) fault_times.push_back(at);
@@ -253,12 +259,12 @@ std::vector<Duration> fault_times() {
 /// Crashes the leader, then crashes its replacement around the time of the announcement, and
 /// finally restarts both.
 void play_two_recoveries(World& world, NodeFactory make) {
-  ElectionCluster cluster(world, make, 5);
+  ElectionCluster cluster(world, make, /*size=*/5);
 
   world.crash(cluster.id(4));
   cluster.elect(cluster.id(2));
   world.run_for(4 * cluster.max_delay());
-  world.crash_after_effects(cluster.id(3), 3);
+  world.crash_after_effects(cluster.id(3), /*effects=*/3);
   cluster.run_for_an_election();
 
   world.crash(cluster.id(3));
@@ -269,7 +275,7 @@ void play_two_recoveries(World& world, NodeFactory make) {
 }
 
 sim::WorldOptions mixed_latencies() {
-  return {.network = latencies()[0], .max_events = 100'000};
+  return {.network = mixed_network(), .max_events = 100'000};
 }
 
 /// The highest process restarts during or after an election.
@@ -278,9 +284,9 @@ void try_recoveries(NodeFactory make) {
                 [&](World& world, Duration at) { play_recovery(world, make, at); });
   // Repeat on a fast network, where a new leader can be announced while a process is still waiting
   // for a crashed process to respond.
-  simulate_each({.network = latencies()[1]}, fault_times(),
+  simulate_each({.network = fast_network()}, fault_times(),
                 [&](World& world, Duration at) { play_recovery(world, make, at); });
-  simulate_each({.network = latencies()[1]}, all_slow_links(),
+  simulate_each({.network = fast_network()}, all_slow_links(),
                 [&](World& world, const SlowLink& at) { play_slow_link(world, make, at); });
   simulate({.options = mixed_latencies()}, play_two_recoveries, make);
 }
@@ -301,7 +307,8 @@ void crash_the_winner(World& world, NodeFactory make) {
   ElectionCluster cluster(world, make, 2 + draws.below(6));
   const NodeId winner = cluster.highest_up();
 
-  world.crash(winner).restart(winner);
+  world.crash(winner);
+  world.restart(winner);
   world.run_until([&] { return cluster.leader(winner).has_value(); }, cluster.election_timeout());
   world.run_for(1ms * draws.below(5));
   world.crash(winner);
@@ -328,18 +335,19 @@ GRADED_TEST(Ring, TheWinnerCrashes, 1,
 /// it has told only one of the other two.
 GRADED_TEST(Bully, AnInterruptedTakeover, 1,
             "processes agree even if a restarted process crashes while taking over (2f.1)") {
-  simulate_each({.network = latencies()[1]}, fault_times(), [](World& world, Duration after) {
-    ElectionCluster cluster(world, grading::audited<make_bully>, 3);
+  simulate_each({.network = fast_network()}, fault_times(), [](World& world, Duration after) {
+    ElectionCluster cluster(world, grading::audited<make_bully>, /*size=*/3);
     const NodeId highest = cluster.highest_up();
 
-    world.delay(grading::sent_from_to(cluster.id(1), cluster.id(0)), 8'800us).crash(highest);
+    world.delay(grading::sent_from_to(cluster.id(1), cluster.id(0)), slow_link_delay);
+    world.crash(highest);
     cluster.elect(cluster.id(1));
     world.run_for(after);
     world.restart(highest);
 
     // The halting phase lasts two delays, so we arm the crash just before the announcement.
     world.run_for(2 * cluster.max_delay() - 1us);
-    world.crash_after_effects(highest, 2);
+    world.crash_after_effects(highest, /*effects=*/2);
     cluster.run_for_an_election();
     cluster.expect_one_leader();
   });
@@ -349,8 +357,8 @@ GRADED_TEST(Bully, AnInterruptedTakeover, 1,
 GRADED_TEST(Bully, ARestartBeforeAnOldAnnouncement, 1,
             "a crashed winner's announcement does not end the election of a restarted process "
             "(2f.1, 2f.4)") {
-  simulate({.options = {.network = latencies()[1]}}, [](World& world) {
-    ElectionCluster cluster(world, grading::audited<make_bully>, 3);
+  simulate({.options = {.network = fast_network()}}, [](World& world) {
+    ElectionCluster cluster(world, grading::audited<make_bully>, /*size=*/3);
     const NodeId middle = cluster.id(1);
     const NodeId winner = cluster.id(2);
 
@@ -380,8 +388,8 @@ GRADED_TEST(Bully, ARestartBeforeAnOldAnnouncement, 1,
 GRADED_TEST(Ring, AnOldLeaderTokenArrivesLast, 1,
             "processes agree even if a leader token from before a restart arrives after the new "
             "one (2f.1)") {
-  simulate_each({.network = latencies()[1]}, fault_times(), [](World& world, Duration after) {
-    ElectionCluster cluster(world, grading::audited<make_ring>, 4);
+  simulate_each({.network = fast_network()}, fault_times(), [](World& world, Duration after) {
+    ElectionCluster cluster(world, grading::audited<make_ring>, /*size=*/4);
     const NodeId highest = cluster.highest_up();
     const NodeId successor = cluster.id(1);
 

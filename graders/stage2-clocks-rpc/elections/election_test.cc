@@ -74,7 +74,7 @@ void try_every_initiator(NodeFactory make) {
   simulate_each({.network = slow}, all_initiators(),
                 [&](World& world, const Initiators& initiators) {
                   log_step("max_delay is 1 s");
-                  ElectionCluster cluster(world, make, initiators.size, 1s);
+                  ElectionCluster cluster(world, make, initiators.size, /*max_delay=*/1s);
                   run_election(world, cluster, initiators);
                   cluster.expect_agreement("the Elect, with a max_delay of 1 s");
                 });
@@ -108,9 +108,9 @@ void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint
     cluster.expect_silence();
   };
 
-  simulate_each({.network = latencies()[0]}, all_initiators(), play);
+  simulate_each({.network = mixed_network()}, all_initiators(), play);
   grading::simulate(
-      {.options = {.network = latencies()[0], .max_events = 100'000}, .runs = 200},
+      {.options = {.network = mixed_network(), .max_events = 100'000}, .runs = 200},
       [=](World& world) { elect_with_faults(world, make, /*expects_silence=*/true); });
 }
 
@@ -141,13 +141,13 @@ GRADED_TEST(Ring, MessagesFollowTheRing, 1,
     for (const std::size_t rank : initiators.ranks) cluster.elect(cluster.id(rank));
     cluster.run_for_an_election();
   };
-  simulate_each({.network = latencies()[0]}, all_initiators(), play);
+  simulate_each({.network = mixed_network()}, all_initiators(), play);
 }
 
 /// Checks liveness by simulation, because the model checker can hit its state limit before a
 /// message-heavy design elects a leader.
 void expect_leaders(NodeFactory make, const Config& config) {
-  grading::simulate({.options = {.network = latencies()[0]}}, [&](World& world) {
+  grading::simulate({.options = {.network = mixed_network()}}, [&](World& world) {
     for (const NodeId id : config.members) world.add(id, [&] { return make(config); });
     constexpr int delays_per_process = 40;  // the time that 2f.5 allows
     world.run_for(delays_per_process * std::ssize(config.members) * config.max_delay);

@@ -29,7 +29,7 @@ bool has_split_brain(const Snapshot& at) {
     const auto& outputs = at.outputs<Output>(id);
     return !outputs.empty() && outputs.back() == Output(Elected{leader});
   };
-  return follows(12, 12) && follows(7, 7) && follows(3, 7);
+  return follows(12, /*leader=*/12) && follows(7, /*leader=*/7) && follows(3, /*leader=*/7);
 }
 
 /// Interactive model, which checks only rule 2f.3 because the player can violate max_delay.

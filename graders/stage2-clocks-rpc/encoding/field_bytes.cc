@@ -33,7 +33,8 @@ std::string text(const Field& field) {
   std::string shown =
       fmt::format("tag {} {}", field.tag, names[static_cast<std::size_t>(field.kind)]);
   const std::size_t count = field.numbers.size() + field.blocks.size();
-  if (count > 20) return fmt::format("{} ({} of them)", shown, count);
+  constexpr std::size_t max_shown_items = 20;
+  if (count > max_shown_items) return fmt::format("{} ({} of them)", shown, count);
 
   for (const std::uint64_t number : field.numbers) shown += fmt::format(" {}", number);
   for (const std::string& block : field.blocks) shown += fmt::format(" \"{}\"", hex(block));
@@ -48,6 +49,9 @@ std::string text(const Fields& fields) {
 
 std::vector<EncodedField> sample_fields() {
   const std::string digits = fmt::format("{:04}", seed() % 10'000);
+
+  // Each encoding begins with a key, the varint of 4 * tag + kind. Next comes the number itself, or
+  // a length or count followed by the contents.
   return {{{1, Kind::number, {0}}, from_hex("04 00")},
           {{2, Kind::bytes, {}, {"hi"}}, from_hex("09 02 68 69")},
           {{3, Kind::numbers, {1, 300}}, from_hex("0E 02 01 AC 02")},

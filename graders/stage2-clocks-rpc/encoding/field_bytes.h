@@ -13,6 +13,7 @@ namespace octet::grading {
 
 /// Formats bytes as hex, such as "AC 02", truncating long strings.
 std::string hex(std::string_view bytes);
+/// Parses pairs of hex digits that are separated by single spaces.
 std::string from_hex(std::string_view text);
 
 /// One decoded field. Kind::number uses a single entry of `numbers`, and Kind::bytes a single entry
@@ -38,6 +39,7 @@ struct EncodedField {
 };
 /// Returns samples of every kind in tag order, leaving tag 8 free for tests to use.
 std::vector<EncodedField> sample_fields();
+/// Returns a random subset of sample_fields(), still in tag order.
 std::vector<EncodedField> random_samples(Random& random);
 
 Fields fields_of(const std::vector<EncodedField>& samples);

@@ -73,11 +73,14 @@ void expect_malformed_anywhere(Random& random) {
 /// integers.
 void expect_every_bit_to_count() {
   for (int bit = 7; bit < 64; ++bit) {
+    // Returns the varint of `low` with this bit set as well. Each byte holds seven bits.
     const auto with_bit = [bit](char low) {
       const std::string zeros(static_cast<std::size_t>(bit / 7 - 1), '\x80');
       return static_cast<char>(low | '\x80') + zeros + static_cast<char>(1 << bit % 7);
     };
     if (bit >= 32) expect_malformed(with_bit(4) + "\1\0"s, "since its tag is above max_tag");
+
+    // These begin tag 1 as bytes, numbers and blocks, and the last one leads to a block's length.
     for (const std::string& begin : {"\5"s, "\6"s, "\7"s, "\7\1"s}) {
       expect_malformed(begin + with_bit(1) + "\0\0"s,
                        "since a declared length or count exceeds the remaining bytes", {},

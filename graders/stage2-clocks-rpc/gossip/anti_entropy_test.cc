@@ -49,7 +49,7 @@ GRADED_TEST(
   });
 
   simulate({}, [](World& world) {
-    Replicas alone(world, 1);
+    Replicas alone(world, /*size=*/1);
     alone.put(alone.id(0), "key", "value");
     world.run_for(10s);
     alone.expect_value("key", "value");
@@ -58,7 +58,7 @@ GRADED_TEST(
 
 GRADED_TEST(AntiEntropy, HundredsOfKeys, 1, "replicas converge on hundreds of keys (2g.5)") {
   simulate({}, [](World& world) {
-    Replicas replicas(world, 3);
+    Replicas replicas(world, /*size=*/3);
     for (std::size_t i = 0; i < 300; ++i)
       replicas.put(replicas.id(i % 3), std::to_string(i), "one of many");
     replicas.expect_convergence("the Puts of 300 keys");
@@ -148,6 +148,7 @@ void put_with_faults(World& world) {
   world.always("a process never shows an older value again (2g.4)", check);
 
   const auto put = [&](NodeId at, Random&) {
+    // Every value is distinct, and the sixth one is empty.
     const std::string value = replaces.size() == 5 ? "" : std::to_string(replaces.size());
     replaces[value] = Values(shown[at].begin(), shown[at].end());
     replicas.put(at, "key", value);
@@ -165,7 +166,7 @@ void put_with_faults(World& world) {
 GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
             "of several concurrent Puts, the same one wins at every process (2g.4)") {
   simulate({.options = unreliable, .runs = 10}, [](World& world) {
-    Replicas replicas(world, 5);
+    Replicas replicas(world, /*size=*/5);
     for (int round = 0; round < 4; ++round) {
       std::set<std::string> values;
       for (std::size_t i = 0; i < replicas.size(); ++i) {
@@ -188,7 +189,8 @@ void put_drawn_values(World& world) {
   using enum grading::FaultKind;
   grading::DrawnWorkload drawn(world.seed(),
                                {.age = 511, .burst = 31, .keys = 255, .bytes = 2'000});
-  Replicas replicas(world, 2 + world.seed() % 3, 200ms);
+  constexpr Duration interval = 200ms;
+  Replicas replicas(world, /*size=*/2 + world.seed() % 3, interval);
 
   std::map<std::string, NodeId> writers;
   std::map<std::string, std::string> newest;
@@ -200,14 +202,14 @@ void put_drawn_values(World& world) {
 
   run_nemesis(world,
               {.nodes = world.ids(),
-               .timeout = 400ms,
+               .timeout = 2 * interval,
                .turns = 10,
                .faults = grading::all_faults_except({crash, crash_in_handler, pause}),
                .workload = {put},
                .is_quorum = grading::at_least(replicas.size() - 1)},
               drawn);
 
-  world.run_for(replicas.intervals() * 200ms);
+  world.run_for(replicas.intervals() * interval);
   for (const auto& [key, value] : newest) replicas.expect_value(key, value);
 }
 
@@ -239,7 +241,7 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
   });
 
   simulate({}, [](World& world) {
-    Replicas replicas(world, 2);
+    Replicas replicas(world, /*size=*/2);
 
     world.isolate(replicas.id(0));
     log_step("two processes are partitioned for half an hour");
@@ -258,7 +260,7 @@ GRADED_TEST(
     AntiEntropy, ValuesSpreadThroughOneHub, 1,
     "values reach all processes, even if they are connected only through a single one (2g.5)") {
   simulate_each<std::size_t>({}, {2, 0, 1, 3, 4}, [](World& world, std::size_t place) {
-    Replicas replicas(world, 5);
+    Replicas replicas(world, /*size=*/5);
     const NodeId hub = replicas.id(place);
     log_step("all links are cut except those to and from process " + std::to_string(hub.value));
     for (std::size_t i = 0; i < replicas.size(); ++i) {

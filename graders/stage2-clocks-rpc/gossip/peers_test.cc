@@ -44,7 +44,7 @@ GRADED_TEST(Rumor, RecipientsAreRandom, 1, "a round goes to randomly chosen memb
     for (const NodeId id : world.ids()) cluster.broadcast(id, "tea at four");
     world.run_for(1s);
   };
-  EXPECT_TRUE(do_recipients_vary(4, spread))
+  EXPECT_TRUE(do_recipients_vary(/*count=*/4, spread))
       << "a process must pick its recipients with ctx.choose(), but they are the same for every "
          "seed (2g.3)";
 }
@@ -72,8 +72,9 @@ GRADED_TEST(AntiEntropy, OneRandomPartnerPerInterval, 1,
         << " processes should pick one partner (2g.5)";
   });
 
-  EXPECT_TRUE(
-      do_recipients_vary(2 * group_size, [](World& world) { exchange_for(world, 100ms, 100); }))
+  EXPECT_TRUE(do_recipients_vary(
+      2 * group_size,
+      [](World& world) { exchange_for(world, /*interval=*/100ms, /*intervals=*/100); }))
       << "a process must pick its partners with ctx.choose(), but they are the same for every seed "
          "(2g.5)";
 }

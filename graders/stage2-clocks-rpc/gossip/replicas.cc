@@ -13,9 +13,11 @@
 namespace octet::gossip::anti_entropy::grader {
 namespace {
 
+constexpr std::size_t max_shown_bytes = 40;
+
 Description shown(const std::map<std::string, std::string>& values, const std::string& key) {
   const auto found = values.find(key);
-  return found == values.end() ? "nothing" : quote(found->second.substr(0, 40));
+  return found == values.end() ? "nothing" : quote(found->second.substr(0, max_shown_bytes));
 }
 
 }  // namespace
@@ -23,6 +25,7 @@ Description shown(const std::map<std::string, std::string>& values, const std::s
 Replicas::Replicas(sim::World& world, std::size_t size, Duration pause) : world_(world) {
   config_.interval = pause;
   for (std::size_t i = 0; i < size; ++i) {
+    // The IDs are distinct, but deliberately noncontiguous and unsorted.
     config_.members.push_back(static_cast<std::uint32_t>(31 * (i + 4) % 97));
   }
   for (const NodeId id : config_.members) {
@@ -45,7 +48,7 @@ void Replicas::put(NodeId id, const std::string& key, const std::string& value) 
   world_.fail("a process shows a new value at once",
               describe("after a Put of {} = {}, process {} must show that value at "
                        "once, but shows {} (2g.4)",
-                       quote(key), quote(value.substr(0, 40)), id, shown(now, key)));
+                       quote(key), quote(value.substr(0, max_shown_bytes)), id, shown(now, key)));
 }
 
 std::int64_t Replicas::intervals() const {
@@ -85,7 +88,7 @@ void Replicas::expect_value(const std::string& key, const std::string& value) {
     if (now.contains(key) && now.at(key) == value) continue;
     world_.fail("the newest wins",
                 describe("process {} must show {} for {}, but shows {} ({})", each,
-                         quote(value.substr(0, 40)), quote(key), shown(now, key),
+                         quote(value.substr(0, max_shown_bytes)), quote(key), shown(now, key),
                          is_converged() ? "2g.4" : "2g.5, 2g.4"));
   }
 }

@@ -23,6 +23,7 @@ using sim::World;
 
 using Options = RumorCluster::Options;
 
+/// Lets all rumors die out, then checks that none was delivered twice or invented.
 void expect_rules_hold(World& world, RumorCluster& cluster) {
   world.run_for(RumorCluster::rounds_to_silence * RumorCluster::round);
   cluster.expect_delivered_once();
@@ -274,7 +275,7 @@ GRADED_TEST(Rumor, NewRumorsDelayNoRound, 1,
       cluster.broadcast(cluster.id(0), std::to_string(i));
       world.run_for(RumorCluster::round / 4);
     }
-    cluster.expect_spreading("0", 1);
+    cluster.expect_spreading("0", /*others=*/1);
     expect_rules_hold(world, cluster);
   });
 }

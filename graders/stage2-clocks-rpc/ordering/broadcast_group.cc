@@ -112,8 +112,10 @@ void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
 Description BroadcastGroup::check_order(NodeId at, std::size_t index) const {
   const Message& text = messages_[index];
   for (std::size_t i = 0; i < text.past; ++i) {
-    const Message& before = messages_[causal_past_.at(text.from)[i]];
-    if (delivered_.at(at).contains(causal_past_.at(text.from)[i])) continue;
+    const std::size_t dependency = causal_past_.at(text.from)[i];
+    if (delivered_.at(at).contains(dependency)) continue;
+
+    const Message& before = messages_[dependency];
     return describe(
         "process {} must deliver {} before {}, which depends on it, but delivers {} "
         "first ({})",

@@ -57,6 +57,7 @@ void LockClients::on_entered(NodeId who) {
   if (workload_) world_.at(world_.now() + workload_->hold_time, [this, who] { leave(who); });
 }
 
+/// Releases the lock, and schedules the next request if the workload has one left.
 void LockClients::leave(NodeId who) {
   release(who);
   const auto times = static_cast<std::size_t>(std::ranges::count(entries_, who));

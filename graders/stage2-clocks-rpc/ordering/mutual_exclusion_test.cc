@@ -133,7 +133,7 @@ void in_every_order(const std::function<void(World&, NodeId, NodeId, NodeId)>& p
 /// overtake it.
 void overtake(World& world, NodeId early, NodeId late, NodeId) {
   LockClients clients(world, members_of_size(3));
-  clients.run_workload(3s);
+  clients.run_workload(/*hold_time=*/3s);
 
   bool is_slow = true;
   world.delay([&](const Envelope& m) { return is_slow && m.from == early && m.to == late; }, 10min);
@@ -142,7 +142,7 @@ void overtake(World& world, NodeId early, NodeId late, NodeId) {
   world.run_for(50ms);
 
   clients.request(late);
-  world.run_for(11min);
+  world.run_for(11min);  // a minute beyond the delay
   EXPECT_EQ(clients.entries().size(), 2)
       << "wrong number of entries: both processes must enter (2d.7)";
 }
@@ -158,7 +158,7 @@ GRADED_TEST(MutualExclusion, AnAnswerOvertakesARequest, 1,
 void release_late(World& world, NodeId first, NodeId second, NodeId third) {
   LockClients clients(world, members_of_size(3));
   clients.enter(first);
-  clients.run_workload(1s);
+  clients.run_workload(/*hold_time=*/1s);
 
   bool is_release = true;
   const auto on_slow_link = [&](const Envelope& m) { return m.from == first && m.to == third; };
@@ -241,10 +241,11 @@ grading::Nemesis nemesis_of(LockClients& clients, int turns) {
           .workload = {step}};
 }
 
+/// Lets every holder release the lock, and checks that no process is left waiting.
 void expect_all_granted(World& world, LockClients& clients) {
   if (clients.waiting().size() > 1) grading::mark("several processes wait when the faults end");
 
-  clients.run_workload(50ms);
+  clients.run_workload(/*hold_time=*/50ms);
   if (clients.inside()) clients.release(*clients.inside());
   world.run_for(10min);
   if (clients.waiting().empty()) return;
@@ -276,6 +277,8 @@ void lock_in_a_drawn_group(World& world) {
   Random random(world.seed(), "configuration");
   const std::size_t size = grading::log_uniform(random, 70);
   LockClients clients(world, members_of_size(size));
+
+  // Large groups get fewer turns and a shorter history, since each entry costs more messages.
   run_nemesis(world, nemesis_of(clients, size < 16 ? 15 : 3),
               grading::DrawnWorkload(world.seed(), {.age = 600 / size}));
   expect_all_granted(world, clients);

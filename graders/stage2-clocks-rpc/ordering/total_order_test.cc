@@ -153,13 +153,16 @@ GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
     group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
       if (at == answerer && delivery.from == speaker) group.broadcast(at, "re: " + delivery.text);
     });
-    for (int i = 1; i <= 12; ++i) group.broadcast(speaker, fmt::format("text {}", i));
+    constexpr int questions = 12;
+    for (int i = 1; i <= questions; ++i) group.broadcast(speaker, fmt::format("text {}", i));
     world.run_for(60s);
 
     group.expect_all_delivered();
-    EXPECT_EQ(group.broadcast_count(), 24)
+    EXPECT_EQ(group.broadcast_count(), 2 * questions)
         << "each of 12 texts must be delivered and answered (2d.4)";
-    EXPECT_GT(group.longest_chain(), 12)
+
+    // The speaker's texts form a chain by themselves, which the last answer must extend.
+    EXPECT_GT(group.longest_chain(), questions)
         << "the answers must follow the delivery of their questions (2d.3)";
   });
 }
@@ -173,7 +176,7 @@ GRADED_TEST(TotalOrder, AThousandMessagesOvertakeOne, 1,
 GRADED_TEST(TotalOrder, RandomFaults, 1,
             "all members deliver everything in one order, despite duplicates, delays and pauses "
             "(2d.1 to 2d.4)") {
-  simulate({.runs = 130}, grading::converse_with_faults, kind, 1min);
+  simulate({.runs = 130}, grading::converse_with_faults, kind, /*within=*/1min);
 }
 
 GRADED_TEST(TotalOrder, RandomWorkloads, 1,

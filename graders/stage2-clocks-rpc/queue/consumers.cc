@@ -123,7 +123,8 @@ void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::s
 
 void Consumers::restart() {
   world_.run_for(max_write_delay + settle_time);
-  world_.crash(id).restart(id);
+  world_.crash(id);
+  world_.restart(id);
 }
 
 }  // namespace octet::queue::grader

@@ -19,7 +19,7 @@ constexpr std::uint64_t first_receive_tag = 3;
 constexpr std::uint64_t last_receive_tag = 10;
 
 Description check_deliveries(const model_checker::Snapshot& at) {
-  std::set<std::uint64_t> receipts = {0};
+  std::set<std::uint64_t> receipts = {0};  // 0 is never valid, so it counts as used
   std::map<std::string, std::uint32_t> counts;
   for (const Output& output : at.outputs<Output>(model_queue)) {
     const auto* delivery = std::get_if<Delivery>(&output);

@@ -108,6 +108,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
   for (Random random(world.seed(), "backlog"); model.size() < backlog;)
     queue.enqueue(model.emplace_back(ModelMessage{drawn.value(random)}).body);
 
+  // Lets every delivery expire, after which each message is either visible or dead.
   const auto wait = [&] {
     world.run_for(2 * timeout + 10ms);
     std::erase_if(model, [&](const ModelMessage& each) {
@@ -155,6 +156,8 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
                                .turns = turns,
                                .faults = {grading::FaultKind::crash},
                                .workload = {step}});
+
+  // A drawn workload leaves a backlog, which must come out in order.
   if (!draws_workload) return;
   wait();
   for (const ModelMessage& each : model)
@@ -166,7 +169,8 @@ GRADED_TEST(
     Queue, MemoryAndDiskAreBounded, 2,
     "memory and disk usage depend on the messages in the queue, not on its history (2h.6)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, /*max_deliveries=*/3, 1min);  // long enough that "first" remains hidden
+    Consumers queue(world, /*max_deliveries=*/3,
+                    /*timeout=*/1min);  // long enough that "first" remains hidden
     queue.enqueue("first");
     queue.expect_delivery("first", "it is visible");
 

@@ -203,6 +203,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
     world.run_for(visibility_timeout / 2 - 1s);
     queue.expect_nothing("the only message is hidden for another second");
 
+    // A restart may begin the timeout anew, so we then count from the restart.
     world.run_for(max_redelivery_delay - visibility_timeout +
                   (crashes ? visibility_timeout / 2 : 0s));
     queue.expect_delivery("a", "it was not acknowledged in time (2h.2)");
@@ -221,7 +222,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
 
   simulate({}, [](World& world) {
     log_step("visibility_timeout is an hour");
-    Consumers queue(world, /*max_deliveries=*/5, 1h);
+    Consumers queue(world, /*max_deliveries=*/5, /*timeout=*/1h);
     queue.enqueue("a");
     queue.expect_delivery("a", "it is visible");
     world.run_for(59min);
@@ -352,7 +353,7 @@ GRADED_TEST(
     Queue, ABacklogKeepsItsOrder, 1,
     "hidden and waiting messages keep their order across restarts and compactions (2h.3, 2h.4)") {
   simulate({}, [](World& world) {
-    Consumers queue(world, /*max_deliveries=*/9, 1min);
+    Consumers queue(world, /*max_deliveries=*/9, /*timeout=*/1min);
     for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) queue.enqueue(body);
     queue.expect_delivery("a", "it was accepted first");
     const auto second = queue.expect_delivery("b", "it was accepted next");

@@ -20,6 +20,7 @@ namespace {
 using grading::simulate;
 using namespace std::chrono_literals;
 
+/// Returns `size` bytes that cycle through all 256 values.
 std::string binary(std::size_t size) {
   std::string bytes(size, '\0');
   for (std::size_t i = 0; i < size; ++i) bytes[i] = static_cast<char>(i * 7);

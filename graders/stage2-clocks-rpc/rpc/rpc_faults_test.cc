@@ -55,6 +55,7 @@ void call_with_faults(sim::World& world) {
           last.node));
   };
 
+  // A few runs begin with hundreds of open calls, and take fewer turns to make up for the cost.
   const bool has_backlog = one_in(draws, 40);
   for (int i = 0; has_backlog && i < 300; ++i) call(caller, draws);
   grading::run_nemesis(

@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 
 /// Restarts the client and jumps its wall clock, possibly back to before an earlier incarnation.
 void restart_client(RpcRun& run, sim::World& world, int incarnation) {
-  run.crash(caller, 10ms);
+  run.crash(caller, /*down=*/10ms);
   world.jump_clock(caller, incarnation % 2 == 0 ? -1h : 30min);
 }
 
@@ -31,7 +31,7 @@ void replay_old_messages(sim::World& world) {
   for (int incarnation = 1; incarnation <= 20; ++incarnation) {
     run.call(caller, fmt::format("call of life {}", incarnation), /*tag=*/1);
     world.run_for(990ms);
-    run.crash(caller, 10ms);
+    run.crash(caller, /*down=*/10ms);
   }
   run.expect_all_returned();
 }
@@ -57,7 +57,7 @@ GRADED_TEST(Rpc, ARestartedClientIsNew, 2,
       run.expect_all_returned();
       restart_client(run, world, incarnation);
     }
-    world.run_for(70s);
+    world.run_for(70s);  // the last duplicates arrive a minute late
   });
 
   simulate({.runs = 2}, replay_old_messages);
@@ -131,7 +131,7 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
 
     run.call(caller, "the last call", /*tag=*/1);
     run.await_calls(10s);
-    world.run_for(70s);
+    world.run_for(70s);  // the last duplicates arrive a minute late
     EXPECT_EQ(run.executions_of("the last call"), 1U)
         << "the handler must execute the last call, after which the client does not crash (2c.7)";
     if (run.executions() > 1) grading::mark("a call of an earlier incarnation is executed");

@@ -20,13 +20,18 @@ using namespace std::chrono_literals;
 constexpr std::size_t max_server_growth = 1'000;
 constexpr std::size_t max_client_growth = 400;
 
+/// Time in which every call ends, a little more than the default call_timeout of 10 s (2c.8).
+constexpr Duration time_to_end_calls = 11s;
+
+const std::vector<NodeId> three_clients = {caller, 8, 200};
+
 /// Each client makes four calls at a time.
 void call_in_rounds(sim::World& world, RpcRun& run, int rounds) {
   for (int round = 0; round < rounds; ++round) {
-    for (const NodeId client : {7, 8, 200}) {
+    for (const NodeId client : three_clients) {
       for (int i = 0; i < 4; ++i) run.call(client, fmt::format("{}", run.calls().size()));
     }
-    run.await_calls(11s);
+    run.await_calls(time_to_end_calls);
   }
   world.run_for(1s);
 }
@@ -38,10 +43,10 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
              {.service_time = [=](auto, auto body) { return body == "large" ? handler_time : 0s; },
               .result = [](auto, auto) { return std::string(2'000, 'x'); }});
 
-  for (int i = 0; i < 60; ++i) run.call(7, "large");
+  for (int i = 0; i < 60; ++i) run.call(caller, "large");
   for (int i = 0; i < 4; ++i) {
-    run.call(7, "later");
-    run.await_calls(11s);
+    run.call(caller, "later");
+    run.await_calls(time_to_end_calls);
   }
   world.run_for(1min);
 
@@ -61,24 +66,25 @@ GRADED_TEST(Rpc, MemoryIsBounded, 2,
             "the state of the server and of a client does not grow with the number of completed "
             "calls (2c.5)") {
   simulate({}, [](sim::World& world) {
-    RpcRun run(world, {.clients = {7, 8, 200}});
+    RpcRun run(world, {.clients = three_clients});
     std::size_t messages = 0;
     world.drop([&messages](const sim::Envelope&) { return ++messages % 17 == 0; });
     const auto state_bytes = [&](NodeId node) { return world.node(node).state().size(); };
 
-    call_in_rounds(world, run, 10);
+    call_in_rounds(world, run, /*rounds=*/10);
     const std::size_t server_bytes = state_bytes(server);
-    const std::size_t client_bytes = state_bytes(7);
+    const std::size_t client_bytes = state_bytes(caller);
 
-    call_in_rounds(world, run, 120);
+    call_in_rounds(world, run, /*rounds=*/120);
     EXPECT_LT(state_bytes(server), server_bytes + max_server_growth)
         << "too many bytes of server state after 1560 calls (2c.5); after 120 calls it had "
         << server_bytes;
-    EXPECT_LT(state_bytes(7), client_bytes + max_client_growth)
+    EXPECT_LT(state_bytes(caller), client_bytes + max_client_growth)
         << "too many bytes of client state after 520 calls (2c.5); after 40 calls it had "
         << client_bytes;
 
-    // Only one message in 17 is lost, so nearly every call returns in time (2c.1).
+    // Only one message in 17 is lost, so nearly every call returns before call_timeout. Rule 2c.1
+    // tolerates fewer than 60 exceptions among the 1,560 calls.
     constexpr std::size_t min_returned = 1'500;
     EXPECT_GT(run.returned(), min_returned) << "too few of 1560 calls have returned (2c.1)";
   });
@@ -92,10 +98,10 @@ GRADED_TEST(Rpc, TheDiskIsBounded, 1,
     RpcRun run(world, {});
     std::size_t peak = 0;
     for (std::size_t i = 0; i < calls; ++i) {
-      run.call(7, fmt::format("{}", i));
-      if (i % 10 == 9) run.await_calls(11s);
-      peak =
-          std::max({peak, world.durable_records(7).size(), world.durable_records(server).size()});
+      run.call(caller, fmt::format("{}", i));
+      if (i % 10 == 9) run.await_calls(time_to_end_calls);
+      peak = std::max(
+          {peak, world.durable_records(caller).size(), world.durable_records(server).size()});
     }
 
     EXPECT_LE(peak, max_durable_records)
@@ -110,14 +116,14 @@ GRADED_TEST(Rpc, TimedOutCallsAreForgotten, 1,
             "the server and the client also forget calls that have timed out (2c.5)") {
   simulate({}, [](sim::World& world) {
     const auto too_slow = [](std::uint64_t, std::string_view) { return 400ms; };
-    RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 300ms, .service_time = too_slow});
+    RpcRun run(world, {.clients = three_clients, .call_timeout = 300ms, .service_time = too_slow});
     const auto state_bytes = [&] {
-      return world.node(server).state().size() + world.node(7).state().size();
+      return world.node(server).state().size() + world.node(caller).state().size();
     };
 
-    call_in_rounds(world, run, 5);
+    call_in_rounds(world, run, /*rounds=*/5);
     const std::size_t before = state_bytes();
-    call_in_rounds(world, run, 60);
+    call_in_rounds(world, run, /*rounds=*/60);
     EXPECT_LT(state_bytes(), before + max_server_growth)
         << "too many bytes of server and client state after "
            "780 calls that timed out (2c.5); after 60 calls "
@@ -145,7 +151,7 @@ GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
 
     std::size_t peak = 0;
     for (int i = 0; i < 500; ++i) {
-      run.call(7, fmt::format("{} ", i) + std::string(1000, 'x'));
+      run.call(caller, fmt::format("{} ", i) + std::string(1000, 'x'));
       world.run_for(10ms);
       if (i % 50 == 49) peak = std::max(peak, world.node(server).state().size());
     }

@@ -30,7 +30,7 @@ GRADED_TEST(Rpc, DuplicateDuringExecution, 4,
     duplicate_everything(world);
 
     for (int i = 0; i < 3; ++i) {
-      run.call(7, fmt::format("{} of 7", i));
+      run.call(caller, fmt::format("{} of 7", i));
       run.call(8, fmt::format("{} of 8", i));
     }
     world.run_for(4s);
@@ -41,14 +41,15 @@ GRADED_TEST(Rpc, DuplicateDuringExecution, 4,
   });
 }
 
+/// Drops all replies to three calls for the duration `lost`, after which the calls must return.
 void lose_replies(sim::World& world, RpcOptions options, Duration lost) {
   RpcRun run(world, std::move(options));
-  run.call(7, "the first");
+  run.call(caller, "the first");
   run.await_calls(2s);
 
   const std::uint64_t delivered = world.delivered();
   world.drop(sent_by(server));
-  for (int i = 0; i < 3; ++i) run.call(7, fmt::format("call {}", i));
+  for (int i = 0; i < 3; ++i) run.call(caller, fmt::format("call {}", i));
   world.run_for(lost);
   if (world.delivered() > delivered + 3) grading::mark("a request arrives again");
 
@@ -62,7 +63,7 @@ void lose_replies(sim::World& world, RpcOptions options, Duration lost) {
 void lose_the_reply_of_a_slow_call(sim::World& world) {
   const auto slow = [](std::uint64_t, std::string_view) { return 1s; };
   RpcRun run(world, {.service_time = slow});
-  run.call(7, "slow");
+  run.call(caller, "slow");
   world.run_for(500ms);
 
   world.drop(sent_by(server));
@@ -77,11 +78,12 @@ GRADED_TEST(
     Rpc, ALostReplyIsResent, 4,
     "when a reply is lost, the retry gets the same reply without another execution (2c.3)") {
   grading::expect_marks({"a request arrives again"});
-  simulate({.runs = 5}, [](sim::World& world) { lose_replies(world, {}, 2s); });
-  simulate({}, [](sim::World& world) { lose_replies(world, {.call_timeout = 100s}, 80s); });
+  simulate({.runs = 5}, [](sim::World& world) { lose_replies(world, {}, /*lost=*/2s); });
+  simulate({},
+           [](sim::World& world) { lose_replies(world, {.call_timeout = 100s}, /*lost=*/80s); });
   simulate({}, [](sim::World& world) {
     const auto nothing = [](std::uint64_t, std::string_view) { return std::string(); };
-    lose_replies(world, {.result = nothing}, 2s);
+    lose_replies(world, {.result = nothing}, /*lost=*/2s);
   });
   simulate({}, lose_the_reply_of_a_slow_call);
 }
@@ -107,7 +109,7 @@ GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 4,
 
     run.await_calls(70s);
     run.expect_all_returned();
-    world.run_for(70s);
+    world.run_for(70s);  // the last duplicates arrive a minute late
   });
 }
 
@@ -132,12 +134,14 @@ GRADED_TEST(Rpc, AnOvertakenRequestDoesNothing, 1,
   simulate({.runs = 5}, [](sim::World& world) {
     RpcRun run(world, {.service_time = occasionally_slow});
     for (int i = 0; i < 20; ++i) {
-      world.heal().delay(
+      // Delay only the first request of each call, so that its retry overtakes it.
+      world.heal();
+      world.delay(
           [is_first = true](const sim::Envelope& message) mutable {
             return message.to == server && std::exchange(is_first, false);
           },
           3s + 10ms * (20 - i));
-      run.call(7, fmt::format("call {}", i));
+      run.call(caller, fmt::format("call {}", i));
       world.run_for(i % 3 == 0 ? 20ms : 300ms);
     }
 
@@ -161,14 +165,14 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
                         Duration handler_time) {
   simulate({.runs = 5}, [=](sim::World& world) {
     RpcRun run(world, two_clients(handler_time));
-    run.call(7, "the first");
+    run.call(caller, "the first");
     run.call(8, "the second");
     run.await_calls(3s);
     run.expect_all_returned();
 
     break_network(world);
     for (int i = 0; i < 3; ++i) {
-      run.call(7, fmt::format("{} of 7", i));
+      run.call(caller, fmt::format("{} of 7", i));
       run.call(8, fmt::format("{} of 8", i));
     }
     run.await_calls(3s);
@@ -178,7 +182,7 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
     world.heal();
     world.run_for(60s);
     if (run.executions() > 2) grading::mark("an executed call times out");
-    run.call(7, "after the faults");
+    run.call(caller, "after the faults");
     run.await_calls(3s);
     EXPECT_EQ(run.returned(), handler_time > 2s ? 2U : 3U)
         << "after the network has recovered, a call must return if the handler answers in time "
@@ -189,9 +193,10 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
 GRADED_TEST(Rpc, AnExecutedCallIsUnknown, 2,
             "a client never reports NotExecuted for a call that was executed (2c.6)") {
   grading::expect_marks({"an executed call times out"});
-  call_until_timeout([](sim::World& world) { world.drop(sent_by(server)); }, 0s);
-  call_until_timeout([](sim::World& world) { world.delay(sent_by(server), 5s); }, 0s);
-  call_until_timeout([](sim::World&) {}, 5s);
+  call_until_timeout([](sim::World& world) { world.drop(sent_by(server)); }, /*handler_time=*/0s);
+  call_until_timeout([](sim::World& world) { world.delay(sent_by(server), 5s); },
+                     /*handler_time=*/0s);
+  call_until_timeout([](sim::World&) {}, /*handler_time=*/5s);
 }
 
 /// Checks that each call times out independently while newer calls keep arriving.
@@ -199,7 +204,7 @@ void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration ti
   RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = timeout});
   world.drop(sent_to(server));
   for (int i = 0; i < 20; ++i) {
-    run.call(7, fmt::format("call {}", i));
+    run.call(caller, fmt::format("call {}", i));
     world.run_for(300ms);
   }
 
@@ -210,8 +215,9 @@ void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration ti
 
 GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
             "a client reports NotExecuted only if the call can never be executed later (2c.6)") {
-  call_until_timeout([](sim::World& world) { world.delay(sent_to(server), 5s); }, 0s);
-  call_until_timeout([](sim::World& world) { world.drop(sent_to(server)); }, 0s);
+  call_until_timeout([](sim::World& world) { world.delay(sent_to(server), 5s); },
+                     /*handler_time=*/0s);
+  call_until_timeout([](sim::World& world) { world.drop(sent_to(server)); }, /*handler_time=*/0s);
 }
 
 GRADED_TEST(

@@ -19,13 +19,17 @@ using grading::simulate;
 using sim::World;
 using namespace std::chrono_literals;
 
+/// A period in which every open call must be retried. It is one default retry_interval longer than
+/// the longest pause that 2c.1 allows.
+constexpr Duration retry_window = (max_retry_backoff + 1) * 100ms;
+
 GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 4,
             "with enough time, every call returns although 70% of the messages are lost (2c.1)") {
   simulate({.options = {.network = {.loss = 70_percent}, .max_events = 1'000'000}, .runs = 20},
            [](sim::World& world) {
              RpcRun run(world, {.clients = {7, 300}, .call_timeout = 250s});
              for (int i = 0; i < 4; ++i) {
-               run.call(7, fmt::format("{} of 7", i));
+               run.call(caller, fmt::format("{} of 7", i));
                run.call(300, fmt::format("{} of 300", i));
                world.run_for(50ms);
              }
@@ -48,7 +52,7 @@ void play_one_call(World& world, Duration retry_interval) {
     if (is_new && world.now() < call_timeout) sent.push_back(world.now());
     return message.to == server;
   });
-  run.call(7, "in vain");
+  run.call(caller, "in vain");
   run.await_calls(2 * call_timeout);
 
   // The slowest client that 2c.1 allows sends ten requests, the last of which may come too late.
@@ -69,17 +73,20 @@ void play_ten_calls(World& world) {
   RpcRun run(world, {});
   std::size_t requests = 0;
   world.drop([&](const sim::Envelope& message) {
-    requests += message.from == NodeId(7) ? 1 : 0;
+    requests += message.from == caller ? 1 : 0;
     return message.to == server;
   });
-  for (std::size_t i = 0; i < calls; ++i) run.call(7, fmt::format("call {}", i));
+  for (std::size_t i = 0; i < calls; ++i) run.call(caller, fmt::format("call {}", i));
 
-  for (int second = 1; second < 10; ++second) {
+  constexpr int last_window = 9;  // ends just before the call_timeout of 10 s
+  for (int window = 1; window <= last_window; ++window) {
     const std::size_t before = requests;
-    world.run_for(1100ms);
-    if (second == 9) break;  // the calls are about to time out
+    world.run_for(retry_window);
+    if (window == last_window) break;  // the calls are about to time out
+
     EXPECT_GT(requests, before)
         << "the client sent no request for 1.1 s while calls were in flight (2c.1)";
+
     // Each call is due at most 12 times in 1.1 s (2c.1), and we allow three messages each time.
     constexpr std::size_t max_retries = 12;
     constexpr std::size_t messages_per_retry = 3;
@@ -107,11 +114,11 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
     world.drop([&](const sim::Envelope& message) {
       return message.to == server && std::exchange(is_first, false);
     });
-    run.call(7, "the lost one");
+    run.call(caller, "the lost one");
 
     for (int i = 0; i < 40; ++i) {
       world.run_for(50ms);
-      run.call(7, fmt::format("call {}", i));
+      run.call(caller, fmt::format("call {}", i));
     }
 
     sim::has_timed_out = world.failure().empty();
@@ -129,17 +136,17 @@ GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
             "every call is retried in time, however many calls are open (2c.1)") {
   simulate({}, [](World& world) {
     RpcRun run(world, {});
-    run.call(7, "the first one");
+    run.call(caller, "the first one");
     run.await_calls(10s);
 
     world.drop(sent_by(server));
-    for (int i = 0; i < 200; ++i) run.call(7, fmt::format("call {}", i));
+    for (int i = 0; i < 200; ++i) run.call(caller, fmt::format("call {}", i));
     world.run_for(300ms);
     world.heal();
     const std::size_t executed = run.executions();
     EXPECT_GT(executed, 0U) << "the requests must reach the handler (2c.1)";
 
-    world.run_for(1100ms);
+    world.run_for(retry_window);
     sim::has_timed_out = world.failure().empty();
     EXPECT_GE(run.returned(), executed) << "too few calls have returned 1.1 s after their replies "
                                            "were lost; each retry is due within 1 s, "
@@ -153,7 +160,7 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
     const auto slow = [](std::uint64_t, std::string_view) { return 8s; };
     RpcRun run(world, {.service_time = slow});
     world.duplicate(grading::every_message, 50ms);
-    for (int i = 0; i < 5; ++i) run.call(7, fmt::format("call {}", i));
+    for (int i = 0; i < 5; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(60s);
     EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
 
@@ -186,9 +193,9 @@ GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
     const auto observation = world.observe(
         [&requests](const sim::Envelope& message) { requests += message.to == server ? 1 : 0; });
 
-    for (int i = 0; i < 10; ++i) run.call(7, fmt::format("slow {}", i));
+    for (int i = 0; i < 10; ++i) run.call(caller, fmt::format("slow {}", i));
     for (int i = 0; i < 80; ++i) {
-      run.call(7, fmt::format("quick {}", i));
+      run.call(caller, fmt::format("quick {}", i));
       world.run_for(25ms);
     }
 
@@ -228,24 +235,25 @@ GRADED_TEST(Rpc, NothingIsLeftRunning, 1,
             "once all calls have ended, no message is sent and no timer fires (2c.8)") {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {.clients = {7, 8}});
-    for (int i = 0; i < 5; ++i) run.call(7, fmt::format("call {}", i));
+    for (int i = 0; i < 5; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(5s);
     run.expect_all_returned();
     expect_quiet(world, "with a reply");
 
     world.drop(sent_by(server));
-    for (int i = 5; i < 10; ++i) run.call(7, fmt::format("call {}", i));
+    for (int i = 5; i < 10; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(60s);
     EXPECT_EQ(run.returned(), 5U) << "only the five calls whose replies arrive may return (2c.3)";
     expect_quiet(world, "without a reply");
 
-    world.heal().drop(sent_to(server));
-    for (int i = 10; i < 15; ++i) run.call(7, fmt::format("call {}", i));
+    world.heal();
+    world.drop(sent_to(server));
+    for (int i = 10; i < 15; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(60s);
     expect_quiet(world, "while the server cannot be reached");
 
     run.call(8, "call 20");
-    run.crash(8, 1s);
+    run.crash(8, /*down=*/1s);
     expect_quiet(world, "by a crash of their client");
   });
 }

@@ -21,10 +21,10 @@ CausalSessions::Id CausalSessions::open() {
 }
 
 CausalSessions::Id CausalSessions::copy_of(Id session) {
-  Session replica = sessions_[session];
-  replica.request.reset();
-  replica.write.reset();
-  sessions_.push_back(std::move(replica));
+  Session copy = sessions_[session];
+  copy.request.reset();
+  copy.write.reset();
+  sessions_.push_back(std::move(copy));
   return sessions_.size() - 1;
 }
 

@@ -198,7 +198,10 @@ void restart_the_far_side(TwoSides& sides) {
   sides.write(write_x(sides), sides.far_node, "y", "y, after x");
 
   sides.world.run_for(sides.store.repair_bound());
-  for (const NodeId node : sides.far) sides.world.crash(node).restart(node);
+  for (const NodeId node : sides.far) {
+    sides.world.crash(node);
+    sides.world.restart(node);
+  }
   sides.world.run_for(sides.store.repair_bound());
   read_y_and_then_x(sides, sides.far_node);
 }
@@ -252,14 +255,14 @@ GRADED_TEST(Causal, SessionGuarantees, 4,
             "as sessions roam across network partitions, a causal read never returns less than its "
             "session has seen or depends on (3g.2)") {
   simulate({.runs = 30}, [](World& world) {
-    Setup setup = random_setup(world, world.seed() % 3 == 0);
+    Setup setup = random_setup(world, /*sloppy=*/world.seed() % 3 == 0);
     setup.reads = 1;
     setup.writes = 1;
     RandomStore store(world, setup);
     CausalSessions sessions(store);
     std::vector<Id> ids = {sessions.open(), sessions.open(), sessions.open()};
 
-    store.play_rounds(56, [&](int round) {
+    store.play_rounds(/*rounds=*/56, [&](int round) {
       const std::string& key = workload_keys[store.below(3)];
       Id& id = ids[store.below(3)];
 

@@ -187,7 +187,8 @@ GRADED_TEST(Causal, ReadsCombineReplicas, 1,
     store.expect_stored(sessions.put(session, others[0], "x", "one"));
     store.expect_stored(sessions.put(session, others[1], "x", "other"));
 
-    world.heal().isolate(owners[2]);
+    world.heal();
+    world.isolate(owners[2]);
     EXPECT_EQ(store.expect_got(sessions.get(session, others[0], "x")).values,
               (Values{"one", "other"}))
         << "a causal read must succeed if the replicas together have all that its session has seen "

@@ -57,7 +57,7 @@ void expect_equal_reads(RandomStore& store, CausalSessions& sessions) {
 
 void mix_levels_with_faults(World& world, bool draws_workload) {
   const grading::DrawnWorkload drawn(world.seed(), {.age = 127, .burst = 7, .keys = 31});
-  Setup setup = random_setup(world, world.seed() % 2 == 0, 5s);
+  Setup setup = random_setup(world, /*sloppy=*/world.seed() % 2 == 0, /*repair_interval=*/5s);
   if (world.seed() % 5 > 0) setup.reads = setup.writes = 1;
 
   RandomStore store(world, setup);

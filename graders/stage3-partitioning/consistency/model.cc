@@ -13,7 +13,7 @@ Put strong_price(std::uint64_t number, const std::string& value) {
 }
 
 std::vector<Input> new_after_old(const Output& output) {
-  if (number_of(output) == 1 && is_success(output)) return {strong_price(2, "new")};
+  if (number_of(output) == 1 && is_success(output)) return {strong_price(/*number=*/2, "new")};
   return {};
 }
 
@@ -33,7 +33,7 @@ std::vector<Input> next_causal_read(const Output& output) {
 Description strong_read_goes_back(const model_checker::Snapshot& at) {
   const std::vector<Values> in_order = {{}, {"old"}, {"new"}};
   auto latest = in_order.begin();
-  for (const GetResult& got : reads_at(at, 9)) {
+  for (const GetResult& got : reads_at(at, /*node=*/9)) {
     if (got.values.size() > 1) return "a strong read must return at most one value (3g.1)";
     const auto shown = std::find(latest, in_order.end(), got.values);
     if (shown == in_order.end()) {
@@ -48,7 +48,7 @@ Description strong_read_goes_back(const model_checker::Snapshot& at) {
 }
 
 Description session_misses_its_write(const model_checker::Snapshot& at) {
-  for (const GetResult& got : reads_at(at, 9)) {
+  for (const GetResult& got : reads_at(at, /*node=*/9)) {
     if (!got.values.empty()) continue;
     return describe("a session must see its own write, but read {} shows no value (3g.2)",
                     got.number);
@@ -62,8 +62,8 @@ const grading::NamedModel strong_prices(
     "strong. Let \"new\" reach only one replica, and try to read \"old\" after it.",
     [] {
       model_checker::Model model = four_nodes({});
-      add_client(model, 21, {strong_price(1, "old")}, new_after_old);
-      add_client(model, 9, {Get{1, "x", Level::strong}}, next_strong_read);
+      add_client(model, /*node=*/21, {strong_price(/*number=*/1, "old")}, new_after_old);
+      add_client(model, /*node=*/9, {Get{1, "x", Level::strong}}, next_strong_read);
       return model.invariant("strong reads never go back", strong_read_goes_back);
     });
 
@@ -74,7 +74,7 @@ const grading::NamedModel causal_session(
     [] {
       model_checker::Model model = four_nodes({.reads = 1, .writes = 1});
       const Put put{.number = 1, .key = "x", .value = "new", .level = Level::causal};
-      add_client(model, 9, {put}, next_causal_read);
+      add_client(model, /*node=*/9, {put}, next_causal_read);
       return model.invariant("a session sees its own write", session_misses_its_write);
     });
 

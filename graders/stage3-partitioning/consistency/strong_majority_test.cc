@@ -112,14 +112,16 @@ void two_of_five(World& world, std::size_t messages) {
 
   world.run_for(store.request_bound());
   cut(world, {owners[0], owners[1]}, three);
-  drop_after_first(world, writer, three, 1);
+  drop_after_first(world, writer, three, /*messages=*/1);
   store.wait(store.put(writer, "x", "new", {}, Level::strong));
 
-  world.heal().partition({{reader, owners[0], owners[1], owners[2]}});
+  world.heal();
+  world.partition({{reader, owners[0], owners[1], owners[2]}});
   drop_after_first(world, reader, three, messages);
   store.wait(store.get(reader, "x", Level::strong));
 
-  world.heal().cut_off({reader, owners[0], owners[1]});
+  world.heal();
+  world.cut_off({reader, owners[0], owners[1]});
   store.read(writer, "x", Level::strong);
 }
 
@@ -158,18 +160,19 @@ GRADED_TEST(Strong, AnyMajorityWillDo, 2,
             "under random network partitions, strong requests are linearizable and succeed with "
             "any majority of the owners (3g.1, 3g.4)") {
   simulate({.runs = 30}, [](World& world) {
-    RandomStore store(world, random_setup(world, world.seed() % 2 == 0));
+    RandomStore store(world, random_setup(world, /*sloppy=*/world.seed() % 2 == 0));
     const StrongHistory history(store);
     const std::size_t too_few = store.map().replicas / 2;
 
-    store.play_rounds(38, [&](int round) {
+    store.play_rounds(/*rounds=*/38, [&](int round) {
       const std::string key = std::to_string(round / 20);
       const bool is_enough = store.below(8) > 0;
       const bool is_cut_short = is_enough && store.below(3) == 0;
 
       const NodeId node = store.next_component(key, too_few + (is_enough ? 1 : 0));
       if (is_cut_short)
-        drop_after_first(world, node, first_of(store.reachable_owners(key), too_few), 1);
+        drop_after_first(world, node, first_of(store.reachable_owners(key), too_few),
+                         /*messages=*/1);
       const std::size_t request = store.below(2) == 0
                                       ? store.get(node, key, Level::strong)
                                       : store.random_write(node, key, Level::strong);

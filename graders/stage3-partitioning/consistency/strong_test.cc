@@ -57,13 +57,15 @@ void read_from_two_quorums(StrongFixture& fixture, NodeId one, NodeId other, std
   drop_after_first(world, one, {fixture.b}, messages);
   fixture.store.wait(fixture.read(one));
 
-  world.heal().isolate(one);  // prevent a belated write-back
+  world.heal();
+  world.isolate(one);  // prevent a belated write-back
   cut(world, {fixture.a}, {fixture.b, fixture.c, other});
   fixture.store.wait(fixture.read(other));
 
   heal_and_verify(fixture);
 }
 
+/// Interrupts a write after `write_messages` messages to `b` and `c`, then reads from two quorums.
 void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::size_t write_messages,
                           std::size_t read_messages) {
   StrongFixture fixture(world);
@@ -101,7 +103,7 @@ void write_to_one(StrongFixture& fixture, NodeId replica, const std::string& val
   auto& [world, store, history, a, b, c, writer, reader] = fixture;
   const std::vector<NodeId> others = without({a, b, c}, {replica});
   cut(world, {replica}, others);
-  drop_after_first(world, writer, others, 1);
+  drop_after_first(world, writer, others, /*messages=*/1);
   store.wait(store.put(writer, "x", value, {}, Level::strong));
   world.heal();
 }
@@ -120,7 +122,8 @@ void an_answer_is_late(World& world, Duration by) {
   world.delay(sent_by(a), by);
   store.wait(fixture.read(reader));
 
-  world.heal().isolate(reader);
+  world.heal();
+  world.isolate(reader);
   cut(world, {a}, store.nodes());
   store.wait(fixture.read(writer));
 
@@ -144,7 +147,8 @@ GRADED_TEST(
     cut(world, {reader}, {b});
     store.wait(fixture.read(reader));
 
-    world.heal().isolate(reader);
+    world.heal();
+    world.isolate(reader);
     cut(world, {a}, store.nodes());
     store.wait(fixture.read(writer));
 
@@ -170,7 +174,8 @@ GRADED_TEST(Strong, FreshVersionsAfterARestart, 1,
 
     for (const NodeId late : {b, a}) {
       for (const NodeId away : {a, c, a}) {
-        world.heal().isolate(away);
+        world.heal();
+        world.isolate(away);
         world.delay(sent_by(late), 30ms);
         store.expect_got(fixture.read(reader));
       }

@@ -79,7 +79,7 @@ void three_writers(World& world, bool deletes) {
     if (deletes) {
       store.del(first, key, {}, Level::strong);
     } else {
-      store.put(first, key, value(key, 0), {}, Level::strong);
+      store.put(first, key, value(key, /*writer=*/0), {}, Level::strong);
     }
   }
   world.run_for(50ms);
@@ -87,7 +87,7 @@ void three_writers(World& world, bool deletes) {
   // 3. The second write reaches only c. A retry then delivers the straggler's old write to b.
   cut(world, {second}, {a});
   drop_after_first(world, second, {b}, key_count);
-  write_all(store, second, 1);
+  write_all(store, second, /*writer=*/1);
   world.run_for(50ms);
   world.delay(sent_from_to(straggler, b), 0ms);  // overrides the drop
   world.run_for(150ms);
@@ -95,14 +95,15 @@ void three_writers(World& world, bool deletes) {
   // 4. The third writer reads a and b, and stalls.
   cut(world, {third}, {c});
   drop_after_first(world, third, {a, b}, key_count);
-  const Requests last = write_all(store, third, 2);
+  const Requests last = write_all(store, third, /*writer=*/2);
   world.run_for(50ms);
 
   // 5. Read from b and c, then from a and b, and once more after letting the third write finish.
   cut(world, {reader}, {a});
   wait_for_all(store, read_all(store, reader));
 
-  world.heal_one_way(reader, a).heal_one_way(a, reader);
+  world.heal_one_way(reader, a);
+  world.heal_one_way(a, reader);
   cut(world, {reader}, {c});
   wait_for_all(store, read_all(store, reader));
 
@@ -119,7 +120,8 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .reads = 1, .writes = 1});
     const StrongHistory history(store);
-    world.jump_clock(store.nodes().front(), 1h).jump_clock(store.nodes().back(), -1h);
+    world.jump_clock(store.nodes().front(), 1h);
+    world.jump_clock(store.nodes().back(), -1h);
 
     int values = 0;
     const auto put = [&](NodeId node) {

@@ -32,6 +32,7 @@ void write_causal_chain(World& world, Group& group, int round, bool crash, Durat
   const NodeId writer = group[group.size() - 2];
   const std::size_t causes = round % 2 == 0 ? 1 : group.size() - 1;
 
+  // The bits of `round` decide which writes are Sets, so that the rounds mix Sets and Adds.
   receive_only(world, group, last, {});
   for (std::size_t place = 0; place < causes; ++place) {
     const std::string name = "cause " + std::to_string(place) + " of " + std::to_string(round);
@@ -47,7 +48,8 @@ void write_causal_chain(World& world, Group& group, int round, bool crash, Durat
   world.run_for(15ms);
 
   if (crash) {
-    world.crash(last).restart(last);
+    world.crash(last);
+    world.restart(last);
     world.run_for(15ms);
   }
   if (alone > Duration()) receive_only(world, group, last, {});
@@ -64,7 +66,7 @@ GRADED_TEST(
     simulate(once, [&](World& world) {
       Group group(world, topology, {.causal = true});
       for (int round = 0; round < 8; ++round) {
-        write_causal_chain(world, group, round, round % 3 == 0);
+        write_causal_chain(world, group, round, /*crash=*/round % 3 == 0);
       }
     });
   }
@@ -75,7 +77,7 @@ GRADED_TEST(MultiLeader, AnEffectWaitsIndefinitely, 1,
   simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true, .sync_interval = 1min});
     for (int round = 0; round < 4; ++round)
-      write_causal_chain(world, group, round, /*crash=*/false, 2h);
+      write_causal_chain(world, group, round, /*crash=*/false, /*alone=*/2h);
   });
 }
 

@@ -41,7 +41,7 @@ GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 3,
         World other(world.seed(), limited);
         agreed.push_back(converged_view(other, topology, late));
       }
-      agreed.push_back(converged_view(world, topology, 0));
+      agreed.push_back(converged_view(world, topology, /*late=*/0));
 
       for (const View& each : agreed) {
         EXPECT_EQ(each, agreed.back())
@@ -79,7 +79,9 @@ void set_clocks(World& world, const Group& group) {
   grading::Random random(world.seed(), "clocks");
   for (const NodeId id : group.leaders()) {
     world.jump_clock(id, std::chrono::minutes(random.below(240)) - 2h);
-    world.skew_clock(id, static_cast<std::int64_t>(random.below(200'000)) - 100'000);
+    constexpr std::int64_t max_drift_ppm = 100'000;
+    world.skew_clock(id,
+                     static_cast<std::int64_t>(random.below(2 * max_drift_ppm)) - max_drift_ppm);
   }
 }
 
@@ -113,7 +115,8 @@ GRADED_TEST(MultiLeader, CausallyLaterWriteWins, 3,
       world.run_for(1s);
       write_last(world, group, group[1], ++round);
 
-      world.crash(group[1]).restart(group[1]);
+      world.crash(group[1]);
+      world.restart(group[1]);
       write_last(world, group, group[1], ++round);
       write_last(world, group, group[0], ++round);
     });

@@ -54,10 +54,11 @@ GRADED_TEST(MultiLeader, DuplicatesCountOnce, 3,
       Group group(world, topology, {.causal = size == 4, .sync_interval = size == 5 ? 2s : 100ms});
       group.duplicate([](const Envelope& each) { return each.bytes.size() % 2 == 0; }, 700ms);
       group.duplicate([](const Envelope& each) { return each.bytes.size() % 2 == 1; }, 0ms);
-      write_identical_adds(world, group, 12);
+      constexpr int rounds = 12;
+      write_identical_adds(world, group, rounds);
       group.heal();
 
-      const std::int64_t likes = 12 * 2 * static_cast<std::int64_t>(group.size());
+      const std::int64_t likes = rounds * 2 * static_cast<std::int64_t>(group.size());
       expect_likes(group, likes);
       world.run_for(1s);  // wait for the duplicates delayed by 700 ms
       expect_likes(group, likes);
@@ -127,7 +128,7 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   group.heal();
   expect_likes(group, likes + rounds * in_a_round);
 
-  write_identical_adds(world, group, 1);
+  write_identical_adds(world, group, /*rounds=*/1);
   expect_likes(group, likes + (rounds + 1) * in_a_round);
 }
 

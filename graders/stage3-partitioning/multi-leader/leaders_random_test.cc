@@ -20,6 +20,7 @@ void write_with_faults(World& world) {
   const std::vector<std::string> keys = {"", "x", std::string("\0\xff", 2)};
   int adds = 0;
   const auto set = [&](NodeId at, Random& random) { group.set(at, one_of(random, keys)); };
+  // We move on to a new counter after 50 Adds, since each Add takes one of its 64 bits.
   const auto add = [&](NodeId at, Random&) { group.add(at, std::to_string(++adds / 50)); };
 
   const auto expect_progress = [&](const std::vector<NodeId>& healthy) {

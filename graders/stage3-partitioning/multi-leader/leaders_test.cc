@@ -49,9 +49,11 @@ GRADED_TEST(MultiLeader, AnyTopology, 3,
       Group group(world, topologies(world.seed())[which], {.causal = which % 2 == 1});
       world.run_for(300ms);
       write_everywhere(world, group);
-      EXPECT_EQ(group.expect_agreement().values.size(), group.size() + 3)
+      const std::size_t shared_keys = 3;  // besides one private key per leader
+      EXPECT_EQ(group.expect_agreement().values.size(), group.size() + shared_keys)
           << "all leaders must show every key that was written (3d.1)";
 
+      // A very large value is expensive, so we try it in just one topology.
       group.set(group[0], "shared", std::string(which == 3 ? 1'500'000 : 5'000, 'l'));
       group.expect_agreement();
 

@@ -22,6 +22,8 @@ struct Topology {
   bool are_linked(NodeId one, NodeId other) const;
 };
 
+/// These connect `size` leaders, at most seven. A star has its first leader at the center, and a
+/// mesh links every pair.
 Topology line(std::size_t size);
 Topology ring(std::size_t size);
 Topology star(std::size_t size);

@@ -51,19 +51,22 @@ void expect_no_other_moves(const Kind& kind) {
 
       placement->add(added);
       const Owners with = owners_of(*placement, keys);
-      expect_moves(before, with, added.id, {}, to_text(added.id) + " is added");
+      expect_moves(before, with, /*gainer=*/added.id, /*loser=*/{},
+                   to_text(added.id) + " is added");
 
       placement->add({added.id, added.weight + 3});
       const Owners heavier = owners_of(*placement, keys);
-      expect_moves(with, heavier, added.id, {}, to_text(added.id) + " gets more weight");
+      expect_moves(with, heavier, /*gainer=*/added.id, /*loser=*/{},
+                   to_text(added.id) + " gets more weight");
 
       placement->add(added);
       const Owners lighter = owners_of(*placement, keys);
-      expect_moves(heavier, lighter, {}, added.id, to_text(added.id) + " gets less weight");
+      expect_moves(heavier, lighter, /*gainer=*/{}, /*loser=*/added.id,
+                   to_text(added.id) + " gets less weight");
 
       const NodeId removed = members[random.below(size)].id;
       placement->remove(removed);
-      expect_moves(lighter, owners_of(*placement, keys), {}, removed,
+      expect_moves(lighter, owners_of(*placement, keys), /*gainer=*/{}, /*loser=*/removed,
                    to_text(removed) + " is removed");
     }
   });
@@ -95,7 +98,7 @@ void expect_stable_list_order(const Kind& kind) {
 void expect_collisions_harmless(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = edge_case_keys(random);
-    std::vector<Member> members = random_members(random, 5);
+    std::vector<Member> members = random_members(random, /*count=*/5);
     const auto placement = make_placement(kind, hash, members);
     const Lists all = lists_of(*placement, keys);
     if (hash == HashKind::always_0 || hash == HashKind::always_greatest) expect_one_list(all);

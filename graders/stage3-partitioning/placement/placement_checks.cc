@@ -79,7 +79,7 @@ void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
 
   for (int round = 0; round < 60; ++round) {
     const std::string& key = keys[random.below(keys.size())];
-    lists_of(*placement, {key});
+    lists_of(*placement, {key});  // fills any cache that the solution has
     for (std::uint64_t left = 1 + random.below(2); left > 0; --left) {
       const Member next{ids[1 + random.below(4)], static_cast<std::uint32_t>(1 + random.below(9))};
       std::erase_if(members, [&](const Member& member) { return member.id == next.id; });
@@ -136,6 +136,7 @@ void expect_lists_of_different_nodes(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : {4, 1, 2, 3, 5, 7, 70}) {
+      // The large cluster and the extreme weights are slow, so we try them with just one hash.
       if (size == 70 && hash != HashKind::usual) continue;
       std::vector<Member> members = random_members(random, size);
       if (size == 2 && hash == HashKind::usual)

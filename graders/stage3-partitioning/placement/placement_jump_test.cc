@@ -90,19 +90,9 @@ GRADED_TEST(Jump, BucketsAreEven, 2,
   }
 }
 
-GRADED_TEST(Jump, MinimalMovement, 5,
-            "a new bucket takes its share from all the others, and no other hash moves (3a.8)") {
-  Random random(seed(), "growth");
-  for (int i = 0; i < 300; ++i) {
-    const std::uint64_t hash = i < 64 ? std::uint64_t{1} << i : random.next();
-    for (std::uint32_t buckets = 1; buckets < 60; ++buckets) {
-      expect_bucket_to_stay_or_be_new(hash, buckets, buckets + 1);
-    }
-    expect_bucket_to_stay_or_be_new(hash, 1'000, 1'001);
-    expect_bucket_to_stay_or_be_new(hash, 10, 1'000'000);
-  }
-
-  std::vector<double> from(10);
+/// Checks that each of ten buckets gives about the same number of hashes to an eleventh.
+void expect_every_bucket_to_give_a_share() {
+  std::vector<double> from(10);  // what each bucket gives, relative to a fair share
   const std::vector<std::uint64_t> hashes = random_hashes("shares", 40'000, UINT64_MAX);
   const std::vector<std::uint32_t> before = buckets_of(hashes, 10);
   const std::vector<std::uint32_t> after = buckets_of(hashes, 11);
@@ -122,6 +112,21 @@ GRADED_TEST(Jump, MinimalMovement, 5,
                     "but bucket {} gives {:.2f} times that (3a.8)",
                     bucket, from[bucket]));
   }
+}
+
+GRADED_TEST(Jump, MinimalMovement, 5,
+            "a new bucket takes its share from all the others, and no other hash moves (3a.8)") {
+  Random random(seed(), "growth");
+  for (int i = 0; i < 300; ++i) {
+    const std::uint64_t hash = i < 64 ? std::uint64_t{1} << i : random.next();
+    for (std::uint32_t buckets = 1; buckets < 60; ++buckets) {
+      expect_bucket_to_stay_or_be_new(hash, buckets, buckets + 1);
+    }
+    expect_bucket_to_stay_or_be_new(hash, /*few=*/1'000, /*more=*/1'001);
+    expect_bucket_to_stay_or_be_new(hash, /*few=*/10, /*more=*/1'000'000);
+  }
+
+  expect_every_bucket_to_give_a_share();
 }
 
 GRADED_TEST(Jump, AnyNumberOfBuckets, 1,

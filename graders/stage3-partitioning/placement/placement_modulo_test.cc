@@ -50,6 +50,7 @@ GRADED_TEST(Modulo, TheRemainderDecides, 2,
     for (const NodeId id : members) placement->add({id});
     expect_remainders(*placement, members);
 
+    // Neither a new weight nor leaving and rejoining may change a member's position.
     placement->add({members[size / 2], 3});
     placement->remove(members.back());
     placement->remove(members.back());

@@ -17,7 +17,7 @@ const std::vector<std::string> words = {"",  "a",  "b",  "c",  "d", "da", "dz", 
 GRADED_TEST(
     Ranges, EveryKeyIsInOneRange, 2,
     "every key is in exactly one range, which includes its start but not its end (3a.2, 3a.7)") {
-  CheckedRanges map(7);
+  CheckedRanges map(/*first_owner=*/7);
   map.look_up(words);
 
   map.split("m", 3);
@@ -37,7 +37,7 @@ GRADED_TEST(
 GRADED_TEST(Ranges, SplitMergeAndMove, 2,
             "split, merge and move assign the right owners, or else return false and change "
             "nothing (3a.11)") {
-  CheckedRanges map(7);
+  CheckedRanges map(/*first_owner=*/7);
 
   log_step("calling split, merge and move where they cannot apply");
   map.split("", 9);
@@ -103,13 +103,13 @@ GRADED_TEST(Ranges, BytewiseOrder, 2,
                                              "\xff\xff",
                                              std::string(300, '\xff')};
 
-  CheckedRanges upwards(1);
+  CheckedRanges upwards(/*first_owner=*/1);
   for (std::uint32_t i = 1; i < in_order.size(); ++i) upwards.split(in_order[i], i + 1);
   upwards.look_up(in_order);
   for (std::size_t i = 2; i < in_order.size(); i += 2) upwards.merge(in_order[i]);
   upwards.look_up(in_order);
 
-  CheckedRanges each(1);
+  CheckedRanges each(/*first_owner=*/1);
   for (std::uint32_t i = 1; i < in_order.size(); ++i) {
     each.split(in_order[i], 2);
     each.look_up(in_order);
@@ -121,7 +121,7 @@ GRADED_TEST(Ranges, BytewiseOrder, 2,
 GRADED_TEST(Ranges, EpochsRise, 2,
             "a changed range gets a higher epoch than the ranges it came from, while other ranges "
             "keep theirs (3a.7)") {
-  CheckedRanges map(1, CheckedRanges::Epochs::checked);
+  CheckedRanges map(/*first_owner=*/1, CheckedRanges::Epochs::checked);
   map.split("m", 2);
   map.split("d", 3);  // the range above "m" is now older than the one below
   map.merge("m");
@@ -155,7 +155,7 @@ void change_at_random(Random& random) {
   std::vector<std::string> keys = edge_case_keys(random);
   for (const char* word : {"a", "aa", "ab", "b", "ba", "x"}) keys.emplace_back(word);
 
-  CheckedRanges map(1, CheckedRanges::Epochs::checked);
+  CheckedRanges map(/*first_owner=*/1, CheckedRanges::Epochs::checked);
   for (std::uint32_t i = 0; i < 60; ++i) {
     const std::string& key = keys[random.below(keys.size())];
     const std::vector<Range> before = map.ranges();

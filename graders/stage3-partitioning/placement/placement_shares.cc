@@ -53,7 +53,8 @@ void expect_shares_with_skewed_weights(const Kind& kind, Random& random) {
   log_step("nodes 11, 111 and 1 have the weights 1, 3 and 60");
   // The lightest node expects about 780 keys, and falls 25% short with probability
   // B(50000, 1 / 64, 0.75 / 64) = 2e-12.
-  const std::vector<Member> members = {{11, 1}, {111, 3}, {1, 60}};
+  const std::vector<Member> members = {
+      {.id = 11, .weight = 1}, {.id = 111, .weight = 3}, {.id = 1, .weight = 60}};
   const auto placement = make_placement(kind, HashKind::usual, members);
   expect_shares(owners_of(*placement, user_keys(random, 50'000)), members, ring_tolerance);
 }

@@ -51,7 +51,8 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 3,
     write_and_crash(world, store, owners[0]);
 
     for (const std::size_t one : {0U, 1U}) {
-      world.heal().partition({{owners[one], owners[2]}});
+      world.heal();
+      world.partition({{owners[one], owners[2]}});
       EXPECT_EQ(store.read(owners[2], "k").values, Values{"b"})
           << "a Stored write must be on the disks of W replicas (3e.1)";
       EXPECT_EQ(store.read(owners[2], "gone").values, Values())
@@ -168,6 +169,7 @@ GRADED_TEST(Quorums, NewNodesBecomeFallbacks, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world,
                        {.nodes = 4, .members = 3, .partitions = 2, .writes = 3, .sloppy = true});
+    // Each of the two partitions has three slots, so this one belongs to the other partition.
     const Slot other{(slots::number(slots_of(store.map(), "k").front()) + 3) % 6};
     store.announce(changed(store.map(), {{other, store.nodes().back()}}), store.nodes());
     world.run_for(store.move_bound());
@@ -189,7 +191,8 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
     store.write(two[0], "k", "a");
     store.write(two[1], "k", "b");
 
-    world.heal().partition({two});
+    world.heal();
+    world.partition({two});
     const GetResult both = store.read(two[0], "k");
     EXPECT_EQ(both.values, (Values{"a", "b"}))
         << "a read must merge the hints of both fallbacks (3e.7)";
@@ -197,7 +200,8 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
     world.partition({});
     store.remove(two[0], "k", both.context);
 
-    world.heal().partition({two});
+    world.heal();
+    world.partition({two});
     EXPECT_EQ(store.read(two[1], "k").values, Values())
         << "the read must return no value, since one fallback holds the deletion as a hint (3e.7)";
   });

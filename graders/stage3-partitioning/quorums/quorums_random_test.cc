@@ -54,7 +54,7 @@ void run_under_partitions(World& world, bool sloppy) {
   RandomStore store(world, random_setup(world, sloppy));
   world.slow_disk(store.nodes()[store.below(store.nodes().size())], 20ms);
 
-  store.play_rounds(26, [&](int) {
+  store.play_rounds(/*rounds=*/26, [&](int) {
     const std::string& key = workload_keys[store.below(2)];
     const bool reads = store.below(2) == 0;
     const std::size_t needed = reads ? store.config().reads : store.config().writes;

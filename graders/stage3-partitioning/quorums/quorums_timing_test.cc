@@ -32,6 +32,7 @@ Setup draw_timeouts(const World& world, Random& random) {
   return setup;
 }
 
+/// Subjects one coordinator to a series of outages, and checks the timing of its requests.
 class Outages {
  public:
   explicit Outages(World& world) : world_(world) {}
@@ -58,6 +59,7 @@ class Outages {
 
  private:
   bool is_open(std::size_t request) const { return !store_.call_record(request).end; }
+  /// Returns 5% to 110% of request_timeout.
   Duration draw_time() { return timeout_ * (1 + random_.below(22)) / 20; }
 
   void request_and_run(Duration time) {

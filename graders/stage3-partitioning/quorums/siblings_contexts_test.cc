@@ -18,7 +18,8 @@ struct Roles {
 };
 
 void connect_only(World& world, const std::vector<NodeId>& group) {
-  world.heal().partition({group});
+  world.heal();
+  world.partition({group});
 }
 
 void expect_value(const Values& values, const std::string& value, const char* why) {
@@ -36,7 +37,10 @@ void write_with_partial_context(World& world, bool restarts) {
 
   connect_only(world, {roles.writer, roles.replicas[0]});
   store.write(roles.writer, "k", "a");
-  if (restarts) world.crash(roles.writer).restart(roles.writer);
+  if (restarts) {
+    world.crash(roles.writer);
+    world.restart(roles.writer);
+  }
   connect_only(world, {roles.writer, roles.replicas[1]});
   store.write(roles.writer, "k", "b");
 
@@ -110,7 +114,8 @@ GRADED_TEST(
     const Duration begin = world.now();
 
     store.write(node, "k", "a");
-    world.crash(node).jump_clock(node, begin - world.now());
+    world.crash(node);
+    world.jump_clock(node, begin - world.now());
     world.restart(node);
 
     store.write(node, "k", "b");

@@ -75,7 +75,8 @@ struct UnconfirmedMove {
     constexpr int max_transfer_intervals = 40;  // the time that 3b.7 allows for a move
     world.run_until([&] { return !store.view(new_owner).slots.empty(); },
                     max_transfer_intervals * store.config().retry_interval);
-    world.isolate(owners[1]).cut_one_way(new_owner, owners[2]);
+    world.isolate(owners[1]);
+    world.cut_one_way(new_owner, owners[2]);
   }
 
   World& world;
@@ -129,7 +130,8 @@ GRADED_TEST(SlotsMove, BothOwnersCountOnce, 1,
     const NodeId new_owner = store.others("k").at(0);
     const NodeId writer = store.others("k").at(1);
 
-    world.isolate(owners[1]).isolate(owners[2]);
+    world.isolate(owners[1]);
+    world.isolate(owners[2]);
     world.delay(sent_from_to(owners[0], writer), store.config().request_timeout / 2);
     const std::size_t put = store.put(writer, "k", "a");
     world.run_for(store.config().retry_interval / 2);
@@ -159,7 +161,8 @@ GRADED_TEST(SlotsMove, DeletionsMoveWithTheSlot, 1,
     store.announce(map, {owners[1], new_owner});
     wait_until_empty(store, {owners[1]});
 
-    world.heal().isolate(owners[0]);
+    world.heal();
+    world.isolate(owners[0]);
     EXPECT_EQ(store.read(new_owner, "k").values, Values())
         << "a deletion must move with its slot (3e.3, 3e.8)";
   });

@@ -34,11 +34,15 @@ void answer_late(World& world, Level level, bool moved) {
   if (moved) map = next_map(map, first_of(store.others("k"), 3));
   store.announce(map, without(store.nodes(), {node}));
 
+  // Let any moves finish. Responses then take over half of the timeout, so that a second round trip
+  // can't complete in time.
   world.run_for(12s);
   world.delay(sent_to(node), timeout * 6 / 10);
   const std::size_t put = store.put(node, "k", "a", {}, level);
   world.run_for(130ms);
   const std::size_t get = store.get(node, "k", level);
+
+  // After the first responses have arrived, the coordinator is cut off and gets yet another map.
   world.run_for(timeout * 7 / 10);
   world.isolate(node);
   store.announce(changed(map, {}), {node});

@@ -69,6 +69,7 @@ void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& rand
     return;
   }
 
+  // The odd rounds take turns partitioning, killing and pausing two or three nodes.
   const std::vector<NodeId> chosen = sample_nodes(nodes, 2 + random.below(2), random);
   if (round % 6 == 1) {
     store.processes().cut(chosen, without(nodes, chosen));
@@ -87,7 +88,7 @@ GRADED_TEST(StoreProcesses, KillsPausesAndMoves, 6,
   grading::Random random(grading::seed(), "processes");
   constexpr std::size_t nodes = 6;
   StoreWorkload store(nodes, grading::Random(grading::seed(), "applications"));
-  store.run(6, 4, [&](std::size_t round) {
+  store.run(/*max_rounds=*/6, /*calls=*/4, [&](std::size_t round) {
     store.processes().run_for(std::chrono::milliseconds(random.below(10)));
     inject_fault(store, round, random);
   });

@@ -68,6 +68,8 @@ bool StoreWorkload::on_end(NodeId id, std::size_t call, const Output& output) {
                   violation));
   }
 
+  // While draining, we only retry failed reads. Otherwise, seven in eight successful reads lead to
+  // a write, one of them without the context.
   const auto* got = std::get_if<GetResult>(&output);
   if (is_draining_) {
     if (get != nullptr && got == nullptr) read(id, key);

@@ -38,6 +38,7 @@ std::vector<NodeId> random_members(Random& random, std::size_t count) {
   return first_of(pool, count);
 }
 
+/// Returns a map in which `owner` has every slot, with an epoch that doesn't fit in 32 bits.
 SlotMap of_one_owner(std::uint32_t partitions, std::uint32_t replicas, NodeId owner) {
   return {.epoch = Epoch{(std::uint64_t{1} << 32) + 7},
           .replicas = replicas,
@@ -83,7 +84,7 @@ GRADED_TEST(Plan, SharesAreEqual, 3,
             "different members (3b.6)") {
   Random random(grading::seed(), "members");
   for (const std::uint32_t replicas : {1U, 2U, 3U, 5U}) {
-    SlotMap map = of_one_owner(16 + replicas, replicas, 3);
+    SlotMap map = of_one_owner(/*partitions=*/16 + replicas, replicas, /*owner=*/3);
     for (const std::size_t count : {1U, 4U, 3U, 7U, 2U, 10U, 12U, 1U, 5U, 6U, 4U}) {
       const std::vector<NodeId> members = random_members(random, count);
       const SlotMap next = plan(map, members);
@@ -100,7 +101,8 @@ GRADED_TEST(Plan, SharesAreEqual, 3,
 
     EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is (3b.6)";
   }
-  for (const SlotMap& map : {of_one_owner(2, 1, 3), of_one_owner(100, 3, 3)}) {
+  for (const SlotMap& map : {of_one_owner(/*partitions=*/2, /*replicas=*/1, /*owner=*/3),
+                             of_one_owner(/*partitions=*/100, /*replicas=*/3, /*owner=*/3)}) {
     expect_equal_shares(plan(map, {8, 5, 9, 3}), {8, 5, 9, 3});
   }
 }
@@ -132,7 +134,7 @@ GRADED_TEST(
   Random random(grading::seed(), "members");
   for (const std::uint32_t replicas : {1U, 3U}) {
     std::vector<NodeId> members = random_members(random, 5);
-    SlotMap map = plan(of_one_owner(64, replicas, members.front()), members);
+    SlotMap map = plan(of_one_owner(/*partitions=*/64, replicas, members.front()), members);
     for (int round = 0; round < 12; ++round) {
       EXPECT_EQ(moved(map, plan(map, members)), 0U)
           << "no slot may move if the members stay the same (3b.6)";
@@ -162,7 +164,7 @@ GRADED_TEST(Plan, ManyMembersChangeAtOnce, 1,
             "once (3b.6)") {
   Random random(grading::seed(), "members");
   const std::vector<NodeId> members = random_members(random, 6);
-  SlotMap uneven = of_one_owner(50, 1, members.front());
+  SlotMap uneven = of_one_owner(/*partitions=*/50, /*replicas=*/1, members.front());
   for (NodeId& owner : uneven.owners) owner = random.below(3) == 0 ? members[2] : NodeId(999);
 
   EXPECT_EQ(moved(uneven, plan(uneven, members)), fewest_moves(uneven, members))
@@ -188,7 +190,7 @@ void plan_from_any_map(Random& random) {
   const std::vector<NodeId> members = random_members(random, up_to(6));
   const std::vector<NodeId> owners = up_to(2) == 1 ? members : random_members(random, up_to(12));
   const std::uint32_t replicas = up_to(4);
-  SlotMap map = of_one_owner(up_to(one_in(random, 20) ? 100 : 6), replicas, 3);
+  SlotMap map = of_one_owner(up_to(one_in(random, 20) ? 100 : 6), replicas, /*owner=*/3);
   map.epoch = Epoch{grading::draw_counter(random)};
   for (std::size_t i = 0; i < map.owners.size(); ++i) map.owners[i] = owners[i % owners.size()];
   grading::shuffle(map.owners, random);

@@ -323,7 +323,9 @@ void ShardCluster::expect_at(NodeId server, RequestId id, const Operation& opera
 
 Found ShardCluster::force_compaction(NodeId server, const std::string& key, int large_values) {
   const auto put = [&](const std::string& value) {
-    return ask_until_done(server, {900, ++filler_writes_}, Put{key, value});
+    constexpr std::uint64_t filler_client = 900;  // an ID that no test uses
+    return ask_until_done(server, {.client = filler_client, .number = ++filler_writes_},
+                          Put{key, value});
   };
   for (int i = 0; i < 300; ++i) put("a");
   for (int i = 0; i < large_values; ++i) put(std::string(100'000, 'b'));

@@ -63,6 +63,7 @@ std::string ShardHistory::check_versions(std::size_t index) const {
   const CallRecord& call = calls_[index];
   const std::uint64_t version = version_of(*call.result);
 
+  // Count the writes to this key, none of which may share a version with this one.
   std::uint64_t writes = 0;
   for (const CallRecord& other : calls_) {
     if (key_of(other.what) != history_.key(index) || is_get(other.what)) continue;
@@ -80,6 +81,7 @@ std::string ShardHistory::check_versions(std::size_t index) const {
         to_string(call.what), version, count_of(writes, "write of that key", "writes of that key"));
   }
 
+  // A call can't go back behind one that ended before it began, and a write must advance.
   for (std::size_t i = 0; i < index; ++i) {
     const CallRecord& other = calls_[i];
     if (key_of(other.what) != history_.key(index) || !history_.precedes(i, index)) continue;

@@ -58,15 +58,15 @@ GRADED_TEST(Shards, TrafficIsBounded, 2,
             "retry_interval (3b.8)") {
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, 4), retry);
-    const std::size_t content = fill(cluster, Slot{0}, 10);
-    fill(cluster, Slot{1}, 10);
-    fill(cluster, Slot{2}, 10);
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, /*slots=*/4), retry);
+    const std::size_t content = fill(cluster, Slot{0}, /*values=*/10);
+    fill(cluster, Slot{1}, /*values=*/10);
+    fill(cluster, Slot{2}, /*values=*/10);
 
     const TrafficMeter sent(world);
     // The slow server needs five seconds to store the slot.
     const SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 9}});
-    announce_around_a_slow_disk(world, cluster, map, 9, 5s);
+    announce_around_a_slow_disk(world, cluster, map, /*one=*/9, /*disk=*/5s);
     cluster.wait_until_settled(map);
     sent.expect_at_most(content, retry);
   });
@@ -78,9 +78,10 @@ GRADED_TEST(Shards, MessagesAreRarelyRepeated, 1,
             "a server does not keep repeating a message within one retry_interval, however many "
             "maps and requests arrive (3b.8)") {
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 2), 5s);
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/2), /*retry=*/5s);
     const auto times = std::make_shared<std::map<std::string, int>>();
-    world.crash(4).drop([=](const Envelope& message) {
+    world.crash(4);
+    world.drop([=](const Envelope& message) {
       ++(*times)[std::string(message.bytes)];
       return true;
     });
@@ -104,12 +105,12 @@ GRADED_TEST(Shards, NewMapsCauseNoResends, 1,
             "a slot in transit is not sent again for every new map (3b.8)") {
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 4), retry);
-    const std::size_t content = fill(cluster, Slot{0}, 10);
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, /*slots=*/4), retry);
+    const std::size_t content = fill(cluster, Slot{0}, /*values=*/10);
 
     const TrafficMeter sent(world);
     SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 4}});
-    announce_around_a_slow_disk(world, cluster, map, 4, 2s);
+    announce_around_a_slow_disk(world, cluster, map, /*one=*/4, /*disk=*/2s);
 
     // Announce 100 maps that move a different slot back and forth.
     for (int i = 0; i < 100; ++i) {
@@ -131,7 +132,7 @@ GRADED_TEST(
   simulate(once, [](World& world) {
     constexpr Duration long_retry = 5s;
     constexpr std::size_t retries = 20;
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), long_retry);
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1), long_retry);
 
     world.crash(4);
     const auto traffic = measure(world);
@@ -146,12 +147,12 @@ GRADED_TEST(Shards, RequestsCauseNoResends, 1,
             "a slot in transit is not sent again for every client request (3b.8)") {
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), retry);
-    const std::size_t content = fill(cluster, Slot{0}, 10);
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1), retry);
+    const std::size_t content = fill(cluster, Slot{0}, /*values=*/10);
 
     const TrafficMeter sent(world);
     const SlotMap map = reassigned(cluster.initial_map(), {4});
-    announce_around_a_slow_disk(world, cluster, map, 4, 2s);
+    announce_around_a_slow_disk(world, cluster, map, /*one=*/4, /*disk=*/2s);
     for (std::uint64_t i = 1; i <= 100; ++i) {
       const std::string key = key_in(map, Slot{0}, 50);
       for (const NodeId id : cluster.servers()) cluster.ask(id, {901, 2 * i}, Get{key});
@@ -167,7 +168,7 @@ GRADED_TEST(
     Shards, AStuckSlotBlocksNoOther, 2,
     "a slot that cannot move does not prevent other slots from being served or moved (3b.7)") {
   simulate(twice, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21, 4}, 8));
+    ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21, 4}, /*slots=*/8));
     const SlotMap& initial_map = cluster.initial_map();
     for (std::uint32_t i = 0; i < 8; ++i)
       cluster.written(1, Put{key_in(initial_map, Slot{i}), "a"});
@@ -202,9 +203,9 @@ GRADED_TEST(
 GRADED_TEST(Shards, ASlowServerBlocksNoOther, 1,
             "a server with a slow disk does not delay moves to other servers (3b.7)") {
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 13));
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, /*slots=*/13));
     const SlotMap map = changed(reassigned(cluster.initial_map(), {4, 9}), {{Slot{12}, 21}});
-    announce_around_a_slow_disk(world, cluster, map, 4, 10s);
+    announce_around_a_slow_disk(world, cluster, map, /*one=*/4, /*disk=*/10s);
 
     const auto moved = [&] {
       for (std::uint32_t i = 1; i < 12; i += 2) {

@@ -17,7 +17,7 @@ class SlotMover {
  public:
   explicit SlotMover(World& world)
       : world_(world),
-        cluster_(world, {21, 4}, assigned_to({21}, 2)),
+        cluster_(world, {21, 4}, assigned_to({21}, /*slots=*/2)),
         map_(cluster_.initial_map()) {}
 
   NodeId from() const { return owner_of(map_, Slot{0}); }
@@ -44,6 +44,8 @@ class SlotMover {
   }
 
  private:
+  /// Announces `next` and runs until the victim crashes. We give up quietly if it never reaches the
+  /// crash point, since move() crashes it in any case.
   void crash_at(NodeId victim, CrashPoint crash_point, const SlotMap& next) {
     const std::uint64_t first = world_.handled(victim);
     if (crash_point.handler == 0) world_.crash_after_effects(victim, crash_point.effects);
@@ -64,7 +66,7 @@ class SlotMover {
 /// Isolates server 21 before it learns that server 4 received the slot. The slot then passes
 /// through `later_owners`, with each previous owner shutting down permanently.
 void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
-  ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21}, 1));
+  ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21}, /*slots=*/1));
   const std::string key = key_in(cluster.initial_map(), Slot{0});
   cluster.written(1, Put{key, "a"});
 
@@ -97,8 +99,8 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 4,
     SlotMover slot(world);
     for (std::uint64_t handler = 0; handler < 6; ++handler) {
       for (std::size_t effects = 0; effects < 4; ++effects) {
-        slot.move(slot.from(), {.handler = handler, .effects = effects}, 50ms);
-        slot.move(slot.to(), {.handler = handler, .effects = effects}, 50ms);
+        slot.move(slot.from(), {.handler = handler, .effects = effects}, /*down=*/50ms);
+        slot.move(slot.to(), {.handler = handler, .effects = effects}, /*down=*/50ms);
       }
     }
   });
@@ -116,7 +118,7 @@ GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
             "a slot survives when its new owner crashes after receiving it but before writing it "
             "to disk (3b.1, 3b.4)") {
   simulate(twice, [](World& world) {
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
     const std::string key = key_in(cluster.initial_map(), Slot{0});
     cluster.expect(1, Put{key, "a"}, Written{1});
 
@@ -140,7 +142,8 @@ GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
     // Once a server holds no slots, it has to be safe to shut down.
     world.crash(21);
     cluster.expect(2, Append{key, "b"}, Written{2});
-    world.crash(4).restart(4);
+    world.crash(4);
+    world.restart(4);
     cluster.expect(2, Get{key}, Found{"ab", 2}, "an acknowledged write must survive a move (3b.1)");
   });
 }

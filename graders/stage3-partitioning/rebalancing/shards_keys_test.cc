@@ -9,6 +9,13 @@
 namespace octet::rebalancing::grader {
 namespace {
 
+// The clients whose requests have explicit ids. In a request, the number follows the client.
+constexpr std::uint64_t alice = 901;
+constexpr std::uint64_t bob = 902;
+constexpr std::uint64_t carol = 903;
+constexpr std::uint64_t dave = 904;
+constexpr std::uint64_t erin = 905;
+
 void write_and_read(ShardCluster& cluster, const std::string& key) {
   const std::string binary("\0\xff\n\0", 4);
   cluster.expect(1, Get{key}, Found{std::nullopt, 0}, "no client has written it");
@@ -36,7 +43,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 3,
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate(once, [=](World& world) {
       const auto servers = ids_of_size(size);
-      ShardCluster cluster(world, servers, assigned_to(servers, 7));
+      ShardCluster cluster(world, servers, assigned_to(servers, /*slots=*/7));
       for (const std::string& key : {std::string(), std::string("\0k", 2), std::string(300, 'k')}) {
         write_and_read(cluster, key);
       }
@@ -51,7 +58,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 3,
 /// Single-server cluster for sending requests with explicit ids.
 class SingleServer {
  public:
-  explicit SingleServer(World& world) : cluster_(world, {6}, assigned_to({6}, 3)) {}
+  explicit SingleServer(World& world) : cluster_(world, {6}, assigned_to({6}, /*slots=*/3)) {}
 
   Result operator()(std::uint64_t client, std::uint64_t number, const Operation& operation) {
     return cluster_.ask_until_done(6, {client, number}, operation);
@@ -73,19 +80,19 @@ GRADED_TEST(Shards, RetriesTakeEffectOnce, 3,
             "later (3b.3)") {
   simulate(once, [](World& world) {
     SingleServer ask(world);
-    ask.expect(901, 1, Append{"once", "a"}, Written{1});
-    ask.expect(901, 1, Append{"once", "a"}, Written{1}, "a retry must get its first response");
-    ask.expect(902, 1, Append{"once", "b"}, Written{2},
+    ask.expect(alice, 1, Append{"once", "a"}, Written{1});
+    ask.expect(alice, 1, Append{"once", "a"}, Written{1}, "a retry must get its first response");
+    ask.expect(bob, 1, Append{"once", "b"}, Written{2},
                "the same request number from a different client is not a retry");
-    ask.expect(901, 2, Append{"once", "c"}, Written{3}, "this is a new request");
-    ask.expect(902, 1, Append{"once", "b"}, Written{2},
+    ask.expect(alice, 2, Append{"once", "c"}, Written{3}, "this is a new request");
+    ask.expect(bob, 1, Append{"once", "b"}, Written{2},
                "a retry must get its first response even if other clients wrote since");
-    ask.send_once({901, 1}, Append{"once", "a"});
-    ask.expect(903, 1, Get{"once"}, Found{"abc", 3},
+    ask.send_once({alice, 1}, Append{"once", "a"});
+    ask.expect(carol, 1, Get{"once"}, Found{"abc", 3},
                "a retry that arrives after a later request must change nothing");
 
     world.run_for(5h + 1s);
-    ask.expect(902, 1, Append{"once", "b"}, Written{2},
+    ask.expect(bob, 1, Append{"once", "b"}, Written{2},
                "a retry must get its first response even after hours");
 
     constexpr std::uint64_t many_clients = 100;
@@ -103,27 +110,27 @@ GRADED_TEST(Shards, ValuesExpire, 2,
   simulate(once, [](World& world) {
     SingleServer ask(world);
     const Duration due = world.now() + 1s;
-    ask(904, 1, Put{"due", "a", WallTime(due)});
-    ask.expect(904, 2, Append{"due", "b"}, Written{2});
-    ask.expect(903, 2, Get{"due"}, Found{"ab", 2}, "it has not expired yet");
+    ask(dave, 1, Put{"due", "a", WallTime(due)});
+    ask.expect(dave, 2, Append{"due", "b"}, Written{2});
+    ask.expect(carol, 2, Get{"due"}, Found{"ab", 2}, "it has not expired yet");
 
     world.run_for(due - world.now());
-    ask.expect(903, 3, Get{"due"}, Found{std::nullopt, 2},
+    ask.expect(carol, 3, Get{"due"}, Found{std::nullopt, 2},
                "it expires exactly at that time, and its version stays");
-    ask.expect(904, 3, Append{"due", "c"}, Written{3});
+    ask.expect(dave, 3, Append{"due", "c"}, Written{3});
     world.run_for(1h);
-    ask.expect(903, 4, Get{"due"}, Found{"c", 3}, "the new value does not expire");
+    ask.expect(carol, 4, Get{"due"}, Found{"c", 3}, "the new value does not expire");
 
-    ask(904, 4, Put{"due", "d", WallTime(world.now() + 1h)});
-    ask(904, 5, Put{"due", "e"});
+    ask(dave, 4, Put{"due", "d", WallTime(world.now() + 1h)});
+    ask(dave, 5, Put{"due", "e"});
     world.run_for(2h);
-    ask.expect(903, 5, Get{"due"}, Found{"e", 5}, "the last Put has no expiry");
+    ask.expect(carol, 5, Get{"due"}, Found{"e", 5}, "the last Put has no expiry");
 
-    ask(904, 6, Put{"due", "f", WallTime(world.now() + 1h)});
-    ask(904, 7, Delete{"due"});
-    ask(904, 8, Append{"due", "g"});
+    ask(dave, 6, Put{"due", "f", WallTime(world.now() + 1h)});
+    ask(dave, 7, Delete{"due"});
+    ask(dave, 8, Append{"due", "g"});
     world.run_for(2h);
-    ask.expect(903, 6, Get{"due"}, Found{"g", 8},
+    ask.expect(carol, 6, Get{"due"}, Found{"g", 8},
                "a Delete removes the expiry time, too, so the Append makes a value that does not "
                "expire");
   });
@@ -137,25 +144,25 @@ GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
     SingleServer ask(world);
     world.jump_clock(6, 24h);
     const WallTime begin(world.now() + 24h);
-    ask(901, 1, Put{"longer", "a", begin + 1h});
-    ask(901, 2, Put{"longer", "a", begin + 3h});
-    ask(901, 3, Put{"shorter", "a", begin + 3h});
-    ask(901, 4, Put{"shorter", "a", begin + 1h});
+    ask(alice, 1, Put{"longer", "a", begin + 1h});
+    ask(alice, 2, Put{"longer", "a", begin + 3h});
+    ask(alice, 3, Put{"shorter", "a", begin + 3h});
+    ask(alice, 4, Put{"shorter", "a", begin + 1h});
 
     world.run_for(2h);
     world.crash(6);
     world.restart(6);
-    ask.expect(901, 5, Get{"longer"}, Found{"a", 2},
+    ask.expect(alice, 5, Get{"longer"}, Found{"a", 2},
                "the latest Put determines when the value expires");
-    ask(901, 6, Append{"shorter", ""});
-    ask.expect(901, 7, Get{"shorter"}, Found{"", 3}, "it had expired before the Append");
+    ask(alice, 6, Append{"shorter", ""});
+    ask.expect(alice, 7, Get{"shorter"}, Found{"", 3}, "it had expired before the Append");
 
-    ask(901, 8, Put{"longer", "b", begin});
-    ask.expect(901, 9, Get{"longer"}, Found{std::nullopt, 3},
+    ask(alice, 8, Put{"longer", "b", begin});
+    ask.expect(alice, 9, Get{"longer"}, Found{std::nullopt, 3},
                "a Put replaces the value, even if its expiry time has passed");
 
-    ask(901, 10, Put{"zero", "a", WallTime()});
-    ask.expect(901, 11, Get{"zero"}, Found{std::nullopt, 1},
+    ask(alice, 10, Put{"zero", "a", WallTime()});
+    ask.expect(alice, 11, Get{"zero"}, Found{std::nullopt, 1},
                "an expiry time of 0 is in the past and does not mean \"never\"");
   });
 }
@@ -165,26 +172,26 @@ GRADED_TEST(Shards, RetriesAfterTheValueIsGone, 1,
             "expired (3b.3)") {
   simulate(once, [](World& world) {
     SingleServer ask(world);
-    ask.expect(901, 1, Append{"gone", "a"}, Written{1});
-    ask.expect(902, 1, Delete{"gone"}, Written{2});
-    ask.expect(901, 1, Append{"gone", "a"}, Written{1},
+    ask.expect(alice, 1, Append{"gone", "a"}, Written{1});
+    ask.expect(bob, 1, Delete{"gone"}, Written{2});
+    ask.expect(alice, 1, Append{"gone", "a"}, Written{1},
                "a retry after the deletion must get its first response");
 
-    ask.expect(903, 1, Put{"gone", "b"}, Written{3});
-    ask.expect(901, 1, Append{"gone", "a"}, Written{1},
+    ask.expect(carol, 1, Put{"gone", "b"}, Written{3});
+    ask.expect(alice, 1, Append{"gone", "a"}, Written{1},
                "a retry after the Put must get its first response");
-    ask.expect(902, 1, Delete{"gone"}, Written{2},
+    ask.expect(bob, 1, Delete{"gone"}, Written{2},
                "a retry after the Put must get its first response");
-    ask.expect(904, 1, Get{"gone"}, Found{"b", 3});
+    ask.expect(dave, 1, Get{"gone"}, Found{"b", 3});
 
     const Operation brief = Put{"brief", "a", WallTime(world.now() + 1s)};
-    ask.expect(901, 2, brief, Written{1});
+    ask.expect(alice, 2, brief, Written{1});
     world.run_for(2s);
-    ask.expect(901, 2, brief, Written{1},
+    ask.expect(alice, 2, brief, Written{1},
                "a retry must get its first response even if the value has expired");
-    ask.expect(902, 2, Append{"brief", "b"}, Written{2});
-    ask.expect(901, 2, brief, Written{1}, "a retry after the Append must get its first response");
-    ask.expect(904, 2, Get{"brief"}, Found{"b", 2});
+    ask.expect(bob, 2, Append{"brief", "b"}, Written{2});
+    ask.expect(alice, 2, brief, Written{1}, "a retry after the Append must get its first response");
+    ask.expect(dave, 2, Get{"brief"}, Found{"b", 2});
   });
 }
 
@@ -194,16 +201,16 @@ GRADED_TEST(Shards, UnusualRequestIds, 1,
   simulate(once, [](World& world) {
     SingleServer ask(world);
     constexpr std::uint64_t far = std::uint64_t{1} << 32;
-    ask.expect(901, 3, Append{"wide", "a"}, Written{1});
-    ask.expect(901 + far, 3, Append{"wide", "b"}, Written{2},
+    ask.expect(alice, 3, Append{"wide", "a"}, Written{1});
+    ask.expect(alice + far, 3, Append{"wide", "b"}, Written{2},
                "client ids that differ only in their upper bits are different clients");
-    ask.expect(901, 3 + far, Append{"wide", "c"}, Written{3}, "this is a new request");
-    ask.expect(902, 1, Get{"wide"}, Found{"abc", 3});
+    ask.expect(alice, 3 + far, Append{"wide", "c"}, Written{3}, "this is a new request");
+    ask.expect(bob, 1, Get{"wide"}, Found{"abc", 3});
 
     for (int time = 0; time < 2; ++time) {
-      ask.expect(901, UINT64_MAX, Append{"wide", "d"}, Written{4},
+      ask.expect(alice, UINT64_MAX, Append{"wide", "d"}, Written{4},
                  "request numbers use all their 64 bits (3b.9)");
-      ask.expect(903, 0, Append{"none", "a"}, Written{1},
+      ask.expect(carol, 0, Append{"none", "a"}, Written{1},
                  "a client may begin with request number 0");
       ask.expect(0, 1, Append{"none", "b"}, Written{2}, "0 is a valid client id");
     }
@@ -215,17 +222,17 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
   simulate(twice, [](World& world) {
     const NodeId from = 21;
     const NodeId to = 4;
-    ShardCluster cluster(world, {from, to}, assigned_to({from}, 2));
+    ShardCluster cluster(world, {from, to}, assigned_to({from}, /*slots=*/2));
     const SlotMap& initial_map = cluster.initial_map();
     const auto key = [&](int number) { return key_in(initial_map, Slot{1}, number); };
 
     std::uint64_t asked = 0;
     const auto ask = [&](NodeId server, const Operation& operation) {
-      return cluster.ask_until_done(server, {901, ++asked}, operation);
+      return cluster.ask_until_done(server, {alice, ++asked}, operation);
     };
     const auto expect = [&](NodeId server, const Operation& operation, const Result& expected,
                             const std::string& why = "a key must move with its value and version") {
-      cluster.expect_at(server, {901, ++asked}, operation, expected, why);
+      cluster.expect_at(server, {alice, ++asked}, operation, expected, why);
     };
 
     for (const char* value : {"a", "b", "c"}) ask(from, Put{key(0), value});
@@ -272,7 +279,7 @@ GRADED_TEST(Shards, EveryKeyMoves, 2,
             "a slot with hundreds of keys moves without losing any (3b.1)") {
   simulate(once, [](World& world) {
     constexpr int many = 300;
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
     const auto key = [](int number) { return "key " + std::to_string(number); };
 
     for (int i = 0; i < many; ++i) cluster.written(1, Put{key(i), std::to_string(i)});
@@ -289,7 +296,7 @@ GRADED_TEST(
     "a request that is retried at the new owner of its slot still takes effect only once (3b.3)") {
   simulate(twice, [](World& world) {
     const auto servers = ids_of_size(3);
-    ShardCluster cluster(world, servers, assigned_to({servers[0]}, 3));
+    ShardCluster cluster(world, servers, assigned_to({servers[0]}, /*slots=*/3));
     SlotMap map = cluster.initial_map();
     const std::string key = key_in(map, Slot{1});
     const std::string other = key_in(map, Slot{1}, 1);
@@ -299,35 +306,38 @@ GRADED_TEST(
       cluster.expect_at(owner_of(map, Slot{1}), {client, number}, operation, expected, why);
     };
 
-    expect(901, 1, Put{other, "x"}, Written{1});
-    expect(901, 2, Append{key, "a"}, Written{1});
-    expect(902, 2, Append{key, "b"}, Written{2});
-    expect(903, 7, Delete{other}, Written{2});
-    cluster.expect_at(servers[0], {904, 9}, Append{elsewhere, "z"}, Written{1});
+    expect(alice, 1, Put{other, "x"}, Written{1});
+    expect(alice, 2, Append{key, "a"}, Written{1});
+    expect(bob, 2, Append{key, "b"}, Written{2});
+    expect(carol, 7, Delete{other}, Written{2});
+    cluster.expect_at(servers[0], {dave, 9}, Append{elsewhere, "z"}, Written{1});
 
     // Move the slot through all servers, retrying the same requests at each.
     for (const std::size_t to : {1U, 2U, 0U, 1U}) {
       map = changed(map, {{Slot{1}, servers[to]}});
       cluster.announce_and_settle(map);
-      if (to != 0) world.crash(servers[to]).restart(servers[to]);
-      expect(901, 2, Append{key, "a"}, Written{1},
+      if (to != 0) {
+        world.crash(servers[to]);
+        world.restart(servers[to]);
+      }
+      expect(alice, 2, Append{key, "a"}, Written{1},
              "a retry must get the response that the original owner gave");
-      expect(902, 2, Append{key, "b"}, Written{2},
+      expect(bob, 2, Append{key, "b"}, Written{2},
              "a retry must get the response that the original owner gave");
-      expect(903, 7, Delete{other}, Written{2},
+      expect(carol, 7, Delete{other}, Written{2},
              "a retry must get the response that the original owner gave");
     }
 
-    expect(905, 1, Get{key}, Found{"ab", 2});
-    expect(904, 10, Append{key, "c"}, Written{3}, "this is a new request, not a retry");
-    expect(901, 3, Append{key, "d"}, Written{4}, "this is a new request, not a retry");
-    expect(905, 2, Get{key}, Found{"abcd", 4});
+    expect(erin, 1, Get{key}, Found{"ab", 2});
+    expect(dave, 10, Append{key, "c"}, Written{3}, "this is a new request, not a retry");
+    expect(alice, 3, Append{key, "d"}, Written{4}, "this is a new request, not a retry");
+    expect(erin, 2, Get{key}, Found{"abcd", 4});
   });
 }
 
 GRADED_TEST(Shards, ASlotMovesManyTimes, 1, "a slot can move back and forth 300 times (3b.7)") {
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
     SlotMap map = cluster.initial_map();
     cluster.written(1, Append{key_in(map, Slot{0}), "a"});
 

@@ -99,7 +99,7 @@ GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
             "a server that does not serve a slot responds with NotOwner and its latest map, and "
             "the request has no effect (3b.5)") {
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, 2));
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, /*slots=*/2));
     const std::string key = key_in(cluster.initial_map(), Slot{0});
     cluster.expect_at(21, {901, 1}, Put{key, "a"}, Written{1});
 
@@ -121,7 +121,10 @@ GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
     cluster.announce_and_settle(changed(next, {{Slot{1}, 21}}));
     const Found much = cluster.force_compaction(21, other);
 
-    for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
+    for (const NodeId id : cluster.servers()) {
+      world.crash(id);
+      world.restart(id);
+    }
     expect_not_owner(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
     cluster.expect_at(21, {903, 2}, Get{other}, much,
                       "compacting the log must lose no write (3b.1)");
@@ -176,8 +179,10 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
 
   // 4. The servers have to become idle and still be able to move the slots later.
   const Duration time_to_become_idle = 10 * cluster.bound();  // generous, since 3b.8 sets no limit
-  const std::uint64_t events = world.run_for(time_to_become_idle).events();
-  EXPECT_EQ(world.run_for(1min).events(), events)
+  world.run_for(time_to_become_idle);
+  const std::uint64_t events = world.events();
+  world.run_for(1min);
+  EXPECT_EQ(world.events(), events)
       << "servers with no slots left to hand off must stop setting timers, but they are still "
          "handling events (3b.8)";
 
@@ -204,7 +209,7 @@ GRADED_TEST(
     Shards, LateResponses, 1,
     "a delayed response from an earlier move does not disturb the current one (3b.1, 3b.2)") {
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, /*slots=*/1), /*retry=*/1s);
     SlotMap map = cluster.initial_map();
 
     world.delay(sent_by(9), 700ms);
@@ -238,7 +243,7 @@ GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
             "a server still recognizes a duplicate of an old transfer after compacting its log and "
             "restarting (3b.2)") {
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, 2));
+    ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, /*slots=*/2));
     SlotMap map = cluster.initial_map();
     world.duplicate(sent_to(4), 20s);
     for (const NodeId to : {4, 21}) {
@@ -258,7 +263,7 @@ GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
 /// For five hours, drops the acknowledgment (if the slot `arrives`) or the transfer itself. Server
 /// 21 can't tell these cases apart.
 void move_without_an_answer(World& world, bool arrives) {
-  ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), 1min);
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1), /*retry=*/1min);
   const std::string key = key_in(cluster.initial_map(), Slot{0});
   cluster.written(1, Append{key, "a"});
 
@@ -284,7 +289,7 @@ GRADED_TEST(
   for (const Duration late : {30ms, 400ms, 1500ms}) {
     simulate(once, [=](World& world) {
       const std::vector<NodeId> servers = {21, 4, 9};
-      ShardCluster cluster(world, servers, assigned_to({21}, 2));
+      ShardCluster cluster(world, servers, assigned_to({21}, /*slots=*/2));
       world.duplicate(every_message, late);
       std::string value;
       SlotMap map = cluster.initial_map();
@@ -296,12 +301,18 @@ GRADED_TEST(
         map = changed(map, {{Slot{0}, to}});
         cluster.announce_and_settle(map);
         if (value.size() % 3 == 0) {
-          for (const NodeId id : servers) world.crash(id).restart(id);
+          for (const NodeId id : servers) {
+            world.crash(id);
+            world.restart(id);
+          }
         }
         if (value.size() % 3 == 1) world.run_for(late / 2);
       }
 
-      for (const NodeId id : servers) world.crash(id).restart(id);
+      for (const NodeId id : servers) {
+        world.crash(id);
+        world.restart(id);
+      }
       world.run_for(2 * late);
       EXPECT_EQ(cluster.pending_move(map), "")
           << "duplicates of old messages must change nothing (3b.2)";

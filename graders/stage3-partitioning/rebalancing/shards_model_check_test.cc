@@ -21,7 +21,8 @@ GRADED_TEST(Shards, ModelCheck, 4,
             "acknowledged write is lost (3b.1, 3b.2, 3b.4)") {
   constexpr std::size_t max_states = 30'000;
 
-  const SlotMap initial_map = assigned_to({21}, 1);
+  // The slot moves from server 21 to server 4, which has to learn the map from its peer.
+  const SlotMap initial_map = assigned_to({21}, /*slots=*/1);
   const SlotMap second = reassigned(initial_map, {4});
   model_checker::Model there = one_slot({21, 4}, {{21, {second}}, {4, {}}});
   there.max_duplicates = 1;
@@ -33,11 +34,13 @@ GRADED_TEST(Shards, ModelCheck, 4,
              [](const Snapshot& at) { return !at.is_up(21) && serves(at, 4); });
   check_model(there, max_states, "3b.7");
 
+  // The slot moves there and back.
   const SlotMap third = reassigned(second, {21});
   model_checker::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
   back.goal("the slot moves", [](const Snapshot& at) { return serves(at, 4); });
   check_model(back, max_states, "3b.7");
 
+  // A later map redirects the slot to server 9.
   model_checker::Model on =
       one_slot({21, 4, 9}, {{21, {second, reassigned(second, {9})}}, {4, {}}, {9, {}}});
   on.goal("the slot moves to server 4", [](const Snapshot& at) { return serves(at, 4); });

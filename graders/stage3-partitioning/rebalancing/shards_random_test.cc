@@ -57,6 +57,7 @@ void move_with_faults(World& world) {
     if (!calls.empty()) cluster.resend(one_of(random, calls), at);
   };
 
+  // A server enters a new phase whenever the slots that it holds or serves change.
   const auto phase = [&](NodeId id) {
     std::uint64_t hash = 0;
     for (const auto& [slot, held] : cluster.view(id).held)
@@ -73,6 +74,8 @@ void move_with_faults(World& world) {
   if (!cluster.pending_move(maps.back()).empty()) mark("the faults end during a move");
   cluster.announce_and_settle(maps.back());
   for (const std::size_t each : calls) cluster.wait_until_done(each);
+
+  // The history checks the results of these final reads.
   for (const std::string& key : keys) cluster.found(9, key);
   for (int i = 0; i < large_keys; ++i)
     cluster.expect(9, Get{std::to_string(i)}, Found{large, 1}, "a move must lose no key (3b.1)");

@@ -22,18 +22,24 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   world.run_for(store.request_bound());
   expect_to_stay(store, {owners[0], owners[1]}, "x", {});
 
+  const Duration long_absence = 60 * store.config().repair_interval;
+
   // Much later, the other owners restart, which tempts them to forget the deleted key.
   if (how == Recovery::without_last) world.crash(owners[2]);
   if (how == Recovery::to_one) world.crash(owners[1]);
-  world.run_for(60 * store.config().repair_interval);
+  world.run_for(long_absence);
   if (how == Recovery::crashed_later) world.crash(owners[2]);
-  world.crash(owners[0]).restart(owners[0]);
-  if (how != Recovery::to_one) world.crash(owners[1]).restart(owners[1]);
-  world.run_for(60 * store.config().repair_interval);
+  world.crash(owners[0]);
+  world.restart(owners[0]);
+  if (how != Recovery::to_one) {
+    world.crash(owners[1]);
+    world.restart(owners[1]);
+  }
+  world.run_for(long_absence);
   world.heal();
 
   // The last owner returns with the old value.
-  if (how == Recovery::without_last) world.restart_without_last(owners[2], 1);
+  if (how == Recovery::without_last) world.restart_without_last(owners[2], /*records=*/1);
   if (!world.is_up(owners[2])) world.restart(owners[2]);
   world.run_for(store.repair_bound());
   if (how == Recovery::to_one) world.restart(owners[1]);
@@ -48,9 +54,9 @@ GRADED_TEST(AntiEntropy, DeletedKeysStayDeleted, 3,
             "long it was away (3f.4)") {
   for (const Recovery how : {Recovery::crashed, Recovery::crashed_later, Recovery::cut_off,
                              Recovery::without_last, Recovery::to_one}) {
-    simulate({}, miss_a_deletion, how, 1s);
+    simulate({}, miss_a_deletion, how, /*repair_interval=*/1s);
   }
-  simulate({}, miss_a_deletion, Recovery::cut_off, 2h);  // away for ten days
+  simulate({}, miss_a_deletion, Recovery::cut_off, /*repair_interval=*/2h);  // away for ten days
 }
 
 GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
@@ -65,7 +71,8 @@ GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
     world.isolate(owners[2]);
     for (int incarnation = 0; incarnation < 100; ++incarnation) {
       store.replace(owners[0], "x", "of life " + std::to_string(incarnation));
-      world.crash(owners[0]).restart(owners[0]);
+      world.crash(owners[0]);
+      world.restart(owners[0]);
     }
     store.replace(owners[0], "x", std::nullopt);
     expect_to_stay(store, {owners[0]}, "x", {});

@@ -12,7 +12,8 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
       world, {.nodes = 5, .partitions = partitions, .replicas = 5, .reads = 1, .writes = 1});
   const std::vector<NodeId> two = {store.nodes()[one], store.nodes()[other]};
 
-  world.isolate(two[0]).isolate(two[1]);
+  world.isolate(two[0]);
+  world.isolate(two[1]);
   for (std::uint32_t i = 0; i < partitions; ++i) {
     store.write(two[0], fmt::format("x{}", i), "1");
     store.write(two[1], fmt::format("y{}", i), "1");

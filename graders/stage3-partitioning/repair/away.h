@@ -23,7 +23,7 @@ inline Setup write_all(std::uint32_t replicas, std::uint32_t nodes) {
 /// reconnect_owner() connects it only to non-owners, whatever it receives must have come from a
 /// hint.
 struct OwnerAway : StoreCluster {
-  explicit OwnerAway(World& world, const Setup& setup = write_all(3, 4))
+  explicit OwnerAway(World& world, const Setup& setup = write_all(/*replicas=*/3, /*nodes=*/4))
       : StoreCluster(world, setup) {}
 
   const std::vector<NodeId> replicas = owners("");
@@ -67,7 +67,8 @@ inline void ask_one_replica(World& world, bool sloppy, Level level) {
   store.write(owners[0], key, "old", {}, level);
   world.run_for(store.request_bound());
 
-  world.isolate(owners[1]).isolate(owners[2]);
+  world.isolate(owners[1]);
+  world.isolate(owners[2]);
   for (const NodeId node : {owners[0], store.non_owners[0]}) {
     for (const std::size_t asked : {store.put(node, key, "new", {}, level),
                                     store.del(node, key, {}, level), store.get(node, key, level)}) {

@@ -21,7 +21,7 @@ NodeId holder_of_the_hint(const OwnerAway& store) {
 /// Creates a hint and then reassigns its slot, either to the fallback itself or to another
 /// non-owner.
 void reassign_the_slot(World& world, bool to_the_fallback) {
-  OwnerAway store(world, write_all(3, 5));
+  OwnerAway store(world, write_all(/*replicas=*/3, /*nodes=*/5));
   store.miss_write("hinted");
   const NodeId fallback = holder_of_the_hint(store);
   std::vector<NodeId> others = store.non_owners;
@@ -67,7 +67,7 @@ GRADED_TEST(
 GRADED_TEST(Hints, TheOldOwnerRejectsThem, 1,
             "a node does not acknowledge hints for a slot that it has given away (3f.2)") {
   simulate({}, [](World& world) {
-    OwnerAway store(world, write_all(3, 5));
+    OwnerAway store(world, write_all(/*replicas=*/3, /*nodes=*/5));
     const NodeId old = store.replicas[2];
     store.miss_write("hinted");
     const NodeId fallback = holder_of_the_hint(store);

@@ -65,7 +65,7 @@ GRADED_TEST(Hints, HandoffToTheOwner, 3,
 /// One fallback holds hints for two owners. The first returns while the second is still unreachable
 /// and accumulating new hints.
 void reconnect_owners_in_turn(World& world, std::size_t first) {
-  OwnerAway store(world, write_all(1, 3));
+  OwnerAway store(world, write_all(/*replicas=*/1, /*nodes=*/3));
   const auto& nodes = store.nodes();
   const std::vector<NodeId> away = {nodes[first], nodes[3 - first]};
   const auto key_of = [&](NodeId owner, std::string key = "") {
@@ -73,10 +73,12 @@ void reconnect_owners_in_turn(World& world, std::size_t first) {
     return key;
   };
 
-  world.isolate(away[0]).isolate(away[1]);
+  world.isolate(away[0]);
+  world.isolate(away[1]);
   for (const NodeId owner : away) store.write(nodes[0], key_of(owner), "v");
 
-  world.heal().isolate(away[1]);
+  world.heal();
+  world.isolate(away[1]);
   for (Duration at = 0ms; at < store.repair_bound(); at += 300ms) {
     world.at(world.now() + at, [&] {
       const bool is_done = !local_values(store, away[0], key_of(away[0])).empty();
@@ -126,7 +128,7 @@ GRADED_TEST(Hints, LargeValuesAreHandedOff, 1,
             "it (3f.2)") {
   grading::simulate_untraced({}, [](World& world) {
     const std::string large(1'500'000, 'v');
-    OwnerAway store(world, write_all(1, 2));
+    OwnerAway store(world, write_all(/*replicas=*/1, /*nodes=*/2));
     const std::string behind = store.key("behind");
 
     world.isolate(store.away);
@@ -155,13 +157,14 @@ void write_many(OwnerAway& store, const std::string& begin, int keys) {
 void restart_the_fallback(World& world, std::size_t after_effects) {
   OwnerAway store(world);
   world.isolate(store.away);
-  write_many(store, "early", 40);
+  write_many(store, "early", /*keys=*/40);
   store.reconnect_owner();
   store.drain_hints();
 
   world.isolate(store.away);
-  write_many(store, "late", 5);
-  world.crash(store.fallback).restart(store.fallback);
+  write_many(store, "late", /*keys=*/5);
+  world.crash(store.fallback);
+  world.restart(store.fallback);
   store.reconnect_owner();
 
   for (int crash = 0; crash < 4; ++crash) {
@@ -223,11 +226,13 @@ void fill_the_log(World& world, bool with_hints) {
   const Values early = {store.key("a"), store.key("z")};
   for (const std::string& key : early) store.write(store.writer, key, "once");
 
+  // Outgrow any limit on the log, first in records and then in bytes.
   for (int i = 0; i < beyond_usual_caps; ++i)
     store.replace(writer, keys[i % 20], std::to_string(i));
   for (int i = 0; i < 12; ++i) store.replace(writer, keys[i], std::string(100'000, 'v'));
   for (const std::string& key : keys) store.replace(writer, key, "last");
 
+  // Restart twice in isolation, so that the fallback has nothing but its log to recover from.
   const std::string last = with_hints ? "first" : "last";
   world.run_for(store.request_bound());
   const View before = store.view(store.fallback);
@@ -265,7 +270,7 @@ GRADED_TEST(Hints, SurviveCompaction, 1,
 }
 
 void drop_handoff_acks(World& world, Duration repair_interval) {
-  Setup setup = write_all(3, 4);
+  Setup setup = write_all(/*replicas=*/3, /*nodes=*/4);
   setup.repair_interval = repair_interval;
   OwnerAway store(world, setup);
   store.miss_write("hinted");

@@ -28,7 +28,7 @@ bool reads_the_key(std::uint64_t number) {
 }
 
 Description deleted_value_is_back(const model_checker::Snapshot& at) {
-  for (const GetResult& got : reads_at(at, 9)) {
+  for (const GetResult& got : reads_at(at, /*node=*/9)) {
     if (got.number < 4 || got.values.empty()) continue;
     return describe("a deleted value must not come back, but read {} shows it (3f.1)", got.number);
   }
@@ -57,7 +57,7 @@ const grading::NamedModel stale_replicas(
     "back?",
     [] {
       model_checker::Model model = four_nodes({});
-      add_client(model, 9, {Put{1, "x", "tent"}}, delete_and_read);
+      add_client(model, /*node=*/9, {Put{1, "x", "tent"}}, delete_and_read);
       check_request_numbers(model, reads_the_key, writes_or_deletes);
       return model.invariant("deleted values stay deleted", deleted_value_is_back);
     });

@@ -152,7 +152,7 @@ GRADED_TEST(ReadRepair, AHintHidesNoStaleOwner, 1,
 /// the read.
 void read_under_partitions(World& world, bool sloppy) {
   RandomStore store(world, random_setup(world, sloppy));
-  store.play_rounds(12, [&](int) {
+  store.play_rounds(/*rounds=*/12, [&](int) {
     for (int i = 0; i < 2; ++i) {
       store.wait(store.random_write(store.next_component("x", store.config().writes, sloppy), "x"));
     }
@@ -207,11 +207,11 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 2,
     }
 
     world.run_for(store.request_bound());
-    world.heal().delay(
-        [=](const Envelope& sent) {
-          return sent.to == last && sent.bytes.find("OLD") != std::string_view::npos;
-        },
-        10s);
+    world.heal();
+    const auto is_old_repair = [=](const Envelope& sent) {
+      return sent.to == last && sent.bytes.find("OLD") != std::string_view::npos;
+    };
+    world.delay(is_old_repair, 10s);
 
     // Force the stale replica into the quorum. We ignore the results, since a read is allowed to
     // wait for its repair.

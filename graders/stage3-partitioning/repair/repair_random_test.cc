@@ -39,7 +39,8 @@ Description check_replicas(const StoreCluster& store, NodeId node, ReplicaHistor
 }
 
 void repair_after_faults(World& world) {
-  RandomStore store(world, random_setup(world, world.seed() % 3 > 0, 700ms));
+  RandomStore store(
+      world, random_setup(world, /*sloppy=*/world.seed() % 3 > 0, /*repair_interval=*/700ms));
   for (const NodeId node : store.nodes()) {
     world.always("a repair undoes nothing (3f.1)",
                  [&store, node, history = ReplicaHistory()]() mutable {
@@ -47,7 +48,7 @@ void repair_after_faults(World& world) {
                  });
   }
 
-  Nemesis nemesis = store.nemesis(world.seed() % 2 == 0);
+  Nemesis nemesis = store.nemesis(/*moves=*/world.seed() % 2 == 0);
   nemesis.expect_progress = [&](const std::vector<NodeId>& healthy) {
     if (healthy == store.nodes()) {
       store.settle();
@@ -91,13 +92,15 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
   const std::vector<NodeId> up = first_of(store.nodes(), 3);
   world.crash(store.nodes().back());
 
-  const std::size_t each = 2UL * partitions;
+  const std::size_t writes_per_turn = 2UL * partitions;
   for (std::size_t away = 0; away < 3; ++away) {
-    world.heal().isolate(up[away]);
-    for (std::size_t i = 0; i < each; ++i) {
+    world.heal();
+    world.isolate(up[away]);
+    for (std::size_t i = 0; i < writes_per_turn; ++i) {
       store.put(up[(away + 1) % 3], std::to_string(store.requests()), "v");
     }
-    for (std::size_t i = 0; i < each; ++i) store.expect_stored(away * each + i);
+    for (std::size_t i = 0; i < writes_per_turn; ++i)
+      store.expect_stored(away * writes_per_turn + i);
   }
 
   std::string unwritten;
@@ -112,7 +115,7 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
   world.run_for((replicas == 1 ? 1 : 3) * store.repair_bound());
   for (const NodeId node : up) {
     View view = store.view(node);
-    for (std::size_t put = 0; put < 3 * each; ++put) {
+    for (std::size_t put = 0; put < 3 * writes_per_turn; ++put) {
       const std::string key = std::to_string(put);
       for (const Slot slot : slots_of(store.map(), key)) {
         if (owner_of(store.map(), slot) != node || view.slots[slot][key] == Values{"v"}) continue;

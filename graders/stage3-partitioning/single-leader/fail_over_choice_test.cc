@@ -15,7 +15,8 @@ struct Size {
 /// Checks that this epoch remains leaderless for 30 retry intervals, appending `why` to the failure
 /// message.
 void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const char* why) {
-  world.run_for(30 * replicas.config().retry_interval);
+  constexpr int intervals_to_watch = 30;
+  world.run_for(intervals_to_watch * replicas.config().retry_interval);
   EXPECT_EQ(replicas.checker().leaders().count(epoch), 0U)
       << "no replica may lead in epoch " << number(epoch) << why << " (3c.4, 3c.10)";
 }
@@ -24,7 +25,7 @@ void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const
 /// replica's messages for 150 ms. Inputs arrive every 45 ms throughout, which starves a solution
 /// that resets its retry timer on each input.
 void lose_messages_while_busy(World& world, std::size_t silent, Duration after, bool old_crashes) {
-  Replicas replicas(world, 3);
+  Replicas replicas(world, /*size=*/3);
   const NodeId old = replicas.bootstrap();
   const NodeId behind = replicas.others({old}).front();
 
@@ -82,7 +83,8 @@ GRADED_TEST(FailOver, LeaderCompleteness, 4,
 
         const Token token = replicas.put_acknowledged(leader);
 
-        world.crash(leader).heal();
+        world.crash(leader);
+        world.heal();
         const NodeId old = leader;
         leader = replicas.elect(round % 2 == 0 ? lagging.back() : with.front());
 
@@ -147,7 +149,7 @@ GRADED_TEST(FailOver, EntriesCountNotEpochs, 1,
             "a failover compares the last entries of the logs, not the latest epochs that replicas "
             "have heard of (3c.4)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 3, {.min_replicas = 2, .max_entries = 1});
+    Replicas replicas(world, /*size=*/3, {.min_replicas = 2, .max_entries = 1});
     const NodeId first = replicas.elect(replicas.ids().front());
     const auto followers = replicas.others({first});
 
@@ -155,7 +157,8 @@ GRADED_TEST(FailOver, EntriesCountNotEpochs, 1,
     Token token;
     for (int i = 0; i < 3; ++i) token = replicas.put_acknowledged(first);
 
-    world.crash(first).heal();
+    world.crash(first);
+    world.heal();
     const NodeId second = replicas.elect(followers.back());
     const NodeId behind = second == followers.back() ? followers.front() : followers.back();
 
@@ -207,7 +210,7 @@ GRADED_TEST(FailOver, QuorumOfPromises, 3,
       {.replicas = 7, .min_replicas = 3},
   };
   for (const Size& size : sizes) {
-    simulate(once, partition_the_up_to_date_replicas, size, 100ms);
+    simulate(once, partition_the_up_to_date_replicas, size, /*retry=*/100ms);
   }
   simulate(once, partition_the_up_to_date_replicas, sizes.front(), long_retry);
 }
@@ -218,12 +221,13 @@ GRADED_TEST(FailOver, AKnownEpochCanBePromised, 1,
             "a replica that has heard of an epoch without promising it still makes that promise "
             "when asked (3c.10)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 4, {.min_replicas = 2});
+    Replicas replicas(world, /*size=*/4, {.min_replicas = 2});
     const NodeId old = replicas.bootstrap();
     const auto followers = replicas.others({old});
     const NodeId initiator = followers.front();
 
-    world.isolate(followers.back()).cut_one_way(initiator, old);
+    world.isolate(followers.back());
+    world.cut_one_way(initiator, old);
     const Epoch epoch = replicas.fail_over(initiator);
     world.run_until([&] { return replicas.view(old).epoch == epoch; }, 1s);
     if (replicas.view(old).epoch == epoch) replicas.fail_over(old, epoch);  // must be ignored
@@ -241,7 +245,7 @@ GRADED_TEST(
     FailOver, ALatePromiseIsDurable, 1,
     "a promise for an epoch that the replica already knew survives a restart (3c.4, 3c.10)") {
   simulate(twice, [](World& world) {
-    Replicas replicas(world, 3);
+    Replicas replicas(world, /*size=*/3);
     const NodeId old = replicas.bootstrap();
     const NodeId initiator = replicas.others({old}).front();
     const NodeId third = replicas.others({old}).back();
@@ -271,7 +275,7 @@ GRADED_TEST(FailOver, OldEntriesAreNotSafe, 3,
             "(3c.3, 3c.4)") {
   grading::expect_marks({"a leader replicates an entry of an earlier epoch"});
   simulate(twice, [](World& world) {
-    Replicas replicas(world, 3, {.min_replicas = 2, .max_entries = 1});
+    Replicas replicas(world, /*size=*/3, {.min_replicas = 2, .max_entries = 1});
     const NodeId first = replicas.bootstrap();
     world.isolate(first);
 

@@ -12,7 +12,8 @@ void ask_both_halves(World& world, std::size_t size, std::size_t min_replicas) {
   const std::vector<NodeId> other = replicas.others(one);
 
   world.partition({one, other});
-  replicas.fail_over(other.back(), replicas.fail_over(one.front()));
+  const Epoch epoch = replicas.fail_over(one.front());
+  replicas.fail_over(other.back(), epoch);
   world.run_for(2s);
   world.heal();
   world.run_for(2s);
@@ -34,7 +35,7 @@ GRADED_TEST(FailOver, PromisesSurviveRestarts, 2,
             "a restarted replica never promises the same epoch twice, even after compacting its "
             "log (3c.4, 3c.5)") {
   grading::simulate_untraced({}, [](World& world) {
-    Replicas replicas(world, 3, {.min_replicas = 2});
+    Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
     const auto& ids = replicas.ids();
     for (int i = 0; i < 130; ++i) {
       world.isolate(ids[2]);
@@ -57,7 +58,7 @@ GRADED_TEST(FailOver, PromisesSurviveRestarts, 2,
 /// Elects a new leader while the old one is isolated, and then lets the old leader replicate to the
 /// follower, optionally after restarting the follower.
 void let_the_old_leader_send(World& world, bool crash) {
-  Replicas replicas(world, 3, {.min_replicas = 2});
+  Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
   const NodeId old = replicas.bootstrap();
   const auto others = replicas.others({old});
 
@@ -67,10 +68,12 @@ void let_the_old_leader_send(World& world, bool crash) {
 
   if (crash) {
     cut(world, {leader}, {follower});
-    world.crash(follower).restart(follower);
+    world.crash(follower);
+    world.restart(follower);
   }
 
-  world.heal_one_way(old, follower).heal_one_way(follower, old);
+  world.heal_one_way(old, follower);
+  world.heal_one_way(follower, old);
   const std::size_t put = replicas.put(old);
   world.run_for(1s);
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
@@ -101,7 +104,7 @@ GRADED_TEST(FailOver, TheOldLeaderIsFenced, 3,
 /// Checks that a reelected leader ignores acknowledgments from its earlier epoch, whether they were
 /// remembered or (if `are_late`) delayed by 3 s.
 void reelect_with_stale_acks(World& world, bool are_late) {
-  Replicas replicas(world, 5, {.min_replicas = 3});
+  Replicas replicas(world, /*size=*/5, {.min_replicas = 3});
   const NodeId leader = replicas.bootstrap();
   const auto others = replicas.others({leader});
   const NodeId responder = others.front();
@@ -155,7 +158,7 @@ struct RejoinCase {
 /// Appends writes at an isolated leader, which rejoins after a failover.
 void rejoin_old_leader(World& world, const RejoinCase& absence) {
   const auto [min_replicas, restart, newer, again, alone] = absence;
-  Replicas replicas(world, 3, {.min_replicas = min_replicas, .max_entries = 2});
+  Replicas replicas(world, /*size=*/3, {.min_replicas = min_replicas, .max_entries = 2});
   const NodeId old = replicas.bootstrap();
 
   world.isolate(old);
@@ -167,7 +170,10 @@ void rejoin_old_leader(World& world, const RejoinCase& absence) {
   for (int i = 0; i < newer; ++i) token = replicas.put_acknowledged(leader);
   if (again) leader = replicas.elect(leader);
 
-  if (restart) world.crash(old).restart(old);
+  if (restart) {
+    world.crash(old);
+    world.restart(old);
+  }
   const std::size_t early = replicas.read(old, "alone", token);
   world.run_for(300ms);
   const bool is_early = newer > 0 && replicas.answer<Value>(early) != nullptr;

@@ -28,7 +28,7 @@ NodeId start_with_a_leader(model_checker::Model& model) {
   model_checker::Model election = model;
   election.goal("somebody leads in epoch 1", [&](const Snapshot& at) {
     for (const NodeId id : at.nodes()) {
-      if (leads_in(at, id, 1)) leader = id;
+      if (leads_in(at, id, /*epoch=*/1)) leader = id;
     }
     return leader.has_value();
   });
@@ -46,6 +46,7 @@ NodeId start_with_a_leader(model_checker::Model& model) {
   return *leader;
 }
 
+/// Explores two replicas that compete for one epoch, one of which gets its FailOver twice.
 void check_one_epoch() {
   const auto ids = ids_of_size(3);
   model_checker::Model model =
@@ -53,7 +54,7 @@ void check_one_epoch() {
                       given(ids[0], FailOver{Epoch{1}})});
   model.max_crashes = 1;
   model.goal("somebody leads, and somebody is down", [](const Snapshot& at) {
-    return somebody_leads_in(at, 1) &&
+    return somebody_leads_in(at, /*epoch=*/1) &&
            std::ranges::any_of(at.nodes(), [&](NodeId id) { return !at.is_up(id); });
   });
   check_model(model, /*max_states=*/60'000, "3c.12");
@@ -71,7 +72,7 @@ void check_two_epochs() {
   model.max_crashes = 1;
   model.goal("epoch 2 begins with the write", [](const Snapshot& at) {
     return std::ranges::any_of(at.nodes(), [&](NodeId id) {
-      if (!leads_in(at, id, 2)) return false;
+      if (!leads_in(at, id, /*epoch=*/2)) return false;
       const auto has_write = [](const Entry& entry) { return entry.write.has_value(); };
       return std::ranges::any_of(at.view<View>(id)->log, has_write);
     });

@@ -61,7 +61,8 @@ void write_without_quorum(World& world, const Setup& size) {
   if (size.min_replicas > 1) {
     expect_that_it_waits(world, replicas, put);
     const NodeId next = followers[size.min_replicas - 2];
-    world.heal_one_way(leader, next).heal_one_way(next, leader);
+    world.heal_one_way(leader, next);
+    world.heal_one_way(next, leader);
   }
 
   for (std::size_t write = 0; write <= put; ++write) replicas.acknowledged(write);
@@ -97,7 +98,7 @@ GRADED_TEST(Followers, ManyWritesMayWait, 1,
 /// Confines a write to the leader and one follower, one of which has a slow disk, and crashes all
 /// replicas as soon as the write is acknowledged.
 void crash_when_acknowledged(World& world, bool leader_is_slow) {
-  Replicas replicas(world, 3, {.min_replicas = 2});
+  Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
   const NodeId leader = replicas.elect(replicas.ids().front());
   replicas.put_acknowledged(leader);
 
@@ -148,7 +149,7 @@ GRADED_TEST(Followers, AcknowledgedIsDurable, 3,
 /// leader only in the variant with a few large entries, because it might have to catch up one entry
 /// at a time.
 void crash_after_compaction(World& world, bool many_entries) {
-  Replicas replicas(world, 3, {.min_replicas = 2});
+  Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
   const NodeId old = replicas.bootstrap();  // with equal logs, any replica can lead
   if (!many_entries) world.isolate(old);
   const NodeId leader = replicas.elect(replicas.others({old}).front());
@@ -164,7 +165,10 @@ void crash_after_compaction(World& world, bool many_entries) {
   replicas.wait_until_applied(token, replicas.others({old}));
 
   const Epoch epoch = replicas.view(leader).epoch;
-  for (const NodeId id : replicas.others({old})) world.crash(id).restart(id);
+  for (const NodeId id : replicas.others({old})) {
+    world.crash(id);
+    world.restart(id);
+  }
   for (const NodeId id : replicas.others({old})) {
     EXPECT_EQ(number(replicas.view(id).epoch), number(epoch))
         << "a restarted replica must remember the latest epoch, but " << name(id)

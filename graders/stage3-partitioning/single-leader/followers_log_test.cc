@@ -12,8 +12,18 @@
 namespace octet::single_leader::grader {
 namespace {
 
-/// Replicates binary data and edge cases of Add, and then checks that idle replicas send few
-/// messages.
+void expect_little_idle_traffic(World& world, const Replicas& replicas) {
+  const std::size_t size = replicas.ids().size();
+  const std::uint64_t before = world.delivered();
+  constexpr std::size_t intervals = 20;
+  const std::size_t max_per_interval = 10 * size + 2 * size * size;  // as 3c.9 states
+  world.run_for(intervals * replicas.config().retry_interval);
+  EXPECT_LE(world.delivered() - before, intervals * max_per_interval)
+      << "the replicas send too many messages in 20 retry intervals without a write (3c.9)";
+}
+
+/// Replicates binary data and edge cases of Add. Afterward, idle replicas must send few messages,
+/// and restarted followers must catch up.
 void write_everywhere(World& world, std::size_t size, Duration retry) {
   const std::string zeros("\0a\0", 3);
   Replicas replicas(world, size, {.min_replicas = (size + 1) / 2, .retry_interval = retry});
@@ -71,14 +81,12 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
   EXPECT_EQ(replicas.value(replicas.read(leader, "nobody's")).value, std::nullopt)
       << "a key that was never written has no value (3c.3)";
 
-  const std::uint64_t before = world.delivered();
-  constexpr std::size_t intervals = 20;
-  const std::size_t max_per_interval = 10 * size + 2 * size * size;  // as 3c.9 states
-  world.run_for(intervals * replicas.config().retry_interval);
-  EXPECT_LE(world.delivered() - before, intervals * max_per_interval)
-      << "the replicas send too many messages in 20 retry intervals without a write (3c.9)";
+  expect_little_idle_traffic(world, replicas);
 
-  for (const NodeId id : replicas.others({leader})) world.crash(id).restart(id);
+  for (const NodeId id : replicas.others({leader})) {
+    world.crash(id);
+    world.restart(id);
+  }
   replicas.wait_until_applied(token, replicas.ids());  // without a new write
 }
 
@@ -86,9 +94,9 @@ GRADED_TEST(Followers, ReplicasConverge, 3,
             "all replicas apply the leader's writes, show the same values, and then send few "
             "messages (3c.3, 3c.9)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
-    simulate(once, write_everywhere, size, 100ms);
+    simulate(once, write_everywhere, size, /*retry=*/100ms);
   }
-  for (const std::size_t size : {3U, 7U}) simulate(once, write_everywhere, size, 5s);
+  for (const std::size_t size : {3U, 7U}) simulate(once, write_everywhere, size, /*retry=*/5s);
 }
 
 /// The 120 ms delay makes every message take longer than the retry interval.
@@ -96,7 +104,7 @@ GRADED_TEST(Followers, LargeValuesAndSlowLinks, 1,
             "replication and failover work with a huge epoch, a large value and a slow network "
             "(3c.5, 3c.12)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 3, {.min_replicas = 2});
+    Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
     const Epoch epoch = replicas.fail_over(replicas.ids().front(), Epoch{std::uint64_t{1} << 63});
     const NodeId leader = replicas.wait_for_leader(epoch, replicas.ids().front());
 
@@ -164,7 +172,7 @@ GRADED_TEST(
     Followers, ALaggingFollowerNamesTheLeader, 1,
     "a follower names the leader that it has heard from, even before it has caught up (3c.11)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 3);
+    Replicas replicas(world, /*size=*/3);
     const NodeId old = replicas.bootstrap();
     const NodeId behind = replicas.others({old}).back();
 
@@ -245,7 +253,7 @@ sim::Observation limit_messages(World& world, NodeId behind, std::size_t max_ent
 /// up.
 void catch_up(World& world, std::size_t max_entries) {
   constexpr std::size_t value_bytes = 200;
-  Replicas replicas(world, 3,
+  Replicas replicas(world, /*size=*/3,
                     {.min_replicas = 2, .retry_interval = 200ms, .max_entries = max_entries});
   const NodeId leader = replicas.elect(replicas.ids().back());
   const NodeId away = replicas.others({leader}).front();
@@ -263,7 +271,8 @@ void catch_up(World& world, std::size_t max_entries) {
   const NodeId next = replicas.elect(replicas.others({leader, away}).front());
   const Token token = replicas.put_acknowledged(next);
 
-  world.reconnect({away}).duplicate(sent_by(away), replicas.bound());
+  world.reconnect({away});
+  world.duplicate(sent_by(away), replicas.bound());
   replicas.put_acknowledged(next);
   replicas.wait_until_applied(token, {away});
 

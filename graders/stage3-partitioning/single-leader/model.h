@@ -7,6 +7,7 @@
 
 namespace octet::single_leader::grader {
 
+/// Returns an input that the model checker may deliver to replica `id`.
 model_checker::GivenInput given(NodeId id, const Input& input);
 
 /// Three replicas with `min_replicas` 2, and the invariants of rule 3c.4.

@@ -14,7 +14,9 @@ namespace octet::single_leader::grader {
 
 using Values = std::map<std::string, std::string>;
 
+/// Applies the entry's write, if it has one.
 void apply(const Entry& entry, Values& values);
+/// Returns the values that result from applying the whole log.
 Values replay(std::span<const Entry> log);
 std::optional<std::string> value_of(const Values& values, const std::string& key);
 
@@ -44,6 +46,7 @@ Description to_string(const Entry& entry, Index index);
 /// Formats a token as `the token of index 7, epoch 3`.
 std::string to_string(Token token);
 
+/// Quotes and abbreviates a value, or returns `no value`.
 Description to_string(const std::optional<std::string>& value);
 
 }  // namespace octet::single_leader::grader

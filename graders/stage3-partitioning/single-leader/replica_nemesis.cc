@@ -110,6 +110,7 @@ void replicate_at_random(World& world, RandomRun run) {
   Replicas replicas(world, size, config);
   if (run.expects_prompt_reads) replicas.expect_prompt_reads();
 
+  // Some runs begin just below 2^32, to catch epochs that are truncated to 32 bits.
   Users users{world, replicas, Epoch{one_of<std::uint64_t>(draws, {0, UINT32_MAX - 3})}};
   const auto any = [&](Random& random) { return one_of(random, replicas.ids()); };
   const auto odds = one_of<std::uint64_t>(draws, {2, 4, 12});
@@ -121,6 +122,7 @@ void replicate_at_random(World& world, RandomRun run) {
     users.begin_epoch(any(random));
   };
 
+  // A replica enters a new phase whenever its epoch or its role changes.
   const auto phase = [&](NodeId id) {
     const View view = replicas.view(id);
     return 2 * number(view.epoch) + (view.role == Role::leader ? 1 : 0);

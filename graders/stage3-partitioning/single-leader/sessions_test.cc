@@ -45,7 +45,8 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
 GRADED_TEST(
     Sessions, ReadYourWrites, 3,
     "a client reads its own writes at every replica, waiting if that replica lags behind (3c.7)") {
-  for (const std::size_t size : {2U, 3U, 5U}) simulate(once, read_where_it_lags, size, 100ms);
+  for (const std::size_t size : {2U, 3U, 5U})
+    simulate(once, read_where_it_lags, size, /*retry=*/100ms);
   simulate(once, read_where_it_lags, 3, long_retry);
 }
 
@@ -59,7 +60,7 @@ GRADED_TEST(Sessions, MonotonicReadsAndOwnWrites, 3,
 /// With asynchronous replication, an isolated leader acknowledges writes that a failover then
 /// discards.
 void lose_acknowledged_writes(World& world, int newer) {
-  Replicas replicas(world, 3, {.min_replicas = 1, .max_waiting_reads = 1});
+  Replicas replicas(world, /*size=*/3, {.min_replicas = 1, .max_waiting_reads = 1});
   const NodeId old = replicas.elect(replicas.ids().front());
   const Token kept = replicas.put_acknowledged(old);
   replicas.wait_until_applied(kept, replicas.ids());
@@ -98,14 +99,15 @@ GRADED_TEST(Sessions, LostToAnOlderEntry, 1,
             "a waiting read gets Lost if an entry from an earlier epoch takes the place of its "
             "token's entry (3c.7)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 3, {.min_replicas = 1});
+    Replicas replicas(world, /*size=*/3, {.min_replicas = 1});
     const NodeId first = replicas.bootstrap();
 
     world.isolate(first);
     for (int i = 0; i < 5; ++i) replicas.put_acknowledged(first);
 
     const NodeId second = replicas.elect(replicas.others({first}).front());
-    world.heal().isolate(second);
+    world.heal();
+    world.isolate(second);
     const Token gone = replicas.put_acknowledged(second);
 
     std::vector<std::size_t> reads;
@@ -125,7 +127,7 @@ GRADED_TEST(Sessions, LaggingIsNotLost, 1,
             "a replica whose uncommitted entries conflict with a token lets the read wait instead "
             "of responding Lost (3c.7)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 5, {.min_replicas = 3, .max_entries = 1});
+    Replicas replicas(world, /*size=*/5, {.min_replicas = 3, .max_entries = 1});
     const NodeId first = replicas.bootstrap();
     const Index shared = replicas.view(first).applied;
 
@@ -160,7 +162,7 @@ GRADED_TEST(Sessions, WaitingReadsAreIndependent, 1,
             "a waiting read completes as soon as its own token is applied, regardless of other "
             "reads (3c.7)") {
   simulate(once, [](World& world) {
-    Replicas replicas(world, 3, {.max_entries = 1});
+    Replicas replicas(world, /*size=*/3, {.max_entries = 1});
     const NodeId leader = replicas.bootstrap();
     const NodeId behind = replicas.others({leader}).back();
 
@@ -170,11 +172,13 @@ GRADED_TEST(Sessions, WaitingReadsAreIndependent, 1,
     const std::size_t first = replicas.read(behind, "x", late);
     const std::size_t second = replicas.read(behind, "x", early);
 
-    world.heal().drop(containing("LATE"));
+    world.heal();
+    world.drop(containing("LATE"));
     const auto has_applied = [&] { return replicas.view(behind).applied >= early.index; };
     if (world.run_until(has_applied, replicas.bound())) replicas.value(second);
 
-    world.heal().isolate(behind);
+    world.heal();
+    world.isolate(behind);
     replicas.elect(leader);
     world.heal();
     for (const std::size_t read : {first, second}) replicas.value(read);
@@ -187,7 +191,7 @@ GRADED_TEST(Sessions, TooManyReadsGetBusy, 1,
             "gets Busy (3c.7)") {
   simulate(once, [](World& world) {
     constexpr std::size_t max_waiting = 5;
-    Replicas replicas(world, 3, {.max_waiting_reads = max_waiting});
+    Replicas replicas(world, /*size=*/3, {.max_waiting_reads = max_waiting});
     const NodeId leader = replicas.elect(replicas.ids().front());
     const Token first = replicas.put_acknowledged(leader);
     replicas.wait_until_applied(first, replicas.ids());
