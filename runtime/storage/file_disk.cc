@@ -34,25 +34,6 @@ void write_all(const Descriptor& file, std::string_view bytes, const fs::path& p
   if (!file.write_all(bytes)) throw system_error("write to " + path.string());
 }
 
-/// We must not retry a failed flush, after which the disk's contents are unknown.
-void flush(const Descriptor& file, const fs::path& path) {
-  if (fdatasync(file.number()) != 0) throw system_error("flush " + path.string());
-}
-
-/// Makes a folder's directory entries durable.
-void sync_folder(const fs::path& folder) {
-  const Descriptor names = open_or_throw(folder, O_RDONLY | O_DIRECTORY);
-  if (fsync(names.number()) != 0) throw system_error("fsync " + folder.string());
-}
-
-/// Syncs the parent of each new folder, since a crash could otherwise lose the entire folder.
-void create_durably(const fs::path& folder) {
-  if (fs::is_directory(folder)) return;
-  create_durably(folder.parent_path());
-  fs::create_directory(folder);
-  sync_folder(folder.parent_path());
-}
-
 /// Throws on a read error, because mistaking one for EOF would make open_file() truncate the log.
 std::string read_whole(const fs::path& path) {
   if (auto content = try_read_file(path)) return std::move(*content);
@@ -61,13 +42,35 @@ std::string read_whole(const fs::path& path) {
 
 }  // namespace
 
-FileDisk::FileDisk(const fs::path& folder, std::string_view protocol)
+FileDisk::FileDisk(const fs::path& folder, std::string_view protocol, Survives survives)
     : folder_(folder),
       path_(folder / "records"),
-      header_(fmt::format("octet records 3 {}\n", protocol)) {
+      header_(fmt::format("octet records 3 {}\n", protocol)),
+      survives_(survives) {
   create_durably(fs::absolute(folder_));
   lock();
   open_file();
+}
+
+/// We must not retry a failed flush, after which the disk's contents are unknown.
+void FileDisk::flush(const Descriptor& file, const fs::path& path) const {
+  if (survives_ == Survives::process_crash) return;
+  if (fdatasync(file.number()) != 0) throw system_error("flush " + path.string());
+}
+
+/// Makes a folder's directory entries durable.
+void FileDisk::sync_folder(const fs::path& folder) const {
+  if (survives_ == Survives::process_crash) return;
+  const Descriptor names = open_or_throw(folder, O_RDONLY | O_DIRECTORY);
+  if (fsync(names.number()) != 0) throw system_error("fsync " + folder.string());
+}
+
+/// Syncs the parent of each new folder, since a crash could otherwise lose the entire folder.
+void FileDisk::create_durably(const fs::path& folder) const {
+  if (fs::is_directory(folder)) return;
+  create_durably(folder.parent_path());
+  fs::create_directory(folder);
+  sync_folder(folder.parent_path());
 }
 
 void FileDisk::lock() {

@@ -20,10 +20,15 @@ namespace octet {
 /// the payload. The last block can be padded with zeros.
 class FileDisk final : public Disk {
  public:
+  /// What a finished write has to survive. Only tests should settle for the crash of a process,
+  /// which takes no flush because the kernel still has the data.
+  enum class Survives { power_failure, process_crash };
+
   /// Creates the folder if necessary. Throws DiskError if the folder belongs to another protocol,
   /// is locked by another process, or contains a corrupt record other than the last. A torn last
   /// record is truncated, since it comes from a write that a crash interrupted.
-  FileDisk(const std::filesystem::path& folder, std::string_view protocol);
+  FileDisk(const std::filesystem::path& folder, std::string_view protocol,
+           Survives survives = Survives::power_failure);
 
   std::vector<Bytes> read() const override;
 
@@ -34,6 +39,9 @@ class FileDisk final : public Disk {
   std::size_t torn_bytes() const { return torn_bytes_; }
 
  private:
+  void flush(const Descriptor& file, const std::filesystem::path& path) const;
+  void sync_folder(const std::filesystem::path& folder) const;
+  void create_durably(const std::filesystem::path& folder) const;
   void lock();
   void open_file();
   std::vector<StoredRecord> stored() const;
@@ -43,6 +51,7 @@ class FileDisk final : public Disk {
   std::filesystem::path folder_;
   std::filesystem::path path_;  // the `records` file
   std::string header_;
+  Survives survives_;
   Descriptor lock_;
   Descriptor file_;
   std::size_t end_ = 0;  // file offset just past the last record

@@ -21,10 +21,11 @@ namespace {
 using asio::ip::tcp;
 
 /// Adds the latency of a spinning disk so that kills will interrupt writes, although no verdict
-/// relies on this.
+/// relies on this. We never wait for the real disk, whose latency depends on the machine's load.
 class SlowDisk final : public Disk {
  public:
-  explicit SlowDisk(const NodeSpec& spec) : file_(spec.data, spec.protocol) {}
+  explicit SlowDisk(const NodeSpec& spec)
+      : file_(spec.data, spec.protocol, FileDisk::Survives::process_crash) {}
 
   std::vector<Bytes> read() const override { return file_.read(); }
   void write(std::span<const AnyEffect> writes) override {
