@@ -2,7 +2,7 @@
 # Students never get this file, only a page with its deadlines, weights and late policy.
 
 timezone: AoE              # of all dates: yours, such as Europe/Berlin, or Anywhere on Earth (UTC-12)
-safety_cap: 70             # a part that fails a safety test earns at most this percentage; 100 disables it
+safety_cap: 70             # a part that violates a safety rule earns at most this percentage; 100 disables it
 hints: true                # ./lab hint shows known mistakes that resemble the student's
 leaderboard: false         # the class's page ranks the measures of full solutions
 tutor_instructions: false  # a release asks a student's coding assistant to tutor, and not to solve

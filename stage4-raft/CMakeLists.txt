@@ -1,39 +1,21 @@
 add_part(4a election "Leader election" POINTS 20 HOURS 11 MAIN_PATH USES 4b 4c 4e 4f 4g 4h
-  SUITES Election
-  SAFETY Election.ModelCheck* Election.RandomFaults Election.AStaleLeaderIsIgnored Election.AMajorityElects
-         Election.DuplicateVotesCountOnce Election.AVoteLastsForItsTerm)
+  SUITES Election SAFETY 1 2 3 4 5)
 add_part(4b replication "Log replication" POINTS 25 HOURS 9 MAIN_PATH HEADLINE NEEDS 4a USES 4a
-  SUITES Replication
-  SAFETY Replication.ModelCheck* Replication.RandomFaults Replication.Figure8 Replication.*Commits* Replication.*Stale*
-         Replication.*LogWins Replication.AnOldLeaderReturns Replication.AFollowerMissesATerm
-         Replication.OnlyRepliesCount)
-add_part(4c persistence "Persistence" POINTS 15 HOURS 2 MAIN_PATH NEEDS 4b EXTENDS 4b SUITES Persistence
-  SAFETY Persistence.*)
+  SUITES Replication SAFETY 1 2 3 4 5 8)
+add_part(4c persistence "Persistence" POINTS 15 HOURS 2 MAIN_PATH NEEDS 4b EXTENDS 4b SUITES Persistence SAFETY 1 2 3)
 add_part(4d store "Key-value service" POINTS 25 HOURS 7 MAIN_PATH NEEDS 4c USES 4a SUITES Store Once Outcomes Processes
-  SAFETY Once.* Processes.* Store.RandomFaults Store.*Stale* Store.ConcurrentClients Store.ReplicasAgree
-         Outcomes.ADeposedLeader Outcomes.CommittedByTheNextLeader)
+  SAFETY 1 2 3 4 5)
 add_part(4e reads "Reads" POINTS 15 HOURS 5 RECOMMENDED NEEDS 4d EXTENDS 4d SUITES Reads StoreReads
-  SAFETY *.RandomFaults *.No* Reads.FollowerReads Reads.ALeaseEndsInTime Reads.ARejectionAndTheLease
-         Reads.AFormerLeaderDoesNotAnswer Reads.OldRepliesConfirmNothing Reads.ANewLeaderWaits
-         StoreReads.WaitsForTheReadIndex)
+  SAFETY 1 3 4 Reads.ANewLeaderWaits)
 add_part(4f pre-vote "Pre-vote" POINTS 5 HOURS 3 CHALLENGE NEEDS 4e EXTENDS 4b SUITES PreVote)
-add_part(4g transfer "Leadership transfer" POINTS 5 HOURS 2 CHALLENGE NEEDS 4f USES 4a SUITES Transfer
-  SAFETY Transfer.LeasesEnd Transfer.*TimeoutNow Transfer.RandomFaults)
+add_part(4g transfer "Leadership transfer" POINTS 5 HOURS 2 CHALLENGE NEEDS 4f USES 4a SUITES Transfer SAFETY 3 4)
 add_part(4h pipelining "Pipelining" POINTS 5 HOURS 4 CHALLENGE NEEDS 4c EXTENDS 4b SUITES Pipelining)
-add_part(4i paxos "Paxos" POINTS 5 HOURS 6 RECOMMENDED CHALLENGE SUITES Paxos
-  SAFETY Paxos.ModelCheck Paxos.RandomFaults Paxos.AProposerWaitsForAMajority Paxos.VotesCountPerBallot
-         Paxos.AChosenValueIsAdopted Paxos.Restarts Paxos.ABallotIsNotReused)
+add_part(4i paxos "Paxos" POINTS 5 HOURS 6 RECOMMENDED CHALLENGE SUITES Paxos SAFETY 1 2 3 4)
 add_part(4j multi-paxos "Multi-Paxos" POINTS 5 HOURS 11 CHALLENGE NEEDS 4d 4i USES 4d 4i SUITES MultiPaxos
-  SAFETY MultiPaxos.RandomFaults MultiPaxos.ANewLeader MultiPaxos.AMinorityCommitsNothing
-         MultiPaxos.StaleVotesAreIgnored MultiPaxos.ACrashInEachStep MultiPaxos.InterruptedBallots
-         MultiPaxos.KeyValueStore)
+  SAFETY 1 2 3 L1 L2 L3)
 add_part(4k viewstamped "Viewstamped Replication" POINTS 5 HOURS 16 CHALLENGE NEEDS 4d USES 4d
-  SUITES Viewstamped
-  SAFETY Viewstamped.RandomFaults Viewstamped.*Recovery* Viewstamped.*ViewChange* Viewstamped.AMinorityCommitsNothing
-         Viewstamped.KeyValueStore)
-add_part(4l zab "ZAB" POINTS 5 HOURS 11 CHALLENGE NEEDS 4d USES 4d 4k SUITES Zab
-  SAFETY Zab.RandomFaults Zab.ANewEpoch Zab.AMinorityCommitsNothing Zab.ACrashInEachStep Zab.InterruptedSynchronization
-         Zab.KeyValueStore)
+  SUITES Viewstamped SAFETY 2 3 4 5 L1 L2 L3)
+add_part(4l zab "ZAB" POINTS 5 HOURS 11 CHALLENGE NEEDS 4d USES 4d 4k SUITES Zab SAFETY 1 2 3 4 L1 L2 L3)
 add_stage(NUMBER 4 NAME raft NODES)
 
 add_app(kv USES 4d)

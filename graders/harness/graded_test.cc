@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "graders/harness/coverage.h"
+#include "graders/harness/fail_as.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
@@ -22,6 +23,12 @@ void report_violation(const Failed& failed) {
   test_report->property.set(failed.property);
   for (const NodeId node : failed.mentions.nodes) test_report->nodes.add() = node.value;
   for (const std::string& value : failed.mentions.values) test_report->values.add().set(value);
+}
+
+/// A crash always counts, whereas a missed limit must not excuse an earlier wrong result.
+void report_kind(FailureKind kind) {
+  if (report() == nullptr) return;
+  if (kind == FailureKind::crash || report()->failures.count == 0) report()->failure_kind = kind;
 }
 
 }  // namespace
@@ -60,6 +67,11 @@ void fail(const Description& message, std::string property) {
   throw Failed(message, std::move(property));
 }
 
+void fail_as(FailureKind kind, const Description& message) {
+  report_kind(kind);
+  fail(message);
+}
+
 namespace detail {
 
 std::function<std::string(void (*body)())> run_elsewhere;
@@ -82,9 +94,13 @@ void run_body(void (*body)(), const char* file, int line) {
     report_violation(failed);
     ADD_FAILURE_AT(file, line) << failed.what();
   } catch (const NotWritten& unwritten) {
+    report_kind(FailureKind::crash);
     ADD_FAILURE_AT(file, line) << unwritten.what();
   } catch (...) {
-    ADD_FAILURE_AT(file, line) << describe_current_exception();
+    const std::string exception = describe_current_exception();
+    const bool is_out_of_memory = exception.starts_with(out_of_memory);
+    report_kind(is_out_of_memory ? FailureKind::missed_limit : FailureKind::crash);
+    ADD_FAILURE_AT(file, line) << exception;
   }
 }
 

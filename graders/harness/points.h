@@ -8,7 +8,7 @@
 
 namespace octet::grading {
 
-/// Maximum percentage of a part's points that a solution can earn if it fails a safety test.
+/// Maximum percentage of a part's points that a solution can earn if it violates a safety rule.
 inline constexpr int default_safety_cap = 70;
 
 /// A score, counted in hundredths of a point so that sums and comparisons are exact. It is printed

@@ -22,21 +22,29 @@ std::string file_stem(const GradedTest& test) {
   return test.file.substr(0, test.file.rfind("_test.cc"));
 }
 
-/// True if an entry of SAFETY names a rule, such as "2" or "L1", rather than tests.
+/// True if an entry of SAFETY is a rule, such as "2", "L1" or "4b.3", rather than a test's name.
 bool is_rule(const std::string& entry) {
-  return entry.find_first_not_of("L0123456789") == std::string::npos;
+  return entry.starts_with('L') ? entry.find_first_not_of("0123456789", 1) == std::string::npos
+                                : entry.find_first_of("0123456789") == 0;
 }
 
-/// True if `claim` cites `rule`, either by itself or within a range like "2i.1 to 2i.3".
-bool cites(const std::string& claim, const std::string& rule) {
+bool is_named_in_safety(const RegisteredTest& test) {
+  return std::ranges::any_of(test.part->safety, [&](const std::string& entry) {
+    return !is_rule(entry) && test.matches(entry);
+  });
+}
+
+/// Returns the rules that `claim` cites, either by themselves or in a range like "2i.1 to 2i.3".
+std::vector<std::string> rules_in(const std::string& claim) {
   static const std::regex citation(R"(\b(\d[a-z]\.|L)(\d\d?)(?: to \1(\d\d?))?\b)");
+  std::vector<std::string> rules;
   for (std::sregex_iterator at(claim.begin(), claim.end(), citation), end; at != end; ++at) {
     const int last = std::stoi(at->str(at->length(3) > 0 ? 3 : 2));
     for (int number = std::stoi(at->str(2)); number <= last; ++number) {
-      if (at->str(1) + std::to_string(number) == rule) return true;
+      rules.push_back(at->str(1) + std::to_string(number));
     }
   }
-  return false;
+  return rules;
 }
 
 }  // namespace
@@ -45,11 +53,22 @@ bool RegisteredTest::matches(const std::string& pattern) const {
   return fnmatch(pattern.c_str(), name().c_str(), 0) == 0;
 }
 
+std::vector<std::string> RegisteredTest::safety_rules() const {
+  std::vector<std::string> rules;
+  if (is_named_in_safety(*this)) rules = rules_in(test.claim);
+
+  for (const std::string& entry : part->safety) {
+    if (!is_rule(entry)) continue;
+    const bool is_number = entry.find_first_not_of("0123456789") == std::string::npos;
+    rules.push_back(is_number ? part->id + "." + entry : entry);
+  }
+  return rules;
+}
+
 bool RegisteredTest::is_safety_test() const {
-  return std::ranges::any_of(part->safety, [&](const std::string& entry) {
-    if (!is_rule(entry)) return matches(entry);
-    return cites(test.claim, entry.starts_with('L') ? entry : part->id + "." + entry);
-  });
+  const std::vector<std::string> rules = safety_rules();
+  const auto is_safety_rule = [&](const std::string& rule) { return contains(rules, rule); };
+  return is_named_in_safety(*this) || std::ranges::any_of(rules_in(test.claim), is_safety_rule);
 }
 
 void declare_tests(const std::vector<GradedTest>& all) {

@@ -20,7 +20,11 @@ struct RegisteredTest {
   /// Whether name() matches a glob pattern, such as "Election.*".
   bool matches(const std::string& pattern) const;
 
-  /// Whether failing this test, for whatever reason, caps the part's score.
+  /// Returns the rules whose violation in this test caps the part's score, such as "4b.3". If
+  /// SAFETY names the test, they include all rules that its claim cites.
+  std::vector<std::string> safety_rules() const;
+
+  /// Whether SAFETY names this test or a rule that its claim cites.
   bool is_safety_test() const;
 };
 

@@ -18,7 +18,7 @@ struct Part {
   std::string page = "README.md";           // lesson, relative to the stage's folder
   int hidden_weight = 0;                    // total weight of the tests withheld from this tree
   std::map<std::string, int> weights = {};  // weight of each visible test; filled in by grade()
-  std::vector<std::string> safety = {};     // names or glob patterns of the safety tests
+  std::vector<std::string> safety = {};     // safety rules, and names or glob patterns of tests
 
   int visible_weight() const;
 

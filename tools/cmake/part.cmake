@@ -13,7 +13,8 @@
 #
 # POINTS 16    its tests share these in proportion to their weights; a stage is worth the sum of its core parts
 # SUITES ...   its test suites, in the order in which a student meets them
-# SAFETY ...   its safety tests, as names, patterns like Once.* or rule numbers; failing one caps the score (docs/GRADING.md)
+# SAFETY 1 2   its safety rules, whose violation caps the score (docs/GRADING.md); it inherits those of the parts it builds on.
+#              A test's name, or a pattern like Hints.*, adds the rules that its claim cites, but only in that test
 # MAIN_PATH    it is on the main path through the course; every other part is an elective
 # HEADLINE     it is the main-path part that best represents its stage, so a plain ./lab test grades it
 # RECOMMENDED  it is one of the one or two electives that its stage recommends
@@ -45,7 +46,8 @@ function(add_part id folder title)
   set(PART_FOLDER ${folder})
   set(PART_TITLE ${title})
   set(PART_STAGE ${CMAKE_CURRENT_SOURCE_DIR})
-  foreach(field FOLDER TITLE STAGE ${flags} ${numbers} ${lists})
+  set(PART_BUILDS_ON ${PART_NEEDS} ${PART_USES} ${PART_RUNS} ${PART_EXTENDS})
+  foreach(field FOLDER TITLE STAGE BUILDS_ON ${flags} ${numbers} ${lists})
     set_property(GLOBAL PROPERTY OCTET_PART_${id}_${field} "${PART_${field}}")
   endforeach()
 endfunction()
@@ -99,6 +101,20 @@ function(linked_folders variable id)
     list(APPEND folders ${part_folder})
   endforeach()
   set(${variable} ${folders} common PARENT_SCOPE)
+endfunction()
+
+# inherited_safety_rules(VARIABLE ID): collects the safety rules of the parts that ID builds on, such as 4b.3 or L1.
+function(inherited_safety_rules variable id)
+  reachable(others OCTET_PART_%_BUILDS_ON ${id})
+  list(REMOVE_ITEM others ${id})
+  set(inherited)
+  foreach(other IN LISTS others)
+    get_property(rules GLOBAL PROPERTY OCTET_PART_${other}_SAFETY)
+    list(FILTER rules INCLUDE REGEX "^L?[0-9]+$")
+    list(TRANSFORM rules PREPEND ${other}. REGEX "^[0-9]")
+    list(APPEND inherited ${rules})
+  endforeach()
+  set(${variable} ${inherited} PARENT_SCOPE)
 endfunction()
 
 # reachable(VARIABLE PROPERTY NAMES...): computes the transitive closure of NAMES. Each name's edges are read from the

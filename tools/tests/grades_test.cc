@@ -21,9 +21,9 @@ TEST(Grades, PartialRunsAreRoundedOnlyOnceTheyAreMerged) {
   EXPECT_EQ(merged(two, grade_passing({"A.Three"})).score(), 10);
 }
 
-TEST(Grades, TheCoursesCapAppliesToAStoredSafetyTest) {
+TEST(Grades, TheCoursesCapAppliesToAStoredViolation) {
   Grade grade = grade_passing({"A.One", "A.Two"});
-  grade.tests.push_back({.name = "A.Three", .part = "1a", .is_safety_test = true});
+  grade.tests.push_back({.name = "A.Three", .part = "1a", .triggers_cap = true});
   grade = nlohmann::json(grade).get<Grade>();
   EXPECT_EQ(grade.score().value(), 6.66);
   grade.safety_cap = 50;

@@ -15,7 +15,7 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/harness/graded_test.h"
+#include "graders/harness/fail_as.h"
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/kernel/process_tree.h"
 #include "graders/harness/kernel/tcp_table.h"
@@ -207,10 +207,10 @@ void ServerProcess::wait_until_idle(std::optional<std::chrono::nanoseconds> max_
     if (reason == Watchdog::Reason::idle) return;
     if (reason) give_up(*reason, fmt::format("{} did not become idle", name_));
     if (max_cpu && cpu_time_of(pid_) - cpu > *max_cpu) {
-      fail(
-          fmt::format("{} keeps the CPU busy although nothing happens: a loop polls instead "
-                      "of waiting",
-                      name_));
+      fail_as(FailureKind::missed_limit,
+              fmt::format("{} keeps the CPU busy although nothing happens: a loop polls instead "
+                          "of waiting",
+                          name_));
     }
   }
 }
@@ -281,8 +281,13 @@ std::int64_t ServerProcess::live_allocations() {
 
 void ServerProcess::give_up(Watchdog::Reason why, const std::string& what) {
   if (state_->not_written) fail(exit_message(*state_));
-  if (why == Watchdog::Reason::ended) fail(fmt::format("{}: {}", what, *ended()));
-  fail(fmt::format("{}; {} {}", what, name_, describe(why)));
+  if (why == Watchdog::Reason::ended)
+    fail_as(FailureKind::crash, fmt::format("{}: {}", what, *ended()));
+
+  const std::string message = fmt::format("{}; {} {}", what, name_, describe(why));
+  if (why == Watchdog::Reason::paused) fail_as(FailureKind::crash, message);
+  if (why == Watchdog::Reason::stuck) depend_on(Need::speed);
+  fail_as(FailureKind::missed_limit, message);
 }
 
 }  // namespace octet::grading

@@ -10,7 +10,7 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/harness/graded_test.h"
+#include "graders/harness/fail_as.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
@@ -140,7 +140,8 @@ void Processes::run_once() {
   if (io_.stopped()) io_.restart();
 
   for (const auto& [id, process] : processes_) {
-    if (const auto how = process->ended()) fail(fmt::format("{}: {}", process->name(), *how));
+    if (const auto how = process->ended())
+      fail_as(FailureKind::crash, fmt::format("{}: {}", process->name(), *how));
   }
 }
 
@@ -160,6 +161,8 @@ bool Processes::run_until(const std::function<bool()>& condition,
     }
     slow_down();
   }
+
+  depend_on(Need::speed);
   return false;
 }
 

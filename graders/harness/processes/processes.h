@@ -58,7 +58,8 @@ class Processes {
   void run_for(std::chrono::milliseconds time);
 
   /// Runs until the condition holds, or returns false after 30 s. Calls `slow_down` about every ten
-  /// seconds, because nodes on a busy machine might need longer timeouts.
+  /// seconds, because nodes on a busy machine might need longer timeouts. If the test then fails on
+  /// an overloaded machine, it has no result.
   bool run_until(const std::function<bool()>& condition, const std::function<void()>& slow_down);
 
  private:

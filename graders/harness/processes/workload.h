@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "graders/harness/calls.h"
-#include "graders/harness/graded_test.h"
+#include "graders/harness/fail_as.h"
 #include "graders/harness/node_lists.h"
 #include "graders/harness/processes/processes.h"
 
@@ -68,9 +68,10 @@ class Workload {
   /// this.
   void wait_until(const std::function<bool()>& condition, const std::string& what) {
     if (processes_.run_until(condition, [this] { slow_down(); })) return;
-    fail(fmt::format(
-        "expected that {} within 30 s, because all processes run and are connected ({})", what,
-        rule_));
+    fail_as(FailureKind::missed_limit,
+            fmt::format(
+                "expected that {} within 30 s, because all processes run and are connected ({})",
+                what, rule_));
   }
 
  private:

@@ -235,6 +235,22 @@ std::vector<std::string> failure_messages(const Report& report, const SandboxRes
   return messages;
 }
 
+FailureKind kind_of_failure(const Report& report, const SandboxResult& result,
+                            const Limits& limits) {
+  if (report.audit.length > 0) return FailureKind::crash;
+  // A run that has already failed is judged by that failure, whatever happens while we shrink it.
+  if (report.failure_before_shrinking.length > 0) return report.failure_kind;
+
+  if (is_too_slow(result, limits) || result.hit_output_limit) {
+    return report.failures.count > 0 ? report.failure_kind.load() : FailureKind::missed_limit;
+  }
+
+  // Outside a handler, we can't tell an endless loop from slow code, so the test's claim decides.
+  const bool may_be_slow = result.hit_wall_limit || is_out_of_cpu(result, limits);
+  if (may_be_slow || abnormal_exit(report, result, limits).empty()) return report.failure_kind;
+  return FailureKind::crash;
+}
+
 void look_for_memory_errors(const Report& report, Outcome& outcome) {
   const bool shows_freed = contains_poison(outcome, poison::freed);
   outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
@@ -268,6 +284,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
         "variable.");
   }
   outcome.passed = outcome.messages.empty();
+  outcome.failure_kind = kind_of_failure(report, result, limits);
 
   // The verdict is settled. Everything below only explains it.
   const bool in_fork =
@@ -331,7 +348,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, step
                                    steps_after_failure, printed, trace_file, events, fingerprint,
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
                                    audit, no_result, suspects_memory, can_be_played, story, retold,
-                                   can_shrink)
+                                   can_shrink, failure_kind)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

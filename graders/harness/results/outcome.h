@@ -35,6 +35,7 @@ struct Outcome {
   bool can_shrink = false;                 // the failure allows its schedule to be shrunk
   bool suspects_memory = false;            // the address sanitizer may explain the failure
   Violation violation = {};                // structured form of the first failure message
+  FailureKind failure_kind = {};           // meaningful only after a failure
   std::string exhausted = {};              // error message if the memory or output limit was hit
   std::string audit = {};                  // audit finding, if any
   double seconds = 0;

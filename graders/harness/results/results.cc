@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 
+#include "runtime/support/builtin_properties.h"
 #include "runtime/support/missing_code.h"
 
 namespace octet::grading {
@@ -21,7 +22,34 @@ Tally sum_of_parts(const Results& results, bool challenge) {
   return sum;
 }
 
+/// Whether a message cites a rule of a lesson, as opposed to a section of a paper or nothing.
+bool cites_lesson(const std::string& message) {
+  const std::string rule = cited_rule(message);
+  return !rule.empty() && !rule.starts_with("§");
+}
+
+bool has_crashed(const TestResult& result) {
+  const Outcome& outcome = result.outcome;
+  return outcome.failure_kind == FailureKind::crash ||
+         outcome.violation.property == handler_property || !missing_code(result).empty();
+}
+
 }  // namespace
+
+bool TestResult::triggers_cap() const {
+  if (passed() || registered.part->safety.empty()) return false;
+  if (has_crashed(*this)) return true;
+  if (outcome.failure_kind == FailureKind::missed_limit) return false;
+
+  // In a simulated run, the citation can be in the name of the property instead.
+  std::vector<std::string> failures = outcome.messages;
+  if (!failures.empty()) failures.front() += outcome.violation.property;
+  if (std::ranges::none_of(failures, cites_lesson)) return registered.is_safety_test();
+
+  const std::vector<std::string> rules = registered.safety_rules();
+  return std::ranges::any_of(
+      failures, [&](const std::string& failure) { return cites_safety_rule(failure, rules); });
+}
 
 const TestResult* Results::first_test(const Part& part) const {
   const auto is_of_part = [&](const TestResult& result) { return result.registered.part == &part; };
@@ -104,8 +132,12 @@ std::string why_capped(const Results& results, const Part& part) {
   const auto unsafe = std::ranges::find_if(results.tests, [&](const TestResult& result) {
     return result.registered.part == &part && result.triggers_cap();
   });
-  return fmt::format("Part {} earns at most {}% until safety test {} passes.", part.id,
-                     results.safety_cap, unsafe->registered.name());
+
+  const char* reason = has_crashed(*unsafe) ? "crashes" : "violates a safety rule";
+  if (!missing_code(*unsafe).empty()) reason = "is unfinished";
+  if (unsafe->has_finding()) reason = "fails the audit";
+  return fmt::format("Part {} earns at most {}% because the solution {} in {}.", part.id,
+                     results.safety_cap, reason, unsafe->registered.name());
 }
 
 const char* to_string(PartState state) {

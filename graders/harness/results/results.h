@@ -26,8 +26,11 @@ struct TestResult {
   bool is_withdrawn = false;  // passed, but forfeited because the part failed the audit
 
   bool passed() const { return outcome.passed; }
-  bool triggers_cap() const { return !passed() && registered.is_safety_test(); }
   bool has_finding() const { return !outcome.audit.empty(); }
+
+  /// Whether this result caps the part's score. A violation of a safety rule does so in any test,
+  /// and so does a crash, which could hide one. A missed deadline or limit never does.
+  bool triggers_cap() const;
 };
 
 /// Score totals for the selected tests of one or more parts.
@@ -36,7 +39,7 @@ struct Tally {
   Points max = {};  // score if every selected test passed
   int tests = 0;
   int passed = 0;
-  bool is_capped = false;  // a failed safety test has lowered the score of this part
+  bool is_capped = false;  // the safety cap has lowered the score of this part
 
   bool is_full() const { return passed == tests; }
 };

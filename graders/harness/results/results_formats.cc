@@ -122,6 +122,7 @@ std::string to_json(const Results& results) {
                              {"messages", result.outcome.messages},
                              {"violation", nlohmann::json(result.outcome.violation)},
                              {"is_safety_test", result.registered.is_safety_test()},
+                             {"triggers_cap", result.triggers_cap()},
                              {"missing_code", missing_code(result)},
                              {"exhausted", result.outcome.exhausted},
                              {"trace", result.outcome.trace},

@@ -17,4 +17,8 @@ struct Violation {
 /// Returns the first rule that `text` cites in parentheses, as in "(4b.3)", or "".
 std::string cited_rule(const std::string& text);
 
+/// Whether the first rule that `text` cites is one of `safety_rules`, or the citation refers to the
+/// safety half of a rule that also demands progress, as in "(3e.6, safety)".
+bool cites_safety_rule(const std::string& text, const std::vector<std::string>& safety_rules);
+
 }  // namespace octet::grading

@@ -227,6 +227,13 @@ int print_usage_error(const Stage& stage, const char* why, const char* where_to_
   return usage_error;
 }
 
+TestInvocation with_safety_rules(TestInvocation invocation, const Stage& stage) {
+  for (const RegisteredTest& test : assign_to_parts(stage, graded_tests())) {
+    if (test.name() == invocation.test) invocation.safety_rules = test.safety_rules();
+  }
+  return invocation;
+}
+
 }  // namespace
 
 int grade(Stage stage, int argc, char** argv) {
@@ -237,7 +244,7 @@ int grade(Stage stage, int argc, char** argv) {
   if (!options.run_one.worker.empty()) hide_arguments(argc, argv);
   if (!options.run_one.test.empty()) {
     if (sealing != nullptr) isolate_network(options.run_one.worker);
-    run_in_this_process(options.run_one);
+    run_in_this_process(with_safety_rules(options.run_one, stage));
   }
 
   if (const std::string error = find_error(stage, graded_tests());

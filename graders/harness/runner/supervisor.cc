@@ -125,7 +125,8 @@ TestRun run_test_process(const TestInvocation& invocation, const Limits& limits)
 
 bool may_be_disturbed(const TestRun& run, const Limits& limits) {
   if (run.outcome.passed) return false;
-  return run.report->test_process == 0 || run.result.lost_folder ||
+  const bool has_missed_deadline = (run.report->needs & static_cast<unsigned>(Need::speed)) != 0;
+  return run.report->test_process == 0 || run.result.lost_folder || has_missed_deadline ||
          std::ranges::any_of(run.outcome.messages, suggests_disturbance) ||
          (run.mentions("bad_alloc") && has_used_little_memory(limits));
 }

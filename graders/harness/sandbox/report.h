@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "graders/harness/sandbox/failure_kind.h"
 #include "graders/harness/sandbox/memory/allocation_watch.h"
 #include "graders/harness/sandbox/test_limits.h"
 #include "runtime/sim/progress.h"
@@ -91,6 +92,7 @@ struct Report {
   Message retold;                           // portion of the first failure that `story` repeats
   std::atomic<bool> can_shrink;             // see world/shrunk_run.h
   HeadTailBuffer<Message, 8, 8> failures;
+  std::atomic<FailureKind> failure_kind;
   Line property;  // this and the next two describe the first failure (results/violation.h)
   HeadTailBuffer<std::uint32_t, 8, 8> nodes;
   HeadTailBuffer<Line, 8, 8> values;

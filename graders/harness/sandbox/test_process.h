@@ -33,6 +33,8 @@ struct TestInvocation {
   std::uint64_t fatal_handler = 0;
   std::string program = {};              // executable with the test; empty for this one
   std::vector<std::string> worker = {};  // command that starts a worker; empty unless sealed
+  /// The rules whose violation in this test caps the score. The test process fills them in.
+  std::vector<std::string> safety_rules = {};
 };
 
 /// Returns this test process's invocation, or a default one in other processes.

@@ -8,7 +8,7 @@
 namespace octet::grading {
 namespace {
 
-const std::vector<GradedTest> five_tests = {{"A", "SafeReads", 1, "reads"},
+const std::vector<GradedTest> five_tests = {{"A", "SafeReads", 1, "reads (7a.3)"},
                                             {"A", "SafeWrites", 4, "writes"},
                                             {"A", "Fast", 1, "speed"},
                                             {"A", "Live", 2, "progress"},
@@ -22,7 +22,7 @@ const Stage capped_stage{.number = 7,
                                     .points = 10,
                                     .suites = {"A"},
                                     .weights = {{"all", 10}},
-                                    .safety = {"A.Safe*"}}}};
+                                    .safety = {"A.Safe*", "2", "6b.1"}}}};
 
 /// Builds results in which the tests in `failing` end with `outcome` and the others pass.
 Results failing_with(TestSet failing, const Outcome& outcome = {}) {
@@ -35,11 +35,15 @@ Results failing_with(TestSet failing, const Outcome& outcome = {}) {
   return results;
 }
 
-TEST(SafetyCap, AFailedSafetyTestCapsThePartAndTheScorecardSaysSo) {
+constexpr TestSet safety_test = 0b00001;
+constexpr TestSet other_test = 0b00100;
+
+TEST(SafetyCap, AViolationCapsThePartAndTheScorecardSaysSo) {
   EXPECT_PRED_FORMAT2(
       testing::IsSubstring,
-      "Part 7a earns at most 70% until safety test A.SafeReads passes.\nscore: 7/10\n",
-      scorecard(failing_with(0b00001), {}));
+      "Part 7a earns at most 70% because the solution violates a safety rule in A.SafeReads.\n"
+      "score: 7/10\n",
+      scorecard(failing_with(safety_test), {}));
 }
 
 TEST(SafetyCap, ALowerScoreStaysAsItIs) {
@@ -48,17 +52,43 @@ TEST(SafetyCap, ALowerScoreStaysAsItIs) {
   EXPECT_EQ(why_capped(results, results.stage->parts[0]), "");
 }
 
-TEST(SafetyCap, OtherTestsCostOnlyTheirWeight) {
-  EXPECT_EQ(failing_with(0b00100).core().score, 9);
+TEST(SafetyCap, AViolationCapsInAnyTest) {
+  for (const char* message : {"lost (7a.2)", "lost (7a.2, 7a.1)", "lost (6b.1)", "(7a.4, safety)"})
+    EXPECT_EQ(failing_with(other_test, {.messages = {message}}).core().score, 7) << message;
 }
 
-TEST(SafetyCap, TheScoreDependsOnlyOnWhichTestsPass) {
-  for (const Outcome& outcome :
-       {Outcome{.violation = {.rule = "7a.1"}}, Outcome{.violation = {"7a.1", handler_property}},
-        Outcome{.exhausted = "CPU time"}}) {
-    for (unsigned failing = 0; failing <= 0b11111; ++failing)
-      EXPECT_EQ(failing_with(failing, outcome).core().score, failing_with(failing).core().score);
+TEST(SafetyCap, AnEarlierMessageDoesNotHideAViolation) {
+  EXPECT_EQ(failing_with(other_test, {.messages = {"(7a.1)", "(7a.2)"}}).core().score, 7);
+}
+
+TEST(SafetyCap, OtherRulesCostOnlyTheTestsWeight) {
+  for (const TestSet test : {safety_test, other_test}) {
+    for (const char* message : {"too many (7a.1)", "too many (7a.1, 7a.2)"})
+      EXPECT_EQ(failing_with(test, {.messages = {message}}).core().score, 9) << message;
   }
+}
+
+TEST(SafetyCap, AMissedLimitNeverCaps) {
+  const Outcome late{.messages = {"no reply (7a.2)"}, .failure_kind = FailureKind::missed_limit};
+  EXPECT_EQ(failing_with(safety_test, late).core().score, 9);
+}
+
+TEST(SafetyCap, ACrashCapsInAnyTest) {
+  for (const Outcome& crash : {Outcome{.failure_kind = FailureKind::crash},
+                               Outcome{.violation = {.property = handler_property}},
+                               Outcome{.messages = {"not written yet: raft.cc:12"}}}) {
+    EXPECT_EQ(failing_with(other_test, crash).core().score, 7);
+  }
+}
+
+TEST(SafetyCap, TheClaimDecidesIfAMessageCitesNoRule) {
+  EXPECT_EQ(failing_with(safety_test, {.messages = {"wrong"}}).core().score, 7);
+  EXPECT_EQ(failing_with(other_test, {.messages = {"wrong"}}).core().score, 9);
+}
+
+TEST(SafetyCap, NamingATestAddsItsRulesOnlyThere) {
+  EXPECT_EQ(failing_with(safety_test, {.messages = {"stale (7a.3)"}}).core().score, 7);
+  EXPECT_EQ(failing_with(other_test, {.messages = {"stale (7a.3)"}}).core().score, 9);
 }
 
 TEST(SafetyCap, PassingAnotherTestNeverLowersTheScore) {

@@ -1,6 +1,10 @@
 #include "graders/harness/world/simulate.h"
 
+#include <memory>
+#include <optional>
+
 #include "graders/harness/graded_test.h"
+#include "graders/harness/results/violation.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/world/guard.h"
@@ -8,10 +12,15 @@
 #include "graders/harness/world/shrunk_run.h"
 #include "runtime/minimize/minimize.h"
 #include "runtime/random.h"
+#include "runtime/sim/timeout.h"
 #include "runtime/sim/work.h"
 
 namespace octet::grading {
 namespace {
+
+/// How many events we spend on runs that fail harmlessly, which can be far longer than those that
+/// pass. This amounts to a second or two.
+constexpr std::uint64_t max_failed_events = 300'000;
 
 std::uint64_t seed_of(std::uint64_t run) {
   // Read the seed directly, because calling seed() would mark the test as randomized.
@@ -27,17 +36,41 @@ std::uint64_t handlers_so_far() {
   return report() != nullptr ? report()->progress.handlers : 0;
 }
 
-void run_once(const Experiment& experiment, bool is_first) {
-  const std::uint64_t handlers = handlers_so_far();
-  sim::World world(experiment.seed, experiment.options);
+/// A finished run, with everything that a report needs in case it has failed.
+struct Run {
+  Experiment experiment;
+  std::unique_ptr<sim::World> world;
+  std::uint64_t earlier_handlers = 0;  // handler calls in this process before the run began
+  bool has_timed_out = false;
+};
+
+Run run_once(const Experiment& experiment) {
+  Run run{.experiment = experiment,
+          .world = std::make_unique<sim::World>(experiment.seed, experiment.options),
+          .earlier_handlers = handlers_so_far()};
+
   sim::work_so_far() = {.runs = 1};
-  experiment.play(world);
+  experiment.play(*run.world);
   if (report() != nullptr) report()->work += sim::work_so_far();
 
-  const bool is_crash_replay = current_invocation().fatal_handler != 0 && !world.failure().empty();
-  if (is_crash_replay) report_without_shrinking(experiment, world, handlers, max_trace_events);
-  if (is_first) note_fingerprint(world.fingerprint());
-  if (!world.failure().empty()) report_failure(experiment, world);
+  run.has_timed_out = sim::has_timed_out;
+  return run;
+}
+
+/// Whether the run that has just failed shows a crash or a violation of a safety rule.
+bool does_harm(const Run& run) {
+  const FailureKind kind = kind_of_failure(*run.world, run.experiment.options);
+  if (kind != FailureKind::wrong_result) return kind == FailureKind::crash;
+  return cites_safety_rule(run.world->failure() + run.world->property(),
+                           current_invocation().safety_rules);
+}
+
+[[noreturn]] void report_failed_run(const Run& run) {
+  sim::has_timed_out = run.has_timed_out;
+  if (current_invocation().fatal_handler != 0) {
+    report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, max_trace_events);
+  }
+  report_failure(run.experiment, *run.world);
 }
 
 }  // namespace
@@ -56,7 +89,25 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
     return;
   }
 
-  for (std::uint64_t run = 0; run < trial.runs; ++run) run_once(experiment_of(run), run == 0);
+  // After a harmless failure, we go on to look for a harmful one. Otherwise, a missed deadline
+  // could hide a safety violation, and fixing the former would lower the score.
+  const TestInvocation& invocation = current_invocation();
+  const bool looks_for_harm = !invocation.verdict_only && !invocation.safety_rules.empty();
+  std::optional<Run> first_failed;
+  std::uint64_t failed_events = 0;
+
+  for (std::uint64_t i = 0; i < trial.runs && failed_events < max_failed_events; ++i) {
+    Run run = run_once(experiment_of(i));
+    const bool is_crash_replay = invocation.fatal_handler != 0;
+    if (i == 0 && !is_crash_replay) note_fingerprint(run.world->fingerprint());
+    if (run.world->failure().empty()) continue;
+    if (!looks_for_harm || does_harm(run)) report_failed_run(run);
+
+    failed_events += run.world->events();
+    if (!first_failed) first_failed = std::move(run);
+  }
+
+  if (first_failed) report_failed_run(*first_failed);
   keep_passing(experiment_of(0));
 }
 

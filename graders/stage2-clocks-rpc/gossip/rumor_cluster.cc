@@ -130,8 +130,9 @@ void RumorCluster::expect_delivered_once() const {
       if (times > 1) {
         world_.fail(
             "each process reports a rumor once",
-            describe("process {} must report a rumor once, but reports it {} times: {} (2g.1)", id,
-                     times, shown(rumor)));
+            describe(
+                "process {} must report a rumor once, but reports it {} times: {} (2g.1, safety)",
+                id, times, shown(rumor)));
       }
     }
   }

@@ -171,12 +171,14 @@ std::string RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
   });
   if (latest == calls.rend()) {
     return fmt::format(
-        "client {} reported an outcome for call {}, but the application made no such call (2c.8)",
+        "client {} reported an outcome for call {}, but the application made no such call (2c.8, "
+        "safety)",
         client.value, tag);
   }
   if (latest->end) {
-    return fmt::format("the outcome of {} must be reported once, but it was reported twice (2c.8)",
-                       name_of(*latest));
+    return fmt::format(
+        "the outcome of {} must be reported once, but it was reported twice (2c.8, safety)",
+        name_of(*latest));
   }
   return fmt::format(
       "{} was made before the client restarted, but the new incarnation reported an outcome for it "

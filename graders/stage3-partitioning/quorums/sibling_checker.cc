@@ -90,7 +90,8 @@ Description SiblingChecker::end_read(const Request& request, const GetResult& go
     if (place == key.by_value.end()) return shows_unwritten(value);
     Write& write = key.writes[place->second];
     write.was_read = true;
-    if (write.has_failed) return "it shows " + in_quotes(value) + ", whose write had Failed (3e.6)";
+    if (write.has_failed)
+      return "it shows " + in_quotes(value) + ", whose write had Failed (3e.6, safety)";
     if (!shown.insert(place->second).second) {
       return "it shows " + in_quotes(value) +
              " twice, although that value was written only once (3e.5)";

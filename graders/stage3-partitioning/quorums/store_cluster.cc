@@ -164,9 +164,10 @@ std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
 void StoreCluster::on_output(NodeId node, const Output& output) {
   const auto request = calls_.end(node, number_of(output), output);
   if (!request) {
-    world_.fail("each request ends exactly once (3e.6)",
-                describe("node {} responds with {}, but has no such request in flight (3e.6)", node,
-                         to_string(output)));
+    world_.fail(
+        "each request ends exactly once (3e.6)",
+        describe("node {} responds with {}, but has no such request in flight (3e.6, safety)", node,
+                 to_string(output)));
     return;
   }
 

@@ -47,7 +47,7 @@ std::string check_slot_is_held(const Snapshot& at) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->held.contains(Slot{0})) return "";
   }
-  return "a server must hold slot 0, but all servers are up and none does (3b.4)";
+  return "a server must hold slot 0, but all servers are up and none does (3b.4, safety)";
 }
 
 model_checker::GivenInput append(NodeId server, std::uint64_t number) {

@@ -11,7 +11,7 @@
 #include <csignal>
 #include <system_error>
 
-#include "graders/harness/graded_test.h"
+#include "graders/harness/fail_as.h"
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
@@ -133,8 +133,9 @@ void Attempt::wait() {
   if (!has_ended_) return;
 
   if (WIFSIGNALED(status)) {
-    grading::fail("a task must return or throw, but it was killed by " +
-                  grading::signal_name(WTERMSIG(status)) + " (6a.8)");
+    grading::fail_as(grading::FailureKind::crash,
+                     "a task must return or throw, but it was killed by " +
+                         grading::signal_name(WTERMSIG(status)) + " (6a.8)");
   }
 
   if (WEXITSTATUS(status) == exit_returned) return;

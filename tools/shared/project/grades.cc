@@ -18,7 +18,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TestResult, name, part, passed, 
                                                 part_state, claim, seed, fingerprint, seconds, work,
                                                 output, messages, trace, steps, violation,
                                                 missing_code, exhausted, suspects_memory, printed,
-                                                trace_file, is_safety_test)
+                                                trace_file, triggers_cap)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PartWeights, id, points, weights, hidden_weight, challenge)
 
 namespace {
@@ -54,7 +54,7 @@ Points Grade::score_of(const std::string& id) const {
 const TestResult* Grade::capped_by(const std::string& id) const {
   const auto part = std::ranges::find(parts, id, &PartWeights::id);
   const auto unsafe = std::ranges::find_if(tests, [&](const TestResult& test) {
-    return test.part == id && test.is_safety_test && !test.passed;
+    return test.part == id && test.triggers_cap && !test.passed;
   });
   if (part == parts.end() || unsafe == tests.end()) return nullptr;
 
@@ -105,6 +105,12 @@ void from_json(const nlohmann::json& json, Grade& grade) {
 
   grade = {.stage = json.value("stage", 0), .complete = json.value("complete", true)};
   tests.get_to(grade.tests);
+  // A grade that was stored without this field keeps its score until the work is graded again.
+  for (std::size_t i = 0; i < tests.size(); ++i) {
+    if (!tests[i].contains("triggers_cap"))
+      grade.tests[i].triggers_cap = tests[i].value("is_safety_test", false);
+  }
+
   json.at("parts").get_to(grade.parts);
   grade.options = json.value("options", "");
   grade.safety_cap = json.value("safety_cap", grade.safety_cap);

@@ -47,7 +47,7 @@ struct TestResult {
   bool suspects_memory = false;
   std::string printed = {};
   std::string trace_file = {};
-  bool is_safety_test = false;
+  bool triggers_cap = false;  // the failure shows a safety violation or a crash
 
   std::string first_message() const { return messages.empty() ? "" : messages.front(); }
 
@@ -82,7 +82,7 @@ struct Grade {
   /// The points of a part that only hidden tests can earn.
   Points hidden_points(const std::string& part) const;
 
-  /// The failed safety test that has lowered the score of a part, or null.
+  /// The failed test whose safety cap has lowered the score of a part, or null.
   const TestResult* capped_by(const std::string& part) const;
 
   bool has_tests_of(const std::string& part) const;

@@ -90,7 +90,7 @@ struct Course {
   bool hints = true;                         // whether releases support ./lab hint
   bool leaderboard = false;                  // whether the class report ranks the measures
   bool tutor_instructions = false;           // whether releases tell AI assistants to tutor
-  /// The most that a part can earn if a safety test fails, in percent of its points; 100 disables
+  /// The most that a part can earn after a safety violation, in percent of its points; 100 disables
   /// the cap.
   int safety_cap = grading::default_safety_cap;
 

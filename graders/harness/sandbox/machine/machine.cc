@@ -93,6 +93,33 @@ void probe_system_calls() {
   throw std::runtime_error("system calls are too slow for the limits on CPU time");
 }
 
+/// Checks that a process gets at least half of a core.
+void probe_processor_load() {
+  constexpr std::chrono::milliseconds work{200};
+  const auto deadline = std::chrono::steady_clock::now() + 2 * work;
+  const auto before = cpu_time_of(getpid());
+
+  while (cpu_time_of(getpid()) - before < work) {
+    if (std::chrono::steady_clock::now() < deadline) continue;
+    throw std::runtime_error("the processors are too busy to judge a deadline in real time");
+  }
+}
+
+/// Checks that small writes become durable about as fast as on an idle spinning disk.
+void probe_disk_load() {
+  constexpr int count = 10;
+  constexpr std::chrono::milliseconds max_each{50};
+  const auto deadline = std::chrono::steady_clock::now() + count * max_each;
+
+  const TemporaryFolder folder;
+  const Descriptor file(creat((folder.path() / "probe").c_str(), 0600));
+  for (int i = 0; i < count; ++i) {
+    const bool is_durable = file.write_all("x") && fsync(file.number()) == 0;
+    if (is_durable && std::chrono::steady_clock::now() < deadline) continue;
+    throw std::runtime_error("the disk is too busy to judge a deadline in real time");
+  }
+}
+
 }  // namespace
 
 void depend_on(Need need) {
@@ -114,6 +141,10 @@ void probe_machine(const Symptoms& symptoms) {
   probe_processes();
   if (needs(Need::sockets) || needs(Need::large_files)) probe_descriptors();
   if (symptoms.has_timed_out) probe_system_calls();
+
+  // A test's own time limit discounts waiting for a processor, but not waiting for the disk.
+  if (needs(Need::speed)) probe_processor_load();
+  if (needs(Need::speed) || (symptoms.has_timed_out && needs(Need::large_files))) probe_disk_load();
 }
 
 }  // namespace octet::grading

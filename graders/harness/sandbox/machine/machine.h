@@ -8,7 +8,12 @@
 namespace octet::grading {
 
 /// Machine capabilities that some tests require.
-enum class Need : unsigned { sockets = 1, memory_counters = 2, large_files = 4 };
+enum class Need : unsigned {
+  sockets = 1,
+  memory_counters = 2,
+  large_files = 4,
+  speed = 8,  // a processor and a disk without long queues; for a test that has missed a deadline
+};
 
 /// Records that the running test's verdict depends on `need`.
 void depend_on(Need need);

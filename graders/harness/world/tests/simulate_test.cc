@@ -47,6 +47,12 @@ bool contains(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
 
+TEST(Simulate, AMissedDeadlineNeitherCapsTheScoreNorHidesAViolation) {
+  EXPECT_EQ(whole().tests.at("Harm.OnlyLate")["triggers_cap"], false);
+  EXPECT_EQ(whole().tests.at("Harm.LateAndThenWrong")["triggers_cap"], true);
+  EXPECT_TRUE(contains(output("Harm.LateAndThenWrong"), "the reply is wrong"));
+}
+
 TEST(Simulate, OnlyAFailureOfLivenessFollowsTheNodeThatIsStuck) {
   for (const char* words :
        {"node 2 seems to be stuck", "it has received nothing since", "never sent again",

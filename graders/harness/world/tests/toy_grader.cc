@@ -200,6 +200,23 @@ GRADED_TEST(Hangs, SpinsInALaterRun, 2, "a handler hangs in one run of many") {
   });
 }
 
+void wait_in_vain(sim::World& world) {
+  play_toys(world, {});
+  if (!world.run_until([] { return false; }, 1s)) fail("no reply has come (9d.1)");
+}
+
+GRADED_TEST(Harm, OnlyLate, 1, "every run misses a deadline (9d.1)") {
+  simulate({.runs = 3}, wait_in_vain);
+}
+
+GRADED_TEST(Harm, LateAndThenWrong, 1, "the first run misses a deadline, and the next is wrong") {
+  simulate({.runs = 3}, [](sim::World& world) {
+    if (world.seed() == seed()) wait_in_vain(world);
+    play_toys(world, {});
+    fail("the reply is wrong (9d.1)");
+  });
+}
+
 GRADED_TEST(Hangs, IsOnlySlow, 1, "handlers return, but use up the test's time") {
   const rlimit seconds{.rlim_cur = 1, .rlim_max = 5};
   setrlimit(RLIMIT_CPU, &seconds);
@@ -233,6 +250,7 @@ int main(int argc, char** argv) {
       .parts = {
           {.id = "9a", .title = "Good", .points = 10, .suites = {"Passes"}},
           {.id = "9b", .title = "Bad", .points = 90, .suites = {"Fails"}},
-          {.id = "9c", .title = "Endless", .points = 8, .suites = {"Hangs"}, .challenge = true}}};
+          {.id = "9c", .title = "Endless", .points = 8, .suites = {"Hangs"}, .challenge = true},
+          {.id = "9d", .title = "Harmful", .points = 2, .suites = {"Harm"}, .safety = {"1"}}}};
   return grade(stage, argc, argv);
 }

@@ -18,8 +18,8 @@ std::string scorecard(const Class& all, const GradedStudent& student) {
     const double score = student.score_of(part);
     std::string remark = part.challenge ? "bonus " : "";
     if (student.grade().capped_by(part.id) != nullptr) {
-      remark +=
-          fmt::format("capped at {}% because a safety test fails", student.grade().safety_cap);
+      remark += fmt::format("capped at {}% because of a safety violation or a crash",
+                            student.grade().safety_cap);
     }
     rows += fmt::format("<tr><td>{} {}<td>{}<td class='number'>{} of {}<td>{}\n", part.id,
                         xml_escaped(part.title), share_bar(score / part.points), score, part.points,

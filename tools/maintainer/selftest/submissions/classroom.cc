@@ -195,7 +195,7 @@ Checks check_class(const Request& request) {
   Checks checks = {
       check_text("a nested archive is graded", sample.row_of("gül"), "gül,40,0,22,8,"),
       check_text("a student can rename a starter file", sample.row_of("hana"), "hana,40,0,22,8,"),
-      check_text("a failed safety test caps the score of its part", sample.row_of("bob"),
+      check_text("a safety violation caps the score of its part", sample.row_of("bob"),
                  "bob,33.4,0,15.4,8,"),
       check_text("a compile error is reported", sample.row_of("cem"),
                  ",does not compile: clocks/lamport_clock.cc:"),
