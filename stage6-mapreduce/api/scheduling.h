@@ -40,7 +40,7 @@ struct Task {
 /// Sent once by the application to start the job.
 struct StartJob {
   /// For each map task, the workers that store the input locally (6b.4), although they might be
-  /// down or never appear. If there are no map tasks, the reduce tasks start immediately.
+  /// down or never appear, and a set can be empty. Without map tasks, reduce tasks start at once.
   std::vector<std::set<NodeId>> splits;
   std::uint32_t reduce_tasks = 1;  // at least 1
   bool operator==(const StartJob&) const = default;

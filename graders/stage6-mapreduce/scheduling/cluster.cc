@@ -63,8 +63,12 @@ Cluster::Cluster(sim::World& world, const Workload& load)
   });
 }
 
+NodeId Cluster::id_of_worker(std::size_t index) const {
+  return load_.first_id + static_cast<std::uint32_t>(37 * index % 101);
+}
+
 NodeId Cluster::add_worker() {
-  const NodeId id = load_.first_id + static_cast<std::uint32_t>(37 * workers_.size() % 101);
+  const NodeId id = id_of_worker(workers_.size());
   workers_.push_back(id);
   world_.add(id, [config = config_] { return grading::audited<make_worker>(config); });
   world_.listen<WorkerOutput>(id, [this, id](const WorkerOutput& output) {
@@ -77,8 +81,20 @@ NodeId Cluster::add_worker() {
   return id;
 }
 
+/// A worker may wait for worker_timeout before each task whose input it lacks (6b.4). The time
+/// limits have room for that only if tasks are long, so all workers store the input of short ones.
+std::set<NodeId> Cluster::default_holders() const {
+  constexpr int timeouts_per_long_task = 4;
+  if (load_.task_time >= timeouts_per_long_task * load_.worker_timeout) return {};
+
+  constexpr std::size_t max_newcomers = 2;
+  std::set<NodeId> holders;
+  for (std::size_t i = 0; i < workers_.size() + max_newcomers; ++i) holders.insert(id_of_worker(i));
+  return holders;
+}
+
 void Cluster::start_job(std::vector<std::set<NodeId>> splits) {
-  splits.resize(load_.maps);
+  splits.resize(load_.maps, default_holders());
   splits_ = splits;
   map_attempts_.resize(load_.maps);
   world_.input(coordinator, CoordinatorInput(StartJob{std::move(splits), load_.reduces}));
@@ -225,8 +241,9 @@ void Cluster::release(NodeId worker) {
   released_[worker] = world_.incarnation(worker);
   if (running(worker) != nullptr) grading::mark("a worker is released during a task");
   if (outcome_) return;
-  world_.fail("workers stay until the end", describe("{} says that the job is over, but {} (6b.8)",
-                                                     to_string(worker), find_obstacle().what));
+  world_.fail("workers stay until the end",
+              describe("{} says that the job is over, but {} (6b.8, safety)", to_string(worker),
+                       find_obstacle().what));
 }
 
 void Cluster::on_job_end(const CoordinatorOutput& output) {
@@ -254,7 +271,7 @@ Description Cluster::check_outcome(const JobFailed& failed) const {
   if (failures(failed.task) >= config_.max_failures) return "";
   return describe(
       "the coordinator reports that {} has failed, but the user's function has failed fewer than "
-      "{} times in that task (6b.7)",
+      "{} times in that task (6b.7, safety)",
       to_string(failed.task), config_.max_failures);
 }
 

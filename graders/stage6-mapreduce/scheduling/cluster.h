@@ -131,6 +131,9 @@ class Cluster {
   };
 
   // The environment of a worker.
+  NodeId id_of_worker(std::size_t index) const;
+  std::set<NodeId> default_holders() const;
+
   void execute(NodeId worker, const Execute& what);
   Description check_execute(NodeId worker, const Execute& what) const;
   Description check_sources(const Execute& what) const;

@@ -49,7 +49,8 @@ Description wrong_end(const model_checker::Snapshot& at) {
   if (outputs.empty()) return "";
   if (outputs.size() > 1) return "the coordinator reports the end of the job twice (6b.2)";
   const auto* const done = std::get_if<JobDone>(&outputs.front());
-  if (done == nullptr) return "the coordinator reports JobFailed, but no task has failed (6b.7)";
+  if (done == nullptr)
+    return "the coordinator reports JobFailed, but no task has failed (6b.7, safety)";
   if (done->records == 3 * records_of_each_task) return "";
   return describe(
       "the coordinator reports {} records, but the three tasks have read {} each (6b.2)",

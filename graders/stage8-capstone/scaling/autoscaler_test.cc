@@ -17,6 +17,9 @@ using namespace std::chrono_literals;
 /// We repeat each scenario with sizes drawn from the seed, so that a hard-coded result cannot pass.
 constexpr int rounds = 12;
 
+/// How long an autoscaler that smooths the load may take to respond to a rise (8h.4).
+constexpr auto max_reaction_time = 5min;
+
 std::uint32_t between(Random& random, std::uint32_t low, std::uint32_t high) {
   return low + static_cast<std::uint32_t>(random.below(high - low + 1));
 }
@@ -212,7 +215,8 @@ GRADED_TEST(Autoscaler, SilenceKeepsStartingServers, 1,
     growing.running = before;
 
     const auto load = [&](auto) { return before * 0.5; };
-    growing.run(15s, load);
+    const Clock::time_point deadline = growing.now + max_reaction_time;
+    while (growing.starting.empty() && growing.now < deadline) growing.run(15s, load);
     require(
         !growing.starting.empty() && growing.starting.size() <= before + 1,
         "the load needs {} servers, but the autoscaler added {} to the {} already running (8h.2)",
