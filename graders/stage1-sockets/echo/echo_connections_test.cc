@@ -4,6 +4,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/bytes.h"
 #include "graders/harness/net/wire.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -223,6 +224,49 @@ GRADED_TEST(Echo, PausesEndNoConnection, 1,
   expect_pauses_to_be_allowed(server, frame("in pieces"), frame("in pieces"));
 }
 
+/// Sends one frame in pieces with a pause before each, so that only the server's reads progress.
+void trickle_in(ServerProcess& server, Wire& wire, Random& random) {
+  const std::string bytes = frame(std::string(100, 'x'));
+  std::string_view rest = bytes;
+  for (std::uint64_t pauses = 2 + random.below(3); pauses > 0; --pauses) {
+    const std::size_t size = pauses == 1 ? rest.size() : 1 + random.below(20);
+    server.advance(almost_a_minute);
+    wire.send(rest.substr(0, size));
+    rest.remove_prefix(size);
+  }
+  wire.expect(bytes);
+}
+
+/// Reads a backlog of replies after a pause, so that only the server's writes progress.
+void read_late(ServerProcess& server, Wire& wire) {
+  server.advance(almost_a_minute);
+  const std::string sent = send_until_replies_queue(server, wire);
+
+  server.advance(almost_a_minute);
+  expect_same(wire.receive(sent.size()), sent);
+}
+
+GRADED_TEST(Echo, RandomPauses, 1,
+            "a client stays connected as long as it either sends or reads once a minute (1a.6)") {
+  enum class Step { trickle_in, read_late };
+  Random random(grading::seed(), "pauses");
+  std::vector steps = {Step::trickle_in, Step::trickle_in, Step::read_late, Step::read_late};
+  grading::shuffle(steps, random);
+
+  ServerProcess server(echo_server());
+  Wire wire(server, {.receive_buffer = 4096});
+  for (const Step step : steps) {
+    if (step == Step::trickle_in) {
+      trickle_in(server, wire, random);
+    } else {
+      read_late(server, wire);
+    }
+  }
+
+  server.advance(almost_a_minute);
+  expect_echo(wire, "still there");
+}
+
 GRADED_TEST(Echo, SpuriousWakeups, 1,
             "a socket that is reported readable but has no data neither blocks the server nor ends "
             "the connection (1a.6)") {
@@ -266,6 +310,20 @@ GRADED_TEST(Echo, Backpressure, 2,
   expect_reading_to_stop(megabyte);  // catches servers that count queued replies, not bytes
 }
 
+/// Resets a connection while the server is known to be waiting in a write. An odd number of bytes
+/// is left unread, so a server that carries on after the failed write will end with a short read,
+/// whatever its buffer's size. Asio then waits for more bytes, and no event will ever come.
+void reset_during_a_write(ServerProcess& server) {
+  Wire wire(server, {.name = "client that resets during a write", .receive_buffer = 4096});
+  send_until_replies_queue(server, wire);
+  wire.send(header(10));
+  server.settle();
+
+  if (wire.unread_by_server() % 2 == 0) wire.send("x");
+  server.settle();
+  wire.reset();
+}
+
 GRADED_TEST(Echo, Resets, 1, "a reset at any moment ends only that connection (1a.7, 1a.8)") {
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
@@ -292,6 +350,7 @@ GRADED_TEST(Echo, Resets, 1, "a reset at any moment ends only that connection (1
     expect_served(server, "newcomer");
   }
 
+  reset_during_a_write(server);
   expect_echo(bystander, "still here");
   expect_descriptors(server, at_start);
   server.expect_idle();

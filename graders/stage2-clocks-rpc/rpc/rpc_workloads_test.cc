@@ -128,12 +128,17 @@ void expect_idle_nodes_with_small_disks(sim::World& world) {
   }
 }
 
-void call_with_drawn_workload(sim::World& world) {
+/// Real code treats large values differently, above limits such as a page or a datagram. These
+/// runs pay for such values by making few calls.
+constexpr grading::Magnitudes large_values = {.age = 4, .burst = 2, .bytes = 300'000};
+
+void call_with_drawn_workload(sim::World& world, bool has_large_values) {
   using enum grading::FaultKind;
   Random draws(world.seed(), "configuration");
   const std::uint64_t slowness = log_uniform(draws, 15);  // of the handler
-  grading::DrawnWorkload workload(
-      world.seed(), {.age = slowness == 1 ? 2'000U : 500U, .burst = 60, .bytes = 1'000});
+  const grading::Magnitudes many_calls = {
+      .age = slowness == 1 ? 2'000U : 500U, .burst = 60, .bytes = 1'000};
+  grading::DrawnWorkload workload(world.seed(), has_large_values ? large_values : many_calls);
 
   const Duration retry = 100ms * static_cast<int>(log_uniform(draws, 31));
   const bool is_patient = one_in(draws, 2);  // the call timeout outlasts all faults
@@ -194,7 +199,8 @@ void call_with_drawn_workload(sim::World& world) {
 GRADED_TEST(Rpc, RandomWorkloads, 1,
             "all rules and limits hold during random faults, whatever the number, size and "
             "contents of the calls (2c.1 to 2c.8)") {
-  grading::simulate({.runs = 80}, call_with_drawn_workload);
+  grading::simulate({.runs = 80}, call_with_drawn_workload, /*has_large_values=*/false);
+  grading::simulate({.runs = 40}, call_with_drawn_workload, /*has_large_values=*/true);
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "graders/harness/node_lists.h"
 #include "graders/harness/text.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/filters.h"
 #include "graders/harness/world/shadow_restart.h"
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
@@ -338,6 +339,36 @@ Description Transactions::check_shadow(NodeId participant, const ParticipantView
   return "";
 }
 
+/// Keeps a transaction in doubt at one participant by delaying another's vote, and meanwhile starts
+/// a second one there. In the other workloads, the first participant takes part in every conflict
+/// and sees only distinct values, so its lock would cover for any that is missing elsewhere.
+void Transactions::overlap_two_transactions(const std::string& key, Random& random) {
+  const NodeId shared = grading::one_of(random, participants_);
+  const NodeId late = grading::one_of(random, others(shared));
+  const auto draw_write = [&] {
+    Write write{shared, key, {}};
+    if (grading::one_in(random, 2)) write.value = value(shared, key);
+    if (grading::one_in(random, 2)) write.expected = value(shared, key);
+    return write;
+  };
+
+  const Duration delay = config_.timeout * 3 / 4;
+  world_.delay(grading::sent_by(late), delay);
+  const std::uint64_t first = begin(key, {draw_write(), {late, key, {}}});
+  world_.run_for(delay / 8);
+  const bool was_locked = is_locked(shared, key);
+
+  const std::uint64_t second = begin(key, {draw_write()});
+  world_.run_for(delay * 3 / 4);
+  const bool has_overtaken = was_locked && is_committed(second);
+
+  world_.heal();
+  wait_until_decided();
+  if (!has_overtaken || !is_committed(first)) return;
+  fail(describe("{} votes yes on transaction {}, although transaction {} has locked {} (5e.3)",
+                name(shared), second, first, in_quotes(key)));
+}
+
 void Transactions::run_drawn_workload(grading::Nemesis nemesis) {
   grading::DrawnWorkload workload(world_.seed(),
                                   {.age = 400, .burst = 31, .keys = 127, .bytes = 2'000});
@@ -368,6 +399,12 @@ void Transactions::run_drawn_workload(grading::Nemesis nemesis) {
   if (!world_.failure().empty()) return;
   for (const auto& [key, value] : world_.view<ParticipantView>(first).values)
     expect_committed(transaction_of(value), name(first) + " shows its value");
+
+  if (config_.three_phase || participants_.size() < 2) return;
+  constexpr int overlaps = 6;
+  Random random(world_.seed(), "overlaps");
+  for (int i = 0; i < overlaps && world_.failure().empty(); ++i)
+    overlap_two_transactions(workload.key(random), random);
 }
 
 }  // namespace octet::transactions::grader

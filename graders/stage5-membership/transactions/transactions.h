@@ -110,6 +110,8 @@ class Transactions {
     std::vector<NodeId> by;
   };
 
+  void overlap_two_transactions(const std::string& key, Random& random);
+
   Description record_decision(NodeId by, const Decided& decided);
   Description check_values();
   Description check_value(NodeId participant, const std::string& key, const std::string& value);
