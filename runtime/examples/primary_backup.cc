@@ -24,6 +24,9 @@ void Replica::on(const Append& append, Context& ctx) {
 void Replica::on(const Copy& copy, NodeId from, Context& ctx) {
   const bool is_next = copy.number == log_.size() + 1;
   if (is_next) log_.push_back(copy.entry);
+
+  // The order of these effects is the point of the example. An acknowledgment that precedes the
+  // persist() can leave before the entry is durable.
   if (config_.acknowledges_early) ctx.send(from, Copied{log_.size()});
   if (is_next) ctx.persist(Entry{copy.entry});
   if (!config_.acknowledges_early) ctx.send(from, Copied{log_.size()});

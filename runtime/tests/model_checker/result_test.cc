@@ -125,6 +125,7 @@ TEST(SearchResult, WhatIsConfiguredNeedNotBeInTheState) {
 TEST(SearchResult, ADiskThatCannotBeReadIsAViolation) {
   Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.persist(toy::Note{1}); }});
   model.max_crashes = 1;
+  // After the two initial nodes, a restart creates a node of another protocol.
   model.make = [made = 0, toy = model.make](NodeId id) mutable {
     return ++made > 2
                ? examples::primary_backup_model(/*acknowledges_early=*/false, /*max_crashes=*/0)

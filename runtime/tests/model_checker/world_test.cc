@@ -24,6 +24,7 @@ TEST(SearchWorld, MessagesArriveInEveryOrderOrNever) {
 /// Toy 1 emits 1 and 2, and forwards the application's response to each output to toy 2.
 Model toys_with_an_application() {
   Model model = toy::toys({.on_do = [](Toy&, int number, ToyContext& ctx) {
+    // The application responds to output n with the input 10 + n.
     if (number > 10) {
       ctx.send(2, toy::Say{number - 10});
       return;

@@ -17,7 +17,7 @@ TEST(Excerpt, KeepsChangesWithTheirCausesAndNoIdleHeartbeats) {
                  {.kind = Kind::send, .node = 1, .peer = 2, .id = 2, .cause = 6},
                  {.kind = Kind::deliver, .node = 2, .peer = 1, .id = 2, .state = "1"}}};
 
-  const Events part = excerpt(whole, 3).events;
+  const Events part = excerpt(whole, /*first=*/3).events;
   ASSERT_EQ(part.size(), 3U);
   EXPECT_EQ(part[0].name, "useful");
   EXPECT_EQ(part[1].cause, 1U);

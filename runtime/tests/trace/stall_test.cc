@@ -21,6 +21,7 @@ Trace run_with(const Events& events, const Mentions& mentions = {}) {
   return trace;
 }
 
+/// Returns a delivery after which the node's state is `count`. Changing the count is progress.
 Event gets(NodeId node, const char* name, int count = 0) {
   return {.kind = deliver,
           .node = node,

@@ -63,6 +63,7 @@ TEST(Trace, RejectsMalformedFiles) {
   EXPECT_EQ(problem_of("{\"octet_trace\":1}\n{\"state\":" + std::string(1'000'000, '[')),
             "line 2 of the trace is nested too deeply");
 
+  // A prime stride keeps the test fast and cuts the lines at varying positions.
   for (std::size_t length = 0; length + 1 < file.size(); length += 997) {
     EXPECT_NE(problem_of(file.substr(0, length)), "") << "cut off after " << length << " bytes";
   }

@@ -27,6 +27,7 @@ constexpr std::size_t number_bytes = sizeof(Number);
 
 constexpr std::size_t max_write_bytes = 64 << 10;  // soft limit per write
 
+/// Builds a payload: the request number in big-endian order, followed by the body.
 std::string number_and_body(Number number, std::string_view body) {
   std::string payload;
   payload.reserve(number_bytes + body.size());

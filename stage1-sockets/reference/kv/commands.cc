@@ -292,6 +292,7 @@ RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
   });
   if (found == std::end(command_table)) {
     if (auto reply = resp::builtin_reply<RespValue>(command)) return *std::move(reply);
+    // Quote only the beginning of the name, which a client can make arbitrarily long.
     return RespValue::make_error("ERR unknown command '" + std::string(command[0].substr(0, 64)) +
                                  "'");
   }

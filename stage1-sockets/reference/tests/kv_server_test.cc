@@ -17,6 +17,7 @@ TEST(KvServer, AbandonsThePipelineOfAClientThatResets) {
   const auto loopback = asio::ip::address_v4::loopback();
   KvServer server(io, {loopback, 0}, {});
 
+  // Sends the commands on a new connection, reads just four bytes of the reply, and disconnects.
   const auto ask = [&](const std::string& commands) {
     asio::ip::tcp::socket client(io);
     client.connect({loopback, server.port()});
@@ -29,6 +30,7 @@ TEST(KvServer, AbandonsThePipelineOfAClientThatResets) {
     return reply;
   };
 
+  // The replies add up to 30 MB, so backpressure pauses the pipeline long before its last command.
   std::string pipeline = "SET k " + std::string(12'000, 'v') + "\r\n";
   for (int i = 0; i < 2'500; ++i) pipeline += "GET k\r\n";
   ask(pipeline + "SET last v\r\n");

@@ -31,7 +31,7 @@ void Bully::hold_election(Context& ctx) {
   if (is_highest) {
     halt_all_below(ctx);
   } else {
-    ctx.set_timer(AnswerTimeout{}, 2 * config_.max_delay);
+    ctx.set_timer(AnswerTimeout{}, 2 * config_.max_delay);  // one round trip
   }
 }
 
@@ -67,6 +67,8 @@ void Bully::halt_all_below(Context& ctx) {
 void Bully::on(const Halt&, NodeId from, Context& ctx) {
   if (from > halted_by_) halted_by_ = from;
   stop(ctx);
+
+  // The sender waits two delays after its Halt, and its announcement takes a third.
   wait_for_coordinator(3 * config_.max_delay, ctx);
 }
 

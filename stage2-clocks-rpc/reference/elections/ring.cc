@@ -16,6 +16,8 @@ bool has_passed_us(const Token& token, const Context& ctx) {
 
 void Ring::start(std::span<const Protocol::Record>, Context& ctx) {
   hold_election(ctx);
+
+  // Recheck after one trip around the ring, at up to two delays per hop.
   ctx.set_timer(RecheckTimeout{}, 2 * std::ssize(config_.members) * config_.max_delay);
 }
 

@@ -60,7 +60,7 @@ void FieldWriter::blocks(Tag tag, std::span<const std::string> values) {
 }
 
 std::string FieldWriter::finish() {
-  out_.push_back('\0');
+  out_.push_back('\0');  // a key of 0 ends the message
   return std::move(out_);
 }
 

@@ -66,6 +66,7 @@ void MessageQueue::on(const Receive& receive, Context& ctx) {
 void MessageQueue::hide(std::uint64_t number, std::uint64_t receipt) {
   Message& message = messages_.at(number);
   in_flight_.erase(std::exchange(message.receipt, receipt));
+  // A receipt of 0 leaves the message visible.
   if (receipt != 0) in_flight_[receipt] = number;
 }
 

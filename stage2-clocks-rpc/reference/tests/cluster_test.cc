@@ -27,7 +27,7 @@ class TestCluster {
         io_, Setup{.program = program, .data = folder_.path(), .nodes = nodes, .first_port = port},
         [this](const std::string& line) { output_.push_back(line); });
     cluster_->start();
-    for (int id = 1; id <= nodes; ++id) await_ready(id, 1);
+    for (int id = 1; id <= nodes; ++id) await_ready(id, /*times=*/1);
   }
 
   void execute(const std::string& line) { cluster_->execute(line); }
@@ -79,7 +79,7 @@ std::vector<std::string> delivered_by(const TestCluster& cluster, int id, std::s
 }
 
 TEST(Chat, PreservesTotalOrderAcrossACrashAndAPartition) {
-  TestCluster cluster(OCTET_CHAT_NODE, 3);
+  TestCluster cluster(OCTET_CHAT_NODE, /*nodes=*/3);
   cluster.execute("input 1 one");
   cluster.execute("input 2 two");
   ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2).size() == 2; }));
@@ -88,7 +88,7 @@ TEST(Chat, PreservesTotalOrderAcrossACrashAndAPartition) {
   cluster.execute("input 1 three");
   cluster.execute("input 3 four");
   cluster.restart(2);
-  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, 2).size() == 4; }));
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, /*from=*/2).size() == 4; }));
 
   cluster.execute("cut 1 3");
   cluster.execute("input 1 five");
@@ -99,13 +99,13 @@ TEST(Chat, PreservesTotalOrderAcrossACrashAndAPartition) {
     ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, id).size() == 6; }))
         << "node " << id;
   }
-  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, 2).size() == 6; }));
+  ASSERT_TRUE(cluster.wait_until([&] { return delivered_by(cluster, 2, /*from=*/2).size() == 6; }));
   EXPECT_EQ(delivered_by(cluster, 1), delivered_by(cluster, 3));
-  EXPECT_EQ(delivered_by(cluster, 1), delivered_by(cluster, 2, 2));
+  EXPECT_EQ(delivered_by(cluster, 1), delivered_by(cluster, 2, /*from=*/2));
 }
 
 TEST(UnorderedChat, AnAnswerIsReadBeforeItsQuestion) {
-  TestCluster cluster(OCTET_UNORDERED_CHAT_NODE, 3);
+  TestCluster cluster(OCTET_UNORDERED_CHAT_NODE, /*nodes=*/3);
 
   cluster.execute("cut 1 3");
   cluster.execute("input 1 lunch?");
@@ -124,7 +124,7 @@ std::vector<std::string> results(const TestCluster& cluster, int id) {
 }
 
 TEST(Queue, EveryCallIsExecutedOnceThroughAKillAndAPartition) {
-  TestCluster cluster(OCTET_QUEUE_NODE, 3);
+  TestCluster cluster(OCTET_QUEUE_NODE, /*nodes=*/3);
   cluster.execute("input 2 enqueue first");
   ASSERT_TRUE(cluster.wait_until([&] { return results(cluster, 2).size() == 1; }));
 

@@ -47,10 +47,13 @@ resp::Parsed<Operation> incr(const Request&) {
 }  // namespace
 
 resp::Parsed<Operation> parse_command(const Request& command) {
+  // Each entry has the minimum and maximum number of words, including the name, and a parser.
   static const resp::Commands<Operation> all(
       "GET, GETC, SET, DEL and LEVEL",
       {{"GET", {2, 2, [](const Request& words) { return Operation(Read{words[1]}); }}},
-       {"GETC", {2, 2, [](const Request& words) { return Operation(Read{words[1], true}); }}},
+       {"GETC",
+        {2, 2,
+         [](const Request& words) { return Operation(Read{words[1], /*with_context=*/true}); }}},
        {"SET", {3, 5, set}},
        {"DEL", {2, 2, [](const Request& words) { return Operation(Overwrite{words[1], {}}); }}},
        {"INCR", {2, 2, incr}},

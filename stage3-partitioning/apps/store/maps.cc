@@ -33,6 +33,7 @@ std::string to_string(const SlotMap& map) {
 }
 
 std::optional<SlotMap> map_of(std::string_view text) {
+  // The format is "map EPOCH REPLICAS OWNER...".
   const std::vector<std::string> words = split_at_spaces(text);
   if (words.size() < 4 || words[0] != "map") return std::nullopt;
   const auto epoch = to_integer<std::uint64_t>(words[1]);

@@ -10,6 +10,7 @@ constexpr std::size_t small_log = 64;
 }  // namespace
 
 void SlotStore::maybe_compact(SlotStoreContext& ctx) {
+  // Wait until three quarters of the log are obsolete, which keeps the amortized cost low.
   if (log_size_ < small_log + 4 * live_size()) return;
   ctx.compact(compacted_log());
   log_size_ = live_size();
@@ -31,7 +32,7 @@ std::vector<SlotStoreProtocol::Record> SlotStore::compacted_log() const {
 }
 
 std::size_t SlotStore::live_size() const {
-  std::size_t size = 1 + moves_.size();
+  std::size_t size = 1 + moves_.size();  // 1 for the slot map
   for (const auto& [slot, held] : held_) size += held.contents.size() + (held.promised_to ? 1 : 0);
   return size;
 }

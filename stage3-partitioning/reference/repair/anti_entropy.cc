@@ -17,6 +17,7 @@ constexpr std::size_t max_bytes = 1024 * 1024;  // of keys and their digests
 
 using Digests = std::map<std::string, Digest>;
 
+/// Returns the same pair of slots as addressed in a reply.
 SlotPair back(const SlotPair& slots) {
   return {.to = slots.from, .from = slots.to};
 }
@@ -44,6 +45,8 @@ void StoreNode::on(const RepairTimeout&, Context& ctx) {
 void StoreNode::compare(Slot slot, Context& ctx) {
   const SlotMap& map = slots_.map();
   if (map.replicas == 1) return;
+
+  // `step` cycles from 1 to replicas - 1, so it reaches every copy except our own.
   const std::uint32_t copy = slots::number(slot) % map.replicas;
   const auto step = static_cast<std::uint32_t>(1 + repairs_ % (map.replicas - 1));
   const Slot other =
@@ -84,7 +87,7 @@ void StoreNode::on(const CompareSubtrees& theirs, NodeId node, Context& ctx) {
 /// Collects key digests, one whole leaf at a time, until the message is full.
 CompareKeys StoreNode::keys_in(const std::set<std::uint32_t>& leaves, const SlotPair& slots) const {
   std::map<std::uint32_t, Digests> found;
-  for (const std::uint32_t leaf : leaves) found[leaf];
+  for (const std::uint32_t leaf : leaves) found[leaf];  // even an empty leaf must be reported
   for (const auto& [key, state] : slots_.contents(slots.from)) {
     const auto leaf = found.find(MerkleTree::leaf_of(key));
     if (leaf != found.end()) leaf->second[key] = digest_of(key, state);

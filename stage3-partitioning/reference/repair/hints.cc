@@ -53,6 +53,7 @@ void Hints::write(const Hint& hint, HintsContext& ctx) {
   apply(hint);
   ctx.persist(hint);
 
+  // Compact once at least three quarters of the records are obsolete, which amortizes the cost.
   if (++log_size_ < small_log + 4 * size()) return;
   ctx.compact(compacted_log());
   log_size_ = size();

@@ -21,6 +21,7 @@ Digest digest_of(std::string_view key, std::string_view state) {
   return Digest{mix(hash_of(key) ^ mix(hash_of(state)))};
 }
 
+/// A leaf is the sum of its keys' digests, modulo 2^64, so we can update it without the other keys.
 void MerkleTree::change(std::string_view key, Digest before, Digest after) {
   const auto leaf = leaves_.try_emplace(leaf_of(key)).first;
   leaf->second += static_cast<std::uint64_t>(after) - static_cast<std::uint64_t>(before);

@@ -12,7 +12,7 @@ void Follower::on_ack(Index index) {
 }
 
 void Follower::on_mismatch(Index position) {
-  if (position <= match || position >= next) return;
+  if (position <= match || position >= next) return;  // a stale or duplicate reply
   next = position;
   in_flight = false;
 }

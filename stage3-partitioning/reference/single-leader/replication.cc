@@ -95,7 +95,7 @@ void Replica::on(const Mismatch& reply, NodeId follower, Context& ctx) {
 /// current epoch (3c.1). Unless min_replicas is 1, every later failover will reach one of those
 /// replicas and prefer its log to any without the entry. In contrast, an entry from an earlier
 /// epoch can be just as widely replicated and still lose to a log ending in a later epoch (Raft,
-/// Figure 8).
+/// Figure 8). Then answers the reads and writes that were waiting for those entries.
 void Replica::advance_commit_index(Context& ctx) {
   // We can count our own log, since our messages and outputs wait for the disk.
   std::vector<Index> disks = {log_.last()};

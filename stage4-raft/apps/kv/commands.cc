@@ -35,6 +35,7 @@ struct ReplyFormatter {
 }  // namespace
 
 resp::Parsed<Action> parse_command(const Request& command) {
+  // Each entry has the minimum and maximum number of words, including the name, and a parser.
   static const resp::Commands<Action> all(
       "GET, SET, APPEND, CAS, INCR and INCRBY",
       {{"GET", {2, 2, [](const Request& words) { return Action(Get{words[1]}); }}},

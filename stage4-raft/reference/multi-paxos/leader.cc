@@ -23,7 +23,7 @@ void MultiPaxos::on(const ElectionTimeout&, Context& ctx) {
     if (server != ctx.id()) ctx.send(server, Prepare{promised_});
   }
 
-  on(Promise{promised_, chosen_.last_index(), votes()}, ctx.id(), ctx);
+  on(Promise{promised_, chosen_.last_index(), votes()}, ctx.id(), ctx);  // count our own promise
 }
 
 void MultiPaxos::on(const Promise& promise, NodeId acceptor, Context& ctx) {

@@ -25,12 +25,13 @@ std::uint64_t commands_for(std::uint64_t puts, const std::string& value) {
 }
 
 TEST(Batches, RequestsThatArriveTogetherShareACommand) {
-  EXPECT_EQ(commands_for(10, "short"), 1U);
+  EXPECT_EQ(commands_for(/*puts=*/10, "short"), 1U);
 }
 
 TEST(Batches, ACommandHasALimit) {
-  EXPECT_EQ(commands_for(250, "short"), 3U);
-  EXPECT_EQ(commands_for(3, std::string(100'000, 'x')), 3U);
+  // A command is limited both in its number of requests and in its size.
+  EXPECT_EQ(commands_for(/*puts=*/250, "short"), 3U);
+  EXPECT_EQ(commands_for(/*puts=*/3, std::string(100'000, 'x')), 3U);
 }
 
 }  // namespace

@@ -27,6 +27,7 @@ Batch Backups::next_batch(NodeId backup, const raft::RaftLog& log, const Config&
   Batch batch{progress.acknowledged + 1, log.read(progress.acknowledged + 1, config.max_bytes)};
   progress.sent = progress.acknowledged + batch.entries.size();
 
+  // While we back off from resending a large batch, the message serves only as a heartbeat.
   std::size_t bytes = 0;
   for (const Entry& entry : batch.entries) bytes += entry.command.size();
   if (!progress.backoff.admits(batch.first, bytes)) batch.entries.clear();

@@ -13,6 +13,8 @@ void skip_used_incarnations(const CrashVector& heard, Reports& reports, Context&
   const std::uint64_t own = reports.crash_vector().at(ctx.id());
   const std::uint64_t used = heard.contains(ctx.id()) ? heard.at(ctx.id()) : 0;
   if (used <= own) return;
+
+  // Our incarnation number is the number of Started records on the disk.
   for (std::uint64_t count = own; count <= used; ++count) ctx.persist(Started{});
   reports.merge({{ctx.id(), used + 1}});
 }
@@ -27,6 +29,8 @@ void Viewstamped::on(const Recovery& recovery, NodeId replica, Context& ctx) {
 
 void Viewstamped::on(const RecoveryResponse& response, NodeId replica, Context& ctx) {
   skip_used_incarnations(response.report.crash_vector, reports_, ctx);
+
+  // Our incarnation number serves as the nonce, which rules out responses to an earlier recovery.
   const std::uint64_t nonce = response.report.crash_vector.at(ctx.id());
   const bool has_nonce = nonce == reports_.crash_vector().at(ctx.id());
   if (mode_ != Mode::recovering || transfer_ || !has_nonce) return;

@@ -17,7 +17,7 @@ void Zab::on(const ElectionTimeout&, Context& ctx) {
     if (server != ctx.id()) ctx.send(server, NewEpoch{promised_});
   }
 
-  on(AckEpoch{promised_, current_epoch_, history_.last_index()}, ctx.id(), ctx);
+  on(AckEpoch{promised_, current_epoch_, history_.last_index()}, ctx.id(), ctx);  // our own ack
 }
 
 /// Promising each epoch only once ensures that at most one prospective leader wins a majority.

@@ -52,6 +52,7 @@ Operation parse_lock_command(const resp::Request& command) {
 
 /// Parses any command except ROLE into a lock table operation or an error reply.
 resp::Parsed<Operation> parse_command(const resp::Request& command) try {
+  // Each entry has the minimum and maximum number of words, including the name, and a parser.
   static const resp::Commands<Operation> all("OPEN, RENEW, ACQUIRE, RELEASE, CLOSE and ROLE",
                                              {{"OPEN", {3, 3, parse_open}},
                                               {"RENEW", {2, 2, parse_session_command<Renew>}},

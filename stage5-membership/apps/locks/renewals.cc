@@ -40,6 +40,8 @@ void KeepAlive::renew_loop(const std::stop_token& stop) try {
   std::promise<void> stopping;
   const std::future<void> stopped = stopping.get_future();
   const std::stop_callback on_stop(stop, [&] { stopping.set_value(); });
+
+  // Renewing three times per lease leaves time to retry before the lease runs out.
   while (stopped.wait_for(lease_ / 3) == std::future_status::timeout) renew_once();
 } catch (const std::exception&) {
   return;  // session lost or service unreachable: let the lease run out

@@ -48,7 +48,7 @@ class ZooKeeperClient final : public LockService {
   }
 
   void release(const std::string& lock) override {
-    call([&] { return zoo_delete(session_, held_.at(lock).c_str(), -1); });
+    call([&] { return zoo_delete(session_, held_.at(lock).c_str(), /*version=*/-1); });
   }
 
   /// The ZooKeeper library renews the session for us. While disconnected, it can't know whether the
@@ -83,8 +83,8 @@ class ZooKeeperClient final : public LockService {
 
   std::pair<int, std::string> create(const std::string& path, int mode) {
     std::array<char, 1024> created{};
-    const int result = zoo_create(session_, path.c_str(), nullptr, -1, &ZOO_OPEN_ACL_UNSAFE, mode,
-                                  created.data(), created.size());
+    const int result = zoo_create(session_, path.c_str(), /*value=*/nullptr, /*valuelen=*/-1,
+                                  &ZOO_OPEN_ACL_UNSAFE, mode, created.data(), created.size());
     return {result, created.data()};
   }
 
@@ -92,7 +92,7 @@ class ZooKeeperClient final : public LockService {
   std::optional<std::string> predecessor(const std::string& own_znode) {
     const std::string queue = own_znode.substr(0, own_znode.rfind('/'));
     String_vector names{};
-    call([&] { return zoo_get_children(session_, queue.c_str(), 0, &names); });
+    call([&] { return zoo_get_children(session_, queue.c_str(), /*watch=*/0, &names); });
     std::vector<std::string> znodes;
     for (int i = 0; i < names.count; ++i) znodes.push_back(queue + "/" + names.data[i]);
     deallocate_String_vector(&names);

@@ -35,6 +35,8 @@ bool Participant::is_requested(const std::string& key) const {
 
 void Participant::prepare(AttemptId id, const Prepare& request, const Values& values,
                           Outbox& outbox) {
+  // The coordinator has completed its attempts before first_open, so we no longer have to remember
+  // them individually in order to ignore a delayed Prepare.
   std::uint64_t& first_open = first_open_[id.coordinator];
   first_open = std::max(first_open, request.first_open);
   finished_.erase(finished_.lower_bound({id.coordinator, 0}),

@@ -112,7 +112,7 @@ void LockTable::grant(const std::string& lock) {
   }
 
   Waiter& first = queue.front();
-  if (first.token != 0) return;
+  if (first.token != 0) return;  // only a holder has a token
   first.token = ++last_token_;
   emit_grant(lock, first);
 }

@@ -73,7 +73,7 @@ void GroupState::on(const CommitMessage& message, Envelopes& out) {
 void GroupState::on(const NewMap& update, Envelopes& out) {
   if (update.map.epoch > map_.epoch) map_ = update.map;
   for (auto next = served_.begin(); next != served_.end();) {
-    const Shard shard = (next++)->first;
+    const Shard shard = (next++)->first;  // advance first, since hand_over() may erase the entry
     if (slots::owner_of(map_, shard) != self_) hand_over(shard, out);
   }
 }

@@ -88,6 +88,8 @@ std::string read_bytes(const std::filesystem::path& file, const Position& from,
 Position skip_byte_order_mark(const std::filesystem::path& file, const Position& from,
                               std::string& bytes) {
   if (from.byte > 0) return from;
+
+  // In UTF-16, the first two bytes are a byte order mark, or include a zero if the text is ASCII.
   constexpr std::string_view only_in_utf16("\xff\xfe\0", 3);
   if (bytes.find_first_of(only_in_utf16) < 2) {
     throw parse_error(file, 1, "this is UTF-16; save the file as UTF-8");

@@ -55,6 +55,7 @@ void save_intent(const std::filesystem::path& file, const Intent& intent) {
   flush(std::filesystem::absolute(file).parent_path(), O_RDONLY | O_DIRECTORY);
 }
 
+/// Returns a random ID of about 46 bits, which leaves room for the epoch that brokers append.
 std::int64_t new_producer_id() {
   std::random_device random;
   return static_cast<std::int64_t>((static_cast<std::uint64_t>(random()) << 14) + random());

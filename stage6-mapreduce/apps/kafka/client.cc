@@ -131,7 +131,7 @@ void Producer::send(std::int32_t partition, const std::string& batch) {
 
 /// Returns false if the caller should retry, which is safe for a batch with a sequence number.
 bool Producer::try_to_send(std::int32_t partition, const std::string& batch) {
-  partitions();
+  partitions();  // waits until we know the leaders
   const std::string leader = leaders_.at(static_cast<std::size_t>(partition));
 
   Produce request;

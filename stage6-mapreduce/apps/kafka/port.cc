@@ -72,6 +72,7 @@ class Port {
   }
 
   net::Address advertised(NodeId broker) const {
+    // Unless told otherwise, we assume that the brokers have consecutive ports on this host.
     if (options_.advertised.contains(broker)) return options_.advertised.at(broker);
     const auto port = static_cast<std::uint16_t>(listen_.port + broker.value - runner_.id().value);
     return is_wildcard(listen_) ? net::loopback(port) : net::Address{listen_.host, port};
@@ -163,13 +164,14 @@ class Port {
   asio::awaitable<FindCoordinator::Reply> find_coordinator(FindCoordinator request) {
     const ClusterMap& map = partitions_.map();
     FindCoordinator::Reply reply;
+    // Kind 0 asks for the coordinator of a group, and kind 1 for that of a transaction.
     reply.error = request.kind.value == 0 ? Error::coordinator_not_available
                                           : Error::transactions_not_supported;
     if (reply.error == Error::transactions_not_supported) co_return reply;
 
     const auto found = map.topics.find(Coordinator::topic);
     if (found == map.topics.end()) {
-      partitions_.create(Coordinator::topic, 1);
+      partitions_.create(Coordinator::topic, /*partitions=*/1);
       co_return reply;
     }
 

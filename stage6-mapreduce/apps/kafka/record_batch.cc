@@ -25,7 +25,7 @@ std::uint64_t producer_number(std::int64_t producer, std::int16_t epoch) {
 }  // namespace
 
 std::optional<topics::Batch> batch_of(std::string records) try {
-  Reader reader(records, 0);
+  Reader reader(records, /*version=*/0);
   BatchPrefix prefix;
   reader.read(prefix);
   BatchHeader header;

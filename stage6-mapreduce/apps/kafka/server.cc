@@ -70,7 +70,7 @@ asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
 /// Returns the reply including the header, or an empty string if the client expects no reply.
 /// Throws DecodeError if the request is invalid.
 asio::awaitable<std::string> Server::answer(std::string_view request) const {
-  Reader reader(request, 0);
+  Reader reader(request, /*version=*/0);
   RequestHeader header;
   reader.read(header);
 

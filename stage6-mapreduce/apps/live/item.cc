@@ -56,7 +56,7 @@ streams::Item item_of(const std::string& text) {
   }
 
   if (is_watermark) return streams::Watermark{*time};
-  return streams::Event{text.substr(comma + 1), 1, *time};
+  return streams::Event{text.substr(comma + 1), /*value=*/1, *time};
 }
 
 Instant minute_of(Instant time) {

@@ -201,7 +201,7 @@ class Live {
 
   /// Takes periodic checkpoints until one that covers the last line is complete and written.
   asio::awaitable<void> begin_checkpoints() {
-    std::uint64_t last = 0;
+    std::uint64_t last = 0;  // the first checkpoint after the last line, or 0 until it has begun
     while (last == 0 || !job_.has_written(last)) {
       const auto barrier = job_.begin_checkpoint();
       if (barrier) source_.send(*barrier);

@@ -27,6 +27,7 @@ void Source::send_due() {
     --due_;
   }
 
+  // After the last line, a watermark far in the future closes all remaining windows.
   if (newest_ > before) send_to_all(to_string(streams::Watermark{newest_ - max_out_of_orderness}));
   if (is_done()) send_to_all(to_string(streams::Watermark{newest_ + std::chrono::days(1)}));
 }

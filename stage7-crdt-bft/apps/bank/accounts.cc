@@ -18,6 +18,7 @@ std::set<std::string> accounts_in(const std::map<NodeId, ReplicaStatus>& replica
   return names;
 }
 
+/// Whether correct replicas that have executed equally many payments have the same accounts.
 bool agree(const std::map<NodeId, ReplicaStatus>& replicas) {
   std::map<std::uint64_t, pbft::Bank> states;  // by the number of executed payments
   return std::ranges::all_of(replicas, [&](const auto& replica) {

@@ -34,10 +34,11 @@ class ByzantineReplica {
   }
 
   void start(std::span<const Protocol::Record>, Context& ctx) {
-    run(0, ctx, &AnyNode::start, std::span<Bytes>());
+    run(/*twin=*/0, ctx, &AnyNode::start, std::span<Bytes>());
   }
 
   void on(const Envelope& envelope, NodeId from, Context& ctx) {
+    // A colluder addresses one of our twins by its index plus one, and 0 leaves the choice to us.
     const NodeId sender = from == gateway ? envelope.client : from;
     const bool names_twin = is_colluder(from) && envelope.twin > 0;
     const std::uint32_t twin = names_twin ? envelope.twin - 1 : twin_for(sender);
@@ -114,14 +115,14 @@ class ByzantineReplica {
   void send(std::uint32_t twin, const AnyEffect& message, Context& ctx) {
     const NodeId to = message.to;
     if (is_colluder(to)) {
-      ctx.send(to, Envelope{{}, twin + 1, message.bytes});
+      ctx.send(to, Envelope{/*client=*/{}, twin + 1, message.bytes});
       return;
     }
     if (behavior_.kind == Behavior::Kind::silent || twin_for(to) != twin) return;
     if (is_replica(to)) {
-      ctx.send(to, Envelope{{}, 0, message.bytes});
+      ctx.send(to, Envelope{/*client=*/{}, /*twin=*/0, message.bytes});
     } else {
-      ctx.send(gateway, Envelope{to, 0, falsified(message.bytes, to)});
+      ctx.send(gateway, Envelope{to, /*twin=*/0, falsified(message.bytes, to)});
     }
   }
 

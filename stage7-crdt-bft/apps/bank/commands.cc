@@ -53,7 +53,7 @@ std::string to_string(const Behavior& behavior) {
 std::optional<Pay> parse_payments(std::string_view text) {
   std::vector<std::string> words = split_at_spaces(text);
   if (words.empty() || words[0] != "pay") return std::nullopt;
-  words.emplace_back("and");
+  words.emplace_back("and");  // ends the last clause like all others
 
   Pay pay;
   std::vector<std::string> clause;

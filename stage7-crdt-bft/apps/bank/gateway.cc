@@ -120,7 +120,7 @@ class Gateway {
   /// Ignores disk writes, since clients have no durable state.
   void perform(NodeId id, const AnyEffect& effect, Context& ctx) {
     if (effect.kind == AnyEffect::Kind::send) {
-      ctx.send(effect.to, Envelope{id, 0, effect.bytes});
+      ctx.send(effect.to, Envelope{id, /*twin=*/0, effect.bytes});
     } else if (effect.kind == AnyEffect::Kind::set_timer) {
       ctx.set_timer(ClientTimer{id, effect.bytes}, effect.min, effect.max);
     } else if (effect.kind == AnyEffect::Kind::cancel_timer) {

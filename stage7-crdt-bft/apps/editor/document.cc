@@ -80,10 +80,12 @@ void Document::receive(const Message& message) {
     apply_remote(change);
   }
 
+  // Remember a merge if each side made changes that the other had not seen.
   if (message.was_delayed && known_ != ours && !dominates(theirs, ours)) {
     merges_.push_back({message.from, ours, theirs});
   }
 
+  // A cursor is the id of the character to its left, or 0 at the start of the text.
   if (!message.cursor || message.from >= authors.size()) return;
   const auto left = std::ranges::find(text_, *message.cursor, &Character::stamp);
   if (*message.cursor == 0) cursors_[message.from] = 0;
@@ -97,7 +99,7 @@ void Document::receive(const Message& message) {
 void Document::apply_remote(const Change& change) {
   try {
     replica_->receive(change.bytes);
-    read_characters(replica_->text());
+    read_characters(replica_->text());  // throws if the text is corrupt
   } catch (const std::exception&) {
     replica_ = replay(known_);
     throw;

@@ -67,6 +67,7 @@ asio::awaitable<void> Link::send() {
   std::optional<http::Response> response;
   if (!is_cut_) response = co_await peer_.ask(request, reply_timeout);
 
+  // Status 503 merely means that the peer is cut off, which is no refusal worth showing.
   has_failed_ = !response || response->status != 200;
   const bool is_refused = has_failed_ && response && response->status != 503;
   refusal_ = is_refused ? response->body : "";

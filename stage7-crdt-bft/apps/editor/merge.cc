@@ -29,6 +29,7 @@ std::string describe_order(const MergeTexts& merge) {
   const std::set<Stamp> ours = stamps_of(merge.ours);
   const std::set<Stamp> theirs = stamps_of(merge.theirs);
 
+  // Returns 1 for a character that only we had, -1 for one that only they had, and otherwise 0.
   const auto side = [&](const Character& character) {
     const int is_ours = ours.contains(character.stamp) ? 1 : 0;
     return is_ours - (theirs.contains(character.stamp) ? 1 : 0);
@@ -41,6 +42,8 @@ std::string describe_order(const MergeTexts& merge) {
     return "Both sides edited different places, and all replicas keep both edits.";
   }
 
+  // Extend the two neighbors to the whole runs that each side wrote: [first, second) and
+  // [second, end).
   const auto second = std::next(last);
   auto first = last;
   while (first != text.begin() && side(*std::prev(first)) == side(*last)) --first;

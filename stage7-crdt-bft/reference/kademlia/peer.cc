@@ -40,6 +40,7 @@ void Peer::update_contact(NodeId from, PeerContext& ctx) {
   const std::optional<NodeId> least_recent = table_.update_contact(from);
   if (!least_recent) return;
   ctx.send(*least_recent, Ping{});
+  // A ping belongs to no lookup, so its timer has the number 0.
   ctx.set_timer(RpcTimeout{0, *least_recent}, config_.reply_timeout);
 }
 

@@ -23,6 +23,7 @@ void Replica::update_request_timer(ReplicaContext& ctx) {
 /// Doubles with each view that fails to execute our oldest request, so that the timeout will
 /// eventually exceed the network delay.
 Duration Replica::view_change_timeout() const {
+  // The cap keeps the shift and the product from overflowing.
   const std::uint64_t failures = std::min<std::uint64_t>(view_ - last_active_view_, 20);
   return config_.request_timeout * (1 << failures);
 }

@@ -61,6 +61,7 @@ Task<void> Clients::serve(Stream::Socket socket) {
   if (startup.empty()) co_return;
 
   if (startup_code(startup) == cancel_request) {
+    // The key follows the length and the code, which take four bytes each.
     const auto found = sessions_.find(startup.substr(8));
     const std::shared_ptr<ServerConnection> connection =
         found == sessions_.end() ? nullptr : found->second->connection();

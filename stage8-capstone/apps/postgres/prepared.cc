@@ -45,14 +45,15 @@ std::string PreparedStatements::missing(std::string_view request, Statements& kn
     if (!is_about_statement(type, payload_of(next))) continue;
     const std::string name(statement_name(type, payload_of(next)));
 
-    if (type == 'C') {
+    if (type == 'C') {  // Close
       statements_.erase(name);
       known.erase(name);
-    } else if (type == 'P') {
+    } else if (type == 'P') {  // Parse
       messages += close(name);
       known[name] = statements_[name] = next;
     } else if (const auto own = statements_.find(name);
                own != statements_.end() && known[name] != own->second) {
+      // A Bind or Describe uses a statement that this connection lacks, or has in another version.
       messages += close(name) + own->second;
       known[name] = own->second;
     }

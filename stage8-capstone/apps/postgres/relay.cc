@@ -23,6 +23,7 @@ struct Exchange {
 
 /// Relays the rows that follow "copy ... from stdin", returning false if the client disconnects.
 Task<bool> relay_copy_data(Exchange& exchange) {
+  // The rows end with CopyDone (c) or CopyFail (f), or with another Sync if the request had one.
   const std::string_view ends = exchange.request.last == 'S' ? "S"sv : "cf"sv;
   exchange.client.consume(exchange.request.bytes.size());
   exchange.request.bytes = {};

@@ -89,6 +89,7 @@ void exec_server(const Layout& layout, NodeId server) {
                             "cannot write to " + data.string() + ".log");
   }
 
+  // Only the primary keeps its data. Any other server starts from a fresh copy of the primary.
   while (!(layout.primary() == server && fs::exists(data)) && !make_data(layout, server, data)) {
     if (layout.primary() == server)
       throw std::runtime_error("initdb failed to create the database");

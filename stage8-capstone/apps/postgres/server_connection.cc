@@ -42,6 +42,8 @@ Task<void> ServerConnection::open(const asio::ip::tcp::endpoint& server) {
   socket().non_blocking(true);
   co_await send(startup_);
 
+  // Read until ReadyForQuery (Z). We keep the cancel key (K) to ourselves, and save the other
+  // messages for our clients. An authentication message (R) with code 0 means success.
   std::string next;
   while (!next.starts_with('Z')) {
     next = co_await next_message();

@@ -8,6 +8,7 @@ namespace {
 
 constexpr std::size_t head_size = 5;  // the type and the length
 
+/// Parse, Bind, Describe, Execute and Close.
 constexpr std::string_view step_types = "PBDEC";
 /// ParseComplete, BindComplete, CloseComplete, RowDescription, NoData, CommandComplete,
 /// EmptyQueryResponse and PortalSuspended. Exactly one of them ends the reply to each step.
@@ -89,6 +90,8 @@ std::string_view sql_text(std::string_view messages) {
       content.substr(read_cstring(content).size() + 1));  // after the statement's name
 }
 
+/// Each field consists of a type letter and a string: the severity (S and V), the code (C) and the
+/// message (M).
 std::string error_message(std::string_view code, std::string_view text) {
   std::string fields = "SERROR";
   for (const std::string_view field : {"VERROR", "C"}) fields.append(1, '\0').append(field);
@@ -110,6 +113,8 @@ std::string ready_message() {
 
 void ResponseParser::feed(std::string_view bytes) {
   while (!bytes.empty()) {
+    // Collect the type and the length, which may arrive in pieces. The length includes its own four
+    // bytes.
     if (head_size_ < head_.size()) {
       const std::string_view head = bytes.substr(0, head_.size() - head_size_);
       std::ranges::copy(head, head_.begin() + static_cast<std::ptrdiff_t>(head_size_));

@@ -76,6 +76,7 @@ asio::awaitable<Result> relay_both(RequestContext& context, UpstreamConnection& 
   const auto ended = co_await (relay_response(context, upstream) ||
                                relay_upload(context.requests, *upstream.connection));
 
+  // Index 0 means that the response ended first, and index 1 that the upload broke off.
   const bool has_upload = ended.index() == 0 && context.requests.is_complete();
   upstream.is_request_sent = has_upload;
 

@@ -93,6 +93,7 @@ RequestContext Forwarder::begin(Connection& client, MessageReader& requests,
   if (traces_) {
     const auto parent = value_of(head, "traceparent");
     const Span span = call_begin_span(parent, random_());
+    // Continue the client's trace if it sent a valid one, and start our own otherwise.
     context.trace = span.parent_id.empty() ? call_traceparent(span) : *parent;
   }
 

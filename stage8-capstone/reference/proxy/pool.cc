@@ -90,6 +90,7 @@ bool Pool::is_overloaded(NodeId host, Clock::time_point deadline) const {
   if (pool.leased < max_connections_ || pool.waiting == 0) return false;
   const Clock::duration wait = pool.lease_time * static_cast<Clock::rep>(pool.waiting) /
                                static_cast<Clock::rep>(max_connections_);
+  // Since the wait is only an estimate, we want time for twice that, and for the request itself.
   return 2 * wait > deadline - Clock::now() - pool.lease_time;
 }
 

@@ -39,6 +39,7 @@ std::uint32_t Autoscaler::needed(const LoadReport& report) const {
   const std::uint64_t silent = report.running - reported;
   const std::uint64_t silent_at_target = silent * config_.target_percent;
   const std::uint64_t load = sum + std::max(silent * sum / reported, silent_at_target);
+  // Round up, so that the average server stays at or below the target.
   return static_cast<std::uint32_t>((load + config_.target_percent - 1) / config_.target_percent);
 }
 

@@ -45,10 +45,10 @@ TEST_F(HttpCache, AgeAddsUpAcrossCaches) {
 TEST_F(HttpCache, OnlyASuccessfulWriteInvalidates) {
   fetch({.target = "/"}, {{"cache-control", "max-age=60"}});
   fetch({.method = "HEAD", .target = "/"}, {});
-  fetch({.method = "PUT", .target = "/"}, {}, 403);
+  fetch({.method = "PUT", .target = "/"}, {}, /*status=*/403);
   EXPECT_TRUE(std::holds_alternative<Hit>(look_up()));
 
-  fetch({.method = "POST", .target = "/"}, {}, 303);
+  fetch({.method = "POST", .target = "/"}, {}, /*status=*/303);
   EXPECT_TRUE(std::holds_alternative<Fetch>(look_up()));
 }
 

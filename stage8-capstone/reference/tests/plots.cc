@@ -26,7 +26,7 @@ constexpr int switchable_defenses = 11152;  // entry 1152 of alternatives.md, pl
 std::vector<Duration> served(int variant, int requests_per_second, int seconds) {
   octet_variant = variant;
   service::grader::LoadedServer server({.timeout = 1s, .service_time = 10ms});
-  server.run(60, requests_per_second);
+  server.run(/*timeouts=*/60, requests_per_second);
   const auto period = server.run(seconds, requests_per_second);
   server.drain();
   return server.latencies(period);
@@ -37,8 +37,9 @@ std::string latency_plot() {
                        "Latency rises slowly up to a utilization of 80%, and steeply beyond 90%.",
                        {"utilization (%)"}};
   std::vector<plot::Line> lines = {{"median"}, {"99th percentile"}};
+  // The server can handle 100 requests per second, so the load is also the utilization in percent.
   for (const int load : {5, 20, 40, 50, 60, 70, 80, 85, 90, 93, 95, 97}) {
-    const std::vector<Duration> all = served(admits_everything, load, 300);
+    const std::vector<Duration> all = served(admits_everything, load, /*seconds=*/300);
     lines[0].points.push_back({1.0 * load, service::grader::in_ms(all.at(all.size() / 2))});
     lines[1].points.push_back({1.0 * load, service::grader::in_ms(all.at(all.size() * 99 / 100))});
   }
@@ -100,6 +101,7 @@ std::string all_combinations() {
   nlohmann::json data = {{"defenses", defenses}};
   std::vector<nlohmann::json> runs;
   for (const auto& [name, incident] : incidents) {
+    // Each bit of `enabled` stands for one defense. Identical runs are stored only once.
     std::vector<std::ptrdiff_t> indexes;
     for (unsigned enabled = 0; enabled < 1U << defenses.size(); ++enabled) {
       std::string without;

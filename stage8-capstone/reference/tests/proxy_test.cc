@@ -156,6 +156,7 @@ class ProxyOverload : public testing::Test {
 };
 
 TEST_F(ProxyOverload, RejectsARequestThatWouldWaitTooLong) {
+  // Teach the proxy that a request takes three of the four seconds that a client allows.
   for (int i = 0; i < 30; ++i) serve(3s, "200 OK");
 
   const tcp::socket served = ask(io_, proxy_->port());
@@ -218,6 +219,7 @@ TEST_F(ProxyOverload, InterimResponsesWaitForASlowClientUntilTheDeadline) {
   asio::async_write(upstream_, asio::buffer(hints),
                     [&](asio::error_code, std::size_t) { is_sent = true; });
 
+  // Run until the proxy stalls. The hints far exceed what the sockets can buffer.
   while (io_.run_one_for(100ms) > 0) {
   }
   EXPECT_FALSE(is_sent);
@@ -256,7 +258,7 @@ TEST_F(Hedge, ALoserThatOwesItsFinalResponseIsClosed) {
   upstream_.non_blocking(true);
   for (asio::error_code full; !full; io_.poll()) asio::write(upstream_, asio::buffer(hint), full);
 
-  set_weights(0, 1);
+  set_weights(/*first=*/0, /*second=*/1);
   clock_.advance(io_, 3s);
   second_listener_.async_accept(second_, [](asio::error_code) {});
   while (!second_.is_open()) io_.run_one();
@@ -278,13 +280,13 @@ class QueuedHedge : public Hedge {
     receive_head(io_, upstream_);
     begin_response(upstream_, downloader_);
 
-    set_weights(0, 1);
+    set_weights(/*first=*/0, /*second=*/1);
     client_ = ask(io_, proxy_->port());
     second_listener_.async_accept(second_, [](asio::error_code) {});
     while (!second_.is_open()) io_.run_one();
     receive_head(io_, second_);
 
-    set_weights(1, 0);
+    set_weights(/*first=*/1, /*second=*/0);
     clock_.advance(io_, 3s);
     while (at_host_1() < 2) io_.run_one();
     begin_response(second_, client_);

@@ -39,7 +39,7 @@ std::string table(const char* heading, double step, const std::vector<Column>& c
 /// Returns connection attempts per 100 ms when a thousand clients lose their server for ten
 /// seconds.
 Column reconnections(bool has_jitter) {
-  Column attempts(150);
+  Column attempts(150);  // 15 seconds
   for (std::uint64_t client = 0; client < 1000; ++client) {
     sockets::Backoff backoff({}, client);
     Clock::duration now = 0s;
@@ -58,7 +58,7 @@ Column informed(std::uint32_t size) {
   rumor::Config config{.members = {}, .fanout = 2, .round_interval = 100ms};
   for (std::uint32_t id = 1; id <= size; ++id) config.members.emplace_back(id);
 
-  Column percentages(41);
+  Column percentages(41);  // ten rounds in quarters, including both ends
   for (int seed = 1; seed <= runs; ++seed) {
     int count = 0;
     sim::World world(seed, {.network = {.loss = 20_percent}});
@@ -145,6 +145,8 @@ Column servers(Clock::duration window) {
   for (auto now = 0s; now <= 14min; now += 15s) {
     service::LoadReport report;
     for (const auto time : ready_at) ++(time <= now ? report.running : report.starting);
+    // The load, in percent of one server's capacity, drops after five minutes and again after
+    // seven.
     const std::uint32_t load = now < 5min ? 490 : now < 7min ? 290 : 90;
     report.busy_percent.assign(report.running, std::min(load / std::max(report.running, 1U), 100U));
     ready_at.resize(autoscaler.servers(report, Clock::time_point(now)), now + 2min);
@@ -154,8 +156,8 @@ Column servers(Clock::duration window) {
 }
 
 std::map<std::string, std::string> tables() {
-  const auto unlimited = retry_storm(10'000);
-  const auto limited = retry_storm(20);
+  const auto unlimited = retry_storm(/*budget_percent=*/10'000);
+  const auto limited = retry_storm(/*budget_percent=*/20);
   return {{"stage1-sockets/lessons/1d-client/jitter.dat",
            table("second; attempts without and with jitter", 0.1,
                  {reconnections(/*has_jitter=*/false), reconnections(/*has_jitter=*/true)})},

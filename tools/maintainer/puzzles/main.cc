@@ -31,6 +31,7 @@ void play_at_random(const grading::NamedModel& named, std::uint64_t seed) {
   const model_checker::Model model = named.make();
   LiveGame game(model);
   Random random(seed, "player");
+  // For each move, we draw up to `calm` times in the hope of a delivery, an input or a restart.
   const std::uint64_t calm = 1 + random.below(12);
 
   std::vector<std::string> made;
@@ -43,6 +44,7 @@ void play_at_random(const grading::NamedModel& named, std::uint64_t seed) {
       if (fits(move, "input.*") || fits(move, "restart.*")) break;
     }
 
+    // The suffix "!N" crashes the node after N effects of the handler.
     const bool crashes_inside = model.max_crashes > 0 && random.below(10 * calm) == 0;
     if (crashes_inside) move += fmt::format("!{}", 1 + random.below(3));
     if (game.play(move)) made.push_back(move);

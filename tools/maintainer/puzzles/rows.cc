@@ -62,6 +62,8 @@ void Rows::begin_with(const std::string& pattern, Position& merged) {
   }
 }
 
+/// Returns a host like `id`, but with the first disk we saw that leads to the same restart. Merging
+/// such disks keeps the table small.
 Id Rows::merged(Id id) {
   Host host = game_.host(id);
   Host down = host;

@@ -45,6 +45,7 @@ Situation saturated(const Situation& before, const Row& row) {
 }  // namespace
 
 Solution solve(Rows& rows, bool must_win) {
+  // How the breadth-first search reached a situation: by this move, from that entry of `ways`.
   struct Way {
     std::size_t from;
     const Row* by;

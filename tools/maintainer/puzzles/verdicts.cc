@@ -8,6 +8,7 @@ namespace {
 
 constexpr std::size_t max_combinations = 3'000'000;
 
+/// Returns the index of `value` in `all`, appending it if it is new.
 template <class Value>
 std::size_t place_of(const Value& value, std::vector<Value>& all) {
   const auto place = static_cast<std::size_t>(std::ranges::find(all, value) - all.begin());

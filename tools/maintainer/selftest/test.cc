@@ -263,6 +263,8 @@ int test(const Project& project, const Options& options) {
   const int status = named.empty() ? 0 : run_suites(named, request);
   if (!named.empty() && suites.empty()) return status;
   const int tasks_status = run_tasks(request, suites, subjects, options);
+
+  // A failed suite outranks whatever the tasks report, and their status outranks a skipped suite.
   return tasks_status == 0 || status == 1 ? status : tasks_status;
 }
 

@@ -49,6 +49,7 @@ int write_schemata(const fs::path& stage, const fs::path& into,
   for (const Variant& variant : variants) {
     try {
       const Sources files = apply_variant(variant, sources);
+      // Try the variant alone first, so that we know which one to blame if make_schema() throws.
       for (const auto& [file, text] : files) make_schema(sources[file], {{variant.number(), text}});
       for (const auto& [file, text] : files) changed[file][variant.number()] = text;
     } catch (const std::runtime_error& problem) {

@@ -34,6 +34,7 @@ Decoded decode(std::string_view bytes, std::size_t longest_piece) {
 
 /// True if the decoder was right to stop at `rest` and to report this value of `too_long`.
 bool is_unfinished(std::string_view rest, bool too_long) {
+  // A frame begins with its length, as four bytes in big-endian order.
   if (rest.size() < 4) return !too_long;
   std::uint64_t length = 0;
   for (int i = 0; i < 4; ++i) length = length * 256 + static_cast<unsigned char>(rest[i]);
@@ -41,7 +42,7 @@ bool is_unfinished(std::string_view rest, bool too_long) {
 }
 
 void check(std::string_view bytes) {
-  const Decoded decoded = decode(bytes, 64);
+  const Decoded decoded = decode(bytes, /*longest_piece=*/64);
 
   std::string encoded;
   for (const std::string& payload : decoded.payloads) append_frame(encoded, payload);
@@ -49,8 +50,8 @@ void check(std::string_view bytes) {
   require(is_unfinished(bytes.substr(encoded.size()), decoded.too_long),
           "decoding stopped too early");
 
-  require(decode(bytes, 1) == decoded, "feeding single bytes changes the frames");
-  require(decode(bytes, 7) == decoded, "feeding small pieces changes the frames");
+  require(decode(bytes, /*longest_piece=*/1) == decoded, "feeding single bytes changes the frames");
+  require(decode(bytes, /*longest_piece=*/7) == decoded, "feeding small pieces changes the frames");
 }
 
 }  // namespace

@@ -58,9 +58,11 @@ auto decode(std::string_view bytes, std::size_t longest_piece) {
 
 template <class Decoder>
 void check(std::string_view bytes) {
-  const auto decoded = decode<Decoder>(bytes, 64);
-  require(decode<Decoder>(bytes, 1) == decoded, "feeding single bytes changes the values");
-  require(decode<Decoder>(bytes, 7) == decoded, "feeding small pieces changes the values");
+  const auto decoded = decode<Decoder>(bytes, /*longest_piece=*/64);
+  require(decode<Decoder>(bytes, /*longest_piece=*/1) == decoded,
+          "feeding single bytes changes the values");
+  require(decode<Decoder>(bytes, /*longest_piece=*/7) == decoded,
+          "feeding small pieces changes the values");
 
   std::string encoded;
   std::vector<RespValue> values;
@@ -68,7 +70,7 @@ void check(std::string_view bytes) {
     values.push_back(to_value(value));
     append_resp(encoded, values.back());
   }
-  const auto again = decode<RespDecoder>(encoded, 64);
+  const auto again = decode<RespDecoder>(encoded, /*longest_piece=*/64);
   require(again.values == values && !again.error, "the round trip changes values");
 }
 

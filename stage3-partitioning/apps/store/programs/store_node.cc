@@ -43,6 +43,8 @@ int main(int argc, char** argv) {
 
   const auto open = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                         tcp::Runner& runner) {
+    // The gateway waits longer than the node, so that the node's own verdict normally arrives
+    // first.
     const std::chrono::seconds call_timeout(2 * settings.request_timeout);
     auto gateway = std::make_shared<store::demo::Gateway>(io, listen, runner, call_timeout);
     resp::print_usage(listen);

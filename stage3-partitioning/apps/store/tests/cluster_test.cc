@@ -28,6 +28,7 @@ class Store : public Fixture {
                  .serve = 0,
                  .options = std::move(options),
                  .operator_program = Operator{.program = OCTET_STORE_OPERATOR}}) {
+    // Five nodes and the operator each report that they are ready.
     for (int ready = 0; ready < 6; ++ready) EXPECT_TRUE(wait_for_text("is ready"));
   }
 

@@ -11,6 +11,7 @@ namespace {
 
 class RedisFrontend {
  public:
+  /// Calls wait twice as long as the client does, so that its own verdict normally arrives first.
   RedisFrontend(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner)
       : calls_(io, runner, 2 * ClientConfig().request_timeout),
         gateway_(io, [this](const Operation& operation) { return call(operation); }),

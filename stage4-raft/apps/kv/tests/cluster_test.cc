@@ -24,6 +24,7 @@ class Store : public Fixture {
                  .nodes = 3,
                  .options = {"--protocol", protocol},
                  .gateway = Gateway{.program = OCTET_KV_GATEWAY, .port = std::uint16_t{0}}}) {
+    // Three servers and the gateway each report that they are ready.
     for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(wait_for_text("is ready"));
   }
 
@@ -31,6 +32,7 @@ class Store : public Fixture {
 
   bool has_recovered(int server) const { return shows(server, R"("is_recovering":false)"); }
 
+  /// Whether the server's view, as JSON, contains `text`.
   bool shows(int server, const std::string& text) const {
     asio::ip::tcp::iostream control("127.0.0.1", std::to_string(control_port_of(setup(), server)));
     control << "view\n" << std::flush;
@@ -75,6 +77,7 @@ TEST_P(StoreOn, SurvivesAKillAPauseAndACutOfEachServer) {
   };
   append(".");
   for (int server = 1; server <= 3; ++server) {
+    // Each round kills one server, pauses the next in cyclic order, and cuts off the third.
     const int next = server % 3 + 1;
     const int last = next % 3 + 1;
 
@@ -119,19 +122,23 @@ TEST_P(LostDisk, StopsAServerUntilItGetsACopyOfTheLeadersFolder) {
     store.type("resume " + other);
   }
 
+  // Server 3 loses its disk, and must refuse to rejoin.
   store.type("kill 3");
   remove(folder_of(3) / "records");
   store.type("restart 3");
   ASSERT_TRUE(store.wait_for_text("must not take part; let its group commit a write"));
   ASSERT_TRUE(store.wait_for_line("3 | ended with exit code 1"));
 
+  // Follow its advice: commit a write, then copy the leader's folder.
   ASSERT_EQ(client.ask("APPEND x 3"), "OK");
   int leader = 1;
-  while (!store.shows(leader, R"("role":"leader")")) leader = 3 - leader;
+  while (!store.shows(leader, R"("role":"leader")")) leader = 3 - leader;  // tries 1 and 2 in turn
   remove_all(folder_of(3));
   store.type(fmt::format("pause {}", leader));  // a concurrent write could corrupt the copy
   copy(folder_of(leader), folder_of(3), std::filesystem::copy_options::recursive);
   store.type(fmt::format("resume {}", leader));
+
+  // Without the leader, a majority has to include the repaired server.
   recover();
   store.type(fmt::format("kill {}", leader));
   EXPECT_EQ(client.ask("GET x"), "123");

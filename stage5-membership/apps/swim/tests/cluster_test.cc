@@ -8,7 +8,8 @@
 namespace octet::cluster {
 namespace {
 
-/// Cluster of three members, a spare that can join later, and the operator.
+/// Cluster of three members, a spare that can join later, and the operator. The table has one
+/// letter per member: a for alive, S for suspected, F for failed and L for left.
 class Members : public Fixture {
  public:
   Members()

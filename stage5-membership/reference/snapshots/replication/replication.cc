@@ -49,6 +49,8 @@ void Raft::on(const HeartbeatTimeout&, Context& ctx) {
 /// Sends new entries to each follower that has fewer than max_in_flight requests outstanding.
 /// Commands proposed while the window is full will be batched into the next request.
 void Raft::replicate(Context& ctx) {
+  // A lone server has nobody to send to, but must still persist and commit, so we treat its entries
+  // as sent.
   bool has_sent = followers_.empty();
   for (const auto& [server, follower] : followers_) {
     while (follower.window.size() < config_.max_in_flight && follower.next <= log_.last_index()) {
@@ -175,7 +177,7 @@ void Raft::on(const AppendReply& reply, NodeId server, Context& ctx) {
 
 /// Commits up to the highest index stored on a majority, provided that the entry there is from the
 /// current term. An entry from an earlier term can be overwritten even after reaching a majority
-/// (§5.4.2, Figure 8).
+/// (§5.4.2, Figure 8). Then serves any reads that have become ready.
 void Raft::advance_commit_index(Context& ctx) {
   std::vector<Index> matches;
   for (const NodeId server : members()) {
@@ -183,8 +185,12 @@ void Raft::advance_commit_index(Context& ctx) {
   }
   std::ranges::sort(matches, std::greater());
 
+  // The majority can lag behind our snapshot, where the log no longer knows the terms. Clamping is
+  // safe because everything in a snapshot is already committed.
   const Index quorum_index = std::max(matches[majority() - 1], log_.snapshot().index);
   if (log_.term_at(quorum_index) == current_term_) commit_up_to(quorum_index, ctx);
+
+  // Even without a new commit, a reply may have confirmed the round that a read is waiting for.
   serve_reads(ctx);
 }
 

@@ -7,7 +7,7 @@ namespace {
 
 template <class... Requests>
 void read_request(std::string_view bytes) try {
-  Reader reader(bytes, 0);
+  Reader reader(bytes, /*version=*/0);
   RequestHeader header;
   reader.read(header);
   const auto read_if_meant = [&]<class Request>(const Request&) {

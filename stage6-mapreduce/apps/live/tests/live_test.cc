@@ -34,7 +34,7 @@ class RunningJob {
       process_.emplace(Launch{
           .command = command, .output = Launch::Output::pipe, .errors = Launch::Output::discard});
     }
-    port_ -= 11;
+    port_ -= 11;  // the loop has already advanced past the range that worked
   }
   ~RunningJob() {
     process_->signal(SIGTERM);  // allows the job to remove its files
@@ -85,7 +85,7 @@ class RunningJob {
 TEST(Live, EachLineCountsOnceThoughABrokerAndAWorkerAreKilled) {
   // Generates four minutes of taxi departures, which take three seconds of real time.
   RunningJob job({"--minutes=4", "--speed=80", "--rate=500", "--workers=2"});
-  job.wait_for(1, 500);
+  job.wait_for(/*checkpoint=*/1, /*lines=*/500);
 
   job.ask({.method = "POST", .target = "/kill/broker-1"});
   job.ask({.method = "POST", .target = "/kill/worker-2"});
@@ -106,7 +106,7 @@ TEST(Live, EachLineCountsOnceThoughWorkersComeAndGo) {
   lines.close();
 
   RunningJob job({"--input", file, "--rate=20"});
-  job.wait_for(1, 20);
+  job.wait_for(/*checkpoint=*/1, /*lines=*/20);
 
   job.ask({.method = "POST", .target = "/rate/2000"});
   const std::string growth = job.wait_for_line("from 1 to");
@@ -128,7 +128,7 @@ std::vector<Load> evenly(double rate, double lag = 0) {
 TEST(Scaler, GrowsAtOnceWhenAWorkerCannotKeepUp) {
   EXPECT_EQ(Scaler().decide(evenly(900)), 1U);
   EXPECT_EQ(Scaler().decide(evenly(1'200)), 2U);
-  EXPECT_EQ(Scaler().decide(evenly(200, 5'000)), 2U);
+  EXPECT_EQ(Scaler().decide(evenly(200, /*lag=*/5'000)), 2U);
   // With two workers, one would get both busy partitions.
   EXPECT_EQ(Scaler().decide({{600, 0}, {0, 0}, {600, 0}, {0, 0}}), 4U);
   EXPECT_EQ(Scaler().decide(evenly(1'000'000)), 4U);

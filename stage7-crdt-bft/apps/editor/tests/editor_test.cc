@@ -122,14 +122,15 @@ struct Editors {
 TEST(Editor, ThreePagesAgreeAfterAPartition) {
   Editors editors;
   editors.type({U"Hello ", U"Hello ", U"Grüße "});
-  editors.wait_for(18);
+  editors.wait_for(/*length=*/18);
   editors.expect_one_text_with({U"Hello ", U"Grüße "});
 
   editors.pages[0].ask("/cut", true);
   editors.type({U"alone🙂", U"others", U"שלום42"});
+  // The isolated page has gained only its own six characters.
   EXPECT_EQ(editors.pages[0].text().size(), 24u);
   editors.pages[0].ask("/cut", false);
-  editors.wait_for(36);
+  editors.wait_for(/*length=*/36);
   editors.expect_one_text_with({U"Hello alone🙂", U"Hello others", U"Grüße שלום42"});
 }
 
@@ -141,7 +142,7 @@ TEST(Editor, AMergeShowsWhatBothSidesDid) {
   editors.wait_until([](const FakePage& page) { return !page.state().at("waiting").empty(); });
 
   editors.pages[0].ask("/cut", false);
-  editors.wait_for(9);
+  editors.wait_for(/*length=*/9);
 
   const auto merge = editors.pages[0].ask("/merges/0", {});
   const json& texts = merge.at("texts");

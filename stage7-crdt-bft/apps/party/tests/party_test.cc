@@ -21,6 +21,7 @@ TEST(Party, ReplicasDivergeAndMerge) {
   planners.type("input 2 invite 3");
   ASSERT_TRUE(planners.wait_for_line(R"(2 | output Party {"guests":3,"list":[]})"));
 
+  // Each of the two nodes prints the merged state.
   planners.type("heal");
   EXPECT_TRUE(planners.wait_for_text(R"({"guests":3,"list":["cake"]})"));
   EXPECT_TRUE(planners.wait_for_text(R"({"guests":3,"list":["cake"]})"));

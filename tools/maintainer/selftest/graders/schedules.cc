@@ -8,6 +8,7 @@
 namespace octet::selftest {
 namespace {
 
+/// Checks that the shrunk schedule of a mutant's failure fails the mutant but not the reference.
 /// Adds no check if the mutant's failure is of a kind that we don't shrink.
 void check_schedule(const std::filesystem::path& program, const Trial& mutant, Checks& checks) {
   const auto run = [&](int variant, const std::string& option) {
@@ -25,7 +26,7 @@ void check_schedule(const std::filesystem::path& program, const Trial& mutant, C
 
   Check check{fmt::format("the reference passes the shrunk run of {}", mutant.variant.name), ""};
   if (run(number, "--schedule=" + file).passed) check.problem = "the mutant passes it, too";
-  if (const auto reference = run(0, "--schedule=" + file); !reference.passed)
+  if (const auto reference = run(/*variant=*/0, "--schedule=" + file); !reference.passed)
     check.problem = reference.output;
   checks.push_back(check);
 }
@@ -41,6 +42,7 @@ Checks check_shrunk_schedules(const Request& request, const lab::StageFolder& st
            !is_selected(request, trial);
   });
   if (mutants.empty()) return {};
+
   const std::filesystem::path program = build_variants_grader(request, stage);
   Checks checks;
   for (std::size_t i = 0; i < mutants.size(); i += 1 + mutants.size() / sample_size)

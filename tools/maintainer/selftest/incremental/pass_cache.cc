@@ -23,6 +23,8 @@ std::string file_name_of(const std::string& key) {
 
 PassCache::PassCache(const std::filesystem::path& folder, const std::string& packages)
     : passed_(folder / "passed"), timings_(folder / "timings") {
+  // The installed packages come first, so they override the versions that we recorded earlier. A
+  // package that is merely new or gone invalidates nothing.
   std::istringstream lines(packages + try_read_file(folder / "packages").value_or(""));
   std::map<std::string, std::string> versions;
   std::string known;

@@ -36,6 +36,7 @@ struct StaleTask : Task {
 /// file last changed.
 std::map<std::string, double> recent_changes(const lab::Project& project) {
   std::map<std::string, double> weights;
+  // Uncommitted changes weigh 1. In the log, a line with just "/" begins each commit.
   double weight = 1;
   lab::run_lines({"env", "-C", project.root(), "sh", "-c",
                   "git diff --name-only HEAD; git log -30 --name-only --format=tformat:/"},
@@ -60,6 +61,9 @@ void sort_by_urgency(std::vector<StaleTask>& tasks, const std::map<std::string, 
       if (changes.contains(input->file)) task.relevance += changes.at(input->file) / readers[input];
     }
   }
+
+  // Affected tasks come first, then quick ones, then the most relevance per second, then the
+  // cheapest.
   std::ranges::stable_sort(tasks, std::greater(), [](const StaleTask& task) {
     return std::tuple(task.relevance > 0, task.labels.contains("quick"), task.relevance / task.cost,
                       -task.cost);
@@ -147,6 +151,7 @@ class Scheduler {
   }
 
   lab::Command until_deadline(lab::Command command) const {
+    // timeout(1) takes 0 to mean no limit, so we always allow at least one second.
     const auto left =
         std::chrono::ceil<std::chrono::seconds>(options_.deadline - Clock::now()).count();
     command.insert(command.begin(), {"sh", "-c", R"(exec timeout -k 10 "$0" "$@" </dev/null)",

@@ -98,7 +98,7 @@ Task commands_task(const lab::Project& project, const PageCommands& page) {
 
   Task task = task_for_path(project, "commands", page.name);
   task.is_serial = true;  // commands use fixed ports, install packages and build
-  task.cost = 5;
+  task.cost = 5;          // in seconds; a guess until the task has been timed
   task.reads = {page.name};
   add_read(task, "whole-lab");
 
@@ -135,6 +135,7 @@ std::map<fs::path, Task> lint_tasks(const lab::Project& project) {
     const fs::path folder = file.parent_path();
     Task& task = tasks.emplace(folder, task_for_path(project, "lint", folder)).first->second;
     task.is_background = true;
+    // We guess 20 seconds for the headers, plus 3 for each file.
     task.cost = std::max(task.cost, 20.0) + 3;
     task.reads.insert(task.reads.end(), {file, ".clang-tidy", "tools/maintainer/selftest/lint.cc"});
     for (fs::path above = folder; !above.empty(); above = above.parent_path()) {

@@ -107,7 +107,7 @@ TEST_F(Schedule, ABackgroundTaskOverlapsASerialOne) {
 
 TEST_F(Schedule, OnlyAPassIsCached) {
   EXPECT_TRUE(runs_again_after([] {}, "exit 1"));
-  EXPECT_TRUE(runs_again_after([] {}, "exit 77"));
+  EXPECT_TRUE(runs_again_after([] {}, "exit 77"));  // skipped
 }
 
 TEST_F(Schedule, AnEditDuringTheRunVoidsThePass) {
@@ -124,7 +124,7 @@ TEST_F(Schedule, ATaskMayOpenADrill) {
 }
 
 TEST_F(Schedule, WhatTheDeadlineStopsIsOwed) {
-  EXPECT_EQ(run({task("sleep infinity"), task("true")}, 1).owed.size(), 2U);
+  EXPECT_EQ(run({task("sleep infinity"), task("true")}, /*seconds=*/1).owed.size(), 2U);
 }
 
 TEST_F(Schedule, TheLatestChangeIsTestedFirst) {
@@ -132,7 +132,7 @@ TEST_F(Schedule, TheLatestChangeIsTestedFirst) {
                      "git -c user.name=a -c user.email=a commit -m a; done")
                     .command);
   const Task earlier{.name = "earlier", .reads = {"b.h"}, .cost = 1};
-  EXPECT_EQ(run({{.name = "unaffected"}, earlier, task("true")}, 0).owed,
+  EXPECT_EQ(run({{.name = "unaffected"}, earlier, task("true")}, /*seconds=*/0).owed,
             (std::vector<std::string>{"task", "earlier", "unaffected"}));
 }
 

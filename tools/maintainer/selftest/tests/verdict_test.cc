@@ -12,6 +12,7 @@ using Kind = GradedSolution::Kind;
 constexpr bool passes = true;
 constexpr bool fails = false;
 
+/// Returns a run with these results for Suite.First (part 1a) and Suite.Second (part 1b).
 GradedSolution::Run run(bool first, bool second, std::uint64_t seed = 1) {
   return {seed,
           {{"Suite.First", "1a", first},
@@ -39,7 +40,9 @@ TEST(Correct, HoldsWithEveryPoint) {
 
 TEST(Correct, MayNotLoseAPointOnAnySeed) {
   for (const Kind kind : {Kind::reference, Kind::alternative}) {
-    EXPECT_EQ(check_scores(graded(kind, {run(passes, passes, 1), run(passes, fails, 7)})).problem,
+    EXPECT_EQ(check_scores(
+                  graded(kind, {run(passes, passes, /*seed=*/1), run(passes, fails, /*seed=*/7)}))
+                  .problem,
               "fails Suite.Second with seed 7:\ntoo late");
   }
 }
@@ -89,7 +92,8 @@ TEST(Mutant, MayNotSurvive) {
 }
 
 TEST(Mutant, MayNotSurviveOnOneSeed) {
-  EXPECT_EQ(check_scores(graded(Kind::mutant, {run(fails, passes, 1), run(passes, passes, 2)},
+  EXPECT_EQ(check_scores(graded(Kind::mutant,
+                                {run(fails, passes, /*seed=*/1), run(passes, passes, /*seed=*/2)},
                                 {"Suite.First"}))
                 .problem,
             "survives: none of the tests that ran fails on every seed");

@@ -18,6 +18,7 @@ std::multiset<std::string> words_in(std::string line) {
   return {std::istream_iterator<std::string>(in), std::istream_iterator<std::string>()};
 }
 
+/// If `quoted` was cut short with dots, cuts `line` at the same column.
 std::string shortened_like(const std::string& quoted, const std::string& line) {
   const std::string dots = " ...";
   if (!quoted.ends_with(dots) || line.size() <= quoted.size()) return line;
@@ -55,6 +56,7 @@ Requoted requote(const std::string& excerpt, const std::string& output) {
   // Sequence alignment: best[q][l] is the highest total similarity that we can get by pairing
   // quoted[q..] with lines[l..] in order.
   std::vector best(quoted.size() + 1, std::vector<double>(lines.size() + 1));
+  // The best total if quoted[q] is paired with lines[l], or -1 if they are too different.
   const auto paired = [&](std::size_t q, std::size_t l) {
     const double similarity = similarity_of(quoted[q], lines[l]);
     return similarity > 0 ? similarity + best[q + 1][l + 1] : -1;

@@ -13,7 +13,7 @@ Operation operation(const resp::Request& command) {
 
 TEST(StoreCommands, AreOperationsOfTheStore) {
   EXPECT_EQ(operation({"GET", "x"}), Operation(Read{"x"}));
-  EXPECT_EQ(operation({"getc", "x"}), Operation(Read{"x", true}));
+  EXPECT_EQ(operation({"getc", "x"}), Operation(Read{"x", /*with_context=*/true}));
   EXPECT_EQ(operation({"SET", "x", "1"}), Operation(Overwrite{"x", "1"}));
   EXPECT_EQ(operation({"DEL", "x"}), Operation(Overwrite{"x", std::nullopt}));
   EXPECT_EQ(operation({"SET", "x", "1", "context", "00fF"}),

@@ -29,9 +29,10 @@ TEST(Report, ViewRoundTripsThroughJson) {
 
 TEST(Report, CountsDivergentKeys) {
   const States states = {
-      {1, {true, view_with({{Slot{0}, {{"a", {"1", "2"}}, {"b", {"1"}}, {"gone", {}}}}})}},
+      {1,
+       {/*is_up=*/true, view_with({{Slot{0}, {{"a", {"1", "2"}}, {"b", {"1"}}, {"gone", {}}}}})}},
       {2,
-       {true,
+       {/*is_up=*/true,
         view_with({{Slot{1}, {{"a", {"1", "2"}}, {"c", {"1"}}}}}, {{Slot{0}, {{"c", {"1"}}}}})}},
       {3, {}}};
 
@@ -45,9 +46,9 @@ TEST(Report, CountsDivergentKeys) {
 
 TEST(Report, CountsWhatHasToMove) {
   const View::Keys keys = {{"x", {"1"}}, {"y", {"2"}}};
-  States states = {{1, {true, view_with({{Slot{0}, {}}, {Slot{3}, keys}})}},
-                   {2, {true, view_with({{Slot{1}, {}}})}},
-                   {3, {true, view_with({{Slot{2}, keys}})}}};
+  States states = {{1, {/*is_up=*/true, view_with({{Slot{0}, {}}, {Slot{3}, keys}})}},
+                   {2, {/*is_up=*/true, view_with({{Slot{1}, {}}})}},
+                   {3, {/*is_up=*/true, view_with({{Slot{2}, keys}})}}};
   Report report = report_of(maps, states);
   EXPECT_EQ(report.moved, 2);
   EXPECT_EQ(report.moved_keys, 4);
@@ -62,7 +63,9 @@ TEST(Report, CountsWhatHasToMove) {
 
 TEST(Report, FormatsAsATable) {
   const States states = {
-      {1, {true, view_with({{Slot{0}, {{"a", {"1"}}}}, {Slot{2}, {}}})}}, {2, {true, {}}}, {3, {}}};
+      {1, {/*is_up=*/true, view_with({{Slot{0}, {{"a", {"1"}}}}, {Slot{2}, {}}})}},
+      {2, {/*is_up=*/true, {}}},
+      {3, {}}};
   EXPECT_EQ(to_string(report_of(maps, states), maps, /*with_colors=*/false),
             R"(map 2: 2 partitions, 2 replicas of each; 3 nodes have their 4 slots
 since map 1, 2 slots with 0 keys had to move; not arrived yet: 0

@@ -79,6 +79,8 @@ TEST(BankDemo, OneFaultyReplicaOfFourChangesNothing) {
 TEST(BankDemo, TwoFaultyReplicasOfFourForgeAResult) {
   Demo demo;
   demo.set_behavior(Kind::wrong_replies, {3, 4});
+
+  // The forged replies, which add 1,000 to the balance, reach the client before the correct ones.
   demo.world.delay(
       [](const sim::Envelope& message) {
         return message.to == gateway && message.from < NodeId(3);

@@ -31,6 +31,7 @@ TEST(Overlay, LookupsFindTheClosestNodeAlthoughManyHaveLeft) {
 }
 
 TEST(Overlay, ThePictureShowsTheSharedPrefix) {
+  // The queried node begins with the bits 1000 and the key with 1011, so they share the prefix 10.
   Overlay overlay({.nodes = 50});
   const Lookup lookup{.queries = {{0b1000U << 28}}, .found = {0b1000U << 28}};
   const auto near =
