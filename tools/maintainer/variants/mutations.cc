@@ -13,6 +13,7 @@
 namespace octet::variants {
 namespace {
 
+/// Prefixes each line with `mark`, as in a diff.
 std::string marked(char mark, std::string_view lines) {
   std::string text;
   while (!lines.empty()) {
@@ -34,6 +35,7 @@ std::string diff_of(std::string_view source, std::string_view context, std::stri
   const std::size_t begin = source.rfind('\n', position(old)) + 1;
   const std::size_t behind = position(old) + old.size();
   const std::size_t end = std::min(source.find('\n', behind), source.size());
+
   const std::string_view before = source.substr(begin, position(old) - begin);
   const std::string_view after = source.substr(behind, end - behind);
   return marked(' ', source.substr(first, begin - first)) +
@@ -47,6 +49,19 @@ using source::Tokens;
 
 Tokens inside(Tokens code, std::size_t bracket) {
   return code.subspan(bracket + 1, code[bracket].enclosed - 1);
+}
+
+bool begins_compound(std::string_view word) {
+  return word == "if" || word == "while" || word == "for" || word == "switch" || word == "catch";
+}
+
+/// Leaves out the `return;` of a guard clause such as `{ reject(); return; }`. As with
+/// `if (x) return;`, we test that the function stops there by forcing the condition to false.
+Tokens without_guard_return(Tokens block) {
+  const std::size_t second = find(block, ";") + 1;
+  const bool is_guard = block.size() == second + 2 && block[second].text == "return" &&
+                        !begins_compound(block[0].text);
+  return is_guard ? block.first(second) : block;
 }
 
 std::string on_one_line(std::string_view text) {
@@ -114,14 +129,12 @@ class Mutator {
   std::size_t mutate_statement(Tokens code) {
     const std::string_view word = code[0].text;
     if (word == "{") {
-      mutate_block(inside(code, 0));
+      mutate_block(without_guard_return(inside(code, 0)));
       return after(code, 0);
     }
     if (word == "do" || word == "try") return 1 + mutate_statement(code.subspan(1));
     if (word == "case" || word == "default") return find(code, ":") + 1;
-    if (word == "if" || word == "while" || word == "for" || word == "switch" || word == "catch") {
-      return mutate_compound(code);
-    }
+    if (begins_compound(word)) return mutate_compound(code);
 
     const std::size_t end = find(code, ";");
     if (end > 0) mutate_simple(code.first(end));

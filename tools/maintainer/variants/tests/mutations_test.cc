@@ -29,6 +29,18 @@ TEST(Mutations, ForceConditions) {
             (Names{"f where `x` is always true", "f where `x` is always false"}));
 }
 
+TEST(Mutations, KeepTheReturnOfAGuardClause) {
+  EXPECT_EQ(
+      changes_in("if (x) { a(); return; }"),
+      (Names{"f without `a()`", "f where `x` is always true", "f where `x` is always false"}));
+}
+
+TEST(Mutations, DeleteTheReturnOfALongerBlock) {
+  EXPECT_EQ(changes_in("if (x) { a(); b(); return; }"),
+            (Names{"f without `a()`", "f without `b()`", "f without `return`",
+                   "f where `x` is always true", "f where `x` is always false"}));
+}
+
 TEST(Mutations, ForceResults) {
   EXPECT_EQ(changes_in("const bool y = x > 0; return false;", "bool"),
             (Names{"f where `x > 0` is always true", "f where `x > 0` is always false",
