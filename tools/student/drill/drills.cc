@@ -17,8 +17,27 @@ namespace fs = std::filesystem;
 /// Holds the diffs that had to be rewritten to match the plain reference.
 constexpr auto plain_catalog = "plain.md";
 
-/// Strips comments from function bodies, along with blank lines that would show where assertions
-/// were removed.
+/// Deletes the lines of assertions. without_assertions() merely empties them, which would split a
+/// paragraph in two.
+std::string without_assertion_lines(const std::string& source) {
+  const std::vector<std::string> original = lab::lines_of(source);
+  const std::vector<std::string> emptied = lab::lines_of(variants::without_assertions(source));
+
+  std::string text;
+  for (std::size_t i = 0; i < emptied.size(); ++i) {
+    if (emptied[i] == original[i]) text += original[i] + '\n';
+  }
+  return text;
+}
+
+/// Whether a programmer might leave a blank line in a function between `text` and the code `next`.
+bool can_begin_paragraph(std::string_view text, std::string_view next) {
+  const bool follows_statement = text.ends_with(";\n") || text.ends_with("}\n");
+  return follows_statement && !next.starts_with('}') && !next.starts_with("else ");
+}
+
+/// Strips comments from function bodies. Paragraphs stay, but only single blank lines between two
+/// statements survive, since any other gap would show where a bug's edit removed or added code.
 std::string without_remarks(const std::string& source, bool is_header) {
   std::string text;
   bool follows_blank = false;
@@ -34,7 +53,9 @@ std::string without_remarks(const std::string& source, bool is_header) {
     if (is_in_body) line.erase(std::min(line.find("  // "), line.size()));
     line.erase(line.find_last_not_of(' ') + 1);
 
-    const bool is_separate = line[begin] == '/' || (!is_in_body && line.substr(begin) != "}");
+    const std::string code = line.substr(begin);
+    const bool is_separate =
+        code.starts_with('/') || (is_in_body ? can_begin_paragraph(text, code) : code != "}");
     if (follows_blank && is_separate) text += '\n';
     follows_blank = false;
     text += line + '\n';
@@ -118,6 +139,7 @@ variants::Sources sources_with(const lab::StageFolder& stage, const lab::Part& p
   std::erase_if(ours, [&](const auto& file) {
     return !contains(part.links, file.first.substr(0, file.first.find('/')));
   });
+  for (auto& [name, text] : ours) text = without_assertion_lines(text);
 
   variants::Sources all = apply_variant(bug, ours);
   all.merge(ours);
