@@ -15,6 +15,7 @@ constexpr std::size_t value_count = 30;
 constexpr std::size_t value_bytes = 20'000;
 constexpr std::size_t total_bytes = value_count * value_bytes;
 
+/// Returns a large value that is different for each `number` below value_count.
 inline std::string value(std::size_t number) {
   return std::string(value_bytes, static_cast<char>('A' + number));
 }
@@ -22,7 +23,10 @@ inline std::string value(std::size_t number) {
 constexpr sim::NetworkOptions lossy_network = {
     .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .max_delay = 3s};
 
-/// Delays the large messages of a link by seven retry intervals, and counts their bytes.
+/// Seven times the 100 ms after which our protocols first retransmit.
+constexpr Duration chunk_delay = 700ms;
+
+/// Delays the large messages of a link by chunk_delay, and counts their bytes.
 class SlowChunks {
  public:
   SlowChunks(sim::World& world, const sim::Filter& is_on_link) {
@@ -32,14 +36,20 @@ class SlowChunks {
       sizes->largest = std::max(sizes->largest, message.bytes.size());
       return true;
     };
-    world.delay(is_chunk, 700ms);
+    world.delay(is_chunk, chunk_delay);
   }
 
-  /// Without backoff, the link would carry each chunk eight times.
+  /// Checks that all the data crossed the link in chunks, and that the sender backed off.
   void expect_backoff() const {
-    EXPECT_LT(sizes_->largest, 100'000U);
+    // A chunk holds a few values, far fewer than the whole transfer.
+    constexpr std::size_t max_chunk_bytes = 5 * value_bytes;
+    EXPECT_LT(sizes_->largest, max_chunk_bytes);
+
+    // Without backoff, the link would carry each chunk eight times during chunk_delay. Doubling the
+    // pause after each attempt halves that.
+    constexpr std::size_t max_copies = 5;
     EXPECT_GT(sizes_->total, total_bytes);
-    EXPECT_LT(sizes_->total, 5 * total_bytes);
+    EXPECT_LT(sizes_->total, max_copies * total_bytes);
   }
 
  private:

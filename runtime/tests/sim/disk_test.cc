@@ -30,12 +30,15 @@ TEST(SimulatedDisk, WritesOfABusyDiskGoInOneBatch) {
   World world(1, {.disk_latency = 100ms});
   add_pair(world);
 
-  world.input(primary, append("1")).run_for(50ms);
+  // Entries 2 and 3 arrive while the disk is busy with entry 1, until 100 ms.
+  world.input(primary, append("1"));
+  world.run_for(50ms);
   world.input(primary, append("2"));
   world.input(primary, append("3"));
   world.run_for(51ms);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
 
+  // They become durable together at 200 ms: neither at 199 ms, and both at 201 ms.
   world.run_for(98ms);
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
 
@@ -64,15 +67,19 @@ TEST(SimulatedDisk, DisksMayLoseWhatTheyPromised) {
   World world(1);
   add_pair(world);
   for (const char* entry : {"1", "2", "3"}) world.input(primary, append(entry));
-  world.run_for(1s).isolate(primary);
+  world.run_for(1s);
+  world.isolate(primary);
 
-  world.crash(backup).restart_without_last(backup, 2);
+  world.crash(backup);
+  world.restart_without_last(backup, /*records=*/2);
   EXPECT_EQ(log(world, backup).size(), 1U);
 
-  world.crash(backup).restart_with_empty_disk(backup);
+  world.crash(backup);
+  world.restart_with_empty_disk(backup);
   EXPECT_TRUE(log(world, backup).empty());
 
-  world.crash(backup).restart(backup);
+  world.crash(backup);
+  world.restart(backup);
   EXPECT_TRUE(log(world, backup).empty());
 }
 
@@ -92,7 +99,8 @@ TEST(SimulatedDisk, ACrashFallsBetweenTwoEffects) {
       EXPECT_TRUE(world.durable_records(backup).empty());
     }
 
-    world.restart(backup).run_for(1s);
+    world.restart(backup);
+    world.run_for(1s);
     EXPECT_EQ(world.outputs<Protocol::Output>(primary).size(), 1U);
   }
 }
@@ -107,7 +115,8 @@ TEST(SimulatedDisk, APausedNodeSendsNothingWhileItsDiskWorks) {
   EXPECT_EQ(world.durable_records(primary).size(), 1U);
   EXPECT_TRUE(log(world, backup).empty());
 
-  world.resume(primary).run_for(1s);
+  world.resume(primary);
+  world.run_for(1s);
   EXPECT_EQ(log(world, backup).size(), 1U);
 }
 
@@ -121,8 +130,10 @@ TEST(SimulatedDisk, EffectsKeepTheirOrderOverAPause) {
 
   world.input_bytes(1, toy::input_of(1));
   world.pause(1);
-  world.input_bytes(1, toy::input_of(2)).run_for(1s);  // the disk is done by now
-  world.resume(1).run_for(1s);
+  world.input_bytes(1, toy::input_of(2));
+  world.run_for(1s);  // the disk is done by now
+  world.resume(1);
+  world.run_for(1s);
 
   EXPECT_EQ(codec::to_json(world.outputs<toy::Protocol::Output>(1)),
             R"([{"Emitted":{"number":1}},{"Emitted":{"number":2}}])");
@@ -132,7 +143,9 @@ TEST(SimulatedDisk, ASlowDiskIsSlow) {
   World world(1);
   add_pair(world);
 
-  world.slow_disk(backup, 5s).input(primary, append("x")).run_for(5s);
+  world.slow_disk(backup, 5s);
+  world.input(primary, append("x"));
+  world.run_for(5s);
   EXPECT_TRUE(world.outputs<Protocol::Output>(primary).empty());
 
   world.run_for(1s);

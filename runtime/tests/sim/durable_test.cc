@@ -93,10 +93,12 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderDespiteCrashes) {
     }
 
     add_listeners(world);
+    // Meanwhile, nodes 1 and 2 take turns sending letters to node 3.
     for (int i = 0; i < 40; ++i) {
       world.at(i * 250ms, [&world, i] {
         const NodeId who = static_cast<std::uint32_t>(1 + i % 2);
-        world.input(who, Protocol::Input(Say{3, std::string(1, static_cast<char>('A' + i))}));
+        world.input(who,
+                    Protocol::Input(Say{/*to=*/3, std::string(1, static_cast<char>('A' + i))}));
       });
     }
 
@@ -107,7 +109,7 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderDespiteCrashes) {
     const auto received = world.view<Listener::View>(3).received;
     for (const NodeId id : {1, 2}) {
       const std::string said = world.view<Listener::View>(id).said;
-      EXPECT_GT(said.size(), 5U);
+      EXPECT_GT(said.size(), 5U) << "the crashes should not have swallowed nearly all inputs";
       EXPECT_EQ(received.at(id.value), said) << "seed " << seed;
     }
   }
@@ -116,7 +118,7 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderDespiteCrashes) {
 TEST(Durable, ARestartRestoresStateAndRepeatsOutputs) {
   sim::World world(7);
   add_listeners(world);
-  for (int i = 0; i < 5; ++i) world.input(1, Protocol::Input(Say{3, "x"}));
+  for (int i = 0; i < 5; ++i) world.input(1, Protocol::Input(Say{/*to=*/3, "x"}));
   world.run_for(1s);
   const auto before = world.view<Listener::View>(3);
   ASSERT_EQ(before.received.at(1), "xxxxx");
@@ -134,13 +136,15 @@ TEST(Durable, ARestartRestoresStateAndRepeatsOutputs) {
   world.run_for(1s);
   EXPECT_GT(world.view<Listener::View>(3).beats, before.beats)
       << "the restart should have restored the timer";
-  EXPECT_EQ(world.outputs<Protocol::Output>(3).size(), 10U);
+  EXPECT_EQ(world.outputs<Protocol::Output>(3).size(), 10U)
+      << "the five outputs should appear twice";
 }
 
 TEST(Durable, NothingIsSentWhenAllIsAcknowledged) {
   sim::World world(7);
   add_listeners(world);
-  world.input(1, Protocol::Input(Say{3, "x"})).run_for(5s);
+  world.input(1, Protocol::Input(Say{/*to=*/3, "x"}));
+  world.run_for(5s);
   const std::uint64_t delivered = world.delivered();
   EXPECT_EQ(delivered, 2U) << "the message and its acknowledgement";
 
@@ -152,7 +156,8 @@ TEST(Durable, RubbishIsDropped) {
   sim::World world(7);
   world.add(1, [] { return make_node(Listener()); });  // not wrapped by make_durable()
   world.add(2, [] { return make_durable(make_node(Listener())); });
-  world.input(1, Protocol::Input(Say{2, "x"})).run_for(1s);
+  world.input(1, Protocol::Input(Say{2, "x"}));
+  world.run_for(1s);
   EXPECT_EQ(world.delivered(), 1U);
   EXPECT_TRUE(world.view<Listener::View>(2).received.empty());
 }

@@ -12,11 +12,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// Gives toy 1 an input, then plays `more`, and returns the fingerprint of the whole run.
 std::uint64_t fingerprint(
     toy::Toy::Script script, const std::function<void(World&)>& more = [](World&) {}) {
   World world(1);
   toy::add_toys(world, script);
-  world.run_for(1s).input_bytes(1, toy::input_of(1)).run_for(1s);
+  world.run_for(1s);
+  world.input_bytes(1, toy::input_of(1));
+  world.run_for(1s);
   more(world);
   return world.fingerprint();
 }
@@ -42,7 +45,10 @@ TEST(Fingerprint, DependsOnEffectsAndViews) {
 
 TEST(Fingerprint, DependsOnTimingAndFailures) {
   const auto late = [](World& world) { world.input_bytes(1, toy::input_of(1)); };
-  const auto later = [](World& world) { world.run_for(1s).input_bytes(1, toy::input_of(1)); };
+  const auto later = [](World& world) {
+    world.run_for(1s);
+    world.input_bytes(1, toy::input_of(1));
+  };
   const auto fail = [](World& world) { world.fail("a property", "does not hold"); };
   const std::set<std::uint64_t> all = {
       fingerprint({.on_do = toy::say_to_2}), fingerprint({.on_do = toy::say_to_2}, late),

@@ -62,7 +62,8 @@ TEST(Simulator, ATimerMayTakeYears) {
   World world(1);
   add_bells(world, 1);
 
-  world.input(1, Input(SetAlarm{1, years})).run_for(years - 1s);
+  world.input(1, Input(SetAlarm{1, years}));
+  world.run_for(years - 1s);
   EXPECT_TRUE(rang(world, 1).empty());
 
   world.run_for(2s);
@@ -85,10 +86,13 @@ TEST(Simulator, ClocksDriftAndJump) {
   World world(1);
   add_bells(world, 3);
 
+  // After 10 s, node 1 runs 10% fast and node 2 at half speed, while node 3's wall clock jumps.
   world.run_for(10s);
-  world.skew_clock(1, 100'000);
-  world.skew_clock(2, -500'000);
+  world.skew_clock(1, /*parts_per_million=*/100'000);
+  world.skew_clock(2, /*parts_per_million=*/-500'000);
   world.jump_clock(3, -1h);
+
+  // One real second is exactly 1100 ms on node 1's clock.
   for (const NodeId id : {1, 2, 3}) world.input(id, Input(SetAlarm{1, 1100ms}));
   world.run_for(1s);
   ASSERT_EQ(rang(world, 1).size(), 1U)
@@ -105,17 +109,26 @@ TEST(Simulator, ClocksDriftAndJump) {
 }
 
 TEST(Simulator, NoTimerFiresEarlyByTheClockOfItsNode) {
-  for (const std::int64_t fast : {-500'000, -1, 1, 3, 100'000, 333'333}) {
+  for (const std::int64_t skew_ppm : {-500'000, -1, 1, 3, 100'000, 333'333}) {
     World world(1);
     add_bells(world, 1);
-    world.run_for(1s + 1ns).skew_clock(1, fast);
+    world.run_for(1s + 1ns);
+    world.skew_clock(1, skew_ppm);
     for (int i = 0; i < 20; ++i) {
+      // Alarm 1 reads the clock at the moment when we set alarm 2.
       const Duration after = 100ms + i * 1ns;
       world.input(1, Input(SetAlarm{1, 0s}));
       world.run_for(0s);
       world.input(1, Input(SetAlarm{2, after}));
-      if (i % 2 == 1) world.run_for(10ms).skew_clock(1, fast / 2);
-      world.run_for(1s).skew_clock(1, fast);
+
+      // In every other round, the rate changes while the timer is pending.
+      if (i % 2 == 1) {
+        world.run_for(10ms);
+        world.skew_clock(1, skew_ppm / 2);
+      }
+      world.run_for(1s);
+      world.skew_clock(1, skew_ppm);
+
       const auto all = rang(world, 1);
       EXPECT_GE(all.back().now, all[all.size() - 2].now + after);
     }
@@ -193,7 +206,7 @@ TEST(Simulator, ChoicesFollowFromTheSeed) {
 
   EXPECT_EQ(choices(1), choices(1));
   EXPECT_NE(choices(1), choices(2));
-  EXPECT_GT(choices(1).size(), 7U);
+  EXPECT_GT(choices(1).size(), 7U) << "ten draws out of 1,000 values should hardly ever collide";
 }
 
 }  // namespace

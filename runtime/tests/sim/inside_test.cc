@@ -54,14 +54,16 @@ TEST(Inside, TheInnerNodeHasItsOwnEffectsAndRecords) {
   const auto view = [&] { return world.view<std::pair<toy::Toy::View, std::size_t>>(1); };
   using OuterInput = Outer::Protocol::Input;
 
-  world.input(1, OuterInput(toy::Protocol::Input(toy::Do{3})))
-      .input(1, OuterInput(Label{"x"}))
-      .run_for(1s);
-  world.input(1, OuterInput(toy::Protocol::Input(toy::Do{4}))).run_for(1s);
+  world.input(1, OuterInput(toy::Protocol::Input(toy::Do{3})));
+  world.input(1, OuterInput(Label{"x"}));
+  world.run_for(1s);
+  world.input(1, OuterInput(toy::Protocol::Input(toy::Do{4})));
+  world.run_for(1s);
   EXPECT_EQ(view().first.received, 3949) << "expected message 3, timer 9, message 4, timer 9";
   EXPECT_EQ(view().second, 2U);
 
-  world.crash(1).restart(1);
+  world.crash(1);
+  world.restart(1);
   EXPECT_EQ(view().first.restored, 4);
   EXPECT_EQ(world.durable_records(1).size(), 2U)
       << "the inner node's compact() should preserve the outer node's record";

@@ -41,7 +41,7 @@ TEST(Ddmin, FewRunsWhenOneIsToBlame) {
     return contains(some, 777);
   };
   EXPECT_EQ(ddmin<int>(all, fails), std::vector<int>{777});
-  EXPECT_LE(runs, 22);
+  EXPECT_LE(runs, 22) << "each of the ten halvings should take at most two runs, plus two in all";
 }
 
 TEST(Ddmin, HandlesNonMonotonicFailures) {
@@ -137,6 +137,7 @@ TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
         namespace ping = examples::ping;
         for (const NodeId id : {1, 2}) world.add(id, [] { return make_node(ping::Pinger()); });
         for (int i = 0; i < 30; ++i) world.input(1, ping::Protocol::Input(ping::Ask{2}));
+        // This ends before the first retry, so a single lost message causes the failure.
         world.run_for(90ms);
         const auto answered = world.view<ping::Pinger::View>(1).answered;
         if (answered < 30) world.fail("all are answered at once", "one is not");

@@ -25,7 +25,11 @@ Experiment counting(const Toy::Script& script) {
                 if (std::get<toy::Emitted>(output).number == 7) world.fail("no 7", "a toy emits 7");
               });
             }
-            for (int i = 1; i <= 9; ++i) world.run_for(1s).input(1, Input(toy::Do{i}));
+
+            for (int i = 1; i <= 9; ++i) {
+              world.run_for(1s);
+              world.input(1, Input(toy::Do{i}));
+            }
           }};
 }
 
@@ -40,8 +44,9 @@ void emit_and_reply(Toy& toy, int number, toy::Context& ctx) {
 
 trace::Trace shrunk(const Experiment& experiment) {
   const auto fails = [](const PlaybackResult& run) { return !run.failure.empty(); };
-  return traced_playback(
-      experiment, shrink_schedule(experiment, record_schedule(experiment, {}), fails, 10'000));
+  constexpr int max_runs = 10'000;  // far more than these small schedules need
+  const Schedule recorded = record_schedule(experiment, {});
+  return traced_playback(experiment, shrink_schedule(experiment, recorded, fails, max_runs));
 }
 
 auto count(const trace::Trace& trace, Kind kind) {
@@ -72,7 +77,7 @@ TEST(Schedule, NeverDeliversAMessageThatWasNotSent) {
   const Experiment experiment = counting({toy::say_to_2, emit});
   Schedule schedule = record_schedule(experiment, {});
   std::erase_if(schedule, [](const Step& step) { return step.kind == Step::Kind::input; });
-  EXPECT_EQ(schedule.size(), 7U);
+  EXPECT_EQ(schedule.size(), 7U) << "the deliveries of 1 to 7 should remain";
   EXPECT_TRUE(play_back(experiment, schedule).steps.empty());
 }
 
@@ -88,6 +93,8 @@ TEST(Schedule, ACrashLosesTheSameWritesAsInTheRecording) {
     for (int i = 1; i <= 5 && number == 1; ++i) ctx.persist(toy::Note{i});
     if (number == 2) throw std::runtime_error(std::to_string(toy.restored));
   };
+
+  // Toy 1 crashes just after input 1, while its five writes are pending.
   const Plan crash = {{faults::Crash{1}, 1s + 1us, 1500ms}};
   for (Experiment experiment = counting({write}); experiment.seed <= 10; ++experiment.seed) {
     const PlaybackResult run = play_back(experiment, record_schedule(experiment, crash));

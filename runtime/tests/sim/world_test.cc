@@ -18,6 +18,7 @@ Protocol::Input ask(NodeId whom) {
   return Ask{whom};
 }
 
+/// Adds nodes 1 to `count`. A Pinger retries after 100 to 200 ms, so a shorter run has no retries.
 void add_pingers(World& world, std::uint32_t count) {
   for (std::uint32_t id = 1; id <= count; ++id) world.add(id, pinger);
 }
@@ -39,7 +40,8 @@ TEST(Simulator, AMessageTakesTheNetworksTime) {
   World world(1, {.network = {.min_latency = 3ms, .max_latency = 5ms}, .trace = true});
   add_pingers(world, 2);
 
-  world.input(1, ask(2)).run_for(1s);
+  world.input(1, ask(2));
+  world.run_for(1s);
   EXPECT_EQ(world.outputs<Protocol::Output>(1).size(), 1U);
   EXPECT_EQ(answered(world, 1), 1U);
   EXPECT_EQ(world.delivered(), 2U);
@@ -57,7 +59,8 @@ TEST(Simulator, ListenersReceiveOutputsThatItDoesNotKeep) {
   int received = 0;
   world.listen<Protocol::Output>(1, [&](const Protocol::Output&) { ++received; });
 
-  world.input(1, ask(2)).run_for(1s);
+  world.input(1, ask(2));
+  world.run_for(1s);
   EXPECT_EQ(received, 1);
   EXPECT_TRUE(world.outputs<Protocol::Output>(1).empty());
 }
@@ -67,7 +70,8 @@ TEST(Simulator, ListenersRunBeforeOtherEvents) {
   add_pingers(world, 2);
   std::vector<std::string> happened;
   world.listen<Protocol::Output>(1, [&](const auto&) { happened.emplace_back("it hears"); });
-  world.input(1, ask(2)).run_for(6ms);  // the reply will arrive at 10 ms
+  world.input(1, ask(2));
+  world.run_for(6ms);  // the reply will arrive at 10 ms
 
   world.at(10ms, [&] {
     EXPECT_EQ(answered(world, 1), 1U);
@@ -80,8 +84,9 @@ TEST(Simulator, ListenersRunBeforeOtherEvents) {
 TEST(Simulator, ASecondCopyMayComeMuchLater) {
   World world(1, {.trace = true});
   add_pingers(world, 2);
-  world.duplicate([](const Envelope& message) { return message.to == NodeId(2); }, 30s);
-  world.input(1, ask(2)).run_for(60s);
+  world.duplicate([](const Envelope& message) { return message.to == NodeId(2); }, /*later=*/30s);
+  world.input(1, ask(2));
+  world.run_for(60s);
 
   const auto arrived = times(world, trace::Event::Kind::deliver, 2);
   ASSERT_EQ(arrived.size(), 2U);
@@ -93,7 +98,8 @@ TEST(Simulator, ASecondCopyMayComeMuchLater) {
 TEST(Simulator, DuplicatesArriveTwice) {
   World world(7, {.network = {.duplication = 100_percent}});
   add_pingers(world, 2);
-  world.input(1, ask(2)).run_for(90ms);
+  world.input(1, ask(2));
+  world.run_for(90ms);
   EXPECT_EQ(world.delivered(), 2U + 4U) << "two pings, and each has two pongs";
   EXPECT_EQ(world.outputs<Protocol::Output>(1).size(), 1U);
 }
@@ -101,7 +107,8 @@ TEST(Simulator, DuplicatesArriveTwice) {
 TEST(Simulator, ALateMessageOutlivesATimer) {
   World world(7, {.network = {.long_delay = 100_percent, .max_delay = 1h}, .trace = true});
   add_pingers(world, 2);
-  world.input(1, ask(2)).run_for(2h);
+  world.input(1, ask(2));
+  world.run_for(2h);
   EXPECT_EQ(answered(world, 1), 1U);
   EXPECT_GT(times(world, trace::Event::Kind::fire, 1).size(), 10U);
 }
@@ -116,7 +123,8 @@ TEST(Simulator, CutsAreOneWay) {
   world.run_for(10s);
   EXPECT_EQ(answered(world, 1), 1U) << "only node 3's pong should arrive";
 
-  world.heal().run_for(1s);
+  world.heal();
+  world.run_for(1s);
   EXPECT_EQ(answered(world, 1), 2U);
 }
 
@@ -145,11 +153,12 @@ TEST(Simulator, PartitionsAndBridges) {
   EXPECT_EQ(answered(world, 3), 1U);
 
   world.heal();
-  world.bridge(3, {1, 2}, {4, 5});
+  world.bridge(/*over=*/3, {1, 2}, {4, 5});
   world.run_for(5s);
   EXPECT_EQ(answered(world, 1), 2U) << "node 1 should reach the bridge, node 3";
 
-  world.input(1, ask(4)).run_for(5s);
+  world.input(1, ask(4));
+  world.run_for(5s);
   EXPECT_EQ(answered(world, 1), 2U) << "node 1 should not reach node 4 across the bridge";
 
   world.heal();
@@ -185,8 +194,9 @@ TEST(Simulator, RulesAffectMatchingMessages) {
   world.duplicate(is_pong);
   world.run_for(20s);
   const std::uint64_t before = world.delivered();
-  world.input(1, ask(2)).run_for(90ms);
-  EXPECT_EQ(world.delivered() - before, 3U);
+  world.input(1, ask(2));
+  world.run_for(90ms);
+  EXPECT_EQ(world.delivered() - before, 3U) << "one ping and two copies of its pong";
 }
 
 TEST(Simulator, APropertyEndsTheRunAtItsEvent) {
@@ -195,13 +205,16 @@ TEST(Simulator, APropertyEndsTheRunAtItsEvent) {
   world.always("nobody answers",
                [&]() -> std::string { return answered(world, 1) == 0 ? "" : "an answer came"; });
 
-  world.input(1, ask(2)).run_for(1s);
+  world.input(1, ask(2));
+  world.run_for(1s);
   EXPECT_EQ(world.failure(), "an answer came");
   EXPECT_EQ(world.property(), "nobody answers");
   EXPECT_LT(world.now(), 20ms);
 
   const Duration end = world.now();
-  EXPECT_EQ(world.input(1, ask(2)).run_for(1s).now(), end);
+  world.input(1, ask(2));
+  world.run_for(1s);
+  EXPECT_EQ(world.now(), end);
   EXPECT_EQ(world.view<Pinger::View>(1).asked, 1U) << "nothing happens after a violation";
 }
 
@@ -235,7 +248,8 @@ TEST(Simulator, WhatHasArrivedAtAPausedNodeIsNotCutOff) {
   world.cut_one_way(1, 2);
   EXPECT_EQ(world.delivered(), 0U);
 
-  world.resume(2).run_for(20ms);
+  world.resume(2);
+  world.run_for(20ms);
   EXPECT_EQ(answered(world, 1), 1U);
 }
 
@@ -282,7 +296,8 @@ TEST(Simulator, WhatAPausedNodeHoldsIsLostInItsCrash) {
                                "1 to 3, message 1: the receiver crashed before it took it",
                                "2 to 3, message 2: the receiver crashed before it took it"}));
 
-  world.restart(3).run_for(1s);
+  world.restart(3);
+  world.run_for(1s);
   EXPECT_EQ(answered(world, 1), 1U) << "node 1's retry should succeed after the restart";
 }
 
@@ -295,7 +310,7 @@ TEST(Simulator, ANodeThatCrashesWhenItResumesLosesTheRest) {
   world.run_for(50ms);
   world.input(2, ask(3));
   world.run_for(50ms);
-  world.crash_after_effects(3, 0);
+  world.crash_after_effects(3, /*effects=*/0);
   world.resume(3);
   EXPECT_FALSE(world.is_up(3));
   EXPECT_EQ(
@@ -309,7 +324,8 @@ TEST(Simulator, FaultsAreReportedWhenTheyHappened) {
   const Plan plan = {{.what = faults::Pause{1}, .at = 1s, .until = 2s},
                      {.what = faults::Crash{2}, .at = 5s}};
 
-  world.apply(plan).run_for(3s);
+  world.apply(plan);
+  world.run_for(3s);
   EXPECT_EQ(world.faults(), Plan{plan[0]});
 
   world.run_for(3s);

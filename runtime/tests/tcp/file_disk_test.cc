@@ -20,6 +20,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::size_t record_header_bytes = 20;
+
 struct Folder : TemporaryFolder {
   fs::path records() const { return path() / "records"; }
 };
@@ -36,6 +38,7 @@ void overwrite(const fs::path& file, const std::string& bytes) {
   std::ofstream(file, std::ios::binary | std::ios::trunc) << bytes;
 }
 
+/// Returns the error with which FileDisk refuses to open `folder`.
 std::string problem(const fs::path& folder, std::string_view protocol = "test") {
   return error_of<DiskError>([&] { const FileDisk disk(folder, protocol); });
 }
@@ -72,7 +75,7 @@ TEST(FileDisk, ATornLastRecordIsCutOff) {
   const Folder folder;
   write_three(folder.path());
   const std::string whole = written_to(folder);
-  const std::size_t last = 20 + three[2].size();
+  const std::size_t last = record_header_bytes + three[2].size();
 
   for (std::size_t torn = 1; torn < last; ++torn) {
     // The length of the file may have become durable before its bytes.
@@ -118,7 +121,8 @@ TEST(FileDisk, ADamagedLengthHidesNoRecords) {
   const Folder folder;
   write_three(folder.path());
   std::string damaged = read_file(folder.records());
-  damaged[damaged.find("one") - 17] = '\x7f';  // the length is 2 GB now
+  const std::size_t length_field = damaged.find("one") - record_header_bytes;
+  damaged[length_field + 3] = '\x7f';  // the most significant byte, so the length is 2 GB now
   overwrite(folder.records(), damaged);
 
   EXPECT_NE(problem(folder.path()).find("record 1 "), std::string::npos);

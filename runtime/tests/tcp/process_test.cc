@@ -56,6 +56,11 @@ class ControlClient {
   asio::ip::tcp::iostream stream_;
 };
 
+// Positions of arguments in Pair::command(), for tests that tamper with them.
+constexpr int id_word = 2;
+constexpr int first_node_word = 4;
+constexpr int second_node_word = 5;
+
 /// Runs two nodes of one program, with separate folders and reserved ports.
 class Pair {
  public:
@@ -70,10 +75,10 @@ class Pair {
             "--id",
             std::to_string(id),
             "--nodes",
-            "1=" + std::to_string(ports_[0]),
-            "2=" + std::to_string(ports_[1]),
+            "1=" + std::to_string(ports_[peer_index(1)]),
+            "2=" + std::to_string(ports_[peer_index(2)]),
             "--control",
-            std::to_string(ports_[static_cast<std::size_t>(id) + 1]),
+            std::to_string(ports_[control_index(id)]),
             "--data",
             (folder_.path() / std::to_string(id)).string()};
   }
@@ -89,15 +94,20 @@ class Pair {
   ChildProcess& process(int id) { return *processes_[static_cast<std::size_t>(id) - 1]; }
   void kill_hard(int id) { processes_[static_cast<std::size_t>(id) - 1].reset(); }
 
-  ControlClient control(int id) const {
-    return ControlClient(endpoint(static_cast<std::size_t>(id) + 1));
-  }
-  asio::ip::tcp::endpoint endpoint(std::size_t port) const {
-    return {asio::ip::address_v4::loopback(), ports_[port]};
-  }
+  ControlClient control(int id) const { return ControlClient(control_endpoint(id)); }
+  asio::ip::tcp::endpoint control_endpoint(int id) const { return endpoint(control_index(id)); }
+  asio::ip::tcp::endpoint peer_endpoint(int id) const { return endpoint(peer_index(id)); }
   fs::path records(int id) const { return folder_.path() / std::to_string(id) / "records"; }
 
  private:
+  // ports_ holds both nodes' ports for peers, followed by both control ports.
+  static std::size_t peer_index(int id) { return static_cast<std::size_t>(id) - 1; }
+  static std::size_t control_index(int id) { return peer_index(id) + 2; }
+
+  asio::ip::tcp::endpoint endpoint(std::size_t index) const {
+    return {asio::ip::address_v4::loopback(), ports_[index]};
+  }
+
   /// Binds a socket without listening, which lets a node use the port but prevents the kernel from
   /// assigning it to another program while the node is down.
   asio::ip::tcp::socket reserve() {
@@ -179,10 +189,15 @@ TEST(TcpProcess, MistakesAtTheControlPortAreAnswered) {
   EXPECT_EQ(control.ask("cut 7"), "error: no node has this number");
   EXPECT_EQ(control.ask("cut 2x"), "error: no node has this number");
   EXPECT_EQ(control.ask("input ask you"), "error: invalid input for this protocol");
+}
+
+TEST(TcpProcess, AnEndlessLineAtTheControlPortIsRefused) {
+  Pair pair(ping_node);
+  pair.start(1);
 
   asio::io_context io;
   asio::ip::tcp::socket socket(io);
-  socket.connect(pair.endpoint(2));
+  socket.connect(pair.control_endpoint(1));
   asio::write(socket, asio::buffer(std::string(1 << 20, 'x')));
   std::string answer;
   asio::error_code end;
@@ -220,7 +235,7 @@ TEST(TcpProcess, RejectsPeersThatSendGarbage) {
        {std::string(10'000, 'x'), too_long, std::string("\x04\0\0\0none", 8),
         hello_frame("pong", 2), hello_frame("ping", 3), undecodable,
         hello_frame("ping", 2) + too_long}) {
-    send_raw(pair.endpoint(0), garbage);
+    send_raw(pair.peer_endpoint(1), garbage);
   }
 
   ControlClient control = pair.control(1);
@@ -251,7 +266,7 @@ TEST(TcpProcess, SilentConnectionsKeepNobodyFromTheControlPort) {
   EXPECT_EQ(known.ask("heal"), "ok");
 
   std::list<ControlClient> strangers;
-  while (strangers.size() < 100) strangers.emplace_back(pair.endpoint(2));
+  while (strangers.size() < 100) strangers.emplace_back(pair.control_endpoint(1));
   EXPECT_EQ(pair.control(1).ask("heal"), "ok");
   EXPECT_EQ(known.ask("heal"), "ok");
   EXPECT_EQ(strangers.front().read_line(), "") << "the oldest silent connection should be closed";
@@ -261,7 +276,7 @@ TEST(TcpProcess, AnotherListOfNodesIsRefusedByPeersAndByTheDisk) {
   Pair pair(ping_node);
   const auto with_three_nodes = [&](int id) {
     std::vector<std::string> command = pair.command(id);
-    command.insert(command.begin() + 4, "3=1");
+    command.insert(command.begin() + first_node_word, "3=1");
     return ChildProcess(with_pipes(command));
   };
 
@@ -319,11 +334,11 @@ TEST(TcpProcess, ReportsStartupErrorsInOneLine) {
   EXPECT_EQ(error_line(same), "node 1: one of its ports is in use; choose others");
 
   auto other = pair.command(2);
-  other[2] = "3";
+  other[id_word] = "3";
   EXPECT_EQ(error_line(other, usage_error), "node 3: --nodes has no address for node 3");
 
   other = pair.command(2);
-  other[5] = "2:7000";
+  other[second_node_word] = "2:7000";
   EXPECT_EQ(error_line(other, usage_error),
             "node 2: \"2:7000\" is not a valid node; expected NUMBER=HOST:PORT");
 
@@ -334,10 +349,10 @@ TEST(TcpProcess, ReportsStartupErrorsInOneLine) {
   }
 
   other = pair.command(2);
-  other[4] = other[5];
+  other[first_node_word] = other[second_node_word];
   EXPECT_EQ(error_line(other, usage_error), "node 2: node 2 is named twice");
 
-  other[2] = "one";
+  other[id_word] = "one";
   EXPECT_EQ(error_line(other, usage_error), "ping: Could not convert: --id = one (see --help)");
   other.push_back("--check");
   EXPECT_EQ(error_line(other, usage_error), "ping: Could not convert: --id = one (see --help)");

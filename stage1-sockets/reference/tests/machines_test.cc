@@ -9,6 +9,10 @@
 namespace octet {
 namespace {
 
+// The grader's exit statuses.
+constexpr int full_marks = 0;
+constexpr int no_result = 3;
+
 /// Runs one server test and one client test on the emulated `machine`, checking the exit status and
 /// that the output contains `text`.
 void expect_grade(const std::string& machine, int status, const std::string& text) {
@@ -25,9 +29,8 @@ void expect_grade(const std::string& machine, int status, const std::string& tex
   EXPECT_EQ(output.find("FAILED"), std::string::npos) << output;
 }
 
-/// Exit status 0 means full marks.
 TEST(Machines, FallbacksGiveAllPoints) {
-  expect_grade("docker,listener,old-kernel", 0, "score: ");
+  expect_grade("docker,listener,old-kernel", full_marks, "score: ");
 }
 
 TEST(Machines, OtherFaultsGiveNoResultAndTheReason) {
@@ -35,7 +38,7 @@ TEST(Machines, OtherFaultsGiveNoResultAndTheReason) {
                                                       {"no-ports", "TCP does not work"},
                                                       {"no-fork", "fork: Resource temporarily"},
                                                       {"full-disk", "No space left"}};
-  for (const auto& [machine, reason] : reasons) expect_grade(machine, 3, reason);
+  for (const auto& [machine, reason] : reasons) expect_grade(machine, no_result, reason);
 }
 
 }  // namespace

@@ -47,7 +47,8 @@ TEST(Ring, ACandidateThatSkippedTheLeaderDoesNotWin) {
   world.add(candidate, [&] { return make_node(Ring(config)); });
   world.add(neighbor, [] { return make_node(Neighbor()); });
 
-  world.input(neighbor, Input(Elect{})).run_for(5ms);
+  world.input(neighbor, Input(Elect{}));
+  world.run_for(5ms);
 
   const std::vector<Output> outputs = world.outputs<Output>(candidate);
   ASSERT_EQ(outputs.size(), 1U);

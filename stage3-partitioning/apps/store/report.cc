@@ -47,6 +47,7 @@ std::map<slots::Partition, std::map<Slot, const View::Keys*>> served(const SlotM
   return all;
 }
 
+/// Counts one partition's keys, including those with siblings and those whose replicas disagree.
 void add_keys(Report& report, const std::map<Slot, const View::Keys*>& replicas) {
   std::map<std::string_view, std::vector<const Shown*>> by_key;
   for (const auto& [slot, keys] : replicas) {
@@ -54,14 +55,15 @@ void add_keys(Report& report, const std::map<Slot, const View::Keys*>& replicas)
   }
 
   for (auto& [key, shown] : by_key) {
+    // A replica that lacks the key counts as showing no values.
     static const Shown nothing;
     if (shown.size() < replicas.size()) shown.push_back(&nothing);
 
-    const auto has = [&](std::size_t most) {
+    const auto shows_more_than = [&](std::size_t most) {
       return std::ranges::any_of(shown, [=](const Shown* values) { return values->size() > most; });
     };
-    if (has(0)) ++report.keys;
-    if (has(1)) ++report.siblings;
+    if (shows_more_than(0)) ++report.keys;
+    if (shows_more_than(1)) ++report.siblings;
     if (std::ranges::any_of(shown, [&](const Shown* values) { return *values != *shown[0]; })) {
       ++report.different;
     }

@@ -11,25 +11,35 @@ namespace {
 
 using namespace large_transfers;
 
+constexpr std::uint64_t writer = 1;  // client ids
+constexpr std::uint64_t reader = 2;
+
+/// Returns a map with a single slot.
+slots::SlotMap owned_by(NodeId owner, Epoch epoch) {
+  return {.epoch = epoch, .replicas = 1, .owners = {owner}};
+}
+
 /// Three servers with one large slot, which server 1 owns.
 void add_servers(sim::World& world) {
   for (const NodeId id : {1, 2, 3}) {
-    world.add(id, [] { return make_shard_server({{Epoch{1}, 1, {1}}}); });
+    world.add(id, [] { return make_shard_server({owned_by(1, Epoch{1})}); });
   }
   for (std::uint64_t i = 0; i < value_count; ++i) {
-    world.input(1, Input(Request{{1, i}, Put{std::to_string(i), value(i)}}));
+    world.input(1, Input(Request{{writer, i}, Put{std::to_string(i), value(i)}}));
   }
   world.run_for(1s);
 }
 
 void move_to(sim::World& world, NodeId owner, Epoch epoch) {
-  for (const NodeId id : {1, 2, 3}) world.input(id, Input(NewMap{{epoch, 1, {owner}}}));
+  for (const NodeId id : {1, 2, 3}) world.input(id, Input(NewMap{owned_by(owner, epoch)}));
 }
 
 void expect_values_at(sim::World& world, NodeId owner) {
   for (std::uint64_t i = 0; i < value_count; ++i) {
-    world.input(owner, Input(Request{{2, i}, Get{std::to_string(i)}})).run_for(10ms);
-    ASSERT_TRUE(world.outputs<Output>(owner).back() == Output(Done{{2, i}, Found{value(i), 1}}));
+    world.input(owner, Input(Request{{reader, i}, Get{std::to_string(i)}}));
+    world.run_for(10ms);
+    ASSERT_TRUE(world.outputs<Output>(owner).back() ==
+                Output(Done{{reader, i}, Found{value(i), /*version=*/1}}));
   }
   EXPECT_EQ(world.failure(), "");
 }
@@ -40,8 +50,9 @@ TEST(LargeSlot, MovesInChunksWithBackoff) {
   const SlowChunks link(world, [](const sim::Envelope& message) { return message.to == 2; });
 
   move_to(world, 2, Epoch{2});
+  world.run_for(20s);  // enough for every chunk to wait out its delay
 
-  expect_values_at(world.run_for(20s), 2);
+  expect_values_at(world, 2);
   link.expect_backoff();
 }
 
@@ -57,7 +68,8 @@ TEST(LargeSlot, SurvivesRandomFaults) {
                          {.nodes = {1, 2, 3}, .timeout = 500ms, .turns = 12, .workload = {move}});
 
     move_to(world, 2, Epoch{++epoch});
-    expect_values_at(world.run_for(30s), 2);
+    world.run_for(30s);  // the network still loses and delays messages
+    expect_values_at(world, 2);
   }
 }
 

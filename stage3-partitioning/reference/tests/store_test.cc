@@ -45,19 +45,23 @@ void expect_gradual_repair(sim::World& world, std::size_t missing) {
 
 TEST(LocalRepair, AntiEntropyDoesNotRecurse) {
   sim::World world(1);
-  add_nodes(world, {Epoch{1}, 2, {1, 1}});
+  add_nodes(world, {.epoch = Epoch{1}, .replicas = 2, .owners = {1, 1}});
   write_keys(world);  // each write succeeds after reaching just slot 0
   expect_gradual_repair(world, key_count);
 }
 
 TEST(LocalRepair, HandoffDoesNotRecurse) {
   sim::World world(1);
-  add_nodes(world, {Epoch{1}, 1, {1, 2}});
+  add_nodes(world, {.epoch = Epoch{1}, .replicas = 1, .owners = {1, 2}});
 
-  write_keys(world.isolate(2));
+  // Node 1 stores hints for node 2's slot.
+  world.isolate(2);
+  write_keys(world);
   world.heal();
 
-  for (const NodeId id : {1, 2}) world.input(id, Input(NewMap{{Epoch{2}, 1, {1, 1}}}));
+  // Then it takes over that slot, and has to hand the hints to itself.
+  const SlotMap next{.epoch = Epoch{2}, .replicas = 1, .owners = {1, 1}};
+  for (const NodeId id : {1, 2}) world.input(id, Input(NewMap{next}));
   expect_gradual_repair(world, world.view<View>(1).hints.at(Slot{1}).size());
 }
 

@@ -13,7 +13,11 @@ using namespace large_transfers;
 /// Commits a long log while server 3 is down.
 void leave_behind(sim::World& world, Algorithm algorithm) {
   add_servers(world, algorithm);
-  world.run_for(10ms).crash(3).run_for(3s);
+  world.run_for(10ms);
+  world.crash(3);
+  world.run_for(3s);  // the other two elect a leader
+
+  // We don't know which server leads, so we propose each value at both.
   for (std::size_t i = 0; i < value_count; ++i) {
     for (const NodeId id : {1, 2}) world.input(id, Input(Propose{value(i)}));
     world.run_for(100ms);
@@ -29,19 +33,26 @@ std::vector<Committed> log_of(const sim::World& world, NodeId id) {
 }
 
 void expect_to_catch_up(sim::World& world) {
-  EXPECT_EQ(world.restart(3).run_for(20s).failure(), "");
-  EXPECT_GT(log_of(world, 3).size(), 6U);
+  world.restart(3);
+  world.run_for(20s);
+  EXPECT_EQ(world.failure(), "");
+
+  // A lossy network can cost us proposals, but the log must still span several chunks.
+  constexpr std::size_t values_in_two_chunks = 6;
+  EXPECT_GT(log_of(world, 3).size(), values_in_two_chunks);
   EXPECT_TRUE(log_of(world, 3) == log_of(world, 1));
 }
 
 TEST(ChunkBackoff, PausesGrowOnlyForTheSameLargeChunk) {
-  constexpr std::size_t small = 16 * 1024;
+  constexpr std::size_t small = 16 * 1024;  // the largest chunk that is exempt from backoff
   ChunkBackoff<int> backoff;
   std::vector<int> admitted;
   for (int attempt = 0; attempt <= 24; ++attempt) {
     if (backoff.admits(1, small + 1)) admitted.push_back(attempt);
   }
   EXPECT_EQ(admitted, (std::vector{0, 2, 4, 8, 16, 24}));
+
+  // A different chunk starts over, and a small one is never held back.
   EXPECT_TRUE(backoff.admits(2, small + 1));
   EXPECT_TRUE(backoff.admits(2, small));
 }

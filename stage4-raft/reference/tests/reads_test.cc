@@ -19,10 +19,17 @@ TEST(Overload, ALeaderStillServesReads) {
   world.run_for(5s);
 
   const NodeId leader = config.servers[world.view<View>(1).role == Role::leader ? 0U : 1U];
-  for (std::uint64_t i = 1; i <= 200; ++i) world.input(leader, Input(Read{i})).run_for(1ms);
 
+  // Twenty reads arrive per round trip, which is four times as many as may wait.
+  for (std::uint64_t i = 1; i <= 200; ++i) {
+    world.input(leader, Input(Read{i}));
+    world.run_for(1ms);
+  }
+
+  // The flood lasts for ten round trips, and we expect at least three full batches of reads.
+  constexpr int min_served = 15;
   const auto is_served = [](const Output& each) { return std::holds_alternative<ReadAt>(each); };
-  EXPECT_GE(std::ranges::count_if(world.outputs<Output>(leader), is_served), 15);
+  EXPECT_GE(std::ranges::count_if(world.outputs<Output>(leader), is_served), min_served);
 }
 
 }  // namespace

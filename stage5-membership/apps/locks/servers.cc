@@ -18,6 +18,7 @@ using ServerConfigs = std::vector<ServerConfig>;
 using CommandLine = std::vector<std::string>;
 
 constexpr std::size_t server_count = 3;
+constexpr std::size_t ports_per_server = 3;
 
 CommandLine octet_command(const ServerConfig& server, const ServerConfigs& all,
                           const std::string& program) {
@@ -37,8 +38,14 @@ CommandLine zookeeper_command(const ServerConfig& server, const ServerConfigs& a
   std::ofstream(server.folder / "myid") << server.number;
   std::ofstream file(config);
   file << fmt::format(
-      "dataDir={}\nclientPortAddress=127.0.0.1\nclientPort={}\ntickTime=1000\ninitLimit=10\n"
-      "syncLimit=5\nmaxClientCnxns=0\nadmin.enableServer=false\n",
+      "dataDir={}\n"
+      "clientPortAddress=127.0.0.1\n"
+      "clientPort={}\n"
+      "tickTime=1000\n"
+      "initLimit=10\n"
+      "syncLimit=5\n"
+      "maxClientCnxns=0\n"
+      "admin.enableServer=false\n",
       server.folder.string(), server.port);
   for (const ServerConfig& each : all) {
     file << fmt::format("server.{}=127.0.0.1:{}:{}\n", each.number, each.peer_port,
@@ -101,11 +108,17 @@ std::string query_status(std::uint16_t port, const std::string& status_query) {
 LockServers::LockServers(const std::string& service, const std::string& program,
                          const std::filesystem::path& folder)
     : service_(service), folder_(folder) {
-  const Ports free = free_ports(3 * server_count);
+  const Ports free = free_ports(ports_per_server * server_count);
   for (std::size_t i = 0; i < server_count; ++i) {
     const auto own = folder_.path() / std::to_string(i + 1);
     std::filesystem::create_directory(own);
-    servers_.push_back({i + 1, own, free[3 * i], free[3 * i + 1], free[3 * i + 2]});
+
+    const std::size_t first = ports_per_server * i;
+    servers_.push_back({.number = i + 1,
+                        .folder = own,
+                        .port = free[first],
+                        .peer_port = free[first + 1],
+                        .extra_port = free[first + 2]});
   }
 
   for (const ServerConfig& server : servers_) {

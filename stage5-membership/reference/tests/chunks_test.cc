@@ -10,13 +10,18 @@ namespace {
 
 using namespace large_transfers;
 
-/// Two groups and one large shard, which group 10 owns.
+constexpr std::uint64_t no_snapshots = 10'000;  // a snapshot interval that no test reaches
+
+/// Two groups and one large shard, which group 10 owns. Group 10 consists of servers 11 to 13, and
+/// group 20 of servers 21 to 23.
 class LargeStore {
  public:
+  static constexpr NodeId client = 200;
+
   LargeStore(sim::World& world, std::uint64_t snapshot_interval) : world_(world) {
     const Config config{.controllers = {91},
                         .groups = {{10, {11, 12, 13}}, {20, {21, 22, 23}}},
-                        .initial_map = {Epoch{1}, 1, {10}},
+                        .initial_map = {.epoch = Epoch{1}, .replicas = 1, .owners = {10}},
                         .raft = {.servers = {}, .reads = raft::Reads::index},
                         .request_timeout = 1min,
                         .snapshot_interval = snapshot_interval};
@@ -36,13 +41,16 @@ class LargeStore {
   /// Moves the shard while continuing to write, and returns the highest write latency.
   Duration move_to(Group group) {
     call(Move{Shard{0}, group});
+
+    const NodeId first_server = group.value + 1;
     Duration longest{};
-    for (int i = 0; i < 200 && !serves(group.value + 1); ++i) {
-      const Duration start = world_.run_for(200ms).now();
+    for (int i = 0; i < 200 && !serves(first_server); ++i) {
+      world_.run_for(200ms);
+      const Duration start = world_.now();
       call(next_append());
       longest = std::max(longest, world_.now() - start);
     }
-    EXPECT_TRUE(serves(group.value + 1));
+    EXPECT_TRUE(serves(first_server));
     return longest;
   }
 
@@ -89,8 +97,6 @@ class LargeStore {
     return std::get<Done>(output_.value()).result;
   }
 
-  static constexpr NodeId client = 200;
-
   sim::World& world_;
   std::uint64_t calls_ = 0;
   std::string appended_;
@@ -99,21 +105,26 @@ class LargeStore {
 
 TEST(LargeShard, MovesInChunksWithBackoffAndIsWrittenOnce) {
   sim::World world(1);
-  LargeStore store(world, 10'000);
+  LargeStore store(world, no_snapshots);
   store.fill();
 
+  // All links from the old group to the new one are slow, and we measure those to server 21.
   const SlowChunks link(
       world, [](const sim::Envelope& message) { return message.from < 20 && message.to == 21; });
   world.delay([](const sim::Envelope& message) { return message.from < 20 && message.to > 21; },
-              700ms);
+              chunk_delay);
+
   // Slow replies make the client retry, and thereby learn the new map long before the shard
   // arrives.
-  world.delay([](const sim::Envelope& message) { return message.to == 200; }, 100ms);
+  world.delay([](const sim::Envelope& message) { return message.to == LargeStore::client; }, 100ms);
 
   EXPECT_LT(store.move_to(20), 2s)
       << "a write should not have to wait for the whole move, which takes seven seconds";
   link.expect_backoff();
-  EXPECT_LT(encode(world.run_for(2s).durable_records(21)).size(), total_bytes * 11 / 10);
+
+  // The disk holds one copy of the shard, plus at most 10% for everything else.
+  world.run_for(2s);
+  EXPECT_LT(encode(world.durable_records(21)).size(), total_bytes * 11 / 10);
 
   const std::size_t records = world.durable_records(21).size();
   store.expect_values();
@@ -122,13 +133,15 @@ TEST(LargeShard, MovesInChunksWithBackoffAndIsWrittenOnce) {
 
 TEST(LargeShard, StopsRecordingCallsIfTheNewOwnerIsDown) {
   sim::World world(1);
-  LargeStore store(world, 10'000);
+  LargeStore store(world, no_snapshots);
   store.fill();
 
   world.cut_off({21, 22, 23});
   store.call(Move{Shard{0}, 20});
 
-  world.run_for(1s).at(world.now() + 10s, [&] {
+  // The old owner serves at first, but stops once the writes below have piled up.
+  world.run_for(1s);
+  world.at(world.now() + 10s, [&] {
     EXPECT_FALSE(store.serves(11));
     world.heal();
   });
@@ -143,7 +156,7 @@ TEST(LargeShard, SurvivesRandomFaults) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     SCOPED_TRACE(seed);
     sim::World world(seed, {.network = lossy_network, .keep_fingerprint = false});
-    LargeStore store(world, 8);
+    LargeStore store(world, /*snapshot_interval=*/8);
     store.fill();
 
     grading::run_nemesis(world,
@@ -158,9 +171,10 @@ TEST(LargeShard, SurvivesRandomFaults) {
 
 TEST(LargeSnapshot, MovesInChunksWithBackoff) {
   sim::World world(1);
-  LargeStore store(world, value_count);
+  LargeStore store(world, /*snapshot_interval=*/value_count);
   world.crash(13);
   store.fill();
+
   const SlowChunks link(world, [](const sim::Envelope& message) { return message.to == 13; });
   world.restart(13);
   EXPECT_TRUE(world.run_until([&] { return store.serves(13); }, 1min));

@@ -11,6 +11,7 @@ namespace {
 using namespace std::chrono_literals;
 
 const std::vector<NodeId> servers = {1, 2, 3, 4, 5};
+constexpr std::uint64_t snapshot_interval = 16;  // in entries
 
 /// Checks the outputs of all servers, and saves their snapshots.
 struct Application {
@@ -25,7 +26,7 @@ struct Application {
     EXPECT_EQ(entry.command.size(), 1U);
     EXPECT_EQ(log.emplace(entry.index, entry.command).first->second, entry.command);
     committed = std::max(committed, entry.index);
-    if ((entry.index - Index{0}) % 16 != 0) return;
+    if ((entry.index - Index{0}) % snapshot_interval != 0) return;
     world.input(id, AnyInput(SaveSnapshot{entry.index, "a state of several chunks"}));
   }
   void on(NodeId, const ReadAt& read) { EXPECT_GE(read.index, reads.at(read.number - 1)); }
@@ -36,6 +37,7 @@ struct Application {
     for (const NodeId id : servers) world.input(id, input);
   }
 
+  /// Proposes a command and a read, and occasionally changes the members or transfers leadership.
   void step(Random& random) {
     broadcast(Propose{std::string(1, static_cast<char>(random.below(256)))});
     reads.push_back(committed);
@@ -98,27 +100,36 @@ const sim::WorldOptions constant_latency = {.network = {.min_latency = 5ms, .max
 
 void transfer_to(sim::World& world, NodeId target) {
   for (const NodeId id : servers) world.input(id, AnyInput(Transfer{target}));
-  EXPECT_EQ(world.run_for(150ms).view<View>(target).role, Role::leader);
+  world.run_for(150ms);
+  EXPECT_EQ(world.view<View>(target).role, Role::leader);
 }
 
 void start_with_leader_1(sim::World& world) {
   const Config config{.servers = {1, 2, 3}, .reads = Reads::index, .pre_vote = true};
   for (const NodeId id : servers) world.add(id, [=] { return make_server(config); });
-  transfer_to(world.run_for(5s), 1);
+  world.run_for(5s);
+  transfer_to(world, 1);
 }
 
 TEST(Raft, AReadAfterASnapshotDoesNotStallTheRepairOfALog) {
   sim::World world(1, constant_latency);
   start_with_leader_1(world);
-  world.input(1, AnyInput(Propose{"a"})).run_for(1s);
+  world.input(1, AnyInput(Propose{"a"}));
+  world.run_for(1s);
   const Index common = world.view<View>(1).commit_index;
 
-  world.isolate(1).input(1, AnyInput(Propose{"b"})).run_for(5s);
+  // Server 1 appends an entry that will conflict with the later leaders' logs.
+  world.isolate(1);
+  world.input(1, AnyInput(Propose{"b"}));
+  world.run_for(5s);
   transfer_to(world, 2);
   transfer_to(world, 3);  // server 3's `next` for server 1 now lies beyond the conflict
 
+  // The leader compacts the common prefix, and gets a read just as server 1 returns.
   world.input(3, AnyInput(SaveSnapshot{common, "a"}));
-  world.heal().input(3, AnyInput(Read{1})).run_for(5s);
+  world.heal();
+  world.input(3, AnyInput(Read{1}));
+  world.run_for(5s);
 
   EXPECT_EQ(world.view<View>(1).commit_index, world.view<View>(3).commit_index);
 }
@@ -128,7 +139,8 @@ TEST(Raft, ATransferSucceedsWhileALearnerCatchesUp) {
     sim::World world(1, constant_latency);
     start_with_leader_1(world);
     world.input(1, AnyInput(ChangeMembers{{1, 2, 3, 4}}));
-    transfer_to(world.run_for(delay), 2);
+    world.run_for(delay);
+    transfer_to(world, 2);
   }
 }
 

@@ -26,21 +26,28 @@ void write_text(std::string& out, const std::string& text) {
   out += text;
 }
 
-std::string compress(const std::string& records, Compression compression) {
-  if (compression == Compression::none) return records;
-  const bool is_zstd = compression == Compression::zstd;
-  std::string out(is_zstd ? ZSTD_compressBound(records.size())
-                          : LZ4F_compressFrameBound(records.size(), nullptr),
-                  '\0');
+std::string compress_zstd(const std::string& records) {
+  constexpr int level = 3;  // Kafka's default
+  std::string out(ZSTD_compressBound(records.size()), '\0');
   const std::size_t size =
-      is_zstd ? ZSTD_compress(out.data(), out.size(), records.data(), records.size(), 3)
-              : LZ4F_compressFrame(out.data(), out.size(), records.data(), records.size(), nullptr);
-
-  if (is_zstd ? ZSTD_isError(size) != 0 : LZ4F_isError(size) != 0) {
-    throw std::runtime_error("cannot compress a batch");
-  }
+      ZSTD_compress(out.data(), out.size(), records.data(), records.size(), level);
+  if (ZSTD_isError(size) != 0) throw std::runtime_error("cannot compress a batch");
   out.resize(size);
   return out;
+}
+
+std::string compress_lz4(const std::string& records) {
+  std::string out(LZ4F_compressFrameBound(records.size(), nullptr), '\0');
+  const std::size_t size =
+      LZ4F_compressFrame(out.data(), out.size(), records.data(), records.size(), nullptr);
+  if (LZ4F_isError(size) != 0) throw std::runtime_error("cannot compress a batch");
+  out.resize(size);
+  return out;
+}
+
+std::string compress(const std::string& records, Compression compression) {
+  if (compression == Compression::none) return records;
+  return compression == Compression::zstd ? compress_zstd(records) : compress_lz4(records);
 }
 
 }  // namespace
@@ -52,7 +59,7 @@ void BatchWriter::add(const std::optional<std::string>& key, const std::string& 
   if (key) {
     write_text(record, *key);
   } else {
-    write_varint(record, -1);
+    write_varint(record, -1);  // the length of a null key
   }
   write_text(record, value);
   write_varint(record, 0);  // number of record headers

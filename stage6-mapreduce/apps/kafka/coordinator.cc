@@ -19,6 +19,8 @@ using std::chrono::seconds;
 using std::chrono::steady_clock;
 
 constexpr seconds command_timeout(10);
+constexpr seconds recheck_interval(1);  // longest wait for a change before we look again
+constexpr std::size_t max_read_bytes = 1 << 20;
 
 std::uint64_t random_number() {
   std::random_device random;
@@ -61,18 +63,19 @@ Coordinator::Coordinator(asio::io_context& io, Partitions& partitions)
 asio::awaitable<void> Coordinator::follow_log() {
   while (true) {
     const std::uint64_t seen = partitions_.changes().count();
-    const auto log = partitions_.find(topic, 0);
+    const auto log = partitions_.find(topic, /*number=*/0);
     const auto* const id = std::get_if<PartitionId>(&log);
     bool has_more = false;
     if (id != nullptr) has_more = co_await read_log(*id);
-    if (!has_more) co_await partitions_.changes().wait(seen, steady_clock::now() + seconds(1));
+    if (!has_more)
+      co_await partitions_.changes().wait(seen, steady_clock::now() + recheck_interval);
   }
 }
 
 /// Executes the next commands, or returns false at the end of the log.
 asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
   const topics::Epoch epoch = partitions_.map().partitions.at(log).epoch;
-  const auto result = co_await partitions_.read(log, next_offset_, 1 << 20);
+  const auto result = co_await partitions_.read(log, next_offset_, max_read_bytes);
   const auto* const records = std::get_if<topics::Records>(&result);
   if (records == nullptr) co_return false;
 
@@ -84,6 +87,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
     next_offset_ = batch.offset + batch.count;
   }
 
+  // The first time that we reach the end of the log in an epoch, we are ready to serve.
   if (records->batches.empty() && std::exchange(ready_epoch_, epoch) != epoch) {
     clock_offset_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
   }
@@ -99,7 +103,7 @@ Time Coordinator::now() const {
 
 /// Returns the reason why this broker can't serve groups now, or Error::none.
 Error Coordinator::check_ready() const {
-  const auto log = partitions_.find(topic, 0);
+  const auto log = partitions_.find(topic, /*number=*/0);
   const auto* const id = std::get_if<PartitionId>(&log);
   if (id == nullptr) return Error::not_coordinator;
   const bool is_ready = partitions_.map().partitions.at(*id).epoch == ready_epoch_;
@@ -127,13 +131,13 @@ TopicSizes Coordinator::current_sizes(TopicSizes sizes) const {
 asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::string group,
                                                                          TopicSizes topic_sizes,
                                                                          Operation what) {
-  const auto log = partitions_.find(topic, 0);
+  const auto log = partitions_.find(topic, /*number=*/0);
   if (check_ready() != Error::none) co_return std::nullopt;
 
   const std::uint64_t call = ++calls_;
   const GroupCommand command{
       call, std::move(group), std::move(topic_sizes), {now(), std::move(what)}};
-  results_[call];
+  results_[call];  // asks read_log() to keep the events of this call
   topics::Batch batch{.records = encode(command)};
   const auto result = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
                                                   topics::Acks::all, command_timeout);
@@ -142,7 +146,7 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
   while (std::holds_alternative<topics::Offset>(result) && !results_[call]) {
     if (steady_clock::now() >= deadline || check_ready() == Error::not_coordinator) break;
     const std::uint64_t seen = executed_.count();
-    co_await executed_.wait(seen, steady_clock::now() + seconds(1));
+    co_await executed_.wait(seen, steady_clock::now() + recheck_interval);
   }
   co_return std::move(results_.extract(call).mapped());
 }
@@ -170,7 +174,7 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
     }
 
     const std::uint64_t seen = executed_.count();
-    co_await executed_.wait(seen, steady_clock::now() + seconds(1));
+    co_await executed_.wait(seen, steady_clock::now() + recheck_interval);
     if (executed_.count() != seen) continue;
     Operation tick = topics::Tick{};
     events = co_await execute(request.group, subscribed, std::move(tick));
@@ -259,8 +263,8 @@ asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std:
   const auto number = static_cast<std::uint32_t>(position.number);
   if (number >= sizes.at(topic_name)) co_return Error::unknown_topic_or_partition;
 
-  Operation what =
-      topics::Commit{request.member, 0, number, static_cast<topics::Offset>(position.offset)};
+  Operation what = topics::Commit{request.member, /*generation=*/0, number,
+                                  static_cast<topics::Offset>(position.offset)};
   const auto events = co_await execute(request.group, sizes, std::move(what));
   if (!events) co_return Error::not_coordinator;
 

@@ -14,6 +14,7 @@ using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
 constexpr std::int32_t max_timeout_ms = 60'000;
+constexpr int acks_from_all = -1;  // Kafka's encoding of acks=all
 
 asio::awaitable<Produce::Outcome> append(Partitions& partitions, const Produce& request,
                                          const std::string& topic, Produce::Partition& what) {
@@ -27,7 +28,7 @@ asio::awaitable<Produce::Outcome> append(Partitions& partitions, const Produce& 
   auto batch = batch_of(std::move(what.records.bytes));
   if (!batch) co_return failure(Error::corrupt_message);
 
-  const auto acks = request.acks == -1 ? topics::Acks::all : topics::Acks::leader;
+  const auto acks = request.acks == acks_from_all ? topics::Acks::all : topics::Acks::leader;
   const milliseconds timeout(std::clamp(request.timeout_ms, 0, max_timeout_ms));
   const auto result =
       co_await partitions.append(std::get<PartitionId>(found), std::move(*batch), acks, timeout);
@@ -72,6 +73,7 @@ struct FetchResult {
   std::size_t bytes = 0;
   bool has_error = false;
 };
+
 asio::awaitable<FetchResult> try_fetch(Partitions& partitions, const Fetch& request) {
   const auto max_bytes = static_cast<std::size_t>(std::max(request.max_bytes, 0));
   FetchResult result;

@@ -16,9 +16,16 @@ TEST(InSyncSet, AFollowerInACrashLoopIsRemoved) {
     if (const auto* const request = std::get_if<AlterIsr>(&output)) requested = request->in_sync;
   });
 
+  // Each epoch is much shorter than max_lag, but together they last three times as long.
   for (Epoch epoch = 1; epoch <= 30; ++epoch) {
-    world.crash(2).restart(2).crash(3).restart(3);  // neither lives long enough to fetch
-    world.input(1, Input(LeaderAndIsr{epoch, 1, all, all}));
+    // Neither follower lives long enough to fetch.
+    world.crash(2);
+    world.restart(2);
+    world.crash(3);
+    world.restart(3);
+
+    world.input(1,
+                Input(LeaderAndIsr{.epoch = epoch, .leader = 1, .replicas = all, .in_sync = all}));
     world.run_for(ReplicaConfig().max_lag / 10);
   }
 

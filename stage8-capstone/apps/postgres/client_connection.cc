@@ -14,19 +14,25 @@ ClientConnection::ClientConnection(Socket client) : Stream(std::move(client)) {
 
 Task<std::string> ClientConnection::handshake() {
   constexpr std::size_t max_startup_bytes = 10'000;
+  constexpr std::size_t length_bytes = 4;
+  constexpr std::size_t header_bytes = 8;  // the length and the code
+
   for (;;) {
-    while (received().size() < 8 || received().size() < read_uint32(received())) {
+    while (received().size() < header_bytes || received().size() < read_uint32(received())) {
       const bool is_valid_length =
-          received().size() < 4 || read_uint32(received()) <= max_startup_bytes;
+          received().size() < length_bytes || read_uint32(received()) <= max_startup_bytes;
       if (!is_valid_length || !co_await receive()) co_return "";
     }
 
     const std::string startup(received().substr(0, read_uint32(received())));
-    if (startup.size() < 8) co_return "";
+    if (startup.size() < header_bytes) co_return "";
     consume(startup.size());
 
     const std::uint32_t code = startup_code(startup);
-    if (code == cancel_request || code >> 16 == version_3 >> 16) co_return startup;
+    const bool is_version_3 = code >> 16 == version_3 >> 16;  // with any minor version
+    if (code == cancel_request || is_version_3) co_return startup;
+
+    // We decline encryption with "N", after which the client sends another startup message.
     const bool asks_for_encryption = code == ssl_request || code == gss_request;
     if (!asks_for_encryption || !co_await send("N")) co_return "";
   }
@@ -34,6 +40,8 @@ Task<std::string> ClientConnection::handshake() {
 
 std::optional<Batch> ClientConnection::next_request() {
   for (;;) {
+    // A request ends with a Query, Sync, FunctionCall, Terminate (X) or Flush (H). After an error,
+    // we discard everything before the next Sync or Terminate, as PostgreSQL does.
     const std::string_view ends = is_discarding_ ? "SX" : "QSFXH";
     const Batch request = complete_messages(received(), ends);
     if (ends.find(request.last) == ends.npos) return std::nullopt;

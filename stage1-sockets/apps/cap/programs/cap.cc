@@ -74,7 +74,9 @@ class Scenario {
   void heal() {
     link_.heal();
     note("--- the link heals; replicas reconcile ---");
-    const int target = link_.forwarded() + 4;
+
+    constexpr int messages_per_exchange = 2;
+    const int target = link_.forwarded() + 2 * messages_per_exchange;
     a_.exchange();
     b_.exchange();
     while (link_.forwarded() < target) io_.run_one();

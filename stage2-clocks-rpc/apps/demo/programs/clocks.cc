@@ -15,7 +15,7 @@
 namespace octet::clocks {
 namespace {
 
-constexpr std::int64_t base_time_us = 1'700'049'600'000'000;
+constexpr std::int64_t base_time_us = 1'700'049'600'000'000;  // noon on an arbitrary day
 constexpr std::int64_t step_us = 1000;
 
 struct Stamps {
@@ -51,9 +51,9 @@ class Person {
 };
 
 std::vector<Stamps> scenario(std::int64_t skew_of_bob_us) {
-  Person ann(1, 0);
-  Person bob(2, skew_of_bob_us);
-  Person cem(3, 0);
+  Person ann(/*id=*/1, /*skew_us=*/0);
+  Person bob(/*id=*/2, skew_of_bob_us);
+  Person cem(/*id=*/3, /*skew_us=*/0);
   std::int64_t now = base_time_us;
   const auto next = [&now] { return now += step_us; };
 
@@ -94,6 +94,7 @@ const char* text(Order order) {
   return names[static_cast<std::size_t>(order)];
 }
 
+/// Prints how each clock orders two events, which we identify by the first letter of their text.
 void print_order(const Stamps& one, const Stamps& other) {
   const std::string_view left = std::string_view(one.what).substr(0, 1);
   const std::string_view right = std::string_view(other.what).substr(0, 1);
@@ -118,9 +119,10 @@ int main(int argc, char** argv) {
     print(events);
 
     fmt::print("\n         wall   Lamport    hybrid vector\n");
-    print_order(events[0], events[1]);
-    print_order(events[0], events[4]);
-    print_order(events[2], events[3]);
-    print_order(events[3], events[5]);
+    const auto event = [&](char label) { return events.at(static_cast<std::size_t>(label - 'a')); };
+    print_order(event('a'), event('b'));
+    print_order(event('a'), event('e'));
+    print_order(event('c'), event('d'));
+    print_order(event('d'), event('f'));
   });
 }

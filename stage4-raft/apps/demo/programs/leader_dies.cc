@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <fstream>
 
 #include "runtime/minimize/minimize.h"
@@ -19,39 +18,58 @@ using namespace std::chrono_literals;
 using Kind = trace::Event::Kind;
 
 constexpr Duration latency = 5ms;
+constexpr Duration recovery_timeout = 10s;         // many election timeouts
+constexpr std::int64_t half_speed_ppm = -500'000;  // clock skew, in parts per million
 const Input command = Propose{"x"};
+
+/// Returns the server with the next id, wrapping around after the last.
+NodeId server_after(NodeId id) {
+  return three_servers[id.value % three_servers.size()];
+}
 
 void play(sim::World& world, Algorithm algorithm) {
   add_servers(world, algorithm);
   const NodeId leader = find_leader(world);
-  const NodeId behind = leader.value % 3 + 1;
-  const NodeId ahead = behind.value % 3 + 1;
+  const NodeId behind = server_after(leader);
+  const NodeId ahead = server_after(behind);
 
-  world.skew_clock(ahead, -500'000).run_for(1s);  // a slow clock, so that `behind` times out first
+  // A slow clock at `ahead` ensures that `behind` times out first.
+  world.skew_clock(ahead, half_speed_ppm);
+  world.run_for(1s);
 
+  // The leader dies while its command is on the way to `ahead` alone.
   world.drop([=](const sim::Envelope& sent) { return sent.from == leader && sent.to == behind; });
-  world.input(leader, command).run_for(1ms).crash(leader);
+  world.input(leader, command);
+  world.run_for(1ms);
+  world.crash(leader);
 
-  const std::size_t before =
-      world.outputs<Output>(ahead).size() + world.outputs<Output>(behind).size();
-  const auto is_reported = [&] {
-    return world.outputs<Output>(ahead).size() + world.outputs<Output>(behind).size() > before;
+  // Stop at the survivors' next output. If there is none, the trace is still worth showing.
+  const auto output_count = [&] {
+    return world.outputs<Output>(ahead).size() + world.outputs<Output>(behind).size();
   };
-  world.run_until(is_reported, 10s);
+  const std::size_t before = output_count();
+  world.run_until([&] { return output_count() > before; }, recovery_timeout);
 }
 
-void run(const std::string& protocol, const std::string& file) {
+/// Returns the number of the last input event, counting from 1 as traces do.
+std::uint64_t last_input(const trace::Trace& run) {
+  std::uint64_t number = run.events.size();
+  while (number > 0 && run.events[number - 1].kind != Kind::input) --number;
+  return number;
+}
+
+/// Plays the scenario and returns what happens from the proposal of `command` onward.
+trace::Trace record(const std::string& protocol) {
   const sim::WorldOptions fixed_latency = {
       .network = {.min_latency = latency, .max_latency = latency}};
   const auto scenario = [&](sim::World& world) { play(world, algorithms.at(protocol)); };
   trace::Trace whole = traced({.seed = 3, .options = fixed_latency, .play = scenario}, sim::Plan());
   whole.title = protocol + ": the leader dies in the middle of a command";
+  return excerpt(whole, last_input(whole));
+}
 
-  const auto is_input = [](const trace::Event& event) { return event.kind == Kind::input; };
-  const auto proposal = std::find_if(whole.events.rbegin(), whole.events.rend(), is_input);
-  const trace::Trace trace =
-      excerpt(whole, static_cast<std::uint64_t>(whole.events.rend() - proposal));
-
+void run(const std::string& protocol, const std::string& file) {
+  const trace::Trace trace = record(protocol);
   for (const trace::Event& event : trace.events) {
     fmt::print("{}  {}: {}\n", trace::time_text(event.at), trace::actor_of(event),
                trace::to_sentence(event));

@@ -28,6 +28,7 @@ std::string outcome_at(const sim::World& world, NodeId id) {
   return std::get<Decided>(outputs.front()).committed ? "commits" : "aborts";
 }
 
+/// Describes how the participants disagree, or returns "" if they don't.
 std::string check_agreement(const sim::World& world) {
   const std::string one = outcome_at(world, connected);
   const std::string other = outcome_at(world, isolated);
@@ -42,16 +43,21 @@ void play(sim::World& world) {
     world.add(id, [=] { return make_participant(config); });
   world.always("all participants decide the same", [&] { return check_agreement(world); });
 
+  // Run a transaction until participant 3 has prepared.
   const std::vector<Write> writes = {{connected, "seat", "Ann", {}}, {isolated, "seat", "Ann", {}}};
   world.input(coordinator, Input(Begin{1, writes}));
   world.run_until([&] { return world.view<ParticipantView>(isolated).locked.contains("seat"); },
                   1s);
 
   // Participant 3's yes vote is the last message to cross the partition.
-  world.cut_one_way(coordinator, isolated)
-      .cut_one_way(connected, isolated)
-      .cut_one_way(isolated, connected);
-  world.run_for(20ms).cut_one_way(isolated, coordinator).run_for(5s);
+  world.cut_one_way(coordinator, isolated);
+  world.cut_one_way(connected, isolated);
+  world.cut_one_way(isolated, connected);
+  world.run_for(20ms);
+  world.cut_one_way(isolated, coordinator);
+
+  // Both sides time out and decide on their own.
+  world.run_for(5s);
 }
 
 void run(const std::string& file) {

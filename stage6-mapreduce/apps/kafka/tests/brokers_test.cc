@@ -15,8 +15,17 @@
 namespace octet::kafka {
 namespace {
 
-using std::chrono::seconds;
+using namespace std::chrono_literals;
 
+constexpr std::uint32_t partition_count = 3;
+
+/// Long enough for the controller to notice that a broker has come or gone, and to act on it.
+constexpr Duration reaction_time = Controller::broker_timeout + 1s;
+
+/// Half of the time for which the controller waits for an in-sync replica to return.
+constexpr Duration short_outage = Controller::return_timeout / 2;
+
+/// Three brokers that all replicate the topic "orders". Records go to its partition 0.
 class Cluster {
  public:
   static constexpr std::uint32_t controller = 100;
@@ -32,12 +41,14 @@ class Cluster {
       });
     }
 
-    world.run_for(seconds(3));
-    world.input(1, Broker::Protocol::Input(CreateTopic{"orders", 3}));
-    world.run_for(seconds(1));
+    world.run_for(reaction_time);
+    const CreateTopic orders{.name = "orders", .partitions = partition_count};
+    world.input(brokers.front(), Broker::Protocol::Input(orders));
+    world.run_for(1s);
     map_ = world.view<ClusterMap>(controller);
   }
 
+  /// Returns the controller's decision, or the last one that we saw if the controller is down.
   const topics::LeaderAndIsr& decision(std::size_t partition) {
     if (world.is_up(controller)) map_ = world.view<ClusterMap>(controller);
     return map_.partitions.at(map_.topics.at("orders").at(partition));
@@ -48,27 +59,31 @@ class Cluster {
   Answer ask(std::size_t partition, const topics::Input& what) {
     const NodeId leader = decision(partition).leader;
     const PartitionId id = map_.topics.at("orders").at(partition);
-    last_ = topics::HighWatermarkAdvanced();
+    last_ = topics::HighWatermarkAdvanced();  // forgets the previous answer
     world.input(leader, Broker::Protocol::Input(ReplicaRequest{id, what}));
+
     const auto is_answered = [&] { return std::holds_alternative<Answer>(last_); };
-    EXPECT_TRUE(world.run_until(is_answered, seconds(10)));
+    EXPECT_TRUE(world.run_until(is_answered, 10s));
     return is_answered() ? std::get<Answer>(last_) : Answer();
   }
 
   void append(const std::string& records) {
     topics::Batch batch;
     batch.records = records;
-    ask<topics::Appended>(0, topics::Append{1, topics::Acks::all, batch});
+    const topics::Append request{.call = 1, .acks = topics::Acks::all, .batch = batch};
+    ask<topics::Appended>(/*partition=*/0, request);
   }
 
   std::string read() {
+    const topics::Read request{.call = 2, .offset = 0, .max_bytes = 1'000};
+    const auto found = ask<topics::Records>(/*partition=*/0, request);
+
     std::string all;
-    const auto found = ask<topics::Records>(0, topics::Read{2, 0, 1'000});
     for (const topics::Batch& batch : found.batches) all += batch.records;
     return all;
   }
 
-  sim::World world{1};
+  sim::World world{/*seed=*/1};
 
  private:
   ClusterMap map_;
@@ -78,8 +93,8 @@ class Cluster {
 TEST(Brokers, LeadDifferentPartitions) {
   Cluster cluster;
   std::set<NodeId> leaders;
-  for (std::size_t i = 0; i < 3; ++i) leaders.insert(cluster.decision(i).leader);
-  EXPECT_EQ(leaders.size(), 3);
+  for (std::size_t i = 0; i < partition_count; ++i) leaders.insert(cluster.decision(i).leader);
+  EXPECT_EQ(leaders.size(), partition_count);
 }
 
 TEST(Brokers, AnotherOneLeadsAfterACrash) {
@@ -89,15 +104,15 @@ TEST(Brokers, AnotherOneLeadsAfterACrash) {
     cluster.append(letter);
     written += letter;
 
-    const NodeId leader = cluster.decision(0).leader;
+    const NodeId leader = cluster.decision(/*partition=*/0).leader;
     cluster.world.crash(leader);
-    cluster.world.run_for(seconds(3));
-    EXPECT_NE(cluster.decision(0).leader, leader);
+    cluster.world.run_for(reaction_time);
+    EXPECT_NE(cluster.decision(/*partition=*/0).leader, leader);
     EXPECT_EQ(cluster.read(), written);
 
     cluster.world.restart(leader);
-    cluster.world.run_for(seconds(3));
-    EXPECT_EQ(cluster.decision(0).in_sync.size(), 3);
+    cluster.world.run_for(reaction_time);
+    EXPECT_EQ(cluster.decision(/*partition=*/0).in_sync.size(), cluster.brokers.size());
   }
   EXPECT_EQ(cluster.world.failure(), "");
 }
@@ -106,7 +121,9 @@ TEST(Brokers, GoOnWithoutTheController) {
   Cluster cluster;
   cluster.world.crash(Cluster::controller);
   cluster.append("a");
-  cluster.world.restart(Cluster::controller).run_for(seconds(3));
+
+  cluster.world.restart(Cluster::controller);
+  cluster.world.run_for(reaction_time);
   cluster.append("b");
   EXPECT_EQ(cluster.read(), "ab");
 }
@@ -120,19 +137,31 @@ TEST(Brokers, ADamagedLogDoesNotLead) {
     for (const NodeId id : cluster.brokers) cluster.world.crash(id);
     if (controller_crashes) cluster.world.crash(Cluster::controller);
 
-    cluster.world.restart_without_last(1, 2).restart(Cluster::controller).run_for(seconds(5));
-    cluster.world.restart_without_last(3, 1).restart(2).run_for(seconds(5));
+    // The first broker to return has lost the end of its log, so it must not be elected yet.
+    cluster.world.restart_without_last(1, /*records=*/2);
+    cluster.world.restart(Cluster::controller);
+    cluster.world.run_for(short_outage);
+
+    // Of the other two, only broker 2 still has everything.
+    cluster.world.restart_without_last(3, /*records=*/1);
+    cluster.world.restart(2);
+    cluster.world.run_for(short_outage);
 
     EXPECT_EQ(cluster.read(), "ab");
-    EXPECT_EQ(cluster.decision(0).in_sync.size(), 3);
+    EXPECT_EQ(cluster.decision(/*partition=*/0).in_sync.size(), cluster.brokers.size());
   }
 }
 
 TEST(Brokers, ASingleReplicaLeadsAfterTheReturnTimeout) {
   Cluster cluster;
   cluster.append("a");
+
   for (const NodeId id : cluster.brokers) cluster.world.crash(id);
-  cluster.world.run_for(seconds(5)).restart(2).run_for(seconds(15));
+  cluster.world.run_for(short_outage);
+
+  // Broker 2 returns alone, and the controller eventually stops waiting for the others.
+  cluster.world.restart(2);
+  cluster.world.run_for(Controller::return_timeout + 5s);
   EXPECT_EQ(cluster.read(), "a");
 }
 

@@ -14,7 +14,7 @@ class Log {
  public:
   void run(const TopicSizes& topic_sizes, const Operation& what) {
     now += std::chrono::seconds(1);
-    groups.apply({0, "readers", topic_sizes, {now, what}});
+    groups.apply({/*call=*/0, "readers", topic_sizes, {now, what}});
   }
 
   /// Returns how many of the topic's partitions are assigned to the member.
@@ -25,6 +25,8 @@ class Log {
   Time now{};
   Groups groups;
 };
+
+constexpr std::int64_t no_position = -1;
 
 const TopicSizes orders = {{"orders", 4}};
 const TopicSizes payments = {{"payments", 4}};
@@ -50,10 +52,10 @@ TEST(KafkaGroups, AMemberMayReadSeveralTopics) {
   EXPECT_EQ(log.share("ann", "payments"), 2);
   EXPECT_EQ(log.share("bob", "payments"), 2);
 
-  log.run(payments, topics::Commit{"ann", 0, 0, 7});
-  log.run(orders, topics::Commit{"ann", 0, 0, 8});
-  EXPECT_EQ(log.groups.position("readers", "payments", 0), 7);
-  EXPECT_EQ(log.groups.position("readers", "orders", 0), 8);
+  log.run(payments, topics::Commit{.member = "ann", .partition = 0, .position = 7});
+  log.run(orders, topics::Commit{.member = "ann", .partition = 0, .position = 8});
+  EXPECT_EQ(log.groups.position("readers", "payments", /*partition=*/0), 7);
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/0), 8);
 }
 
 TEST(KafkaGroups, AMemberCanWaitForATopic) {
@@ -68,29 +70,29 @@ TEST(KafkaGroups, AMemberCanWaitForATopic) {
 TEST(KafkaGroups, APartitionHasNoPositionUntilACommit) {
   Log log;
   log.run(orders, topics::Join{"ann"});
-  log.run(orders, topics::Commit{"ann", 0, 1, 0});
+  log.run(orders, topics::Commit{.member = "ann", .partition = 1, .position = 0});
   log.run(orders, topics::Join{"ann"});
-  EXPECT_EQ(log.groups.position("readers", "orders", 0), -1);
-  EXPECT_EQ(log.groups.position("readers", "orders", 1), 0);
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/0), no_position);
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/1), 0);
 }
 
 TEST(KafkaGroups, OnlyAnEmptyGroupAcceptsStandaloneCommits) {
   Log log;
-  log.run(orders, topics::Commit{"", 0, 3, 17});
-  EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
-  EXPECT_EQ(log.groups.position("readers", "orders", 2), -1);
-  EXPECT_EQ(log.groups.position("others", "orders", 3), -1);
+  log.run(orders, topics::Commit{.member = "", .partition = 3, .position = 17});
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/3), 17);
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/2), no_position);
+  EXPECT_EQ(log.groups.position("others", "orders", /*partition=*/3), no_position);
 
   log.run(orders, topics::Join{"ann"});
-  EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/3), 17);
 
-  log.run(orders, topics::Commit{"", 0, 3, 5});
-  EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
+  log.run(orders, topics::Commit{.member = "", .partition = 3, .position = 5});
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/3), 17);
   EXPECT_EQ(log.share("ann", "orders"), 4);
 
   log.now += topics::GroupConfig().session_timeout;
-  log.run(orders, topics::Commit{"", 0, 3, 5});
-  EXPECT_EQ(log.groups.position("readers", "orders", 3), 5);
+  log.run(orders, topics::Commit{.member = "", .partition = 3, .position = 5});
+  EXPECT_EQ(log.groups.position("readers", "orders", /*partition=*/3), 5);
   EXPECT_EQ(log.groups.find("readers", "ann"), nullptr);
 }
 

@@ -13,6 +13,7 @@ TEST(Kafka, RecordsArriveOnceThroughTheKillOfEachBroker) {
   Brokers brokers;
   for (int broker = 1; broker <= 3; ++broker) {
     const std::string topic = fmt::format("numbers-{}", broker);
+    // The producer sends half of the numbers before the kill, and the other half after it.
     ChildProcess producer = brokers.start(
         "rm -f killed; { seq 1 10000; while [ ! -e killed ]; do sleep 0.1; done; seq 10001 20000; }"
         " | kcat -P -b $B -t " +
@@ -120,7 +121,11 @@ member.close()
 
 TEST(Kafka, LogsAnUnsupportedRequest) {
   Brokers brokers;
-  const std::string request = R"(\0\0\0\015\0\077\0\011\0\0\0\001\0\003new)";
+  const std::string request = R"(\0\0\0\015)"  // size
+                              R"(\0\077)"      // API key 63
+                              R"(\0\011)"      // version 9
+                              R"(\0\0\0\001)"  // correlation ID
+                              R"(\0\003new)";  // client
   brokers.run(fmt::format("exec 3<>/dev/tcp/127.0.0.1/{}; printf '{}' >&3; cat <&3",
                           *brokers.setup().serve, request));
   EXPECT_TRUE(brokers.wait_for_text("\"new\" sends request 63 in version 9"));

@@ -16,19 +16,54 @@ namespace {
 std::string bytes_of(std::string_view hex) {
   std::string bytes;
   for (std::size_t i = 0; i + 1 < hex.size(); i += 2) {
-    bytes += static_cast<char>(std::stoi(std::string(hex.substr(i, 2)), nullptr, 16));
+    bytes += static_cast<char>(std::stoi(std::string(hex.substr(i, 2)), nullptr, /*base=*/16));
   }
   return bytes;
 }
 
 // The request that `kcat -P -K : -X enable.idempotence=true` sends for the input line "key:one".
 const std::string produce_request = bytes_of(
-    "0000000700000006000772646b61666b61ffffffff000075300000000100017400000001000000000000004a000000"
-    "00000000000000003e000000000246816a71000000000000000001a296ac0f74000001a296ac0f74000016334203a2"
-    "f80000000000000000000118000000066b6579066f6e6500");
+    // Request header
+    "0000"                // API key: Produce
+    "0007"                // version
+    "00000006"            // correlation ID
+    "000772646b61666b61"  // client: "rdkafka"
+
+    // Request
+    "ffff"      // no transaction
+    "ffff"      // acks: all
+    "00007530"  // timeout: 30 s
+    "00000001"  // one topic
+    "000174"    // name: "t"
+    "00000001"  // one partition
+    "00000000"  // partition number
+    "0000004a"  // size of the batch
+
+    // Batch header
+    "0000000000000000"  // base offset
+    "0000003e"          // size of the rest
+    "00000000"          // leader epoch
+    "02"                // format
+    "46816a71"          // checksum
+    "0000"              // attributes
+    "00000000"          // last offset delta
+    "000001a296ac0f74"  // first timestamp
+    "000001a296ac0f74"  // last timestamp
+    "000016334203a2f8"  // producer ID
+    "0000"              // producer epoch
+    "00000000"          // sequence number
+    "00000001"          // one record
+
+    // Record
+    "18"        // size
+    "000000"    // attributes, timestamp delta and offset delta
+    "066b6579"  // key: "key"
+    "066f6e65"  // value: "one"
+    "00"        // no headers
+);
 
 std::pair<RequestHeader, Produce> parse_produce(const std::string& bytes) {
-  Reader reader(bytes, 0);
+  Reader reader(bytes, /*version=*/0);
   RequestHeader header;
   reader.read(header);
   return {header, read<Produce>(reader.remaining(), header.version)};
@@ -37,8 +72,9 @@ std::pair<RequestHeader, Produce> parse_produce(const std::string& bytes) {
 TEST(KafkaWire, Produce) {
   const auto [header, request] = parse_produce(produce_request);
   EXPECT_EQ(header.client, "rdkafka");
-  EXPECT_EQ(request.acks, -1);
+  EXPECT_EQ(request.acks, -1);  // all in-sync replicas
   EXPECT_EQ(write(header) + write(request, header.version), produce_request);
+
   const auto batch = batch_of(request.topics.at(0).partitions.at(0).records.bytes);
   ASSERT_TRUE(batch);
   EXPECT_EQ(batch->count, 1);
@@ -48,17 +84,34 @@ TEST(KafkaWire, Produce) {
 
 // kafka-python 2.0.2 uses these versions regardless of what ApiVersions offers.
 TEST(KafkaWire, OlderVersionsLackFields) {
-  const auto all = read<Metadata>(bytes_of("ffffffff"), 1);
+  const std::string null_array = bytes_of("ffffffff");
+  const auto all = read<Metadata>(null_array, /*version=*/1);
   EXPECT_FALSE(all.topics);
   EXPECT_TRUE(all.allow_auto_creation.value);
-  const auto none = read<Metadata>(bytes_of("0000000000"), 4);
+
+  const std::string empty_array = bytes_of("00000000");
+  const std::string no_auto_creation = bytes_of("00");
+  const auto none = read<Metadata>(empty_array + no_auto_creation, /*version=*/4);
   EXPECT_EQ(none.topics, std::vector<std::string>());
   EXPECT_FALSE(none.allow_auto_creation.value);
+}
 
+TEST(KafkaWire, OlderRepliesLackFields) {
   Metadata::Reply reply;
-  reply.brokers.push_back({1, "a", 9092, {}});
-  EXPECT_EQ(write(reply, 0), bytes_of("00000001000000010001610000238400000000"));
-  EXPECT_EQ(write(reply, 1), bytes_of("000000010000000100016100002384ffffffffffff00000000"));
+  reply.brokers.push_back({.id = 1, .host = "a", .port = 9092, .rack = {}});
+
+  const std::string brokers = bytes_of(
+      "00000001"  // one broker
+      "00000001"  // ID
+      "000161"    // host
+      "00002384"  // port
+  );
+  const std::string no_rack = bytes_of("ffff");
+  const std::string no_controller = bytes_of("ffffffff");
+  const std::string no_topics = bytes_of("00000000");
+
+  EXPECT_EQ(write(reply, /*version=*/0), brokers + no_topics);
+  EXPECT_EQ(write(reply, /*version=*/1), brokers + no_rack + no_controller + no_topics);
 }
 
 TEST(KafkaWire, ARequestThatEndsTooEarlyIsRefused) {
@@ -68,25 +121,38 @@ TEST(KafkaWire, ARequestThatEndsTooEarlyIsRefused) {
 }
 
 TEST(KafkaWire, WrongSizesAreRefused) {
-  EXPECT_THROW(read<std::string>(bytes_of("fff0")), DecodeError);
-  EXPECT_THROW(read<Blob>(bytes_of("7fffffff00")), DecodeError);
-  EXPECT_THROW(read<std::vector<std::string>>(bytes_of("7fffffff0000")), DecodeError);
+  const std::string negative_size = bytes_of("fff0");
+  EXPECT_THROW(read<std::string>(negative_size), DecodeError);
+
+  const std::string huge_size = bytes_of("7fffffff");
+  EXPECT_THROW(read<Blob>(huge_size + bytes_of("00")), DecodeError);
+  EXPECT_THROW(read<std::vector<std::string>>(huge_size + bytes_of("0000")), DecodeError);
+}
+
+/// Whether this byte of a batch belongs to a field that the broker fills in, and that no check can
+/// therefore cover.
+bool is_set_by_broker(std::size_t position) {
+  constexpr std::size_t offset_end = 8;
+  constexpr std::size_t leader_epoch_begin = 12;
+  constexpr std::size_t leader_epoch_end = 16;
+  return position < offset_end || (position >= leader_epoch_begin && position < leader_epoch_end);
 }
 
 TEST(KafkaBatch, ADamagedByteIsNoticed) {
   BatchWriter writer;
   writer.add("key", "one");
-  writer.add({}, "two");
+  writer.add(/*key=*/{}, "two");
+
   for (const auto compression : {Compression::none, Compression::lz4, Compression::zstd}) {
-    const std::string bytes = writer.finish({7, 40}, compression);
+    const std::string bytes = writer.finish({.producer = 7, .sequence = 40}, compression);
     ASSERT_TRUE(batch_of(bytes));
     EXPECT_EQ(batch_of(bytes)->count, 2);
     EXPECT_EQ(batch_of(bytes)->sequence, 40);
+
     for (std::size_t i = 0; i < bytes.size(); ++i) {
-      const bool is_checked = (i >= 8 && i < 12) || i >= 16;  // all but the offset and leader epoch
       std::string damaged = bytes;
       damaged[i] = static_cast<char>(damaged[i] ^ 1);
-      EXPECT_EQ(batch_of(damaged).has_value(), !is_checked) << i;
+      EXPECT_EQ(batch_of(damaged).has_value(), is_set_by_broker(i)) << i;
     }
   }
 }

@@ -9,22 +9,26 @@
 namespace octet::selftest {
 namespace {
 
-bool is_about(const std::string& line, std::string_view mutation) {
-  return line.starts_with(mutation) && line.compare(mutation.size(), 2, ": ") == 0;
+// An entry has the form "- MUTATION: REASON".
+constexpr std::string_view entry_bullet = "- ";
+constexpr std::string_view reason_separator = ": ";
+
+bool is_about(std::string_view line, std::string_view mutation) {
+  return line.starts_with(mutation) && line.substr(mutation.size()).starts_with(reason_separator);
 }
 
 }  // namespace
 
 SurvivorAllowlist::SurvivorAllowlist(std::string_view text) {
   for (const std::string& line : lab::lines_of(std::string(text))) {
-    if (line.starts_with("- ")) lines_.push_back(line.substr(2));
+    if (line.starts_with(entry_bullet)) lines_.push_back(line.substr(entry_bullet.size()));
   }
 }
 
 std::string SurvivorAllowlist::reason(std::string_view mutation) const {
   const auto line = std::ranges::find_if(
       lines_, [&](const std::string& each) { return is_about(each, mutation); });
-  return line == lines_.end() ? "" : line->substr(mutation.size() + 2);
+  return line == lines_.end() ? "" : line->substr(mutation.size() + reason_separator.size());
 }
 
 bool SurvivorAllowlist::is_harmless(std::string_view mutation) const {

@@ -14,6 +14,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// Every test runs with this many seeds, which reveals the tests that are worth running with more.
 constexpr std::uint64_t seeds_of_all_tests = 3;
 
 /// Returns the tests whose fingerprints vary with the seed.
@@ -73,7 +74,8 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
 void run_each_seed(const fs::path& program, const GraderOptions& options, const Round& round,
                    GradedSolution& graded) {
   for (std::uint64_t i = 0; i < round.seeds && graded.error.empty(); ++i) {
-    run_round(program, options, {round.first_seed + i, 1, round.tests}, graded);
+    run_round(program, options,
+              {.first_seed = round.first_seed + i, .seeds = 1, .tests = round.tests}, graded);
   }
 }
 
@@ -101,13 +103,16 @@ void run_together(const fs::path& program, const GraderOptions& options, Round r
 
 void run_grader(const fs::path& program, const GraderOptions& options, GradedSolution& graded) {
   const auto begin = std::chrono::steady_clock::now();
+
   const auto seeds = static_cast<std::uint64_t>(options.seeds);
   const std::uint64_t alone = options.randomized ? std::min(seeds, seeds_of_all_tests) : seeds;
   run_each_seed(program, options, {options.first_seed, alone, options.tests}, graded);
+
   if (alone < seeds && graded.error.empty()) {
     const Round rest{options.first_seed + alone, seeds - alone, randomized_tests(graded.runs)};
     if (!rest.tests.empty()) run_together(program, options, rest, graded);
   }
+
   graded.seconds += std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
 }
 
