@@ -62,6 +62,7 @@ Form FormReader::next() {
 Form FormReader::next_long() {
   if (!has_next() || input_[offset_] != '[') return next();
 
+  // Without nesting, strings, comments or escapes, the list ends at the first closing bracket.
   const std::size_t end = input_.find(']', offset_);
   const std::string_view text = input_.substr(offset_ + 1, end - offset_ - 1);
   const auto has = [&](char character) { return text.find(character) != std::string_view::npos; };
@@ -121,6 +122,7 @@ std::string_view FormReader::in_brackets() {
 
 Form FormReader::word() {
   const std::size_t begin = offset_;
+  // A character literal, such as \], includes the next character whatever it is.
   if (input_[offset_] == '\\') offset_ = std::min(offset_ + 2, input_.size());
   while (offset_ < input_.size() && !ends_a_word(input_[offset_])) ++offset_;
   if (offset_ == begin) throw ParseError("unexpected closing bracket");

@@ -26,7 +26,7 @@ std::string edn_of(const Step& step, bool has_result, bool is_list) {
 
 void write_history(const Workload& workload, const std::string& file) {
   constexpr const char* outcomes[] = {"ok", "fail", "info"};
-  const Transactions history = run_database(workload, 1);
+  const Transactions history = run_database(workload, /*seed=*/1);
   std::map<std::size_t, const Transaction*> events;
   for (const Transaction& one : history) events[one.called] = events[one.returned] = &one;
 

@@ -46,8 +46,8 @@ struct Player {
   void start(std::span<const Protocol::Record>, Context& ctx) { ctx.set_timer(Tick{}, 1s, 2s); }
   void on(const Ball& ball, NodeId, Context& ctx) {
     ++seen;
-    ctx.send(static_cast<std::uint32_t>(1 + (ctx.id().value + seen) % players),
-             Ball{ball.bounces + 1});
+    const auto receiver = static_cast<std::uint32_t>(1 + (ctx.id().value + seen) % players);
+    ctx.send(receiver, Ball{ball.bounces + 1});
   }
   void on(const Ball& ball, Context& ctx) { ctx.send(1 + ctx.id().value % players, ball); }
   void on(const Tick&, Context& ctx) { ctx.set_timer(Tick{}, 1s, 2s); }
@@ -101,7 +101,7 @@ void measure_simulator() {
 double peak_bytes() {
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
-  return static_cast<double>(usage.ru_maxrss) * 1024;
+  return static_cast<double>(usage.ru_maxrss) * 1024;  // ru_maxrss is in KiB
 }
 
 /// Call with increasing model sizes, because peak memory is tracked per process and can't be reset.

@@ -85,7 +85,9 @@ struct Samples {
 
 /// Runs redis-benchmark and parses the throughput from the CSV output ("test","rps",...).
 void measure(const Server& server, const std::string& operation, int pipeline, Samples& samples) {
-  const std::size_t requests = pipeline == 1 ? unpipelined_requests : unpipelined_requests * 8;
+  constexpr std::size_t pipelining_speedup = 8;  // roughly, so that both runs take a similar time
+  const std::size_t requests =
+      pipeline == 1 ? unpipelined_requests : unpipelined_requests * pipelining_speedup;
   const CpuTime used(server.process);
   const std::string csv =
       output_of({"redis-benchmark", "-h", "127.0.0.1", "-p", std::to_string(server.port), "-t",
@@ -113,19 +115,23 @@ struct Comparison {
 std::string columns_of(const Samples& samples) {
   const double per_second = summarize(samples.per_second).median;
   const double cpu_us = summarize(samples.cpu_us).median;
-  return fmt::format("\t{:.0f}\t{:.2f}\t{:.0f} %", per_second, cpu_us, per_second * cpu_us / 1e4);
+  const double busy_percent = per_second * cpu_us / 1e4;
+  return fmt::format("\t{:.0f}\t{:.2f}\t{:.0f} %", per_second, cpu_us, busy_percent);
 }
 
 void print_throughput(const std::map<Case, Comparison>& all) {
   fmt::print("\nµs is the CPU time of the server for one request.\n");
   TextTable table;
-  table.add("\t{0}\t{1}\t{3}\t{4}\t{2}\t{3}\t{4}\t{5}\n", "50 clients, 64 bytes", "redis /s",
-            "octet /s", "µs", "busy", "octet / redis, median (min to max)");
+  table.add("\t50 clients, 64 bytes");
+  table.add("\tredis /s\tµs\tbusy");
+  table.add("\toctet /s\tµs\tbusy");
+  table.add("\toctet / redis, median (min to max)\n");
+
   for (const auto& [which, measured] : all) {
     const Summary times = ratio(measured.ours.per_second, measured.redis.per_second);
     table.add("\t{}{}{}\t{}\t{}\n", fmt::format("{}, pipeline of {}", which.second, which.first),
               columns_of(measured.redis), columns_of(measured.ours), as_text(times),
-              bar(times.median, 2.0, 20));
+              bar(times.median, /*full=*/2.0, /*width=*/20));
   }
   table.print();
   print_analysis_link("stage1-sockets");

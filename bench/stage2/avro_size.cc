@@ -38,12 +38,17 @@ std::size_t size_of_item(const fields::v2::Item& item) {
 /// Records concatenate their fields without tags, and an optional field is a union with null, which
 /// costs one byte for the branch index.
 std::size_t avro_size(const Order& order) {
-  return size_of_long(order.id) + 1 + (order.note ? size_of_text(*order.note) : 0) +
-         size_of_text(order.customer) +
-         size_of_array(order.coupons, [](std::uint64_t coupon) { return size_of_long(coupon); }) +
-         size_of_long(order.balance_cents) + size_of_array(order.items, size_of_item) + 1 +
-         (order.due_day ? size_of_long(*order.due_day) : 0) +
-         size_of_array(order.labels, size_of_text);
+  constexpr std::size_t branch_index = 1;
+
+  std::size_t size = size_of_long(order.id);
+  size += branch_index + (order.note ? size_of_text(*order.note) : 0);
+  size += size_of_text(order.customer);
+  size += size_of_array(order.coupons, [](std::uint64_t coupon) { return size_of_long(coupon); });
+  size += size_of_long(order.balance_cents);
+  size += size_of_array(order.items, size_of_item);
+  size += branch_index + (order.due_day ? size_of_long(*order.due_day) : 0);
+  size += size_of_array(order.labels, size_of_text);
+  return size;
 }
 
 }  // namespace octet::bench

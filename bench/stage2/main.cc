@@ -42,8 +42,9 @@ double nanoseconds(Call call) {
   std::chrono::duration<double> taken{};
   for (const auto start = Clock::now(); taken.count() < measurement_s;
        taken = Clock::now() - start) {
-    for (int i = 0; i < 16; ++i) call();
-    calls += 16;
+    constexpr int calls_per_reading = 16;  // keeps the clock's own cost out of the result
+    for (int i = 0; i < calls_per_reading; ++i) call();
+    calls += calls_per_reading;
   }
   return taken.count() * 1e9 / static_cast<double>(calls);
 }

@@ -22,7 +22,8 @@ std::string as_share(double share) {
 }
 
 std::string as_ms(double ms) {
-  return fmt::format("{:.{}f}", ms, ms < 9.95 ? 2 : 1);
+  const int decimals = ms < 9.95 ? 2 : 1;  // about three significant digits
+  return fmt::format("{:.{}f}", ms, decimals);
 }
 
 /// Omits points without stale reads, since a logarithmic axis can't show 0.
@@ -34,6 +35,7 @@ plot::Line line_of(const Staleness& staleness) {
   return line;
 }
 
+/// Returns the HTML figure of stale reads, with one line per setting.
 std::string missed(const std::vector<Staleness>& report) {
   plot::Panel panel{.y = {.label = "% of the reads", .is_logarithmic = true}};
   std::string without;

@@ -32,7 +32,9 @@ Costs count_costs(consensus::Algorithm algorithm, int clients) {
 
   const auto each = [](std::uint64_t all) { return static_cast<double>(all) / commands; };
   const sim::Work work = sim::work_so_far();
-  return {each(work.messages), each(work.bytes), each(work.disk_writes)};
+  return {.messages = each(work.messages),
+          .bytes = each(work.bytes),
+          .flushes = each(work.disk_writes)};
 }
 
 }  // namespace octet::bench

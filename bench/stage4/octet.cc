@@ -108,7 +108,8 @@ class Octet : public Store {
   }
 
   std::unique_ptr<Client> connect(Target target, int) override {
-    const int first = target == Target::leader ? leader_ : leader_ % servers + 1;
+    const int follower = leader_ % servers + 1;
+    const int first = target == Target::leader ? leader_ : follower;
     const int own = servers + ++clients_;
     return std::make_unique<OctetClient>(own, setup_, first);
   }
@@ -134,7 +135,7 @@ class Octet : public Store {
   TemporaryFolder folder_;
   cluster::Setup setup_;  // the spare IDs are for our in-process clients
   Fleet processes_;
-  int leader_ = 0;
+  int leader_ = 0;   // 0 until one is known
   int clients_ = 0;  // number created so far
 };
 

@@ -81,7 +81,8 @@ void load(const std::string& service, const LockServers& servers, const Clients&
           Samples& samples) {
   std::vector<std::unique_ptr<LockService>> sessions;
   for (int i = 0; i < clients.count; ++i) {
-    sessions.push_back(locks::demo::connect(service, servers.ports(), 10s));
+    constexpr auto lease = 10s;
+    sessions.push_back(locks::demo::connect(service, servers.ports(), lease));
   }
 
   const auto end = Clock::now() + measurement_time;

@@ -161,10 +161,14 @@ double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
 
   // We make flushes instantaneous, because a batch would otherwise wait for the flushes of later
   // requests and capacity would depend on their timing.
-  ShardedStore store(config, constant_latency, 0ms);
-  for (int i = 0; i < 500; ++i) {
+  ShardedStore store(config, constant_latency, /*flush=*/0ms);
+
+  constexpr int clients = 500;
+  constexpr std::uint64_t hot_key = 0;
+  constexpr std::uint64_t key_count = 1'000'000;
+  for (int i = 0; i < clients; ++i) {
     store.add_busy_client(
-        [&] { return put(random.below(100) < hot_percent ? 0 : random.below(1'000'000)); });
+        [&] { return put(random.below(100) < hot_percent ? hot_key : random.below(key_count)); });
   }
 
   store.await_results(measured / 2);  // warm up until the queues reach a steady state
@@ -176,8 +180,8 @@ void print_throughput() {
   table.add(
       "\n500 clients write values of 100 bytes. A batch has at most 1 KB, and flushes take no "
       "time.\n"
-      "\t\t\trandom keys\t\t20% of Puts to one key\n\tgroups\tPuts/s\tof proportional\tPuts/s\tof "
-      "proportional\n");
+      "\t\t\trandom keys\t\t20% of Puts to one key\n"
+      "\tgroups\tPuts/s\tof proportional\tPuts/s\tof proportional\n");
 
   std::map<std::uint64_t, double> baseline;
   for (const std::uint32_t groups : {1U, 2U, 4U, 8U, 16U}) {
@@ -208,7 +212,7 @@ void add_pauses(TextTable& table, const char* label, const sim::NetworkOptions& 
   moving.longest = staying.longest = {};
 
   for (std::uint32_t i = 0; i < moves; ++i) {
-    const shards::Move move{Shard{0}, 2 - i % 2};
+    const shards::Move move{.shard = Shard{0}, .to = 2 - i % 2};  // back and forth
     store.call(admin, shards::Change(move));
     store.await_migration(move);
     store.run_for(250ms);

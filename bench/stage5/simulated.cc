@@ -40,7 +40,11 @@ double dissemination_periods(double members) {
 /// ping or the ack is lost, and each of the three relay paths also loses one of four messages.
 double suspicions_in_an_hour() {
   const double arrives = 1 - loss_rate;
-  return 3600 * (1 - std::pow(arrives, 2)) * std::pow(1 - std::pow(arrives, 4), 3);
+  const double direct_probe_fails = 1 - std::pow(arrives, 2);
+  const double relay_fails = 1 - std::pow(arrives, 4);
+  constexpr int relays = 3;
+  constexpr int probes_per_hour = 3600;
+  return probes_per_hour * direct_probe_fails * std::pow(relay_fails, relays);
 }
 
 Detection mean(const std::vector<Detection>& all) {
@@ -53,18 +57,31 @@ Detection mean(const std::vector<Detection>& all) {
           mean_of(&Detection::disseminated)};
 }
 
-Row measure(SimulatedGroup& group, std::uint32_t members) {
-  Row row{.members = members, .load = group.load(20)};
+/// Crashes and restarts members until we have enough samples, and returns the mean times.
+Detection measure_detection(SimulatedGroup& group, std::uint32_t members) {
+  // Large groups are slow to simulate, so we crash several members at once, but no more than 1%.
+  const std::uint32_t one_percent = members / 100;
+  const std::uint32_t at_once = std::clamp(one_percent, 1U, crashes);
+
   std::vector<Detection> all;
-  const std::uint32_t at_once = std::clamp(members / 100, 1U, crashes);
   while (all.size() < crashes) {
     const std::vector<Detection> some = group.crash(at_once);
     all.insert(all.end(), some.begin(), some.end());
     group.restart();
   }
+  return mean(all);
+}
 
-  row.detection = mean(all);
-  row.false_positives = group.run_with_loss(loss_rate, std::max(20U, 200'000 / members));
+Row measure(SimulatedGroup& group, std::uint32_t members) {
+  constexpr std::uint32_t min_periods = 20;  // enough to average out the load
+  // False positives are rare, so every group sends the same large number of probes in total.
+  constexpr std::uint32_t lossy_probes = 200'000;
+  const std::uint32_t lossy_periods = std::max(min_periods, lossy_probes / members);
+
+  Row row{.members = members};
+  row.load = group.load(min_periods);
+  row.detection = measure_detection(group, members);
+  row.false_positives = group.run_with_loss(loss_rate, lossy_periods);
   return row;
 }
 
@@ -72,17 +89,23 @@ void add_header(TextTable& table) {
   table.add(
       "\nSWIM in the simulator. A protocol period is 1 s, and a suspected member has 5 s to "
       "refute.\nThe paper's predictions are in parentheses. Mistakes are measured with 5 % message "
-      "loss.\n\n\t{0}\t{1}\t\t{2}\t{3}\n\t{0}\t{4}\t{5}\t{6}\t{7}\t{8}\n",
-      "", "after a crash", "a member", "mistakes in an hour", "first suspicion", "until all know",
-      "sends in 1 s", "suspected", "failed");
+      "loss.\n\n");
+  table.add("\t\tafter a crash\t\ta member\tmistakes in an hour\n");
+  table.add("\t\tfirst suspicion\tuntil all know\tsends in 1 s\tsuspected\tfailed\n");
 }
 
+/// Adds one group's results, each followed by the paper's prediction if there is one.
 void add_row(TextTable& table, const Row& row) {
+  constexpr int predicted_load = 2;  // one ping and one ack per period
   const Detection& detection = row.detection;
-  table.add("\t{}\t{:.1f} s ({:.1f})\t+{:.1f} s ({:.1f})\t{:.1f} (2)\t{:.2f} ({:.2f})\t{:.2f}\n",
-            row.members, detection.suspected, periods_until_probed(row.members),
-            detection.disseminated - detection.failed, dissemination_periods(row.members), row.load,
-            row.false_positives.suspicions, suspicions_in_an_hour(), row.false_positives.failures);
+  const double spreading_time = detection.disseminated - detection.failed;
+
+  table.add("\t{}", row.members);
+  table.add("\t{:.1f} s ({:.1f})", detection.suspected, periods_until_probed(row.members));
+  table.add("\t+{:.1f} s ({:.1f})", spreading_time, dissemination_periods(row.members));
+  table.add("\t{:.1f} ({})", row.load, predicted_load);
+  table.add("\t{:.2f} ({:.2f})", row.false_positives.suspicions, suspicions_in_an_hour());
+  table.add("\t{:.2f}\n", row.false_positives.failures);
 }
 
 std::string section(const std::vector<Row>& rows) {

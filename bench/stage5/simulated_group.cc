@@ -60,7 +60,8 @@ void SimulatedGroup::bootstrap() {
   for (std::uint32_t id = 2; id <= size_; ++id) world_.restart(id);
   settle();
 
-  for (std::uint32_t id = 1; id <= size_; id += 1 + size_ / 100) {
+  const std::uint32_t stride = 1 + size_ / 100;  // a view is expensive, so we check at most 100
+  for (std::uint32_t id = 1; id <= size_; id += stride) {
     if (world_.view<SwimView>(id).members.size() == size_) continue;
     throw std::runtime_error(
         "the members did not discover each other; run ./lab grade 5b for details");
@@ -88,6 +89,7 @@ double SimulatedGroup::load(std::uint32_t periods) {
 
 std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
   reported_.clear();
+  // The victims are spread evenly over the ids, and never include the seed.
   for (std::uint32_t i = 0; i < count; ++i) crashed_.insert(2 + i * (size_ - 1) / count);
   for (const NodeId id : crashed_) world_.crash(id);
 
@@ -151,8 +153,8 @@ SimulatedGroup::FalsePositives SimulatedGroup::run_with_loss(double share, std::
   loss_rate_ = 0;
 
   const double hours = size_ * in_seconds(periods * period) / 3600;
-  return {static_cast<double>(refutations() - before) / hours,
-          static_cast<double>(failures_) / hours};
+  return {.suspicions = static_cast<double>(refutations() - before) / hours,
+          .failures = static_cast<double>(failures_) / hours};
 }
 
 /// Sums the incarnation numbers, which members increment with every refutation (5b.4).

@@ -36,12 +36,16 @@ std::string lines(int count) {
   std::string text;
   std::uint64_t random = 1;
   for (int i = 0; i < count; ++i) {
-    random = random * 6364136223846793005U + 1442695040888963407U;
-    std::string line = fmt::format(
-        "2026-01-01T{:02}:{:02}:{:02}.{:03}Z 10.0.{}.{} GET {}?id={} 200 {}", i / 3'600'000 % 24,
-        i / 60'000 % 60, i / 1'000 % 60, i % 1'000, random >> 56, random >> 48 & 255,
-        pages[random >> 40 & 3], random >> 20 & 0xfffff, random >> 8 & 0xfff);
-    line.resize(99, '.');
+    random = random * 6364136223846793005U + 1442695040888963407U;  // Knuth's MMIX generator
+
+    // The requests are a millisecond apart, and their other fields are slices of `random`.
+    std::string line = fmt::format("2026-01-01T{:02}:{:02}:{:02}.{:03}Z", i / 3'600'000 % 24,
+                                   i / 60'000 % 60, i / 1'000 % 60, i % 1'000);
+    line += fmt::format(" 10.0.{}.{}", random >> 56, random >> 48 & 255);
+    line += fmt::format(" GET {}?id={}", pages[random >> 40 & 3], random >> 20 & 0xfffff);
+    line += fmt::format(" 200 {}", random >> 8 & 0xfff);
+
+    line.resize(99, '.');  // the newline is the hundredth byte
     text += line + "\n";
   }
   return text;
@@ -115,7 +119,9 @@ std::string measure_log(const Stage6& options) {
   std::array<std::array<Rates, cases.size()>, broker_counts.size()> all;
   std::vector<double> disk;
   for (int round = 1; round <= options.rounds; ++round) {
-    disk.push_back(flushes_per_second(folder.path(), 1 << 20, 1) * (1 << 20) / 1e6);
+    constexpr std::size_t bytes_per_flush = 1 << 20;
+    disk.push_back(flushes_per_second(folder.path(), bytes_per_flush, /*seconds=*/1) *
+                   bytes_per_flush / 1e6);
     for (std::size_t i = 0; i < broker_counts.size(); ++i) {
       const Brokers brokers(options, broker_counts[i]);
       for (std::size_t j = 0; j < cases.size(); ++j) {

@@ -39,18 +39,20 @@ class SimulatedCluster {
   }
 
   void run_job() {
-    const StartJob job{std::vector<std::set<NodeId>>(2UL * workers_), workers_ / 10};
+    const StartJob job{std::vector<std::set<NodeId>>(2UL * workers_), reduce_tasks()};
     world_.input(coordinator, CoordinatorInput(job));
     if (world_.run_until([this] { return is_done_; }, 100 * task_time)) return;
     throw std::runtime_error("the simulated job did not finish; try: ./lab grade 6b");
   }
 
-  std::uint32_t tasks() const { return 2 * workers_ + workers_ / 10; }
+  std::uint32_t reduce_tasks() const { return workers_ / 10; }
+  std::uint32_t tasks() const { return 2 * workers_ + reduce_tasks(); }
   std::uint32_t attempts() const { return attempts_; }
   /// Returns the job's duration relative to an ideal schedule without stragglers or network
   /// latency.
   double slowdown() const {
-    return static_cast<double>(world_.now().count()) / static_cast<double>(3 * task_time.count());
+    constexpr Duration ideal = 3 * task_time;  // two waves of map tasks and one of reduce tasks
+    return static_cast<double>(world_.now().count()) / static_cast<double>(ideal.count());
   }
 
  private:
@@ -83,7 +85,7 @@ std::string simulate_schedulers(const Stage6&) {
       stop_if_interrupted();
       SimulatedCluster cluster(workers, has_stragglers);
       const double seconds = seconds_of([&] { cluster.run_job(); });
-      const std::uint32_t slow = has_stragglers ? (workers + 90) / 100 : 0;
+      const std::uint32_t slow = has_stragglers ? (workers + 90) / 100 : 0;  // workers 10, 110, ...
       table.add("\t{}\t{}\t{:.2f}\t{:.3f}\t{:.1f} s\n", workers, slow, cluster.slowdown(),
                 static_cast<double>(cluster.attempts()) / cluster.tasks(), seconds);
     }

@@ -22,6 +22,7 @@ std::string word(std::size_t number) {
   constexpr std::string_view vowels = "eaoiu";
   constexpr std::array<std::string_view, 7> endings = {"", "s", "", "ed", "", "ing", "ation"};
   std::string text;
+  // Each digit in base 100 becomes a syllable, with one of 20 consonants and one of 5 vowels.
   for (std::size_t rest = number + 1; rest > 0; rest /= 100) {
     text += consonants[rest % 20];
     text += vowels[rest / 20 % 5];
@@ -47,7 +48,7 @@ void write_text(const std::filesystem::path& path, std::uint64_t bytes) {
   for (std::uint64_t left = bytes; left > 0 && file; left -= piece.size(), piece.clear()) {
     while (piece.size() < std::min<std::uint64_t>(left, 1 << 20)) {
       // A log-uniform rank approximates Zipf's law.
-      const double share = static_cast<double>(random() >> 11) * 0x1p-53;
+      const double share = static_cast<double>(random() >> 11) * 0x1p-53;  // 53 bits, in [0, 1)
       const double rank = std::exp(share * std::log(static_cast<double>(word_count + 1)));
       piece += words[std::min(static_cast<std::size_t>(rank), word_count) - 1];
       piece += ++in_line % words_in_line == 0 ? '\n' : ' ';

@@ -66,7 +66,7 @@ Key key_of(const char* word, std::size_t length) {
 /// Per-thread hash table, aligned to avoid false sharing.
 class alignas(128) Counts {
  public:
-  Counts() : slots_(make_slots(1 << 17)) {}
+  Counts() : slots_(make_slots(initial_size)) {}
 
   /// Prefetches the word's slot and defers the update until the batch is full.
   void add(const char* word, std::size_t length) {
@@ -139,7 +139,9 @@ class alignas(128) Counts {
     }
   }
 
-  std::size_t size_ = 1 << 17;
+  static constexpr std::size_t initial_size = 1 << 17;  // a power of two, as index_of() requires
+
+  std::size_t size_ = initial_size;
   std::size_t used_ = 0;
   Slots slots_;
   std::uint64_t words_ = 0;
@@ -156,6 +158,7 @@ void count(std::string_view text, Counts& counts) {
   for (const char* at = text.data(); at < end; at += block) {
     std::uint32_t bits = word_mask(at);
     if (at + block > end) bits &= (std::uint32_t{1} << (end - at)) - 1;
+    // An edge is a byte at which a word begins or has just ended.
     for (std::uint32_t edges = bits ^ (bits << 1 | before); edges != 0; edges &= edges - 1) {
       const char* const edge = at + std::countr_zero(edges);
       if (word == nullptr) {

@@ -120,7 +120,7 @@ std::string section(const std::map<std::uint64_t, Row>& rows) {
 
 std::string compare_word_counts(const Stage6& options) {
   const TemporaryFolder scratch(options.folder);
-  require_disk_space(options.folder, options.size * 5 / 2);
+  require_disk_space(options.folder, options.size * 5 / 2);  // the text, and sort's temporary files
   const std::filesystem::path text = scratch.path() / "text";
   const std::filesystem::path results = scratch.path() / "counts";
   fmt::print(stderr, "writing {} MB of text\n", options.size >> 20);
@@ -161,7 +161,7 @@ std::string compare_word_counts(const Stage6& options) {
 }
 
 std::string measure_scaling(const Stage6& options) {
-  require_disk_space(options.folder, options.size * 3 / 2);
+  require_disk_space(options.folder, options.size * 3 / 2);  // the text, and the job's own files
   std::map<std::uint64_t, Row> rows;
   for (std::uint64_t size = 1 << 20; size <= options.size; size *= 8) {
     rows[size] = measure(options, size);

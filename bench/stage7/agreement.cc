@@ -60,7 +60,8 @@ class ClosedLoop {
                                .done = [this](std::size_t client) { finish(client); }})) {}
 
   void run(double seconds, Samples& samples) {
-    send(0);
+    // A single request waits for the service to start.
+    send(/*client=*/0);
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
     if (times_ms_.empty()) {
       throw std::runtime_error("the first request did not complete within 30 s");
@@ -74,6 +75,7 @@ class ClosedLoop {
     const CpuTime used(getpid());
     const std::chrono::duration<double> length(seconds);
     run_until(begin + std::chrono::duration_cast<Clock::duration>(length), [] { return false; });
+    // A very slow service gets extra time to complete at least one request.
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
     if (times_ms_.empty()) throw std::runtime_error("no request completed within 30 s");
 
@@ -141,8 +143,9 @@ std::string compare_agreement(const Stage7& options) {
       "Requests over TCP, with all replicas on this machine. Replicas of PBFT and HotStuff\nsign "
       "with Ed25519, and so do clients of PBFT. Raft and HotStuff flush records to the disk.\nWith "
       "100 requests in flight, many share a batch. µs is the total CPU time per "
-      "request.\n\n\t\t\t1 at a time\t\t100 at a time\n\t\tmay fail\trequests/s\tp99 "
-      "ms\trequests/s\tp99 ms\t/ raft\tµs\n");
+      "request.\n\n");
+  table.add("\t\t\t1 at a time\t\t100 at a time\n");
+  table.add("\t\tmay fail\trequests/s\tp99 ms\trequests/s\tp99 ms\t/ raft\tµs\n");
 
   for (const std::size_t max_faulty : faulty_counts) {
     std::map<Case, Samples> speeds;

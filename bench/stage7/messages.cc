@@ -37,8 +37,9 @@ double messages_of_pbft(std::uint32_t size) {
 
   std::uint64_t before = 0;
   for (std::uint64_t number = 1; number <= decisions + 1; ++number) {
-    if (number == 2) before = world.delivered();
-    world.input(client, pbft::ClientInput(pbft::Invoke{number, {"", "all", 1}}));
+    if (number == 2) before = world.delivered();  // the first request is a warm-up
+    const pbft::Invoke deposit{.number = number, .payment = {.from = "", .to = "all", .amount = 1}};
+    world.input(client, pbft::ClientInput(deposit));
     const auto is_done = [&] { return world.outputs<pbft::ClientOutput>(client).size() == number; };
     if (!world.run_until(is_done, 60s)) {
       throw std::runtime_error("a PBFT request did not complete within 60 s");
@@ -65,7 +66,7 @@ double messages_of_hotstuff(std::uint32_t size) {
     throw std::runtime_error("HotStuff makes no progress");
   };
 
-  run(10);
+  run(/*views=*/10);  // reach the steady state
   const std::uint64_t first = view();
   const std::uint64_t before = world.delivered();
   run(decisions);

@@ -19,6 +19,7 @@ bool begins_character(char byte) {
 std::size_t units_of(char byte, Unit unit) {
   if (unit == Unit::bytes) return 1;
   if (!begins_character(byte)) return 0;
+  // A character of four bytes takes a surrogate pair in UTF-16.
   const bool is_pair = unit == Unit::utf16 && static_cast<unsigned char>(byte) >= 0xf0;
   return is_pair ? 2 : 1;
 }
@@ -82,13 +83,13 @@ EditingTrace synthetic_trace() {
     const std::size_t typed = random.below(longest_run);
     for (std::size_t i = 0; i < typed && text.size() + 1 <= inserted - deleted + left; ++i) {
       const std::string letter(1, static_cast<char>('a' + random.below(26)));
-      typing.edits.push_back({cursor, 0, letter});
+      typing.edits.push_back({.index = cursor, .erased = 0, .inserted = letter});
       text.insert(cursor++, letter);
     }
 
     const std::size_t mistakes = std::min({random.below(longest_run / 2), cursor, left});
     for (std::size_t i = 0; i < mistakes; ++i) {
-      typing.edits.push_back({--cursor, 1, ""});
+      typing.edits.push_back({.index = --cursor, .erased = 1, .inserted = ""});
       text.erase(cursor, 1);
     }
     left -= mistakes;

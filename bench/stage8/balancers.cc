@@ -103,10 +103,20 @@ Arguments nginx(const TemporaryFolder& scratch, std::uint16_t port, const Ports&
 
 Arguments haproxy(const TemporaryFolder& scratch, std::uint16_t port, const Ports& ports) {
   std::string config = fmt::format(
-      "global\n  maxconn 8000\n  nbthread 2\ndefaults\n  mode http\n  timeout connect 2s\n"
-      "  timeout client 30s\n  timeout server 30s\n  http-reuse always\n"
-      "frontend f\n  bind 127.0.0.1:{} backlog 4096\n  default_backend b\n"
-      "backend b\n  balance roundrobin\n",
+      "global\n"
+      "  maxconn 8000\n"
+      "  nbthread 2\n"
+      "defaults\n"
+      "  mode http\n"
+      "  timeout connect 2s\n"
+      "  timeout client 30s\n"
+      "  timeout server 30s\n"
+      "  http-reuse always\n"
+      "frontend f\n"
+      "  bind 127.0.0.1:{} backlog 4096\n"
+      "  default_backend b\n"
+      "backend b\n"
+      "  balance roundrobin\n",
       port);
   for (const std::uint16_t server : ports) {
     config += fmt::format("  server s{0} 127.0.0.1:{0}\n", server);

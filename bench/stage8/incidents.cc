@@ -143,6 +143,7 @@ std::string mean_goodput(const plot::Timeline& timeline, int first, int count) {
 /// have about one CPU to themselves.
 std::string busy_warning(const BackgroundLoad& background) {
   const double cpus = background.cpus();
+  // We want one and a half idle CPUs, but ignore a load that is small on any machine.
   if (cpus < std::max(BackgroundLoad::cpu_count() - 1.5, 0.25)) return "";
   return fmt::format(
       "Warning: other programs kept {:.1f} of {:.0f} CPUs busy, so these numbers may show a\n"
@@ -174,10 +175,14 @@ std::string play_incidents(const Stage8& options) {
     const plot::Timeline timeline = play(incident, io, service, load);
 
     write_picture(options.folder / ("real-" + incident.name + ".svg"), to_svg(timeline));
-    table.add("\t{}\t{}\t{}\t{}\t{}\n", incident.story, mean_goodput(timeline, 0, calm_seconds),
-              mean_goodput(timeline, calm_seconds, incident.seconds),
-              mean_goodput(timeline, calm_seconds + incident.seconds + 5, calm_seconds - 5),
-              check_purchases(service, load));
+    constexpr int recovery_seconds = 5;  // 8k.8
+    const int recovered_at = calm_seconds + incident.seconds + recovery_seconds;
+    table.add("\t{}", incident.story);
+    table.add("\t{}", mean_goodput(timeline, /*first=*/0, calm_seconds));
+    table.add("\t{}", mean_goodput(timeline, calm_seconds, incident.seconds));
+    table.add("\t{}", mean_goodput(timeline, recovered_at, calm_seconds - recovery_seconds));
+    table.add("\t{}\n", check_purchases(service, load));
+
     plots += figure(incident.story, "Each user makes up to three attempts.", to_svg(timeline));
   }
 

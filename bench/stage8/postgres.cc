@@ -34,9 +34,16 @@ constexpr std::uint16_t primary_port = port + 11;
 /// Returns the command that runs PgBouncer in transaction pooling mode.
 std::vector<std::string> bouncer(const TemporaryFolder& scratch, std::uint16_t listens_at) {
   const std::string config = fmt::format(
-      "[databases]\n* = host=127.0.0.1 port={} user=notes dbname=notes\n"
-      "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\nauth_type = any\n"
-      "pool_mode = transaction\ndefault_pool_size = 20\nmax_client_conn = 2000\n",
+      "[databases]\n"
+      "* = host=127.0.0.1 port={} user=notes dbname=notes\n"
+      "[pgbouncer]\n"
+      "listen_addr = 127.0.0.1\n"
+      "listen_port = {}\n"
+      "unix_socket_dir =\n"
+      "auth_type = any\n"
+      "pool_mode = transaction\n"
+      "default_pool_size = 20\n"
+      "max_client_conn = 2000\n",
       primary_port, listens_at);
   std::vector<std::string> command = {"/usr/sbin/pgbouncer",
                                       write_file(scratch.path() / "bouncer.ini", config)};

@@ -30,7 +30,9 @@ RunningService::RunningService(asio::io_context& io, const Stage8& options)
        data_.path(), "--port", std::to_string(port()), "--dashboard", std::to_string(ports_[1])});
   processes_.wait_for(port());
 
-  for (int i = 0; i < 40; ++i) {
+  // Several requests for each section give every server a chance to start and fill its cache.
+  constexpr std::uint32_t warm_up_requests = 40;
+  for (std::uint32_t i = 0; i < warm_up_requests; ++i) {
     send_with_retries({.target = fmt::format("/seats?section={}", i % 8)});
   }
 }
@@ -64,7 +66,8 @@ nlohmann::json RunningService::charges() {
 
 std::vector<std::string> RunningService::databases() {
   std::vector<std::string> names = {"database-1", "database-2", "database-3"};
-  for (std::size_t attempt = 0; attempt < 3'000; ++attempt, io_.run_for(10ms)) {
+  constexpr std::size_t max_attempts = 3'000;  // 30 seconds
+  for (std::size_t attempt = 0; attempt < max_attempts; ++attempt, io_.run_for(10ms)) {
     const std::size_t i = attempt % names.size();
     if (!is_leader(ports::store_views[static_cast<int>(i) + 1])) continue;
     std::swap(names[0], names[i]);

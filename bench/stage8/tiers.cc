@@ -28,6 +28,13 @@ using Seconds = std::chrono::duration<double>;
 
 constexpr int service_time_ms = 50;  // any shorter, and three servers could saturate the CPUs
 
+// The ids of these nodes count up from their base, and those of the store's servers from 0.
+constexpr std::size_t store_client_base = 100;
+constexpr std::size_t gateway_base = 200;
+constexpr std::size_t server_base = 210;
+
+constexpr std::size_t ports_per_server = 15;  // an upper bound for all tiers together
+
 struct Process {
   std::string name;
   pid_t pid = 0;
@@ -40,7 +47,9 @@ class Deployment {
  public:
   /// Launches the service with an empty database and waits until it serves requests.
   Deployment(const Stage8& programs, const Setup& setup)
-      : programs_(programs), data_(programs.folder), free_(free_ports(15 * setup.servers)) {
+      : programs_(programs),
+        data_(programs.folder),
+        free_(free_ports(ports_per_server * setup.servers)) {
     const std::uint16_t next = balance("balancer-2", start_box_office(start_store(setup.servers)));
 
     const Arguments options = {"--next", std::to_string(next), "--service-time",
@@ -70,7 +79,7 @@ class Deployment {
     Arguments clients = {"--clients"};
     for (std::size_t i = 1; i <= servers; ++i) {
       nodes.push_back(fmt::format("{}={}", i, new_port()));
-      clients.push_back(fmt::format("{}={}", 100 + i, new_port()));
+      clients.push_back(fmt::format("{}={}", store_client_base + i, new_port()));
     }
 
     const auto start_node = [&](const std::string& name, const std::string& program, std::size_t id,
@@ -92,7 +101,7 @@ class Deployment {
     Ports ports;
     for (std::size_t i = 1; i <= servers; ++i) {
       ports.push_back(new_port());
-      start_node(fmt::format("store-client-{}", i), programs_.kv_gateway, 100 + i,
+      start_node(fmt::format("store-client-{}", i), programs_.kv_gateway, store_client_base + i,
                  {"--serve", std::to_string(ports.back())});
     }
     return ports;
@@ -104,8 +113,8 @@ class Deployment {
     const std::string provider = std::to_string(start_web_server("provider", 1, {}));
     Arguments members;
     for (std::size_t i = 1; i <= store_clients.size(); ++i) {
-      members.push_back(fmt::format("--gateways={}={}", 200 + i, new_port()));
-      members.push_back(fmt::format("--servers={}={}", 210 + i, new_port()));
+      members.push_back(fmt::format("--gateways={}={}", gateway_base + i, new_port()));
+      members.push_back(fmt::format("--servers={}={}", server_base + i, new_port()));
     }
 
     const auto node = [&](std::size_t id, Arguments options) {
@@ -117,10 +126,11 @@ class Deployment {
     Ports gateways;
     for (std::size_t i = 1; i <= store_clients.size(); ++i) {
       const std::string store = std::to_string(store_clients[i - 1]);
-      start_web_server("server", i, node(210 + i, {"--payments", provider, "--next", store}));
+      start_web_server("server", i,
+                       node(server_base + i, {"--payments", provider, "--next", store}));
     }
     for (std::size_t i = 1; i <= store_clients.size(); ++i) {
-      gateways.push_back(start_web_server("gateway", i, node(200 + i, {})));
+      gateways.push_back(start_web_server("gateway", i, node(gateway_base + i, {})));
     }
     return gateways;
   }

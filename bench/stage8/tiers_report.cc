@@ -49,11 +49,13 @@ void add_row(TextTable& table, const Setup& setup, int clients, const Setup& sin
     failed.insert(failed.end(), round.served.failed.begin(), round.served.failed.end());
   }
 
-  table.add("\t{}\t{}\t{:.0f}\t{}\t{}\t{:.0f}\t{:.0f}", is_single ? std::to_string(clients) : "",
-            setup.servers, per_second(run),
-            fmt::format("({:.0f} to {:.0f})", per_second(rounds[0]), per_second(rounds.back())),
-            is_single ? "" : fmt::format("{:.2f}", gain), run.served.kilobytes_per_second,
-            run.served.mean_ms);
+  table.add("\t{}", is_single ? std::to_string(clients) : "");
+  table.add("\t{}", setup.servers);
+  table.add("\t{:.0f}", per_second(run));
+  table.add("\t({:.0f} to {:.0f})", per_second(rounds[0]), per_second(rounds.back()));
+  table.add("\t{}", is_single ? "" : fmt::format("{:.2f}", gain));
+  table.add("\t{:.0f}", run.served.kilobytes_per_second);
+  table.add("\t{:.0f}", run.served.mean_ms);
   for (const double share : {0.5, 0.9, 0.95, 0.99}) {
     table.add("\t{:.0f}", percentile(run.served.latencies_ms, share));
   }
@@ -171,6 +173,7 @@ std::string tiers_section(const Setups& setups) {
   for (const plot::Panel& panel : plots(setups)) {
     figures += figure(panel.y.label, "Both axes are logarithmic.", clients_axis, panel);
   }
+  // The two setups with one server come first, so that they appear side by side.
   for (const std::size_t number : {0U, 2U, 1U, 3U}) figures += processes(setups, number);
 
   return fmt::format(

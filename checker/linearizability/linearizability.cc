@@ -54,6 +54,7 @@ std::size_t max_open(const Operations& operations) {
 Linearizability check_linearizability(const Operations& operations, std::uint64_t budget) {
   if (operations.empty()) return {};
   const auto check = [&](const auto& model) {
+    // Smaller sets are faster, so we use the smallest that has a slot for each pending operation.
     const std::size_t open = max_open(operations);
     if (open <= SlotSet<1>::capacity) return search<SlotSet<1>>(operations, model, budget);
     if (open <= SlotSet<8>::capacity) return search<SlotSet<8>>(operations, model, budget);

@@ -23,7 +23,7 @@ Dependencies::Dependencies(const Transactions& history, const Versions& versions
   first_junction_ = graph_.node_count();
 
   for (std::uint32_t i = 0; scope == Scope::snapshots && i < history.size(); ++i) {
-    add({start(i), commit(i), 0}, {});
+    add({.from = start(i), .to = commit(i), .length = 0}, {});
   }
 
   for (const VersionOrder& key : versions.keys) {
@@ -41,6 +41,7 @@ Graph::Edge Dependencies::edge_of(const Dependency& dependency) const {
 }
 
 Cycle Dependencies::cycle_of(Graph::Path path) const {
+  // Start at a transaction, so that every edge out of a junction extends an earlier dependency.
   const auto leaves_transaction = [&](std::uint32_t edge) {
     return graph_.edges()[edge].from < first_junction_;
   };
@@ -106,7 +107,7 @@ void Dependencies::add_open(const VersionOrder& key) {
 
   for (const Chain& chain : key.open) {
     const StepId write = *key.versions[chain.first].write;
-    add({junction, commit(write.transaction), 0}, {.to = write});
+    add({.from = junction, .to = commit(write.transaction), .length = 0}, {.to = write});
     if (!last.write) continue;
     const Dependency dependency = overwriting(last, write);
     if (scope_ >= Scope::snapshots || !begins_at_read(dependency)) add(dependency);
@@ -120,7 +121,7 @@ void Dependencies::add_real_time(const Transactions& history) {
   const Graph::Node first = graph_.add_nodes(returns.size());
   for (std::uint32_t i = 0; i < returns.size(); ++i) {
     add({commit(returns[i]), first + i}, {real_time, {returns[i]}});
-    if (i > 0) add({first + i - 1, first + i, 0}, {});
+    if (i > 0) add({.from = first + i - 1, .to = first + i, .length = 0}, {});
   }
 
   for (std::uint32_t i = 0; i < history.size(); ++i) {
@@ -129,7 +130,7 @@ void Dependencies::add_real_time(const Transactions& history) {
     };
     const auto count = static_cast<Graph::Node>(std::ranges::partition_point(returns, is_before) -
                                                 returns.begin());
-    if (count > 0) add({first + count - 1, start(i), 0}, {.to = {i}});
+    if (count > 0) add({.from = first + count - 1, .to = start(i), .length = 0}, {.to = {i}});
   }
 }
 

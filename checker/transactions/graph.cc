@@ -62,7 +62,8 @@ Graph::Path Graph::shortest_cycle() const {
       best.push_back(last);
     }
 
-    if (!best.empty() && (length <= 2 || walk.step_count() > max_steps)) break;
+    const bool is_minimal = length <= 2;  // it takes two transactions to form a cycle
+    if (!best.empty() && (is_minimal || walk.step_count() > max_steps)) break;
   }
   return best;
 }
@@ -127,8 +128,11 @@ const std::vector<Graph::Node>& Walk::from(Graph::Node start, Direction directio
       const Graph::Node next = is_forward ? edge.to : edge.from;
       const std::uint32_t length = distance(node) + edge.length;
       if (length >= distance(next) || !accepts(next, length)) continue;
+
       if (!has_reached(next)) reached_.push_back(next);
-      marks_[next] = {length, index};
+      marks_[next] = {.distance = length, .edge = index};
+
+      // Edges of length 0 jump the queue, which keeps it sorted by distance.
       if (edge.length == 0) {
         waiting_.push_front(next);
       } else {

@@ -45,6 +45,7 @@ Isolation check_isolation(const Transactions& history, Level level, std::uint64_
   if (dependencies.graph().has_cycle()) return anomaly(history, {worst_cycle(history, versions)});
   if (level == Level::read_committed) return versions.is_ambiguous ? unknown_writer() : Isolation{};
 
+  // The stronger levels also depend on version orders that no read reveals, which takes a search.
   if (holds_in_session_order(history, versions, dependencies, budget)) return {};
   Isolation searched = search_version_order(history, versions, dependencies, budget);
   if (searched.verdict == Isolation::Verdict::no || !versions.is_ambiguous) return searched;

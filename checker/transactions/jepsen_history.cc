@@ -165,7 +165,8 @@ class Pairing {
 };
 
 std::string_view without_byte_order_mark(std::string_view text) {
-  return text.substr(text.starts_with("\xef\xbb\xbf") ? 3 : 0);
+  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
+  return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
 }
 
 }  // namespace

@@ -21,10 +21,9 @@ std::optional<Step::Kind> kind_of(std::string_view name) {
 
 /// Normalizes numbers, so that 1N, +1 and 1.0 all become 1.
 std::string plain_word(std::string_view word) {
-  if (word.find_first_not_of("+-0123456789.eEN") != std::string_view::npos ||
-      word.find_first_of("0123456789") > 1) {
-    return std::string(word);
-  }
+  const bool is_number = word.find_first_not_of("+-0123456789.eEN") == std::string_view::npos &&
+                         word.find_first_of("0123456789") <= 1;
+  if (!is_number) return std::string(word);
 
   if (word.starts_with('+')) word.remove_prefix(1);
   if (word.ends_with('N')) word.remove_suffix(1);
@@ -134,11 +133,13 @@ Step StepReader::read_step(FormReader& forms) {
   return step;
 }
 
+/// Whether one of the two lists is a prefix of the other, in whole elements.
 bool StepReader::List::agrees_with(std::string_view other) const {
   if (text.starts_with(other)) return std::ranges::binary_search(ends, other.size());
   return other.starts_with(text) && (other[text.size()] == ' ' || other[text.size()] == ',');
 }
 
+/// Makes `step` refer to the elements of `text` in `list`, which we extend or restart as needed.
 void StepReader::share(List& list, std::string_view text, Step& step) {
   if (!list.agrees_with(text)) list = {};
   if (text.size() > list.text.size()) {
@@ -153,10 +154,13 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
   step.shared_count = std::ranges::upper_bound(list.ends, text.size()) - list.ends.begin() - 1;
 }
 
+/// Returns a nonnegative integer as it is, and assigns a number to any other value.
 std::uint64_t StepReader::value_of(const Form& form) {
-  constexpr std::uint64_t first_named = 1ULL << 63;
+  constexpr std::uint64_t first_named = 1ULL << 63;  // above every integer that we parse
   if (const auto integer = integer_of(form); integer >= 0) return *integer;
   if (is_nil(form)) throw ParseError(invalid_value);
+
+  // Other spellings of an integer, such as 1N, parse only once they are normalized.
   const std::string text = quoted_text(form);
   if (const auto integer = integer_of({form.kind, text}); integer >= 0) return *integer;
   return numbers_.try_emplace(text, first_named + numbers_.size()).first->second;

@@ -49,6 +49,7 @@ struct Refutation {
   void add(const Refutation& other) {
     conflict_set.insert(other.conflict_set.begin(), other.conflict_set.end());
     cases.insert(other.cases.begin(), other.cases.end());
+    // One case more than a proof shows lets it say that there are others.
     while (cases.size() > max_cases + 1) cases.erase(std::prev(cases.end()));
   }
 };
@@ -188,6 +189,7 @@ class OrderSearch {
 
       Refutation refutation;
       refutation.cases.emplace(mildness_of(history_, dependencies_.cycle_of(cycle)), cycle);
+      // The refutation depends on each earlier choice that contributed an edge to the cycle.
       for (const std::uint32_t edge : cycle) {
         if (edge < choices_.begin()->first || edge >= choice_id) continue;
         refutation.conflict_set.insert(std::prev(choices_.upper_bound(edge))->first);

@@ -154,8 +154,12 @@ Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases) 
 }
 
 Isolation lost_update(const Transactions& history, const std::vector<StepId>& steps) {
-  return anomaly(history, {Cycle{{Dependency::Kind::read_write, steps[0], steps[3]},
-                                 {Dependency::Kind::read_write, steps[2], steps[1]}}});
+  const StepId first_read = steps[0];
+  const StepId first_write = steps[1];
+  const StepId second_read = steps[2];
+  const StepId second_write = steps[3];
+  return anomaly(history, {Cycle{{Dependency::Kind::read_write, first_read, second_write},
+                                 {Dependency::Kind::read_write, second_read, first_write}}});
 }
 
 Isolation out_of_budget(std::uint64_t budget) {

@@ -121,7 +121,7 @@ class Replay {
   std::vector<std::vector<std::uint64_t>> store_;                   // by key
   std::vector<bool> is_locked_ = std::vector<bool>(store_.size());  // held by a running writer
   std::unordered_set<std::string> tried_;
-  // Steps charged for each state, so that the budget also limits memory.
+  // Steps charged for each state, roughly its size in bytes, so that the budget also limits memory.
   std::uint64_t cost_ = 64 + runs_.size() + 24 * store_.size();
   std::uint64_t step_count_ = 0;
   std::uint64_t budget_ = 0;

@@ -96,6 +96,8 @@ class Inference {
     std::size_t previous = 0;
     for (const std::uint64_t value : list) {
       const std::size_t version = writers_.at(value).version;
+
+      // A transaction's appends must appear in order, so its previous one must be linked already.
       if (version > 1 && !write_of(version - 1).is_last && !versions_[version - 1].witness) {
         return anomaly(history_, reordered_appends,
                        {write_of(version - 1).step_id, write_of(version).step_id, read});
@@ -132,7 +134,8 @@ class Inference {
         const std::size_t written = last_version_of(read.transaction);
         if (written == 0) continue;
         updates.insert(updates.end(), {read, write_of(written).step_id});
-        if (updates.size() > 2) return lost_update(history_, updates);
+        const bool has_two_updaters = updates.size() > 2;
+        if (has_two_updaters) return lost_update(history_, updates);
         if (versions_[version].next == 0 && !versions_[written].witness) {
           link(version, written, read);
         }

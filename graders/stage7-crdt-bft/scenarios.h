@@ -18,7 +18,8 @@ using Scenarios = std::vector<std::function<void(sim::World&)>>;
 inline void simulate_each(const sim::WorldOptions& options, const Scenarios& scenarios) {
   std::map<std::uint64_t, std::size_t> numbers;  // by seed, so reruns get the same scenario
   grading::simulate({.options = options, .runs = scenarios.size()}, [&](sim::World& world) {
-    scenarios.at(numbers.emplace(world.seed(), numbers.size()).first->second)(world);
+    const std::size_t number = numbers.emplace(world.seed(), numbers.size()).first->second;
+    scenarios.at(number)(world);
   });
 }
 

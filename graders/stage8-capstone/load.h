@@ -55,11 +55,13 @@ inline std::string chart_row(std::string_view name, const Series& series, std::i
   full = std::max<std::int64_t>(full, 1);
   std::string row = fmt::format("{:<12}|", name);
   for (const std::int64_t value : series) {
-    row += bars.at(static_cast<std::size_t>((8 * std::min(value, full) + full - 1) / full));
+    const std::int64_t eighths = (8 * std::min(value, full) + full - 1) / full;  // rounded up
+    row += bars.at(static_cast<std::size_t>(eighths));
   }
   return row + fmt::format("| peak {}{}\n", std::ranges::max(series), unit);
 }
 
+/// Like the above, but scaled to the peak of the series.
 inline std::string chart_row(std::string_view name, const Series& series, std::string_view unit) {
   return chart_row(name, series, std::ranges::max(series), unit);
 }

@@ -14,8 +14,11 @@ RequestRecord request(int latency_ms, std::size_t bytes, const std::string& prob
 }
 
 TEST(LoadStats, FailedRequestsMakeNoServiceFaster) {
-  const LoadStats all =
-      served(std::vector{request(30, 1'000), request(1, 500, "503"), request(10, 2'000)}, 0.5);
+  const std::vector requests = {request(/*latency_ms=*/30, /*bytes=*/1'000),
+                                request(/*latency_ms=*/1, /*bytes=*/500, "503"),
+                                request(/*latency_ms=*/10, /*bytes=*/2'000)};
+  const LoadStats all = served(requests, /*seconds=*/0.5);
+
   EXPECT_DOUBLE_EQ(all.per_second, 4);
   EXPECT_DOUBLE_EQ(all.kilobytes_per_second, 6);
   EXPECT_DOUBLE_EQ(all.mean_ms, 20);

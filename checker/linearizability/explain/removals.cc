@@ -63,6 +63,7 @@ std::vector<Group> by_critical_section(const Operations& operations) {
   return all;
 }
 
+/// Whether the result of `reader` might depend on `writer`.
 bool sees(const Operation& reader, const Operation& writer) {
   if (reader.kind == Kind::acquire) return true;
   if (reader.kind == Kind::cas && reader.is_known() && !reader.succeeded) return true;

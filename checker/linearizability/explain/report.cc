@@ -39,29 +39,27 @@ class ExplanationWriter {
 
   std::string text() {
     write_steps();
-    line(2, contents_text(model_of(last_.kind), contents_));
-    line(2, why_not(last_, contents_));
+    line(contents_text(model_of(last_.kind), contents_));
+    line(why_not(last_, contents_));
     for (const std::size_t next : explanation_.pending) write_next(operations_[next]);
     return std::move(text_);
   }
 
  private:
-  void line(int depth, const std::string& text) {
-    fmt::format_to(std::back_inserter(text_), "{:{}}{}\n", "", 2 * depth, text);
+  void line(const std::string& text) {
+    fmt::format_to(std::back_inserter(text_), "    {}\n", text);
   }
 
   void write_steps() {
     const std::size_t count = explanation_.order.size();
-    if (count > max_steps) {
-      line(2, fmt::format("{} operations, then", count - max_steps));
-    }
+    if (count > max_steps) line(fmt::format("{} operations, then", count - max_steps));
 
     for (std::size_t i = 0; i < count; ++i) {
       const Operation& each = operations_[explanation_.order[i]];
       take_effect(each, contents_);
       if (i + max_steps < count) continue;
-      line(2, fmt::format("{} {} ({})", call_text(each), outcome_text(each),
-                          origin_text(each, history_)));
+      line(fmt::format("{} {} ({})", call_text(each), outcome_text(each),
+                       origin_text(each, history_)));
     }
   }
 
@@ -74,8 +72,7 @@ class ExplanationWriter {
     const std::string problem = why_not(last_, after);
     if (after == contents_ || problem.empty()) return;
 
-    line(2,
-         fmt::format("after {} ({}): {}", call_text(next), origin_text(next, history_), problem));
+    line(fmt::format("after {} ({}): {}", call_text(next), origin_text(next, history_), problem));
   }
 
   const Operations& operations_;

@@ -58,8 +58,9 @@ class Shrinker {
   }
 
   /// Returns the history without the given operations, or nullopt if removing them is unsafe.
-  /// reduce() uses this to remove as many groups as possible.
   using Without = std::function<std::optional<Operations>(const Operations&, const Group&)>;
+
+  /// Removes as many groups as possible, but never the offending operation, which returns last.
   void reduce(std::vector<Group> groups, const Without& without) {
     std::erase_if(groups, [last = last_to_return(current())](const Group& group) {
       return contains(group, last);

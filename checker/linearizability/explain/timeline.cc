@@ -44,6 +44,7 @@ void set_positions(std::vector<TimelineEvent>& events, bool by_event) {
   }
 }
 
+/// Checks that no event number appears twice, given `events` in the order of their numbers.
 void check_events(const std::vector<TimelineEvent>& events, const std::string& unit) {
   for (std::size_t i = 1; i < events.size(); ++i) {
     if (events[i - 1].when.event != events[i].when.event) continue;

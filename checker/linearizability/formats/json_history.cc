@@ -59,8 +59,8 @@ std::optional<TimedOperation> timed_operation(const json& fields, std::size_t li
   const Outcome outcome = outcome_of(fields);
   if (outcome == Outcome::failed) return std::nullopt;
 
-  TimedOperation timed{.call = timestamp(fields, "call", 0)};
-  if (fields.contains("return")) timed.end = timestamp(fields, "return", 1);
+  TimedOperation timed{.call = timestamp(fields, "call", /*position=*/0)};
+  if (fields.contains("return")) timed.end = timestamp(fields, "return", /*position=*/1);
   timed.is_known = outcome == Outcome::ok && timed.end;
 
   const json result = fields.value("result", json::object());

@@ -16,6 +16,7 @@ namespace {
 
 using Kind = Operation::Kind;
 
+/// Whether the text needs no normalizing, because it has no escapes and can't be a decimal number.
 bool is_plain(const Form& form) {
   if (form.kind == Form::Kind::text) return form.text.find('\\') == std::string_view::npos;
   return form.text.find_first_of(".eE") == std::string_view::npos;
@@ -63,8 +64,9 @@ Entry entry_of_map(FormReader& fields) {
 
 /// Parses "1 :invoke :read nil", skipping a log prefix such as "INFO jepsen.util - ".
 Entry entry_of_line(std::string_view line) {
-  const std::size_t dash = line.find(" - ");
-  FormReader forms(dash == std::string_view::npos ? line : line.substr(dash + 3));
+  constexpr std::string_view prefix_end = " - ";
+  const std::size_t dash = line.find(prefix_end);
+  FormReader forms(dash == std::string_view::npos ? line : line.substr(dash + prefix_end.size()));
   Entry entry{.process = forms.next(), .type = forms.next(), .function = forms.next()};
   entry.value = forms.next();
   return entry;
@@ -113,6 +115,7 @@ class TextReader {
     throw ParseError(fmt::format("line {}: {}", line_, problem));
   }
 
+  /// Starts the entry at `position`, counting the lines that we have passed on the way.
   void begin(std::size_t position) {
     ++count_;
     while ((begin_ = text_.find('\n', begin_)) < position) {

@@ -35,7 +35,8 @@ std::string to_value(const json& value) {
   if (value.is_string()) return value.get<std::string>();
   if (value.is_number_float()) {
     const auto number = value.get<double>();
-    const bool is_whole = std::trunc(number) == number && std::abs(number) < 1e18;
+    constexpr double max_whole = 1e18;  // fits in std::int64_t
+    const bool is_whole = std::trunc(number) == number && std::abs(number) < max_whole;
     return is_whole ? std::to_string(static_cast<std::int64_t>(number)) : value.dump();
   }
   if (value.is_primitive()) return value.dump();

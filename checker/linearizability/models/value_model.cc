@@ -19,8 +19,9 @@ ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
   }
 
   find_observed_writes(last);
-  for (const Operation& each : operations_)
+  for (const Operation& each : operations_) {
     seen_.push_back(trie_.walk(ValueTrie::empty, seen(each)));
+  }
 }
 
 /// Returns true if the operation might change the value.
@@ -40,6 +41,7 @@ std::string_view ValueModel::seen(const Operation& operation) {
   return operation.only_reads() ? operation.result : operation.expected;
 }
 
+/// Fills in observed_ and has_other_cas_, where `last` is the last operation to return.
 void ValueModel::find_observed_writes(std::size_t last) {
   observed_.resize(operations_.size(), Observed::maybe);
   has_other_cas_ = std::ranges::any_of(operations_, [](const Operation& each) {
@@ -87,6 +89,8 @@ bool ValueModel::changes_nothing(State state, std::size_t index) const {
   const Operation& operation = operations_[index];
   if (operation.only_reads()) return state == seen_[index];
   if (!writes(operation)) return state != seen_[index];
+
+  // An unobservable write changes nothing if it only turns one unseen value into another.
   if (!is_unobservable(index) || state != ValueTrie::unseen) return false;
   if (operation.kind == Kind::append) return true;
   return operation.only_writes() &&

@@ -30,6 +30,7 @@ void expect_the_verdicts_of_brute_force(Model model) {
       bad += expected ? 0 : 1;
     }
 
+    // The comparison proves little unless both verdicts are common.
     EXPECT_GT(bad, histories / 20);
     EXPECT_LT(bad, histories / 2);
   }

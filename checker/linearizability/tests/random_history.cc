@@ -29,6 +29,7 @@ RandomHistory::RandomHistory(Model model, std::uint64_t seed, bool unique, std::
   std::vector<std::pair<std::size_t, std::size_t>> effects;
   for (std::size_t i = 0; i < count; ++i) {
     all_.push_back(draw(i));
+    // Calls are about 10 ticks apart, and operations last longer than that, so several overlap.
     all_.back().called = 10 * i + random_.below(30);
     effects.emplace_back(all_.back().called + 1 + random_.below(25), i);
   }
@@ -103,6 +104,7 @@ void RandomHistory::observe(Operation& operation, const Contents& contents) {
   }
 }
 
+/// Gives one in six completed operations a result that is probably wrong.
 void RandomHistory::corrupt(Operation& operation) {
   if (random_.below(6) != 0 || !operation.is_known()) return;
 

@@ -150,8 +150,9 @@ TEST(ReadHistory, RejectsMalformedJsonFiles) {
   EXPECT_EQ(problem_of(json_lines({put_a, put_a})),
             "line 3: client 1 calls while its operation of line 2 is still in flight");
 
+  // Both lines are `put_a` without its closing brace, and the second is for another client.
   const std::string numbered = std::string(put_a, std::string(put_a).size() - 1);
-  const std::string other = "{\"client\":2" + numbered.substr(11);
+  const std::string other = "{\"client\":2" + numbered.substr(numbered.find(','));
   EXPECT_EQ(problem_of(json_lines({numbered + ",\"events\":[3,4]}", other + ",\"events\":[4,5]}"})),
             "line 3: event 4 already appears at line 2");
   EXPECT_EQ(

@@ -136,7 +136,9 @@ Operations stale_read(std::deque<std::string>& texts) {
     add({.client = i % 5, .kind = Kind::append, .argument = piece});
     add({.client = 7, .kind = Kind::get, .result = texts.emplace_back(value += piece)});
   }
-  add({.client = 8, .kind = Kind::get, .result = texts[texts.size() - 3]});
+  // In `texts`, pieces and values alternate.
+  const std::string_view before_last_append = texts[texts.size() - 3];
+  add({.client = 8, .kind = Kind::get, .result = before_last_append});
   return all;
 }
 

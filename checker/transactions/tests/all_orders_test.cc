@@ -85,6 +85,7 @@ void expect_the_verdicts_of_all_orders(Workload workload) {
   constexpr std::uint64_t history_count = 3000;
   std::map<Level, std::uint64_t> valid;
   for (std::uint64_t seed = 0; seed < history_count; ++seed) {
+    // The seeds cycle through all combinations, since 3, 4 and 5 are coprime.
     workload.level = all_levels[seed % 3];
     workload.key_count = 1 + seed % 4;
     workload.fault_percent = seed % 5 * 10;
@@ -101,6 +102,7 @@ void expect_the_verdicts_of_all_orders(Workload workload) {
                   found.cycle[(i + 1) % found.cycle.size()].from.transaction);
       }
 
+      // A reported anomaly must rule out even the weakest level that forbids it.
       if (!found.cycle.empty() && !found.phenomenon.ends_with("-realtime")) {
         const Level weakest =
             found.phenomenon == "G2-item" ? Level::serializable : Level::snapshot_isolation;
@@ -111,6 +113,7 @@ void expect_the_verdicts_of_all_orders(Workload workload) {
     }
   }
 
+  // The comparison proves little unless both verdicts are common.
   EXPECT_GT(valid[Level::strict_serializable], history_count / 5);
   EXPECT_LT(valid[Level::snapshot_isolation], history_count * 9 / 10);
 }

@@ -78,7 +78,7 @@ class Database {
   void execute(Transaction& transaction) {
     const std::size_t snapshot = snapshot_of(transaction);
     std::map<std::string, std::vector<std::uint64_t>> written;
-    bool commits = below(10) > 0;
+    bool commits = below(10) > 0;  // one transaction in ten aborts for no reason
 
     for (Step& step : transaction.steps) {
       const Key& key = keys_[step.key];
@@ -91,11 +91,14 @@ class Database {
     }
 
     if (!commits) transaction.outcome = Transaction::Outcome::aborted;
+    // Independently of that, one client in ten never learns the outcome.
     if (below(10) == 0) transaction.outcome = Transaction::Outcome::unknown;
 
     for (const auto& [name, values] : written) {
       for (const std::uint64_t value : values) {
-        if (commits == (has_fault() && has_fault())) continue;
+        // A double fault loses a committed write, or applies an aborted one.
+        const bool is_flipped = has_fault() && has_fault();
+        if (commits == is_flipped) continue;
         Key& key = keys_[name];
         key.values->push_back(value);
         key.times.push_back(now_);
@@ -112,6 +115,7 @@ class Database {
 
     std::vector<std::uint64_t> values(step.seen().begin(), step.seen().end());
     values.insert(values.end(), own.begin(), own.end());
+    // A double fault corrupts one of the elements.
     if (!values.empty() && has_fault() && has_fault()) values[below(values.size())] = below(4);
     if (!is_list && !values.empty()) values = {values.back()};
     step = {step.kind, step.key, values};

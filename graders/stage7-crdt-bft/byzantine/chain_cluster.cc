@@ -49,14 +49,17 @@ Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed
 
   Progress& progress = progress_[replica];
   const bool has_restarted = progress.incarnation != world_.incarnation(replica);
-  const std::uint64_t first = has_restarted ? 1 : progress.last + 1;
-  const std::uint64_t last = has_restarted ? progress.highest + 1 : progress.last + 1;
-  if (height < first || height > last) {
-    return describe("replica {} must commit height {} next, but it commits {} at {}", replica, last,
-                    quote(command), height);
+  // A restarted replica may repeat any earlier height, but no replica may skip one.
+  const std::uint64_t min_height = has_restarted ? 1 : progress.last + 1;
+  const std::uint64_t max_height = has_restarted ? progress.highest + 1 : progress.last + 1;
+  if (height < min_height || height > max_height) {
+    return describe("replica {} must commit height {} next, but it commits {} at {}", replica,
+                    max_height, quote(command), height);
   }
 
-  progress = {world_.incarnation(replica), height, std::max(progress.highest, height)};
+  progress = {.incarnation = world_.incarnation(replica),
+              .last = height,
+              .highest = std::max(progress.highest, height)};
 
   if (height > log_.size()) log_.push_back({command, replica});
   const Entry& entry = log_[height - 1];
@@ -107,10 +110,12 @@ void Cluster::equivocate() {
     if (i < max_faulty()) other.push_back(add_twin(id));
   }
 
+  constexpr int rounds_of_commands = 10;
+  constexpr Duration time_per_round = 300ms;
   world_.partition({one, other});
-  for (int i = 0; i < 10; ++i) {
+  for (int i = 0; i < rounds_of_commands; ++i) {
     for (const NodeId id : world_.ids()) submit(id);
-    world_.run_for(300ms);
+    world_.run_for(time_per_round);
   }
 
   world_.heal();
@@ -166,7 +171,8 @@ void Cluster::expect_agreement(Duration within, std::string_view rule) {
       return;
 
     // Slow down block production, as a stuck replica might walk the whole chain for each block.
-    if (part_.slows_down && is_stuck()) world_.delay(is_stuck, 80ms);
+    constexpr Duration slowdown = 80ms;
+    if (part_.slows_down && is_stuck()) world_.delay(is_stuck, slowdown);
   }
 
   grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
@@ -179,13 +185,14 @@ void Cluster::expect_progress() {
 }
 
 void Cluster::expect_no_commit_without_quorum() {
-  const std::vector<NodeId> most(
-      replicas().begin(), replicas().begin() + 2 * static_cast<std::ptrdiff_t>(max_faulty()));
+  // The larger side has 2f replicas, which is one short of a quorum.
+  const std::vector<NodeId> most = grading::first_of(replicas(), 2 * max_faulty());
   world_.partition({most, without(most)});
 
+  constexpr int timeouts_to_wait = 10;  // enough for several leaders to try
   const std::size_t committed = log_.size();
   submit_to_all();
-  world_.run_for(10 * timeout_);
+  world_.run_for(timeouts_to_wait * timeout_);
 
   if (log_.size() > committed) {
     grading::fail(describe("replica {} commits {}, although no {} replicas are connected ({}.2)",
@@ -195,15 +202,18 @@ void Cluster::expect_no_commit_without_quorum() {
 }
 
 void Cluster::expect_steady_progress() {
-  for (int i = 0; i < 40; ++i) {
+  constexpr int rounds_of_commands = 40;
+  constexpr Duration pause = 7ms;  // less than a commit usually takes, so that commands overlap
+  for (int i = 0; i < rounds_of_commands; ++i) {
     submit_to_all();
-    world_.run_for(7ms);
+    world_.run_for(pause);
   }
   expect_agreement();
 }
 
 void Cluster::eclipse() {
   Random random(world_.seed(), "eclipse");
+  // The first replica is the most likely forger, because it usually leads first.
   const NodeId faulty = replicas()[one_in(random, 3) ? random.below(4) : 0];
   const NodeId victim = one_of(random, without({faulty}));
   add_forger(faulty);
@@ -214,11 +224,13 @@ void Cluster::eclipse() {
   world_.isolate(victim);
   world_.run_for(30ms + random.below(60) * 1ms);
   world_.heal();
+
   // From now on, it can reach only the forger.
   let_forgers_rush();
   world_.delay(sent_by(victim), 50ms);
   grading::cut(world_, {victim}, without({victim, faulty}));
 
+  // The attacks begin once the victim has handled its next event.
   const std::uint64_t handled = world_.handled(victim);
   world_.run_until([&] { return world_.handled(victim) > handled; }, 30ms);
   begin_attacks(random);
@@ -230,9 +242,11 @@ void Cluster::eclipse() {
 }
 
 void Cluster::run_nemesis(grading::Nemesis nemesis) {
+  constexpr int new_attack_odds = 8;
+  constexpr std::size_t max_uncommitted = 6;
   nemesis.workload.emplace_back([this](NodeId at, Random& random) {
-    if (one_in(random, 8)) begin_attacks(random);
-    if (submitted_.size() < log_.size() + 6) submit(at);
+    if (one_in(random, new_attack_odds)) begin_attacks(random);
+    if (submitted_.size() < log_.size() + max_uncommitted) submit(at);
   });
 
   nemesis.expect_progress = [this](const std::vector<NodeId>& healthy) {
@@ -254,7 +268,7 @@ void run_stalling_scenarios(const Part& part) {
   for (std::size_t faulty = 0; faulty < 4; ++faulty) {
     for (const Attack& attack : stalling_attacks) {
       scenarios.emplace_back([=](World& world) {
-        Cluster cluster(world, part, 4);
+        Cluster cluster(world, part, /*size=*/4);
         cluster.add_forger(cluster[faulty]).begin(attack);
         for (int i = 0; i < 4; ++i) cluster.expect_progress();
       });
@@ -274,13 +288,14 @@ struct Censorship {
 
 void try_censorship(World& world, const Part& part, Duration max_delay, const Censorship& attack) {
   Random random(world.seed(), "censorship");
-  Cluster cluster(world, part, 4, attack.slow == Slow::messages_with_the_command ? 30ms : 100ms);
+  const Duration view_timeout = attack.slow == Slow::messages_with_the_command ? 30ms : 100ms;
+  Cluster cluster(world, part, /*size=*/4, view_timeout);
 
   std::vector<NodeId> ids = cluster.replicas();
   grading::shuffle(ids, random);
   const NodeId faulty = ids[0];
   const NodeId victim = ids[1];
-  const Duration delay = max_delay - 1ms * (1 + random.below(50));
+  const Duration delay = max_delay - 1ms * (1 + random.below(50));  // just within the rule's bound
   const std::string command = fmt::format("censored command {}", random.below(1000));
   std::vector<NodeId> neglected;
   if (attack.neglects_a_replica) neglected = {ids[1 + random.below(3)]};
@@ -294,6 +309,7 @@ void try_censorship(World& world, const Part& part, Duration max_delay, const Ce
 
   cluster.submit(victim, command);
 
+  // Keep the censor supplied with commands of its own until the victim's command is committed.
   std::string own;
   while (!cluster.has_committed(command) && world.failure().empty()) {
     if (world.now() > cluster.liveness_timeout()) {
@@ -336,16 +352,21 @@ void run_catch_up_scenarios(const Part& part) {
   for (std::size_t late = 0; late < 4; ++late) {
     for (std::size_t distance = 1; distance < 4; ++distance) {
       scenarios.emplace_back([=](World& world) {
-        Cluster cluster(world, part, 4);
+        Cluster cluster(world, part, /*size=*/4);
         world.isolate(cluster[late]);
 
-        for (int i = 0; i < 3; ++i) {
+        constexpr int missed_rounds = 3;
+        for (int round = 1; round <= missed_rounds; ++round) {
           // In the last round, the replica can receive new blocks but cannot fetch old ones.
-          if (i == 2) world.heal().drop(sent_by(cluster[late]));
+          if (round == missed_rounds) {
+            world.heal();
+            world.drop(sent_by(cluster[late]));
+          }
           cluster.submit_to_all();
           world.run_for(200ms);
         }
 
+        // From now on, every quorum includes the late replica.
         world.crash(cluster[(late + distance) % 4]);
         world.heal();
         cluster.expect_agreement();

@@ -124,7 +124,10 @@ void Forger::on_sent(const Bytes& message, const std::vector<NodeId>& receivers,
 
 void Forger::on_tick(Effects& effects) {
   const Duration interval = options_.tick_interval;
-  effects.push_back({AnyEffect::Kind::set_timer, {}, interval, interval, InterceptedNode::tick});
+  effects.push_back({.kind = AnyEffect::Kind::set_timer,
+                     .min = interval,
+                     .max = interval,
+                     .bytes = InterceptedNode::tick});
 
   ++ticks_;
   // Alternates between a stale number and one that is larger than all before it.

@@ -41,17 +41,18 @@ std::vector<std::size_t> parts_of(const std::vector<Field>& fields, std::size_t 
 }  // namespace
 
 void Mutator::remember(std::string_view message, Random& random) {
-  constexpr std::size_t max_values = 8;
+  constexpr std::size_t max_values = 8;  // per type
   for (const Field& field : schema_.fields_of(message)) {
     std::vector<Bytes>& values = values_[field.type->key];
     if (std::ranges::find(values, field.bytes) == values.end()) {
-      // Never evict the first value, which is often a special one.
+      // Evict one of the older values, but never the first, which is often a special one.
       if (values.size() == max_values) {
-        values.erase(values.begin() + 1 + static_cast<int>(random.below(max_values / 2)));
+        const int evicted = 1 + static_cast<int>(random.below(max_values / 2));
+        values.erase(values.begin() + evicted);
       }
       values.emplace_back(field.bytes);
     } else if (field.depth == 0) {
-      return;
+      return;  // we have seen the whole message before, and thus all of its fields
     }
   }
 }
@@ -128,19 +129,24 @@ Bytes Mutator::changed(const std::vector<Field>& fields, std::size_t index, Rand
   if (type.name == "NodeId") return encode(one_of(random, nodes_));
   if (old != value && one_in(random, old_value_odds)) return old;
   if (type.kind == Type::Kind::list) return changed_list(fields, index, random);
+
+  // A single byte is usually a bool or a small enum.
   if (type.size == 1) return Bytes(1, static_cast<char>(random.below(3)));
 
   if (type.size > 1) {
     const std::uint64_t was = number_in(value);
     const std::uint64_t far = one_of<std::uint64_t>(random, {was + 1'000'000, UINT64_MAX});
     const std::uint64_t bound = was % 2 == 0 ? was + 1 : was;  // about `was`, but never 0
-    return encode(one_of<std::uint64_t>(random, {was + 1, was + 1, was - 1, was + 4,
-                                                 random.below(bound), number_in(old) + 1, 0, far}))
-        .substr(0, type.size);
+    const auto number = one_of<std::uint64_t>(
+        random,
+        {was + 1, was + 1, was - 1, was + 4, random.below(bound), number_in(old) + 1, 0, far});
+    return encode(number).substr(0, type.size);
   }
 
   const bool is_text = type.kind == Type::Kind::text;
   if (!is_text && !type.parts.empty()) return old;
+
+  // What remains is a string, which we may clear, or opaque bytes.
   const std::size_t head = is_text ? sizeof(std::uint32_t) : 0;  // the length prefix
   if (is_text && (value.size() == head || one_in(random, 2))) return encode(Bytes());
   value[head + random.below(value.size() - head)] ^= 1;  // flips one bit
@@ -168,6 +174,7 @@ Bytes Mutator::changed_list(const std::vector<Field>& fields, std::size_t index,
 }
 
 Bytes Mutator::signed_again(Bytes message) const {
+  // We look for the signature first, and then for a node id at most one level below it.
   int max_depth = 8;
   for (const auto& [name, own] :
        {std::pair("Signature", encode(signature_)), {"NodeId", encode(id_)}}) {
@@ -187,7 +194,8 @@ Bytes Mutator::signed_again(Bytes message) const {
 std::optional<Bytes> Mutator::with_integer(const Bytes& message, std::size_t index,
                                            std::uint64_t value) const {
   for (const auto& [type, bytes, depth] : schema_.fields_of(message)) {
-    if (type->size < 4 || type->name == "NodeId") continue;
+    const bool is_integer = type->size >= sizeof(std::uint32_t) && type->name != "NodeId";
+    if (!is_integer) continue;
     if (index-- == 0) return replaced(message, bytes, encode(value).substr(0, type->size));
   }
   return std::nullopt;

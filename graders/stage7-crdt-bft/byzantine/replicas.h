@@ -96,14 +96,17 @@ class Replicas {
     byzantine_.insert(id);
     keys_[id] = keys_[id].signing_everything();
 
-    const Forger::Options options{without({id}), accomplices, timeout_ / 3,
-                                  world_.seed() + id.value};
+    const Forger::Options options{.victims = without({id}),
+                                  .accomplices = accomplices,
+                                  .tick_interval = timeout_ / 3,
+                                  .seed = world_.seed() + id.value};
     forgers_.try_emplace(
         id, Mutator(schema(), id, keys_[id].sign(id), grading::joined(replicas(), clients_)),
         options);
 
     world_.note(fmt::format("node {} is Byzantine", id.value));
-    world_.crash(id).restart(id);
+    world_.crash(id);
+    world_.restart(id);
     return forgers_.at(id);
   }
 
@@ -114,6 +117,7 @@ class Replicas {
         .nodes = replicas(), .timeout = timeout_, .turns = 6, .clients = clients_};
     nemesis.may_crash = [this](NodeId id) { return is_byzantine(id); };
 
+    // Half of the runs with twins have no Byzantine nodes, and test progress with a bare quorum.
     if (adversary == Adversary::twins && one_in(random, 2)) {
       nemesis.is_quorum = grading::at_least(2 * max_faulty() + 1);
       nemesis.outsiders = grading::Outsiders::partly_connected;
@@ -126,6 +130,7 @@ class Replicas {
       add_forger(accomplices.emplace_back(clients_.back()));
     }
 
+    // Each faulty replica gets a twin, a forger or, now and then, both.
     const std::size_t first = one_in(random, 3) ? random.below(4) : leader;
     for (std::size_t i = first; i < first + max_faulty(); ++i) {
       if (adversary == Adversary::twins || one_in(random, 4)) {
@@ -202,6 +207,7 @@ class Replicas {
         timeout_(timeout),
         clients_(clients),
         base_config_(common) {
+    // The ids are neither sorted nor consecutive, so a solution can't mistake them for indexes.
     base_config_.replicas = {30, 17, 9, 22, ~0U, 4, 1};
     base_config_.replicas.resize(size);
     keys_ = make_keys(grading::joined(replicas(), clients), Signing::simulated, world.seed());
@@ -234,7 +240,7 @@ class Replicas {
   Duration timeout_;  // the protocol's base timeout
   std::vector<NodeId> clients_;
   std::set<NodeId> byzantine_;
-  std::uint32_t last_address_ = 100;
+  std::uint32_t last_address_ = 100;  // twins and sybils get the addresses after this one
 
  private:
   bool is_client(NodeId id) const { return std::ranges::find(clients_, id) != clients_.end(); }

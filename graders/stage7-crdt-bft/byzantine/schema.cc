@@ -54,7 +54,7 @@ bool take_value(const Type& type, std::string_view& bytes, int depth, std::vecto
   const std::size_t index = fields.size();
   fields.push_back({&type, bytes, depth});
 
-  std::uint64_t head = 0;
+  std::uint64_t head = 0;  // the number that take() has consumed last
   const auto take = [&](std::size_t size) {
     if (size > bytes.size()) return false;
     head = number_in(bytes.substr(0, size));
@@ -65,15 +65,19 @@ bool take_value(const Type& type, std::string_view& bytes, int depth, std::vecto
     return take_value(part, bytes, depth + 1, fields);
   };
 
+  constexpr std::size_t length_size = 4;  // the prefix of a string or a list
+  constexpr std::size_t tag_size = 1;     // the prefix of an optional or a variant
+  constexpr std::uint64_t absent = 1;     // the tag of an empty optional
+
   const auto& [kind, name, size, key, parts] = type;
   bool fits = false;
   if (kind == number) fits = take(size);
-  if (kind == text) fits = take(4) && take(head);
-  if (kind == optional) fits = take(1) && (head == 1 || take_part(parts[0]));
-  if (kind == variant) fits = take(1) && head < parts.size() && take_part(parts[head]);
+  if (kind == text) fits = take(length_size) && take(head);
+  if (kind == optional) fits = take(tag_size) && (head == absent || take_part(parts[0]));
+  if (kind == variant) fits = take(tag_size) && head < parts.size() && take_part(parts[head]);
   if (kind == record) fits = std::ranges::all_of(parts, take_part);
   if (kind == list) {
-    for (fits = take(4); fits && head > 0; --head) fits = take_part(parts[0]);
+    for (fits = take(length_size); fits && head > 0; --head) fits = take_part(parts[0]);
   }
 
   fields[index].bytes.remove_suffix(bytes.size());

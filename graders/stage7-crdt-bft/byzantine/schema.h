@@ -7,6 +7,7 @@
 
 namespace octet::byzantine {
 
+/// The structure of a value in a solution's messages, parsed from its schema.
 struct Type {
   enum class Kind : std::uint8_t { number, text, list, optional, variant, record };
 

@@ -15,6 +15,7 @@ class Votes {
   Votes(const World& world, const Replicas<Config>& replicas)
       : world_(world), replicas_(replicas) {}
 
+  /// Returns every field of type `Value` in the message, however deeply it is nested.
   template <class Value>
   std::vector<Value> find(std::string_view message) const {
     static const std::uint64_t key = hash_of(codec::schemas_of({codec::add_schema<Value>})[0]);
@@ -49,6 +50,7 @@ class Votes {
     return votes;
   }
 
+  /// Returns the votes that a handler has cast, after noting the signatures that it received.
   std::vector<Vote> cast_in(const Handled& handled) {
     note_signatures(handled.message, handled.at);
     std::vector<Vote> votes;
@@ -88,10 +90,11 @@ class Votes {
 
   /// Records every eight-byte string as a possible signature and returns the new ones.
   std::set<std::uint64_t> note_signatures(std::string_view message, NodeId at) {
-    constexpr std::string_view size("\x08\0\0\0", 4);
+    constexpr std::string_view length_prefix("\x08\0\0\0", 4);  // 8, in little-endian order
     std::set<std::uint64_t> fresh;
-    for (auto next = message.find(size); next != message.npos; next = message.find(size)) {
-      message.remove_prefix(next + size.size());
+    for (auto next = message.find(length_prefix); next != message.npos;
+         next = message.find(length_prefix)) {
+      message.remove_prefix(next + length_prefix.size());
       if (seen_[at].insert(number_in(message)).second) fresh.insert(number_in(message));
     }
     return fresh;

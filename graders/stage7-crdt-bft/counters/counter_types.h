@@ -19,7 +19,8 @@ struct Decrement {
 
 /// Occasionally returns a huge amount, to catch solutions that count in an int or a double.
 inline std::uint64_t random_amount(grading::Random& random) {
-  return random.below(random.below(8) == 0 ? std::uint64_t{1} << 56 : 100);
+  const std::uint64_t limit = random.below(8) == 0 ? std::uint64_t{1} << 56 : 100;
+  return random.below(limit);
 }
 
 struct GCounterType {

@@ -17,11 +17,11 @@ GRADED_TEST(Counters, OneReplica, 1, "a single replica counts like an ordinary i
   const std::array<std::uint64_t, 4> amounts = {1, 4 + grading::seed() % 1'000, 0,
                                                 1'000'000'000'000};
   {
-    Replicas<GCounterType> replicas({42});
+    Replicas<GCounterType> replicas(/*ids=*/{42});
     for (const std::uint64_t by : amounts) replicas.update(ann, {by});
   }
 
-  Replicas<PnCounterType> replicas({42});
+  Replicas<PnCounterType> replicas(/*ids=*/{42});
   for (const std::uint64_t by : amounts) {
     replicas.update(ann, Increment{by});
     replicas.update(ann, Decrement{2 * by});
@@ -43,7 +43,8 @@ GRADED_TEST(Counters, IncrementsAndDecrements, 1,
 GRADED_TEST(Counters, OldBackups, 1,
             "a counter restored from an old backup loses no increment that other replicas have "
             "seen (7a.6)") {
-  Replicas<GCounterType> replicas({7, 8});
+  // Each increment has a digit of its own, so a wrong total shows which one was lost.
+  Replicas<GCounterType> replicas(/*ids=*/{7, 8});
   replicas.update(ann, {1});
   const std::size_t backup = replicas.save(ann);
 
@@ -70,6 +71,7 @@ GRADED_TEST(Counters, RandomHistories, 1,
   run_random_histories<GCounterType>(/*runs=*/100);
   run_random_histories<PnCounterType>(/*runs=*/100);
 
+  // No rule limits the size of a state, but ./lab compare shows it.
   const auto counter = GCounterType::make(1);
   for (int i = 0; i < 500; ++i) counter->increment(1);
   grading::log_cost("counter_bytes", counter->state().size());

@@ -29,7 +29,10 @@ class RandomIds {
   explicit RandomIds(grading::Random& random)
       : first_(random.next()), shift_(8 * random.below(8)) {}
 
-  ReplicaId next() { return first_ ^ (count_++ * 101 % 256) << shift_; }
+  ReplicaId next() {
+    const std::uint64_t byte = count_++ * 101 % 256;  // an odd stride visits all 256 values
+    return first_ ^ (byte << shift_);
+  }
 
  private:
   ReplicaId first_;
@@ -37,6 +40,7 @@ class RandomIds {
   std::uint64_t count_ = 0;
 };
 
+/// Limits the histories that run_all_histories() enumerates.
 struct Bounds {
   std::size_t replicas = 3;
   std::size_t steps = 4;
@@ -88,7 +92,8 @@ void run_random_histories(std::size_t runs) {
     Replicas<Type> replicas({ids.next(), ids.next(), ids.next()});
     Type type;
 
-    for (std::size_t step = 0; step < 5 + run / 4; ++step) {
+    const std::size_t steps = 5 + run / 4;  // short runs come first, as they are easier to read
+    for (std::size_t step = 0; step < steps; ++step) {
       const std::size_t site = random.below(3);
       // Of 100 steps, 45 are updates, 20 send a state, 31 merge one, and 4 are crashes.
       const std::uint64_t what = random.below(100);
@@ -126,6 +131,7 @@ void run_drawn_histories(std::size_t runs) {
       replicas.update(writer, type.random(random));
       const std::size_t latest = replicas.save(writer);
 
+      // Recent states are much more likely than old ones.
       const auto draw_state = [&] { return latest + 1 - log_uniform(random, latest + 1); };
       if (grading::one_in(random, crash_interval)) {
         replicas.restore(writer, grading::one_in(random, 8) ? draw_state() : latest, ids.next());

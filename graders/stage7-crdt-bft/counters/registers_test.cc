@@ -33,7 +33,7 @@ struct LastWriterWinsType {
   static bool supersedes(const TimedWrite&, const TimedWrite&) { return true; }
 
   static TimedWrite random(grading::Random& random) {
-    return {random_word(random, 8), std::chrono::milliseconds(random.below(5))};
+    return {random_word(random, /*count=*/8), std::chrono::milliseconds(random.below(5))};
   }
 
   static constexpr bool commutes = false;
@@ -48,8 +48,10 @@ struct SynchronizedClocksType : LastWriterWinsType {
   }
 
   TimedWrite random(grading::Random& random) {
-    now += Duration(1 + random.below(std::uint64_t{1} << 10 * random.below(6)));
-    return {random_word(random, 4), now};
+    // Gaps range from one tick to days, to catch solutions that round timestamps.
+    const std::uint64_t max_gap = std::uint64_t{1} << (10 * random.below(6));
+    now += Duration(1 + random.below(max_gap));
+    return {random_word(random, /*count=*/4), now};
   }
 
   static constexpr bool commutes = true;
@@ -74,7 +76,7 @@ struct MultiValueType {
   }
 
   static bool supersedes(const Write&, const Write&) { return true; }
-  static Write random(grading::Random& random) { return {random_word(random, 4)}; }
+  static Write random(grading::Random& random) { return {random_word(random, /*count=*/4)}; }
 
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7a.4";
@@ -88,7 +90,7 @@ GRADED_TEST(Registers, TheLatestWriteWins, 2,
   for (const Duration gap : {Duration(1s), Duration(1)}) {
     std::vector<TimedWrite> writes = {{"z", today - gap}, {"a", today}, {"latest", today + gap}};
     do {
-      Replicas<LastWriterWinsType> replicas({0, 300, ReplicaId{1} << 63});
+      Replicas<LastWriterWinsType> replicas(/*ids=*/{0, 300, ReplicaId{1} << 63});
       for (int i = 3; i > 0; --i) replicas.update(ann, {"early", today - gap - i * 1ms});
       for (const std::size_t site : {ann, bob, cem}) replicas.update(site, writes[site]);
       replicas.exchange();
@@ -119,7 +121,7 @@ GRADED_TEST(Registers, ConcurrentValues, 2,
 
 GRADED_TEST(Registers, EqualConcurrentValues, 1,
             "two concurrent writes of the same value can be replaced one at a time (7a.4)") {
-  Replicas<MultiValueType> replicas({1, 2, 3});
+  Replicas<MultiValueType> replicas(/*ids=*/{1, 2, 3});
   for (const std::size_t site : {ann, bob}) {
     replicas.update(site, {drawn("same")});
     replicas.merge(cem, replicas.save(site));
@@ -142,11 +144,11 @@ GRADED_TEST(Registers, RandomHistories, 1,
 GRADED_TEST(
     Registers, ManyRestores, 1,
     "a replaced value stays replaced, however many replicas have written since (7a.4, 7a.6)") {
-  Replicas<MultiValueType> replicas({2});
+  Replicas<MultiValueType> replicas(/*ids=*/{2});
   for (ReplicaId id = 3; id < 100; ++id) {
     replicas.update(ann, {drawn("value") + std::to_string(id)});
     replicas.restore(ann, replicas.save(ann), id);
-    replicas.merge(ann, 0);
+    replicas.merge(ann, 0);  // the oldest saved state
   }
 }
 

@@ -52,6 +52,7 @@ Links mesh(std::size_t size) {
 Cluster::Cluster(sim::World& world, std::size_t size, const Links& links, Duration interval,
                  std::uint32_t first_id)
     : world_(world), interval_(interval) {
+  // The ids are scattered, so that a solution can't mistake them for indexes.
   for (std::uint32_t index = 0; index < size; ++index) ids_.push_back(first_id + 29 * index % 83);
 
   std::map<NodeId, Config> configs;
@@ -93,11 +94,14 @@ void Cluster::remove(NodeId at, const std::string& element) {
 
 void Cluster::update(NodeId at, std::uint64_t choice) {
   const Elements shown = elements(at);
-  if (choice % 3 > 0 || shown.empty()) {
+  const bool is_addition = choice % 3 > 0 || shown.empty();  // two of three, so the set grows
+  if (is_addition) {
     add(at);
-  } else {
-    remove(at, *std::next(shown.begin(), static_cast<std::ptrdiff_t>(choice / 3 % shown.size())));
+    return;
   }
+
+  const auto index = static_cast<std::ptrdiff_t>(choice / 3 % shown.size());
+  remove(at, *std::next(shown.begin(), index));
 }
 
 void Cluster::update_contended(NodeId at, bool is_present) {
@@ -157,11 +161,13 @@ Description Cluster::check_all() {
   for (const NodeId id : ids_) {
     if (!world_.is_up(id)) continue;
     ReplicaState& copy = replicas_[id];
-    if (std::exchange(copy.handled, world_.handled(id)) == world_.handled(id)) continue;
+    const bool is_unchanged = std::exchange(copy.handled, world_.handled(id)) == world_.handled(id);
+    if (is_unchanged) continue;
 
-    if (std::exchange(copy.incarnation, world_.incarnation(id)) != world_.incarnation(id)) {
-      copy.shown = copy.removed = {};
-    }
+    const bool has_restarted =
+        std::exchange(copy.incarnation, world_.incarnation(id)) != world_.incarnation(id);
+    if (has_restarted) copy.shown = copy.removed = {};
+
     if (Description error = check_replica(id, copy); !error.empty()) return name(id) + " " + error;
   }
   return "";

@@ -45,7 +45,7 @@ class Cluster {
   /// Adds the given element instead of generating one.
   void add(NodeId at, const std::string& element);
   void remove(NodeId at, const std::string& element);
-  /// Adds a new element or removes a visible one, based on `choice`.
+  /// Adds a new element, or removes a visible one if `choice` is a multiple of three.
   void update(NodeId at, std::uint64_t choice);
 
   /// Runs until these nodes, by default all, show exactly the elements that were added and not
@@ -87,6 +87,7 @@ class Cluster {
   Elements present_;                              // added, and not removed since
 };
 
+/// Names a node in a failure message, as in "node 5".
 Description name(NodeId id);
 
 }  // namespace octet::deltas::grader

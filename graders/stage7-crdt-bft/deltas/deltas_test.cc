@@ -20,7 +20,7 @@ GRADED_TEST(Deltas, TwoNeighbors, 1,
             "a node shows its own updates immediately, and its neighbor shows them soon after "
             "(7d.1, 7d.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 2, line(2));
+    Cluster cluster(world, /*size=*/2, line(2));
     const std::string element = cluster.add(cluster[0]);
     cluster.add(cluster[1], "");
     cluster.expect_convergence();
@@ -40,7 +40,7 @@ GRADED_TEST(Deltas, TransitivePropagation, 1,
             "updates reach distant nodes through the nodes in between (7d.2)") {
   for (const Links& links : {line(5), ring(5)}) {
     simulate({.options = limited}, [&](World& world) {
-      Cluster cluster(world, 5, links);
+      Cluster cluster(world, /*size=*/5, links);
       for (const NodeId id : cluster.ids()) cluster.add(id);
       cluster.expect_convergence();
 
@@ -57,7 +57,7 @@ GRADED_TEST(Deltas, TransitivePropagation, 1,
 
   for (const Duration interval : {7ms, 3000ms}) {  // scales the time limit of 7d.2
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, 12, line(12), interval);
+      Cluster cluster(world, /*size=*/12, line(12), interval);
       for (const NodeId end : {cluster[0], cluster[11]}) cluster.add(end);
       cluster.expect_convergence();
     });
@@ -69,7 +69,7 @@ GRADED_TEST(Deltas, LostMessages, 1,
             "(7d.2, 7d.4)") {
   for (const Duration silence : {50ms, 120ms, 350ms, 1'000ms}) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, 2, line(2));
+      Cluster cluster(world, /*size=*/2, line(2));
       const std::string old = cluster.add(cluster[0]);
       cluster.expect_convergence();
 
@@ -92,7 +92,7 @@ GRADED_TEST(Deltas, StaleMessages, 1,
             "duplicates of old messages neither restore nor remove elements (7d.3)") {
   for (const Duration later : {0ms, 150ms, 3'000ms}) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, 3, mesh(3));
+      Cluster cluster(world, /*size=*/3, mesh(3));
       world.duplicate([](const sim::Envelope&) { return true; }, later);
       const std::string element = cluster.add(cluster[0]);
       const std::string again = cluster.add(cluster[0]);
@@ -110,19 +110,27 @@ GRADED_TEST(Deltas, StaleMessages, 1,
 
 GRADED_TEST(Deltas, PartitionedNeighbor, 1,
             "a node that was isolated receives all the updates that it has missed (7d.2)") {
-  for (const int updates : {1, 30, 1'500}) {
+  struct Outage {
+    int updates;
+    Duration length;
+  };
+  for (const Outage outage :
+       {Outage{.updates = 1, .length = 1s}, Outage{.updates = 30, .length = 307s},
+        Outage{.updates = 1'500, .length = 1s}}) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, 3, mesh(3));
+      Cluster cluster(world, /*size=*/3, mesh(3));
       const std::string old = cluster.add(cluster[0]);
       cluster.expect_convergence();
 
       world.isolate(cluster[2]);
       cluster.remove(cluster[0], old);
-      for (int i = 0; i < updates; ++i) cluster.update(cluster[0], i % 2 == 0 ? 1 : 0);
+      for (int i = 0; i < outage.updates; ++i) {
+        cluster.update(cluster[0], /*choice=*/i % 2 == 0 ? 1 : 0);  // adds and removes in turn
+      }
       cluster.expect_convergence({cluster[0], cluster[1]});
 
       cluster.add(cluster[2]);
-      world.run_for(updates == 30 ? 307s : 1s);
+      world.run_for(outage.length);
       world.heal();
       cluster.expect_convergence();
     });
@@ -132,7 +140,7 @@ GRADED_TEST(Deltas, PartitionedNeighbor, 1,
 GRADED_TEST(Deltas, HoursOfSilence, 1,
             "two nodes converge promptly even after a partition of several hours (7d.2)") {
   simulate_untraced({.max_events = 2'000'000}, [](World& world) {
-    Cluster cluster(world, 2, line(2), 2s);
+    Cluster cluster(world, /*size=*/2, line(2), /*interval=*/2s);
     cluster.add(cluster[0]);
     cluster.expect_convergence();
 
@@ -161,7 +169,9 @@ void expect_small_messages(World& world, Cluster& cluster, std::size_t up, std::
     cluster.update(cluster[i % up], i);
     world.run_for(default_interval);
   }
-  cluster.expect_convergence({cluster.ids().begin(), cluster.ids().begin() + static_cast<int>(up)});
+  const auto first = cluster.ids().begin();
+  const std::vector<NodeId> live_nodes(first, first + static_cast<int>(up));
+  cluster.expect_convergence(live_nodes);
 
   constexpr std::size_t max_bytes_per_interval = 1'000;  // 7d.5
   for (const auto& [link, sizes] : traffic) {
@@ -179,19 +189,22 @@ GRADED_TEST(Deltas, SmallMessages, 14,
             "a small update to a large set takes few bytes, even while a node is down and after it "
             "restarts (7d.5)") {
   simulate_untraced(limited, [](World& world) {
-    Cluster cluster(world, 3, mesh(3));
+    Cluster cluster(world, /*size=*/3, mesh(3));
     for (int i = 0; i < 1'000; ++i) cluster.add(cluster[0], fmt::format("a long element {:05}", i));
     cluster.expect_convergence();
 
+    // 1. All nodes are up.
     world.run_for(1s);
     expect_small_messages(world, cluster, /*up=*/3, /*updates=*/30);
 
+    // 2. One node is down, and the others hold changes that it hasn't acknowledged.
     world.run_for(1s);
     world.crash(cluster[2]);
     for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
     world.run_for(2s);
     expect_small_messages(world, cluster, /*up=*/2, /*updates=*/20);
 
+    // 3. That node is back and has caught up.
     world.restart(cluster[2]);
     cluster.expect_convergence();
     world.run_for(2s);
@@ -203,7 +216,7 @@ GRADED_TEST(
     Deltas, SmallMessagesDuringALongOutage, 8,
     "messages stay small even when a crashed node has missed over a thousand changes (7d.5)") {
   simulate_untraced(limited, [](World& world) {
-    Cluster cluster(world, 3, mesh(3));
+    Cluster cluster(world, /*size=*/3, mesh(3));
     world.crash(cluster[2]);
 
     for (int i = 0; i < 600; ++i) cluster.remove(cluster[0], cluster.add(cluster[0]));

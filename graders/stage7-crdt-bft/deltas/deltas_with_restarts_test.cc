@@ -32,6 +32,7 @@ void update_without_effect(World& world, Cluster& cluster, NodeId at) {
   for (int i = 0; i < 9; ++i) cluster.remove(at, element);
 }
 
+/// Makes many changes but keeps only every 50th element, so that the set stays small.
 template <int Count>
 void add_many(World&, Cluster& cluster, NodeId at) {
   for (int i = 0; i < Count; ++i) {
@@ -44,19 +45,23 @@ void add_many(World&, Cluster& cluster, NodeId at) {
 /// `restarted` nodes before duplicates of all the old messages arrive.
 void work_and_restart(World& world, Workload work, std::size_t author, bool is_isolated,
                       const std::vector<std::size_t>& restarted) {
-  Cluster cluster(world, 3, line(3));
-  world.duplicate([](const sim::Envelope&) { return true; }, 2500ms);
+  Cluster cluster(world, /*size=*/3, line(3));
+  constexpr Duration duplicate_delay = 2500ms;
+  world.duplicate([](const sim::Envelope&) { return true; }, duplicate_delay);
 
   if (is_isolated) world.isolate(cluster[author]);
   work(world, cluster, cluster[author]);
   world.run_for(time_to_persist);
   world.heal();
 
-  for (const std::size_t index : restarted) world.crash(cluster[index]).restart(cluster[index]);
+  for (const std::size_t index : restarted) {
+    world.crash(cluster[index]);
+    world.restart(cluster[index]);
+  }
   cluster.add(cluster[author]);
   cluster.expect_convergence();
 
-  world.run_for(2500ms);
+  world.run_for(duplicate_delay);
   for (const NodeId id : cluster.ids()) cluster.add(id);
   cluster.expect_convergence();
 }
@@ -64,9 +69,9 @@ void work_and_restart(World& world, Workload work, std::size_t author, bool is_i
 /// With a slow disk, the second node often crashes before persisting what it received.
 GRADED_TEST(Deltas, Restarts, 1,
             "a node catches up after a restart, and its new updates reach the others (7d.6)") {
-  for (int time = 0; time < 200; time += 15) {
+  for (Duration until_crash = 0ms; until_crash < 200ms; until_crash += 15ms) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, 2, line(2));
+      Cluster cluster(world, /*size=*/2, line(2));
       for (const NodeId id : cluster.ids()) cluster.add(id);
       cluster.expect_convergence();
 
@@ -74,7 +79,7 @@ GRADED_TEST(Deltas, Restarts, 1,
       world.slow_disk(cluster[1], 40ms);
       cluster.add(cluster[0]);
 
-      world.run_for(time * 1ms);
+      world.run_for(until_crash);
       world.crash(cluster[1]);
       cluster.add(cluster[0]);
 
@@ -91,13 +96,16 @@ GRADED_TEST(Deltas, Restarts, 1,
 GRADED_TEST(Deltas, AllNodesRestart, 1,
             "an update that a neighbor has shown survives a crash of all nodes (7d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 2, line(2));
+    Cluster cluster(world, /*size=*/2, line(2));
     for (std::size_t restart = 0; restart < 6; ++restart) {
       world.slow_disk(cluster[0], 40ms);
       cluster.update(cluster[0], restart + 1);
       cluster.expect_convergence();
 
-      for (const NodeId id : cluster.ids()) world.crash(id).restart(id);
+      for (const NodeId id : cluster.ids()) {
+        world.crash(id);
+        world.restart(id);
+      }
       cluster.expect_convergence();
     }
   });
@@ -107,15 +115,19 @@ GRADED_TEST(Deltas, ARestartWhileANeighborIsAway, 1,
             "a node that restarts still delivers the additions and removals that an isolated "
             "neighbor has missed (7d.2, 7d.6)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3, line(3));
+    Cluster cluster(world, /*size=*/3, line(3));
     const std::string old = cluster.add(cluster[0]);
     cluster.expect_convergence();
 
+    // 1. The last node misses a removal and a long series of other updates.
     world.isolate(cluster[2]);
     cluster.remove(cluster[1], old);
-    for (int i = 0; i < 1'500; ++i) cluster.update(cluster[1], i % 2 == 0 ? 1 : 0);
+    for (int i = 0; i < 1'500; ++i) {
+      cluster.update(cluster[1], /*choice=*/i % 2 == 0 ? 1 : 0);  // adds and removes in turn
+    }
     cluster.expect_convergence({cluster[0], cluster[1]});
 
+    // 2. Its only neighbor restarts before it can pass them on.
     world.run_for(1s);
     world.crash(cluster[1]);
     world.run_for(1s);
@@ -123,11 +135,13 @@ GRADED_TEST(Deltas, ARestartWhileANeighborIsAway, 1,
     world.restart(cluster[1]);
     cluster.expect_convergence();
 
+    // 3. New updates still spread.
     cluster.add(cluster[0]);
     cluster.expect_convergence();
     cluster.add(cluster[1]);
     cluster.expect_convergence();
 
+    // 4. Everything survives a crash of all nodes.
     world.run_for(1s);
     for (const NodeId id : cluster.ids()) world.crash(id);
     world.run_for(1s);

@@ -42,6 +42,7 @@ class Rounds {
     }
   }
 
+  /// Plays all rounds and returns what run_scenario() does.
   std::string play() {
     const GeneralId commander = scenario_.generals.front();
     const auto loyal = loyal_.extract(commander);
@@ -49,12 +50,14 @@ class Rounds {
 
     for (round_ = 1; round_ <= scenario_.max_traitors + 1; ++round_) {
       for (const GeneralId traitor : scenario_.traitors) {
-        if ((traitor == commander) == (round_ == 1)) lie_on_all_paths(traitor, {commander});
+        // The commander speaks in the first round, and the lieutenants in all later ones.
+        const bool is_its_turn = (traitor == commander) == (round_ == 1);
+        if (is_its_turn) lie_on_all_paths(traitor, {commander});
       }
       end_round();
     }
 
-    check_decisions(!loyal.empty());
+    check_decisions(/*is_commander_loyal=*/!loyal.empty());
     return violation_;
   }
 
@@ -98,6 +101,7 @@ class Rounds {
     }
   }
 
+  /// Returns a clause that says why the message is invalid, or "" after recording a valid one.
   std::string find_violation(GeneralId from, const Message& message) {
     const Path& path = message.path;
     if (path.empty() || path.front() != scenario_.generals.front() || path.back() != from) {

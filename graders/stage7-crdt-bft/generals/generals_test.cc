@@ -45,7 +45,8 @@ void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>
   for (const GeneralId traitor : all) {
     for (std::size_t combination = 0; combination < powers.back(); ++combination) {
       const TraitorStrategy strategy = [&](const auto&, GeneralId to) {
-        return choices[combination / powers[size - 1 - index_of(to, all)] % choices.size()];
+        const std::size_t place_value = powers[size - 1 - index_of(to, all)];
+        return choices[combination / place_value % choices.size()];
       };
       for (const Order order : both_orders(random)) {
         run_scenario({.generals = all,
@@ -70,15 +71,18 @@ TraitorStrategy omit_one(const std::vector<GeneralId>& all, std::size_t omitted,
                          std::size_t recipients) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
     const std::size_t index = index_of(to, all);
-    if (path.size() == 2) return Order::attack;
-    if (index == omitted || (path.size() == 3 && index > recipients)) return std::nullopt;
-    return index < omitted || path.size() == 3 ? Order::attack : Order::retreat;
+    const std::size_t round = path.size();
+    if (round == 2) return Order::attack;
+
+    const bool is_last_round = round == 3;
+    if (index == omitted || (is_last_round && index > recipients)) return std::nullopt;
+    return index < omitted || is_last_round ? Order::attack : Order::retreat;
   };
 }
 
 GRADED_TEST(Generals, OmittedMessages, 1,
             "the loyal lieutenants agree even if traitors send no message to some of them (7e.3)") {
-  try_all_strategies(4, {Order::attack, Order::retreat, std::nullopt});
+  try_all_strategies(/*size=*/4, {Order::attack, Order::retreat, std::nullopt});
 
   const std::vector<GeneralId> all = generals(7);
   for (const std::size_t omitted : {3U, 4U, 5U}) {
@@ -107,7 +111,8 @@ GRADED_TEST(Generals, TwoTraitors, 2,
 
   grading::Random random(grading::seed(), "orders");
   for (const std::set<GeneralId>& traitors : pairs) {
-    for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {  // 2 to 5 attackers in each round
+    // A plan has one digit in base 4 per round, which selects between 2 and 5 attackers.
+    for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {
       const TraitorStrategy strategy =
           equivocate(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
       for (const Order order : both_orders(random)) {
@@ -127,7 +132,7 @@ void lie_at_random(std::size_t size, std::size_t traitors, int runs) {
   const std::vector<GeneralId> all = generals(size);
   const TraitorStrategy strategy = [&](const auto&, GeneralId) -> std::optional<Order> {
     const std::size_t choice = random.below(5);
-    if (choice == 4) return std::nullopt;
+    if (choice == 4) return std::nullopt;  // one message in five is omitted
     return orders[choice % 2];
   };
 
@@ -156,7 +161,10 @@ Scenario colluding_traitors(std::size_t size, std::size_t traitors, grading::Ran
     const GeneralId about = round % 2 == 0 && path.size() > 1 ? path[1] : 0;
     const std::uint64_t word = mix(mix(round ^ to) ^ about);
     if (word % 2 == 0) return Order::attack;
-    return word / 2 % 4 < plan % 4 ? std::nullopt : std::optional(Order::retreat);
+
+    // Depending on the plan, up to three quarters of the retreats become silence.
+    const bool is_silent = word / 2 % 4 < plan % 4;
+    return is_silent ? std::nullopt : std::optional(Order::retreat);
   };
   return scenario;
 }

@@ -7,7 +7,8 @@ namespace octet::hotstuff::grader {
 
 using namespace chain;
 
-inline const Part part = {"7g", grading::audited<make_replica, View>, /*slows_down=*/true};
+inline const Part part = {
+    .id = "7g", .make_replica = grading::audited<make_replica, View>, .slows_down = true};
 
 /// Extends the shared cluster with checks on HotStuff's views and votes.
 class Cluster : public chain::Cluster {
@@ -43,11 +44,14 @@ class Cluster : public chain::Cluster {
 /// Finds the successor of `leader` by watching one rotation, or picks any other replica if leaders
 /// don't rotate.
 inline NodeId successor_of(World& world, const Cluster& cluster, NodeId leader) {
+  constexpr Duration max_rotation_time = 5s;
   const auto leads = [&] { return cluster.leader() == leader; };
   world.run_until(leads, cluster.liveness_timeout());
-  world.run_until([&] { return !leads(); }, 5s);
+  world.run_until([&] { return !leads(); }, max_rotation_time);
   const NodeId next = cluster.leader();
-  world.run_until(leads, 5s);
+
+  // Return to the turn of `leader`, where the caller's scenario begins.
+  world.run_until(leads, max_rotation_time);
   return next == leader ? cluster.without({leader}).front() : next;
 }
 

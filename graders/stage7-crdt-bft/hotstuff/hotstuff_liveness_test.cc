@@ -39,7 +39,7 @@ GRADED_TEST(HotStuff, AFastCensor, 1,
 /// Tries to censor a command that only the Byzantine leader's successor knows, by sabotaging that
 /// replica's turns. `views_per_turn` is our guess at the solution's turn length.
 void cancel_turns(World& world, std::uint64_t views_per_turn) {
-  Cluster cluster(world, 4);
+  Cluster cluster(world, /*size=*/4);
   const NodeId faulty = cluster.leader();
   const NodeId victim = successor_of(world, cluster, faulty);
   const std::vector<NodeId> others = cluster.without({faulty, victim});
@@ -47,7 +47,8 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
   const Duration start = world.now();
 
   // 1. Submit the command at the victim and drop the initial broadcast.
-  cluster.add_censor(faulty, command, Slow::messages_with_the_command, Duration(), {});
+  cluster.add_censor(faulty, command, Slow::messages_with_the_command, /*delay=*/Duration(),
+                     /*neglected=*/{});
   world.drop([&world, victim, start](const sim::Envelope& sent) {
     return sent.from == victim && world.now() < start + latency;
   });

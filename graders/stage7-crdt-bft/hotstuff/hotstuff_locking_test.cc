@@ -54,7 +54,7 @@ GRADED_TEST(
   // Start just above the old leader's delay of 150 ms, and add one view at a time.
   for (Duration late = 160ms; late <= 400ms; late += 20ms) {
     scenarios.emplace_back([=](World& world) {
-      Cluster cluster(world, 7);
+      Cluster cluster(world, /*size=*/7);
       cluster.expect_progress();
       propose_late(world, cluster, late);
       cluster.expect_progress();
@@ -78,8 +78,11 @@ void propose_from_stale_state(World& world, Cluster& cluster, NodeId faulty, Dur
   // 1. For `when`, the twin silently follows the chain.
   world.partition({cluster.replicas()});
   for (const NodeId id : cluster.replicas()) world.heal_one_way(id, twin);
-  if (when > Duration()) world.crash(old).restart(old);  // repeat the first proposal for the twin
-  cluster.submit(twin);                                  // ensures that the twin's block differs
+  if (when > Duration()) {
+    world.crash(old);
+    world.restart(old);  // repeat the first proposal for the twin
+  }
+  cluster.submit(twin);  // ensures that the twin's block differs
 
   const auto work_for = [&](Duration time) {
     for (Duration passed{}; passed < time; passed += latency / 2) {
@@ -97,7 +100,8 @@ void propose_from_stale_state(World& world, Cluster& cluster, NodeId faulty, Dur
 
   // 3. Isolate the leader. Posing as a quorum, the sybils time out and make the twin the leader
   //    without telling it about the newer certificates.
-  world.crash(faulty).isolate(old);
+  world.crash(faulty);
+  world.isolate(old);
   world.run_until([&] { return world.view<View>(twin).leader == faulty; }, 1s);
 
   // 4. Give the twin a second to collect real votes for its stale branch.
@@ -117,7 +121,7 @@ GRADED_TEST(HotStuff, AProposalFromAStaleState, 1,
     for (Duration when = 5 * latency; when < 7 * latency; when += latency / 2) {
       for (std::size_t faulty = 1; faulty < 4; ++faulty) {
         scenarios.emplace_back([=](World& world) {
-          Cluster cluster(world, 4);
+          Cluster cluster(world, /*size=*/4);
           propose_from_stale_state(world, cluster, cluster[faulty], when, missed);
           cluster.expect_progress();
         });
@@ -135,7 +139,7 @@ GRADED_TEST(HotStuff, LockingAfterAGap, 1,
   for (const Duration missed : {9 * latency / 2, 13 * latency / 2}) {
     for (std::size_t faulty = 0; faulty < 4; ++faulty) {
       scenarios.emplace_back([=](World& world) {
-        Cluster cluster(world, 4);
+        Cluster cluster(world, /*size=*/4);
         const NodeId silent = cluster.leader();
         world.drop(sent_by(silent));
         cluster.submit_to_all();
@@ -161,12 +165,17 @@ void lead(World& world, Cluster& cluster, NodeId instance, const std::vector<Nod
   // We bring the instance up to the voters' view by restarting it repeatedly. Each time, 12 ms is
   // enough for it to vote for its own proposal and advance one view.
   for (int i = 0; i < 4 && is_behind(); ++i) {
-    world.crash(instance).restart(instance);
+    world.crash(instance);
+    world.restart(instance);
     world.run_for(12ms);
   }
 
-  for (const NodeId id : voters) world.heal_one_way(instance, id).heal_one_way(id, instance);
-  world.crash(instance).restart(instance);
+  for (const NodeId id : voters) {
+    world.heal_one_way(instance, id);
+    world.heal_one_way(id, instance);
+  }
+  world.crash(instance);
+  world.restart(instance);
   cluster.submit(instance);
 
   // Allow a round trip plus 1 ms of disk writes per view, and stop with the last votes in flight.
@@ -206,7 +215,8 @@ void build_two_branches(World& world, Cluster& cluster, int before, int after) {
   world.run_for(3 * latency / 2);
   for (const NodeId id : others) {
     world.cut_one_way(twin, id);
-    world.crash(id).restart(id);
+    world.crash(id);
+    world.restart(id);
   }
 
   // 5. Offer them four blocks on the twin's branch, enough to commit it unless a lock prevents
@@ -222,7 +232,7 @@ GRADED_TEST(HotStuff, TwoBranches, 1,
   Scenarios scenarios;
   for (const int after : {0, 1, 2}) {
     scenarios.emplace_back([=](World& world) {
-      Cluster cluster(world, 4);
+      Cluster cluster(world, /*size=*/4);
       build_two_branches(world, cluster, /*before=*/4 - after, after);
       cluster.expect_progress();
     });

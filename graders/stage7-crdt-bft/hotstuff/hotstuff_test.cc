@@ -79,11 +79,14 @@ GRADED_TEST(HotStuff, AReplicaCatchesUp, 1,
 GRADED_TEST(HotStuff, ThousandsOfMissedBlocks, 1,
             "a replica catches up even after missing thousands of views (7g.4)") {
   grading::simulate_untraced({.network = {.max_latency = 1ms}}, [](World& world) {
-    Cluster cluster(world, 4);
+    Cluster cluster(world, /*size=*/4);
     const NodeId late = cluster[3];
 
+    // The limit on attempts ends the loop for solutions whose views advance slowly.
+    constexpr std::uint64_t missed_views = 3'000;
+    constexpr int max_attempts = 500;
     world.crash(late);
-    for (int i = 0; i < 500 && world.view<View>(cluster[0]).view < 3'000; ++i) {
+    for (int i = 0; i < max_attempts && world.view<View>(cluster[0]).view < missed_views; ++i) {
       cluster.expect_progress();
     }
 
@@ -101,7 +104,7 @@ GRADED_TEST(HotStuff, ASlowNetwork, 2,
   const sim::WorldOptions slow{.network = {.min_latency = 250ms, .max_latency = 300ms},
                                .max_events = 1'000'000};
   simulate({.options = slow, .runs = 2}, [](World& world) {
-    Cluster cluster(world, 4);
+    Cluster cluster(world, /*size=*/4);
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
   });
 }
@@ -110,13 +113,16 @@ GRADED_TEST(HotStuff, AReplicaMissesManyLeaders, 1,
             "a replica that has missed many failed leaders promptly joins f + 1 others that are "
             "ahead (7g.4)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, 4, /*view_timeout=*/400ms);
+    Cluster cluster(world, /*size=*/4, /*view_timeout=*/400ms);
     cluster.submit_to_all();
     const sim::Filter is_normal_case = cluster.types_sent_within(3 * latency);
 
+    // While one replica is isolated, every leader fails and only leader changes get through.
     world.isolate(cluster[3]);
     world.drop(is_normal_case);
     world.run_for(150s);
+
+    // From now on, every quorum includes the replica that is behind.
     world.crash(cluster[0]);
     world.run_for(1s);
     world.heal();
@@ -129,13 +135,14 @@ GRADED_TEST(HotStuff, ALongPartition, 1,
             "`max_view_timeout` (7g.4)") {
   for (const std::size_t alone : {1U, 4U}) {  // number of replicas that are up but isolated
     simulate({.options = fixed_latency}, [=](World& world) {
-      Cluster cluster(world, 4, /*view_timeout=*/400ms);
+      Cluster cluster(world, /*size=*/4, /*view_timeout=*/400ms);
       for (const NodeId id : cluster.replicas()) world.isolate(id);
       for (std::size_t i = alone; i < 4; ++i) world.crash(cluster[i]);
 
       cluster.submit_to_all();
 
       world.run_for(300s);
+
       world.heal();
       world.crash(cluster[1]);
       world.restart(cluster[2]);
@@ -173,7 +180,7 @@ GRADED_TEST(HotStuff, LaggingLeader, 3,
             "block that they have locked (7g.5)") {
   for (const std::size_t lagging : {0U, 1U, 2U, 3U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
-      Cluster cluster(world, 4, long_timeout);
+      Cluster cluster(world, /*size=*/4, long_timeout);
       cluster.submit_to_all();
       cluster.expect_agreement();
 
@@ -216,7 +223,7 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 3,
   for (Duration when = latency / 2; when < 5 * latency; when += latency / 2) {
     for (const std::size_t crashed : {0U, 1U, 2U, 3U}) {
       scenarios.emplace_back([=](World& world) {
-        Cluster cluster(world, 4);
+        Cluster cluster(world, /*size=*/4);
         world.run_for(latency / 4);
         interrupt_leaders(world, cluster, when);
 
@@ -234,24 +241,30 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 3,
 GRADED_TEST(HotStuff, NoVoteAfterATimeout, 1,
             "a replica no longer votes in a view in which it has timed out (7g.4)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, 4);
+    Cluster cluster(world, /*size=*/4);
     const NodeId leader = cluster.leader();
     const std::vector<NodeId> others = cluster.without({leader});
     const Duration delay = 3 * Config().max_view_timeout;
     cluster.watch_late_votes(others[0], leader);
 
+    // 1. Leave two replicas up, and drop the leader's first proposal.
     world.crash(others[1]);
     world.crash(others[2]);
     world.isolate(leader);
     world.run_for(2 * latency);
     world.heal();
-    world.crash(leader).delay(sent_by(leader), delay);
+
+    // 2. Have the leader start over, with messages that arrive long after the voter's timeout.
+    world.crash(leader);
+    world.delay(sent_by(leader), delay);
     world.restart_with_empty_disk(leader);  // safe, as none of its messages were delivered
     cluster.submit_to_all();
 
     world.run_for(delay);
     world.heal();
     world.run_for(delay);
+
+    // 3. The cluster must recover once the others are back.
     world.restart(others[1]);
     world.restart(others[2]);
     cluster.expect_progress();

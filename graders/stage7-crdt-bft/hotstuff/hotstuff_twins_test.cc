@@ -36,8 +36,10 @@ void restart_between_proposals(World& world, Cluster& cluster, int command_step,
   // 1. Give the leader and its twin one voter each, so that both need the shared voter for a
   //    quorum. Delay the twin's proposals enough for that voter to restart in between.
   grading::cut(world, {leader, others[0]}, {twin, others[1]});
-  world.delay(sent_by(twin), 2 * write_time).slow_disk(shared_voter, write_time / 3);
-  world.crash(leader).restart(leader);  // repeat the first proposal, in step with the twin
+  world.delay(sent_by(twin), 2 * write_time);
+  world.slow_disk(shared_voter, write_time / 3);
+  world.crash(leader);
+  world.restart(leader);  // repeat the first proposal, in step with the twin
   for (const NodeId id : {twin, others[1]}) cluster.submit(id);
 
   // 2. Restart the shared voter `uptime` after each event that it handles.
@@ -64,7 +66,7 @@ GRADED_TEST(HotStuff, RestartBetweenProposals, 3,
        {Timing{.command_step = 0, .uptime = 600us}, Timing{.command_step = 30, .uptime = 600us},
         Timing{.command_step = 0, .uptime = 300us}}) {
     simulate({.options = fixed_latency, .runs = 8}, [=](World& world) {
-      Cluster cluster(world, 4);
+      Cluster cluster(world, /*size=*/4);
       cluster.watch_votes();
       restart_between_proposals(world, cluster, timing.command_step, timing.uptime);
       cluster.expect_progress();
@@ -116,7 +118,7 @@ void certify_without_quorum(World& world, Cluster& cluster) {
 GRADED_TEST(HotStuff, ACertificateNeedsAQuorum, 1,
             "a replica rejects a certificate with fewer than 2f + 1 signatures (7g.2)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, 7);
+    Cluster cluster(world, /*size=*/7);
     certify_without_quorum(world, cluster);
     cluster.expect_progress();
   });
@@ -127,12 +129,13 @@ GRADED_TEST(HotStuff, ACertificateNeedsAQuorum, 1,
 GRADED_TEST(HotStuff, ForgedVotes, 1,
             "a leader leaves votes with invalid signatures out of its certificates (7g.4)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, 4);
+    Cluster cluster(world, /*size=*/4);
     Config wrong_key = cluster.config(cluster[0]);
     wrong_key.keys = cluster.config(cluster[1]).keys.impersonating({cluster[0]});
     cluster.add_twin(cluster[0], wrong_key);
 
-    world.crash(cluster[0]).delay(sent_by(cluster[3]), latency);
+    world.crash(cluster[0]);
+    world.delay(sent_by(cluster[3]), latency);
     cluster.expect_progress();
   });
 }
@@ -146,9 +149,13 @@ void run_with_nemesis(World& world, Adversary adversary) {
   grading::Nemesis nemesis = cluster.add_adversary(adversary, random.below(2), random);
   nemesis.may_crash = {};
   nemesis.phase = [&](NodeId id) { return world.view<View>(id).leader.value; };
-  nemesis.leaders = [&] { return cluster.without(cluster.without({cluster.leader()})); };
+  nemesis.leaders = [&] {
+    const std::vector<NodeId> followers = cluster.without({cluster.leader()});
+    return cluster.without(followers);  // empty if the solution names a leader that is no replica
+  };
   cluster.run_nemesis(nemesis);
 
+  // Whatever the nemesis has left on the disks must be enough to continue.
   for (const NodeId id : world.ids()) world.crash(id);
   world.run_for(1s);  // drain the messages in flight
   for (const NodeId id : cluster.replicas()) world.restart(id);
@@ -165,7 +172,7 @@ GRADED_TEST(HotStuff, AnEclipsedReplica, 1,
             "a replica that hears only from a Byzantine replica still follows the voting rules "
             "(7g.2, 7g.3)") {
   simulate({.options = fixed_latency, .runs = 350}, [](World& world) {
-    Cluster cluster(world, 4);
+    Cluster cluster(world, /*size=*/4);
     cluster.watch_votes();
     cluster.eclipse();
   });

@@ -69,6 +69,7 @@ class VoteChecker {
                                2 * cluster_.max_faulty());
   }
 
+  /// Records the vote in `locks`. Returns a clause that says what is wrong with it, or "".
   Description check(const Vote& vote, Locks& locks) {
     signs_votes_ = true;
     if (!locks.emplace(vote.view, 0).second) return "for two blocks (7g.2)";

@@ -15,8 +15,9 @@ namespace octet::kademlia::grader {
 namespace {
 
 /// Messages arrive in the order in which they were sent, so the test knows who was heard last.
-const sim::WorldOptions equal_latencies = {.network = {.min_latency = 5ms, .max_latency = 5ms},
-                                           .max_events = 1'000'000};
+constexpr Duration link_latency = 5ms;
+const sim::WorldOptions equal_latencies = {
+    .network = {.min_latency = link_latency, .max_latency = link_latency}, .max_events = 1'000'000};
 
 /// Checks each node's buckets against the messages it has received (7h.3), assuming a fault-free
 /// network with constant latency.
@@ -29,8 +30,9 @@ class RoutingTableChecker {
 
   /// Waits until no message is in flight, and checks the buckets of all nodes.
   void expect_valid() {
-    const auto is_quiet = [this] { return world_.now() > last_message_ + 10ms; };
-    while (!is_quiet() && world_.failure().empty()) world_.run_for(10ms);
+    constexpr Duration round_trip = 2 * link_latency;
+    const auto is_quiet = [&] { return world_.now() > last_message_ + round_trip; };
+    while (!is_quiet() && world_.failure().empty()) world_.run_for(round_trip);
     for (const NodeId at : world_.ids()) expect_valid(at);
   }
 
@@ -120,7 +122,7 @@ GRADED_TEST(
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
     RoutingTableChecker tables(world, /*k=*/2);
-    const NodeId first = random_ids(world, 1).front();
+    const NodeId first = random_ids(world, /*count=*/1).front();
     peers.join({first});
 
     // Add a neighbor at every distance up to 16, followed by a few distant nodes.
@@ -138,13 +140,14 @@ GRADED_TEST(
     }
 
     peers.settle();
-    for (const Key key : random_keys(world, 5)) {
+    for (const Key key : random_keys(world, /*count=*/5)) {
       peers.expect_closest({key});
       tables.expect_valid();
 
       std::vector<Peers::Call> calls;  // store messages must also update the buckets
       for (const NodeId at : peers.up()) {
-        calls.push_back({at, Store{0, key.value ^ (at.value & 31U), "a value"}});
+        const Key nearby_key = key.value ^ (at.value & 31U);  // differs in the low five bits
+        calls.push_back({at, Store{.key = nearby_key, .value = "a value"}});
       }
       peers.run(calls);
       tables.expect_valid();
@@ -160,11 +163,12 @@ GRADED_TEST(Kademlia, BucketsDuringAStore, 1,
   simulate({.options = equal_latencies, .runs = 5}, [](World& world) {
     Peers peers(world);
     RoutingTableChecker tables(world, Config().k);
-    const std::vector<NodeId> ids = random_ids(world, 10);
+    const std::vector<NodeId> ids = random_ids(world, /*count=*/10);
     peers.join(ids);
 
     for (std::size_t i = 1; i < ids.size(); ++i) {
-      peers.run({{ids[i], Store{0, ids[i], "a value"}}, {ids[i - 1], Find{0, ~ids[i].value}}});
+      peers.run({{ids[i], Store{.key = ids[i], .value = "a value"}},
+                 {ids[i - 1], Find{.key = ~ids[i].value}}});
       tables.expect_valid();
     }
   });
@@ -181,7 +185,7 @@ GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
     };
     world.delay(record_link, 1337ms);
     Peers peers(world);
-    peers.join(random_ids(world, 2));
+    peers.join(random_ids(world, /*count=*/2));
 
     for (int i = 0; i < 20; ++i) {
       const std::uint64_t next = world.delivered();
@@ -203,13 +207,14 @@ GRADED_TEST(
   simulate({.options = equal_latencies, .runs = 2}, [](World& world) {
     Peers peers(world, {.k = 3});
     RoutingTableChecker tables(world, /*k=*/3);
-    std::vector<NodeId> ids = random_ids(world, 40);
-    const std::vector<NodeId> old(ids.begin(), ids.begin() + 8);
+    std::vector<NodeId> ids = random_ids(world, /*count=*/40);
+    const auto first_newcomer = ids.begin() + 8;
+    const std::vector<NodeId> old(ids.begin(), first_newcomer);
     peers.join(old);
     peers.settle();
     tables.expect_valid();
 
-    for (auto id = ids.begin() + 8; id != ids.end(); ++id) {
+    for (auto id = first_newcomer; id != ids.end(); ++id) {
       peers.join({*id});
       tables.expect_valid();
     }
@@ -219,7 +224,7 @@ GRADED_TEST(
     for (std::size_t i = 0; i < 4; ++i) {  // evicting a dead contact must not evict live ones
       world.crash(old[i]);
       for (const NodeId at : peers.up()) {
-        peers.run({{at, Find{0, old[i]}}});
+        peers.run({{at, Find{.key = old[i]}}});
         tables.expect_old_contacts(at);
       }
     }
@@ -232,12 +237,13 @@ GRADED_TEST(
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
     RoutingTableChecker tables(world, /*k=*/2);
-    peers.join(random_ids(world, 24));
+    peers.join(random_ids(world, /*count=*/24));
     tables.expect_valid();
 
+    // A third of the nodes become slow, but still reply within the timeout.
     world.delay([](const sim::Envelope& sent) { return sent.from.value % 3 == 0; }, 300ms);
     for (const NodeId at : peers.up()) {
-      peers.run({{at, Find{0, ~at.value}}});
+      peers.run({{at, Find{.key = ~at.value}}});
       world.run_for(Config().reply_timeout);
       tables.expect_old_contacts(at);
     }
@@ -258,11 +264,13 @@ GRADED_TEST(Kademlia, Joining, 1,
             "a new node keeps asking its seeds until one of them responds (7h.2)") {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 2, .alpha = 2, .reply_timeout = 100ms});
-    const std::vector<NodeId> ids = random_ids(world, 7);
+    const std::vector<NodeId> ids = random_ids(world, /*count=*/7);
     const NodeId late = ids.back();
+    // Of the new node's six seeds, only ids[3] is up.
     for (std::size_t i = 0; i < 6; ++i) peers.add(ids[i], {ids[i]});
     for (const std::size_t i : {0U, 1U, 2U, 4U, 5U}) world.crash(ids[i]);
 
+    // For a minute, we note the time of every query and drop it.
     std::vector<Duration> query_times = {world.now()};
     world.drop([&](const sim::Envelope& message) {
       if (message.to == message.from) {
@@ -293,7 +301,7 @@ GRADED_TEST(Kademlia, Refreshing, 1,
             "a node looks for new contacts at least once per `refresh_interval` (7h.2)") {
   simulate({.options = equal_latencies}, [](World& world) {
     Peers peers(world, {.refresh_interval = 20min});
-    const std::vector<NodeId> ids = random_ids(world, 2);
+    const std::vector<NodeId> ids = random_ids(world, /*count=*/2);
     peers.add(ids[0]);
     world.run_for(7min + 337ms);
     peers.add(ids[1]);
@@ -302,7 +310,7 @@ GRADED_TEST(Kademlia, Refreshing, 1,
     // Times at which ids[1] sent a message on its own initiative, rather than as a reply.
     std::vector<Duration> refresh_times = {world.now()};
     const sim::Observation observation = world.observe([&](const sim::SentMessage& message) {
-      if (message.from == ids[0]) arrivals.insert(world.now() + 5ms);
+      if (message.from == ids[0]) arrivals.insert(world.now() + link_latency);
       if (message.from == ids[1] && !arrivals.contains(world.now())) {
         refresh_times.push_back(world.now());
       }

@@ -16,7 +16,7 @@ namespace {
 /// Returns random keys and edge cases: both extremes, a node's id, an adjacent key and a duplicate.
 std::vector<Key> sample_keys(const World& world, const Peers& peers) {
   const NodeId node = peers.up().front();
-  std::vector<Key> keys = random_keys(world, 2);
+  std::vector<Key> keys = random_keys(world, /*count=*/2);
   keys.insert(keys.end(), {0, ~0U, node, node.value ^ 1, ~0U});
   return keys;
 }
@@ -45,7 +45,7 @@ GRADED_TEST(Kademlia, LookupsFindTheClosest, 2,
             "once the membership is stable, every lookup finds the k closest nodes (7h.4)") {
   simulate({.runs = 5}, [](World& world) {
     Peers peers(world, {.k = 2});
-    peers.join(random_ids(world, 12));
+    peers.join(random_ids(world, /*count=*/12));
     peers.settle();
     peers.expect_closest(sample_keys(world, peers));
   });
@@ -68,9 +68,9 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
   const sim::Observation observation = world.observe([&](const sim::SentMessage&) { ++sent; });
 
   std::size_t min_sent = std::numeric_limits<std::size_t>::max();
-  for (const Key key : random_keys(world, 5)) {
+  for (const Key key : random_keys(world, /*count=*/5)) {
     sent = 0;
-    peers.run({{at, Find{0, key}}});
+    peers.run({{at, Find{.key = key}}});
     min_sent = std::min(min_sent, sent);
     world.run_for(1min);
   }
@@ -87,7 +87,7 @@ GRADED_TEST(Kademlia, FewMessages, 1,
             "in a network of 100 nodes, lookups are correct and take at most 60 messages (7h.4)") {
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world, {.k = 4});
-    peers.join(random_ids(world, 100));
+    peers.join(random_ids(world, /*count=*/100));
     peers.settle();
     expect_few_messages(world, peers, peers.up().front());
     expect_few_messages(world, peers, peers.up().back());
@@ -97,7 +97,8 @@ GRADED_TEST(Kademlia, FewMessages, 1,
 
 /// Issues all three calls concurrently and waits for them to complete.
 std::vector<Output> find_store_and_get(Peers& peers, NodeId at, Key key) {
-  return peers.run({{at, Find{0, key}}, {at, Store{0, key, "a value"}}, {at, Get{0, key}}});
+  return peers.run(
+      {{at, Find{.key = key}}, {at, Store{.key = key, .value = "a value"}}, {at, Get{.key = key}}});
 }
 
 void expect_only_live_nodes(World& world, Peers& peers, Key key) {
@@ -117,18 +118,18 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
             "(7h.2, 7h.5)") {
   simulate({.runs = 3}, [](World& world) {
     Peers peers(world, {.k = 4});
-    std::vector<NodeId> ids = random_ids(world, 31);
+    std::vector<NodeId> ids = random_ids(world, /*count=*/31);
     const NodeId late = ids.back();
     ids.pop_back();
     peers.join(ids);
     peers.settle();
 
-    for (std::size_t i = 15; i < ids.size(); ++i) world.crash(ids[i]);
-    for (const Key key : random_keys(world, 3)) expect_only_live_nodes(world, peers, key);
+    for (std::size_t i = ids.size() / 2; i < ids.size(); ++i) world.crash(ids[i]);
+    for (const Key key : random_keys(world, /*count=*/3)) expect_only_live_nodes(world, peers, key);
 
     peers.add(late, {late, ids[20], ids[0], ids[21]});  // only ids[0] is a usable seed
     peers.settle();
-    peers.expect_closest(random_keys(world, 3));
+    peers.expect_closest(random_keys(world, /*count=*/3));
   });
 }
 
@@ -136,11 +137,12 @@ GRADED_TEST(Kademlia, RepliesNameDeadNodes, 1,
             "a lookup ends in time even if every reply names the same dead nodes (7h.5)") {
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world);
-    const Key key = random_keys(world, 1).front();
-    peers.join(random_ids(world, 22));
+    const Key key = random_keys(world, /*count=*/1).front();
+    constexpr std::size_t size = 22;
+    peers.join(random_ids(world, size));
 
     for (const NodeId id : peers.by_distance(key)) {
-      if (peers.up().size() > 11) world.crash(id);
+      if (peers.up().size() > size / 2) world.crash(id);  // the closer half
     }
     expect_only_live_nodes(world, peers, key);
   });
@@ -151,12 +153,14 @@ GRADED_TEST(Kademlia, ACrashDuringAStore, 1,
             "a Store ends even if nodes crash before they acknowledge their copies (7h.5)") {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .reply_timeout = 100ms});
-    peers.join(random_ids(world, 8));
-    const Key key = random_keys(world, 1).front();
+    peers.join(random_ids(world, /*count=*/8));
+    const Key key = random_keys(world, /*count=*/1).front();
     const std::vector<NodeId> nodes = peers.by_distance(key);
 
-    world.crash_after_effects(nodes[0], 100).crash_after_effects(nodes[2], 100);
-    peers.store(nodes[7], key, "a value");
+    constexpr std::size_t all_effects = 100;  // more than any one handler has
+    world.crash_after_effects(nodes[0], all_effects);
+    world.crash_after_effects(nodes[2], all_effects);
+    peers.store(nodes.back(), key, "a value");
   });
 }
 
@@ -176,7 +180,7 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
     const std::vector<NodeId> ids = random_ids(world, 10 + random.below(3));
     peers.join(ids);
     peers.settle();
-    const std::vector<Key> keys = random_keys(world, 3);
+    const std::vector<Key> keys = random_keys(world, /*count=*/3);
     for (const Key key : keys) peers.store(ids.front(), key, "value of " + format_ids({key}));
 
     // Limit faults to three nodes, because no rule requires a split network to reunite.
@@ -201,8 +205,8 @@ GRADED_TEST(Kademlia, CallsEndDespiteMessageLoss, 1,
       .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .max_delay = 3s};
   simulate({.options = {.network = lossy, .max_events = 1'000'000}}, [](World& world) {
     Peers peers(world, {.k = 3});
-    peers.join(random_ids(world, 8));
-    for (const Key key : random_keys(world, 4)) {
+    peers.join(random_ids(world, /*count=*/8));
+    for (const Key key : random_keys(world, /*count=*/4)) {
       for (const NodeId at : peers.up()) find_store_and_get(peers, at, key);
     }
   });

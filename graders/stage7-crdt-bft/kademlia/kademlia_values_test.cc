@@ -15,9 +15,9 @@ using namespace std::string_literals;
 /// `publisher` are ranks by distance, and can be equal.
 void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   Peers peers(world, {.k = 3});
-  peers.join(random_ids(world, 12));
+  peers.join(random_ids(world, /*count=*/12));
   peers.settle();
-  const Key key = random_keys(world, 1).front();
+  const Key key = random_keys(world, /*count=*/1).front();
   const std::vector<NodeId> nodes = peers.by_distance(key);
   peers.expect_value(key, std::nullopt, "no value has been stored (7h.6)");
 
@@ -38,6 +38,7 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
     world.isolate(nodes[publisher]);  // drops any copy still in flight
   }
 
+  // Crash the three closest nodes, the next one and the farthest, which may have published.
   for (const std::size_t other : {0U, 1U, 2U, 3U, 11U}) {
     if (other != survivor) world.crash(nodes[other]);
   }
@@ -68,7 +69,7 @@ GRADED_TEST(Kademlia, ConcurrentStores, 1,
       const std::uint32_t count = size == 2 ? 300 : 2;  // the first value is empty
       std::vector<Peers::Call> calls;
       for (std::uint32_t key = 0; key < count; ++key) {
-        calls.push_back({at, Store{0, key, std::string(key, 'v')}});
+        calls.push_back({at, Store{.key = key, .value = std::string(key, 'v')}});
       }
       peers.run(calls);
 
@@ -85,18 +86,21 @@ GRADED_TEST(
   simulate({.runs = 2}, [](World& world) {
     const Config config = {.k = 4};
     Peers peers(world, config);
-    std::vector<NodeId> ids = random_ids(world, 28);
-    peers.join({ids.begin(), ids.begin() + 12});
+    std::vector<NodeId> ids = random_ids(world, /*count=*/28);
+    const auto first_newcomer = ids.begin() + 12;
+    peers.join({ids.begin(), first_newcomer});
     peers.settle();
 
-    const Key key = random_keys(world, 1).front();
+    const Key key = random_keys(world, /*count=*/1).front();
     peers.store(peers.by_distance(key).front(), key, "a value");  // the first node to crash
     const Key adjacent_key = key.value ^ 1;                       // stored on the same nodes
     peers.store(peers.by_distance(key).back(), adjacent_key, "another value");
 
-    for (auto next = ids.begin() + 12; next != ids.end(); next += 2) {
+    // In each round, the two closest nodes crash and two new ones join.
+    for (auto next = first_newcomer; next != ids.end(); next += 2) {
       const std::vector<NodeId> closest = peers.by_distance(key);
-      world.crash(closest[0]).crash(closest[1]);
+      world.crash(closest[0]);
+      world.crash(closest[1]);
       peers.join({next[0], next[1]});
       world.run_for(config.refresh_interval + 1min);
     }
@@ -113,7 +117,7 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
             "joined (7h.7)") {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .refresh_interval = 10min});
-    const std::vector<NodeId> ids = random_ids(world, 8);
+    const std::vector<NodeId> ids = random_ids(world, /*count=*/8);
     peers.join(ids);
     peers.settle();
 
@@ -122,13 +126,14 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
     peers.store(old.back(), key, "a value");
 
     // Two of the closest nodes restart, and later the third one.
-    world.run_for(11min);
+    constexpr Duration time_to_republish = 11min;  // a refresh interval, and a minute to finish
+    world.run_for(time_to_republish);
     world.crash(old[0]);
     world.restart(old[0]);
     world.run_for(1s);
     world.crash(old[1]);
     world.restart(old[1]);
-    world.run_for(11min);
+    world.run_for(time_to_republish);
     world.crash(old[2]);
     world.restart(old[2]);
     peers.settle();
@@ -136,7 +141,7 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
 
     // Three closer nodes join, and one refresh interval later the old ones crash.
     peers.join({key.value ^ 2, key.value ^ 4, key.value ^ 8});
-    world.run_for(11min);
+    world.run_for(time_to_republish);
     world.crash(old[0]);
     world.crash(old[1]);
     world.crash(old[2]);
@@ -152,7 +157,7 @@ GRADED_TEST(
     "a restarted node does not mistake old replies for replies to its new requests (7h.7)") {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .refresh_interval = 10min});
-    const std::vector<NodeId> ids = random_ids(world, 8);
+    const std::vector<NodeId> ids = random_ids(world, /*count=*/8);
     peers.join(ids);
     peers.settle();
     const Key key = ids[1].value ^ 0x100;
@@ -162,13 +167,14 @@ GRADED_TEST(
     peers.join({at});
     peers.expect_value(key, "a value", "it has been stored (7h.6)");
 
+    // Five seconds after a restart, the node reads the value. The replies are repeated 10 s later.
     const auto is_to_it = [at](const sim::Envelope& message) { return message.to == at; };
     world.crash(at);
     world.restart(at);
     world.run_for(5s);
     world.duplicate(is_to_it, 10s);
     const Duration asked = world.now();
-    peers.run({{at, Get{0, key}}});
+    peers.run({{at, Get{.key = key}}});
     world.heal();
     world.run_for(asked + 5s - world.now());
 
@@ -177,8 +183,9 @@ GRADED_TEST(
     world.restart(at);
     world.run_for(5s);
 
+    // The old replies arrive now, ahead of the real ones.
     world.delay(is_to_it, 300ms);
-    const std::vector<Output> results = peers.run({{at, Get{0, key.value ^ 1}}});
+    const std::vector<Output> results = peers.run({{at, Get{.key = key.value ^ 1}}});
     if (!std::get<GetResult>(results.front()).value) return;
     fail(
         describe("node {} must get no value for key {}, which was never stored; it gets one, "
@@ -192,13 +199,15 @@ GRADED_TEST(Kademlia, ManyValuesAreRepublished, 5,
   constexpr std::uint32_t keys = grading::large_count;
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world, {.k = 1, .refresh_interval = 10min});
-    peers.join({~0U});
-    for (std::uint32_t key = 0; key < keys; ++key) peers.store(~0U, key, "a value");
+    constexpr std::uint32_t farthest = ~0U;  // from all of the keys
+    peers.join({farthest});
+    for (std::uint32_t key = 0; key < keys; ++key) peers.store(farthest, key, "a value");
 
+    // The old node gets two refresh intervals to hand the values over before it forgets them.
     peers.join({1});
     world.run_for(21min);
-    world.crash(~0U);
-    world.restart(~0U);
+    world.crash(farthest);
+    world.restart(farthest);
     peers.settle();
 
     for (std::uint32_t key = 0; key < keys; ++key) {
@@ -209,7 +218,8 @@ GRADED_TEST(Kademlia, ManyValuesAreRepublished, 5,
 
 /// Lets the network settle while the clocks of node `ahead` gain five hours.
 void settle_with_clock_skew(World& world, Peers& peers, NodeId ahead) {
-  world.skew_clock(ahead, 500'000);
+  constexpr int drift_ppm = 500'000;  // half as fast again, for the ten hours of settle()
+  world.skew_clock(ahead, drift_ppm);
   peers.settle();
   world.skew_clock(ahead, 0);
 }
@@ -218,9 +228,9 @@ GRADED_TEST(Kademlia, ValuesExpire, 1,
             "a value disappears once `expiry` has passed since it was last stored (7h.8)") {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .expiry = 6h});
-    peers.join(random_ids(world, 8));
+    peers.join(random_ids(world, /*count=*/8));
     settle_with_clock_skew(world, peers, peers.up().front());
-    const std::vector<Key> keys = random_keys(world, 2);
+    const std::vector<Key> keys = random_keys(world, /*count=*/2);
     for (const Key key : keys) peers.store(peers.up().front(), key, "a value");
 
     world.run_for(5h + 55min);
@@ -243,9 +253,9 @@ GRADED_TEST(Kademlia, AStoreAfterExpiry, 1,
             "a value that has just expired does not win against a new one (7h.8, 7h.9)") {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .expiry = 2h});
-    peers.join(random_ids(world, 5));
+    peers.join(random_ids(world, /*count=*/5));
     peers.settle();
-    const Key key = random_keys(world, 1).front();
+    const Key key = random_keys(world, /*count=*/1).front();
 
     for (const char* const value : {"oldest", "old"}) {
       world.run_for(1min);
@@ -263,8 +273,8 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
             "messages arrive late (7h.9)") {
   simulate({.runs = 3}, [](World& world) {
     Peers peers(world, {.k = 3});
-    peers.join(random_ids(world, 10));
-    const Key key = random_keys(world, 1).front();
+    peers.join(random_ids(world, /*count=*/10));
+    const Key key = random_keys(world, /*count=*/1).front();
     const std::vector<NodeId> nodes = peers.by_distance(key);
     settle_with_clock_skew(world, peers, nodes[5]);
     peers.store(nodes[5], key, "first");
@@ -319,9 +329,9 @@ GRADED_TEST(Kademlia, AnyNodeCanOverwrite, 1,
 
       for (const NodeId at : peers.up()) {
         for (const std::string& value : {"b"s, "a\0\xff"s, ""s, "b"s}) {
-          peers.store(at, 0, value);
+          peers.store(at, /*key=*/0, value);
           world.run_for(1min);
-          peers.expect_value(0, value, "it was stored last (7h.9)");
+          peers.expect_value(/*key=*/0, value, "it was stored last (7h.9)");
         }
       }
     });

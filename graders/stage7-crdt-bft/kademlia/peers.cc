@@ -132,7 +132,7 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
 void Peers::expect_closest(const std::vector<Key>& keys) {
   std::vector<Call> calls;
   for (const NodeId at : up()) {
-    for (const Key key : keys) calls.push_back({at, Find{0, key}});
+    for (const Key key : keys) calls.push_back({at, Find{.key = key}});
   }
   const std::vector<Output> results = run(calls);
 
@@ -152,7 +152,7 @@ void Peers::expect_closest(const std::vector<Key>& keys) {
 void Peers::expect_value(Key key, const std::optional<std::string>& value,
                          const std::string& because) {
   std::vector<Call> calls;
-  for (const NodeId at : up()) calls.push_back({at, Get{0, key}});
+  for (const NodeId at : up()) calls.push_back({at, Get{.key = key}});
   const std::vector<Output> results = run(calls);
 
   for (std::size_t i = 0; i < calls.size(); ++i) {

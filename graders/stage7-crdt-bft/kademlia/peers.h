@@ -48,7 +48,9 @@ class Peers {
   /// (7h.5).
   std::vector<Output> run(const std::vector<Call>& calls);
 
-  void store(NodeId at, Key key, const std::string& value) { run({{at, Store{0, key, value}}}); }
+  void store(NodeId at, Key key, const std::string& value) {
+    run({{at, Store{.key = key, .value = value}}});
+  }
 
   /// Expects every node to find the k other nodes closest to each key (7h.4).
   void expect_closest(const std::vector<Key>& keys);

@@ -32,6 +32,7 @@ Cluster::Cluster(World& world, const Setup& setup)
       liveness_timeouts_(setup.liveness_timeouts),
       stall_hint_(setup.stall_hint) {
   last_address_ = 1000;  // above all client ids
+  // One client starts beyond 32 bits, to catch solutions that truncate request numbers.
   if (clients_.size() > 2) request_numbers_[clients_[1]] = std::uint64_t{1000} << 32;
 
   for (const NodeId id : replicas()) {
@@ -82,10 +83,10 @@ void Cluster::watch_view_changes(bool checks_timers) {
     }
 
     std::uint64_t latest = before;
-    std::size_t left = 1;
+    std::size_t requesters = 1;  // replicas that may have asked for view `before`, including `at`
     for (const NodeId id : without({at})) {
       latest = std::max(latest, views[id]);
-      if (is_byzantine(id) || views[id] >= before) ++left;
+      if (is_byzantine(id) || views[id] >= before) ++requesters;
     }
 
     if (view > latest + max_faulty() + 1) {  // allow skipping up to f distrusted primaries
@@ -94,11 +95,12 @@ void Cluster::watch_view_changes(bool checks_timers) {
           view, latest);
     }
 
-    if (!checks_timers || !handled.message.empty() || left > 2 * max_faulty()) return Description();
+    const bool is_timeout = handled.message.empty();
+    if (!checks_timers || !is_timeout || requesters > 2 * max_faulty()) return Description();
     return describe(
         "replica {} times out of view {}, although only {} of the required 2f + 1 replicas have "
         "requested that view (7f.7)",
-        at, before, left);
+        at, before, requesters);
   };
 
   watch("replicas change views together", check);
@@ -112,11 +114,15 @@ Duration Cluster::invoked_at(const Executed& request) const {
 /// All clients share one account, so that each balance reveals which payments came earlier.
 void Cluster::pay(NodeId client) {
   const std::uint64_t number = request_numbers_[client] + 1;
-  if (number % 4 == 0) {
-    pay(client, {"all", fmt::format("client {}", client.value), 1000});
+  const bool is_withdrawal = number % 4 == 0;
+  if (is_withdrawal) {
+    pay(client, {.from = "all", .to = fmt::format("client {}", client.value), .amount = 1000});
     return;
   }
-  pay(client, {"", "all", 100 * (number % 1000) + client.value});
+
+  // A deposit's amount encodes the request and the client, so different orders give different
+  // balances.
+  pay(client, {.from = "", .to = "all", .amount = 100 * (number % 1000) + client.value});
 }
 
 void Cluster::pay(NodeId client, const Payment& payment) {
@@ -130,7 +136,10 @@ void Cluster::pay(NodeId client, const Payment& payment) {
 }
 
 void Cluster::pay_if_idle(NodeId client) {
-  if (is_byzantine(client)) world_.crash(client).restart(client);  // abandon the last request
+  if (is_byzantine(client)) {
+    world_.crash(client);
+    world_.restart(client);  // abandon the last request
+  }
   if (!pending_.contains(client)) pay(client);
 }
 

@@ -71,9 +71,10 @@ GRADED_TEST(
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
     cluster.drop_replies();
-    cluster.pay(cluster.clients()[0], {"empty", "refused", 1});
-    cluster.pay(cluster.clients()[1], {"", "empty", 0});
-    cluster.pay(cluster.clients()[2], {"", "rich", std::uint64_t{1} << 63});
+    cluster.pay(cluster.clients()[0], {.from = "empty", .to = "refused", .amount = 1});
+    cluster.pay(cluster.clients()[1], {.from = "", .to = "empty", .amount = 0});
+    cluster.pay(cluster.clients()[2], {.from = "", .to = "rich", .amount = std::uint64_t{1} << 63});
+
     world.run_for(2s);
     world.heal();
     cluster.expect_agreement();
@@ -102,8 +103,10 @@ GRADED_TEST(Pbft, LostCheckpoints, 1,
       cluster.pay_all();
       world.run_until([&] { return cluster.executed() > i; }, cluster.liveness_timeout());
       world.run_for(1ms);
+
       for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
       world.run_for(10ms);
+
       world.heal();
       cluster.expect_results();
     }
@@ -115,7 +118,8 @@ GRADED_TEST(Pbft, GarbageCollection, 2,
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
     const NodeId replica = cluster[1];
-    cluster.pay(cluster.clients()[0], {"", std::string(1000, 'a'), 1});  // inflates every snapshot
+    // An account with a long name inflates every snapshot.
+    cluster.pay(cluster.clients()[0], {.from = "", .to = std::string(1000, 'a'), .amount = 1});
 
     const auto largest_state = [&](int rounds) {
       std::size_t largest = 0;
@@ -158,7 +162,8 @@ void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client
   world.run_for(600ms);  // after 500 ms, the client retries at all replicas
 
   for (const NodeId id : cluster.without({replica})) {
-    world.heal_one_way(id, client).heal_one_way(client, id);
+    world.heal_one_way(id, client);
+    world.heal_one_way(client, id);
   }
   cluster.expect_result(client);
   cluster.crash_client(client);
@@ -172,10 +177,12 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 2,
       Cluster cluster(world, {.replicas = size});
       const NodeId lagging = cluster[1];  // likely to be the next primary
 
+      // 1. The replica catches up while the others can do without it.
       make_replica_lag(world, cluster, lagging);
       world.heal();
       cluster.expect_agreement();
 
+      // 2. It falls behind again, and then f crashes make it part of every quorum.
       hide_a_result(world, cluster, lagging, cluster.clients().back());
       make_replica_lag(world, cluster, lagging);
       world.crash(cluster[0]);

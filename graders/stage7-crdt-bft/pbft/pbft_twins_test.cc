@@ -18,7 +18,8 @@ void impersonate_primary(World& world, Cluster& cluster) {
   std::iter_swap(std::ranges::find(own.replicas, primary), std::ranges::find(own.replicas, faulty));
   const NodeId impostor = cluster.add_twin(faulty, own);
 
-  world.crash(faulty).drop(sent_by(primary));
+  world.crash(faulty);
+  world.drop(sent_by(primary));
   world.redirect(grading::sent_to(primary), impostor);
   cluster.pay(cluster.clients()[0]);
 
@@ -68,17 +69,20 @@ GRADED_TEST(Pbft, Equivocation, 2,
 /// 2f + 1 replicas, but f of those are fresh twins that don't remember their earlier votes.
 void partition_with_twins(World& world, Cluster& cluster, Duration when) {
   const Twins faulty_nodes(cluster);
-  const std::vector<NodeId> early = first_of(cluster.clients(), 6);
+  constexpr std::size_t early_clients = 6;
+  const std::vector<NodeId> early = first_of(cluster.clients(), early_clients);
 
+  // 1. The early clients' requests get partway through the protocol, unseen by the twins.
   world.cut_off(faulty_nodes.twins);
   cluster.pay_all(early);
   world.run_for(when);
   world.heal();
   world.duplicate(every_message, 1ms);
 
+  // 2. The originals end up on the smaller side, and the other clients turn to the twins.
   world.cut_off(joined(joined(faulty_nodes.originals, early),
                        first_of(faulty_nodes.correct, cluster.max_faulty())));
-  cluster.pay_all(without_first(cluster.clients(), 6));
+  cluster.pay_all(without_first(cluster.clients(), early_clients));
   world.run_for(5s);
 
   cluster.crash_byzantine_nodes();
@@ -90,7 +94,8 @@ GRADED_TEST(Pbft, AQuorumOfMatchingVotes, 1,
             "partition with duplicated messages (7f.3)") {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
-    for (int step = 0; step < 10; step += size == 4 ? 1 : 3) {
+    const int stride = size == 4 ? 1 : 3;  // runs with seven replicas cost more, so we try fewer
+    for (int step = 0; step < 10; step += stride) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {.replicas = size, .clients = 9});
         partition_with_twins(world, cluster, step * 4ms);
@@ -113,13 +118,15 @@ GRADED_TEST(Pbft, ForgedReply, 2,
       const NodeId client = cluster.clients()[0];
       std::vector<NodeId> eclipsed = {client};
       for (const NodeId faulty :
-           joined(first_of(cluster.replicas(), size / 3), {cluster.clients()[1]})) {
+           joined(first_of(cluster.replicas(), cluster.max_faulty()), {cluster.clients()[1]})) {
         Config alone = cluster.config(faulty);
         alone.replicas = {faulty};
         eclipsed.push_back(cluster.add_twin(faulty, alone));
       }
 
-      world.cut_off(eclipsed).heal_one_way(client, cluster[3]);
+      // What the client sends to one of the correct replicas reaches the Byzantine client.
+      world.cut_off(eclipsed);
+      world.heal_one_way(client, cluster[3]);
       world.redirect(grading::sent_from_to(client, cluster[3]), eclipsed.back());
       cluster.pay(client);
       world.run_for(2s);
@@ -136,6 +143,8 @@ GRADED_TEST(Pbft, RepliesMustMatch, 1,
   simulate({.options = fixed_latency, .runs = 5}, [](World& world) {
     Cluster cluster(world, {});
     cluster.add_forger(cluster[1]).begin({.is_thorough = true});
+
+    // Stagger the replies, so that the forger's arrives second.
     for (const NodeId client : cluster.clients()) {
       for (const unsigned i : {1U, 2U, 3U}) {
         world.delay(grading::sent_from_to(cluster[i], client), i * 20ms);
@@ -185,7 +194,7 @@ void try_censorship(World& world, Slow slow, bool neglects_a_replica) {
   cluster.add_censor(ids.back(), account, slow, delay, first_of(ids, neglects_a_replica ? 1 : 0));
 
   cluster.keep_paying(cluster.clients()[0], cluster.liveness_timeout());
-  cluster.pay(cluster.clients()[1], {"", account, 1});
+  cluster.pay(cluster.clients()[1], {.from = "", .to = account, .amount = 1});
   cluster.expect_result(cluster.clients()[1]);
 }
 

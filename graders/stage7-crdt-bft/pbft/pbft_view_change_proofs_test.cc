@@ -14,6 +14,10 @@
 namespace octet::pbft::grader {
 namespace {
 
+/// How long before an execution the votes of each phase are in flight.
+constexpr Duration commits_in_flight = 5ms;
+constexpr Duration prepares_in_flight = 15ms;
+
 /// Delivers messages to `one` alone for 50 ms, and then isolates it.
 void deliver_only_to(World& world, NodeId one) {
   for (const NodeId from : world.ids()) {
@@ -57,7 +61,7 @@ void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
 /// decision.
 void change_view_after_commit(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
   const NodeId client = cluster.clients()[0];
-  run_until_before_commit(world, fixed_latency, cluster, 5ms,
+  run_until_before_commit(world, fixed_latency, cluster, commits_in_flight,
                           [=](World& target_world, Cluster& target_cluster) {
                             target_world.isolate(isolated);
                             target_cluster.pay(client);
@@ -72,7 +76,7 @@ void change_view_after_commit(World& world, Cluster& cluster, NodeId one, NodeId
 /// Like change_view_after_commit(), but also interrupts the next view, so that certificates have to
 /// survive two view changes.
 void change_view_twice(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
-  run_until_before_commit(world, fixed_latency, cluster, 15ms,
+  run_until_before_commit(world, fixed_latency, cluster, prepares_in_flight,
                           [=](World& target_world, Cluster& target_cluster) {
                             change_view_after_commit(target_world, target_cluster, one, isolated);
                           });
@@ -82,13 +86,13 @@ void change_view_twice(World& world, Cluster& cluster, NodeId one, NodeId isolat
 /// Delays votes beyond the 500 ms timeout, so that replicas leave the view before preparing and
 /// must not commit in it. Replica `isolated` knows only a competing request.
 void change_view_before_commit(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
-  run_until_before_commit(world, fixed_latency, cluster, 5ms,
+  run_until_before_commit(world, fixed_latency, cluster, commits_in_flight,
                           [=](World& target_world, Cluster& target_cluster) {
                             const NodeId other = target_cluster.clients()[1];
-                            target_world.isolate(isolated)
-                                .isolate(other)
-                                .heal_one_way(other, isolated)
-                                .delay(every_message, 700ms);
+                            target_world.isolate(isolated);
+                            target_world.isolate(other);
+                            target_world.heal_one_way(other, isolated);
+                            target_world.delay(every_message, 700ms);
                             target_cluster.pay_all(first_of(target_cluster.clients(), 2));
                           });
   deliver_only_to(world, one);
@@ -184,7 +188,8 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
   // 1. In the first view, no replica but the witness collects enough votes to prepare.
   world.partition({{cluster[0], clients[0]}, {cluster[1], clients[1]}, {cluster[2]}, {cluster[3]}});
   for (const NodeId id : cluster.without({cluster[1]})) {
-    world.heal_one_way(cluster[0], id).heal_one_way(id, witness);
+    world.heal_one_way(cluster[0], id);
+    world.heal_one_way(id, witness);
   }
   cluster.pay_all(first_of(clients, 2));
 
@@ -200,7 +205,7 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
 /// state, leaving a single replica that can prove the decision.
 void keep_one_certificate(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
   const NodeId faulty = cluster.without({cluster[1], witness, isolated}).front();
-  run_until_before_commit(world, fixed_latency, cluster, 5ms,
+  run_until_before_commit(world, fixed_latency, cluster, commits_in_flight,
                           [=](World& target_world, Cluster& target_cluster) {
                             prepare_in_two_views(target_world, target_cluster, witness, isolated);
                           });
@@ -230,6 +235,7 @@ GRADED_TEST(
   }
   simulate_each(fixed_latency, std::exchange(scenarios, {}));
 
+  // With seven replicas, the old certificate is at one of the last two backups.
   for (const std::size_t index : {5U, 6U}) {
     const auto prefix = [=](World& target_world, Cluster& target_cluster) {
       propose_to_some(target_world, target_cluster, target_cluster[index]);

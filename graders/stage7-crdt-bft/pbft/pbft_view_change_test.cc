@@ -45,7 +45,8 @@ GRADED_TEST(
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {});
       // No other replica sees 2f + 1 view changes, so this one alone advances another view.
-      world.crash(cluster[0]).drop(sent_by(cluster[ahead]));
+      world.crash(cluster[0]);
+      world.drop(sent_by(cluster[ahead]));
       cluster.pay_all();
       world.run_for(10s);
       world.heal();
@@ -62,7 +63,8 @@ GRADED_TEST(Pbft, AStaleNewViewIsIgnored, 1,
     Cluster cluster(world, {});
     cluster.watch_view_changes(/*checks_timers=*/false);
 
-    world.isolate(cluster[0]).duplicate(every_message, 5s);
+    world.isolate(cluster[0]);
+    world.duplicate(every_message, 5s);
     cluster.expect_progress();
 
     world.isolate(cluster[3]);
@@ -82,12 +84,14 @@ GRADED_TEST(
       const NodeId lost = cluster.clients()[0];
       cluster.expect_progress();
 
+      // The first request's proposal reaches no one.
       const NodeId primary = cluster.primary();
       for (const NodeId id : cluster.replicas()) world.cut_one_way(primary, id);
       cluster.pay(lost);
       world.run_for(30ms);
       world.heal();
 
+      // The second gets the next sequence number. Crashing the first client rules out a retry.
       cluster.pay(cluster.clients()[1]);
       world.run_for(45ms);
       world.crash(primary);
@@ -116,10 +120,14 @@ GRADED_TEST(Pbft, IdleReplicasKeepTheirTimeout, 1,
             "idle period (7f.7)") {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
+
+    // Votes that take this long provoke a view change.
     world.delay(every_message, 300ms);
     cluster.expect_progress();
+
     world.heal();
     world.run_for(75s);
+
     world.crash(cluster.primary());
     cluster.expect_progress();
   });
@@ -138,6 +146,7 @@ GRADED_TEST(
       grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
       world.run_for(size == 4 ? 200s : 70s);
+
       world.crash(cluster.primary());
       world.heal();
       cluster.expect_agreement();
@@ -150,9 +159,11 @@ GRADED_TEST(
 void change_view_alone(World& world, Cluster& cluster, Duration time) {
   const std::size_t max_faulty = cluster.max_faulty();
   const NodeId client = cluster.clients()[0];
-  world.cut_off(joined(without_first(cluster.replicas(), 2 * max_faulty + 1), {client}));
+  const std::vector<NodeId> minority = without_first(cluster.replicas(), 2 * max_faulty + 1);
+  world.cut_off(joined(minority, {client}));
   cluster.pay(client);
   world.run_for(time);
+
   world.heal();
   for (const NodeId id : first_of(cluster.replicas(), max_faulty)) world.crash(id);
 }
@@ -184,7 +195,8 @@ void miss_views(World& world, Cluster& cluster, NodeId lagging) {
     const std::vector<NodeId> others = cluster.without({lagging, old});
     const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != old; };
 
-    world.isolate(lagging).isolate(old);
+    world.isolate(lagging);
+    world.isolate(old);
     cluster.pay(cluster.clients()[0]);
     world.run_until([&] { return std::ranges::all_of(others, has_left); },
                     cluster.liveness_timeout());

@@ -66,6 +66,7 @@ class VoteChecker {
     std::set<NodeId> committers = {};
   };
 
+  /// Records the vote. Returns a clause that says what is wrong with it, or "".
   Description check(const Vote& vote, NodeId by) {
     constexpr std::uint64_t far_ahead = 1'000'000;  // the example in 7f.6
     if (checks_watermarks_ && vote.sequence >= far_ahead) {
@@ -103,7 +104,9 @@ class VoteChecker {
       }
     }
 
-    const Proposal first{{Phase::commit, vote.view, vote.sequence, vote.batch}, world_.now()};
+    const Vote commit{
+        .phase = Phase::commit, .view = vote.view, .sequence = vote.sequence, .batch = vote.batch};
+    const Proposal first{.commit = commit, .since = world_.now()};
     Proposal& proposal = proposals.try_emplace({vote.view, vote.batch}, first).first->second;
     (vote.phase == Phase::commit ? proposal.committers : proposal.voters).insert(by);
     has_commits_ = has_commits_ || vote.phase == Phase::commit;
@@ -157,6 +160,7 @@ void Cluster::watch_checkpoints() {
           valid += keys(handled.at).is_signed(stable.checkpoint, id, signature) ? 1 : 0;
         }
 
+        // If none is valid, the solution signs something else. If all are, the proof isn't mixed.
         if (valid == 0 || valid > 2 * max_faulty() || valid == stable.signatures.size()) continue;
         return describe(
             "replica {} treats checkpoint {} as stable, which takes 2f + 1 signatures for the "

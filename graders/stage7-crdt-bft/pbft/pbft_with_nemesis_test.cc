@@ -17,6 +17,7 @@ constexpr const char* bad_proof_hint =
 /// Initial situation of a run, chosen so that even short runs exercise many message types.
 enum class Opening : std::uint8_t { normal_case, view_change, state_transfer, stale_view_change };
 
+/// Brings the cluster into the situation that `opening` names, and launches the first attacks.
 void open_run(World& world, Cluster& cluster, Opening opening, Random& random) {
   using enum Opening;
   const Config config = cluster.config(cluster[0]);
@@ -25,6 +26,7 @@ void open_run(World& world, Cluster& cluster, Opening opening, Random& random) {
     world.run_for(time);
   };
 
+  // 1. Run a few rounds of requests, which a lagging replica misses.
   const sim::Filter is_periodic = cluster.types_sent_within(config.request_timeout / 2);
   const bool lags = opening == state_transfer || opening == stale_view_change;
   if (lags) world.isolate(cluster[one_in(random, 4) ? 2 : 3]);
@@ -39,13 +41,16 @@ void open_run(World& world, Cluster& cluster, Opening opening, Random& random) {
     world.run_for(10ms);
   }
 
+  // 2. Reconnect the replicas, except for the primary if the opening calls for a view change.
   world.heal();
   cluster.let_forgers_rush();
   if (opening == view_change || opening == stale_view_change) {
-    world.drop(is_periodic).isolate(cluster.primary());  // prevents catching up beforehand
+    world.drop(is_periodic);  // prevents catching up beforehand
+    world.isolate(cluster.primary());
     pay_for(config.request_timeout / 2);
   }
 
+  // 3. Attack for long enough that the replicas can time out twice.
   cluster.begin_attacks(random);
   pay_for(2 * config.request_timeout + 50ms);
   world.heal();
@@ -64,13 +69,14 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
   Cluster cluster(world, setup);
 
   // Watermarks merely bound memory, so we check them in Pbft.ForgedMessages alone.
-  cluster.watch_votes(adversary == Adversary::forgers && openings.front() == Opening::normal_case);
+  cluster.watch_votes(/*checks_watermarks=*/adversary == Adversary::forgers &&
+                      openings.front() == Opening::normal_case);
   cluster.watch_checkpoints();
-  cluster.watch_view_changes(adversary == Adversary::twins);
+  cluster.watch_view_changes(/*checks_timers=*/adversary == Adversary::twins);
 
   const Opening opening = one_of(random, openings);
   grading::Nemesis nemesis =
-      cluster.add_adversary(adversary, opening == Opening::normal_case ? 0 : 1, random);
+      cluster.add_adversary(adversary, /*leader=*/opening == Opening::normal_case ? 0 : 1, random);
   nemesis.workload.emplace_back([&](NodeId, Random& draws) {
     if (one_in(draws, 12)) cluster.begin_attacks(draws);
     cluster.pay_if_idle(one_of(draws, cluster.clients()));
@@ -80,6 +86,8 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
   nemesis.expect_progress = [&](const auto&) { cluster.expect_progress(); };
 
   open_run(world, cluster, opening, random);
+
+  // With forgers, the opening is the main attack, and two thirds of the runs end here.
   if (adversary != Adversary::twins && !one_in(random, 3)) {
     cluster.expect_results();
     return;
@@ -154,7 +162,8 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, cluster.without({faulty}));
 
   // 1. The sybils execute requests that the correct replicas never see.
-  world.crash(faulty).cut_off(sybils);
+  world.crash(faulty);
+  world.cut_off(sybils);
   grading::cut(world, hidden, cluster.replicas());
   for (const NodeId client : cluster.clients()) {
     for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
@@ -171,7 +180,8 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   for (int i = 0; i < rounds; ++i) cluster.expect_progress();
 
   // 3. Isolate the real and the fake primary to provoke a forged view change.
-  world.isolate(cluster[0]).isolate(sybils[1]);
+  world.isolate(cluster[0]);
+  world.isolate(sybils[1]);
   cluster.pay_all();
   world.run_for(1500ms);
   for (const NodeId sybil : sybils) world.crash(sybil);
@@ -300,8 +310,10 @@ GRADED_TEST(
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 2});
     cluster.add_forger(cluster.clients()[0]);
-    world.input(cluster.clients()[0], ClientInput(Invoke{0, {"", "all", 1}}));
+    const Invoke request = {.number = 0, .payment = {.from = "", .to = "all", .amount = 1}};
+    world.input(cluster.clients()[0], ClientInput(request));
     world.run_for(75s);
+
     world.crash(cluster.primary());
     cluster.expect_progress();
   });

@@ -73,6 +73,7 @@ struct MapType {
     const std::string key = random.below(2) == 0 ? "k" : random_word(random, words);
     const std::string value = random_word(random, words);
 
+    // Of 10 updates, 5 add a value, 2 remove one, 1 removes a key, and 2 are writes.
     const std::uint64_t what = random.below(10);
     if (what < 5) return AddValue{key, value};
     if (what < 7) return RemoveValue{key, value};
@@ -89,7 +90,7 @@ namespace {
 GRADED_TEST(
     Maps, OneReplica, 1,
     "a key holds the values that were added to it, and a write replaces them (7b.1, 7b.4)") {
-  Replicas<MapType> replicas({42});
+  Replicas<MapType> replicas(/*ids=*/{42});
   replicas.update(ann, AddValue{"fruit", "apple"});
   replicas.update(ann, AddValue{"fruit", drawn("pear")});
   replicas.update(ann, AddValue{"fruits", "plum"});
@@ -114,7 +115,7 @@ GRADED_TEST(
 
 GRADED_TEST(Maps, UpdatesInARemovedKey, 2,
             "a key that is concurrently removed and updated keeps only the update (7b.4)") {
-  Replicas<MapType> replicas({1, 2});
+  Replicas<MapType> replicas(/*ids=*/{1, 2});
   replicas.update(ann, AddValue{"fruit", "apple"});
   replicas.update(ann, AddValue{"fruit", drawn("pear")});
   replicas.exchange();
@@ -176,7 +177,8 @@ GRADED_TEST(Maps, NoTombstones, 2,
     remove("no " + next, next);
 
     maps[(round + 1) % 3]->merge(map.state());
-    expect_small(map.state(), 7 * (round + 1));
+    constexpr std::size_t updates_per_round = 7;
+    expect_small(map.state(), updates_per_round * (round + 1));
   }
 
   const MapType::Contents expected = {
@@ -224,7 +226,8 @@ void churn_a_small_map(bool writes) {
     }
 
     maps[(step + 1) % 3]->merge(map.state());
-    expect_small(map.state(), 4 * step);
+    constexpr std::size_t updates_per_step = 4;  // one removal and three additions
+    expect_small(map.state(), updates_per_step * step);
   }
 }
 

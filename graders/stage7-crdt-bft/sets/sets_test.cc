@@ -57,7 +57,7 @@ namespace {
 
 GRADED_TEST(Sets, OneReplica, 1,
             "elements can be added and removed any number of times (7b.1, 7b.3)") {
-  Replicas<SetType> replicas({42});
+  Replicas<SetType> replicas(/*ids=*/{42});
   replicas.update(ann, Remove{"milk"});
   for (int i = 0; i < 3; ++i) {
     replicas.update(ann, Add{"milk"});
@@ -74,7 +74,7 @@ GRADED_TEST(Sets, OneReplica, 1,
 GRADED_TEST(Sets, AdditionsWin, 2,
             "a removal does not affect an addition that its replica has not seen (7b.2)") {
   const std::string milk = drawn("milk");
-  Replicas<SetType> replicas({1, 2, 3});
+  Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
   replicas.update(ann, Add{milk});
   replicas.exchange();
 
@@ -100,7 +100,7 @@ GRADED_TEST(Sets, AdditionsWin, 2,
 /// Ann and Bob each add and remove milk, while Cem's stale state still contains Ann's addition.
 GRADED_TEST(Sets, StaleStates, 2,
             "a removed element does not reappear when stale states are merged (7b.2)") {
-  Replicas<SetType> replicas({1, 2, 3});
+  Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
   replicas.update(ann, Add{"milk"});
   replicas.update(bob, Add{"milk"});
   replicas.merge(cem, replicas.save(ann));
@@ -118,7 +118,7 @@ GRADED_TEST(Sets, StaleStates, 2,
 
 GRADED_TEST(Sets, AnEmptyBackup, 1,
             "a state without elements still tells a new replica what was removed (7b.5, 7b.6)") {
-  Replicas<SetType> replicas({1});
+  Replicas<SetType> replicas(/*ids=*/{1});
   replicas.update(ann, Add{drawn("milk")});
   const std::size_t stale = replicas.save(ann);
   replicas.update(ann, Remove{drawn("milk")});

@@ -24,14 +24,17 @@ void propose_with_sybils(World& world, Cluster& cluster, NodeId one, NodeId faul
   const std::vector<NodeId> others = cluster.without({one, faulty});
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, others);
 
+  // 1. The sybils work on a rival block, while the real round runs for `when`.
   world.partition({sybils, {sybils[0], others[0], others[1]}, cluster.without({faulty})});
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(when);
 
+  // 2. Only `one` receives what comes next. Then we isolate it and reconnect the other two.
   deliver_to_one(world, cluster.replicas(), one);
   world.run_for(2 * latency);
   world.isolate(one);
-  world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
+  world.heal_one_way(others[0], others[1]);
+  world.heal_one_way(others[1], others[0]);
   world.run_for(1s);
 
   for (const NodeId id : sybils) world.crash(id);
@@ -44,15 +47,21 @@ void run_script(const std::vector<Round>& rounds) {
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     scenarios.emplace_back([&rounds, first](World& world) {
-      Cluster cluster(world, part, 4);
+      Cluster cluster(world, part, /*size=*/4);
       std::vector<NodeId> nodes = rotated(cluster, first);
-      nodes.push_back(cluster.add_twin(nodes[2]));
+      const NodeId faulty = nodes[2];                // C in the script
+      const NodeId twin = cluster.add_twin(faulty);  // c
+      nodes.push_back(twin);
       watch_votes(world, cluster);
 
+      // The timeouts grow with each round, so a longer script needs much more time to play out.
+      constexpr std::size_t max_short_script_rounds = 3;
+      const Duration script_time = rounds.size() > max_short_script_rounds ? 6s : 1500ms;
       const Script script(world, cluster, nodes, rounds);
-      world.run_for(rounds.size() > 3 ? 6s : 1500ms);
-      world.crash(nodes[2]);
-      world.crash(nodes[4]);
+      world.run_for(script_time);
+
+      world.crash(faulty);
+      world.crash(twin);
       world.heal();
       cluster.expect_progress();
     });
@@ -84,7 +93,7 @@ GRADED_TEST(
       if (faulty == one) continue;
       for (Duration when = latency / 2; when < 5 * latency; when += latency) {
         scenarios.emplace_back([=](World& world) {
-          Cluster cluster(world, part, 4);
+          Cluster cluster(world, part, /*size=*/4);
           propose_with_sybils(world, cluster, cluster[one], cluster[faulty], when);
           cluster.expect_progress();
         });
@@ -111,8 +120,12 @@ void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
   const NodeId late = sybils[1];
 
   // 1. One sybil misses the proposal, so that `sybil` alone sees 2f + 1 prevotes for a rival block.
-  world.crash(faulty).partition({sybils, cluster.replicas()});
-  for (const NodeId id : sybils) world.cut_one_way(sybil, id).cut_one_way(id, late);
+  world.crash(faulty);
+  world.partition({sybils, cluster.replicas()});
+  for (const NodeId id : sybils) {
+    world.cut_one_way(sybil, id);
+    world.cut_one_way(id, late);
+  }
   for (const NodeId id : world.ids()) cluster.submit(id);
 
   // 2. With the real precommits in flight, let `one` alone commit, and isolate it.
@@ -120,11 +133,13 @@ void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
   deliver_to_one(world, cluster.replicas(), one);
   world.run_for(2 * latency);
   world.isolate(one);
-  world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
+  world.heal_one_way(others[0], others[1]);
+  world.heal_one_way(others[1], others[0]);
 
   // 3. Reconnect the late sybil after its 100 ms timeout, allowing the sybils to change rounds.
   world.run_for(6 * latency);
-  world.heal_one_way(sybils[2], late).heal_one_way(sybils[3], late);
+  world.heal_one_way(sybils[2], late);
+  world.heal_one_way(sybils[3], late);
 
   // 4. Let the locked replicas hear `sybil`, which will propose the rival block in a later round.
   world.run_for(15 * latency);
@@ -144,7 +159,7 @@ GRADED_TEST(Tendermint, ForgedPrevotes, 1,
     for (std::size_t faulty = 0; faulty < 4; ++faulty) {
       if (faulty == one) continue;
       scenarios.emplace_back([=](World& world) {
-        Cluster cluster(world, part, 4);
+        Cluster cluster(world, part, /*size=*/4);
         forge_prevotes(world, cluster, cluster[one], cluster[faulty]);
         cluster.expect_progress();
       });
@@ -187,7 +202,8 @@ void lock_different_blocks(World& world, Cluster& cluster, const std::vector<Nod
   const NodeId twin = cluster.add_twin(faulty);
 
   // 1. Deliver the first round's prevotes, in flight at 1.5 latencies, to replicas[0] alone.
-  world.isolate(replicas[2]).isolate(twin);
+  world.isolate(replicas[2]);
+  world.isolate(twin);
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(3 * latency / 2);
   deliver_to_one(world, world.ids(), replicas[0]);
@@ -212,9 +228,10 @@ GRADED_TEST(Tendermint, DifferentLocks, 3,
             "replicas that have locked different blocks still reach agreement (7i.2, 7i.4)") {
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
+    // We sweep the period in which the second round's prevotes are likely to be in flight.
     for (Duration when = 250ms; when < 330ms; when += latency / 2) {
       scenarios.emplace_back([=](World& world) {
-        Cluster cluster(world, part, 4);
+        Cluster cluster(world, part, /*size=*/4);
         lock_different_blocks(world, cluster, rotated(cluster, first), when);
         cluster.expect_progress();
       });
@@ -236,9 +253,12 @@ NodeId run_ahead(World& world, Cluster& cluster, NodeId faulty) {
   const std::vector<NodeId> others = cluster.without({faulty});
   const std::vector<NodeId> sybils = cluster.add_sybils(faulty, {others[0], others[1]});
 
-  world.partition({sybils}).delay(every_message, 600ms);
+  // The sybils' messages are so slow that each of their rounds times out.
+  world.partition({sybils});
+  world.delay(every_message, 600ms);
   for (const NodeId id : sybils) cluster.submit(id);
   world.run_for(10s - 1ms);  // stop just before the sybil's next gossip
+
   world.crash(sybils[1]);
   world.crash(sybils[2]);
   world.heal();
@@ -256,27 +276,34 @@ void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<N
   const NodeId twin = cluster.add_twin(faulty);
   const NodeId ahead = run_ahead(world, cluster, faulty);
 
+  // Round 1: `third` and `faulty` hear both prevotes, and precommit the block of `first`.
   world.partition({{first, second}});
   for (const NodeId id : {first, second, third}) allow_links_to(world, id, {ahead});
   allow_links_to(world, third, {first, second});
   allow_links_to(world, faulty, {first, third});
-
   cluster.submit(first);
   world.run_for(50ms);
-  world.isolate(faulty);
-  world.run_for(200ms);  // now in round 2
 
+  // We hold back the precommit of `faulty` and wait for the round to time out.
+  world.isolate(faulty);
+  world.run_for(200ms);
+
+  // Round 2: the twin hears the prevotes for the block of `second`. Stop shortly before round 3.
   allow_links_to(world, twin, {first, second});
-  world.run_for(300ms);  // shortly before round 3
+  world.run_for(300ms);
+
+  // Round 3: `third` proposes the first block again, and `second` hears both prevotes for it.
   world.heal();
   world.partition({{first, third}});
-
   for (const NodeId id : {second, twin}) allow_links_to(world, id, {first, third});
   world.run_for(200ms);
 
-  allow_links_to(world, second, {faulty});  // `faulty` resends the precommits of round 1
+  // Round 4: `faulty` resends the precommits of round 1, which `second` must not add to its own.
+  // Meanwhile, the twin leads the other two to commit the block of round 2.
+  allow_links_to(world, second, {faulty});
   for (const NodeId id : {first, third}) allow_links_to(world, id, {twin});
   world.run_for(1s);
+
   world.crash(faulty);
   world.crash(twin);
   world.crash(ahead);
@@ -288,7 +315,7 @@ GRADED_TEST(Tendermint, PrecommitsFromDifferentRounds, 1,
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     scenarios.emplace_back([=](World& world) {
-      Cluster cluster(world, part, 4);
+      Cluster cluster(world, part, /*size=*/4);
       precommit_in_two_rounds(world, cluster, rotated(cluster, first));
       cluster.expect_progress();
     });

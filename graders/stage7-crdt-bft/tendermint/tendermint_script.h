@@ -87,9 +87,16 @@ class Script {
            allows(rounds_[state.round].*step, sender, names_.at(to));
   }
 
+  /// Counts a message on the link and returns the step to which it belongs.
   std::string_view Round::* next_step(char sender, LinkState& state) {
-    if (state.sent == 3) state = {.round = state.round + 1, .sent = 0, .has_begun = true};
-    if (state.sent == 0 && std::toupper(sender) != "ABCD"[state.round % 4]) ++state.sent;
+    constexpr std::size_t steps_per_round = 3;
+    if (state.sent == steps_per_round) {
+      state = {.round = state.round + 1, .sent = 0, .has_begun = true};
+    }
+
+    // Everyone but the proposer skips the first step.
+    const char proposer = "ABCD"[state.round % 4];
+    if (state.sent == 0 && std::toupper(sender) != proposer) ++state.sent;
 
     latest_round_ = std::max(latest_round_, state.round);
     ++state.sent;

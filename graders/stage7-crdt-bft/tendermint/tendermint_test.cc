@@ -55,7 +55,8 @@ void run_with_nemesis(World& world, Adversary adversary) {
   const std::size_t size = one_in(random, 30) ? 7 : 4;
   Cluster cluster(world, part, size, one_of<Duration>(random, {10ms, 20ms, 50ms}));
   watch_votes(world, cluster);
-  grading::Nemesis nemesis = cluster.add_adversary(adversary, random.below(4), random);
+
+  grading::Nemesis nemesis = cluster.add_adversary(adversary, /*leader=*/random.below(4), random);
   nemesis.phase = [&](NodeId id) { return world.view<View>(id).leader.value; };
 
   if (adversary == Adversary::twins) {  // drop 75%, since gossip would mask lighter loss
@@ -87,7 +88,7 @@ GRADED_TEST(Tendermint, AnEclipsedReplica, 1,
             "a replica that hears only from a Byzantine replica still follows the voting rules "
             "(7i.2, 7i.3)") {
   simulate({.options = fixed_latency, .runs = 50}, [](World& world) {
-    Cluster cluster(world, part, 4);
+    Cluster cluster(world, part, /*size=*/4);
     watch_votes(world, cluster);
     cluster.eclipse();
   });
@@ -97,8 +98,8 @@ GRADED_TEST(
     Tendermint, ASlowNetwork, 1,
     "replicas wait longer in each round until the timeout is long enough for the network (7i.4)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, part, 4);
-    world.delay(every_message, 290ms);
+    Cluster cluster(world, part, /*size=*/4);
+    world.delay(every_message, 290ms);  // 300 ms in all, or three times the initial timeout
     cluster.expect_progress();
   });
 }
@@ -109,9 +110,10 @@ GRADED_TEST(
   Scenarios scenarios;
   for (std::size_t late = 0; late < 4; ++late) {
     scenarios.emplace_back([=](World& world) {
-      Cluster cluster(world, part, 4, /*view_timeout=*/400ms);
+      Cluster cluster(world, part, /*size=*/4, /*view_timeout=*/400ms);
 
-      world.isolate(cluster[late]).delay(every_message, 2s);  // longer than any timeout
+      world.isolate(cluster[late]);
+      world.delay(every_message, 2s);  // longer than any timeout
       cluster.submit_to_all();
       world.run_for(150s + late * 2s);  // stop in a different step in each scenario
 
@@ -125,10 +127,17 @@ GRADED_TEST(
 
 /// Drops the proposals of 32 rounds and then crashes the current proposer.
 void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& replicas) {
+  constexpr std::size_t lost_rounds = 32;
   const Round lost = {.prevotes = "ABCD>ABCD", .precommits = "ABCD>ABCD"};
-  const Script script(world, cluster, replicas, std::vector<Round>(32, lost));
-  world.run_until([&] { return script.round() == 32 || world.events() > 80'000; }, 4000s);
+  const Script script(world, cluster, replicas, std::vector<Round>(lost_rounds, lost));
+
+  // A design that the script can't follow may never reach the last round, so we limit the wait.
+  constexpr std::uint64_t max_events = 80'000;
+  constexpr Duration max_wait = 4000s;
+  world.run_until([&] { return script.round() == lost_rounds || world.events() > max_events; },
+                  max_wait);
   world.run_for(latency);
+
   world.crash(replicas[script.round() % 4]);
   world.heal();
 }
@@ -138,7 +147,7 @@ GRADED_TEST(Tendermint, TimeoutsAreCapped, 1,
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     scenarios.emplace_back([=](World& world) {
-      Cluster cluster(world, part, 4, Config().max_view_timeout);
+      Cluster cluster(world, part, /*size=*/4, Config().max_view_timeout);
       lose_proposals(world, cluster, rotated(cluster, first));
       cluster.expect_progress();
     });
@@ -152,16 +161,19 @@ void skip_rounds(World& world, Cluster& cluster, NodeId faulty) {
   std::vector<NodeId> roles = cluster.without({faulty});
   roles.push_back(faulty);
   std::vector<NodeId> sybils;
-  for (const NodeId role : roles | std::views::drop(std::ssize(roles) / 3)) {
+  const auto max_faulty = std::ssize(roles) / 3;
+  for (const NodeId role : roles | std::views::drop(max_faulty)) {
     Config short_timeouts = cluster.config(role);
     short_timeouts.view_timeout = short_timeouts.max_view_timeout = latency / 2;
     sybils.push_back(cluster.add_sybil(faulty, role, short_timeouts));
   }
 
-  world.crash(faulty).cut_off(sybils);
+  world.crash(faulty);
+  world.cut_off(sybils);
   for (const NodeId sybil : sybils) cluster.submit(sybil);
   for (const NodeId id : cluster.replicas()) {
-    world.heal_one_way(sybils.back(), id).delay(sent_by(id), 4 * latency);
+    world.heal_one_way(sybils.back(), id);
+    world.delay(sent_by(id), 4 * latency);
   }
 }
 
@@ -183,8 +195,9 @@ GRADED_TEST(Tendermint, ByzantineReplicasRunAhead, 1,
 GRADED_TEST(Tendermint, AnIsolatedReplicaWaits, 1,
             "an isolated replica does not advance through the rounds on its own (7i.4)") {
   simulate({.options = fixed_latency}, [](World& world) {
-    Cluster cluster(world, part, 4, Config().max_view_timeout);
-    world.isolate(cluster[0]).crash(cluster[1]);
+    Cluster cluster(world, part, /*size=*/4, Config().max_view_timeout);
+    world.isolate(cluster[0]);
+    world.crash(cluster[1]);
     cluster.submit(cluster[0]);
     world.run_for(300s);
     world.heal();

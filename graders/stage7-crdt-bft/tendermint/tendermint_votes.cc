@@ -37,6 +37,7 @@ class VoteChecker {
   }
 
  private:
+  /// Records the vote. Returns what is wrong with it, to follow "replica N", or "".
   Description check(const Vote& vote, NodeId by) {
     if (vote.step == Step::propose) {
       proposals_.emplace(by, vote.height, vote.round, vote.block);

@@ -114,9 +114,10 @@ void TextEditors::expect_convergence_in_any_order() const {
 
 void TextEditors::expect_convergence_in_order(const std::vector<std::size_t>& order,
                                               std::optional<std::size_t> crash_after) const {
-  auto replica = make_text(1'000);
+  constexpr ReplicaId unused_id = 1'000;
+  auto replica = make_text(unused_id);
   for (std::size_t i = 0; i < order.size(); ++i) {
-    if (i == crash_after) replica = restore_text(1'001, replica->save());
+    if (i == crash_after) replica = restore_text(unused_id + 1, replica->save());
     replica->receive(sent_[order[i]]);
   }
 

@@ -24,6 +24,8 @@ class RandomEditors {
     const TextEditors::Editor editor = random_.below(3);
     const std::uint64_t what = random_.below(100);
 
+    // Of 100 actions, 40 are insertions (half of them taken back, in some runs), 15 are erasures,
+    // 15 send changes, 25 receive some, and 5 take Ann back to her last backup.
     if (what < 20 && takes_back_) {
       take_back(editor);
     } else if (what < 40) {
@@ -50,6 +52,7 @@ class RandomEditors {
   }
 
  private:
+  /// Inserts up to three new characters at a random position and returns them.
   std::string insert(TextEditors::Editor editor) {
     std::string text;
     for (std::uint64_t count = 1 + random_.below(3); count > 0; --count) text += new_character();
@@ -83,8 +86,11 @@ class RandomEditors {
   /// Returns a unique character: a to z, followed by two-byte letters from U+0100.
   std::string new_character() {
     const unsigned number = used_++;
-    if (number < 26) return {static_cast<char>('a' + number)};
-    const unsigned code = 0x100 + number - 26;
+    constexpr unsigned ascii_letters = 26;
+    if (number < ascii_letters) return {static_cast<char>('a' + number)};
+
+    // In UTF-8, the code point's upper five bits go in the first byte, and six in the second.
+    const unsigned code = 0x100 + number - ascii_letters;
     return {static_cast<char>(0xC0 | (code >> 6)), static_cast<char>(0x80 | (code & 0x3F))};
   }
 

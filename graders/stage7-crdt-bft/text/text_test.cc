@@ -26,7 +26,7 @@ std::string drawn(std::string text) {
 GRADED_TEST(
     Text, OneEditor, 1,
     "a replica shows its own edits immediately, at the position where they were made (7c.1)") {
-  TextEditors editors({42});
+  TextEditors editors(/*ids=*/{42});
   editors.type(ann, "", "world");
   editors.insert(ann, "d", " catnip");
   editors.erase(ann, "orl");
@@ -304,28 +304,34 @@ GRADED_TEST(Text, ALongLine, 1,
   std::vector<Bytes> changes = {author->take_changes()};
   constexpr std::size_t insertions = grading::large_count;
   for (std::size_t i = 0; i < insertions; ++i) {
-    const std::string typed(i + 1 == insertions ? 300 : 1, keys[i % keys.size()]);
+    const std::size_t length = i + 1 == insertions ? 300 : 1;  // the last insertion is a long paste
+    const std::string typed(length, keys[i % keys.size()]);
     author->insert(i + 1, typed);
     line.insert(i + 1, typed);
     changes.push_back(author->take_changes());
   }
   expect_text(*author, line, "after many insertions (7c.1), the author");
 
+  // We reverse only the oldest changes, since reversing all n could take a solution n³ steps.
+  constexpr std::size_t last_reversed = 300;
   auto reader = make_text(2);
   for (std::size_t i = changes.size(); i-- > 0;) {
+    // The reader restarts twice while changes are waiting for their dependencies.
     if (i == 100 || i == 10) reader = restore_text(1'000 + i, reader->save());
-    // We reverse only the oldest 300 or so changes, since reversing all n could take a solution n³
-    // steps.
-    reader->receive(changes[i > 300 ? insertions + 301 - i : i]);
+
+    const std::size_t next = i > last_reversed ? insertions + last_reversed + 1 - i : i;
+    reader->receive(changes[next]);
   }
   expect_text(*reader, line, "after many changes that arrived early (7c.6, 7c.7), a replica");
 
   reader = restore_text(3, reader->save());
   expect_text(*reader, line, "after a restore (7c.7), a replica");
 
-  reader->erase(2, 1'390);
+  constexpr std::size_t erased_from = 2;
+  constexpr std::size_t erased_length = 1'390;
+  reader->erase(erased_from, erased_length);
   author->receive(reader->take_changes());
-  expect_text(*author, line.erase(2, 1'390),
+  expect_text(*author, line.erase(erased_from, erased_length),
               "after a long erasure by another replica (7c.5), the author");
 }
 

@@ -14,12 +14,14 @@ namespace {
 /// a weight of roughly 1 to 3 times `unit`, and any others are drained. Returns the hosts that have
 /// a weight.
 std::vector<Host> change_hosts(AnyBalancer& balancer, std::uint32_t unit, Random& random) {
-  std::vector<Host> hosts = equal_hosts(5);
+  constexpr std::size_t max_hosts = 5;
+  std::vector<Host> hosts = equal_hosts(max_hosts);
   grading::shuffle(hosts, random);
   if (random.below(10) == 0) balancer.set_hosts({});
 
-  const std::size_t working = 2 + random.below(4);
-  hosts.resize(working + random.below(6 - working));
+  const std::size_t working = 2 + random.below(max_hosts - 1);
+  const std::size_t drained = random.below(max_hosts - working + 1);
+  hosts.resize(working + drained);
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     const std::uint64_t units = 1 + random.below(3);
     const std::uint64_t weight = unit * units + random.below(1 + unit / 10);
@@ -37,7 +39,8 @@ std::vector<Host> change_hosts(AnyBalancer& balancer, std::uint32_t unit, Random
 std::vector<Host> hosts_of(const std::vector<std::uint32_t>& weights) {
   std::vector<Host> hosts;
   for (std::size_t i = 0; i < weights.size(); ++i) {
-    hosts.push_back({.id = static_cast<std::uint32_t>((i * 61 + 40) % 97), .weight = weights[i]});
+    const auto id = static_cast<std::uint32_t>((i * 61 + 40) % 97);  // distinct for up to 97 hosts
+    hosts.push_back({.id = id, .weight = weights[i]});
   }
   return hosts;
 }
@@ -52,7 +55,9 @@ std::vector<Host> renumbered(std::vector<Host> hosts) {
 }
 
 Client client(std::size_t number) {
-  return {fmt::format("10.{}.{}.{}", number >> 16 & 255, number >> 8 & 255, number & 255), 50'000};
+  return {
+      .address = fmt::format("10.{}.{}.{}", number >> 16 & 255, number >> 8 & 255, number & 255),
+      .port = 50'000};
 }
 
 std::vector<Host> with_a_drained_host(std::vector<Host> hosts) {
@@ -111,19 +116,19 @@ void expect_only_listed_hosts(Algorithm algorithm) {
 
   std::vector<Host> hosts = equal_hosts(5);
   balancer->set_hosts(hosts);
-  pick_many(*balancer, hosts, 20);
+  pick_many(*balancer, hosts, /*count=*/20);
 
   const Host gone = hosts[1];
   hosts.erase(hosts.begin() + 1);  // the removed host can still have requests in progress
   hosts[2].weight = 0;
   balancer->set_hosts(hosts);
-  pick_many(*balancer, hosts, 20);
+  pick_many(*balancer, hosts, /*count=*/20);
   balancer->finished(gone.id);
-  pick_many(*balancer, hosts, 20);
+  pick_many(*balancer, hosts, /*count=*/20);
 
   hosts.push_back(gone);
   balancer->set_hosts(hosts);
-  require(pick_many(*balancer, hosts, 200).contains(gone.id),
+  require(pick_many(*balancer, hosts, /*count=*/200).contains(gone.id),
           "host {} is back in the list, but gets none of 200 requests (8a.1)", gone.id.value);
 
   balancer->set_hosts({});
@@ -138,7 +143,7 @@ void expect_only_listed_hosts(Algorithm algorithm) {
 
 std::vector<Host> Choice::less_loaded_hosts() {
   std::vector<Host> better = hosts;
-  for (const std::size_t more : {0, 1}) {
+  for (const std::size_t more : {0, 1}) {  // without and with the new request
     std::erase_if(better, [&](const Host& host) {
       return (in_progress[host.id] + more) * chosen.weight >=
              (in_progress[chosen.id] + more) * host.weight;
@@ -177,7 +182,8 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
     }
 
     requests.push_back(pick_one(*balancer, hosts, client(step % 2)));
-    choices.push_back({*std::ranges::find(hosts, requests.back(), &Host::id), hosts, in_progress});
+    const Host chosen = *std::ranges::find(hosts, requests.back(), &Host::id);
+    choices.push_back({.chosen = chosen, .hosts = hosts, .in_progress = in_progress});
     ++in_progress[requests.back()];
   }
   return choices;

@@ -140,6 +140,8 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
 
   for (std::size_t i = 0; i < 400; ++i) {
     if (i % 40 == 0) balancer->set_hosts(with_a_drained_host(hosts));  // must preserve the loads
+
+    // In the second half, every other request comes from a second client.
     const bool is_other = i > 200 && i % 2 == 0;
     requests.push_back(pick_one(*balancer, hosts, client(is_other ? percent : 0)));
     for (const NodeId host : orders[is_other]) {

@@ -8,26 +8,31 @@
 namespace octet::service::grader {
 
 void log_missed_turns() {
+  // The two light hosts have 200 of the total weight of about 700.
+  constexpr std::uint32_t requests = 350;
+  constexpr int due_turns = 100;
+
   const auto balancer = make_balancer(Algorithm::weighted, {});
   int turns = 0;
-  for (std::uint32_t i = 0; i < 350; ++i) {
+  for (std::uint32_t i = 0; i < requests; ++i) {
     const std::vector<Host> hosts = hosts_of({500 + i % 2, 100, 100});
     balancer->set_hosts(hosts);
     turns += pick_one(*balancer, hosts) != hosts[0].id;
   }
-  grading::log_cost("missed_turns", std::max(0, 100 - turns));
+  grading::log_cost("missed_turns", std::max(0, due_turns - turns));
 }
 
 void log_quiet_latency() {
   const std::vector<Host> hosts = hosts_of({4, 1, 1});
   const auto balancer = make_balancer(Algorithm::least_connections, {});
   balancer->set_hosts(hosts);
-  Picks picks = pick_sequentially(*balancer, hosts, 300);
+  constexpr std::size_t requests = 300;
+  Picks picks = pick_sequentially(*balancer, hosts, requests);
 
   constexpr std::size_t work_ms = 40;  // on a host of weight 1
   std::size_t total_ms = 0;
   for (const Host& host : hosts) total_ms += picks[host.id] * work_ms / host.weight;
-  grading::log_cost("quiet_ms", total_ms / 300);
+  grading::log_cost("quiet_ms", total_ms / requests);
 }
 
 void log_affinity_losses() {

@@ -24,7 +24,7 @@ void expect_the_least_loaded(std::uint32_t unit) {
 GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 4,
             "a request goes to a host with the fewest requests in progress (8a.1, 8a.5)") {
   expect_only_listed_hosts(Algorithm::least_connections);
-  expect_the_least_loaded(1);
+  expect_the_least_loaded(/*unit=*/1);
 }
 
 GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
@@ -36,15 +36,16 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
   // With random tie-breaking, the probability that a host receives fewer than 800 of its expected
   // 1,000 requests is below exp(-1000 * 0.2^2 / 2) = 2e-9 (Chernoff).
   constexpr std::size_t min_requests = 800;
-  const Picks picks = pick_sequentially(*balancer, hosts, 4'000);
+  const Picks picks = pick_sequentially(*balancer, hosts, /*count=*/4'000);
   for (const Host& host : hosts) {
     require(picks.contains(host.id) && picks.at(host.id) >= min_requests,
             "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
             to_string(picks));
   }
 
-  pick_many(*balancer, hosts, 10);
-  const Picks busy = pick_sequentially(*balancer, hosts, 200);
+  // Ten requests that stay in progress leave the four hosts with loads of 2, 2, 3 and 3.
+  pick_many(*balancer, hosts, /*count=*/10);
+  const Picks busy = pick_sequentially(*balancer, hosts, /*count=*/200);
   require(busy.size() == 2,
           "two hosts have 2 requests in progress and two have 3, so the less loaded pair must "
           "share the next requests, but the counts were {} (8a.5)",

@@ -42,28 +42,30 @@ GRADED_TEST(RoundRobin, HostsTakeTurns, 2,
     const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
     const std::vector<Host> hosts = renumbered(equal_hosts(size));
     balancer->set_hosts(hosts);
-    expect_round_robin(*balancer, hosts, 70'000);
+    // This many requests overflow a 16-bit counter.
+    expect_round_robin(*balancer, hosts, /*requests=*/70'000);
   }
 
   const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
   std::vector<Host> hosts = hosts_of({5, 0, 0, 1, 300});  // nonzero weights are all equivalent
   balancer->set_hosts(hosts);
-  hosts.erase(hosts.begin() + 1, hosts.begin() + 3);
-  expect_round_robin(*balancer, hosts, 30);
+  std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
+  expect_round_robin(*balancer, hosts, /*requests=*/30);
 }
 
 GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 2,
             "hosts take turns with any seed and after any change to the list (8a.2)") {
+  // A cursor that starts at one of these seeds soon overflows its type.
   for (const std::uint64_t seed : {std::uint64_t{INT32_MAX} - 5, std::uint64_t{UINT32_MAX} - 5,
                                    std::uint64_t{INT64_MAX} - 5, UINT64_MAX - 5, UINT64_MAX}) {
     const auto balancer = make_balancer(Algorithm::round_robin, {.seed = seed});
     std::vector<Host> hosts = renumbered(equal_hosts(7));
     balancer->set_hosts(hosts);
-    expect_round_robin(*balancer, hosts, 20);
+    expect_round_robin(*balancer, hosts, /*requests=*/20);
     for (const std::size_t size : {3, 5, 1, 2}) {  // shrinking can leave a cursor past the end
       hosts = renumbered(equal_hosts(size));
       balancer->set_hosts(hosts);
-      expect_round_robin(*balancer, hosts, 12);
+      expect_round_robin(*balancer, hosts, /*requests=*/12);
     }
   }
 }

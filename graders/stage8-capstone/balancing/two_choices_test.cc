@@ -32,12 +32,13 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
   }
 
   balancer->set_hosts(list);
-  Picks picks = pick_sequentially(*balancer, list, 10'000);
+  constexpr std::size_t requests = 10'000;
+  Picks picks = pick_sequentially(*balancer, list, requests);
 
   const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1)) / 2;
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     // Host i wins whenever it is paired with a later, and therefore busier, host.
-    const double expected = 10'000 * static_cast<double>(hosts.size() - 1 - i) / pairs;
+    const double expected = requests * static_cast<double>(hosts.size() - 1 - i) / pairs;
     const auto got = static_cast<double>(picks[hosts[i].id]);
 
     // A tolerance of 250 is at least five standard deviations, so a correct solution fails this

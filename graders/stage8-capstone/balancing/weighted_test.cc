@@ -40,15 +40,17 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
     const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
     balancer->set_hosts(hosts);
     for (int round = 0; round < 5; ++round) {
-      expect_exact_shares(pick_many(*balancer, hosts, total_weight(hosts)), hosts, 1);
+      expect_exact_shares(pick_many(*balancer, hosts, total_weight(hosts)), hosts, /*rounds=*/1);
     }
-    expect_exact_shares(pick_many(*balancer, hosts, 1000UL * total_weight(hosts)), hosts, 1000);
+    expect_exact_shares(pick_many(*balancer, hosts, 1000UL * total_weight(hosts)), hosts,
+                        /*rounds=*/1000);
   }
 
+  // The first weight doesn't fit in 16 bits.
   const std::vector<Host> heavy = hosts_of({70'001, 300, 1});
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   balancer->set_hosts(heavy);
-  expect_exact_shares(pick_many(*balancer, heavy, total_weight(heavy)), heavy, 1);
+  expect_exact_shares(pick_many(*balancer, heavy, total_weight(heavy)), heavy, /*rounds=*/1);
 }
 
 /// Changes the weights and the membership in the middle of a round.
@@ -64,10 +66,11 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
   for (const std::vector<std::uint32_t>& weights : lists) {
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
     balancer->set_hosts(hosts);
-    Picks picks = pick_many(*balancer, hosts, 1'003);
+    constexpr std::size_t requests = 1'003;  // not a multiple of any total weight above
+    Picks picks = pick_many(*balancer, hosts, requests);
 
     for (const Host& host : hosts) {
-      const std::size_t share = 1'003 * host.weight / total_weight(hosts);
+      const std::size_t share = requests * host.weight / total_weight(hosts);
       require(picks[host.id] + tolerance >= share && picks[host.id] <= share + tolerance,
               "after the weights changed to {}, host {} must get about {} of the next 1,003 "
               "requests, but the counts were {} (8a.3)",
@@ -114,7 +117,7 @@ GRADED_TEST(Weighted, RenewedListsStarveNobody, 2,
     if (host != hosts[1].id) balancer->finished(host);  // load must not affect the shares
   }
 
-  expect_exact_shares(picks, hosts, 100);
+  expect_exact_shares(picks, hosts, /*rounds=*/100);
   log_missed_turns();
 }
 

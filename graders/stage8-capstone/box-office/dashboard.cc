@@ -66,6 +66,7 @@ std::string save_plot(const plot::Timeline& timeline, int day) {
 
 /// When abridged, the chart omits latency and every queue except the longest on average.
 std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abridged) {
+  // Each column covers `step` seconds and shows their peak.
   const std::int64_t step = (std::ssize(timeline.seconds) + max_columns - 1) / max_columns;
   const std::int64_t columns = (std::ssize(timeline.seconds) + step - 1) / step;
   const auto series = [&](auto value) {
@@ -84,16 +85,16 @@ std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abr
   }
 
   const Hardware& hardware = day.scenario.hardware;
-  std::string text =
-      fmt::format("day {} of {}; cores per server: {}; capacity: {}/s; one column: {} s\n",
-                  day.scenario.day + 1, day.scenario.schedule.days, hardware.cores,
-                  hardware.capacity, step) +
-      chart_row("offered", series(&Second::offered), "/s") +
-      chart_row("goodput", series(&Second::goodput), hardware.capacity, "/s") +
-      chart_row("seats sold", sold,
-                fmt::format("/s, {} in all",
-                            day.history.tally({day.opening, day.closing()}, Kind::sale).served));
+  const std::int64_t total_sold =
+      day.history.tally({day.opening, day.closing()}, Kind::sale).served;
+  std::string text = fmt::format(
+      "day {} of {}; cores per server: {}; capacity: {}/s; one column: {} s\n",
+      day.scenario.day + 1, day.scenario.schedule.days, hardware.cores, hardware.capacity, step);
+  text += chart_row("offered", series(&Second::offered), "/s");
+  text += chart_row("goodput", series(&Second::goodput), hardware.capacity, "/s");
+  text += chart_row("seats sold", sold, fmt::format("/s, {} in all", total_sold));
 
+  // The rows of the queues, longest first. A full bar is one second of work.
   std::multimap<std::int64_t, std::string, std::greater<>> queues;
   for (const Queue queue : {before_work, for_core, at_store}) {
     const Series lengths = series([=](const Second& second) { return second.queues[queue]; });
@@ -132,7 +133,8 @@ Duration tail_latency(const Day& day, Window window) {
   if (latencies.empty()) return {};
 
   std::ranges::sort(latencies);
-  return latencies[(latencies.size() - 1) * 99 / 100];
+  constexpr std::size_t percentile = 99;
+  return latencies[(latencies.size() - 1) * percentile / 100];
 }
 
 plot::Timeline timeline_of(const Day& day, std::string title, Window missed) {

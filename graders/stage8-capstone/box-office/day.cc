@@ -30,9 +30,9 @@ Day simulate_day(const Schedule& schedule, int number) {
   bool reads_back = true;
   simulate_users(day.scenario, [&](sim::World& world, const std::vector<User>& users) {
     Site site(world, day.scenario.hardware);
-    send_with_retries(
-        world, site,
-        site.new_order(/*section=*/0, /*seat=*/0));  // waits for the store's first leader
+
+    // A first purchase waits until the store has a leader.
+    send_with_retries(world, site, site.new_order(/*section=*/0, /*seat=*/0));
     day.opening = world.now();
 
     for (const Episode& episode : day.scenario.episodes) {
@@ -46,6 +46,8 @@ Day simulate_day(const Schedule& schedule, int number) {
       if (!world.run_for(day.opening + user.arrival - world.now()).failure().empty()) break;
       make_attempt(world, site, day, user, /*attempt=*/1);
     }
+
+    // The last users need time for all of their attempts.
     world.run_for(day.closing() + User().attempts * user_timeout - world.now());
 
     day.history = site.history();

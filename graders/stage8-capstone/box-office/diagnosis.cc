@@ -10,6 +10,8 @@ using namespace std::chrono_literals;
 using service::grader::in_ms;
 using service::grader::in_seconds;
 
+// Each of the functions below returns a few lines of the diagnosis.
+
 std::string kinds_of_failure(const std::vector<const RequestRecord*>& failed) {
   if (failed.empty()) return "";
   const auto rejected = std::ranges::count_if(failed, [](const RequestRecord* record) {
@@ -94,9 +96,8 @@ std::string journey_of(const History& history, const RequestRecord& record) {
   const auto* const buy = std::get_if<Buy>(&record.request.operation);
   if (buy != nullptr && history.charges.contains(buy->order)) {
     for (const ChargeRecord& charge : history.charges.at(buy->order)) {
-      if (steps.size() == max_steps ||
-          !Window{record.sent, record.sent + user_timeout}.contains(charge.sent))
-        continue;
+      const Window patience = {record.sent, record.sent + user_timeout};
+      if (steps.size() == max_steps || !patience.contains(charge.sent)) continue;
       steps.emplace(charge.sent, fmt::format("server {} emits Charge{}", charge.server.value,
                                              charge.is_lost ? ", which gets no response" : ""));
     }
@@ -131,6 +132,7 @@ std::string diagnosis(const Day& day, Window window, Kind kind) {
     }
   }
 
+  // A failure from the middle of the window is more typical than the first or the last.
   const RequestRecord* const example = failed.empty() ? slowest : failed[failed.size() / 2];
   return kinds_of_failure(failed) + use_of_processors(day, window) + use_of_store(day, window) +
          (example == nullptr ? "" : journey_of(day.history, *example));

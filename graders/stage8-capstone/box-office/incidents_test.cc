@@ -101,7 +101,7 @@ GRADED_TEST(Incidents, RandomNodeFaults, 4,
 
 GRADED_TEST(Incidents, OpeningNight, 5,
             "whatever happens, the invariants hold and the service recovers (8k.8)") {
-  const Day night = simulate_day({.incidents = {opening_night}, .days = 1}, 0);
+  const Day night = simulate_day({.incidents = {opening_night}, .days = 1}, /*number=*/0);
   expect_objectives(night);
 
   const Window all = {night.opening, night.closing()};

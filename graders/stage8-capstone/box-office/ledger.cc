@@ -10,7 +10,8 @@ namespace {
 using service::grader::in_seconds;
 
 std::string key_name(const std::string& key) {
-  return fmt::format("key \"{}\"", printable_line(key.substr(0, 60)));
+  constexpr std::size_t max_shown = 60;  // characters
+  return fmt::format("key \"{}\"", printable_line(key.substr(0, max_shown)));
 }
 
 std::string seat_name(const Buy& buy) {
@@ -48,6 +49,7 @@ Ledger::Evidence Ledger::journey_of(const RequestRecord& record, const Seat& sea
           receipt && receipt->time >= work.time ? receipt : std::nullopt};
 }
 
+/// Fails the run with `what`, followed by the evidence and the seat's own events in order of time.
 void Ledger::fail(const Seat& seat, Evidence evidence, std::string property,
                   const Description& what) {
   if (seat.paid) evidence.push_back(orders_.at(seat.paid->order).charged);

@@ -159,7 +159,7 @@ void expect_objectives(const Day& day) {
 
   calm.period.end = day.closing();
   calm.expect_normal();
-  print_or_attach(dashboard(day, round));
+  print_or_attach(dashboard(day, round));  // there is no failure message to attach the result to
 }
 
 }  // namespace octet::box_office::grader

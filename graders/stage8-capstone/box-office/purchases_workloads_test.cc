@@ -23,9 +23,11 @@ class RandomSale {
   explicit RandomSale(sim::World& world) : world_(world) {}
 
   void play() {
-    const auto drift = one_of<std::int64_t>(random_, {-10'000, 10'000});
+    constexpr std::int64_t one_percent = 10'000;  // in parts per million
+    const auto drift = one_of<std::int64_t>(random_, {-one_percent, one_percent});
     for (const NodeId id : world_.ids()) world_.skew_clock(id, one_in(random_, 4) ? 0 : drift);
 
+    // Up to two sections are already sold when the faults begin.
     const std::uint64_t sold_earlier = log_uniform(random_, 2 * std::uint64_t{seats_per_section});
     for (; next_seat_ < sold_earlier; ++next_seat_) {
       send_with_retries(world_, site_, new_order(next_seat_));
@@ -101,11 +103,15 @@ class RandomSale {
 
   /// Order numbers are consecutive, or else they share their leading digits or their low bits.
   Buy new_order(std::uint64_t seat) {
-    last_order_ = std::array{last_order_ + 1, last_order_ * 10,
-                             last_order_ + (std::uint64_t{1} << 32)}[numbering_];
-    if (last_order_ > UINT64_MAX / 10) last_order_ = first_order + orders_.size();
-    orders_.push_back({last_order_, static_cast<std::uint32_t>(seat / seats_per_section % sections),
-                       static_cast<std::uint32_t>(seat % seats_per_section)});
+    const std::array successors = {last_order_ + 1, last_order_ * 10,
+                                   last_order_ + (std::uint64_t{1} << 32)};
+    last_order_ = successors[numbering_];
+    const bool may_overflow = last_order_ > UINT64_MAX / 10;
+    if (may_overflow) last_order_ = first_order + orders_.size();
+
+    orders_.push_back({.order = last_order_,
+                       .section = static_cast<std::uint32_t>(seat / seats_per_section % sections),
+                       .seat = static_cast<std::uint32_t>(seat % seats_per_section)});
     return orders_.back();
   }
 
@@ -116,7 +122,7 @@ class RandomSale {
   Site site_{world_,
              one_in(random_, 2) ? draw_hardware(world_.seed()) : Hardware{.capacity = 4'000}};
   std::uint64_t section_count_ = log_uniform(random_, sections);
-  std::uint64_t numbering_ = random_.below(3);
+  std::uint64_t numbering_ = random_.below(3);  // which scheme new_order() follows
   std::uint64_t last_order_ = first_order;
   std::uint64_t next_seat_ = 0;  // counted across sections
   std::vector<Buy> orders_;

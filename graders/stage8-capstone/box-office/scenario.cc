@@ -22,7 +22,8 @@ class ScenarioBuilder {
   ScenarioBuilder(const Schedule& schedule, int day, std::uint64_t seed)
       : day_{schedule, day, mix(seed + day)}, random_(day_.seed, "day") {
     Random same_every_day(seed, "schedule");
-    turn_ = same_every_day.below(12) + static_cast<std::uint64_t>(day) * schedule.rounds;
+    constexpr std::uint64_t turns = 12;  // a multiple of the size of every tier
+    turn_ = same_every_day.below(turns) + static_cast<std::uint64_t>(day) * schedule.rounds;
     // Each day's incident starts a quarter of max_staleness later than the previous day's, so that
     // over four days it hits cached seat maps of every age.
     first_round_ = between(same_every_day, 6s, 8s) + day * max_staleness / 4;
@@ -42,6 +43,7 @@ class ScenarioBuilder {
     constexpr Duration usual_recovery = 5s;
     constexpr Duration long_recovery = 10s;
     day_.recovery_time = day_.has(long_outage, opening_night) ? long_recovery : usual_recovery;
+
     Duration begin = first_round_;
     for (Round& round : day_.rounds) {
       Duration length = {};
@@ -56,7 +58,10 @@ class ScenarioBuilder {
     }
 
     if (day_.has(opening_night)) add_surprises(day_.rounds.front().time);
-    add_users({0s, day_.closing}, calm_load_percent_ - 100 * fan_count / day_.hardware.capacity);
+
+    // Each fan sends about one request per second, which counts toward the calm load.
+    const std::int64_t fan_load_percent = 100 * fan_count / day_.hardware.capacity;
+    add_users({0s, day_.closing}, calm_load_percent_ - fan_load_percent);
     for (int i = 0; i < fan_count; ++i) add_fan();
     std::ranges::stable_sort(day_.users, {}, &User::arrival);
     return day_;
@@ -201,7 +206,7 @@ class ScenarioBuilder {
   /// Adds either three bots that browse or one bot that repeats the same order.
   Episode add_bots(Window time) {
     const bool is_buying = turn_ % 2 == 0;
-    const Buy order = {++last_order_, 0, 1};
+    const Buy order = {.order = ++last_order_, .section = 0, .seat = 1};
     std::vector<std::uint64_t> bots(is_buying ? 1 : 3);
     for (std::uint64_t& bot : bots) bot = random_.next();
 

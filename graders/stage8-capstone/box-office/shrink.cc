@@ -27,6 +27,7 @@ Experiment experiment_with(std::uint64_t seed, const std::vector<User>& users, c
           .play = grading::guarded([&](sim::World& world) { play(world, users); })};
 }
 
+/// Returns a small subset of the users with which the run violates the same property.
 std::vector<User> fewest_users(const std::vector<User>& users, const Play& play,
                                const sim::World& failed) {
   std::uint64_t spent = 0;
@@ -64,6 +65,7 @@ void simulate_users(const Scenario& scenario, const Play& play) {
   }
   if (world.failure().empty()) return;
 
+  // From here on, the test has failed, and we look for the clearest way to show it.
   for (const Episode& episode : scenario.episodes) {
     grading::log_step(fmt::format("        ({} to {} s after opening: {})", episode.time.begin / 1s,
                                   episode.time.end / 1s, episode.story));

@@ -67,13 +67,18 @@ Site::Site(sim::World& world, Hardware hardware)
 }
 
 std::uint64_t Site::send(const Operation& operation, std::uint64_t client, bool is_abusive) {
-  const Request request = {history_.requests.size() + 1, client, operation};
+  const Request request = {
+      .id = history_.requests.size() + 1, .client = client, .operation = operation};
   NodeId gateway = grading::one_of(random_, gateways);
   if (!world_.is_up(gateway)) gateway = gateway == gateways[0] ? gateways[1] : gateways[0];
 
   const auto* const buy = std::get_if<Buy>(&operation);
   const bool is_for_free_seat = buy != nullptr && !ledger_.is_sold_to_rival(*buy);
-  history_.requests.push_back({request, gateway, world_.now(), is_abusive, is_for_free_seat});
+  history_.requests.push_back({.request = request,
+                               .gateway = gateway,
+                               .sent = world_.now(),
+                               .is_abusive = is_abusive,
+                               .is_for_free_seat = is_for_free_seat});
   ledger_.note_request(request);
 
   world_.input(gateway, GatewayInput(request));
@@ -153,11 +158,13 @@ void Site::degrade_network(Duration time) {
   const auto is_hit = [this, end = world_.now() + time](const sim::Envelope& message) {
     return world_.now() < end && message.from < store_client && grading::one_in(random_, 5);
   };
-  world_.drop(is_hit).duplicate(is_hit, 20ms);
+  world_.drop(is_hit);
+  world_.duplicate(is_hit, 20ms);
 }
 
 void Site::cut_link(NodeId one, NodeId other, Duration time) {
-  world_.cut_one_way(one, other).cut_one_way(other, one);
+  world_.cut_one_way(one, other);
+  world_.cut_one_way(other, one);
   world_.at(world_.now() + time, [=, this] { world_.reconnect({one}); });
 }
 
@@ -168,9 +175,12 @@ void Site::pause(NodeId id, Duration time) {
 
 void Site::take_down(NodeId id, Duration time) {
   world_.crash(id);
-  world_.skew_clock(id, 1'000'000);  // the clock runs ahead while the node is down
-  world_.at(world_.now() + time,
-            [=, this] { world_.skew_clock(id, 0).restart_with_empty_disk(id); });
+  constexpr std::int64_t twice_as_fast = 1'000'000;  // in parts per million
+  world_.skew_clock(id, twice_as_fast);              // the clock runs ahead while the node is down
+  world_.at(world_.now() + time, [=, this] {
+    world_.skew_clock(id, 0);
+    world_.restart_with_empty_disk(id);
+  });
 }
 
 void Site::perform(Caller caller, const Work& work) {
@@ -186,7 +196,8 @@ void Site::perform(Caller caller, const Work& work) {
       std::clamp<Duration>(machine.slow_until - start, 0s, machine.slowdown * cost);
   free_at = start + slow_time + (cost - slow_time / machine.slowdown);
 
-  record->work.push_back({caller.server, world_.now(), start, free_at});
+  record->work.push_back(
+      {.server = caller.server, .queued = world_.now(), .started = start, .finished = free_at});
   world_.at(free_at, [=, this] { deliver(caller, Worked{work.job}); });
 }
 
@@ -199,7 +210,9 @@ void Site::perform(Caller caller, const Charge& charge) {
   std::vector<ChargeRecord>& charges = history_.charges[charge.order];
   const bool is_lost = random_.below(100) < payment_loss_percent_ ||
                        (charges.empty() && world_.now() < loses_first_charges_until_);
-  charges.push_back({caller.server, world_.now(), is_lost});
+  charges.push_back({.server = caller.server, .sent = world_.now(), .is_lost = is_lost});
+
+  // Half of the losses hit the charge itself, and the other half only its response.
   if (is_lost && grading::one_in(random_, 2)) {
     ledger_.note_lost_charge(caller.server, charge);
     return;
@@ -227,6 +240,7 @@ void Site::perform(Caller caller, const kv::Call& call) {
   });
 }
 
+/// Passes a call to the store's client, unless an injected fault ends it first.
 void Site::call_store(const Caller& caller, const kv::Operation& operation) {
   if (world_.now() < fails_calls_until_ && grading::one_in(random_, call_failure_odds_)) {
     if (grading::one_in(random_, 3)) {

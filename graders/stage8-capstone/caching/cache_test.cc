@@ -27,7 +27,8 @@ GRADED_TEST(
   CacheFixture fixture;
   fixture.expect({.target = "/top"}, "fetch", "nothing is cached yet (8f.1)");
   const std::uint64_t fetch = fixture.last_fetch;
-  for (int i = 0; i < 99; ++i) {
+  constexpr std::size_t waiting_clients = 99;
+  for (std::size_t i = 0; i < waiting_clients; ++i) {
     fixture.expect({.target = "/top"}, "wait", "the first client's request is in flight (8f.1)");
   }
 
@@ -36,12 +37,13 @@ GRADED_TEST(
           "no client is waiting for /other, but fetched() responds to some (8f.1)");
 
   const Fetched fetched = fixture.cache().fetched(fetch, page(drawn("top")), fixture.now);
-  require(fetched.respond.size() == 99 && fetched.retry.empty(),
+  require(fetched.respond.size() == waiting_clients && fetched.retry.empty(),
           "99 clients wait for /top and must get its response, but {} do (8f.1)",
           fetched.respond.size());
   const std::set<std::uint64_t> callers(fetched.respond.begin(), fetched.respond.end());
   require(
-      callers.size() == 99 && *callers.begin() == 2 && *callers.rbegin() == 100,
+      callers.size() == waiting_clients && *callers.begin() == 2 &&
+          *callers.rbegin() == 1 + waiting_clients,
       "callers 2 to 100 are waiting for /top, but fetched() returned other caller numbers (8f.1)");
 
   fixture.expect({.target = "/top"}, drawn("top"), "the response may be cached for 60 s (8f.2)");
@@ -87,6 +89,7 @@ GRADED_TEST(Cache, ResponsesExpire, 2,
   fixture.complete_fetch(page("new"));
   fixture.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
 
+  // The new response expires too. If the cache refreshes it early, that fetch is still in flight.
   fixture.now += 58s;
   const bool is_renewed = fixture.look_up({.target = "/top"}) == "fetch";
   fixture.now += 3s;

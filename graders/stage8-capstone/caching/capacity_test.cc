@@ -18,15 +18,18 @@ constexpr std::size_t cache_bytes = 100'000;
 /// A full cache may evict more than it has to (8f.5), so we only require it to stay a quarter full.
 constexpr std::size_t min_kept_bytes = cache_bytes / 4;
 
+/// Many responses, each with a long target and a large header, which also count toward max_bytes.
+constexpr int response_count = 300;
+constexpr std::size_t header_bytes = 5'000;
+
 std::string long_target(int number) {
   return fmt::format("/{}?{}", number, std::string(8'000, 't'));
 }
 
 /// Measures the cache without trusting size(), by requesting every target and adding up the hits.
 void expect_to_fit(CacheFixture& fixture) {
-  constexpr std::size_t header_bytes = 5'000;
   std::size_t bytes = 0;
-  for (int i = 0; i < 300; ++i) {
+  for (int i = 0; i < response_count; ++i) {
     const std::string target = long_target(i);
     const std::string body = fixture.look_up({.target = target});
     if (body.starts_with('x')) bytes += target.size() + body.size() + header_bytes;
@@ -39,10 +42,11 @@ void expect_to_fit(CacheFixture& fixture) {
 GRADED_TEST(Cache, BytesAreLimited, 2,
             "the cache evicts responses as needed to stay within max_bytes (8f.5)") {
   CacheFixture fixture({.max_bytes = cache_bytes});
-  for (int i = 0; i < 300; ++i) {
+  for (int i = 0; i < response_count; ++i) {
     const std::string target = long_target(i);
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
-    fixture.fill({.target = target}, with_header(page(body), "large", std::string(5'000, 'x')));
+    fixture.fill({.target = target},
+                 with_header(page(body), "large", std::string(header_bytes, 'x')));
     require(fixture.cache().size() <= cache_bytes,
             "the cache has {} bytes; max_bytes is 100,000 (8f.5)", fixture.cache().size());
   }
@@ -55,6 +59,7 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
   fixture.fill({.target = "/new"}, page(body));
   fixture.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
 
+  // A response that exceeds max_bytes only if its header is counted along with its body.
   const std::string half(60'000, 'x');
   for (int i = 0; i < 2; ++i) fixture.look_up({.target = "/huge"});
   const Fetched huge = fixture.complete_fetch(with_header(page(half), "large", half));
@@ -75,6 +80,7 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
     fixture.expect(request, large, "the cache must make room for a new response (8f.5)");
   }
 
+  // The target, the body and the headers' names and values add up to one byte too many.
   CacheFixture small({.max_bytes = 40});
   small.fill({.target = "/a"}, with_header(page("body"), "a-long-name", "1"));
   small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");

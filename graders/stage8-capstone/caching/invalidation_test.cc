@@ -50,8 +50,9 @@ struct RandomWorkload {
 
     if (got == "fetch") fetches[fixture.last_fetch] = requester;
     if (got == "wait") waiting[fixture.caller] = requester;
+    const std::string in_any_language = requester.page.substr(0, requester.page.rfind(' '));
     require(
-        got != "wait" || has_pending_fetch(requester.page.substr(0, requester.page.rfind(' '))),
+        got != "wait" || has_pending_fetch(in_any_language),
         "a client is told to wait for {}, but no fetch of its current version is in flight (8f.4)",
         target);
   }
@@ -77,8 +78,10 @@ struct RandomWorkload {
 
     for (const std::uint64_t caller : fetched.respond) {
       const Caller& requester = waiting[caller];
-      const bool fits = !fails && requester.target == node.mapped().target &&
-                        body >= requester.page && body.back() == requester.page.back();
+      const bool is_recent = body >= requester.page;  // versions are padded, so they sort as text
+      const bool is_same_language = body.back() == requester.page.back();
+      const bool fits =
+          !fails && requester.target == node.mapped().target && is_recent && is_same_language;
       require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller,
               requester.page, body);
       waiting.erase(caller);
@@ -111,6 +114,7 @@ void run_random_workload() {
     const std::string target = random.below(2) == 0 ? "/top" : "/topic";
     const std::uint64_t action = random.below(11);
 
+    // Of 11 steps, 6 are requests, 1 lets time pass, 1 changes a page, and 3 end a fetch.
     if (action < 6) workload.look_up(target, action % 2 == 0 ? "en" : "fr");
     if (action == 6) workload.fixture.now += random.below(50) * 1s;
     if (action == 7) {

@@ -48,14 +48,17 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
   std::vector<Clock::time_point> admitted;
 
   for (int i = 0; i < 20'000; ++i) {
+    // Requests are up to 60 ms apart, with an occasional pause that refills the bucket.
     now += random.below(100) == 0 ? Clock::duration(5s) : Clock::duration(random.below(60'000'000));
     limiter->admits("203.0.113.9", now);
     if (limiter->admits("203.0.113.7", now)) admitted.push_back(now);
   }
 
   constexpr double rounding_error = 1e-6;
+  // Checking only periods with this many admissions or fewer keeps the test fast.
+  constexpr std::size_t max_run = 400;
   for (std::size_t begin = 0; begin < admitted.size(); ++begin) {
-    for (std::size_t end = begin; end < admitted.size() && end < begin + 400; ++end) {
+    for (std::size_t end = begin; end < admitted.size() && end < begin + max_run; ++end) {
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
       const auto count = static_cast<double>(end - begin + 1);
       require(count <= config.burst + config.per_second * seconds + rounding_error,
@@ -74,7 +77,9 @@ GRADED_TEST(RateLimit, PartialBucketsAreRemembered, 1,
             "a bucket that is partly empty refills at the configured rate, even while its client "
             "is idle (8f.6)") {
   Random random(grading::seed(), "rests");
-  for (const RateConfig config : {RateConfig{20, 10}, RateConfig{50, 300}, RateConfig{150, 1}}) {
+  for (const RateConfig config :
+       {RateConfig{.burst = 20, .per_second = 10}, RateConfig{.burst = 50, .per_second = 300},
+        RateConfig{.burst = 150, .per_second = 1}}) {
     const auto limiter = make_rate_limiter(config);
     const std::uint64_t fill_ms = 1'000 * config.burst / config.per_second;
     Clock::time_point now = Clock::time_point(1h);
@@ -88,7 +93,8 @@ GRADED_TEST(RateLimit, PartialBucketsAreRemembered, 1,
 
       const std::uint64_t idle_ms = random.below(fill_ms);
       now += idle_ms * 1ms;
-      for (int i = 0; i < (round == 0 ? 2'000 : 1); ++i) limiter->admits(std::to_string(i), now);
+      const int other_clients = round == 0 ? 2'000 : 1;
+      for (int i = 0; i < other_clients; ++i) limiter->admits(std::to_string(i), now);
       admitted += count_admitted(*limiter, config.burst, now);
 
       const double refilled = static_cast<double>(config.per_second * idle_ms) / 1'000;
@@ -123,17 +129,19 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
             pause / 1us, admitted);
 
     now += 1h;
-    const int burst = count_admitted(*limiter, 100, now);
+    const int burst = count_admitted(*limiter, /*requests=*/100, now);
     require(burst == 5, "after an idle hour, a burst of 5 requests must pass, but {} do (8f.6)",
             burst);
   }
 
+  // The second burst comes 2^32 ms after the first, which a 32-bit timestamp can't tell apart.
   const auto large = make_rate_limiter({.burst = 5'000, .per_second = 1});
   for (const Clock::duration time : {3'600'000ms, 3'600'000ms + 4'294'967'296ms}) {
     const int burst = count_admitted(*large, 5'001, Clock::time_point(time));
     require(burst == 5'000, "a full bucket holds 5,000 tokens, but {} requests pass (8f.6)", burst);
   }
 
+  // At high rates, a token takes less than a millisecond to earn.
   for (const std::uint32_t rate : {7, 600, 4'000, 7'000}) {
     const auto limiter = make_rate_limiter({.burst = 5, .per_second = rate});
     std::uint32_t admitted = 0;

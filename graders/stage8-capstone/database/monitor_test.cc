@@ -16,6 +16,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
+constexpr Clock::duration tick = 100ms;  // between heartbeats
 
 /// Simulates database servers (three by default) that send heartbeats ten times a second while they
 /// are up.
@@ -30,7 +31,7 @@ class MonitorFixture {
   }
 
   void run(Clock::duration time) {
-    for (const Clock::time_point end = now + time; now < end; now += 100ms) {
+    for (const Clock::time_point end = now + time; now < end; now += tick) {
       for (const NodeId server : config_.servers) {
         if (!is_up[server]) continue;
         monitor_->on_heartbeat(server, position[server], now);
@@ -38,10 +39,12 @@ class MonitorFixture {
         last_heartbeat_[server] = now;
       }
 
-      if (last_lease && now - last_heartbeat_[last_lease->server] + 100ms >=
-                            config_.failover_timeout) {  // with one tick of tolerance
+      // A failover is justified once the primary is silent while a majority is alive. Both
+      // conditions have one tick of tolerance.
+      if (last_lease &&
+          now - last_heartbeat_[last_lease->server] + tick >= config_.failover_timeout) {
         may_fail_over_ |=
-            is_majority_alive(config_.failover_timeout + config_.max_clock_error + 100ms);
+            is_majority_alive(config_.failover_timeout + config_.max_clock_error + tick);
       }
 
       for (const Lease& lease : monitor_->tick(now)) receive(lease);
@@ -156,10 +159,13 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
   databases.run(1s);
 
   Random random(grading::seed(), "faults");
-  for (int i = 0; i < (unit > 0 ? 250 : 700); ++i) {
+  const bool has_writes = unit > 0;
+  const int steps = has_writes ? 250 : 700;
+  for (int i = 0; i < steps; ++i) {
     bool& is_up = databases.is_up[config.servers[random.below(config.servers.size())]];
     is_up = !is_up || random.below(3) == 0;
 
+    // The primary accepts some writes, and each live replica catches up part of the way.
     if (const auto primary = databases.primary(); primary && databases.is_up[*primary]) {
       const Position last = databases.position[*primary] += unit * random.below(3);
       for (auto& [server, count] : databases.position) {
@@ -167,9 +173,11 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
       }
     }
 
-    databases.run((unit > 0 ? 10s : 100ms) +
-                  random.below(1 + (i % 3 == 0 ? 50 : 10)) * config.failover_timeout / 10);
-    if (unit > 0) databases.expect_majority_position();
+    // Most pauses last up to one failover_timeout, and every third one up to five.
+    const Clock::duration min_pause = has_writes ? 10s : 100ms;
+    const std::uint64_t tenths = random.below(1 + (i % 3 == 0 ? 50 : 10));
+    databases.run(min_pause + tenths * config.failover_timeout / 10);
+    if (has_writes) databases.expect_majority_position();
   }
 
   // A monitor that never fails over would pass every check above.
@@ -194,6 +202,7 @@ GRADED_TEST(
     "leases never overlap, even if the best successor stops during the failover (8g.5, 8g.6)") {
   for (Clock::duration time = 0s; time < 10s; time += 100ms) {  // delay between the two crashes
     MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
+    // Being one write ahead of the other replicas makes server 2 the best successor.
     five.position[5] = five.position[2] = 101;
     five.run(1s);
 

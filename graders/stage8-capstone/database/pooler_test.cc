@@ -36,14 +36,14 @@ GRADED_TEST(Pooler, AnIdleSessionReleasesNothing, 1,
           "there is one connection, so the first session must get it, and the second one must wait "
           "(8g.8)");
 
-  expect_release(*small, 0, 7);
+  expect_release(*small, /*session=*/0, /*next=*/7);
   for (const SessionId idle : {0, 9}) {
     expect_release(*small, idle, std::nullopt);  // neither holds a connection
   }
 
   require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
-  expect_release(*small, 9, std::nullopt);
-  expect_release(*small, 7, 0);
+  expect_release(*small, /*session=*/9, std::nullopt);
+  expect_release(*small, /*session=*/7, /*next=*/0);
 }
 
 /// Chooses a random service order, then arranges arrivals and departures so that a FIFO pooler has
@@ -51,9 +51,10 @@ GRADED_TEST(Pooler, AnIdleSessionReleasesNothing, 1,
 void serve_all(AnyPooler& pooler, Random& random) {
   std::vector<SessionId> order(sessions);
   std::iota(order.begin(), order.end(), 1);
-  for (SessionId& session : order) session <<= 30;
+  for (SessionId& session : order) session <<= 30;  // catches ids that are truncated to 32 bits
   grading::shuffle(order, random);
 
+  // The sessions that will leave the queue arrive too early, somewhere among those that wait.
   std::vector<SessionId> arrivals(order.begin(), order.begin() + staying_sessions);
   for (std::size_t i = staying_sessions; i < sessions; ++i) {
     const std::size_t index = connections + random.below(arrivals.size() - connections + 1);
@@ -62,11 +63,13 @@ void serve_all(AnyPooler& pooler, Random& random) {
 
   for (std::size_t i = 0; i < sessions; ++i) expect_acquire(pooler, arrivals[i], i < connections);
 
+  // By leaving and rejoining, they end up in their proper places.
   for (std::size_t i = staying_sessions; i < sessions; ++i) {
     expect_release(pooler, order[i], std::nullopt);
     expect_acquire(pooler, order[i], /*is_granted=*/false);
   }
 
+  // Whichever session finishes, its connection must go to the next one in the order.
   std::vector<SessionId> served(order.begin(), order.begin() + connections);
   for (std::size_t i = connections; i < sessions; ++i) {
     SessionId& leaving = served[random.below(served.size())];

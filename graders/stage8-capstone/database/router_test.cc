@@ -35,21 +35,27 @@ void expect_route(AnyRouter& router, SessionId session, Statement statement,
 /// have written, we also accept a router that sends every read to the primary.
 void expect_all_replicas_to_work(Statement statement, Position written) {
   const auto router = make_router({.primary = 8, .replicas = {3, 21, 5, 6}});
+  // Without writes, two of the replicas never report, and must get reads all the same.
   for (const NodeId replica : {3, 21, 5, 6}) {
     if (written > 0 || replica.value > 5) router->reported(replica, 10 + replica.value);
   }
 
+  constexpr int readers = 1'000;
+  constexpr SessionId writer = 5'000;
   std::map<std::optional<NodeId>, int> reads;
-  for (SessionId session = 0; session < 1'000; ++session) {
+  for (SessionId session = 0; session < readers; ++session) {
     if (written > 0) router->written(session, written);
     ++reads[router->route(session, statement)];
+
+    // A round-robin cursor that also advanced on these writes would always pick the same replica.
     for (int i = 0; i < 3; ++i) {
-      expect_route(*router, 5'000, Statement::write, NodeId(8),
+      expect_route(*router, writer, Statement::write, NodeId(8),
                    "only the primary takes writes (8g.1)");
     }
   }
 
-  if (reads[NodeId(8)] == 1'000 && (written > 0 || statement != Statement::read)) return;
+  const bool may_use_only_primary = written > 0 || statement != Statement::read;
+  if (reads[NodeId(8)] == readers && may_use_only_primary) return;
 
   // An even spread gives each replica 250 reads, but rule 8g.1 doesn't require one.
   constexpr int min_reads = 50;
@@ -83,11 +89,16 @@ void run_random_workload(bool has_writes, bool has_failovers) {
     const Position position = (step / 50 + random.below(4)) << 28;
     const std::uint64_t action = random.below(40);
 
+    // Of 40 steps, 1 changes the roles, 1 ends a session, 3 record a write, 10 deliver a report,
+    // and the rest route a statement.
     if (action == 0) {
       const Roles late{.primary = 99, .replicas = {98}, .epoch = current.epoch - 1};
       grading::shuffle(servers, random);
       if (has_failovers && random.below(3) == 0) {
-        current = {servers[4], {}, current.epoch + 2 - (servers[4] != current.primary)};
+        const NodeId primary = servers.back();
+        // If the primary is the same, another server had the role for an epoch in between.
+        const std::uint64_t epochs = primary == current.primary ? 2 : 1;
+        current = {.primary = primary, .replicas = {}, .epoch = current.epoch + epochs};
         reports.clear();
       }
 
@@ -127,7 +138,8 @@ void run_random_workload(bool has_writes, bool has_failovers) {
               reads ? " or a current replica that has the session's writes" : "",
               to_string(server));
 
-      if (action % 4 >= 2) session = {session.written, server, current.epoch};
+      const bool begins = statement == Statement::begin || statement == Statement::begin_read_only;
+      if (begins) session = {.written = session.written, .server = server, .epoch = current.epoch};
     }
   }
 }
@@ -136,7 +148,7 @@ GRADED_TEST(Router, ReadsAreSpread, 2,
             "writes go to the primary, and reads are spread over all replicas (8g.1)") {
   const auto router = make_router(roles);
   router->set_roles({.primary = 8, .replicas = {}, .epoch = 4});
-  expect_route(*router, 1, Statement::read, NodeId(8), "there are no replicas (8g.1)");
+  expect_route(*router, /*session=*/1, Statement::read, NodeId(8), "there are no replicas (8g.1)");
 
   for (const Statement statement : {Statement::read, Statement::begin_read_only}) {
     for (const Position written : {0, 7}) expect_all_replicas_to_work(statement, written);
@@ -168,15 +180,15 @@ GRADED_TEST(
     Router, NothingGoesToTheOldPrimary, 4,
     "after a failover, no write reaches the old primary and open transactions are lost (8g.4)") {
   const auto router = make_router(roles);
-  router->route(1, Statement::begin);
+  router->route(/*session=*/1, Statement::begin);
   router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 5});
   router->set_roles(roles);  // arrives late
 
-  expect_route(*router, 2, Statement::write, NodeId(21),
+  expect_route(*router, /*session=*/2, Statement::write, NodeId(21),
                "server 21 is the primary of epoch 5 (8g.4)");
-  expect_route(*router, 1, Statement::write, std::nullopt,
+  expect_route(*router, /*session=*/1, Statement::write, std::nullopt,
                "the transaction began at a server that is no longer the primary (8g.4)");
-  expect_route(*router, 1, Statement::write, NodeId(21),
+  expect_route(*router, /*session=*/1, Statement::write, NodeId(21),
                "the session's lost transaction is over (8g.4)");
 
   run_random_workload(/*has_writes=*/false, /*has_failovers=*/true);

@@ -71,6 +71,7 @@ struct FlappingHost {
   /// is false, the last check fails instead, so the host must stay ejected.
   void pass(bool recovers) {
     for (std::uint32_t i = 1; i <= config.rise; ++i) {
+      // Requests don't count toward `rise`. One fails, unless that alone would reach `fall`.
       for (const bool succeeds : {true, config.fall == 1}) report(/*is_check=*/false, succeeds);
       report(/*is_check=*/true, i < config.rise || recovers);
       expect_healthy(i == config.rise && recovers);
@@ -85,6 +86,7 @@ struct FlappingHost {
       return;
     }
 
+    // Gaps in the numbers leave room for a late result.
     number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
     health->checked(7, number, succeeds, now);
     is_new = false;
@@ -168,13 +170,17 @@ GRADED_TEST(Health, UnknownHostsAreIgnored, 1,
 void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint32_t threshold) {
   const auto health = make_health({.fall = 1, .rise = 1, .min_healthy_percent = percent});
   std::vector<Host> hosts;
-  for (std::uint32_t i = 0; i < size + 5; ++i) hosts.push_back({i, i == 0 ? drawn_weight(50) : i});
+  constexpr std::uint32_t removed_hosts = 5;
+  for (std::uint32_t i = 0; i < size + removed_hosts; ++i) {
+    hosts.push_back({.id = i, .weight = i == 0 ? drawn_weight(50) : i});
+  }
   health->set_hosts(hosts);
   for (const Host& host : hosts) health->checked(host.id, 1, host.id.value < size, start);
 
   hosts.resize(size);  // removed hosts must not affect the percentage
   health->set_hosts(hosts);
 
+  // Four passes over the hosts, which eject and restore them in turn.
   for (std::uint32_t step = 0; step < 4 * size; ++step) {
     const std::uint32_t index = step % size;
     const bool recovers = step / size % 2 == 1;
@@ -183,8 +189,8 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
 
     for (const auto& [id, weight] : hosts) {
       const std::uint32_t actual = weight_of(*health, id);
-      require(healthy < threshold ? actual == 100 * weight
-                                  : (actual > 0) == (recovers == (id.value <= index)),
+      const bool is_healthy = recovers == (id.value <= index);
+      require(healthy < threshold ? actual == 100 * weight : (actual > 0) == is_healthy,
               "{} of {} hosts are healthy, and the minimum is {}%; so {}, but host {} has weight "
               "{} out of {} (8b.3)",
               healthy, size, percent,

@@ -32,9 +32,10 @@ GRADED_TEST(
     // Servers 1 and 2 are slow and handle few requests.
     const int requests = server == 0 ? 30'000 : 500;
     for (int i = 0; i < requests; ++i) {
-      const double size = static_cast<double>(random.below(1'000'000)) / 1e6;
-      const double shortest = server == 0 ? 2e4 : 5e8;
-      exact.emplace_back(std::llround(shortest * std::pow(1e3, size * size)));
+      // The durations span a factor of 1,000, and the short ones are the most common.
+      const double fraction = static_cast<double>(random.below(1'000'000)) / 1e6;
+      const double shortest_ns = server == 0 ? 2e4 : 5e8;
+      exact.emplace_back(std::llround(shortest_ns * std::pow(1e3, fraction * fraction)));
       one->add(exact.back());
     }
     all->merge(*one);
@@ -80,6 +81,7 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
             "percentiles are accurate for every duration and rank, even with counts beyond 32 bits "
             "(8i.1, 8i.2)") {
   constexpr int max_percent = 105;  // of the exact value (8i.2)
+  // Steps of under 2% from a microsecond to an hour reach every bucket.
   for (Clock::duration next = 1us; next < 61min; next += next / 61) {
     const Clock::duration only = std::min<Clock::duration>(next, 1h);
     const auto one = make_histogram();
@@ -89,6 +91,7 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
             one->percentile(50) / 1ns);
   }
 
+  // These durations are 10% apart, so an estimate that is off by one rank is out of bounds.
   const auto hundred = make_histogram();
   std::vector<Clock::duration> times{1ms};
   while (times.size() < 100) times.push_back(times.back() * 11 / 10);
@@ -109,8 +112,9 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
   for (int round = 0; round < 25; ++round) {  // the total eventually exceeds 32 bits
     other->merge(*hundred);
     hundred->merge(*other);
-    expect(50.5, 51);
+    expect(/*percent=*/50.5, /*rank=*/51);
   }
+  // The counts are 100 times successive Fibonacci numbers, and this is the 51st.
   EXPECT_EQ(hundred->count(), 2'036'501'107'400U) << "merged histograms add their counts (8i.1)";
 }
 

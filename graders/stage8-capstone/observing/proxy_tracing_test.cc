@@ -125,7 +125,8 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
   }
 
   const auto next_trace = [&] {
-    return traceparent_of(proxy.expect_served(second, "/")).substr(0, 35);
+    const std::size_t up_to_span_id = std::string_view("00-").size() + trace.size();
+    return traceparent_of(proxy.expect_served(second, "/")).substr(0, up_to_span_id);
   };
   require(next_trace() != next_trace(),
           "two requests without a traceparent must begin two traces, but they share one (8i.3)");

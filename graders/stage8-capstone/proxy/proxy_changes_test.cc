@@ -60,7 +60,7 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
   expect_reply(slow, first, "for /slow");
   expect_round_robin(proxy, first, {&next}, "only the new upstream is in the list");
 
-  proxy.requests();
+  proxy.requests();  // lets the upstream notice closed connections
   require(old.open() == 0,
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
           "open (8d.8)",
@@ -177,7 +177,7 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
 
   Wire waiting(proxy, {.name = "a client that waits"});
   proxy.forward_get(waiting, "/slow");
-  proxy.advance(31s);
+  proxy.advance(31s);  // past the default response_timeout
   expect_response(waiting, 504);
   expect_state(
       proxy, control, idle,

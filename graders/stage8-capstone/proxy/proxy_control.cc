@@ -16,6 +16,7 @@ namespace {
 
 using asio::ip::udp;
 
+// The commands, each of which is one byte.
 constexpr char change = 'c';
 constexpr char state = 's';
 
@@ -30,6 +31,7 @@ std::string describe(std::vector<UpstreamState> upstreams) {
   return text;
 }
 
+/// Encodes an attempt as the words that ProxyControl::attempts() reads back.
 std::string describe(const Attempt& attempt) {
   return fmt::format("attempt {} {} {} {} {} {}", attempt.host.value,
                      static_cast<int>(attempt.outcome), (attempt.end - attempt.begin).count(),
@@ -109,6 +111,7 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
   };
 }
 
+/// Sends a command and returns all packets that have arrived since the last one.
 std::vector<std::string> ProxyControl::call(ProxyProcess& proxy, char command) {
   proxy.settle();  // let the proxy handle all earlier events first
   std::vector<std::string> answers = receive();

@@ -125,21 +125,28 @@ GRADED_TEST(Proxy, RetriesWaitForTheirDelay, 1,
                       .response_timeout = 100h});
 
   std::vector<Wire> clients;
-  for (int i = 0; i < 20; ++i) clients.emplace_back(proxy).send(get(i < 10 ? "/stays" : "/leaves"));
+  constexpr std::size_t staying_clients = 10;  // the other half will leave
+  for (std::size_t i = 0; i < 2 * staying_clients; ++i) {
+    clients.emplace_back(proxy).send(get(i < staying_clients ? "/stays" : "/leaves"));
+  }
+
+  // 1. Every first attempt fails.
   for (const Request& request : proxy.requests()) request.close();
-  require(proxy.requests().size() < 20,
+  require(proxy.requests().size() < clients.size(),
           "retries must wait for their backoff delays, but all 20 were sent immediately (8c.3)");
 
+  // 2. After the longest possible backoff, the retries arrive and fail too.
   proxy.advance(1h);
   const std::vector<Request> retries = proxy.requests(1);
   require(!retries.empty(),
           "the only usable upstream must get the retries, but it gets none (8d.9)");
   for (const Request& request : retries) request.close();
 
+  // 3. Half of the clients leave during the second backoff.
   proxy.settle();
-  for (std::size_t i = 10; i < clients.size(); ++i) clients[i].reset();
+  for (std::size_t i = staying_clients; i < clients.size(); ++i) clients[i].reset();
   proxy.advance(1s);
-  proxy.requests(0);
+  proxy.requests(0);  // discards the retries that were sent before the proxy could notice
 
   proxy.advance(30min);
   for (const Request& request : proxy.requests(0)) {

@@ -65,7 +65,8 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
     } else {
       std::swap(busy[random.below(busy.size())], busy.back());
       const std::string& head = busy.back().head;
-      const std::string target = head.substr(head.find('/'), head.find(" HTTP") - head.find('/'));
+      const std::size_t target_begin = head.find('/');
+      const std::string target = head.substr(target_begin, head.find(" HTTP") - target_begin);
       Wire& client = clients.at(target);
 
       if (action == client_leaves) {
@@ -215,22 +216,24 @@ GRADED_TEST(Proxy, UploadsAreStreamed, 4,
   ProxyWith<OneUpstream> proxy;
   const std::string body = large_body();
   const std::string length = "Content-Length: 67108864\r\n\r\n";
-  const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";
+  const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";  // 64 MB, in hex
 
   for (const std::string& head :
        {"POST / HTTP/1.1\r\nHost: notes\r\n" + length, "PUT / HTTP/1.1\r\nHost: notes\r\n" + length,
         "PUT / HTTP/1.1\r\nHost: notes\r\n" + chunk}) {
     Wire client(proxy, {.receive_buffer = 32 << 10});
-    client.send(head + "first");
+    const std::string first_bytes = "first";
+    client.send(head + first_bytes);
     const Request upload = proxy.expect_request("/");
 
-    const std::size_t sent = client.send_until_full(std::string_view(body).substr(5));
+    const std::size_t sent =
+        client.send_until_full(std::string_view(body).substr(first_bytes.size()));
     const std::size_t memory = proxy.memory();
     require(memory <= max_proxy_memory,
             "the proxy must stop reading an upload that the upstream is not reading, but its "
             "memory use grew to {} MB (8d.6)",
             memory / megabyte);
-    require(sent + 5 < body.size(),
+    require(sent + first_bytes.size() < body.size(),
             "the proxy buffers a whole upload that the upstream does not read (8d.6)");
 
     // The upstream rejects the upload without reading the rest.
@@ -247,7 +250,7 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
   ProxyWith<OneUpstream> proxy;
   const std::string body = large_body();
   const std::string length = "Content-Length: 67108864\r\n\r\n";
-  const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";
+  const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";  // 64 MB, in hex
 
   for (const std::string& rest : {length, chunk, std::string("\r\n")}) {
     Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
@@ -257,6 +260,7 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
     require(taken < body.size(),
             "the proxy buffers a whole download that its client does not read (8d.6)");
 
+    // While one download is stalled, other clients are served, and the download can resume.
     if (rest != length) continue;
     Wire other(proxy, {.name = "another client"});
     proxy.expect_served(other, "/other");

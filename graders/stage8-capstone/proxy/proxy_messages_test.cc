@@ -33,12 +33,15 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
   for (const std::string& each : {std::string("103 Hints\r\n"), exchange.head}) {
     request.send("HTTP/1.1 " + each + "\r\n");
     head = client.receive_until("\r\n\r\n");
-    EXPECT_EQ(head.substr(9, 3), each.substr(0, 3))
+    constexpr std::size_t status_digits = 3;
+    EXPECT_EQ(head.substr(std::string_view("HTTP/1.1 ").size(), status_digits),
+              each.substr(0, status_digits))
         << "the status must reach the client unchanged (8d.5)";
   }
   EXPECT_EQ(head.find(": 1000\r\n") != head.npos, exchange.head.find(": 1000\r\n") != head.npos)
       << "a response without a body keeps its Content-Length (8d.5)";
 
+  // Each piece is either the last chunk or contains a marker such as "x1".
   for (const std::string& piece : exchange.body) {
     request.send(piece);
     client.receive_until(piece.starts_with("0") ? "\r\n\r\n" : piece.substr(piece.find('x'), 2));
@@ -248,6 +251,7 @@ GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
   require(request.is_closed(),
           "a request has turned out invalid, so its connection to the upstream must end (8d.11)");
 
+  // Once the response has begun, it is too late for a 400.
   Wire last(proxy, {.name = "a client whose response has begun"});
   last.send("POST /last HTTP/1.1\r\nHost: notes\r\nTransfer-Encoding: chunked\r\n\r\n");
   const Request begun = proxy.expect_request("/last");

@@ -76,9 +76,13 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
   for (std::size_t replied = 0; replied < 3;) {
     std::vector<Request> requests = proxy.requests();
     require(!requests.empty(), "only {} of 3 requests reach an upstream (8d.1)", replied);
+    // We reply in an order that differs from that of the requests, echoing each target.
     std::ranges::stable_partition(requests,
                                   [&](const Request& one) { return one.upstream == &proxy.right; });
-    for (const Request& request : requests) request.reply(request.head.substr(4, 2));
+    for (const Request& request : requests) {
+      const std::string target = request.head.substr(4, 2);  // after "GET " or "PUT "
+      request.reply(target);
+    }
     replied += requests.size();
   }
 
@@ -221,6 +225,7 @@ GRADED_TEST(Proxy, OnlyOneResendIsFree, 1,
   Wire client(proxy);
   Wire other(proxy, {.name = "another client"});
 
+  // Two overlapping requests leave two idle connections.
   const Request busy = proxy.forward_get(other, "/one");
   proxy.expect_served(client, "/two");
   expect_reply(busy, other);

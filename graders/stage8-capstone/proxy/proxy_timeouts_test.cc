@@ -129,7 +129,7 @@ GRADED_TEST(Proxy, QueuedRequestsTimeOut, 2,
 
   proxy.advance(1'500ms);
   expect_reply(first, busy);
-  expect_time_left(proxy.expect_request("/patient"), 8'000);
+  expect_time_left(proxy.expect_request("/patient"), /*max_ms=*/8'000);
 
   busy.send(get("/late"));
   proxy.settle();
@@ -195,13 +195,16 @@ GRADED_TEST(
   upstream.listen(/*backlog=*/0);
   ProxyProcess proxy({&upstream}, {.health = {.fall = 100}, .check_interval = 1h});
 
+  // The hurried clients time out, and the others are still connecting when the proxy stops.
+  constexpr int hurried_clients = 4;
+  constexpr int patient_clients = 2;
   std::vector<Wire> clients;
-  for (int i = 0; i < 6; ++i) {
-    clients.emplace_back(proxy).send(get("/", i < 4 ? "Time-Left-Ms: 50\r\n" : ""));
+  for (int i = 0; i < hurried_clients + patient_clients; ++i) {
+    clients.emplace_back(proxy).send(get("/", i < hurried_clients ? "Time-Left-Ms: 50\r\n" : ""));
   }
 
   proxy.advance(150ms);
-  for (int i = 0; i < 4; ++i) expect_response(clients[i], 504);
+  for (int i = 0; i < hurried_clients; ++i) expect_response(clients[i], 504);
   proxy.stop();
 }
 

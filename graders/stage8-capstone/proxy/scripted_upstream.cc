@@ -117,11 +117,13 @@ std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
   std::vector<Request> requests;
   for (std::size_t i = 0; i < connections_.size(); ++i) {
     connections_[i].receive();
+    constexpr std::string_view head_end = "\r\n\r\n";
     std::string& received = connections_[i].received;
-    for (std::size_t end = received.find("\r\n\r\n"); end != std::string::npos;
-         end = received.find("\r\n\r\n")) {
-      Request request{.upstream = this, .connection = i, .head = received.substr(0, end + 4)};
-      received.erase(0, end + 4);
+    for (std::size_t end = received.find(head_end); end != std::string::npos;
+         end = received.find(head_end)) {
+      const std::size_t head_size = end + head_end.size();
+      Request request{.upstream = this, .connection = i, .head = received.substr(0, head_size)};
+      received.erase(0, head_size);
 
       grading::log_step(fmt::format("{} receives {}", name_, first_line(request.head)));
       connections_[i].is_health_check = request.head.starts_with("GET /health ");

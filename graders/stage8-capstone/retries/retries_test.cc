@@ -157,7 +157,8 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
   const auto policy = make_retry_policy(config, grading::seed());
 
   Clock::duration limit = std::min(first_delay, max_delay);
-  for (std::uint32_t number = 1; number <= 70; ++number) {
+  constexpr std::uint32_t attempts = 70;  // enough doublings to overflow 64 bits
+  for (std::uint32_t number = 1; number <= attempts; ++number) {
     std::vector<Clock::duration> delays;
     Clock::duration sum = {};
     for (int i = 0; i < 1'000; ++i) {
@@ -199,10 +200,10 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
 GRADED_TEST(
     Retries, BackoffWithJitter, 3,
     "the delay before a retry is random, with a limit that doubles up to max_delay (8c.3)") {
-  expect_delays(25ms, 1s);
-  expect_delays(drawn_up_to(700) * 1ms, 1min);
-  expect_delays(3s, 2s);
-  expect_delays(30ms, 10min);
+  expect_delays(/*first_delay=*/25ms, /*max_delay=*/1s);
+  expect_delays(/*first_delay=*/drawn_up_to(700) * 1ms, /*max_delay=*/1min);
+  expect_delays(/*first_delay=*/3s, /*max_delay=*/2s);
+  expect_delays(/*first_delay=*/30ms, /*max_delay=*/10min);
 }
 
 /// We predict the next delay using a second policy with the same seed, and put the deadline exactly

@@ -38,17 +38,17 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 2,
     }
   };
 
-  respond(99, 1ms);
+  respond(/*times=*/99, /*unit=*/1ms);
   require(!policy->hedge_after(),
           "hedge_after() must return nullopt after only 99 responses (8c.6)");
-  respond(1, 1ms);
+  respond(/*times=*/1, /*unit=*/1ms);
   require(policy->hedge_after().has_value(),
           "hedge_after() must return a delay after 100 responses (8c.6)");
 
   for (const Clock::duration unit : {1'000us, 10'000us, 1'000us, 7us, 300'000us}) {
-    respond(1'000, unit);
-    expect_hedge_after(*policy, 95, unit);
-    expect_hedge_after(*median, 50, unit);
+    respond(/*times=*/1'000, unit);
+    expect_hedge_after(*policy, /*percentile=*/95, unit);
+    expect_hedge_after(*median, /*percentile=*/50, unit);
   }
   require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
 }
@@ -77,7 +77,7 @@ void expect_rare_times_to_count(std::uint32_t percentile) {
   const auto policy = make_retry_policy({.hedge_percentile = percentile}, grading::seed());
   for (int i = 0; i < 1'200; ++i) {
     policy->responded(i % 100 < 5 ? 1s : 1ms);
-    if (i < 99) continue;
+    if (i < 99) continue;  // hedging starts with the 100th response (8c.6)
     const Clock::duration after = policy->hedge_after().value_or(0s);
     require(after >= 1s - tolerance && after <= 1s + tolerance,
             "5% of {} responses took 1 s, and hedge_percentile is {}; an attempt must be hedged "

@@ -65,12 +65,14 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
       now += random.below(300) * 1ms;
       expect(known, /*should_query=*/false, "while the name server is being asked");
 
-      const Clock::duration ttl =
-          std::array{0ms, 2ms, 1'900ms, 60'000ms, 5'000'000'000ms}[random.below(5)];
+      constexpr std::array ttls = {0ms, 2ms, 1'900ms, 60'000ms, 5'000'000'000ms};
+      const Clock::duration ttl = ttls[random.below(ttls.size())];
       const std::vector<std::optional<DnsAnswer>> answers{
           DnsAnswer{old, ttl}, DnsAnswer{fresh, ttl}, DnsAnswer{{old[0]}, ttl}, DnsAnswer{{}, ttl},
           std::nullopt};
-      const auto& answer = answers[round == 0 ? 4 : random.below(5)];
+
+      // The very first query fails, while there are no old addresses to fall back on.
+      const auto& answer = round == 0 ? answers.back() : answers[random.below(answers.size())];
       const bool has_addresses = answer && !answer->addresses.empty();
       if (has_addresses) known = answer->addresses;
       const Clock::duration time = has_addresses ? ttl : retry_interval;
@@ -81,12 +83,13 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
                       time / 1ms));
       resolver->answered(name, answer, now);
       if (resolver->resolve("notes.example", now).should_query) {
-        resolver->answered("notes.example", answers[random.below(5)], now);
+        resolver->answered("notes.example", answers[random.below(answers.size())], now);
       }
 
       now += std::max<Clock::duration>(time - 1ms, 0ms);
-      if (time > 0ms)
+      if (time > 0ms) {
         expect(known, /*should_query=*/false, "1 ms before the TTL or retry interval expires");
+      }
       now += 2ms + random.below(2) * 24h;
     }
   }

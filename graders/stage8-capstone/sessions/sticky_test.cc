@@ -27,6 +27,7 @@ NodeId random_host() {
   return static_cast<std::uint32_t>(1'000 + mix(grading::seed(), "host") % 1'000'000);
 }
 
+/// Returns hosts with the ids from `first` to `last`, inclusive.
 std::vector<Host> hosts(std::uint32_t first, std::uint32_t last) {
   std::vector<Host> hosts;
   for (std::uint32_t id = first; id <= last; ++id) hosts.push_back({.id = id});
@@ -110,6 +111,8 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
   const auto expect_rejected = [&](const std::string& forged, const std::string& what) {
     expect_host(*sessions, forged, std::nullopt, what, "8e.3");
   };
+
+  // Every edit of a single position must invalidate the cookie.
   for (std::size_t i = 0; i < cookie.size(); ++i) {
     const char next = static_cast<char>(cookie[i] + 1);
     const char in_other_case = static_cast<char>(cookie[i] ^ ' ');
@@ -136,6 +139,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
     expect_rejected(guess, fmt::format("when somebody sends \"{}\"", guess));
   }
 
+  // Every byte of a long, binary secret must matter.
   const std::string secret = std::string("\xff;\0", 3) + std::string(97, 's');
   const auto own = make_sessions({.secret = secret});
   own->set_hosts(hosts(1, 9));
@@ -166,6 +170,7 @@ GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
     const std::string real = sessions->cookie_for(host.id);
     std::string forged = attacker->cookie_for(host.id);
     std::size_t changes = 0;
+    // Wherever the host made no difference under her secret, she copies from her real cookie.
     for (std::size_t i = 0; i < own.size(); ++i) {
       if (i < std::min(sample.size(), forged.size()) && forged[i] == sample[i]) forged[i] = own[i];
       if (i >= real.size() || real[i] != own[i]) ++changes;
