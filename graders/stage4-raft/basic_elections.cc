@@ -21,7 +21,8 @@ struct TermStart {
 /// Isolates every server and measures how long the followers remain in each term. Servers that use
 /// pre-vote never change terms here, and pass trivially.
 void measure_timeouts(World& world) {
-  Cluster cluster(world, 7, {.servers = {}, .election_timeout = 1s, .heartbeat_interval = 50ms});
+  Cluster cluster(world, /*size=*/7,
+                  {.servers = {}, .election_timeout = 1s, .heartbeat_interval = 50ms});
   const NodeId leader = cluster.wait_for_stable_leader();
 
   // Each follower is due one heartbeat per interval (4a.7), but the last may fall just outside.

@@ -12,7 +12,7 @@ namespace {
 
 /// Checks that a re-elected leader doesn't count acknowledgments from its earlier term.
 void lead_twice(World& world, Duration replies_late_by) {
-  Cluster cluster(world, 5);
+  Cluster cluster(world, /*size=*/5);
   const NodeId one = cluster.wait_for_committing_leader();
   const auto others = cluster.others({one});
   const NodeId two = others[0];
@@ -78,16 +78,19 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
                         count_of(commands, "command"), size, limit));
   };
 
-  Cluster cluster(world, 3, with_max_bytes(max_bytes), /*spares=*/0, [&](const Config& config) {
-    return std::make_unique<WatchedNode<View>>(grading::audited<make_server, View>(config),
-                                               check_size);
-  });
+  Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes), /*spares=*/0,
+                  [&](const Config& config) {
+                    return std::make_unique<WatchedNode<View>>(
+                        grading::audited<make_server, View>(config), check_size);
+                  });
 
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId away = cluster.others({leader}).back();
   cluster.connect({cluster.others({away})});
 
   const auto traffic = measure(world, cluster.servers());
+
+  // A two-digit suffix makes each command unique and exactly `size` bytes long.
   for (int i = 0; i < count; ++i) {
     cluster.propose(leader, std::string(size - 2, 'x') + std::to_string(10 + i));
   }
@@ -112,7 +115,7 @@ void expect_duplicates_to_cause_nothing() {
   const sim::WorldOptions twice = {.network = {.max_latency = 120ms, .duplication = 100_percent},
                                    .max_events = 50'000};
   simulate({.options = twice, .runs = 5}, [&](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
 
     for (int i = 0; i < 5; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 5);
@@ -128,6 +131,7 @@ void expect_duplicates_to_cause_nothing() {
 }
 
 void expect_messages_of_max_bytes() {
+  // A tenth of max_bytes, which varies with the seed.
   const std::size_t tenth = 100 + Random(grading::seed(), "max_bytes").below(50);
   const auto catch_up = [&](std::size_t command_bytes, int count) {
     simulate({.options = limited}, catch_up_in_small_messages, 10 * tenth, command_bytes, count);
@@ -140,7 +144,7 @@ void expect_messages_of_max_bytes() {
 
 void expect_followers_to_refuse_proposals() {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, 5);
+    Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
 
     for (const NodeId id : cluster.others({leader})) {

@@ -30,7 +30,7 @@ Cluster::Cluster(World& world, std::size_t size, const Config& config, std::size
           spares, raft_paper),
       config_(with_servers(config, size)),
       figure3_(world, start([this, make] { return watched(make(config_)); }), agreement_,
-               spares > 0 ? 1 : majority()) {
+               /*min_votes=*/spares > 0 ? 1 : majority()) {
   world.allow_playback<Input>({"4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4b.1", "4b.2", "4b.3",
                                "4b.4", "4b.5", "4b.8", "4c.1", "4c.2", "4c.3"},
                               [this](NodeId at, const Input& input) {
@@ -47,7 +47,10 @@ std::unique_ptr<AnyNode> Cluster::watched(std::unique_ptr<AnyNode> server) {
 
 Status Cluster::status(NodeId id) const {
   const View now = figure3_.view(id);
-  return {now.role, now.term, now.first + now.log.size() - 1, now.commit_index};
+  return {.role = now.role,
+          .term = now.term,
+          .last_index = now.first + now.log.size() - 1,
+          .commit_index = now.commit_index};
 }
 
 std::uint64_t Cluster::promise_fingerprint(NodeId id) const {

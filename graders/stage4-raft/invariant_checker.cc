@@ -90,8 +90,11 @@ InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
       server.leader_seen_at = server.quiet_since = step.now;
   }
 
+  // The log is unchanged up to the last position at which the terms still match.
   step.kept = std::min(server.log.size(), view.log.size());
   while (step.kept > 0 && server.log[step.kept - 1] != view.log[step.kept - 1].term) --step.kept;
+
+  // Count the committed entries in the log, even if the commit index points outside it.
   step.committed = std::min(std::max(view.commit_index + 1, view.first) - view.first,
                             std::uint64_t{view.log.size()});
 

@@ -23,6 +23,7 @@ void limit_the_links(World& world, Duration interval) {
   });
 }
 
+/// Allows two heartbeat intervals for each entry in the leader's log.
 Duration time_for_the_backlog(const Cluster& cluster, NodeId leader) {
   return cluster.heartbeats(2 * static_cast<int>(number(cluster.status(leader).last_index)));
 }
@@ -55,6 +56,8 @@ void expect_a_lasting_leader(World& world, Cluster& cluster, const std::vector<N
 Config draw_config(const World& world, const NemesisRuns& options, Random& random) {
   Config config = randomized(options.config, random);
   config.servers = servers_of_size(one_of(random, cluster_sizes));
+
+  // Sometimes use extreme ids, which break solutions that index or do arithmetic with them.
   if (Random ids(world.seed(), "ids"); grading::one_in(ids, 6)) {
     config.servers.front() = UINT32_MAX;
     config.servers.back() = 1;
@@ -62,6 +65,7 @@ Config draw_config(const World& world, const NemesisRuns& options, Random& rando
   return config;
 }
 
+/// Builds a nemesis whose workload and progress checks cover the features that `options` enables.
 grading::Nemesis nemesis_for(const NemesisRuns& options, World& world, Cluster& cluster,
                              Reader& reader, Random& random) {
   using enum grading::FaultKind;
@@ -144,6 +148,7 @@ void run_aged(World& world, const NemesisRuns& options) {
   run_with_drawn_commands(world, cluster, nemesis, workload);
 }
 
+/// Returns the optional rules of the part that these options test: 4c, 4a or 4b.
 ExtraRules all_rules(const NemesisRuns& options) {
   using enum ExtraRule;
   if (options.crashes) return {crash_points, durable_votes};

@@ -106,7 +106,7 @@ model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Confi
 
 model_checker::Model replicating_servers(std::vector<model_checker::GivenInput> inputs,
                                          Config config) {
-  model_checker::Model model = raft_servers(3, std::move(config));
+  model_checker::Model model = raft_servers(/*size=*/3, std::move(config));
   model.inputs = std::move(inputs);
   model.max_duplicates = 1;
   model.invariant("a majority elects", leader_without_quorum);

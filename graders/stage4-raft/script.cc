@@ -105,7 +105,7 @@ Script& Script::lose(const std::function<bool(const Event&)>& is_lost) {
 }
 
 Script two_rivals(std::uint64_t term) {
-  Script script = term > 1 ? two_rivals(term - 1).lose_all() : Script(3, {});
+  Script script = term > 1 ? two_rivals(term - 1).lose_all() : Script(/*size=*/3, /*inputs=*/{});
   script.until("two servers are candidates in the same term", rules::campaign, term,
                are_rivals_in(term));
   return script.lose_all_but_those_to(script.servers()[2]);

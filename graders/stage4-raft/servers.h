@@ -36,6 +36,12 @@ inline const sim::WorldOptions in_order = {.network = {.min_latency = 5ms, .max_
 inline const sim::WorldOptions fast = {.network = {.min_latency = 500us, .max_latency = 2ms},
                                        .max_events = 500'000};
 
+/// Clock rates for World::skew_clock(), as deviations in parts per million. A server at half speed
+/// is the last to time out, which lets a test decide who campaigns first.
+constexpr std::int64_t half_speed = -500'000;
+constexpr std::int64_t normal_speed = 0;
+constexpr std::int64_t double_speed = 1'000'000;
+
 /// Enough to expose a solution that silently caps a table or a queue at 1,000 or 1,024 entries.
 constexpr int over_a_thousand = 1'100;
 

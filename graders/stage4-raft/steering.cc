@@ -20,7 +20,8 @@ void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
 
     // Let `chosen` time out repeatedly while the voters are paused, so that its term overtakes
     // theirs.
-    world_.resume(chosen).run_for(10 * config_.election_timeout);
+    world_.resume(chosen);
+    world_.run_for(10 * config_.election_timeout);
 
     Term before{};
     for (const NodeId id : voters) before = std::max(before, view(id).term);
@@ -90,6 +91,7 @@ void elect_despite_a_partial_partition(World& world, Cluster& cluster, std::stri
   const NodeId old = cluster.wait_for_committing_leader();
   std::vector<NodeId> majority = cluster.others({old});
 
+  // Together with the leader, the loyal followers are at least one short of a majority.
   grading::shuffle(majority, random);
   majority.resize(cluster.majority());
   const auto loyal = grading::first_of(majority, 1 + random.below(majority.size() - 2));

@@ -12,9 +12,9 @@ Description names(const std::set<NodeId>& ids) {
   if (ids.empty()) return "no servers";
   Description text = ids.size() == 1 ? "server" : "servers";
   for (const NodeId id : ids) {
+    const bool is_first = id == *ids.begin();
     const bool is_last = id == *ids.rbegin();
-
-    text += id == *ids.begin() ? " " : is_last ? " and " : ", ";
+    text += is_first ? " " : is_last ? " and " : ", ";
     text += mention(id);
   }
   return text;

@@ -49,11 +49,13 @@ Description lost_between(const Recovered& before, const Recovered& now, const Vi
 
 /// Returns the length of each padding in a message, ignoring short ones, which can be accidental.
 std::vector<std::size_t> paddings_in(std::string_view message) {
-  const std::string start(4, grading::DrawnWorkload::padding);
+  constexpr std::size_t min_length = 4;
+  const std::string start(min_length, grading::DrawnWorkload::padding);
   std::vector<std::size_t> lengths;
   for (std::size_t at = message.find(start); at != message.npos; at = message.find(start, at)) {
     const std::size_t end = std::min(message.find_first_not_of(start[0], at), message.size());
-    lengths.push_back(end - std::exchange(at, end));
+    lengths.push_back(end - at);
+    at = end;
   }
   return lengths;
 }
@@ -124,7 +126,9 @@ void run_with_drawn_commands(World& world, LogCluster& cluster, grading::Nemesis
 
 std::size_t bytes_for_a_quick_catch_up(const grading::DrawnWorkload& workload) {
   const grading::Magnitudes& drawn = workload.magnitudes();
-  return (drawn.age + drawn.burst) * (drawn.bytes + 30) / 10;
+  constexpr std::size_t extra_bytes_per_command = 30;  // the longest of the nemesis's own commands
+  constexpr std::size_t messages = 10;
+  return (drawn.age + drawn.burst) * (drawn.bytes + extra_bytes_per_command) / messages;
 }
 
 void check_recovery_throughout(World& world, const Cluster& cluster, std::string rule) {
@@ -189,7 +193,7 @@ void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWor
   const Duration begin = world.now();
   std::size_t bytes = 0;
   for (std::uint64_t i = 0; i < commands; ++i)
-    bytes += commit_burst(world, cluster, workload, 1, random) + overhead;
+    bytes += commit_burst(world, cluster, workload, /*count=*/1, random) + overhead;
 
   const auto intervals = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
   const std::uint64_t servers = cluster.servers().size();

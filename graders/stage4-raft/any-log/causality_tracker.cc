@@ -15,6 +15,8 @@ void CausalityTracker::receive(const AnyStep& step) {
 void CausalityTracker::send(const AnyStep& step, consensus::Term joined) {
   Terms& known = nodes_[step.id];
   const auto join = [&] { known[step.id] = std::max(known[step.id], joined); };
+
+  // A new term counts from the step's first disk write, or from the start if there is none.
   if (std::ranges::none_of(step.effects, is_write)) join();
   for (const AnyEffect& effect : step.effects) {
     if (is_write(effect)) join();

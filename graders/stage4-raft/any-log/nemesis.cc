@@ -9,7 +9,8 @@ grading::Nemesis nemesis_of(World& world, LogCluster& cluster) {
     nemesis.may_crash = [&](NodeId id) { return cluster.may_crash(id); };
   }
 
-  nemesis.workload = {[&](NodeId at, Random& random) { cluster.propose(at, random.below(30)); }};
+  nemesis.workload = {
+      [&](NodeId at, Random& random) { cluster.propose(at, /*bytes=*/random.below(30)); }};
   nemesis.phase = [&](NodeId id) {
     const Status now = cluster.status(id);
     return hash_of(encode(now.role) + encode(now.term)) ^ cluster.promise_fingerprint(id);

@@ -11,6 +11,7 @@ namespace octet::raft::grader {
 
 using grading::one_of;
 
+/// Sizes to draw from. We favor three servers, where a single fault matters most.
 inline const std::vector<std::size_t> cluster_sizes = {2, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7};
 
 /// Returns `config` with randomly chosen timeouts and, usually, a small max_bytes.

@@ -7,6 +7,8 @@ namespace {
 
 enum class Lost : std::uint8_t { requests, requests_to_one, replies, replies_for_long };
 
+/// Proposes `commands` commands while the `lost` messages are dropped, and expects all servers to
+/// report the last one `within` this time after the network heals.
 void lose_and_wait(World& world, LogCluster& cluster, Lost lost, std::size_t commands,
                    Duration within) {
   const NodeId leader = cluster.wait_for_committing_leader();
@@ -22,16 +24,19 @@ void lose_and_wait(World& world, LogCluster& cluster, Lost lost, std::size_t com
 
   const auto has_it = [&](NodeId id) { return cluster.has_executed(id, last); };
   world.run_until([&] { return std::ranges::all_of(cluster.servers(), has_it); }, within);
+
+  // A new leader may legally have dropped the commands.
   if (cluster.leaders({leader}).empty() || cluster.status(leader).term != term) return;
   grading::mark("the leader stays after lost messages");
 
+  const bool are_requests_lost = lost == Lost::requests || lost == Lost::requests_to_one;
   for (const NodeId id : grading::joined({leader}, cluster.others({leader}))) {
     if (has_it(id)) continue;
     grading::fail(describe(
         "{} has not reported {} within {} after the loss of {}; the leader must retransmit until "
         "it gets an acknowledgment, even without another proposal ({})",
         name(id), in_quotes(last), codec::duration_text(within),
-        lost < Lost::replies ? "the leader's requests" : "the followers' replies",
+        are_requests_lost ? "the leader's requests" : "the followers' replies",
         cluster.citations().progress));
   }
 }

@@ -54,7 +54,9 @@ void plan_a_crash(World& world, CheckedLogCluster& cluster, Crash how, int chose
       if (is_write(step.effects[i])) writes.push_back(i);
     }
 
-    if (writes.size() < (how == Crash::between_writes ? 2U : 1U) || chosen-- != 0) return;
+    const std::size_t min_writes = how == Crash::between_writes ? 2 : 1;
+    if (writes.size() < min_writes || chosen-- != 0) return;
+
     const std::size_t done = how == Crash::before_writes ? writes.front() : writes.back();
     world.crash_after_effects(step.id, how == Crash::after_all ? step.effects.size() : done);
     world.at(world.now() + 25ms, [&world, id = step.id] { world.restart(id); });
@@ -93,7 +95,7 @@ void crash_during_failover(World& world, CheckedLogCluster& cluster, Crash how, 
 
 void expect_lost_messages_to_be_repeated(MakeLog make) {
   simulate({.options = limited}, [=](World& world) {
-    const auto cluster = make(world, 3, {});
+    const auto cluster = make(world, /*size=*/3, /*config=*/{});
     expect_retransmission(world, *cluster, cluster->heartbeats(10));
   });
 }
@@ -101,20 +103,21 @@ void expect_lost_messages_to_be_repeated(MakeLog make) {
 void expect_a_minority_to_commit_nothing(MakeLog make) {
   for (const std::size_t size : {4U, 5U}) {
     simulate({.options = limited},
-             [=](World& world) { split_into_pairs(world, *make(world, size, {})); });
+             [=](World& world) { split_into_pairs(world, *make(world, size, /*config=*/{})); });
   }
 }
 
 void expect_leaders_to_be_replaced(MakeLog make) {
-  simulate({.options = limited, .runs = 10},
-           [=](World& world) { overrule_a_longer_log(world, *make(world, 3, {})); });
+  simulate({.options = limited, .runs = 10}, [=](World& world) {
+    overrule_a_longer_log(world, *make(world, /*size=*/3, /*config=*/{}));
+  });
 }
 
 void expect_to_survive_a_crash_in_each_step(MakeLog make) {
   const auto run_scenario = [=](std::size_t size, Crash how, int steps, std::uint64_t runs) {
     for (int chosen = 0; chosen < steps; ++chosen) {
       simulate({.options = limited, .runs = runs}, [=](World& world) {
-        crash_during_failover(world, *make(world, size, {}), how, chosen);
+        crash_during_failover(world, *make(world, size, /*config=*/{}), how, chosen);
       });
     }
   };

@@ -32,6 +32,7 @@ Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> lo
   known.entries.insert(known.entries.end(), own, log.end());
   known.lengths[id] = std::max(known.lengths[id], log.size());
 
+  // A majority has every entry up to the length that ranks `majority_` from the top.
   std::vector<std::size_t> lengths;
   for (const auto& [server, length] : known.lengths) lengths.push_back(length);
   std::ranges::sort(lengths, std::greater());

@@ -27,6 +27,8 @@ class TermLogChecker {
 
   /// Records that a server is in `term` with this log, returning a violation or "".
   Description join(NodeId id, Term term, std::span<const Entry> log);
+
+  /// Returns a violation if no majority has stored the log up to this index in one term, or "".
   Description check_commit_index(NodeId id, Index commit_index) const;
 
   /// How many servers have ever joined this term.

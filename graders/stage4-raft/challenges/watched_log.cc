@@ -69,9 +69,11 @@ void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
   }
 
   const bool led = before.role == Role::leader;
-  if (step.cause != AnyStep::Cause::input || led != (now.role == Role::leader) || led != refuses) {
-    return;
-  }
+  const bool leads = now.role == Role::leader;
+  if (step.cause != AnyStep::Cause::input || led != leads) return;
+
+  // A leader must accept a proposal, and any other server must reject it.
+  if (led != refuses) return;
   report_violation(describe(
       fmt::runtime(led ? "{} is the leader, but rejects a proposal (L2)"
                        : "{} is not the leader, so it must reject a proposal immediately (L2)"),

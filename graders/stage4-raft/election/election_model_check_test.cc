@@ -10,23 +10,24 @@ using model_checker::Snapshot;
 
 GRADED_TEST(Election, ModelCheck, 2,
             "no order of messages and timeouts lets two servers lead in one term (4a.1)") {
-  Script script(3, {});
+  Script script(/*size=*/3, /*inputs=*/{});
   const NodeId first = script.servers()[0];
   const NodeId second = script.servers()[1];
   const auto is_first = leads_in(first, 1);
 
-  model_checker::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(/*last_term=*/2);
   model.max_duplicates = 1;
   model.goal("a server leads", is_first);
-  check_model(model, 40'000, rules::election);
+  check_model(model, /*max_states=*/40'000, rules::election);
 
   model_checker::Model next =
-      script.until("a server leads", rules::election, 1, is_first).from_here(2);
+      script.until("a server leads", rules::election, /*last_term=*/1, is_first)
+          .from_here(/*last_term=*/2);
   next.max_duplicates = 1;
   next.goal("another leads after it", leads_in(second, 2));
-  check_model(next, 40'000, rules::election);
+  check_model(next, /*max_states=*/40'000, rules::election);
 
-  check_model(contest(1), 100'000, rules::election);
+  check_model(contest(/*term=*/1), /*max_states=*/100'000, rules::election);
 }
 
 /// Makes `one`, out of four servers, a candidate in term 1 and then in term 2. The term 1 vote from
@@ -36,20 +37,20 @@ Script campaign_again(bool vote_is_late) {
   const NodeId one = servers[0];
   const NodeId two = servers[1];
 
-  Script script(4, {});
-  script.until("a server is a candidate", rules::campaign, 1, campaigns_in(one, 1))
-      .until("another one has voted for it", rules::vote, 1,
+  Script script(/*size=*/4, /*inputs=*/{});
+  script.until("a server is a candidate", rules::campaign, /*last_term=*/1, campaigns_in(one, 1))
+      .until("another one has voted for it", rules::vote, /*last_term=*/1,
              [=](const Snapshot& at) {
                return is_follower_in(at, two, 1) && is_in_flight_from(at, two);
              })
       .lose_all_but(two, one);
 
   if (!vote_is_late) {
-    script.until("the vote arrives", rules::vote, 1,
+    script.until("the vote arrives", rules::vote, /*last_term=*/1,
                  [=](const Snapshot& at) { return !is_in_flight_from(at, two); });
   }
 
-  script.until("the candidate starts its second election", rules::campaign, 2,
+  script.until("the candidate starts its second election", rules::campaign, /*last_term=*/2,
                [=](const Snapshot& at) {
                  return is_candidate_in(at, one, 2) && is_in_flight_from(at, two) == vote_is_late;
                });
@@ -63,11 +64,11 @@ GRADED_TEST(Election, ModelCheckDelayedVotes, 2,
     const Script script = campaign_again(vote_is_late);
     const NodeId one = script.servers()[0];
 
-    model_checker::Model model = script.from_here(2);
+    model_checker::Model model = script.from_here(/*last_term=*/2);
     model.max_duplicates = 1;
     model.invariant("a majority elects", leader_without_quorum);
     model.goal("the candidate wins its second election", leads_in(one, 2));
-    check_model(model, 200'000, rules::election);
+    check_model(model, /*max_states=*/200'000, rules::election);
   }
 }
 

@@ -14,7 +14,7 @@ GRADED_TEST(Election, AHigherTermInAReply, 1,
 GRADED_TEST(Election, AStaleLeaderIsIgnored, 1,
             "servers ignore the leader of an earlier term (4a.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 5);
+    Cluster cluster(world, /*size=*/5);
     elect_despite_a_send_only_leader(world, cluster);
   });
 }
@@ -30,7 +30,7 @@ GRADED_TEST(Election, AMuchLaterTermIsAdopted, 1,
             "a server that has missed more than a thousand elections adopts the current term "
             "(4a.2, 4a.6)") {
   grading::simulate_untraced(grading::Trial().options, [](World& world) {
-    CheckedCluster cluster(world, 2);
+    CheckedCluster cluster(world, /*size=*/2);
     elect_after_many_terms(world, cluster);
   });
 }

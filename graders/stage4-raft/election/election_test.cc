@@ -67,7 +67,7 @@ GRADED_TEST(Election, AMajorityElects, 1,
       }
 
       world.partition(parts);
-      world.run_for(70 * config.election_timeout);
+      world.run_for(70 * config.election_timeout);  // dozens of elections on each side
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although none of them reached a majority (4a.4)";
 
@@ -77,10 +77,10 @@ GRADED_TEST(Election, AMajorityElects, 1,
   };
 
   for (const Config& config : {Config(), with_long_timeouts()}) {
-    split(2, /*groups=*/{1, 1}, config);
-    split(4, /*groups=*/{2, 2}, config);
-    split(5, /*groups=*/{2, 2, 1}, config);
-    split(7, /*groups=*/{3, 3, 1}, config);
+    split(/*size=*/2, /*groups=*/{1, 1}, config);
+    split(/*size=*/4, /*groups=*/{2, 2}, config);
+    split(/*size=*/5, /*groups=*/{2, 2, 1}, config);
+    split(/*size=*/7, /*groups=*/{3, 3, 1}, config);
   }
 }
 
@@ -131,6 +131,7 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
         if (up > cluster.majority()) expect_an_election(world, cluster, last);
       }
 
+      // The last crash has left only a minority.
       world.run_for(10s);
       EXPECT_EQ(cluster.leaders().size(), 0U)
           << "a server leads, although fewer than a majority are up (4a.4)";

@@ -54,14 +54,14 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
             "a server repeats its vote when the same candidate asks again in the same term "
             "(4a.3)") {
   simulate({.options = limited, .runs = 10}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     const NodeId candidate = cluster.servers()[0];
     const NodeId one = cluster.servers()[1];
     const NodeId other = cluster.servers()[2];
     world.bridge(candidate, {one}, {other});
 
     // Run the voters' clocks at half speed so that the candidate times out first.
-    for (const NodeId voter : {one, other}) world.skew_clock(voter, -500'000);
+    for (const NodeId voter : {one, other}) world.skew_clock(voter, half_speed);
 
     // Deliver each request twice, 15 ms apart, and drop the first reply, which we recognize by the
     // preceding 60 ms of silence. This filter also drops the voters' own requests.

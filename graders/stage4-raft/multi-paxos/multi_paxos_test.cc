@@ -31,19 +31,23 @@ GRADED_TEST(MultiPaxos, LostMessagesAreResent, 1,
 /// Leaves a hole for the next leader to fill: the followers miss `missed` commands but receive the
 /// following one, and the leader crashes before retransmitting.
 void leave_a_hole(World& world, std::size_t missed) {
-  const auto cluster = make_cluster(world, 3, {});
+  const auto cluster = make_cluster(world, /*size=*/3, /*config=*/{});
   const NodeId leader = cluster->wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster->others({leader});
 
+  // 1. The first commands are lost on their way to the followers.
   world.drop(sent_by(leader));
   cluster->propose_many(leader, missed);
   world.run_for(3ms);
   world.heal();
+
+  // 2. The last one arrives, but the leader crashes without hearing the votes.
   for (const NodeId id : rest) world.cut_one_way(id, leader);
   const std::string last = cluster->propose(leader);
   world.run_for(15ms);
   world.crash(leader);
 
+  // 3. The next leader has to fill the hole before it can report the last command.
   const auto has_voted = [&](NodeId id) {
     const std::vector<Vote> votes = world.view<View>(id).votes;
     return std::ranges::any_of(votes, [&](const Vote& vote) { return vote.entry.command == last; });
@@ -79,7 +83,7 @@ NodeId finish_a_learned_slot(LogCluster& cluster) {
 /// Gives an isolated leader `commands` proposals, possibly exceeding its limit on open slots, and
 /// then forces failovers until that server is re-elected without having restarted.
 void lead_again(World& world, std::size_t commands) {
-  const auto cluster = make_cluster(world, 3, {});
+  const auto cluster = make_cluster(world, /*size=*/3, /*config=*/{});
   const NodeId first = cluster->wait_for_committing_leader();
 
   cluster->connect({cluster->others({first})});
@@ -144,7 +148,7 @@ GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
     cluster.expect_progress(cluster.others({leader, rest[0]}));
 
     // 3. Re-elect the old leader by speeding up its clock and isolating any other winner.
-    world.skew_clock(leader, 1'500'000);
+    world.skew_clock(leader, /*parts_per_million=*/1'500'000);
     for (NodeId other = cluster.wait_for_leader(cluster.others({leader, rest[0]}));
          other != leader;) {
       if (world.now() > again) return;  // too late for step 4, which is not the solution's fault

@@ -24,7 +24,7 @@ std::vector<Vote> votes_in(const Snapshot& at) {
 }
 
 bool has_majority(const std::vector<Vote>& votes, const Vote& vote) {
-  return std::ranges::count(votes, vote) >= 2;
+  return std::ranges::count(votes, vote) > std::ssize(model_acceptors) / 2;
 }
 
 Description unsafe_vote(const Snapshot& at) {

@@ -99,8 +99,10 @@ void PaxosCluster::on_output(NodeId learner, const Chosen& chosen) {
                          "(4i.4)",
                          learner, in_quotes(chosen.value)));
   }
-  if (std::exchange(learned_in_[learner], world_.incarnation(learner)) ==
-      world_.incarnation(learner)) {
+
+  const bool is_repeated = has_learned(learner);
+  learned_in_[learner] = world_.incarnation(learner);
+  if (is_repeated) {
     world_.fail("learners report once",
                 describe("learner {} reports a value for the second time (4i.4)", learner));
   }
@@ -119,7 +121,7 @@ void PaxosCluster::wait_until_learned(Duration within) {
 
 void PaxosCluster::expect_a_choice(NodeId proposer) {
   const NodeId learner = config_.learners.front();
-  world_.run_for(0ms);
+  world_.run_for(0ms);  // handles the events that are already due
   world_.crash(learner);
   world_.restart(learner);
   propose(proposer);

@@ -52,6 +52,7 @@ class PaxosCluster {
   Description violation_;
 };
 
+/// Returns a configuration with three proposers, this many acceptors and two learners.
 Config config_of(std::size_t acceptors);
 
 }  // namespace octet::paxos::grader

@@ -39,12 +39,12 @@ void choose_with_a_bare_majority(World& world, std::size_t size) {
 /// Leaves the proposer one acceptor short of a majority, in phase 1 (`messages` is 0) or phase 2
 /// (`messages` is 1). We duplicate all replies to expose double counting.
 void wait_for_a_majority(World& world, std::size_t size, int messages, Duration time) {
-  PaxosCluster cluster(world, size, 130ms);
+  PaxosCluster cluster(world, size, /*retry_timeout=*/130ms);
   const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
 
-  const std::vector<NodeId> unreachable(
-      config.acceptors.begin() + static_cast<int>(config.majority()) - 1, config.acceptors.end());
+  const std::vector<NodeId> reachable = grading::first_of(config.acceptors, config.majority() - 1);
+  const std::vector<NodeId> unreachable = without(config.acceptors, reachable);
   std::map<NodeId, int> sent;
   world.duplicate([&](const Envelope& each) { return contains(config.acceptors, each.from); });
   world.drop([&](const Envelope& each) {
@@ -80,14 +80,18 @@ GRADED_TEST(Paxos, AProposerWaitsForAMajority, 1,
 GRADED_TEST(Paxos, VotesCountPerBallot, 1,
             "votes from different ballots never add up to a majority (4i.4, 4i.5)") {
   simulate({.options = limited, .runs = 10}, [](World& world) {
-    PaxosCluster cluster(world, 3);
+    PaxosCluster cluster(world, /*acceptors=*/3);
     const Config& config = cluster.config();
 
     std::map<NodeId, std::size_t> sent;
     world.drop([&](const Envelope& each) {
       if (!contains(config.acceptors, each.to)) return false;
+
+      // An acceptor is sent two messages per ballot, one for each phase.
       const std::size_t earlier = sent[each.to]++;
-      return earlier < 6 && earlier % 2 == 1 && each.to != config.acceptors[earlier / 2];
+      const std::size_t ballot = earlier / 2;
+      const bool is_phase_2 = earlier % 2 == 1;
+      return ballot < config.acceptors.size() && is_phase_2 && each.to != config.acceptors[ballot];
     });
     world.duplicate([&](const Envelope& each) { return contains(config.proposers, each.to); },
                     2 * config.retry_timeout);
@@ -124,8 +128,9 @@ void compete(World& world, const std::set<FaultKind>& faults, int turns) {
   };
 
   const auto is_quorum = [&](const std::vector<NodeId>& nodes) {
-    return without(config.proposers, nodes) != config.proposers &&
-           2 * without(config.acceptors, nodes).size() < config.acceptors.size();
+    const bool has_a_proposer = without(config.proposers, nodes) != config.proposers;
+    const std::size_t missing_acceptors = without(config.acceptors, nodes).size();
+    return has_a_proposer && 2 * missing_acceptors < config.acceptors.size();
   };
   const auto expect_progress = [&](const std::vector<NodeId>& healthy) {
     lost.clear();
@@ -155,12 +160,14 @@ void get_one_vote(World& world, PaxosCluster& cluster, NodeId proposer, NodeId v
 
 /// Delays the deciding votes so that the learners first see a lone vote from another ballot.
 void reorder_votes_to_learners(World& world, std::size_t first, std::size_t second) {
-  PaxosCluster cluster(world, 3);
+  PaxosCluster cluster(world, /*acceptors=*/3);
   const Config& config = cluster.config();
+
   world.delay([&](const Envelope& sent) { return contains(config.learners, sent.to); }, 1s);
   cluster.propose(config.proposers[first]);
   world.run_for(60ms);
   world.heal();
+
   get_one_vote(world, cluster, config.proposers[second], config.acceptors.front());
   cluster.wait_until_learned(cluster.bound());
 }
@@ -172,7 +179,7 @@ GRADED_TEST(Paxos, AChosenValueIsAdopted, 2,
             "a proposer adopts the value of the highest-numbered vote that the promises report "
             "(4i.1, 4i.2)") {
   simulate({.options = limited}, [](World& world) {
-    PaxosCluster cluster(world, 3);
+    PaxosCluster cluster(world, /*acceptors=*/3);
     const Config& config = cluster.config();
     get_one_vote(world, cluster, config.proposers[2], config.acceptors[0]);
 
@@ -201,7 +208,7 @@ GRADED_TEST(Paxos, LearnersHearVotesOutOfOrder, 1,
 /// 2. After restarting, it proposes a different value without being able to reach that voter.
 /// 3. Duplicates of the promises for the old ballot arrive.
 void forget_a_ballot(World& world, bool has_tried_before) {
-  PaxosCluster cluster(world, 3);
+  PaxosCluster cluster(world, /*acceptors=*/3);
   const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
 
@@ -248,7 +255,7 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
   const sim::WorldOptions slow = {.network = {.min_latency = 40ms, .max_latency = 40ms},
                                   .max_events = limited.max_events};
   simulate({.options = slow, .runs = 3}, [](World& world) {
-    PaxosCluster cluster(world, 3);
+    PaxosCluster cluster(world, /*acceptors=*/3);
     for (const NodeId proposer : cluster.config().proposers) {
       cluster.propose(proposer);
       world.run_for(70ms);
@@ -262,7 +269,7 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
 GRADED_TEST(Paxos, AHighPromiseIsOvertaken, 1,
             "a proposer quickly overtakes a promise that is hundreds of ballots ahead (4i.5)") {
   simulate({.options = limited}, [](World& world) {
-    PaxosCluster cluster(world, 3);
+    PaxosCluster cluster(world, /*acceptors=*/3);
     const NodeId send_only = cluster.config().proposers.front();
     for (const NodeId id : cluster.config().acceptors) world.cut_one_way(id, send_only);
     cluster.propose(send_only);

@@ -23,30 +23,30 @@ Script set_up_figure_8() {
   const NodeId one = servers[0];
   const NodeId two = servers[1];
   const NodeId three = servers[2];
-  Script script(3, {proposal(one, old_entry), proposal(one, "e"), proposal(three, "b")},
+  Script script(/*size=*/3, {proposal(one, old_entry), proposal(one, "e"), proposal(three, "b")},
                 with_max_bytes(10));
 
-  script.until("a server leads", rules::election, 1, leads_in(one, 1))
+  script.until("a server leads", rules::election, /*last_term=*/1, leads_in(one, 1))
       .lose_all()
-      .crash_with(one, old_entry, 1)
+      .crash_with(one, old_entry, /*term=*/1)
       .lose_all();
 
-  script.until("a second server leads", rules::election, 2, leads_in(three, 2))
+  script.until("a second server leads", rules::election, /*last_term=*/2, leads_in(three, 2))
       .lose_all()
-      .crash_with(three, "b", 2)
+      .crash_with(three, "b", /*term=*/2)
       .lose_all();
 
   script.let_restart(one)
-      .until("the first leader leads again", rules::election, 3, leads_in(one, 3))
+      .until("the first leader leads again", rules::election, /*last_term=*/3, leads_in(one, 3))
       .until("a follower stores the leader's old entry, but no newer one, and replies",
-             rules::max_bytes, 3, [=](const Snapshot& at) {
+             rules::max_bytes, /*last_term=*/3, [=](const Snapshot& at) {
                return has_in_log(at, two, old_entry) && is_in_flight_from(at, two) &&
                       at.view<View>(two)->log.back().command == old_entry;
              });
 
   script.crash(two)
       .let_restart(two)
-      .until("the follower has restarted", rules::restart, 3,
+      .until("the follower has restarted", rules::restart, /*last_term=*/3,
              [=](const Snapshot& at) { return at.is_up(two); })
       .let_restart(three);
   return script;
@@ -54,10 +54,10 @@ Script set_up_figure_8() {
 
 void check_from_c(const Script& script) {
   const NodeId one = script.servers()[0];
-  model_checker::Model model = script.from_here(4);
+  model_checker::Model model = script.from_here(/*last_term=*/4);
   model.goal("(e): the old entry is committed",
              [=](const Snapshot& at) { return count_committed(at, one) > 0; });
-  check_model(model, 150'000, rules::commit);
+  check_model(model, /*max_states=*/150'000, rules::commit);
 }
 
 /// Continues to Figure 8 (d), where `three` wins the vote of `two` and overwrites old_entry there.
@@ -66,15 +66,18 @@ void advance_to_d(Script& script) {
   const NodeId one = script.servers()[0];
   const NodeId two = script.servers()[1];
   const NodeId three = script.servers()[2];
-  script.until("the second leader is a candidate again", rules::campaign, 4, campaigns_in(three, 4))
-      .until("the second leader leads again", rules::election, 4,
+  script
+      .until("the second leader is a candidate again", rules::campaign, /*last_term=*/4,
+             campaigns_in(three, 4))
+      .until("the second leader leads again", rules::election, /*last_term=*/4,
              [=](const Snapshot& at) {
                return is_leader_in(at, three, 4) && is_leader_in(at, one, 3);
              })
-      .until("(d): the old entry is overwritten", rules::repair, 4, [=](const Snapshot& at) {
-        return is_leader_in(at, one, 3) && has_in_log(at, two, "b") &&
-               !has_in_log(at, two, old_entry);
-      });
+      .until("(d): the old entry is overwritten", rules::repair, /*last_term=*/4,
+             [=](const Snapshot& at) {
+               return is_leader_in(at, one, 3) && has_in_log(at, two, "b") &&
+                      !has_in_log(at, two, old_entry);
+             });
 }
 
 GRADED_TEST(Persistence, ModelCheckFigure8, 1,
@@ -83,7 +86,8 @@ GRADED_TEST(Persistence, ModelCheckFigure8, 1,
   Script script = set_up_figure_8();
   check_from_c(script);
   advance_to_d(script);
-  grading::model_check(script.from_here(4), {.max_states = 150'000, .max_choices = max_choices});
+  grading::model_check(script.from_here(/*last_term=*/4),
+                       {.max_states = 150'000, .max_choices = max_choices});
 }
 
 }  // namespace

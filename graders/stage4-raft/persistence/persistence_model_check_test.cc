@@ -12,15 +12,15 @@ using model_checker::Snapshot;
 /// Restarts the winner of term 1 with the rival's vote request still in flight, which lets the
 /// voter crash partway through moving to term 2 and then receive that old request.
 model_checker::Model after_the_winner_restarts() {
-  Script script = two_rivals(1);
+  Script script = two_rivals(/*term=*/1);
   const NodeId winner = script.servers()[0];
   const NodeId rival = script.servers()[1];
-  script.until("a server leads", rules::election, 1, leads_in(winner, 1))
+  script.until("a server leads", rules::election, /*last_term=*/1, leads_in(winner, 1))
       .lose_all_but(rival, script.servers()[2])
       .crash(winner)
       .let_restart(winner);
 
-  model_checker::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(/*last_term=*/2);
   ++model.max_crashes;
   model.prune("the rival has given up", [=](const Snapshot& at) {
     return !is_candidate_in(at, rival, 1) && !is_leader_in(at, rival, 1);
@@ -35,36 +35,36 @@ model_checker::Model after_the_winner_restarts() {
 
 GRADED_TEST(Persistence, ModelCheckOneCrash, 1,
             "no crash between any two effects lets two servers lead in one term (4a.1, 4c.1)") {
-  model_checker::Model model = raft_model(3, 1);
+  model_checker::Model model = raft_model(/*size=*/3, /*last_term=*/1);
   model.max_crashes = 1;
   const NodeId first = model.nodes[0];
   const NodeId second = model.nodes[1];
   model.goal("a server leads, and another is down",
              [=](const Snapshot& at) { return is_leader_in(at, first, 1) && !at.is_up(second); });
-  check_model(model, 100'000, rules::election);
+  check_model(model, /*max_states=*/100'000, rules::election);
 
   // We use term 2, which the third server can enter without having voted in it.
-  model_checker::Model rivals = contest(2);
+  model_checker::Model rivals = contest(/*term=*/2);
   rivals.max_crashes = 1;
-  check_model(rivals, 40'000, rules::election);
+  check_model(rivals, /*max_states=*/40'000, rules::election);
 
-  check_model(after_the_winner_restarts(), 20'000, rules::election);
+  check_model(after_the_winner_restarts(), /*max_states=*/20'000, rules::election);
 }
 
 GRADED_TEST(Persistence, ModelCheckStateMachineSafety, 1,
             "no crash lets another command replace one that was already applied (4b.4, 4c.1)") {
   const NodeId first = servers_of_size(3)[0];
   const NodeId second = servers_of_size(3)[1];
-  Script script(3, {proposal(first, "a")});
-  script.until("a server leads", rules::election, 1, leads_in(first, 1))
-      .until("the command is applied", rules::commit, 1,
+  Script script(/*size=*/3, {proposal(first, "a")});
+  script.until("a server leads", rules::election, /*last_term=*/1, leads_in(first, 1))
+      .until("the command is applied", rules::commit, /*last_term=*/1,
              [=](const Snapshot& at) { return count_committed(at, first) > 0; });
 
-  model_checker::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(/*last_term=*/2);
   model.max_crashes = 1;
   model.invariant("committed entries stay", committed_without_quorum);
   model.goal("another leads", leads_in(second, 2));
-  check_model(model, 100'000, rules::election);
+  check_model(model, /*max_states=*/100'000, rules::election);
 }
 
 }  // namespace

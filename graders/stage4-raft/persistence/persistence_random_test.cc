@@ -6,7 +6,7 @@ namespace {
 
 /// Restarts a leader 20 ms after its election, in time for duplicates of the votes to arrive.
 void restart_a_new_leader(World& world) {
-  CheckedCluster cluster(world, 3);
+  CheckedCluster cluster(world, /*size=*/3);
   world.duplicate(every_message, 50ms);
   const NodeId leader = cluster.wait_for_leader();
   world.run_for(20ms);
@@ -29,7 +29,7 @@ GRADED_TEST(Persistence, RandomCrashes, 3,
 
 void restart_after_a_long_run(const ExtraRules& extra) {
   grading::simulate_untraced(grading::Trial().options, [&](World& world) {
-    CheckedCluster cluster(world, 2, {}, extra);
+    CheckedCluster cluster(world, /*size=*/2, /*config=*/{}, extra);
     cluster.propose_many(elect_after_many_terms(world, cluster), over_a_thousand);
     wait_for_the_backlog(world, cluster, cluster.servers());
     for (const NodeId id : cluster.servers()) world.crash(id).restart(id);

@@ -19,6 +19,9 @@ void restart_all(World& world, std::size_t size, std::size_t commands) {
   }
 
   cluster.expect_progress();
+
+  // Each round commits `commands` and one more in expect_progress(), and we have just added
+  // another.
   EXPECT_GT(cluster.committed().size(), rounds * (commands + 1))
       << "commands are lost, although a leader accepted them long before the restart (4c.1, 4c.3)";
   for (const NodeId id : cluster.servers()) {
@@ -42,7 +45,7 @@ GRADED_TEST(
     Persistence, OneRestarts, 1,
     "a restarted server recovers its log and receives the entries that it missed (4b.6, 4c.3)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId down = cluster.others({leader}).front();
 
@@ -64,7 +67,7 @@ GRADED_TEST(Persistence, TruncationIsDurable, 1,
             "entries that a server has removed from its log do not come back after a restart "
             "(4c.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     const NodeId old = cluster.wait_for_committing_leader();
 
     world.isolate(old);

@@ -11,7 +11,7 @@ namespace {
 ///
 /// We need many runs, because the candidates don't always end up in the same term.
 void request_second_vote_after_crash(World& world, bool crash_the_winner) {
-  Cluster cluster(world, 3);
+  Cluster cluster(world, /*size=*/3);
   const NodeId winner = cluster.servers()[0];
   const NodeId late = cluster.servers()[1];
   const NodeId voter = cluster.servers()[2];
@@ -21,6 +21,7 @@ void request_second_vote_after_crash(World& world, bool crash_the_winner) {
   world.cut_one_way(winner, late).cut_one_way(voter, late);
   world.delay(sent_by(late), 100ms);
 
+  // Run until `voter` has voted, noting when `late` starts its election (zero until it does).
   Duration campaigned_at{};
   const auto has_won = [&] {
     if (cluster.view(late).role == Role::candidate && campaigned_at == Duration())
@@ -34,6 +35,8 @@ void request_second_vote_after_crash(World& world, bool crash_the_winner) {
   // an outdated log even if it had forgotten its vote.
   if (!crash_the_winner) world.cut_one_way(winner, voter);
   const bool is_won = world.run_until(has_won, 100ms);
+
+  // The request from `late` takes 100 ms, and must arrive after the first restart.
   const bool is_still_asked = campaigned_at == Duration() || world.now() - campaigned_at < 90ms;
 
   if (is_won && is_still_asked) {

@@ -16,12 +16,18 @@ namespace octet::raft::grader {
 namespace {
 
 constexpr Duration round_trip = 100ms;
+constexpr Duration commit_limit = 3 * round_trip / 2;  // for a command, as 4h.1 allows
 constexpr std::uint64_t followers = 2;
 
 /// Wide-area network, where commit latency is dominated by round trips.
 const sim::WorldOptions wan = {
     .network = {.min_latency = round_trip / 2, .max_latency = round_trip / 2},
     .max_events = limited.max_events};
+
+/// Returns whether a message carries a command that Cluster::propose() has made up.
+bool has_a_command(const Envelope& sent) {
+  return sent.bytes.find("command ") != std::string::npos;
+}
 
 Config pipelined(std::size_t max_in_flight, std::size_t max_bytes = 64 * 1024) {
   return {.servers = {},
@@ -49,7 +55,7 @@ std::string propose_one_by_one(World& world, Cluster& cluster, NodeId leader, Du
 /// reordered, we can track the window by treating each reply as acknowledging every request that
 /// has arrived.
 void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
-  Cluster cluster(world, 3, pipelined(window));
+  Cluster cluster(world, /*size=*/3, pipelined(window));
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader})[window % 2];
   world.crash(cluster.others({leader, follower}).front());
@@ -59,10 +65,12 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
   std::string requests;            // bytes sent since the last proposal
   bool is_lost = false;
   world.drop([&](const Envelope& sent) {
-    if (sent.to == follower && sent.bytes.find("command ") != std::string::npos) {
+    if (sent.to == follower && has_a_command(sent)) {
       in_flight.push_back(world.now());
       requests += sent.bytes;
     }
+
+    // A reply that gets through frees the window when it reaches the leader.
     if (sent.from != follower) return false;
     const Duration asked = world.now() - round_trip / 2;
     if (is_lost || !octet::contains(in_flight, asked)) return is_lost;
@@ -89,7 +97,7 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
                          << " requests with entries are in flight (4h.1)";
 
     if (loses_replies || random.below(8) > 0) continue;
-    cluster.wait_until_committed(command, {leader}, 3 * round_trip / 2 - 10ms);
+    cluster.wait_until_committed(command, {leader}, commit_limit - 10ms);
   }
 }
 
@@ -97,7 +105,7 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
             "a command is committed within one and a half round trips, even while others "
             "are in flight (4h.1)") {
   simulate({.options = wan, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 3, pipelined(32));
+    Cluster cluster(world, /*size=*/3, pipelined(/*max_in_flight=*/32));
     const NodeId leader = cluster.wait_for_stable_leader();
 
     const auto traffic = measure(world, cluster.others({leader}));
@@ -105,12 +113,12 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
     std::size_t before = cluster.committed().size();
     std::uint64_t late = 0;
     for (std::uint64_t i = 0; i < commands; ++i) {
-      world.at(begin + i * 10ms + 3 * round_trip / 2, [&cluster, &late, before, i] {
+      world.at(begin + i * 10ms + commit_limit, [&cluster, &late, before, i] {
         if (cluster.committed().size() <= before + i) ++late;
       });
     }
 
-    propose_one_by_one(world, cluster, leader, 10ms);
+    propose_one_by_one(world, cluster, leader, /*every=*/10ms);
     world.run_for(2 * round_trip);
 
     EXPECT_EQ(late, 0U) << "of " << commands
@@ -137,14 +145,14 @@ GRADED_TEST(
     Pipelining, AFollowerCatchesUp, 2,
     "a follower that is a hundred requests behind catches up within 50 round trips (4h.1)") {
   simulate({.options = wan}, [](World& world) {
-    Cluster cluster(world, 3, pipelined(8, /*max_bytes=*/1'000));
+    Cluster cluster(world, /*size=*/3, pipelined(/*max_in_flight=*/8, /*max_bytes=*/1'000));
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId away = cluster.others({leader}).back();
 
     cluster.connect({cluster.others({away})});
     std::string last;
     for (int i = 0; i < 100; ++i) {
-      last = std::string(900, 'x') + std::to_string(i);
+      last = std::string(900, 'x') + std::to_string(i);  // nearly fills a request
       cluster.propose(leader, last);
     }
     cluster.wait_until_committed(last, {leader}, 200 * round_trip);
@@ -160,7 +168,7 @@ GRADED_TEST(
 void expect_a_full_window(World& world, std::size_t window) {
   Config config = pipelined(window);
   config.heartbeat_interval = 700ms;
-  Cluster cluster(world, 3, config);
+  Cluster cluster(world, /*size=*/3, config);
   const NodeId leader = cluster.wait_for_committing_leader();
   world.run_for(cluster.heartbeats(5));
 
@@ -168,19 +176,22 @@ void expect_a_full_window(World& world, std::size_t window) {
   world.run_until([&] { return heartbeats->messages > 0; }, cluster.heartbeats(1));
   std::map<NodeId, std::size_t> requests;
   const auto observation = world.observe([&](const Envelope& sent) {
-    if (sent.bytes.find("command ") != std::string::npos) ++requests[sent.to];
+    if (has_a_command(sent)) ++requests[sent.to];
   });
 
+  constexpr std::size_t proposals_per_period = 12;
+  constexpr std::size_t pause_ms = 8;
   for (const std::size_t trips : {1U, 2U}) {
-    for (int i = 0; i < 12; ++i) {
+    for (std::size_t i = 0; i < proposals_per_period; ++i) {
       cluster.propose(leader);
-      world.run_for(8ms);
+      world.run_for(std::chrono::milliseconds(pause_ms));
     }
 
     for (const NodeId id : cluster.others({leader})) {
       EXPECT_TRUE(window <= requests[id] && requests[id] <= trips * window)
           << "expected " << window << " requests with entries in flight (4h.1, 4h.2); " << name(id)
-          << " was sent " << requests[id] << " of them in " << trips * 96 << " ms";
+          << " was sent " << requests[id] << " of them in "
+          << trips * proposals_per_period * pause_ms << " ms";
     }
   }
 }
@@ -195,7 +206,7 @@ GRADED_TEST(Pipelining, MaxInFlight, 2,
   for (const bool is_silent : {true, false}) {
     simulate({.options = wan}, [=](World& world) {
       constexpr std::size_t window = 4;
-      Cluster cluster(world, 3, pipelined(window));
+      Cluster cluster(world, /*size=*/3, pipelined(window));
       const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId follower = cluster.others({leader}).front();
       if (is_silent) world.drop(sent_by(follower));
@@ -231,7 +242,7 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
                                  .max_events = limited.max_events};
   simulate({.options = lan}, [](World& world) {
     constexpr std::size_t window = 4;
-    Cluster cluster(world, 3, pipelined(window));
+    Cluster cluster(world, /*size=*/3, pipelined(window));
     const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId follower = cluster.others({leader}).front();
     const auto propose_for_300_ms = [&] {
@@ -247,7 +258,7 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
 
     std::size_t requests = 0;
     world.drop([&](const Envelope& sent) {
-      if (sent.to == follower && sent.bytes.find("command ") != std::string::npos) ++requests;
+      if (sent.to == follower && has_a_command(sent)) ++requests;
       return sent.from == follower;
     });
     propose_for_300_ms();
@@ -255,8 +266,9 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
     EXPECT_GE(requests, window) << name(leader) << " sent too few requests with entries to "
                                 << name(follower) << ", with " << window
                                 << " allowed in flight (4h.1)";
-    constexpr std::size_t max_requests =
-        6 * window;  // heartbeats may repeat all requests in flight
+
+    // Heartbeats may repeat all requests in flight.
+    constexpr std::size_t max_requests = 6 * window;
     EXPECT_LE(requests, max_requests)
         << "too many requests with entries to " << name(follower) << ", with " << window
         << " allowed in flight; it has acknowledged none of them (4h.2)";
@@ -272,10 +284,10 @@ GRADED_TEST(Pipelining, LossAndReordering, 2,
       .network = {.min_latency = 10ms, .max_latency = 90ms, .loss = 2_percent},
       .max_events = limited.max_events};
   simulate({.options = lossy_network, .runs = 5}, [](World& world) {
-    Cluster cluster(world, 3, pipelined(32));
+    Cluster cluster(world, /*size=*/3, pipelined(/*max_in_flight=*/32));
     const NodeId leader = cluster.wait_for_stable_leader();
     const auto traffic = measure_including_lost(world, cluster.others({leader}));
-    const std::string last = propose_one_by_one(world, cluster, leader, 3ms);
+    const std::string last = propose_one_by_one(world, cluster, leader, /*every=*/3ms);
     cluster.wait_until_committed(last, {leader}, cluster.heartbeats(10));
 
     // 4h.3 gives these limits for each command and follower.
@@ -294,11 +306,11 @@ GRADED_TEST(
     Pipelining, RandomFaults, 2,
     "with many requests in flight, all rules of log replication hold despite faults (4h.3)") {
   grading::expect_marks({"a follower truncates its log"});
-  simulate_with_nemesis({.config = pipelined(2), .runs = 15});
-  simulate_with_nemesis({.config = pipelined(8), .runs = 15, .drawn_runs = 12});
+  simulate_with_nemesis({.config = pipelined(/*max_in_flight=*/2), .runs = 15});
+  simulate_with_nemesis({.config = pipelined(/*max_in_flight=*/8), .runs = 15, .drawn_runs = 12});
 
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3, pipelined(2));
+    Cluster cluster(world, /*size=*/3, pipelined(/*max_in_flight=*/2));
     expect_retransmission(world, cluster, cluster.heartbeats(10));
   });
 }

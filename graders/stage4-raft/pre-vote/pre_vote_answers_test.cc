@@ -40,7 +40,7 @@ GRADED_TEST(PreVote, DuplicatePreVotesCountOnce, 1,
 GRADED_TEST(PreVote, StalePreVotesAreIgnored, 1,
             "a pre-vote counts only if it responds to the latest request (4f.1, 4f.3)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, 3, with_pre_vote());
+    Cluster cluster(world, /*size=*/3, with_pre_vote());
     const Leadership before = leadership(cluster);
     world.delay(every_message, 2s);
     world.run_for(10s);

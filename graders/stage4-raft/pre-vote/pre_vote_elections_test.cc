@@ -57,7 +57,7 @@ void pre_vote_from_a_send_only_server(World& world, std::size_t size) {
 
   cluster.connect({});
   heal_outbound();
-  world.skew_clock(send_only, 1'000'000);
+  world.skew_clock(send_only, double_speed);
   world.run_for(10 * cluster.config().election_timeout);
 
   cluster.connect({others});
@@ -66,7 +66,7 @@ void pre_vote_from_a_send_only_server(World& world, std::size_t size) {
   cluster.expect_progress(others);
 
   world.heal();
-  world.skew_clock(send_only, 0);
+  world.skew_clock(send_only, normal_speed);
   expect_pre_vote(world, cluster);
 }
 

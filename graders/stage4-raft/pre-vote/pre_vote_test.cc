@@ -65,7 +65,8 @@ GRADED_TEST(PreVote, AnIsolatedFollowerKeepsItsTerm, 2,
                     });
     lose_a_follower(size, "a follower reached all but the leader",
                     [](World& world, auto&, NodeId leader, NodeId away) {
-                      world.cut_one_way(leader, away).cut_one_way(away, leader);
+                      world.cut_one_way(leader, away);
+                      world.cut_one_way(away, leader);
                     });
     lose_a_follower(size, "a follower was paused",
                     [](World& world, auto&, NodeId, NodeId away) { world.pause(away); });
@@ -80,7 +81,7 @@ GRADED_TEST(PreVote, NoPreVoteWhileALeaderIsHeard, 1,
   simulate({.options = limited}, [](World& world) {
     Config config = with_pre_vote();
     config.election_timeout = 1s;
-    Cluster cluster(world, 3, config);
+    Cluster cluster(world, /*size=*/3, config);
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId reachable = cluster.others({leader}).front();
     const Leadership before = leadership(cluster);
@@ -103,16 +104,18 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
   Cluster cluster(world, size, with_pre_vote());
   const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> others = cluster.others({leader});
-  const auto has_it = others.begin() + static_cast<std::ptrdiff_t>(cluster.majority() - 1);
-  const std::vector<NodeId> behind(has_it, others.end());
+  const std::vector<NodeId> up_to_date = grading::first_of(others, cluster.majority() - 1);
+  const std::vector<NodeId> behind = without(others, up_to_date);
   const NodeId ahead = others.front();
 
-  world.skew_clock(ahead, -500'000);
+  // 1. Commit a command on a bare majority.
+  world.skew_clock(ahead, half_speed);
   world.run_for(1s);
   for (const NodeId id : behind) world.isolate(id);
   const std::string command = cluster.propose(leader);
   cluster.wait_until_committed(command, {leader, ahead}, cluster.heartbeats(20));
 
+  // 2. From now on, no server that lacks the command may start an election.
   const Term term = cluster.view(leader).term;
   world.always("no candidate with an old log", [=, &cluster, &world]() -> Description {
     for (const NodeId id : behind) {
@@ -126,6 +129,7 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
     return "";
   });
 
+  // 3. Crash every server that has the command, except for `ahead`.
   for (const NodeId id : cluster.others(behind)) {
     if (id != ahead) world.crash(id);
   }

@@ -51,7 +51,9 @@ class HangWatch {
   static void add(pid_t process, Sample& sample) {
     sample.cpu += grading::cpu_time_of(process);
     for (const grading::ThreadState& thread : grading::threads_of(process)) {
-      if (thread.state == 'R' || thread.state == 'D') sample.is_working = true;
+      const bool is_runnable = thread.state == 'R';
+      const bool waits_for_disk = thread.state == 'D';
+      if (is_runnable || waits_for_disk) sample.is_working = true;
     }
     for (const pid_t child : grading::living_children(process)) add(child, sample);
   }

@@ -21,6 +21,7 @@ struct JsonSplitter {
   std::string_view rest;
   bool is_valid = false;  // input was validated elsewhere, so accept signs and fractions
 
+  /// Each take function consumes a prefix of `rest`, and returns false if the input doesn't match.
   bool take(char expected) {
     if (!rest.starts_with(expected)) return false;
     rest.remove_prefix(1);
@@ -45,7 +46,8 @@ struct JsonSplitter {
   }
 
   bool take_members(std::vector<Json>& members, bool have_names, int depth_left) {
-    for (members.reserve(8); !take(have_names ? '}' : ']');) {
+    members.reserve(8);  // enough for most objects
+    while (!take(have_names ? '}' : ']')) {
       if (!members.empty() && !take(',')) return false;
       Json& member = members.emplace_back();
       if (have_names && !(rest.starts_with('"') && take_value(member) && take(':'))) return false;

@@ -43,6 +43,7 @@ std::string text_in(const Json& object, std::string_view name) {
   return std::string(text.substr(1, text.size() - 2));
 }
 
+/// By default, `max` is the limit up to which a double, and thus every language, is exact.
 std::uint64_t number_in(const Json& object, std::string_view name, std::uint64_t max = 1ULL << 53) {
   const std::string_view text = field(object, name).text;
   std::uint64_t number = 0;

@@ -8,7 +8,7 @@ namespace octet::raft::grader {
 /// tests, which a leader could otherwise pass by serving every read without confirmation.
 inline void expect_reads_to_need_a_majority() {
   grading::simulate_untraced(limited, [](World& world) {
-    Cluster cluster(world, 3, with_reads(Reads::index));
+    Cluster cluster(world, /*size=*/3, with_reads(Reads::index));
     Reader reader(world, cluster);
     const NodeId leader = cluster.wait_for_committing_leader();
     world.isolate(leader);

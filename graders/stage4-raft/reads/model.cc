@@ -32,7 +32,7 @@ const grading::NamedModel readers_of_store(
     "4e", "store",
     "A client appends to x and then reads it, with ReadIndex. Try to route its Get to a deposed "
     "leader.",
-    [] { return kv::grader::store_model(1, with_reads(Reads::index)); });
+    [] { return kv::grader::store_model(/*client_count=*/1, with_reads(Reads::index)); });
 
 }  // namespace
 }  // namespace octet::raft::grader

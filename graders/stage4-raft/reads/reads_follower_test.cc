@@ -10,7 +10,7 @@ namespace {
 /// 2. The follower restarts, and the leader commits another command.
 /// 3. Three new reads reuse the same numbers and are pending when the stale replies arrive.
 void reply_to_an_old_incarnation(World& world, Reads reads) {
-  Cluster cluster(world, 3, with_reads(reads));
+  Cluster cluster(world, /*size=*/3, with_reads(reads));
   Reader reader(world, cluster);
   reader.expect_read(cluster.servers());
   const NodeId leader = cluster.wait_for_stable_leader();
@@ -51,7 +51,7 @@ GRADED_TEST(Reads, FollowerReadsEndAfterAFailover, 1,
             "a follower answers or rejects every read, even if its leader restarts in the meantime "
             "(4e.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 3, with_reads(Reads::index));
+    Cluster cluster(world, /*size=*/3, with_reads(Reads::index));
     Reader reader(world, cluster);
     const NodeId old = cluster.wait_for_committing_leader();
 
@@ -63,7 +63,7 @@ GRADED_TEST(Reads, FollowerReadsEndAfterAFailover, 1,
 
     world.run_for(20ms);
     world.heal();
-    world.skew_clock(old, -500'000);
+    world.skew_clock(old, half_speed);
     world.crash(old);
     world.restart(old);
     for (const Reader::Request& request : requests) {

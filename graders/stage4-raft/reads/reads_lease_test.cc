@@ -30,10 +30,11 @@ GRADED_TEST(
     Reads, ABusyLeaderRenewsItsLease, 1,
     "a leader renews its lease while it is continuously replicating commands (4e.5, 4e.4)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3, with_reads(Reads::lease));
+    Cluster cluster(world, /*size=*/3, with_reads(Reads::lease));
     Reader reader(world, cluster);
     const NodeId leader = cluster.wait_for_committing_leader();
     for (int round = 0; round < 3; ++round) {
+      // 440 ms of proposals, which outlast any lease from before them.
       for (int i = 0; i < 220; ++i) {
         cluster.propose(leader);
         world.run_for(2ms);
@@ -55,19 +56,19 @@ GRADED_TEST(
 /// Repeatedly isolates the leader at a random moment and keeps reading there, under worst-case
 /// drift: the leader's clock runs 30% slow and all other clocks run 30% fast.
 void lose_slow_leaders(World& world) {
-  constexpr std::int32_t drift = 300'000;
-  Cluster cluster(world, 5, with_reads(Reads::lease, drift));
+  constexpr std::int32_t drift = 300'000;  // in parts per million
+  Cluster cluster(world, /*size=*/5, with_reads(Reads::lease, drift));
   Reader reader(world, cluster);
   Random random(world.seed(), "moments");
   for (int i = 0; i < 8; ++i) {
     const NodeId leader = cluster.wait_for_stable_leader();
     for (const NodeId id : cluster.servers()) world.skew_clock(id, id == leader ? -drift : drift);
     world.run_for(std::chrono::milliseconds(1'000 + random.below(100)));
-    reader.read_for(leader, 5ms, 20ms);
+    reader.read_for(leader, /*every=*/5ms, /*time=*/20ms);
 
     world.isolate(leader);
     world.jump_clock(leader, -1h);
-    reader.read_during_failover(leader, 4ms, 600ms);
+    reader.read_during_failover(leader, /*every=*/4ms, /*time=*/600ms);
 
     world.heal();
     reader.expect_read(cluster.servers());
@@ -100,7 +101,10 @@ void request_vote_during_lease(World& world, Cluster& cluster, Reader& reader, V
                   2 * cluster.config().election_timeout);
 
   world.isolate(leader);
-  if (what == VoterFault::restarts) world.crash(voter).restart(voter);
+  if (what == VoterFault::restarts) {
+    world.crash(voter);
+    world.restart(voter);
+  }
   if (what == VoterFault::wall_clock_jumps) world.jump_clock(voter, 1h);
   if (what == VoterFault::is_asked_late) {
     const Duration delay_until = world.now() + 5ms;
@@ -108,7 +112,7 @@ void request_vote_during_lease(World& world, Cluster& cluster, Reader& reader, V
                 180ms);
   }
 
-  reader.read_during_failover(leader, 4ms, 400ms);
+  reader.read_during_failover(leader, /*every=*/4ms, /*time=*/400ms);
   cluster.wait_for_leader({voter, candidate});
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -122,7 +126,7 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   const NodeId third = cluster.others({leader}).back();
   cluster.expect_agreement();
 
-  world.skew_clock(third, -500'000);  // keep it from starting an election
+  world.skew_clock(third, half_speed);  // keep it from starting an election
   world.run_for(200ms);
   cluster.connect({{leader, voter}, {voter, third}});
   world.run_for(2 * cluster.config().election_timeout + 10ms);
@@ -130,9 +134,9 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   world.isolate(leader);
   world.crash(voter);
   world.restart(voter);
-  reader.read_during_failover(leader, 4ms, 400ms);
+  reader.read_during_failover(leader, /*every=*/4ms, /*time=*/400ms);
 
-  world.skew_clock(third, 0);
+  world.skew_clock(third, normal_speed);
   cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
@@ -144,7 +148,7 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
 ///    before CheckQuorum would depose the leader.
 /// 4. We keep reading at the leader while the other two elect a successor.
 void end_lease_with_a_rejection(World& world) {
-  Cluster cluster(world, 3, with_reads(Reads::lease));
+  Cluster cluster(world, /*size=*/3, with_reads(Reads::lease));
   Reader reader(world, cluster);
   const NodeId candidate = cluster.wait_for_committing_leader();
   const NodeId voter = cluster.others({candidate}).front();
@@ -168,7 +172,7 @@ void end_lease_with_a_rejection(World& world) {
 
   world.cut_one_way(leader, voter);
   world.drop(sent_to(leader));
-  reader.read_during_failover(leader, 10ms, 1'400ms);
+  reader.read_during_failover(leader, /*every=*/10ms, /*time=*/1'400ms);
 
   world.heal();
   reader.expect_read(cluster.servers());
@@ -177,7 +181,7 @@ void end_lease_with_a_rejection(World& world) {
 /// Runs a scenario four times in one cluster of three servers that use leases.
 void repeat_with_leases(const std::function<void(World&, Cluster&, Reader&)>& round) {
   simulate({.options = fast}, [&](World& world) {
-    Cluster cluster(world, 3, with_reads(Reads::lease));
+    Cluster cluster(world, /*size=*/3, with_reads(Reads::lease));
     Reader reader(world, cluster);
     reader.expect_read(cluster.servers());
     for (int i = 0; i < 4; ++i) round(world, cluster, reader);
@@ -212,16 +216,19 @@ GRADED_TEST(
 GRADED_TEST(Reads, AStaleLeaderBlocksNoVotes, 1,
             "requests from the leader of an earlier term do not keep a server from voting (4e.4)") {
   simulate({.options = fast}, [](World& world) {
-    Cluster cluster(world, 5, with_reads(Reads::lease));
+    Cluster cluster(world, /*size=*/5, with_reads(Reads::lease));
     Reader reader(world, cluster);
     const NodeId old = cluster.wait_for_stable_leader();
     const Duration bound = cluster.election_bound();
 
+    // Record the leader's heartbeats for two bounds. They start to replay one bound after its
+    // crash.
     world.duplicate(sent_by(old), 3 * bound);
     world.run_for(2 * bound);
     world.crash(old);
     world.run_for(bound);
 
+    // The next failover has to succeed while the old heartbeats keep arriving.
     const NodeId next = cluster.wait_for_stable_leader();
     world.crash(next);
     reader.expect_read(cluster.others({old, next}));

@@ -22,21 +22,24 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how)
   const auto others = cluster.others(lost);
   cluster.connect({lost, others});
 
+  // 1. Only a lease could justify answering right after the partition.
   const auto at_once = reader.read(old);
   world.run_for(50ms);
   EXPECT_FALSE(reads == Reads::index && reader.is_answered(at_once))
       << name(old) << " answers a read, although no majority has replied since it arrived (4e.1)";
   if (how == LeaderFault::paused) world.pause(old);
 
+  // 2. The majority commits new commands, which makes any answer from the minority stale.
   for (int i = 0; i < 3; ++i) {
     cluster.expect_progress(others);
     if (how == LeaderFault::paused) continue;
-    for (const NodeId id : lost) reader.read_for(id, 20ms, 200ms);
+    for (const NodeId id : lost) reader.read_for(id, /*every=*/20ms, /*time=*/200ms);
   }
 
   world.resume(old);
-  for (const NodeId id : lost) reader.read_for(id, 20ms, 1s);
+  for (const NodeId id : lost) reader.read_for(id, /*every=*/20ms, /*time=*/1s);
 
+  // 3. A read that is still waiting when the partition heals must end.
   const auto request = reader.read(old);
   cluster.connect_all();
   EXPECT_TRUE(world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))
@@ -49,7 +52,7 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how)
 void read_without_a_quorum(World& world, Reads reads) {
   Config config = with_long_timeouts();
   config.reads = reads;
-  Cluster cluster(world, 3, config);
+  Cluster cluster(world, /*size=*/3, config);
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
@@ -57,7 +60,7 @@ void read_without_a_quorum(World& world, Reads reads) {
   const auto others = cluster.others({old});
   cluster.connect({others});
   cluster.expect_progress(others);
-  reader.read_for(old, 3min, cluster.election_bound());
+  reader.read_for(old, /*every=*/3min, cluster.election_bound());
 
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -70,10 +73,10 @@ GRADED_TEST(Reads, AFormerLeaderDoesNotAnswer, 2,
     const auto lose = [&](std::size_t size, LeaderFault how) {
       simulate({.options = limited}, lose_a_leader, size, reads, how);
     };
-    lose(3, LeaderFault::alone);
-    lose(3, LeaderFault::paused);
-    lose(5, LeaderFault::alone);
-    lose(5, LeaderFault::with_a_follower);
+    lose(/*size=*/3, LeaderFault::alone);
+    lose(/*size=*/3, LeaderFault::paused);
+    lose(/*size=*/5, LeaderFault::alone);
+    lose(/*size=*/5, LeaderFault::with_a_follower);
     simulate({.options = limited}, read_without_a_quorum, reads);
   }
 }
@@ -84,7 +87,7 @@ GRADED_TEST(Reads, AFormerLeaderDoesNotAnswer, 2,
 /// 2. The other servers elect a new leader and commit a command.
 /// 3. We keep reading at the old leader until the late messages have arrived.
 void confirm_late(World& world, Reads reads, bool duplicates) {
-  Cluster cluster(world, 3, with_reads(reads));
+  Cluster cluster(world, /*size=*/3, with_reads(reads));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
@@ -97,8 +100,8 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   } else {
     world.delay(to_old, late);
   }
-  reader.read_for(old, 60ms, 300ms);
-  if (duplicates) reader.read_for(cluster.others({old}).front(), 60ms, 300ms);
+  reader.read_for(old, /*every=*/60ms, /*time=*/300ms);
+  if (duplicates) reader.read_for(cluster.others({old}).front(), /*every=*/60ms, /*time=*/300ms);
   is_early = false;
   const Duration end = world.now() + late + 3s;
 
@@ -106,7 +109,7 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   for (const NodeId id : others) world.cut_one_way(old, id);
   world.drop(sent_to(old));  // messages in flight still arrive
   cluster.expect_progress(others);
-  reader.read_for(old, 2s, end - world.now());
+  reader.read_for(old, /*every=*/2s, end - world.now());
 
   world.heal();
   cluster.connect_all();
@@ -125,7 +128,7 @@ GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
 
 /// Elects a leader that stores the last committed entry without knowing that it is committed.
 void elect_with_a_stale_commit_index(World& world, Reads reads) {
-  Cluster cluster(world, 3, with_reads(reads));
+  Cluster cluster(world, /*size=*/3, with_reads(reads));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_stable_leader();
   const NodeId next = cluster.others({old}).front();
@@ -144,7 +147,7 @@ void elect_with_a_stale_commit_index(World& world, Reads reads) {
   EXPECT_EQ(cluster.wait_for_leader({next, behind}), next)
       << name(behind) << " must not win, because its log is shorter (4a.5)";
 
-  reader.read_for(next, 1ms, 200ms);
+  reader.read_for(next, /*every=*/1ms, /*time=*/200ms);
   reader.expect_read({next, behind});
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -162,11 +165,11 @@ GRADED_TEST(Reads, RandomFaults, 2,
             "a read sees everything committed before it, despite crashes, pauses, "
             "partitions and clock drift (4e.1 to 4e.5)") {
   grading::expect_marks({"a new leader gets a read", "a stale leader gets a read"});
-  simulate_with_nemesis({.config = with_reads(Reads::index, 100'000),
+  simulate_with_nemesis({.config = with_reads(Reads::index, /*max_drift_ppm=*/100'000),
                          .extra = {ExtraRule::refused_reads},
                          .runs = 20,
                          .drawn_runs = 12});
-  simulate_with_nemesis({.config = with_reads(Reads::lease, 100'000),
+  simulate_with_nemesis({.config = with_reads(Reads::lease, /*max_drift_ppm=*/100'000),
                          .extra = {ExtraRule::refused_reads},
                          .runs = 50,
                          .rotating_runs = 20,

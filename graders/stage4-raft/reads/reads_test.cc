@@ -12,6 +12,9 @@
 namespace octet::raft::grader {
 namespace {
 
+/// Time limit for a response from a connected cluster, which is ample even for a failover.
+constexpr Duration response_limit = 5s;
+
 bool have_ended(const Reader& reader, const std::vector<Reader::Request>& requests) {
   return std::ranges::all_of(requests, [&](const auto& each) { return reader.has_ended(each); });
 }
@@ -21,25 +24,31 @@ void read_under_faults(World& world, std::size_t size, Reads reads) {
   Cluster cluster(world, size, with_reads(reads));
   Reader reader(world, cluster);
 
+  // 1. Read at every server, both before and after the first election.
   std::vector<Reader::Request> early;
   for (const NodeId id : cluster.servers()) early.push_back(reader.read(id));
   const NodeId leader = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
-  EXPECT_TRUE(world.run_until([&] { return have_ended(reader, early); }, 5s))
+  EXPECT_TRUE(world.run_until([&] { return have_ended(reader, early); }, response_limit))
       << "some reads before the first election got no answer, although no message was lost (4e.5)";
 
   for (const NodeId id : cluster.servers()) {
     const auto requests = reader.read_many(id, 5);
-    EXPECT_TRUE(world.run_until([&] { return have_ended(reader, requests); }, 5s))
+    EXPECT_TRUE(world.run_until([&] { return have_ended(reader, requests); }, response_limit))
         << "some reads at " << name(id) << " got no answer, although no message was lost (4e.5)";
   }
 
+  // 2. Crash followers, starting with the last, until a bare majority is left.
   const auto others = cluster.others({leader});
-  for (std::size_t up = size; up > cluster.majority(); --up) world.crash(others[up - 2]);
+  for (std::size_t up = size; up > cluster.majority(); --up) {
+    const std::size_t followers_up = up - 1;
+    world.crash(others[followers_up - 1]);
+  }
   std::vector<NodeId> rest = cluster.servers();
   std::erase_if(rest, [&](NodeId id) { return !world.is_up(id); });
   reader.expect_read(rest);
 
+  // 3. Briefly lose the leader's requests, and then the replies.
   const NodeId last = cluster.wait_for_stable_leader(rest);
   cluster.expect_progress(rest);
   for (const sim::Filter& lost : {sent_by(last), sent_to(last)}) {
@@ -51,7 +60,7 @@ void read_under_faults(World& world, std::size_t size, Reads reads) {
     const auto is_over = [&] {
       return reader.is_answered(request) || cluster.leaders({last}).empty();
     };
-    EXPECT_TRUE(world.run_until(is_over, 5s))
+    EXPECT_TRUE(world.run_until(is_over, response_limit))
         << name(last)
         << " still leads, but does not serve a read after messages were lost for 50 ms (4e.5)";
   }
@@ -68,7 +77,7 @@ std::uint64_t entries_and_records(const World& world, const Cluster& cluster) {
 
 /// Measures the cost of 100 simultaneous reads followed by 100 sequential ones.
 void read_in_bulk(World& world, Reads reads) {
-  Cluster cluster(world, 5, with_reads(reads));
+  Cluster cluster(world, /*size=*/5, with_reads(reads));
   Reader reader(world, cluster);
   reader.expect_read(cluster.servers());
   const NodeId leader = cluster.wait_for_stable_leader();
@@ -88,7 +97,7 @@ void read_in_bulk(World& world, Reads reads) {
 
   for (std::uint64_t i = 0; i < count; ++i) {
     const auto request = reader.read(leader);
-    EXPECT_TRUE(world.run_until([&] { return reader.is_answered(request); }, 5s))
+    EXPECT_TRUE(world.run_until([&] { return reader.is_answered(request); }, response_limit))
         << name(leader) << " does not answer a read, although it reaches all servers (4e.5)";
   }
 
@@ -128,7 +137,8 @@ GRADED_TEST(
     "a leader answers any number of concurrent reads up to max_waiting_reads (4e.5, 4e.6)") {
   grading::simulate_untraced(limited, [](World& world) {
     constexpr std::size_t count = 2'000;
-    Cluster cluster(world, 2, {.servers = {}, .reads = Reads::index, .max_waiting_reads = count});
+    Cluster cluster(world, /*size=*/2,
+                    {.servers = {}, .reads = Reads::index, .max_waiting_reads = count});
     Reader reader(world, cluster);
     const NodeId leader = cluster.wait_for_committing_leader();
     reader.read_many(leader, count);
@@ -144,7 +154,7 @@ GRADED_TEST(
 void flood_with_reads(World& world, bool hears_the_follower) {
   Config config = with_reads(Reads::index);
   config.max_waiting_reads = 5;
-  Cluster cluster(world, 5, config);
+  Cluster cluster(world, /*size=*/5, config);
   Reader reader(world, cluster);
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();

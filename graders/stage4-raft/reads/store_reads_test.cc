@@ -12,7 +12,8 @@ std::size_t entries_at(const KvCluster& cluster, NodeId server) {
 
 /// Without any client write after the crash, the new leader has to commit a no-op before reading.
 void only_read_after_a_crash(World& world, Reads reads) {
-  KvCluster cluster(world, 3, 1, with_reads(reads, 100'000));
+  KvCluster cluster(world, /*servers=*/3, /*clients=*/1,
+                    with_reads(reads, /*max_drift_ppm=*/100'000));
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", "a"});
   world.crash(cluster.wait_for_leader());
@@ -25,7 +26,7 @@ GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
   for (const Reads reads : read_modes) {
     for (const std::size_t size : {1U, 3U}) {
       simulate({.options = limited}, [=](World& world) {
-        KvCluster cluster(world, size, 2, with_reads(reads, 100'000));
+        KvCluster cluster(world, size, /*clients=*/2, with_reads(reads, /*max_drift_ppm=*/100'000));
         const NodeId client = cluster.clients().front();
         std::string written;
         for (int i = 0; i < 5; ++i) {
@@ -62,7 +63,8 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
             "index (4e.3)") {
   for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
-      KvCluster cluster(world, 3, 2, with_reads(reads, 100'000));
+      KvCluster cluster(world, /*servers=*/3, /*clients=*/2,
+                        with_reads(reads, /*max_drift_ppm=*/100'000));
       const NodeId reader = cluster.clients().front();
       const NodeId writer = cluster.clients().back();
       std::string written;

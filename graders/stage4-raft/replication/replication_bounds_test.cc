@@ -17,7 +17,7 @@ constexpr std::uint64_t four_followers = 4;
 GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
             "without proposals, a leader sends small heartbeats and little else (4b.7)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 5);
+    Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
     for (int i = 0; i < 20; ++i)
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
@@ -47,7 +47,7 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
 GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
             "a new leader does not resend entries that its followers already have (4b.7)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 5);
+    Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
     for (int i = 0; i < 100; ++i)
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
@@ -68,7 +68,7 @@ GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
 GRADED_TEST(Replication, ACommandIsSentOnce, 1,
             "each server receives a command about once, in few messages (4b.7)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 5);
+    Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
     constexpr std::uint64_t commands = 30;
     constexpr std::uint64_t size = 1'000;
@@ -124,7 +124,7 @@ GRADED_TEST(
   for (const bool is_down : {true, false}) {
     simulate({.options = limited}, [&](World& world) {
       constexpr std::uint64_t max_bytes = 2'000;
-      Cluster cluster(world, 3, with_max_bytes(max_bytes));
+      Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes));
       const Traffic sent = sent_to_a_slow_follower(world, cluster, is_down);
 
       // These describe the five seconds in sent_to_a_slow_follower().
@@ -155,10 +155,10 @@ void mix_long_and_short_commands(World& world) {
   constexpr std::ptrdiff_t max_bytes = 1'000;
   constexpr std::ptrdiff_t longest = 3'000;
   constexpr std::ptrdiff_t stray = 30;  // bytes outside the commands can happen to equal 'x'
-  Cluster cluster(world, 3, with_max_bytes(max_bytes));
+  Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes));
   const NodeId leader = cluster.wait_for_stable_leader();
 
-  std::ptrdiff_t too_many = 0;
+  std::ptrdiff_t too_many = 0;  // payload of the latest oversized message, if any
   const auto observation = world.observe([&](const Envelope& sent) {
     const std::ptrdiff_t payload_bytes = std::ranges::count(sent.bytes, 'x');
     const bool fits = payload_bytes <= max_bytes + stray;

@@ -12,7 +12,7 @@ GRADED_TEST(Replication, LostEntriesAreResent, 1,
             "a leader resends entries until they are acknowledged, without waiting for another "
             "proposal (4b.6)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     expect_retransmission(world, cluster, cluster.election_bound());
   });
 }
@@ -23,7 +23,7 @@ GRADED_TEST(Replication, AnIsolatedFollowerCatchesUp, 1,
   for (const bool from_the_start : {true, false}) {
     for (const int commands : {1, 40}) {
       simulate({.options = limited, .runs = 2}, [&](World& world) {
-        Cluster cluster(world, 3, with_max_bytes(50));
+        Cluster cluster(world, /*size=*/3, with_max_bytes(50));
         const NodeId away = cluster.servers().back();
         const auto there = cluster.others({away});
         if (!from_the_start) cluster.expect_progress();
@@ -71,7 +71,7 @@ struct Conflict {
 /// 3. We elect a fresh leader, which has to search for the point where the logs diverge.
 void repair_logs(World& world, const Conflict& conflict) {
   const auto [terms, entries_each, max_heartbeats] = conflict;
-  Cluster cluster(world, 5);
+  Cluster cluster(world, /*size=*/5);
   cluster.expect_progress();
   const auto others = cluster.others({cluster.wait_for_stable_leader()});
   const std::vector<NodeId> pair = {others[0], others[2]};

@@ -19,7 +19,7 @@ std::vector<NodeId> leader_first(const Cluster& cluster, NodeId leader) {
 /// 3. The old leader rejoins.
 void rejoin_with_uncommitted_entries(World& world, std::size_t new_commands,
                                      bool with_a_new_leader) {
-  Cluster cluster(world, 3, with_max_bytes(50));
+  Cluster cluster(world, /*size=*/3, with_max_bytes(50));
   const NodeId old = cluster.wait_for_stable_leader();
   const auto others = cluster.others({old});
   cluster.propose_many(old, 20);
@@ -59,7 +59,7 @@ GRADED_TEST(Replication, AnOldLeaderReturns, 1,
 /// Isolates s[1] while leadership passes from s[0] to s[4] and back. On rejoining, s[1] sees the
 /// same leader as before, although that leader's log has been overwritten in between.
 void miss_a_term(World& world) {
-  Cluster cluster(world, 5, with_max_bytes(10));
+  Cluster cluster(world, /*size=*/5, with_max_bytes(10));
   const auto s = leader_first(cluster, cluster.wait_for_committing_leader());
   cluster.expect_progress();
 
@@ -104,7 +104,7 @@ void set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
 }
 
 void overwrite_an_entry_on_a_majority(World& world) {
-  Cluster cluster(world, 5, with_max_bytes(10));
+  Cluster cluster(world, /*size=*/5, with_max_bytes(10));
   const auto s = leader_first(cluster, cluster.wait_for_stable_leader());
   set_up_figure_8(cluster, s);
 

@@ -10,7 +10,7 @@ namespace {
 GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
             "a delayed request removes no entries that a newer request has added (4b.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId reachable = cluster.others({leader}).front();
     cluster.connect({{leader, reachable}});

@@ -17,6 +17,7 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
       const NodeId leader = cluster.wait_for_committing_leader();
       const std::size_t before = cluster.committed().size();
 
+      // Leave the leader with the largest possible minority.
       std::vector<NodeId> minority = {leader};
       for (const NodeId id : cluster.others({leader})) {
         if (minority.size() < size / 2) minority.push_back(id);
@@ -42,7 +43,7 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
             "a leader counts a follower only for entries that the follower has acknowledged "
             "(4b.5)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId reachable = cluster.others({leader}).front();
     cluster.connect({{leader, reachable}});
@@ -73,7 +74,7 @@ GRADED_TEST(Replication, AProposalBeforeTheFirstElection, 1,
             "a proposal that arrives before there is a leader is either rejected once or committed "
             "(4b.8)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3);
+    Cluster cluster(world, /*size=*/3);
     std::vector<std::string> commands;
     for (const NodeId id : cluster.servers()) commands.push_back(cluster.propose(id));
 

@@ -32,17 +32,17 @@ Script lead_twice() {
   const NodeId one = servers[0];
   const NodeId two = servers[1];
   const NodeId five = servers[4];
-  Script script(5, {proposal(one, "a"), proposal(one, "b"), proposal(one, "c"), proposal(five, "d"),
-                    proposal(one, "e")});
+  Script script(/*size=*/5, {proposal(one, "a"), proposal(one, "b"), proposal(one, "c"),
+                             proposal(five, "d"), proposal(one, "e")});
 
-  script.until("a server is a candidate", rules::campaign, 1, campaigns_in(one, 1))
-      .until("it leads", rules::election, 1, leads_in(one, 1))
+  script.until("a server is a candidate", rules::campaign, /*last_term=*/1, campaigns_in(one, 1))
+      .until("it leads", rules::election, /*last_term=*/1, leads_in(one, 1))
       .lose_all()
-      .until("it accepts commands", rules::append, 1,
+      .until("it accepts commands", rules::append, /*last_term=*/1,
              [=](const Snapshot& at) { return has_in_log(at, one, "c"); })
       .lose_all()
       .until("a follower gets the commands whose first requests were lost, and replies",
-             rules::repeat, 1,
+             rules::repeat, /*last_term=*/1,
              [=](const Snapshot& at) {
                // Rule out runs that trigger the resend by proposing "e", which we need later.
                return has_in_log(at, two, "c") && is_in_flight_from(at, two) &&
@@ -51,20 +51,26 @@ Script lead_twice() {
       .lose_all_but(two, one)
       .crash(two);
 
-  script.until("a second server is a candidate", rules::campaign, 2, campaigns_in(five, 2))
-      .until("two servers have its request", rules::vote, 2, has_two_followers(five, 2))
-      .until("the second server leads", rules::election, 2, leads_in(five, 2))
+  script
+      .until("a second server is a candidate", rules::campaign, /*last_term=*/2,
+             campaigns_in(five, 2))
+      .until("two servers have its request", rules::vote, /*last_term=*/2,
+             has_two_followers(five, 2))
+      .until("the second server leads", rules::election, /*last_term=*/2, leads_in(five, 2))
       .lose_all_but(two, one)
-      .until("the first leader has the entry of the second one", rules::repair, 2,
+      .until("the first leader has the entry of the second one", rules::repair, /*last_term=*/2,
              [=](const Snapshot& at) { return has_in_log(at, one, "d"); })
       .lose_all_but(two, one)
       .crash(five);
 
-  script.until("the first leader is a candidate again", rules::campaign, 3, campaigns_in(one, 3))
-      .until("two servers have its new request", rules::vote, 3, has_two_followers(one, 3))
-      .until("the first leader leads again", rules::election, 3, leads_in(one, 3))
+  script
+      .until("the first leader is a candidate again", rules::campaign, /*last_term=*/3,
+             campaigns_in(one, 3))
+      .until("two servers have its new request", rules::vote, /*last_term=*/3,
+             has_two_followers(one, 3))
+      .until("the first leader leads again", rules::election, /*last_term=*/3, leads_in(one, 3))
       .lose_all_but(two, one)
-      .until("it accepts a command", rules::append, 3, [=](const Snapshot& at) {
+      .until("it accepts a command", rules::append, /*last_term=*/3, [=](const Snapshot& at) {
         return has_in_log(at, one, "e") && is_in_flight_from(at, two);
       });
   return script;
@@ -86,24 +92,24 @@ Script delay_a_request() {
            });
   };
 
-  Script script(3, {proposal(one, "old"), proposal(two, "lost"), proposal(one, "new")},
+  Script script(/*size=*/3, {proposal(one, "old"), proposal(two, "lost"), proposal(one, "new")},
                 with_max_bytes(1));
-  script.until("a server leads", rules::election, 1, leads_in(one, 1))
-      .until("it commits a command", rules::commit, 1,
+  script.until("a server leads", rules::election, /*last_term=*/1, leads_in(one, 1))
+      .until("it commits a command", rules::commit, /*last_term=*/1,
              [=](const Snapshot& at) {
                return count_committed(at, one) == 1 && has_in_log(at, two, "old") &&
                       !has_in_log(at, one, "new");
              })
       .lose_all()
-      .until("it sends a heartbeat", rules::heartbeat, 1, is_sending)
+      .until("it sends a heartbeat", rules::heartbeat, /*last_term=*/1, is_sending)
       .lose_all_but(one, two)
-      .until("a second server leads", rules::election, 2, leads_in(two, 2))
-      .until("the first one steps down", rules::vote, 2,
+      .until("a second server leads", rules::election, /*last_term=*/2, leads_in(two, 2))
+      .until("the first one steps down", rules::vote, /*last_term=*/2,
              [=](const Snapshot& at) { return is_follower_in(at, one, 2); })
-      .until("the second one accepts a command", rules::append, 2,
+      .until("the second one accepts a command", rules::append, /*last_term=*/2,
              [=](const Snapshot& at) { return has_in_log(at, two, "lost"); })
       .lose_all_but(one, two)
-      .until("the first server leads again", rules::election, 3, leads_in(one, 3));
+      .until("the first server leads again", rules::election, /*last_term=*/3, leads_in(one, 3));
   return script;
 }
 
@@ -112,21 +118,22 @@ GRADED_TEST(Replication, ModelCheck, 1,
             "at one index (4b.4, 4b.5)") {
   const NodeId first = servers_of_size(3)[0];
   const NodeId second = servers_of_size(3)[1];
-  Script script(3, {proposal(first, "x"), proposal(second, "y")});
-  script.until("a server leads", rules::election, 1, leads_in(first, 1))
-      .until("it commits a command", rules::commit, 1,
+  Script script(/*size=*/3, {proposal(first, "x"), proposal(second, "y")});
+  script.until("a server leads", rules::election, /*last_term=*/1, leads_in(first, 1))
+      .until("it commits a command", rules::commit, /*last_term=*/1,
              [=](const Snapshot& at) { return count_committed(at, first) == 1; })
-      .until("another leads", rules::election, 2, leads_in(second, 2));
+      .until("another leads", rules::election, /*last_term=*/2, leads_in(second, 2));
 
-  model_checker::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(/*last_term=*/2);
   model.max_duplicates = 1;
   model.goal("both commands are committed",
              [=](const Snapshot& at) { return count_committed(at, second) == 2; });
-  check_model(model, 100'000, rules::commit);
+  check_model(model, /*max_states=*/100'000, rules::commit);
 
-  check_model(
-      delay_a_request().from_here(3).invariant("committed entries stay", committed_without_quorum),
-      20'000, rules::commit);
+  check_model(delay_a_request()
+                  .from_here(/*last_term=*/3)
+                  .invariant("committed entries stay", committed_without_quorum),
+              /*max_states=*/20'000, rules::commit);
 }
 
 GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
@@ -146,7 +153,7 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
   const NodeId three = script.servers()[2];
   const NodeId four = script.servers()[3];
 
-  model_checker::Model model = script.from_here(3);
+  model_checker::Model model = script.from_here(/*last_term=*/3);
   model.max_duplicates = 1;
 
   // `two` and `five` are down, so "e" needs `three` and `four` for a majority.
@@ -162,7 +169,7 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
         return !is_in_flight_from(at, two) && is_leader_in(at, one, 3) && !has_committed_e(at);
       });
   model.goal("the command is committed", has_committed_e);
-  check_model(model, 200'000, rules::commit);
+  check_model(model, /*max_states=*/200'000, rules::commit);
 }
 
 }  // namespace

@@ -42,7 +42,7 @@ GRADED_TEST(
     Replication, CommandsAreBytes, 1,
     "a command may be any sequence of bytes, and proposing it again appends another entry (4b.8)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3, with_max_bytes(1'000));
+    Cluster cluster(world, /*size=*/3, with_max_bytes(1'000));
 
     std::string every_byte;
     for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);

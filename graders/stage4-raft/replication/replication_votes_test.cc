@@ -8,7 +8,7 @@ namespace {
 /// Holds an election between a server with many uncommitted entries from an old term and a server
 /// with fewer entries that were committed in a newer term.
 void elect_from_a_long_and_a_new_log(World& world) {
-  Cluster cluster(world, 3);
+  Cluster cluster(world, /*size=*/3);
   const NodeId old = cluster.wait_for_committing_leader();
 
   world.isolate(old);
@@ -38,7 +38,7 @@ GRADED_TEST(Replication, TheNewerLogWins, 1,
 /// Holds an election between a server that is missing committed entries and one that stores them.
 /// `knows_it` selects whether the latter has learned of the commit.
 void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
-  Cluster cluster(world, 3);
+  Cluster cluster(world, /*size=*/3);
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId behind = cluster.others({leader}).front();
   const NodeId ahead = cluster.others({leader, behind}).front();

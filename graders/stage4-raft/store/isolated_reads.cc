@@ -25,7 +25,7 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
 
   cluster.execute(writer, Append{"x", "."});
   const std::size_t call = cluster.call(reader, Get{"x"});
-  world.run_for(3s);
+  world.run_for(3s);  // ample time for the isolated server to answer with a stale value
   world.heal();
 
   const Result read = read_beside_writes(world, cluster, call);
@@ -36,7 +36,7 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
 }  // namespace
 
 void read_at_isolated_servers(World& world, raft::Reads reads) {
-  KvCluster cluster(world, 3, 2, with_reads(reads));
+  KvCluster cluster(world, /*servers=*/3, /*clients=*/2, with_reads(reads));
   for (int round = 0; round < 3; ++round) {
     const NodeId leader = cluster.wait_for_leader();
     cluster.execute(cluster.clients().front(), Append{"x", "a"});

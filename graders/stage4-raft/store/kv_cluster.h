@@ -91,8 +91,12 @@ class KvCluster {
     expect_result(client, Get{key}, Value{expected});
   }
 
-  /// Crashes and restarts the client.
-  void restart(NodeId client) { world_.run_for(0ms).crash(client).restart(client); }
+  /// Crashes and restarts the client, after letting it handle any events that are already due.
+  void restart(NodeId client) {
+    world_.run_for(0ms);
+    world_.crash(client);
+    world_.restart(client);
+  }
 
   /// Restarts a crashed server and, for a diskless protocol, waits for recovery to finish.
   void recover(NodeId server);

@@ -46,15 +46,18 @@ class RandomCalls {
       cluster_.wait_for_end(call);
     }
 
-    for (std::uint64_t key = 0; key < first_key() + 2; ++key) {
+    for (std::uint64_t key = 0; key < first_key() + keys_in_window; ++key) {
       cluster_.get(cluster_.clients().front(), std::to_string(key));
     }
   }
 
  private:
-  std::uint64_t first_key() const { return calls_ / 12; }
+  static constexpr std::uint64_t keys_in_window = 2;
+  static constexpr std::uint64_t calls_per_slide = 12;
+
+  std::uint64_t first_key() const { return calls_ / calls_per_slide; }
   std::string draw_key(Random& random) const {
-    return std::to_string(first_key() + random.below(2));
+    return std::to_string(first_key() + random.below(keys_in_window));
   }
   std::string new_value() const { return fmt::format("{},", calls_); }
 
@@ -123,6 +126,7 @@ KvCluster draw_store(World& world, raft::Reads reads, Random& draws) {
 void add_clients(KvCluster& cluster, std::size_t max_bytes, Random& draws) {
   const Duration timeout = cluster.raft().election_timeout;
   for (auto left = 2 + draws.below(3); left > 0; --left) {
+    // Dividing by 7 and by 5 keeps the client's timers out of step with the servers'.
     const Duration soon = timeout * one_of<int>(draws, {5, 9, 17, 40}) / 7;
     const bool gives_up = !cluster.clients().empty() && !one_in(draws, 3);
     cluster.add_client({.servers = {},
@@ -258,8 +262,11 @@ void run_drawn_store(World& world, const StoreRuns& options) {
   Random draws(world.seed(), "configuration");
   grading::DrawnWorkload workload(world.seed(), {.age = 200, .burst = 8, .keys = 15, .bytes = 500});
   KvCluster cluster = draw_store(world, options.reads, draws);
-  add_clients(cluster, checks_limits(cluster) ? 20 + 2 * workload.magnitudes().bytes : 1'000'000,
-              draws);
+
+  // The tight limit is near the size of a Cas with two long values, and no call reaches the other.
+  const std::size_t tight_limit = 20 + 2 * workload.magnitudes().bytes;
+  constexpr std::size_t loose_limit = 1'000'000;
+  add_clients(cluster, checks_limits(cluster) ? tight_limit : loose_limit, draws);
 
   DrawnCalls calls(cluster, workload);
   grading::Nemesis nemesis = nemesis_of(world, cluster, options.faults);

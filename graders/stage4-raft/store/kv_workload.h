@@ -17,7 +17,8 @@ struct IssuedCall {
 class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
  public:
   explicit KvWorkload(grading::Random random)
-      : Workload({11, 12, 13, 14, 15}, {71, 72, 73}, "4d.6", random), random_(random) {}
+      : Workload(/*servers=*/{11, 12, 13, 14, 15}, /*clients=*/{71, 72, 73}, "4d.6", random),
+        random_(random) {}
 
  private:
   bool is_client(NodeId id) const { return id >= clients().front(); }
@@ -32,7 +33,9 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
   }
 
   void on_start(NodeId id) override {
-    for (int i = 0; i < 4 && is_client(id); ++i) invoke(id, new_caller(id));
+    if (!is_client(id)) return;
+    constexpr int calls_in_flight = 4;
+    for (int i = 0; i < calls_in_flight; ++i) invoke(id, new_caller(id));
   }
 
   bool on_end(NodeId client, std::size_t call, const ClientOutput& output) override {
@@ -46,7 +49,9 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
       if (const auto* got = std::get_if<Value>(&done->result))
         seen_[history_.key(call)] = got->value;
     }
+
     if (std::holds_alternative<Failed>(output)) history_.fail(call);
+
     // An Unknown call can take effect at any later time, so it stays open in the history and we
     // continue under a new caller id.
     invoke(client, std::holds_alternative<Unknown>(output) ? new_caller(client) : caller);
@@ -66,6 +71,7 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
     }
   }
 
+  /// Numbers the callers of client 71 as 71001, 71002 and so on.
   std::uint64_t new_caller(NodeId client) { return client.value * 1'000UL + ++callers_[client]; }
 
   void invoke(NodeId client, std::uint64_t caller) {

@@ -75,13 +75,13 @@ const grading::NamedModel store_with_one_client(
     "4d", "one",
     "A client appends to x and then reads it. Lose the reply to its Append, and let it retry, "
     "at the same leader or at a new one.",
-    [] { return store_model(1); });
+    [] { return store_model(/*client_count=*/1); });
 
 const grading::NamedModel store_with_two_clients(
     "4d", "two",
     "Two clients each append to x and then read it. Let two leaders put their calls at the same "
     "index, and see which client gets a reply.",
-    [] { return store_model(2); });
+    [] { return store_model(/*client_count=*/2); });
 
 }  // namespace
 

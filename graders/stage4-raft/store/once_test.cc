@@ -40,18 +40,20 @@ std::size_t call_without_answer(World& world, KvCluster& cluster, const Operatio
 GRADED_TEST(Once, ALostReply, 2,
             "a call takes effect once, even if its reply is lost and the client retries (4d.2)") {
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 3, 1);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
 
+    // 1. The client retries an Append for two seconds, which must not append again.
     const NodeId leader = cluster.wait_for_leader();
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
-    world.jump_clock(leader, 24h);
+    world.jump_clock(leader, 24h);  // would expire a session that depends on the wall clock
     world.run_for(2s);
     world.heal();
     cluster.wait_until_done(call);
     cluster.expect_value(client, "x", "ab");
 
+    // 2. It retries a Cas, which would find the wrong value if it were executed again.
     const std::size_t swap = call_without_answer(world, cluster, Cas{"x", "ab", "c"}, "c");
     world.run_for(2s);
     world.heal();
@@ -71,7 +73,7 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
             "a delayed duplicate of a request has no effect, even after many later calls from the "
             "same client (4d.2)") {
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 3, 1);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
 
@@ -88,7 +90,7 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
 GRADED_TEST(Once, ADuplicateHoursLater, 1,
             "a duplicate of a request has no effect, even if it arrives hours later (4d.2)") {
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 3, 2, with_long_timeouts());
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/2, with_long_timeouts());
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
 
@@ -106,7 +108,7 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
             "other clients (4d.2)") {
   if (ScopedAlgorithm::algorithm() != consensus::Algorithm::raft) return;  // 4j to 4l skip this
   grading::simulate_untraced(limited, [](World& world) {
-    KvCluster cluster(world, 1, 1, with_long_timeouts());
+    KvCluster cluster(world, /*servers=*/1, /*clients=*/1, with_long_timeouts());
     const NodeId server = cluster.wait_for_leader();
 
     world.duplicate(sent_by(cluster.clients().front()), 20h);
@@ -133,7 +135,7 @@ GRADED_TEST(Once, RetryAtANewLeader, 3,
             "at the new one (4d.3)") {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [=](World& world) {
-      KvCluster cluster(world, size, 2);
+      KvCluster cluster(world, size, /*clients=*/2);
       const NodeId client = cluster.clients().front();
       std::string written;
       for (int round = 0; round < 3; ++round) {
@@ -157,7 +159,7 @@ GRADED_TEST(Once, AllServersRestart, 1,
             "a call takes effect once, even if all servers restart before the client "
             "retries (4d.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    KvCluster cluster(world, 3, 1);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
 
@@ -179,7 +181,7 @@ GRADED_TEST(Once, AClientRestarts, 1,
             "again (4d.3)") {
   // We replay requests from before the restart, and set the wall clock back between incarnations.
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    KvCluster cluster(world, 3, 1);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     world.jump_clock(client, 2h);
     cluster.restart(client);
@@ -202,7 +204,7 @@ GRADED_TEST(Once, AClientCrashesDuringItsFirstCall, 1,
             "sending its first request (4d.3)") {
   // The client crashes right after its first call, before its disk has written anything.
   simulate({.options = limited, .runs = 20}, [](World& world) {
-    KvCluster cluster(world, 1, 1);
+    KvCluster cluster(world, /*servers=*/1, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
 
@@ -227,7 +229,7 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
   for (const Operation& operation : {Operation(Put{"x", "a"}), Operation(Cas{"x", "b", "a"})}) {
     for (const bool restarts : {false, true}) {
       simulate({.options = limited}, [&](World& world) {
-        KvCluster cluster(world, 3, 2);
+        KvCluster cluster(world, /*servers=*/3, /*clients=*/2);
         const NodeId client = cluster.clients().front();
         cluster.wait_for_leader();
 
@@ -250,7 +252,7 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
 /// keeps messages in order. With reordering, a correct client could flood the network by resending
 /// all earlier calls whenever a later one completes.
 void lose_many_answers(World& world, int count) {
-  KvCluster cluster(world, 1, 1, {}, 1h);
+  KvCluster cluster(world, /*servers=*/1, /*clients=*/1, /*raft=*/{}, /*request_timeout=*/1h);
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", ""});
 
@@ -268,10 +270,11 @@ GRADED_TEST(Once, ReorderedCalls, 1,
             "all calls that a client has in flight take effect, in whatever order they "
             "arrive (4d.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    KvCluster cluster(world, 3, 1);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", ""});
 
+    // Delay every other request, so that the next one overtakes it.
     auto messages = std::make_shared<int>(0);
     world.delay(
         [=](const Envelope& message) { return message.from == client && (*messages)++ % 2 == 0; },
@@ -294,6 +297,7 @@ GRADED_TEST(Once, ReorderedCalls, 1,
 GRADED_TEST(
     Once, ManyLostReplies, 1,
     "a client gets the original result of every call, however many replies were lost (4d.2)") {
+  // The challenges retest the same store code and can make do with fewer calls.
   const int count =
       ScopedAlgorithm::algorithm() == consensus::Algorithm::raft ? over_a_thousand : 140;
   grading::simulate_untraced(in_order, [=](World& world) { lose_many_answers(world, count); });

@@ -9,7 +9,7 @@ namespace {
 
 /// Drops every request and expects the client to give up at the deadline, neither early nor late.
 void retry_until_the_deadline(World& world, Duration request_timeout) {
-  KvCluster cluster(world, 3, 1, {}, request_timeout);
+  KvCluster cluster(world, /*servers=*/3, /*clients=*/1, /*raft=*/{}, request_timeout);
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", "a"});
 
@@ -31,10 +31,11 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
             "is connected (4d.5, 4d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     constexpr Duration request_timeout = 3s;
-    KvCluster cluster(world, 3, 2, {}, request_timeout);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/2, /*raft=*/{}, request_timeout);
     const NodeId client = cluster.clients().front();
     cluster.execute(client, Put{"x", "a"});
 
+    // The client can reach only the leader, which has lost both followers.
     const NodeId leader = cluster.wait_for_leader();
     world.partition({{leader, client}, {cluster.others(leader).front()}});
     const Duration begin = world.now();
@@ -49,6 +50,7 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
     EXPECT_LE(world.now() - begin, request_timeout)
         << "a call took longer than request_timeout (4d.6)";
 
+    // Either outcome is legal, since the next leader may or may not have the entry.
     world.heal();
     const std::string value = cluster.get(cluster.clients().back(), "x");
     EXPECT_TRUE(value == "a" || value == "ab")
@@ -60,6 +62,7 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
 GRADED_TEST(Outcomes, UnknownAtTheDeadline, 1,
             "a call that gets no response ends as Unknown when request_timeout expires, neither "
             "early nor late (4d.5, 4d.6)") {
+  // Neither timeout is a multiple of retry_interval, so each expires between two retries.
   for (const Duration request_timeout : {3'050ms, 60'050ms}) {
     simulate({.options = limited}, retry_until_the_deadline, request_timeout);
   }
@@ -70,7 +73,7 @@ GRADED_TEST(
     "a call does not end as Done just because another command was committed at its index (4d.5)") {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
-      KvCluster cluster(world, size, 2);
+      KvCluster cluster(world, size, /*clients=*/2);
       const NodeId one = cluster.clients().front();
       const NodeId other = cluster.clients().back();
       cluster.execute(one, Put{"x", "a"});
@@ -80,16 +83,17 @@ GRADED_TEST(
       cut(world, {leader}, cluster.others(leader));
       cut(world, {one}, cluster.others(leader));
       const std::size_t call = cluster.call(one, Append{"x", "lost"});
-      world.run_for(100ms);
+      world.run_for(100ms);  // lets the request enter the old leader's log
       cluster.wait_for_leader(cluster.others(leader));
       for (int i = 0; i < 5; ++i) cluster.execute(other, Append{"y", "."});
 
       // 2. The old leader applies those entries, and must not report success to its waiting client.
       world.heal();
       cut(world, {one}, cluster.others(leader));
-      world.run_for(3s);
-      cluster.get(other, "x");
+      world.run_for(3s);        // ample time for the successor to repair the old leader's log
+      cluster.get(other, "x");  // if the call ended as Done, this read is not linearizable
 
+      // 3. Once the client can reach the successor, its retry takes effect.
       world.heal();
       cluster.wait_until_done(call);
       cluster.expect_value(other, "x", "alost");
@@ -103,14 +107,14 @@ GRADED_TEST(
 ///    client gives up.
 /// 3. After healing, the next leader commits the entry.
 void refuse_a_replicated_call(World& world, Duration request_timeout) {
-  KvCluster cluster(world, 3, 2, {}, request_timeout);
+  KvCluster cluster(world, /*servers=*/3, /*clients=*/2, /*raft=*/{}, request_timeout);
   const NodeId client = cluster.clients().front();
   cluster.execute(client, Put{"x", "a"});
 
   const NodeId leader = cluster.wait_for_leader();
   for (const NodeId follower : cluster.others(leader)) world.cut_one_way(follower, leader);
   const std::size_t call = cluster.call(client, Append{"x", "b"});
-  world.run_for(200ms);
+  world.run_for(200ms);  // lets the entry reach the followers
 
   for (const NodeId server : cluster.servers()) cut(world, {server}, cluster.others(server));
   cut(world, {client}, {leader});

@@ -1,4 +1,6 @@
+#include <array>
 #include <chrono>
+#include <cstdint>
 #include <vector>
 
 #include "graders/harness/graded_test.h"
@@ -22,16 +24,19 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
   }
 
   const std::vector<NodeId> chosen = sample_nodes(servers, 2 + random.below(3), random);
-  if (round % 6 == 1) {
+  enum class Fault : std::uint8_t { pause, kill, partition };
+  constexpr std::array faults = {Fault::pause, Fault::kill, Fault::partition};
+  const Fault fault = faults[round / 2 % faults.size()];
+  if (fault == Fault::pause) {
     store.processes().pause(chosen);
-  } else if (round % 6 == 3) {
+  } else if (fault == Fault::kill) {
     store.processes().kill(sample_nodes(store.clients(), 1, random));
     store.processes().kill(chosen);
   } else {
     store.processes().cut(chosen, grading::without(servers, chosen));
   }
 
-  store.processes().run_for(350ms);
+  store.processes().run_for(350ms);  // over twice the election timeout in KvWorkload
 }
 
 GRADED_TEST(Processes, KillsPausesAndPartitions, 1,

@@ -9,7 +9,7 @@ GRADED_TEST(
     "a client finds the leader, no matter which server leads and which one is down (4d.6)") {
   for (const std::size_t size : {3U, 4U, 5U}) {
     simulate({.options = limited}, [=](World& world) {
-      KvCluster cluster(world, size, 2);
+      KvCluster cluster(world, size, /*clients=*/2);
       world.run_for(1ms);  // let the servers' startup records become durable
       std::string written;
 
@@ -30,7 +30,7 @@ GRADED_TEST(Store, LeaderFailover, 1,
             "calls complete after the leader has lost its majority, even if a follower still "
             "redirects clients to it (4d.6)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    KvCluster cluster(world, 5, 1);
+    KvCluster cluster(world, /*servers=*/5, /*clients=*/1);
     const NodeId client = cluster.clients().front();
     for (std::size_t i = 0; i < 4; ++i) {
       cluster.execute(client, Append{"x", "."});
@@ -50,7 +50,7 @@ GRADED_TEST(
     Store, AnOverwrittenCallIsProposedAgain, 1,
     "a re-elected leader proposes a retried call again if its first entry was overwritten (4d.6)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    KvCluster cluster(world, 3, 2);
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/2);
     const NodeId client = cluster.clients().front();
     const NodeId other = cluster.clients().back();
     cluster.execute(client, Put{"x", "a"});

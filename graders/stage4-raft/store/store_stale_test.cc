@@ -17,7 +17,7 @@ GRADED_TEST(Store, NoWriteIsJudgedByStaleState, 1,
   for (const Operation& operation :
        {Operation(Put{"x", "old"}), Operation(Cas{"x", "new", "old"})}) {
     simulate({.options = limited}, [&](World& world) {
-      KvCluster cluster(world, 3, 2);
+      KvCluster cluster(world, /*servers=*/3, /*clients=*/2);
       const NodeId client = cluster.clients().front();
       const NodeId other = cluster.clients().back();
       cluster.execute(client, Put{"x", "old"});

@@ -16,7 +16,7 @@ GRADED_TEST(Store, SequentialCalls, 2,
             "values (4d.1)") {
   for (const std::size_t size : {1U, 3U}) {
     simulate({.options = limited}, [=](World& world) {
-      KvCluster cluster(world, size, 1);
+      KvCluster cluster(world, size, /*clients=*/1);
       const NodeId client = cluster.clients().front();
 
       for (const std::string& key : {std::string("x"), binary, std::string()}) {
@@ -34,6 +34,7 @@ GRADED_TEST(Store, SequentialCalls, 2,
         cluster.expect_value(client, key, "c");
       }
 
+      // Each of these leaves its key empty, so none of them may leave a trace in the View.
       cluster.execute(client, Put{"x", ""});
       cluster.execute(client, Append{"y", ""});
       cluster.execute(client, Cas{"", "c", ""});
@@ -53,7 +54,7 @@ GRADED_TEST(Store, LongValues, 1,
             "effect (4d.7)") {
   simulate({.options = limited}, [](World& world) {
     constexpr std::size_t max_bytes = 70'002;
-    KvCluster cluster(world, 3, 0, with_max_bytes(1'000));
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/0, with_max_bytes(1'000));
     const NodeId client =
         cluster.add_client({.servers = {}, .request_timeout = 1min, .max_bytes = max_bytes});
 
@@ -61,12 +62,14 @@ GRADED_TEST(Store, LongValues, 1,
     cluster.execute(client, Put{"x", longer});
     cluster.expect_value(client, "x", longer);
 
+    // Counting the key, the Put and the Cas below have exactly max_bytes.
     const std::string longest(max_bytes - 1, 'm');
     cluster.execute(client, Put{"y", longest});
     cluster.execute(client, Append{"y", longer});  // the limit is on operations, not stored values
     const std::string half(max_bytes / 2, 'n');
     cluster.execute(client, Cas{"", half, half});
 
+    // Each of these is one byte too long.
     const std::vector<Operation> too_long = {Put{"y", half + half}, Append{"y", half + half},
                                              Cas{"y", half, half}, Get{"y" + half + half}};
     for (const Operation& operation : too_long) {
@@ -90,16 +93,18 @@ GRADED_TEST(
   if (ScopedAlgorithm::algorithm() != consensus::Algorithm::raft) return;  // 4j to 4l skip this
   simulate({.options = in_order}, [](World& world) {
     constexpr std::size_t bytes = 100'000;
-    KvCluster cluster(world, 2, 1);
+    KvCluster cluster(world, /*servers=*/2, /*clients=*/1);
     cluster.execute(cluster.clients().front(), Put{"x", "a"});
     const NodeId leader = cluster.wait_for_leader();
 
     const auto traffic = measure(world, cluster.others(leader), leader);
-    for (int i = 0; i < 14; ++i) {
+    constexpr int requests = 14;  // together, they exceed max_message_bytes below
+    for (int i = 0; i < requests; ++i) {
       cluster.call(cluster.clients().front(), Cas{std::to_string(i), "a", std::string(bytes, 'l')});
     }
 
     for (const std::size_t call : cluster.open_calls()) cluster.wait_until_done(call);
+
     // 4d.7 allows a command to be 1 MB longer than its longest request. That is less than twelve
     // requests, to which we add one for the encoding.
     constexpr std::size_t max_message_bytes = 13 * bytes;

@@ -75,7 +75,7 @@ GRADED_TEST(Transfer, ASlowTransferTimesOut, 1,
             "a transfer lasts until its time limit and no longer, even if the target keeps "
             "replying (4g.2)") {
   simulate({.options = limited}, [](World& world) {
-    CheckedCluster cluster(world, 3, with_max_bytes(1), {ExtraRule::transfer});
+    CheckedCluster cluster(world, /*size=*/3, with_max_bytes(1), {ExtraRule::transfer});
     const NodeId leader = cluster.wait_for_committing_leader();
     cluster.propose_many(leader, 250);
 
@@ -85,7 +85,11 @@ GRADED_TEST(Transfer, ASlowTransferTimesOut, 1,
     });
 
     transfer(world, leader, cluster.others({leader}).front());
-    for (const NodeId invalid : {leader, NodeId(1000)}) transfer(world, leader, invalid);
+
+    // Invalid transfers must not disturb the one in progress.
+    constexpr NodeId stranger = 1000;
+    for (const NodeId invalid : {leader, stranger}) transfer(world, leader, invalid);
+
     for (int i = 0; i < 20; ++i) {
       cluster.propose(leader);
       world.run_for(100ms);

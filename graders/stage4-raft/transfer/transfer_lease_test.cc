@@ -11,23 +11,27 @@ namespace {
 
 /// Cuts all of the old leader's links except the outgoing one to the target.
 void isolate_except_to(World& world, NodeId old, NodeId target) {
-  world.isolate(old).heal_one_way(old, target);
+  world.isolate(old);
+  world.heal_one_way(old, target);
 }
 
 /// Isolates the old leader a few milliseconds into a transfer, and keeps reading there.
 void isolate_during_a_transfer(World& world, Cluster& cluster, Reader& reader, Random& random) {
   const NodeId old = cluster.wait_for_stable_leader();
   const NodeId target = cluster.others({old}).front();
-  reader.read_for(old, 5ms, 20ms);
+  reader.read_for(old, /*every=*/5ms, /*time=*/20ms);
 
   const bool lags = cluster.servers().size() > 3;  // makes TimeoutNow wait for an acknowledgment
   if (lags) cluster.propose(old);
   transfer(world, old, target);
-  if (lags) world.run_until([&] { return cluster.view(target).role != Role::follower; }, 200ms);
-  if (!lags) reader.read_during_failover(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
+  if (lags) {
+    world.run_until([&] { return cluster.view(target).role != Role::follower; }, 200ms);
+  } else {
+    reader.read_during_failover(old, /*every=*/2ms, std::chrono::milliseconds(2 * random.below(3)));
+  }
 
   isolate_except_to(world, old, target);
-  reader.read_during_failover(old, 2ms, 500ms);
+  reader.read_during_failover(old, /*every=*/2ms, /*time=*/500ms);
 }
 
 /// Delays messages to the target by 4/3 of an election timeout, so that TimeoutNow arrives after
@@ -39,28 +43,29 @@ void delay_timeout_now(World& world, Cluster& cluster, Reader& reader, Random& r
 
   const Duration late = cluster.config().election_timeout * 4 / 3;
   world.delay(sent_from_to(old, target), late);
-  world.skew_clock(target, -500'000);  // keep it from timing out on its own
+  world.skew_clock(target, half_speed);  // keep it from timing out on its own
   world.run_for(1s);
-  world.skew_clock(target, 0);
+  world.skew_clock(target, normal_speed);
 
-  reader.read_for(old, 5ms, 20ms);
+  reader.read_for(old, /*every=*/5ms, /*time=*/20ms);
   transfer(world, old, target);
-  reader.read_during_failover(old, 2ms, late - std::chrono::milliseconds(1 + random.below(6)));
+  reader.read_during_failover(old, /*every=*/2ms,
+                              late - std::chrono::milliseconds(1 + random.below(6)));
 
   isolate_except_to(world, old, target);
-  reader.read_during_failover(old, 2ms, 500ms);
+  reader.read_during_failover(old, /*every=*/2ms, /*time=*/500ms);
 }
 
 /// Delivers TimeoutNow long after the transfer was aborted.
 void replay_timeout_now(World& world, bool misses_a_command) {
-  Cluster cluster(world, 5, with_reads(Reads::lease));
+  Cluster cluster(world, /*size=*/5, with_reads(Reads::lease));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_committing_leader();
   const NodeId target = cluster.others({old}).front();
   const NodeId away = cluster.others({old}).back();
 
   world.isolate(away);
-  world.skew_clock(target, -500'000);  // half speed, to keep it from timing out
+  world.skew_clock(target, half_speed);  // keep it from timing out
   cluster.expect_progress(cluster.others({away}));
 
   // 1. At 0 s, start a transfer whose TimeoutNow is lost, except for a duplicate due at 5 s.
@@ -82,10 +87,10 @@ void replay_timeout_now(World& world, bool misses_a_command) {
   cluster.propose(old);
   world.run_for(200ms);
   isolate_except_to(world, old, target);
-  reader.read_during_failover(old, 2ms, 500ms);
+  reader.read_during_failover(old, /*every=*/2ms, /*time=*/500ms);
 
   world.heal();
-  world.skew_clock(target, 0);
+  world.skew_clock(target, normal_speed);
   world.run_for(6s);  // until the last duplicate has arrived
   expect_some_transfer(world, cluster);
 }
@@ -141,7 +146,7 @@ GRADED_TEST(Transfer, TheLeaseReturnsInALaterTerm, 1,
             "a server that has transferred its leadership uses a lease again when it leads in a "
             "later term (4g.4)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, 3, with_reads(Reads::lease));
+    Cluster cluster(world, /*size=*/3, with_reads(Reads::lease));
     Reader reader(world, cluster);
     const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId other = cluster.others({leader}).front();

@@ -31,8 +31,8 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
     const NodeId to = others[static_cast<std::size_t>(i) % others.size()];
 
     proposals.propose(leader, 3);
-    proposals.keep_proposing(leader, 2ms, world.now() + 400ms);
-    if (config.reads != Reads::log) reader.keep_reading(5ms, world.now() + 400ms);
+    proposals.keep_proposing(leader, /*every=*/2ms, world.now() + 400ms);
+    if (config.reads != Reads::log) reader.keep_reading(/*every=*/5ms, world.now() + 400ms);
 
     expect_transfer(world, cluster, leader, to);
     const Term term = cluster.view(to).term;
@@ -55,7 +55,7 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
 
 /// Transfers leadership away and straight back, which must not revive the first transfer.
 void transfer_back(World& world, const Config& config) {
-  Cluster cluster(world, 3, config);
+  Cluster cluster(world, /*size=*/3, config);
   const NodeId first = cluster.wait_for_committing_leader();
   const NodeId second = cluster.others({first}).front();
 
@@ -100,13 +100,15 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
   const Term term = cluster.view(leader).term;
   const std::size_t leaders = cluster.figure3().leaders().size();
 
-  world.skew_clock(to, -500'000);  // half speed, to keep it from timing out
+  // 1. The target misses 50 commands.
+  world.skew_clock(to, half_speed);  // keep it from timing out
   world.cut_one_way(leader, to);
   proposals.propose(leader, 50);
   world.run_for(150ms);
   world.heal();
 
-  proposals.keep_proposing(leader, 2ms, world.now() + 6s);
+  // 2. Transfer under load. A transfer may time out before the target catches up, so we retry.
+  proposals.keep_proposing(leader, /*every=*/2ms, world.now() + 6s);
   const auto has_changed = [&] { return cluster.leaders() != std::vector<NodeId>{leader}; };
   for (int i = 0; i < 10 && !has_changed(); ++i) {
     transfer(world, leader, to);
@@ -126,7 +128,7 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders + 1)
       << "another server led before " << name(to) << " (4g.1)";
 
-  world.run_for(6s);
+  world.run_for(6s);  // until the last scheduled proposal
   cluster.expect_progress();
   proposals.expect_ended();
 }

@@ -14,7 +14,7 @@ void recover_beside_an_old_primary(World& world, std::size_t size) {
   VrCluster cluster(world, size);
   const std::vector<NodeId> replicas = cluster.wait_for_a_view();
   std::vector<NodeId> old = {replicas[0]};
-  if (size == 5) old.push_back(replicas[4]);
+  if (size == 5) old.push_back(replicas.back());  // the last in the order of succession
 
   cluster.connect({old, cluster.others(old)});
   cluster.expect_progress(cluster.others(old));
@@ -49,29 +49,34 @@ void leave_and_forget(World& world, VrCluster& cluster, NodeId id, NodeId recipi
 
 /// Makes two replicas in succession forget that they have left a view (Michael et al. 2017).
 void forget_a_view_change(World& world) {
-  VrCluster cluster(world, 3);
+  VrCluster cluster(world, /*size=*/3);
   const std::vector<NodeId> replicas = cluster.wait_for_a_view();
-  const Term view = cluster.status(replicas[0]).term;
+  const NodeId primary = replicas[0];
+  const NodeId backup = replicas[1];
+  const NodeId other_backup = replicas[2];
+  const Term view = cluster.status(primary).term;
 
-  world.cut_one_way(replicas[0], replicas[1]);
-  leave_and_forget(world, cluster, replicas[1], replicas[2], view);
-  leave_and_forget(world, cluster, replicas[2], replicas[1], view);
+  world.cut_one_way(primary, backup);
+  leave_and_forget(world, cluster, backup, other_backup, view);
+  leave_and_forget(world, cluster, other_backup, backup, view);
 
-  world.drop([&](const Envelope& sent) { return sent.from == replicas[1]; });
+  world.drop([&](const Envelope& sent) { return sent.from == backup; });
   world.run_for(3s);
   world.heal();
   cluster.expect_agreement();
 }
 
 /// Variant in which the next primary can learn of the crash only indirectly:
-/// 1. replicas[2] reports a view change to the next primary alone.
+/// 1. `forgetful` reports a view change to the next primary alone.
 /// 2. It crashes and recovers into the old view while the next primary is cut off.
-/// 3. replicas[3], which saw the recovery, also reports. That must not complete a majority.
+/// 3. `witness`, which saw the recovery, also reports. That must not complete a majority.
 void forget_a_view_change_unobserved(World& world) {
-  VrCluster cluster(world, 5);
+  VrCluster cluster(world, /*size=*/5);
   const std::vector<NodeId> replicas = cluster.wait_for_a_view();
   const Term view = cluster.status(replicas[0]).term;
   const NodeId next = replicas[1];
+  const NodeId forgetful = replicas[2];
+  const NodeId witness = replicas[3];
 
   for (const NodeId id : cluster.others({next})) world.cut_one_way(next, id);
   const auto leave_view_unobserved = [&](NodeId id) {
@@ -80,14 +85,14 @@ void forget_a_view_change_unobserved(World& world) {
     world.run_for(10ms);
   };
 
-  leave_view_unobserved(replicas[2]);
-  cluster.restart(replicas[2]);
+  leave_view_unobserved(forgetful);
+  cluster.restart(forgetful);
   cluster.connect({cluster.others({next})});
   world.pause(next);
-  cluster.wait_until_recovered(replicas[2]);
+  cluster.wait_until_recovered(forgetful);
 
-  world.heal_one_way(replicas[3], next);
-  leave_view_unobserved(replicas[3]);
+  world.heal_one_way(witness, next);
+  leave_view_unobserved(witness);
 
   world.resume(next);
   world.run_for(50ms);
@@ -128,18 +133,21 @@ GRADED_TEST(Viewstamped, RecoveryBesideAStalePrimary, 1,
 GRADED_TEST(Viewstamped, RecoveryWaitsForThePrimary, 1,
             "a replica finishes its recovery only after the primary has responded (4k.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    VrCluster cluster(world, 5);
+    VrCluster cluster(world, /*size=*/5);
     const std::vector<NodeId> replicas = cluster.wait_for_a_view();
+    const NodeId primary = replicas[0];
+    const NodeId backup = replicas[1];
+    const NodeId other_backup = replicas[2];
 
-    cluster.connect({{replicas[0], replicas[1]}});
-    cluster.propose(replicas[0]);
+    cluster.connect({{primary, backup}});
+    cluster.propose(primary);
     world.run_for(25ms);
 
-    cluster.restart(replicas[1]);
-    cluster.connect({cluster.others({replicas[0]})});
+    cluster.restart(backup);
+    cluster.connect({cluster.others({primary})});
     world.run_for(50ms);
 
-    cluster.connect({{replicas[0], replicas[2]}});
+    cluster.connect({{primary, other_backup}});
     world.run_for(200ms);
     world.heal();
     cluster.expect_agreement();
@@ -152,23 +160,26 @@ GRADED_TEST(Viewstamped, RecoveryWaitsForThePrimary, 1,
 GRADED_TEST(Viewstamped, StaleRecoveryResponsesAreIgnored, 1,
             "a recovering replica ignores the responses to its earlier recoveries (4k.5)") {
   simulate({.options = in_order}, [](World& world) {
-    VrCluster cluster(world, 3);
+    VrCluster cluster(world, /*size=*/3);
     const std::vector<NodeId> replicas = cluster.wait_for_a_view();
-    const auto is_to_recovering = [&](const Envelope& sent) { return sent.to == replicas[1]; };
+    const NodeId primary = replicas[0];
+    const NodeId backup = replicas[1];
+    const NodeId other_backup = replicas[2];
+    const auto is_to_recovering = [&](const Envelope& sent) { return sent.to == backup; };
 
     const Duration again = world.now() + 2s;
     world.duplicate(is_to_recovering, 2s);
-    cluster.restart(replicas[1]);
-    cluster.wait_until_recovered(replicas[1]);
+    cluster.restart(backup);
+    cluster.wait_until_recovered(backup);
     world.heal();
     world.run_for(again - 100ms - world.now());
 
-    world.cut_one_way(replicas[0], replicas[2]);
-    cluster.propose(replicas[0]);
+    world.cut_one_way(primary, other_backup);
+    cluster.propose(primary);
     world.run_for(50ms);
     world.drop(is_to_recovering);
 
-    cluster.restart(replicas[1]);
+    cluster.restart(backup);
     world.run_for(1s);
     world.heal();
     cluster.expect_agreement();

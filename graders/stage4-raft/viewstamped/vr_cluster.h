@@ -27,8 +27,13 @@ class VrCluster : public CheckedLogCluster {
   /// that primary.
   std::vector<NodeId> wait_for_a_view();
 
-  /// Crashes and restarts a replica.
-  void restart(NodeId id) { world_.run_for(Duration()).crash(id).restart(id); }
+  /// Crashes and restarts a replica, after letting it handle any events that are already due.
+  void restart(NodeId id) {
+    world_.run_for(Duration());
+    world_.crash(id);
+    world_.restart(id);
+  }
+
   /// Runs until the replica has recovered, which requires enough reachable peers to form a
   /// majority.
   void wait_until_recovered(NodeId id);

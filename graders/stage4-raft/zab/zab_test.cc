@@ -47,7 +47,7 @@ GRADED_TEST(Zab, ACrashInEachStep, 1,
 /// Delays every message containing the old leader's last transaction until a later epoch has
 /// started.
 void delay_an_old_history(World& world) {
-  const auto cluster = make_cluster(world, 3, {});
+  const auto cluster = make_cluster(world, /*size=*/3, /*config=*/{});
   const NodeId old = cluster->wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster->others({old});
 

@@ -16,7 +16,9 @@ GRADED_TEST(Resilient, NonBlockingCommit, 2,
             "a transaction ends and releases its locks, whichever server or client crashes at "
             "whichever step (5i.4, 5i.5)") {
   const std::vector<std::function<void(Store&)>> faults = {
+      // The client fails.
       [](Store& store) { store.crash({alice}); }, [](Store& store) { store.restart({alice}); },
+      // Servers fail.
       [](Store& store) {
         store.crash({store.leader_of(servers_of(one)), store.leader_of(servers_of(three))});
       },
@@ -112,7 +114,7 @@ GRADED_TEST(
 
     store.call(bob, append_to_two(store, workload));
     store.call(alice, Transaction{.steps = {workload.append(keys[1]), workload.append(keys[0])}});
-    schedule_calls(store, 30ms, 3s,
+    schedule_calls(store, /*interval=*/30ms, /*time=*/3s,
                    [&](Random& random) { return workload.random_operation(keys, random); });
 
     world.run_for(2s);
@@ -165,8 +167,8 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 2,
         store.wait_for_all();
       }
 
-      store.move(1, four);
-      store.move(1, three);
+      store.move(/*shard=*/1, four);
+      store.move(/*shard=*/1, three);
       store.restart(servers_of(three));
       world.heal();
       world.run_for(delay);
@@ -202,7 +204,7 @@ GRADED_TEST(
 GRADED_TEST(Resilient, RandomFaults, 3,
             "transactions are strictly serializable while shards move, servers crash and messages "
             "are lost (5i.1 to 5i.6)") {
-  with_random_layouts(70, [](Store& store) {
+  with_random_layouts(/*runs=*/70, [](Store& store) {
     ListAppend workload(store);
     std::vector<std::string> keys = {store.key(0, 1), store.key(1, 1)};
     for (std::uint32_t shard = 0; shard < store.map().owners.size(); ++shard) {
@@ -212,7 +214,7 @@ GRADED_TEST(Resilient, RandomFaults, 3,
     workload.finish();
   });
 
-  with_random_layouts(10, [](Store& store) {
+  with_random_layouts(/*runs=*/10, [](Store& store) {
     ListAppend workload(store);
     const grading::DrawnWorkload drawn(store.world().seed(), {.age = 255, .burst = 7, .keys = 63});
     const auto generate = [&](Random& random) {

@@ -51,7 +51,7 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
             "start (5a.1)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {};
-    HeartbeatNodes nodes(world, 3, config, /*absent=*/true);
+    HeartbeatNodes nodes(world, /*size=*/3, config, /*absent=*/true);
     const NodeId absent = nodes.ids().back();
     const Description why = describe("node {} has never sent anything (5a.1)", absent);
 
@@ -78,7 +78,7 @@ GRADED_TEST(Heartbeats, ALongPartitionHeals, 1,
             "one (5a.2, 5a.3)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {};
-    HeartbeatNodes nodes(world, 3, config, /*absent=*/true);
+    HeartbeatNodes nodes(world, /*size=*/3, config, /*absent=*/true);
     const NodeId absent = nodes.ids().back();
     world.run_for(nodes.detection_bound());
     world.isolate(nodes.ids()[0]);
@@ -96,7 +96,7 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
       .network = {.min_latency = 1ms, .max_latency = 390ms, .duplication = 10_percent},
       .max_events = 200'000};
   simulate({.options = jittery, .runs = 3}, [](World& world) {
-    HeartbeatNodes nodes(world, 4);
+    HeartbeatNodes nodes(world, /*size=*/4);
     const sim::Observation observation = nodes.expect_steady_heartbeats();
     for (int i = 0; i < 600; ++i) {
       world.run_for(100ms);
@@ -113,7 +113,7 @@ GRADED_TEST(
     Heartbeats, AHeartbeatEndsASuspicion, 2,
     "the next heartbeat ends a suspicion, even if the two nodes suspected each other (5a.3)") {
   simulate({.options = few_events}, [](World& world) {
-    HeartbeatNodes nodes(world, 3);
+    HeartbeatNodes nodes(world, /*size=*/3);
     const NodeId one = nodes.ids()[0];
     for (int i = 0; i < 3; ++i) {
       world.run_for(1s);
@@ -141,7 +141,7 @@ GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,
             "suspected again (5a.1, 5a.3)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {.timeout = 599'900us};  // not a multiple of the interval
-    HeartbeatNodes nodes(world, 2, config);
+    HeartbeatNodes nodes(world, /*size=*/2, config);
     const NodeId crashed = nodes.ids()[1];
     world.run_for(1s);
 
@@ -193,7 +193,7 @@ GRADED_TEST(Heartbeats, WallClockJumps, 1,
             "a jump in the wall clock neither causes nor delays a suspicion (5a.4)") {
   for (const Duration jump : {Duration(1h), Duration(-1h)}) {
     simulate({.options = few_events}, [&](World& world) {
-      HeartbeatNodes nodes(world, 3);
+      HeartbeatNodes nodes(world, /*size=*/3);
       world.run_for(1s);
       for (const NodeId id : nodes.ids()) world.jump_clock(id, jump);
       for (int i = 0; i < 100; ++i) {

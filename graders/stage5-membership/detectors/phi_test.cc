@@ -70,7 +70,7 @@ GRADED_TEST(Phi, SilenceIsSuspicious, 1,
             "phi grows as the silence continues, reaches 1 and then 8 in time, and always stays "
             "finite (5a.5)") {
   MonitoredNode regular;
-  regular.beat(30, 100ms);
+  regular.beat(/*times=*/30, 100ms);
   expect_growth(regular, 100ms, "a regular node");
 
   MonitoredNode irregular;
@@ -78,7 +78,7 @@ GRADED_TEST(Phi, SilenceIsSuspicious, 1,
   expect_growth(irregular, 100ms, "an irregular node");
 
   MonitoredNode slow({.window = 20});
-  slow.beat(30, 1min);
+  slow.beat(/*times=*/30, 1min);
   expect_growth(slow, 1min, "a slow node");
 
   MonitoredNode duplicated;
@@ -86,7 +86,7 @@ GRADED_TEST(Phi, SilenceIsSuspicious, 1,
   expect_growth(duplicated, 100ms, "a node whose heartbeats are duplicated");
 
   MonitoredNode repeated({.window = 1});
-  repeated.beat(2, 100ms);
+  repeated.beat(/*times=*/2, 100ms);
   repeated.beat_after(0ms);
   expect_growth(repeated, 100ms, "a node whose only known interval is 0");
 }
@@ -107,7 +107,7 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
   for (const auto& [interval, deviation] : cases) {
     for (const std::size_t window : {1U, 3U, 100U}) {
       MonitoredNode node({.window = window, .min_deviation = deviation});
-      node.beat(300, interval);
+      node.beat(/*times=*/300, interval);
 
       const std::string description = "a node with intervals of " + codec::duration_text(interval);
       const std::string too_high = "phi is too high when " + description;
@@ -128,7 +128,7 @@ void expect_whole_window_used(int older, int window) {
   MonitoredNode regular({.window = static_cast<std::size_t>(window)});
   MonitoredNode was_slow({.window = static_cast<std::size_t>(window)});
   regular.beat(1 + window, 100ms);
-  was_slow.beat(1, 100ms);  // solutions can ignore the time before the first heartbeat
+  was_slow.beat(/*times=*/1, 100ms);  // solutions can ignore the time before the first heartbeat
   was_slow.beat(older, 1s);
   was_slow.beat(window - older, 100ms);
   EXPECT_LT(was_slow.phi_after(500ms), regular.phi_after(500ms) - min_visible_difference)
@@ -155,8 +155,8 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 2,
     const auto size = static_cast<std::size_t>(window);
     MonitoredNode node({.window = size});
     MonitoredNode other({.window = size, .first_interval = 20s});
-    node.beat(1'000, 100ms);
-    other.beat(7, 20s);
+    node.beat(/*times=*/1'000, 100ms);
+    other.beat(/*times=*/7, 20s);
 
     node.beat(window, 1s);
     other.beat(window, 1s);

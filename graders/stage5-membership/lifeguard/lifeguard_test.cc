@@ -14,20 +14,21 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
             "a member that receives all messages 3 periods late accuses others in at most a third "
             "of the periods (5g.1)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    ConvergedGroup group(world, 8, {.lifeguard = true});
+    ConvergedGroup group(world, /*size=*/8, {.lifeguard = true});
     const NodeId slow = group.ids()[3];
 
     world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 3s);
     world.run_for(group.periods(30));
     const std::size_t before = group.reports().size();
-    world.run_for(group.periods(90));
+    constexpr int measured_periods = 90;
+    world.run_for(group.periods(measured_periods));
 
+    const auto is_accusation = [=](const Group::Report& report) {
+      return report.by == slow && report.change.status == Status::suspect;
+    };
     const auto accusations =
-        std::count_if(group.reports().begin() + static_cast<std::ptrdiff_t>(before),
-                      group.reports().end(), [=](const Group::Report& report) {
-                        return report.by == slow && report.change.status == Status::suspect;
-                      });
-    constexpr int max_accusations = 90 / 3;  // in a third of the periods (5g.1)
+        std::ranges::count_if(group.reports() | std::views::drop(before), is_accusation);
+    constexpr int max_accusations = measured_periods / 3;  // in a third of the periods (5g.1)
     EXPECT_LE(accusations, max_accusations)
         << name(slow)
         << " gets all messages late, so it must report at most 30 suspicions in 90 periods (5g.1)";
@@ -53,10 +54,11 @@ struct ExpectedSuspicion {
 /// group has shrunk.
 void check_suspicion_timeout(const ExpectedSuspicion& expected) {
   simulate({.options = limited}, [=](World& world) {
-    ConvergedGroup group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/7, {.suspicion_periods = 100, .lifeguard = true});
 
     const Duration crash = world.now();
-    for (std::size_t i = expected.survivors; i < 7; ++i) world.crash(group.ids()[i]);
+    for (std::size_t i = expected.survivors; i < group.ids().size(); ++i)
+      world.crash(group.ids()[i]);
     NodeId first = group.ids().back();
     group.expect_failed(first, group.periods(800));
 
@@ -81,7 +83,7 @@ GRADED_TEST(Lifeguard, UnconfirmedSuspicionsLastLonger, 3,
 /// After the victim refutes a suspicion shared by both peers, it crashes along with one peer,
 /// leaving a single accuser. With `duplicates`, the first suspicion's messages are redelivered.
 void accuse_again(World& world, bool duplicates) {
-  ConvergedGroup group(world, 3, {.suspicion_periods = 20, .lifeguard = true});
+  ConvergedGroup group(world, /*size=*/3, {.suspicion_periods = 20, .lifeguard = true});
   const NodeId victim = group.ids()[2];
   if (duplicates) world.duplicate([](const sim::Envelope&) { return true; }, 30s);
   world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
@@ -90,7 +92,8 @@ void accuse_again(World& world, bool duplicates) {
   group.expect_convergence(group.rejoin_time(), "5b.8");
 
   const Duration crash = world.now();
-  world.crash(group.ids()[1]).crash(victim);
+  world.crash(group.ids()[1]);
+  world.crash(victim);
   group.expect_failed(victim, group.periods(200));
   world.run_for(10ms);  // allow time for outputs that are waiting for a disk write
   group.expect_suspicion_timeout(victim, crash, /*min_periods=*/80,
@@ -104,26 +107,35 @@ GRADED_TEST(Lifeguard, OldAccusersDoNotCount, 1,
   }
 }
 
-/// Four members accuse ids[4], but ids[0] misses the refutation. After three crashes, just two
+/// Four members accuse a victim, but one misses the refutation. After three crashes, just two
 /// members remain to accuse the new incarnation.
 GRADED_TEST(Lifeguard, AMissedRefutation, 1,
             "a suspicion does not inherit the accusers of the one that it replaces (5g.2)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 5, {.suspicion_periods = 300, .lifeguard = true});
-    const std::vector<NodeId>& ids = group.ids();
-    world.isolate(ids[4]);
+    ConvergedGroup group(world, /*size=*/5, {.suspicion_periods = 300, .lifeguard = true});
+    const NodeId unaware = group.ids().front();
+    const NodeId victim = group.ids().back();
+    const std::vector<NodeId> bystanders = {group.ids()[2], group.ids()[3]};
+
+    // 1. All four peers suspect the victim.
+    world.isolate(victim);
     world.run_for(40s);
+
+    // 2. The victim refutes while one accuser is cut off.
     world.heal();
-    world.isolate(ids[0]);
+    world.isolate(unaware);
     world.run_for(40s);
-    world.crash(ids[2]);
-    world.crash(ids[3]);
-    world.crash(ids[4]);
+
+    // 3. The victim crashes, along with two members that could have accused it again.
+    for (const NodeId id : bystanders) world.crash(id);
+    world.crash(victim);
     world.run_for(60s);
+
+    // 4. Four accusers would end the suspicion after 300 periods, but two need 600 or more (5g.2).
     world.heal();
     world.run_for(400s);
-    EXPECT_TRUE(group.status(ids[0], ids[4]) == Status::suspect)
-        << name(ids[0]) << " must still suspect " << name(ids[4])
+    EXPECT_TRUE(group.status(unaware, victim) == Status::suspect)
+        << name(unaware) << " must still suspect " << name(victim)
         << ", whose latest incarnation has only two accusers, but it does not (5g.2)";
   });
 }
@@ -180,7 +192,7 @@ GRADED_TEST(Lifeguard, ALateConfirmation, 1,
             "the shortened timeout counts from the start of the suspicion, not from the "
             "confirmation (5g.2)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 5, {.suspicion_periods = 100, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/5, {.suspicion_periods = 100, .lifeguard = true});
     const NodeId late = group.ids()[3];
     const NodeId victim = group.ids()[4];
     const Duration crash = world.now();
@@ -201,7 +213,8 @@ GRADED_TEST(Lifeguard, ALateConfirmation, 1,
 GRADED_TEST(Lifeguard, BuddySystem, 3,
             "the next probe tells a suspected member about the suspicion (5g.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    ConvergedGroup group(world, 6, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/6,
+                         {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId suspect = group.ids().back();
     const std::uint64_t number = group.own_incarnation(suspect);
 

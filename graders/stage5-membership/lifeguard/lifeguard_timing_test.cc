@@ -19,7 +19,8 @@ std::uint64_t count_messages(World& world, const Group& group, NodeId member, st
 }
 
 bool has_sent_at(const std::set<Duration>& sent, Duration at) {
-  return sent.lower_bound(at - 50ms) != sent.upper_bound(at + 50ms);
+  constexpr Duration tolerance = 50ms;  // far less than the steps by which a period grows
+  return sent.lower_bound(at - tolerance) != sent.upper_bound(at + tolerance);
 }
 
 /// Checks that the member has slowed down at all. A member that sends in every period could
@@ -33,7 +34,8 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 2,
             "a member that slowed down for lack of acks is back to its normal probe rate 60 "
             "periods after the acks resume (5g.1)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 5, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/5,
+                         {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
     world.drop([=](const sim::Envelope& message) { return message.to == member; });
     world.run_for(group.periods(200));
@@ -56,7 +58,7 @@ GRADED_TEST(
     "the ping timeout of a member that receives no acks grows to 9 times `ping_timeout` (5g.1)") {
   simulate({.options = limited}, [](World& world) {
     // We use a large group so that some members are still unsuspected and can serve as relays.
-    ConvergedGroup group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/18, {.suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
     world.drop([=](const sim::Envelope& message) { return message.to == member; });
     world.run_for(group.periods(45));
@@ -67,8 +69,9 @@ GRADED_TEST(
     });
     world.run_for(group.periods(30));
 
-    expect_idle_periods(member, sent, 30);
-    const auto is_followed = [&](Duration at) { return has_sent_at(sent, at + 1'800ms); };
+    expect_idle_periods(member, sent, /*periods=*/30);
+    const Duration longest_timeout = 9 * group.config().ping_timeout;
+    const auto is_followed = [&](Duration at) { return has_sent_at(sent, at + longest_timeout); };
     EXPECT_TRUE(std::ranges::any_of(sent, is_followed))
         << "with an LHM of 8, the ping_timeout of " << name(member) << " must be 1.8 s, "
         << "but no two of its messages are that far apart (5g.1)";
@@ -80,7 +83,8 @@ GRADED_TEST(Lifeguard, ThePeriodGrows, 1,
             "each refutation and each failed probe lengthens a member's period by one "
             "`protocol_period`, up to 9 times `protocol_period` (5g.1)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/2,
+                         {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
     world.run_for(group.periods(20));
     world.duplicate([](const sim::Envelope&) { return true; });
@@ -95,7 +99,7 @@ GRADED_TEST(Lifeguard, ThePeriodGrows, 1,
     world.resume(member);
     world.run_for(group.periods(70));
 
-    expect_idle_periods(member, sent, 70);
+    expect_idle_periods(member, sent, /*periods=*/70);
     const auto starts_backoff = [&](Duration at) {
       return std::ranges::all_of(std::array{5U, 6U, 7U, 8U, 9U, 9U}, [&](std::size_t pause) {
         return has_sent_at(sent, at += group.periods(pause));
@@ -114,7 +118,8 @@ GRADED_TEST(
     Lifeguard, ARefutationRaisesTheLhm, 1,
     "a member that has to refute a suspicion increases its local health multiplier by 1 (5g.1)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+    ConvergedGroup group(world, /*size=*/2,
+                         {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
     const NodeId member = group.ids().front();
 
     std::set<Duration> sent;
@@ -137,7 +142,7 @@ GRADED_TEST(
         return has_sent_at(sent, at += group.periods(pause));
       });
     };
-    expect_idle_periods(member, sent, 55);
+    expect_idle_periods(member, sent, /*periods=*/55);
     EXPECT_FALSE(std::ranges::any_of(sent, skips_no_step))
         << name(member)
         << " refutes while its probes fail, so its period must grow by 2 s at that point, but its "
@@ -149,11 +154,11 @@ GRADED_TEST(Lifeguard, ASlowMemberSpreadsUpdates, 1,
             "an update is sent even if the member's next probe is 9 periods away (5g.1, 5b.9)") {
   for (const Duration phase : {0s, 2s, 4s, 6s, 8s}) {
     simulate({.options = limited}, [=](World& world) {
-      ConvergedGroup group(world, 2, {.suspicion_periods = 10'000, .lifeguard = true});
+      ConvergedGroup group(world, /*size=*/2, {.suspicion_periods = 10'000, .lifeguard = true});
       const NodeId slow = group.ids().front();
       world.cut_one_way(group.ids().back(), slow);
       world.run_for(group.periods(60) + phase);
-      EXPECT_LT(count_messages(world, group, slow, 45), 45U)
+      EXPECT_LT(count_messages(world, group, slow, /*periods=*/45), 45U)
           << name(slow) << " receives no acks, but still sends in every protocol_period (5g.1)";
       group.leave(slow);
       const auto is_known = [&] { return group.first_report({slow, Status::left}).has_value(); };
@@ -170,7 +175,7 @@ GRADED_TEST(Lifeguard, ASlowAckIsHealthy, 1,
             "an ack that arrives after `ping_timeout` but within the period does not raise the LHM "
             "(5g.1)") {
   simulate({.options = with_latency(400ms)}, [](World& world) {
-    ConvergedGroup group(world, 2, {.lifeguard = true});
+    ConvergedGroup group(world, /*size=*/2, {.lifeguard = true});
 
     // At the normal rate it sends 40 pings and 40 acks, and with an LHM of 1 at most 60 messages.
     constexpr int min_messages = 70;

@@ -118,6 +118,8 @@ GRADED_TEST(Lease, ManyRequestsInFlight, 1,
             "a lease is measured from the request that was answered, even with hundreds of "
             "requests in flight (5f.8)") {
   const auto lease = make_lease();
+
+  // The request numbers differ only in their upper 32 bits, to catch truncation.
   for (std::uint64_t i = 1; i <= 300; ++i) lease->sent(i << 32, Time(30s + i * 2s));
   for (std::uint64_t i = 1; i <= 300; i += 13) {
     lease->answered(i << 32, 10s);

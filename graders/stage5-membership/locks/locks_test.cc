@@ -11,7 +11,8 @@
 #include "graders/harness/large_count.h"
 #include "graders/stage5-membership/locks/locks_service.h"
 
-/// These tests list the commands of a log along with the expected events.
+/// These tests list the commands of a log along with the expected events. Acquire, Release and
+/// Granted all read {session, lock, request}, and a session's lease is 10 s unless Open gives one.
 namespace octet::locks::grader {
 namespace {
 
@@ -39,6 +40,7 @@ GRADED_TEST(
   service.run(Release{last, "a", 1});
   service.run(Acquire{20, "a", 2}, {Granted{20, "a", 2}});
 
+  // The smallest and the largest numbers are as good as any others.
   constexpr SessionId largest = std::numeric_limits<SessionId>::max();
   for (const SessionId session : {SessionId{0}, largest}) {
     open_sessions(service, {session});
@@ -78,6 +80,7 @@ GRADED_TEST(
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
   for (const SessionId session : {2U, 3U, 4U}) service.run(Acquire{session, "a", 1});
 
+  // Only session 4 renews, and the others expire after exactly 10 s.
   service.advance_clock(9s);
   service.run(Acquire{2, "b", 2}, {Granted{2, "b", 2}});  // doesn't renew the lease
   service.run(Renew{4});
@@ -86,17 +89,20 @@ GRADED_TEST(
   service.advance_clock(1ns);
   service.run(Tick{}, {Expired{1}, Expired{2}, Expired{3}, Granted{4, "a", 1}});
 
+  // Renewing in time keeps a session alive indefinitely.
   for (int i = 0; i < 10; ++i) {
     service.run(Renew{4});
     service.advance_clock(9s);
   }
 
+  // A late renewal doesn't help.
   service.run(Open{5, 1min});
   service.run(Acquire{5, "a", 1});
   service.advance_clock(10s);
   service.run(Renew{4}, {Expired{4}, Granted{5, "a", 1}, NoSession{4}});
   service.run(Acquire{4, "b", 2}, {NoSession{4}});
 
+  // The longer lease of session 5 also ends on the nanosecond.
   service.advance_clock(50s - 1ns);
   service.run(Tick{});
   service.advance_clock(1ns);

@@ -219,6 +219,7 @@ GRADED_TEST(Members, RepliesFromAnEarlierAttempt, 1,
     const std::vector<NodeId> rest = cluster.others({old});
     for (int i = 0; i < 12; ++i) cluster.expect_progress();
 
+    // 1. The leader appends an entry that it can't commit, crashes, and is removed.
     world.isolate(old);
     cluster.propose(old);
     world.run_for(cluster.heartbeats(2));
@@ -226,6 +227,8 @@ GRADED_TEST(Members, RepliesFromAnEarlierAttempt, 1,
     world.heal();
     cluster.change_to({rest.begin(), rest.end()}, rest);
 
+    // 2. We add it back, but its replies take so long that the new leader may give up. If so, the
+    // second attempt begins just before they arrive.
     const NodeId leader = cluster.wait_for_stable_leader();
     world.restart(old);
     cluster.request_change(all, leader);

@@ -111,16 +111,23 @@ GRADED_TEST(Members, TheLeaderLeaves, 2,
 /// member so that the leader isn't in `Config::servers`.
 void remove_the_leader(World& world, std::size_t size, Duration isolation_time) {
   SnapshotCluster cluster(world, {.members = 1, .spares = size});
-  const std::vector<NodeId>& all = cluster.servers();
-  for (auto last = all.begin() + 1; last != all.end(); ++last)
-    cluster.change_to({all.begin(), last + 1});
-  cluster.change_to({all.begin() + 1, all.end()});
+  const NodeId founder = cluster.servers().front();
+
+  // 1. Add the spares one by one, and then retire the founder.
+  std::set<NodeId> members = {founder};
+  for (const NodeId id : cluster.spares()) {
+    members.insert(id);
+    cluster.change_to(members);
+  }
+  members.erase(founder);
+  cluster.change_to(members);
   world.run_for(1s);
-  world.crash(all.front());
+  world.crash(founder);
 
   const NodeId leader = cluster.wait_for_committing_leader();
-  const std::vector<NodeId> rest = cluster.others({leader, all.front()});
+  const std::vector<NodeId> rest = cluster.others({leader, founder});
 
+  // 2. The isolated leader appends its own removal.
   cluster.connect({});
   cluster.request_change({rest.begin(), rest.end()}, leader);
   world.run_for(100ms);
@@ -128,6 +135,7 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
       << name(leader)
       << " has committed its own removal, but no other member has a copy of it (5d.3)";
 
+  // 3. It restarts and campaigns without reaching a majority of the others.
   const std::size_t leaders = cluster.figure3().leaders().size();
   if (size == 4) cluster.connect({{leader, rest.front()}});
   world.crash(leader);
@@ -147,9 +155,10 @@ GRADED_TEST(Members, ALeavingServerCanBeElected, 2,
             "does not count (5d.3, 5d.5)") {
   for (const Duration isolation_time : {0s, 2s}) {
     simulate({.options = limited, .runs = 3},
-             [=](World& world) { remove_the_leader(world, 2, isolation_time); });
+             [=](World& world) { remove_the_leader(world, /*size=*/2, isolation_time); });
   }
-  simulate({.options = limited}, [](World& world) { remove_the_leader(world, 4, 5s); });
+  simulate({.options = limited},
+           [](World& world) { remove_the_leader(world, /*size=*/4, /*isolation_time=*/5s); });
 }
 
 /// Isolates the leader after it starts adding or removing the server at position `changed`. All
@@ -171,7 +180,8 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
   world.isolate(leader);
 
   const auto is_done = [&] { return cluster.members() == members; };
-  for (int i = 0; i < 12 && !world.run_until(is_done, 2s); ++i) {
+  constexpr int tries = 12;  // a new leader may have lost the change, or reject it at first
+  for (int i = 0; i < tries && !world.run_until(is_done, 2s); ++i) {
     for (const NodeId id : cluster.leaders(rest)) cluster.request_change(members, id);
   }
   ASSERT_TRUE(is_done()) << "expected a change to " << names(members) << ", because only "
@@ -209,7 +219,8 @@ void request_a_change(SnapshotCluster& cluster, NodeId at, Random& random) {
 
 /// Proposes at every leader in `healthy`, since the membership can change in the meantime.
 void expect_a_commit(World& world, SnapshotCluster& cluster, const std::vector<NodeId>& healthy) {
-  for (int i = 0; i < 80; ++i) {
+  constexpr int tries = 80;  // of two election timeouts each, or four times election_bound()
+  for (int i = 0; i < tries; ++i) {
     std::vector<std::string> commands;
     for (const NodeId id : cluster.leaders(healthy)) commands.push_back(cluster.propose(id));
     world.run_for(2 * cluster.election_timeout());
@@ -252,7 +263,8 @@ void run_with_changes(World& world, bool draws_workload) {
   cluster.expect_progress();
 
   const std::size_t before = cluster.changes().size();
-  for (int i = 0; i < 200 && cluster.changes().size() == before; ++i) {
+  constexpr int tries = 200;  // many random changes are skipped or rightly rejected
+  for (int i = 0; i < tries && cluster.changes().size() == before; ++i) {
     request_a_change(cluster, cluster.wait_for_leader(), random);
     world.run_for(2 * cluster.election_timeout());
   }

@@ -13,6 +13,16 @@
 namespace octet::raft::grader {
 namespace {
 
+/// Returns the cluster's first `count` servers, which begin with the initial members.
+std::set<NodeId> first_servers(const SnapshotCluster& cluster, std::size_t count) {
+  const std::vector<NodeId> servers = grading::first_of(cluster.servers(), count);
+  return {servers.begin(), servers.end()};
+}
+
+std::set<NodeId> members_and_spares(const SnapshotCluster& cluster) {
+  return first_servers(cluster, cluster.servers().size());
+}
+
 GRADED_TEST(Members, TheClusterGrowsAndShrinks, 3,
             "a cluster grows from one member to five and shrinks again, making progress throughout "
             "(5d.1)") {
@@ -60,7 +70,7 @@ GRADED_TEST(
 
     world.run_for(1s);
     world.delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
-    cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
+    cluster.request_change(members_and_spares(cluster), leader);
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
         << name(leader) << " must add " << name(spare) << ", because all servers are connected; "
         << "it has not, although the snapshot has only 40 chunks (5d.1)";
@@ -72,7 +82,7 @@ GRADED_TEST(
 void abandon_a_new_server(World& world, std::size_t initial_members) {
   SnapshotCluster cluster(
       world, {.members = initial_members, .spares = 4 - initial_members, .max_bytes = 100});
-  cluster.change_to({cluster.servers().begin(), cluster.servers().end() - 1});
+  cluster.change_to(first_servers(cluster, 3));
   const NodeId spare = cluster.servers().back();
   const NodeId leader = cluster.wait_for_committing_leader();
   const Index part = cluster.end_of_log(leader);
@@ -80,7 +90,7 @@ void abandon_a_new_server(World& world, std::size_t initial_members) {
   cluster.propose_many(leader, 20, /*bytes=*/100);
   cluster.expect_progress();
 
-  cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
+  cluster.request_change(members_and_spares(cluster), leader);
   world.run_until([&] { return cluster.end_of_log(spare) > part; }, cluster.election_bound());
   world.isolate(spare);
 
@@ -90,7 +100,8 @@ void abandon_a_new_server(World& world, std::size_t initial_members) {
     ASSERT_TRUE(cluster.view(spare).term == term)
         << name(spare) << " must start no election, because it was never a member; it starts one "
         << when << " (5d.1, 5d.5)";
-    world.crash(spare).restart(spare);
+    world.crash(spare);
+    world.restart(spare);
   }
 }
 
@@ -122,14 +133,17 @@ NodeId grow_without_one(World& world, SnapshotCluster& cluster) {
 /// restarts the other four.
 void restart_with_five(World& world, bool with_snapshots) {
   SnapshotCluster cluster(world, {.members = 2, .spares = 3});
-  cluster.change_to({cluster.servers().begin(), cluster.servers().begin() + 3});
+  cluster.change_to(first_servers(cluster, 3));
   const NodeId unaware = grow_without_one(world, cluster);
   const std::vector<NodeId> aware = cluster.others({unaware});
   for (const NodeId id : aware) {
     if (with_snapshots) cluster.save(id, cluster.snapshot_of(id));
   }
   world.run_for(1s);
-  for (const NodeId id : aware) world.crash(id).restart(id);
+  for (const NodeId id : aware) {
+    world.crash(id);
+    world.restart(id);
+  }
 
   const std::vector<NodeId> majority(aware.begin() + 1, aware.end());
   const std::vector<NodeId> minority = {aware.front(), unaware};
@@ -162,7 +176,7 @@ GRADED_TEST(
     SnapshotCluster cluster(world, {.members = 3, .spares = 2});
     std::vector<NodeId> three = cluster.spares();
     const NodeId unaware = grow_without_one(world, cluster);
-    world.skew_clock(unaware, -500'000);  // slow clock, so a new server campaigns first
+    world.skew_clock(unaware, half_speed);  // slow clock, so a new server campaigns first
     three.push_back(unaware);
     cluster.connect({three});
     cluster.expect_progress(three);
@@ -177,7 +191,7 @@ enum class Compacts : std::uint8_t { nobody, old_leader, next_leader };
 /// earlier change rather than the configuration.
 void roll_back_a_change(World& world, std::size_t initial_members, Compacts compacts) {
   SnapshotCluster cluster(world, {.members = initial_members, .spares = 4 - initial_members});
-  const std::set<NodeId> members(cluster.servers().begin(), cluster.servers().end() - 1);
+  const std::set<NodeId> members = first_servers(cluster, 3);
   cluster.change_to(members);
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId spare = cluster.servers().back();
@@ -187,7 +201,7 @@ void roll_back_a_change(World& world, std::size_t initial_members, Compacts comp
   cluster.connect({{leader, spare}});
   if (initial_members == 2) cluster.propose(leader);  // truncation starts before the change
   if (compacts == Compacts::next_leader) cluster.propose_many(leader, 30);
-  cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
+  cluster.begin_change(members_and_spares(cluster), leader, leader);
   if (compacts == Compacts::old_leader) cluster.save(leader, cluster.snapshot_of(leader));
 
   // 2. A new leader overwrites that entry.
@@ -233,7 +247,7 @@ GRADED_TEST(
     const NodeId other = without(ahead, {leader}).front();
 
     cluster.connect({{leader, spares[0]}});
-    cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
+    cluster.begin_change(members_and_spares(cluster), leader, leader);
     cluster.connect({{leader, behind}});
     world.restart(behind);
     world.run_until([&] { return cluster.view(behind).first > Index{1}; }, 1s);
@@ -266,7 +280,7 @@ void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader,
 /// Requires the leader of `term` to resolve the pending addition of the last server, which is now
 /// healthy, and then completes the change.
 void expect_eventually_added(World& world, SnapshotCluster& cluster, NodeId leader, Term term) {
-  const std::set<NodeId> all(cluster.servers().begin(), cluster.servers().end());
+  const std::set<NodeId> all = members_and_spares(cluster);
   const auto is_over = [&] {
     return cluster.is_answered(all) || cluster.view(leader).term != term;
   };
@@ -299,11 +313,12 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       const Term term = cluster.view(leader).term;
       cluster.request_change(members, leader);
 
-      expect_quick_commits(world, cluster, leader, 30,
+      expect_quick_commits(world, cluster, leader, /*count=*/30,
                            describe("{} is to be added, and {}", name(spare),
                                     is_dead ? "is down" : "has an empty log"));
 
-      world.restart(down).restart(spare);
+      world.restart(down);
+      world.restart(spare);
       expect_eventually_added(world, cluster, leader, term);
     });
   }
@@ -326,8 +341,9 @@ GRADED_TEST(Members, ASlowServerCatchesUp, 1,
       world.at(world.now() + i * 100ms, [&cluster, leader] { cluster.propose(leader, 100); });
     }
 
-    cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
-    expect_quick_commits(world, cluster, leader, 60, name(spare) + " is to be added, and is slow");
+    cluster.request_change(members_and_spares(cluster), leader);
+    expect_quick_commits(world, cluster, leader, /*count=*/60,
+                         name(spare) + " is to be added, and is slow");
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
         << name(leader) << " must add " << name(spare)
         << ", which has caught up; it has not (5d.2)";
@@ -347,6 +363,8 @@ GRADED_TEST(Members, EachLearnerGetsTenRounds, 1,
     for (const NodeId spare : cluster.spares()) {
       members.insert(spare);
       cluster.request_change(members, leader);
+
+      // 42 steps of 50 ms make seven election timeouts.
       for (int i = 0; i < 42; ++i) {
         cluster.propose(leader);
         world.delay(sent_by(spare), i < 2 ? 200ms : 400ms);
@@ -375,7 +393,7 @@ GRADED_TEST(Members, ADistantServerIsAddedOrRejected, 1,
 
     world.delay([=](const Envelope& sent) { return sent.from == spare; },
                 7 * cluster.election_timeout() / 4);
-    cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
+    cluster.request_change(members_and_spares(cluster), leader);
     for (int i = 0; i < 150; ++i) {
       cluster.propose(leader);
       world.run_for(cluster.election_timeout() / 3);
@@ -399,14 +417,15 @@ GRADED_TEST(Members, ALaggingServerIsNotAdded, 1,
 
     world.crash(cluster.others({leader}).front());
     world.delay([=](const Envelope& sent) { return sent.to == spare; }, 100ms);
-    cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
+    cluster.request_change(members_and_spares(cluster), leader);
 
+    constexpr std::uint64_t far = 20;  // entries, or half of the server's initial lag
     const auto is_far_behind = [&] {
-      return cluster.status(spare).last_index + 20 < cluster.status(leader).last_index;
+      return cluster.status(spare).last_index + far < cluster.status(leader).last_index;
     };
     for (int i = 0; i < 600 && is_far_behind(); ++i) {
-      expect_quick_commits(world, cluster, leader, 1,
-                           name(spare) + " is to be added, and stays far behind", 100);
+      expect_quick_commits(world, cluster, leader, /*count=*/1,
+                           name(spare) + " is to be added, and stays far behind", /*bytes=*/100);
     }
   });
 }

@@ -19,14 +19,17 @@ const grading::NamedModel replaced_leader(
     "then to remove itself. Try the second change too early, or crash the leader during a change.",
     [] {
       const ChangeMembers removal{{4, 9, 37}};
-      return changing_servers(1, {ChangeMembers{{4, 9, 21, 37}}, removal, Propose{"x"}, removal});
+      return changing_servers(/*spares=*/1,
+                              {ChangeMembers{{4, 9, 21, 37}}, removal, Propose{"x"}, removal});
     });
 
 const grading::NamedModel two_newcomers(
     "5d", "five",
     "Servers 21, 4 and 9 are the members. Elect server 21, and ask it to add two servers at once. "
     "Unless it rejects the change, try to find two disjoint majorities.",
-    [] { return changing_servers(2, {ChangeMembers{{2, 4, 9, 21, 37}}, Propose{"x"}}); });
+    [] {
+      return changing_servers(/*spares=*/2, {ChangeMembers{{2, 4, 9, 21, 37}}, Propose{"x"}});
+    });
 
 }  // namespace
 }  // namespace octet::raft::grader

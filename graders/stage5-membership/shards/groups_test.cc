@@ -41,7 +41,8 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 2,
             "a call takes effect at most once and ends in time, despite retries, late messages and "
             "client restarts (5h.1, 5h.2)") {
   simulate({}, [](World& world) {
-    Store store(world, {.request_timeout = 10050ms});
+    constexpr Duration request_timeout = 10'050ms;
+    Store store(world, {.request_timeout = request_timeout});
     const std::string key = store.key(0);
 
     replay_after(world, 2s);
@@ -70,7 +71,7 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 2,
 
     drop_replies_to(world, bob);
     const std::size_t unanswered = store.call(bob, kv::Append{key, "7,"});
-    world.run_for(10100ms);
+    world.run_for(request_timeout + 50ms);
     ASSERT_TRUE(store.has_ended(unanswered)) << "a call must end within request_timeout (5h.2)";
     store.finish();
   });

@@ -57,15 +57,18 @@ GRADED_TEST(Moves, AShardReturnsUnacknowledged, 1,
     Store store(world, two_shards);
     store.execute(alice, kv::Append{store.key(0), "1,"});
 
+    // 1. The shard reaches group 3, whose acknowledgment is lost.
     cut_one_way(world, three, servers_of(one));
     store.call(admin, Move{Shard{0}, three});
     store.call(bob, kv::Append{store.key(0), "2,"});
     world.run_for(700ms);
 
+    // 2. Group 3 accepts another write, and group 1 can no longer reach it.
     store.call(bob, kv::Append{store.key(0), "3,"});
     cut_one_way(world, one, servers_of(three));
     world.run_for(300ms);
 
+    // 3. The shard returns to group 1, which may still hold the copy without those writes.
     world.heal();
     cut_one_way(world, one, servers_of(three));
     store.call(admin, Move{Shard{0}, one});
@@ -83,9 +86,10 @@ GRADED_TEST(Moves, CallsRaceWithTheHandover, 1,
     log_step("the old owner's log is slow, so calls enter it while it gives the shard away");
     store.execute(alice, kv::Append{store.key(0), "0,"});
     for (const NodeId server : servers_of(one)) world.slow_disk(server, 40ms);
-    schedule_calls(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
-      return Operation(kv::Append{store.key(0), fmt::format("{},", ++count)});
-    });
+    schedule_calls(store, /*interval=*/15ms, /*time=*/900ms,
+                   [&store, count = 0](grading::Random&) mutable {
+                     return Operation(kv::Append{store.key(0), fmt::format("{},", ++count)});
+                   });
 
     store.call(admin, Move{Shard{0}, three});
     world.run_for(900ms);
@@ -158,8 +162,8 @@ GRADED_TEST(Moves, AnOldAcknowledgmentDeletesNothing, 1,
     Store store(world, two_shards);
 
     replay_after(world, 4s);
-    store.move(0, three);
-    store.move(0, one);
+    store.move(/*shard=*/0, three);
+    store.move(/*shard=*/0, one);
     store.execute(alice, kv::Append{store.key(0), "1,"});
 
     log_step("old acknowledgments of the first move arrive while the shard repeats that move");
@@ -199,7 +203,7 @@ Operation operation_on(const std::string& key, const std::string& value, Random&
 GRADED_TEST(Moves, RandomFaults, 3,
             "results are linearizable while shards move, servers crash and messages are lost "
             "(5h.1 to 5h.9)") {
-  with_random_layouts(120, [](Store& store) {
+  with_random_layouts(/*runs=*/120, [](Store& store) {
     run_nemesis(store, [&store, count = 0](Random& random) mutable {
       const std::string key =
           store.key(static_cast<std::uint32_t>(random.below(store.map().owners.size())));
@@ -208,7 +212,7 @@ GRADED_TEST(Moves, RandomFaults, 3,
     store.finish();
   });
 
-  with_random_layouts(15, [](Store& store) {
+  with_random_layouts(/*runs=*/15, [](Store& store) {
     grading::DrawnWorkload drawn(store.world().seed(),
                                  {.age = 255, .burst = 7, .keys = 255, .bytes = 1'000});
     const auto generate = [&](Random& random) {

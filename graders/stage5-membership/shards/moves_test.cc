@@ -23,11 +23,11 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 3,
     append_to_each_shard(store, alice, "1,");
 
     store.execute(alice, kv::Put{store.key(0, 1), "emptied elsewhere"});
-    store.move(0, three);
+    store.move(/*shard=*/0, three);
     store.execute(bob, kv::Put{store.key(0, 1), ""});
-    store.move(0, three);
-    store.move(0, one);
-    store.move(3, one);
+    store.move(/*shard=*/0, three);
+    store.move(/*shard=*/0, one);
+    store.move(/*shard=*/3, one);
 
     store.execute(admin, SetGroups{{one, three}});
     for (const SetGroups& request :
@@ -78,7 +78,7 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 2,
       world.heal();
       world.isolate(alice);
       for (const Group group : route) {
-        store.move(0, group);
+        store.move(/*shard=*/0, group);
         store.execute(bob, kv::Append{store.key(0), "4,"});
       }
       store.restart(servers_of(route.back()));
@@ -99,7 +99,7 @@ GRADED_TEST(Moves, AnArrivingShardKeepsOtherResults, 1,
     store.execute(alice, kv::Append{store.key(1), "3,"});
     drop_replies_to(world, alice);
     store.call(alice, kv::Append{store.key(1), "4,"});
-    store.move(0, three);
+    store.move(/*shard=*/0, three);
     world.run_for(3s);
     store.finish();
   });
@@ -117,7 +117,9 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
       store.crash(servers_of(down));
       log_step("messages between groups are lost at first, so the groups must retry");
       world.drop([](const Envelope& message) {
-        return crosses_groups(message) && std::max(message.from, message.to) < controllers.front();
+        // Controllers and clients have higher ids than the servers of any group.
+        const bool is_between_servers = std::max(message.from, message.to) < controllers.front();
+        return crosses_groups(message) && is_between_servers;
       });
       store.execute(admin, SetGroups{{one, three, four, seven}});
 
@@ -154,7 +156,7 @@ GRADED_TEST(Moves, ACallTimesOutDuringAMove, 1,
             "not block later calls (5h.2, 5h.7)") {
   simulate({}, [](World& world) {
     Store store(world, {.others = {four, seven}, .request_timeout = 5s});
-    store.move(0, four);
+    store.move(/*shard=*/0, four);
     store.execute(alice, kv::Append{store.key(0), "1,"});
 
     store.crash(servers_of(three));
@@ -196,15 +198,18 @@ GRADED_TEST(
                       to_string(call.what), codec::duration_text(latency), slots::number(shard)));
     });
 
-    schedule_calls(store, 20ms, 4s, [&store, count = 0](grading::Random& random) mutable {
-      const std::string key = store.key(static_cast<std::uint32_t>(random.below(6)));
-      if (random.below(3) == 0) return Operation(kv::Get{key});
-      return Operation(kv::Append{key, fmt::format("{},", ++count)});
-    });
+    schedule_calls(store, /*interval=*/20ms, /*time=*/4s,
+                   [&store, count = 0](grading::Random& random) mutable {
+                     const std::string key = store.key(
+                         static_cast<std::uint32_t>(random.below(six_shards.owners.size())));
+                     if (random.below(3) == 0) return Operation(kv::Get{key});
+                     return Operation(kv::Append{key, fmt::format("{},", ++count)});
+                   });
 
-    schedule_map_changes(store, 500ms, 3s);
+    // The map changes at a leisurely pace at first, and then faster than shards can move.
+    schedule_map_changes(store, /*interval=*/500ms, /*time=*/3s);
     world.run_for(3s);
-    schedule_map_changes(store, 40ms, 240ms);
+    schedule_map_changes(store, /*interval=*/40ms, /*time=*/240ms);
     world.run_for(1s);
     store.finish();
   });

@@ -96,9 +96,10 @@ std::string OwnershipChecker::recent_events(Shard shard) const {
   if (!shard_logs_.contains(shard))
     return fmt::format("\nNo group has served shard {}.", slots::number(shard));
   const std::vector<std::string>& events = shard_logs_.at(shard).events;
-  return fmt::format(
-      "\nWhat has happened to the shard:{}",
-      fmt::join(events.end() - std::min<std::ptrdiff_t>(std::ssize(events), 6), events.end(), ""));
+  constexpr std::ptrdiff_t max_events = 6;  // enough for two moves
+  const auto first_shown = events.end() - std::min<std::ptrdiff_t>(std::ssize(events), max_events);
+  return fmt::format("\nWhat has happened to the shard:{}",
+                     fmt::join(first_shown, events.end(), ""));
 }
 
 bool OwnershipChecker::serves(Group group, Shard shard) const {
@@ -116,6 +117,7 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
       return fmt::format("a group serves shard {}, which is in no map", slots::number(shard));
     }
 
+    // The groups that served the shard must be a subsequence of its owners in the maps.
     std::vector<Group> owners;
     std::size_t passed = 0;
     for (const Map& map : maps) {

@@ -19,6 +19,8 @@ class OwnershipChecker {
   OwnershipChecker(const OwnershipChecker&) = delete;
   OwnershipChecker& operator=(const OwnershipChecker&) = delete;
 
+  /// According to its newest view, a group holds a shard if it stores a copy, and serves the shard
+  /// if it also executes calls on it.
   bool serves(Group group, Shard shard) const;
   bool holds(Group group, Shard shard) const { return latest_.at(group).held.contains(shard); }
 
@@ -41,22 +43,30 @@ class OwnershipChecker {
   struct Server {
     NodeId id;
     Group group;
-    std::uint64_t handled = 0;
-  };
-  struct ShardLog {
-    std::vector<Group> groups;  // successive owners that served the shard
-    Duration since = {};
-    std::vector<std::string> events;
+    std::uint64_t handled = 0;  // its handler count when we last read its view
   };
 
+  struct ShardLog {
+    std::vector<Group> groups;        // successive owners that served the shard
+    Duration since = {};              // when a group last began to serve it
+    std::vector<std::string> events;  // the lines of recent_events()
+  };
+
+  // These three describe a violation of 5h.4, or return "" if there is none.
+
+  /// Passes the view of every server that has handled an event since the last check to observe().
   std::string check();
+  /// Adopts the view if it is the group's newest, and notes which shards have come and gone.
   std::string observe(Group group, View view);
+  /// Records a shard's new owner, provided that the previous one has stopped serving it.
   std::string begin_to_serve(Group group, Shard shard);
+
+  /// Adds a line such as "group 3 deletes shard 0" to the trace and to the shard's events.
   void note(Group group, std::string_view what, Shard shard);
 
   World& world_;
   std::vector<Server> servers_;
-  std::map<Group, View> latest_;
+  std::map<Group, View> latest_;  // the view with the highest applied index
   std::map<Shard, ShardLog> shard_logs_;
   std::uint64_t steps_ = 0;
   /// Set when a server crashes inside a handler, where it might have handed over a shard without

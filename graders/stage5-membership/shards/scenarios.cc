@@ -14,7 +14,8 @@ using grading::one_of;
 
 void call_unless_busy(Store& store, const Operation& operation, Random& random) {
   const auto client = one_of<NodeId>(random, {alice, bob, carol});
-  if (store.calls().open().size() < 10) store.call(client, operation);
+  constexpr std::size_t max_open_calls = 10;  // as 5i.4 promises
+  if (store.calls().open().size() < max_open_calls) store.call(client, operation);
 }
 
 Change random_change(const Store& store, Random& random) {
@@ -116,17 +117,20 @@ grading::Nemesis nemesis_of(Store& store) {
 void run_nemesis(Store& store, const std::function<Operation(Random&)>& generate,
                  const grading::DrawnWorkload* drawn) {
   grading::Nemesis nemesis = nemesis_of(store);
+  constexpr int max_changes = 10;
   int changes = 0;
   std::size_t calls = 0;
 
   nemesis.workload = {[&](NodeId, Random& random) {
+    // The first calls only age the store.
     if (drawn != nullptr && ++calls < drawn->magnitudes().age) {
       call_unless_busy(store, generate(random), random);
       return;
     }
 
     if (one_in(random, 40)) store.restart({alice});
-    if (one_in(random, 4) && ++changes <= 10) store.call(admin, random_change(store, random));
+    if (one_in(random, 4) && ++changes <= max_changes)
+      store.call(admin, random_change(store, random));
     call_unless_busy(store, generate(random), random);
   }};
 

@@ -26,7 +26,7 @@ GRADED_TEST(Controllers, Failover, 2,
       store.wait_for(change, "two of three controllers are up (5h.9)");
       store.wait_for_moves();
       store.execute(alice, kv::Append{store.key(0), "2,"});
-      store.move(0, four);
+      store.move(/*shard=*/0, four);
       store.execute(alice, kv::Append{store.key(0), "3,"});
 
       world.resume(first);
@@ -52,7 +52,7 @@ GRADED_TEST(Controllers, ARetriedChangeTakesEffectOnce, 1,
     for (const Group to : {four, one, four, one, four}) store.execute(admin, Move{Shard{0}, to});
     store.restart(controllers);
     store.finish();
-    store.move(1, one);
+    store.move(/*shard=*/1, one);
   });
 }
 

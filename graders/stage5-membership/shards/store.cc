@@ -56,7 +56,7 @@ Store::Store(World& world, const Layout& layout)
                                [this, id](const ClientOutput& output) { on_output(id, output); });
   }
 
-  world.run_for(700ms);
+  world.run_for(700ms);  // usually enough for the first elections
 }
 
 NodeId Store::leader_of(const Nodes& servers) const {
@@ -71,7 +71,10 @@ void Store::crash(const Nodes& nodes) {
 }
 
 void Store::restart(const Nodes& nodes) {
-  for (const NodeId id : nodes) world_.crash(id).restart(id);
+  for (const NodeId id : nodes) {
+    world_.crash(id);
+    world_.restart(id);
+  }
 }
 
 std::size_t Store::call(NodeId client, const Operation& operation) {
@@ -80,7 +83,7 @@ std::size_t Store::call(NodeId client, const Operation& operation) {
   const std::uint64_t number = calls_.next_number(client);
   const ClientInput input = Call{number, operation};
 
-  std::uint64_t operation_id = 0;
+  std::uint64_t operation_id = 0;  // stays 0 for a change, which the trace doesn't show as a call
   if (std::holds_alternative<Change>(operation)) {
     changes_.push_back(call);
     world_.input(client, input);
@@ -98,7 +101,8 @@ std::size_t Store::call(NodeId client, const Operation& operation) {
   return call;
 }
 
-/// Finds an unused lane, since a trace has to show overlapping calls separately.
+/// Finds an unused lane, since a trace has to show overlapping calls separately. Client 201 uses
+/// lane 201, and then 20101, 20102 and so on.
 std::uint32_t Store::free_lane(NodeId client) const {
   std::uint32_t lane = client.value;
   while (lanes_.contains(lane) && !has_ended(lanes_.at(lane))) {
@@ -250,7 +254,10 @@ void Store::move(std::uint32_t shard, Group to) {
 
 void Store::finish() {
   world_.heal();
-  for (const NodeId id : world_.ids()) world_.resume(id).restart(id);
+  for (const NodeId id : world_.ids()) {
+    world_.resume(id);
+    world_.restart(id);
+  }
   wait_for_all();
   wait_for_moves();
 

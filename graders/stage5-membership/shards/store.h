@@ -30,6 +30,8 @@ class Store {
   const OwnershipChecker& ownership() const { return ownership_; }
   /// Returns the map as of the last time that no change was in flight.
   const Map& map() const { return maps_.back(); }
+
+  /// Returns the `nth` key of a shard (see key_in()).
   std::string key(std::uint32_t shard, std::size_t nth = 0) const {
     return key_in(map(), Shard{shard}, nth);
   }
@@ -53,7 +55,10 @@ class Store {
   /// uses `why` to explain why the call shouldn't have blocked. If `why` ends with a rule number in
   /// parentheses, we cite that rule instead of the default.
   Result wait_for(std::size_t call, std::string why = "all faults have ended");
+
+  /// Waits for all open calls, accepting a timeout from those whose request_timeout is near.
   void wait_for_all();
+
   Result execute(NodeId client, const Operation& operation) {
     return wait_for(call(client, operation));
   }
@@ -61,6 +66,8 @@ class Store {
 
   /// Runs until every live server outside `cut_off` holds exactly the shards that its group owns.
   void wait_for_moves(const Nodes& cut_off = {});
+
+  /// Assigns a shard to a group and waits for the move to finish.
   void move(std::uint32_t shard, Group to);
 
   /// Repairs all faults, waits for pending calls and moves, and reads back every key that was used.

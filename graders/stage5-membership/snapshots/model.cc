@@ -58,7 +58,7 @@ Description check_no_way_back(const model_checker::Snapshot& at) {
 }
 
 model_checker::Model bus_servers(const Config& config) {
-  model_checker::Model model = saving_servers(0, config);
+  model_checker::Model model = saving_servers(/*spares=*/0, config);
   model.inputs = {proposal(21, "park"), proposal(21, "dock"), proposal(4, "mall")};
   return model;
 }
@@ -82,7 +82,7 @@ const grading::NamedModel chunked_snapshots(
 }  // namespace
 
 model_checker::Model saving_servers(std::size_t spares, Config config) {
-  model_checker::Model model = raft_servers(3, std::move(config));
+  model_checker::Model model = raft_servers(/*size=*/3, std::move(config));
   model.nodes = servers_of_size(3 + spares);
   model.max_duplicates = 1;
 

@@ -74,6 +74,7 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
 bool SnapshotCluster::is_quorum(std::vector<NodeId> servers) const {
   std::vector<std::set<NodeId>> sets = {members(),
                                         {config().servers.begin(), config().servers.end()}};
+  // The members before the latest change are the initial ones, unless there was an earlier change.
   if (changes_.size() > 1) sets.back() = std::next(changes_.rbegin())->second;
   for (const auto& [members, open] : pending_changes_) {
     if (open > 0) sets.push_back(members);
@@ -237,7 +238,8 @@ Setup random_setup(Random& random) {
   setup.snapshot_interval = one_of<std::size_t>(random, {1, 1, 2, 3, 10});
   setup.snapshot_delay = random.below(setup.snapshot_interval);
   setup.max_bytes = one_of<std::size_t>(random, {10, 40, 100});
-  setup.state_bytes = setup.max_bytes * random.below(13) / 2;
+  const std::uint64_t half_chunks = random.below(13);
+  setup.state_bytes = setup.max_bytes * half_chunks / 2;
   return setup;
 }
 
@@ -278,7 +280,8 @@ void isolate_and_compact(World& world, SnapshotCluster& cluster, NodeId behind) 
 
 void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
   const auto has_all = [&] { return cluster.committed_at(id) == cluster.committed().size(); };
-  const int chunks = std::max(40, static_cast<int>(cluster.chunk_count()));
+  constexpr int min_chunks = 40;  // even a small snapshot gets as much time as chunked_setup
+  const int chunks = std::max(min_chunks, static_cast<int>(cluster.chunk_count()));
   const Duration limit =
       cluster.election_bound() + cluster.heartbeats(heartbeats_per_chunk * chunks);
   EXPECT_TRUE(world.run_until(has_all, limit))

@@ -68,6 +68,7 @@ GRADED_TEST(Snapshots, ChunksAreSmall, 2,
   expect_compaction();
 }
 
+/// Recognizes the text near the beginning of every state that SnapshotCluster saves.
 bool is_first_chunk(const Envelope& message) {
   return message.bytes.find("written by") != std::string_view::npos;
 }
@@ -148,7 +149,10 @@ GRADED_TEST(Snapshots, TheLeaderRestartsDuringATransfer, 1,
     SnapshotCluster cluster(world, chunked_setup);
     const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
     begin_a_transfer(world, cluster, behind, /*chunks=*/20);
-    for (const NodeId id : cluster.others({behind})) world.crash(id).restart(id);
+    for (const NodeId id : cluster.others({behind})) {
+      world.crash(id);
+      world.restart(id);
+    }
     expect_to_catch_up(world, cluster, behind);
     cluster.reconnect_and_expect_progress();
   });
@@ -168,7 +172,7 @@ GRADED_TEST(
     isolate_and_compact(world, cluster, behind);
 
     // 1. Start a transfer and drop the replies, collecting 5 s of duplicates.
-    world.skew_clock(behind, -500'000);
+    world.skew_clock(behind, half_speed);
     world.restart(behind);
     send_until(world, cluster, is_first_chunk);
     world.run_for(30ms);

@@ -16,6 +16,7 @@ void send_a_redundant_snapshot(World& world, int later, bool restarts) {
   const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
 
+  // 1. The follower stores new entries without the leader's knowledge.
   world.cut_one_way(follower, leader);
   std::vector<SaveSnapshot> snapshots;
   for (int i = 0; i < 2 + later; ++i) {
@@ -23,14 +24,19 @@ void send_a_redundant_snapshot(World& world, int later, bool restarts) {
     if (i < 2) snapshots.push_back(cluster.snapshot_of(leader));
   }
 
+  // 2. The leader compacts them. It takes two snapshots, since it may keep the last one's entries.
   world.run_for(500ms);
   const Index end = cluster.end_of_log(follower);
   const std::optional<NodeId> vote = cluster.view(follower).voted_for;
   for (const SaveSnapshot& snapshot : snapshots) cluster.save(leader, snapshot);
 
+  // 3. The snapshot arrives, perhaps repeatedly, and must cost the follower nothing.
   for (int i = 0; i < 2; ++i) {
     world.run_for(250ms);
-    if (restarts) world.crash(follower).restart(follower);
+    if (restarts) {
+      world.crash(follower);
+      world.restart(follower);
+    }
     EXPECT_GE(number(cluster.end_of_log(follower)), number(end))
         << name(follower)
         << " lost entries after receiving a snapshot; if its log has the snapshot's last entry, it "

@@ -74,8 +74,11 @@ void inject_at_each_step(World& world, FaultKind fault) {
     world.restart(behind);
     cluster.connect_all();
     world.run_until([&] { return *sent >= step; }, 2s);
-    if (fault == FaultKind::restart) world.run_for(1us).crash(behind);
-    world.restart(behind);
+    if (fault == FaultKind::restart) {
+      world.run_for(1us);
+      world.crash(behind);
+    }
+    world.restart(behind);  // has no effect unless it has just crashed
 
     expect_to_catch_up(world, cluster, behind);
     cluster.expect_progress();

@@ -71,7 +71,8 @@ void expect_free_memory(World& world) {
   const grading::SolutionMemory memory;
   constexpr int entries = 600;
   for (int i = 0; i < entries; ++i) {
-    world.input(id, Input(Propose{std::string(100'000, 'x')})).run_for(5ms);
+    world.input(id, Input(Propose{std::string(100'000, 'x')}));
+    world.run_for(5ms);
   }
 
   constexpr std::size_t max_memory = 20'000'000;  // a third of what all the entries take
@@ -114,16 +115,18 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
       cluster.wait_for_stable_leader();
       restart_all_with_their_votes(world, cluster);  // without a snapshot
 
-      for (int round = 0; round < 3; ++round) {
-        cluster.propose_many(cluster.wait_for_stable_leader(), 15);
+      constexpr std::size_t rounds = 3;
+      constexpr std::size_t commands = 15;  // per round, which is more than a snapshot interval
+      for (std::size_t round = 0; round < rounds; ++round) {
+        cluster.propose_many(cluster.wait_for_stable_leader(), commands);
         cluster.expect_progress();
         world.run_for(1s);
         restart_all_with_their_votes(world, cluster);
         cluster.expect_progress();
       }
 
-      // In each round we proposed 15 commands, and expect_progress() another two.
-      EXPECT_GE(cluster.committed().size(), 3 * (15 + 2U))
+      // In each round, expect_progress() has added two commands to ours.
+      EXPECT_GE(cluster.committed().size(), rounds * (commands + 2))
           << "a leader must commit all commands that it gets while nothing fails (4b.6)";
 
       cluster.connect({});  // force elections that no server can win
@@ -166,19 +169,25 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   const NodeId first = cluster.wait_for_committing_leader();
   const NodeId old = has_led ? first : cluster.others({first}).back();
 
+  // 1. The other two servers commit a command without `old`.
   cluster.connect({cluster.others({old})});
   if (has_led) cluster.propose_many(old, 10);
   cluster.expect_progress(cluster.others({old}));
-  if (has_led) world.crash(old).restart(old);  // so that `old` campaigns
+  if (has_led) {  // so that `old` campaigns
+    world.crash(old);
+    world.restart(old);
+  }
   world.run_for(1s);
 
+  // 2. The voter compacts its whole log.
   const NodeId leader = cluster.wait_for_leader(cluster.others({old}));
   const NodeId voter = cluster.others({old, leader}).front();
   cluster.save(voter, cluster.snapshot_of(voter));
   if (!has_led) cluster.save(old, cluster.snapshot_of(old));
 
+  // 3. With the leader gone, `old` asks for its vote.
   world.crash(leader);
-  world.skew_clock(voter, -500'000);  // slow clock, so `old` campaigns first
+  world.skew_clock(voter, half_speed);  // slow clock, so `old` campaigns first
   cluster.connect_all();
 
   const Term term = cluster.view(voter).term;
@@ -191,7 +200,7 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
       << name(voter) << " must reject " << name(old)
       << ", whose log is less up to date than the voter's snapshot, but it grants its vote (5c.4)";
 
-  world.skew_clock(voter, 0);  // now the voter must win
+  world.skew_clock(voter, normal_speed);  // now the voter must win
   cluster.expect_progress({voter, old});
   world.restart(leader);
   cluster.expect_progress();
@@ -246,14 +255,16 @@ GRADED_TEST(Snapshots, AStaleSaveIsIgnored, 1,
 
     for (const SaveSnapshot& stale : saves) {
       cluster.save(id, {stale.index, "a stale state"});
-      for (const Bytes& record : world.run_for(1s).durable_records(id)) {
+      world.run_for(1s);
+      for (const Bytes& record : world.durable_records(id)) {
         EXPECT_TRUE(record.find("a stale state") == Bytes::npos)
             << name(id) << " must ignore a second snapshot for index " << number(stale.index)
             << ", but writes it to disk (5c.1)";
       }
     }
 
-    world.crash(id).restart(id);
+    world.crash(id);
+    world.restart(id);
     cluster.expect_progress();
   });
   expect_compaction();

@@ -64,6 +64,8 @@ void expect_a_small_disk(World& world, SnapshotCluster& cluster, const Setup& se
 
   cluster.propose_many(leader, max_entries);
   const std::string last = cluster.propose(leader);
+
+  // If the leader was deposed in the meantime, its disk tells us nothing.
   if (!world.run_until([&] { return cluster.has_executed(leader, last); },
                        cluster.election_bound()))
     return;

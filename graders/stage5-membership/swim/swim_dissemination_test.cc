@@ -92,7 +92,7 @@ GRADED_TEST(Swim, AMemberFailsTwice, 1,
             "updates cannot revive the member (5b.4)") {
   grading::expect_marks({"a member fails twice"});
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    ConvergedGroup group(world, 3);
+    ConvergedGroup group(world, /*size=*/3);
     const NodeId seed = group.ids()[0];
     const NodeId paused = group.ids()[1];
     const NodeId victim = group.ids()[2];

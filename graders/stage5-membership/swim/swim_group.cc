@@ -48,6 +48,7 @@ Group::Group(sim::World& world, std::size_t size, SwimConfig config, NodeId firs
 }
 
 NodeId Group::add(std::vector<NodeId> seeds) {
+  // This gives up to 101 members distinct ids that are neither contiguous nor sorted.
   const NodeId id = first_.value + static_cast<std::uint32_t>(37 * ids_.size() % 101);
   ids_.push_back(id);
   SwimConfig config = config_;
@@ -59,9 +60,9 @@ NodeId Group::add(std::vector<NodeId> seeds) {
 }
 
 Duration Group::dissemination_time() const {
-  // 5b.5 allows 4 × (2 + log₂ n) periods. We round the logarithm down, which makes it bit_width
-  // - 1.
-  return periods(4 * (1 + std::bit_width(ids_.size())));
+  // 5b.5 allows 4 × (2 + log₂ n) periods. We round the logarithm down.
+  const auto log_n = std::bit_width(ids_.size()) - 1;
+  return periods(4 * (2 + log_n));
 }
 
 Duration Group::detection_time() const {
@@ -342,6 +343,8 @@ void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
     config.protocol_period = grading::one_of<Duration>(random, {400ms, 1s, 11s});
     config.ping_timeout = config.protocol_period / 5;
     config.suspicion_periods = grading::one_of<std::uint32_t>(random, {3, 5, 8});
+
+    // The large values give the first or the second member the highest possible id.
     const auto first = grading::one_of<NodeId>(random, {1, 3, 0xffff'ffff - 37, 0xffff'ffff});
     Group group(world, 2 + random.below(5), config, first);
 

@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/codec/json.h"
@@ -61,12 +62,13 @@ GRADED_TEST(Swim, EnoughRelaysAreAsked, 1,
 GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
             "members that have failed or left are not chosen as relays (5b.2)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 6, {.relays = 1});
+    ConvergedGroup group(world, /*size=*/6, {.relays = 1});
 
     group.leave(group.ids()[5]);
     group.expect_convergence(group.dissemination_time(), "5b.9");
-    for (std::size_t i = 3; i < 6; ++i) world.crash(group.ids()[i]);
-    group.expect_convergence(group.detection_time() + group.periods(2 * 6), "5b.5");
+    for (std::size_t i = 3; i < group.ids().size(); ++i) world.crash(group.ids()[i]);
+    group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()),
+                             "5b.5");
     world.run_for(group.periods(20));
 
     cut(world, {group.ids()[1]}, {group.ids()[2]});
@@ -83,8 +85,8 @@ GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
 GRADED_TEST(Swim, ARelayProbesTheSameTarget, 1,
             "a relay forwards an ack even while it is probing the same target itself (5b.2)") {
   simulate({.options = with_latency(23ms)}, [](World& world) {
-    ConvergedGroup group(world, 3, {.protocol_period = 170ms, .ping_timeout = 50ms});
-    world.skew_clock(group.ids()[0], -30'000);
+    ConvergedGroup group(world, /*size=*/3, {.protocol_period = 170ms, .ping_timeout = 50ms});
+    world.skew_clock(group.ids()[0], /*parts_per_million=*/-30'000);
     cut(world, {group.ids()[1]}, {group.ids()[2]});
     group.expect_no_change(group.periods(200),
                            name(group.ids()[0]) + " can relay probes to every member (5b.2)");
@@ -94,7 +96,7 @@ GRADED_TEST(Swim, ARelayProbesTheSameTarget, 1,
 
 GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it suspects (5b.2)") {
   simulate({.options = with_latency(1ms), .runs = 3}, [](World& world) {
-    ConvergedGroup group(world, 3, {.suspicion_periods = 1'000});
+    ConvergedGroup group(world, /*size=*/3, {.suspicion_periods = 1'000});
     const NodeId target = group.ids().back();
 
     std::map<NodeId, Duration> asked;
@@ -103,6 +105,8 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it s
     world.run_for(group.periods(20));
     const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
       asked[sent.to] = world.now();
+
+      // A message to the target right after an incoming one must be a relayed ping.
       is_relayed |= sent.to == target && world.now() < asked[sent.from] + 10ms;
     });
 
@@ -118,9 +122,10 @@ GRADED_TEST(Swim, ARelayServesManyProbes, 1,
             "a relay that serves several probes at once forwards each ack only to the right prober "
             "(5b.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    ConvergedGroup group(world, 12, {.relays = 10});
+    ConvergedGroup group(world, /*size=*/12, {.relays = 10});
 
-    const std::vector<NodeId> disconnected(group.ids().begin() + 2, group.ids().end());
+    const std::vector<NodeId> relays = grading::first_of(group.ids(), 2);
+    const std::vector<NodeId> disconnected = grading::without(group.ids(), relays);
     cut(world, disconnected, disconnected);
     group.expect_no_change(group.periods(10), "two relays reach all members (5b.2)");
 
@@ -130,7 +135,7 @@ GRADED_TEST(Swim, ARelayServesManyProbes, 1,
       return group.first_report({victim, Status::suspect}) ? "" : "nobody does";
     };
     group.wait_until(
-        violation, group.periods(2 * 12 + 1),
+        violation, group.periods(2 * group.ids().size() + 1),
         "some member must suspect " + name(victim) + ", because no relay reaches it (5b.2)");
   });
   expect_probing();
@@ -170,10 +175,10 @@ GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes every other member at least once in 2 n - 1 periods, even a suspected "
             "one (5b.1)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 8, long_suspicions);
+    ConvergedGroup group(world, /*size=*/8, long_suspicions);
     const NodeId victim = group.ids().back();
     world.crash(victim);
-    watch_probes(world, group, 8, {group.ids().begin(), group.ids().end() - 1}, {victim},
+    watch_probes(world, group, /*n=*/8, grading::without(group.ids(), {victim}), {victim},
                  [&] { world.run_for(group.periods(180)); });
   });
   expect_probing();
@@ -184,13 +189,14 @@ GRADED_TEST(
     Swim, ALeaveSkipsNoProbes, 1,
     "when a member leaves in the middle of a round, all others are still probed in time (5b.1)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
-    ConvergedGroup group(world, 10, long_suspicions);
-    const std::vector<NodeId> probers(group.ids().begin(), group.ids().begin() + 4);
+    ConvergedGroup group(world, /*size=*/10, long_suspicions);
+    const std::vector<NodeId> probers = grading::first_of(group.ids(), 4);
     const NodeId leaver = group.ids()[4];
-    const std::vector<NodeId> victims(group.ids().begin() + 5, group.ids().end());
+    const std::vector<NodeId> victims =
+        grading::without(group.ids(), grading::joined(probers, {leaver}));
 
     for (const NodeId victim : victims) world.crash(victim);
-    watch_probes(world, group, 10, probers, victims, [&] {
+    watch_probes(world, group, /*n=*/10, probers, victims, [&] {
       for (int i = 0; i < 10; ++i) {
         group.leave(leaver);
         world.run_for(group.periods(30));
@@ -205,7 +211,7 @@ GRADED_TEST(
 
 /// Reduces ten members to two, which must not waste periods probing the departed ones.
 void probe_the_last_one(World& world, bool have_left) {
-  ConvergedGroup group(world, 10, {.relays = 0});
+  ConvergedGroup group(world, /*size=*/10, {.relays = 0});
 
   for (std::size_t i = 9; i >= 2; --i) {
     if (have_left) {
@@ -215,9 +221,9 @@ void probe_the_last_one(World& world, bool have_left) {
     world.crash(group.ids()[i]);
   }
 
-  group.expect_convergence(group.detection_time() + group.periods(2 * 10), "5b.5");
+  group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()), "5b.5");
   world.run_for(group.periods(10));
-  watch_probes(world, group, 2, {group.ids()[0]}, {group.ids()[1]},
+  watch_probes(world, group, /*n=*/2, {group.ids()[0]}, {group.ids()[1]},
                [&] { world.run_for(group.periods(40)); });
 }
 
@@ -232,10 +238,11 @@ GRADED_TEST(Swim, OnlyLiveMembersAreProbed, 1,
 /// Makes most members leave simultaneously, after which neither the current round nor a new member
 /// should spend periods probing them.
 void probe_after_many_have_left(World& world, std::size_t wait) {
-  ConvergedGroup group(world, 18, long_suspicions);
+  ConvergedGroup group(world, /*size=*/18, long_suspicions);
   const NodeId prober = group.ids()[0];
   const std::vector<NodeId> victims = {group.ids()[1], group.ids()[2]};
-  const std::vector<NodeId> leavers(group.ids().begin() + 3, group.ids().end());
+  const std::vector<NodeId> leavers =
+      grading::without(group.ids(), grading::joined(victims, {prober}));
 
   world.run_for(group.periods(wait));
   world.crash(victims[0]);
@@ -246,14 +253,15 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
   const auto knows_all = [&] { return std::ranges::all_of(leavers, is_known); };
   // A view may omit members that have left, in which case we skip the rest.
   if (!world.run_until(knows_all, group.dissemination_time())) return;
-  watch_probes(world, group, 3, {prober}, victims, [&] { world.run_for(group.periods(15)); });
+  watch_probes(world, group, /*n=*/3, {prober}, victims, [&] { world.run_for(group.periods(15)); });
 
   for (const NodeId id : leavers) world.crash(id);
   const NodeId joiner = group.add();
   const auto has_joined = [&] { return group.status(joiner, victims[0]).has_value(); };
   if (!world.run_until(has_joined, group.dissemination_time())) return;
   grading::mark("a member joins after many have left");
-  watch_probes(world, group, 4, {joiner}, {victims[0]}, [&] { world.run_for(group.periods(20)); });
+  watch_probes(world, group, /*n=*/4, {joiner}, {victims[0]},
+               [&] { world.run_for(group.periods(20)); });
 }
 
 GRADED_TEST(Swim, LeaversDropOutOfTheRound, 1,

@@ -1,4 +1,5 @@
 #include "graders/harness/large_count.h"
+#include "graders/harness/node_lists.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Tests for rejoining after restarts and network partitions.
@@ -27,7 +28,7 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 3,
 GRADED_TEST(Swim, TheSeedStartsLate, 1,
             "members that start while their seed is down join once it is back (5b.7, 5b.8)") {
   simulate({.options = limited}, [](World& world) {
-    Group group(world, 1);
+    Group group(world, /*size=*/1);
     const NodeId seed = group.ids().front();
 
     world.crash(seed);
@@ -62,9 +63,9 @@ GRADED_TEST(
     Swim, APartitionHeals, 2,
     "the two sides of a partition declare each other failed, and reunite when it heals (5b.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    ConvergedGroup group(world, 6);
+    ConvergedGroup group(world, /*size=*/6);
     const auto& ids = group.ids();
-    split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]}, 60);
+    split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]}, /*periods=*/60);
     group.expect_convergence(group.rejoin_time(), "5b.8");
   });
   expect_probing();
@@ -73,9 +74,11 @@ GRADED_TEST(
 void split_without_the_seed(World& world, std::size_t size, std::size_t periods) {
   ConvergedGroup group(world, size);
   const NodeId seed = group.ids().front();
-  const auto middle = group.ids().begin() + 1 + static_cast<std::ptrdiff_t>(size / 2);
+  const std::vector<NodeId> rest = grading::without(group.ids(), {seed});
+  const std::vector<NodeId> one_side = grading::first_of(rest, size / 2);
+
   world.crash(seed);
-  split(world, group, {group.ids().begin() + 1, middle}, {middle, group.ids().end()}, periods);
+  split(world, group, one_side, grading::without(rest, one_side), periods);
   group.restart(seed);
   group.expect_convergence(group.rejoin_time(), "5b.8");
 }
@@ -94,8 +97,9 @@ GRADED_TEST(Swim, APartitionHealsWithoutTheSeed, 1,
 GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
             "two groups merge when a new member has a seed in each of them (5b.7)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Group group(world, 4);
-    const NodeId second = group.add({NodeId(1'000)});  // a seed that does not exist
+    Group group(world, /*size=*/4);
+    constexpr NodeId absent_seed = 1'000;
+    const NodeId second = group.add({absent_seed});
     for (int i = 0; i < 3; ++i) group.add({second});
     world.run_for(group.periods(40));
 
@@ -104,7 +108,7 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
         << " knows a member of a separate group, which it can't have discovered through its seeds "
            "(5b.7)";
 
-    group.add({NodeId(1'000), group.ids()[0], second});
+    group.add({absent_seed, group.ids()[0], second});
     group.expect_convergence(group.rejoin_time(), "5b.7");
   });
   expect_probing();

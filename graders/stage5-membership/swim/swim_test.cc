@@ -62,16 +62,18 @@ GRADED_TEST(
     Swim, TheAccuserCrashes, 1,
     "a suspect is declared failed even if the member that first suspected it has crashed (5b.3)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    ConvergedGroup group(world, 3, {.relays = 0});
+    ConvergedGroup group(world, /*size=*/3, {.relays = 0});
     const NodeId witness = group.ids()[0];
     const NodeId accuser = group.ids()[1];
     const NodeId victim = group.ids()[2];
 
-    world.cut_one_way(accuser, victim).cut_one_way(victim, accuser);
+    world.cut_one_way(accuser, victim);
+    world.cut_one_way(victim, accuser);
     world.run_until([&] { return group.status(witness, victim) == Status::suspect; },
                     group.detection_time());
 
-    world.crash(accuser).crash(victim);
+    world.crash(accuser);
+    world.crash(victim);
     group.expect_failed(victim, group.detection_time());
   });
   expect_probing();
@@ -82,7 +84,7 @@ GRADED_TEST(
     Swim, ACrashAfterARefutation, 1,
     "a new suspicion lasts its full time, even if it follows soon after a refuted one (5b.3)") {
   simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, 2, {.suspicion_periods = 40});
+    ConvergedGroup group(world, /*size=*/2, {.suspicion_periods = 40});
     const NodeId victim = group.ids().back();
 
     world.isolate(victim);
@@ -102,7 +104,7 @@ GRADED_TEST(
 GRADED_TEST(Swim, Dissemination, 4,
             "50 members learn about a new member, and about a crash, within a few periods (5b.5)") {
   simulate_untraced(limited, [](World& world) {
-    ConvergedGroup group(world, 50);
+    ConvergedGroup group(world, /*size=*/50);
     // After 100 periods, every member has started a round that includes all peers.
     group.expect_no_change(group.periods(100), "all members are up and respond in time (5b.2)");
 
@@ -124,6 +126,7 @@ GRADED_TEST(Swim, GracefulLeave, 2,
         ConvergedGroup group(world, size);
         const NodeId leaver = group.ids()[index];
 
+        // 1. A member that has left may shut down without being declared failed.
         group.leave(leaver);
         group.expect_convergence(group.dissemination_time(), "5b.9");
         world.crash(leaver);
@@ -133,9 +136,12 @@ GRADED_TEST(Swim, GracefulLeave, 2,
                         " reports that it has failed (5b.9)");
         }
 
+        // 2. It can rejoin.
         group.restart(leaver);
         group.expect_convergence(group.rejoin_time(), "5b.8");
 
+        // 3. It can leave again right after a restart. Group checks that it doesn't come back to
+        // life.
         world.crash(leaver);
         world.restart(leaver);
         group.leave(leaver);  // before learning of its earlier incarnation

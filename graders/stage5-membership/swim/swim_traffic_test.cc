@@ -29,12 +29,14 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
 GRADED_TEST(Swim, ConstantLoad, 4,
             "in a quiet group of any size, a member sends at most 6 messages and 600 bytes per "
             "period (5b.6)") {
-  simulate({.options = limited}, [](World& world) { measure_the_load(world, 5, {.relays = 10}); });
+  simulate({.options = limited},
+           [](World& world) { measure_the_load(world, /*size=*/5, {.relays = 10}); });
   simulate({.options = with_latency(2s)}, [](World& world) {
-    measure_the_load(world, 6, {.protocol_period = 11s, .ping_timeout = 4'100ms, .relays = 10});
+    measure_the_load(world, /*size=*/6,
+                     {.protocol_period = 11s, .ping_timeout = 4'100ms, .relays = 10});
   });
-  grading::simulate_untraced(limited,
-                             [](World& world) { measure_the_load(world, 50, {.relays = 10}); });
+  grading::simulate_untraced(
+      limited, [](World& world) { measure_the_load(world, /*size=*/50, {.relays = 10}); });
 }
 
 }  // namespace

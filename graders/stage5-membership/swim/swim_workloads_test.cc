@@ -58,7 +58,7 @@ class Churn {
   void rest() {
     constexpr std::size_t periods = 20;
     converge("5b.5");
-    expect_stability(40, "all members respond in time");
+    expect_stability(/*periods=*/40, "all members respond in time");
 
     std::size_t messages = 0;
     std::size_t bytes = 0;
@@ -71,7 +71,8 @@ class Churn {
     if (has_duplicates_ || members_.size() < group_.ids().size()) return;
     EXPECT_LE(messages, max_messages_per_period * periods * members_.size())
         << "a member may send at most 6 messages per period (5b.6)";
-    if (members_.size() < 20) return;  // a small group can afford to send its whole list
+    constexpr std::size_t large_group = 20;  // a smaller one can afford to send its whole list
+    if (members_.size() < large_group) return;
     EXPECT_LE(bytes, max_bytes_per_period * periods * members_.size())
         << "a member may send at most 600 bytes per period (5b.6)";
   }
@@ -159,7 +160,8 @@ class Churn {
     const NodeId target = members_.back();
     const auto peers = grading::first_of(members_, std::min(config_.relays, members_.size() - 2));
     grading::cut(world_, {target}, peers);
-    expect_stability(20, "every probe of " + name(target) + " has a relay that reaches it");
+    expect_stability(/*periods=*/20,
+                     "every probe of " + name(target) + " has a relay that reaches it");
     world_.reconnect({target});
     world_.run_for(group_.periods(1));
   }
@@ -167,7 +169,8 @@ class Churn {
   void delay() {
     const NodeId slow = members_.back();
     world_.delay(grading::sent_to(slow), group_.periods(1 + random_.below(7)) / 10);
-    expect_stability(10, "all acks of " + name(slow) + " come before the end of the period");
+    expect_stability(/*periods=*/10,
+                     "all acks of " + name(slow) + " come before the end of the period");
     world_.heal();
     world_.run_for(group_.periods(2));
   }

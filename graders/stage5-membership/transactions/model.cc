@@ -57,19 +57,19 @@ const grading::NamedModel two_participants(
     "5e", "two",
     "Coordinator 30 books a seat at node 4 and uses a voucher at node 9. Crash it just before and "
     "just after its decision, and see what the participants learn when it is back.",
-    [] { return booking(2); });
+    [] { return booking(/*participants=*/2); });
 
 const grading::NamedModel three_participants(
     "5e", "three",
     "Coordinator 30 runs a transaction with three participants. Let its decision reach only one of "
     "them, and crash it. Do the others have to wait?",
-    [] { return booking(3); });
+    [] { return booking(/*participants=*/3); });
 
 const grading::NamedModel three_phases(
     "5e", "precommit",
     "Three-phase commit: crash coordinator 30, and let the participants decide. No invariant is "
     "checked, because late or lost messages can split even a correct solution. Try that, too.",
-    [] { return booking(2, /*three_phase=*/true); });
+    [] { return booking(/*participants=*/2, /*three_phase=*/true); });
 
 }  // namespace
 

@@ -13,7 +13,7 @@ using grading::fail;
 /// Crashes a participant `delay` after the decision, cutting it off from its peers so that it has
 /// to learn the outcome from the coordinator.
 void crash_after_the_decision(World& world, Duration delay) {
-  Transactions transactions(world, 3);
+  Transactions transactions(world, /*participants=*/3);
   const NodeId victim = transactions.participants()[1];
   for (int i = 0; i < 4; ++i) {
     world.slow_disk(victim, 40ms);  // slow, but several writes still fit in the timeout
@@ -65,7 +65,7 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 3,
             "a coordinator that has told one participant to commit also tells the others, even "
             "after a crash (5e.2, 5e.6)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
-    Transactions transactions(world, 3);
+    Transactions transactions(world, /*participants=*/3);
     const NodeId late = transactions.participants()[1];
 
     world.slow_disk(coordinator, 40ms);  // slow, but several writes still fit in the timeout
@@ -88,10 +88,11 @@ GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 3,
             "a participant learns an old decision, even if the coordinator has restarted since "
             "(5e.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Transactions transactions(world, 3);
+    Transactions transactions(world, /*participants=*/3);
     const NodeId late = transactions.participants()[1];
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
 
+    // The coordinator restarts repeatedly while `late` is down, and must remember both decisions.
     for (int i = 0; i < 3; ++i) {
       world.run_for(2s);
       world.crash(late);
@@ -117,10 +118,11 @@ GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 3,
 GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
             "participants that have voted yes do not decide without the coordinator (5e.7)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Transactions transactions(world, 3);
+    Transactions transactions(world, /*participants=*/3);
     transactions.write("a");
     transactions.wait_until_locked("a", transactions.participants());
 
+    // The coordinator decides, but crashes without having told anyone.
     for (const NodeId id : transactions.participants()) world.cut_one_way(coordinator, id);
     world.run_for(100ms);
     world.crash(coordinator);
@@ -144,7 +146,7 @@ GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
 
 GRADED_TEST(TwoPhase, Termination, 2, "a transaction ends even if a participant is down (5e.6)") {
   simulate({.options = limited}, [](World& world) {
-    Transactions transactions(world, 3);
+    Transactions transactions(world, /*participants=*/3);
     for (const NodeId down : transactions.participants()) {
       world.crash(down);
       transactions.write("a");
@@ -158,8 +160,8 @@ GRADED_TEST(TwoPhase, Termination, 2, "a transaction ends even if a participant 
 GRADED_TEST(TwoPhase, TerminationAfterACoordinatorCrash, 1,
             "open transactions end in time after the coordinator has restarted (5e.6)") {
   simulate({.options = slowest_network(2ms)}, [](World& world) {
-    Transactions transactions(world, 2, /*three_phase=*/false,
-                              4ms);  // half the timeout is left for disk writes
+    // Half of the timeout is left for disk writes.
+    Transactions transactions(world, /*participants=*/2, /*three_phase=*/false, /*timeout=*/4ms);
     transactions.write("a");
     transactions.wait_until_locked("a", transactions.participants());
     world.crash(coordinator);
@@ -174,7 +176,7 @@ GRADED_TEST(
     TwoPhase, AnUnchangedValueIsLocked, 1,
     "a yes vote survives a crash even if the write repeats the key's current value (5e.2, 5e.4)") {
   simulate({.options = limited}, [](World& world) {
-    Transactions transactions(world, 2);
+    Transactions transactions(world, /*participants=*/2);
     const std::vector<NodeId>& both = transactions.participants();
     const std::string same = Transactions::value_of(transactions.expect_progress("a"));
 

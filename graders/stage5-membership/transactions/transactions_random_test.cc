@@ -12,6 +12,7 @@ void commit_with_faults(World& world, bool draws_workload) {
   const auto timeout = grading::one_of<Duration>(random, {30ms, 30ms, 50ms, 200ms});
   const auto size = grading::one_of<std::size_t>(random, {1, 2, 2, 2, 2, 3, 3, 3, 5});
   Transactions transactions(world, size, /*three_phase=*/false, timeout);
+  // In half of the runs, the transaction numbers soon exceed 32 bits.
   transactions.skip_numbers(random.below(2) * 0xffff'fff0);
 
   grading::Nemesis nemesis = transactions.nemesis();

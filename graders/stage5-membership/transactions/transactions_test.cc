@@ -34,7 +34,7 @@ GRADED_TEST(TwoPhase, ASlowNetwork, 1,
             "a transaction commits as long as each vote arrives within `timeout` (5e.6)") {
   for (const Duration timeout : {200ms, 7'000ms}) {
     simulate({.options = slowest_network(timeout)}, [=](World& world) {
-      Transactions(world, 3, /*three_phase=*/false, timeout).expect_progress("a");
+      Transactions(world, /*participants=*/3, /*three_phase=*/false, timeout).expect_progress("a");
     });
   }
 }
@@ -45,7 +45,7 @@ GRADED_TEST(
     TwoPhase, ARequestIsOvertaken, 1,
     "a transaction commits even if a later one overtakes its request for a vote (5e.3, 5e.6)") {
   simulate({.options = limited}, [](World& world) {
-    Transactions transactions(world, 1);
+    Transactions transactions(world, /*participants=*/1);
     const std::string value = Transactions::value_of(1);
     world.delay(
         [=](const sim::Envelope& sent) { return sent.bytes.find(value) != std::string::npos; },
@@ -60,8 +60,9 @@ GRADED_TEST(
 GRADED_TEST(TwoPhase, OneVotesNo, 3,
             "a transaction has no effect when one participant votes no (5e.1, 5e.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Transactions transactions(world, 3);
+    Transactions transactions(world, /*participants=*/3);
     for (const NodeId no_voter : transactions.participants()) {
+      // A key that was never written matches only the empty value.
       const std::uint64_t early =
           transactions.write_if("new at " + name(no_voter), no_voter, "a value");
       transactions.wait_until_decided();
@@ -71,6 +72,7 @@ GRADED_TEST(TwoPhase, OneVotesNo, 3,
       transactions.wait_until_decided();
       transactions.expect_committed(first, "a key that was never written has the empty value");
 
+      // A written key matches only its exact value.
       const std::uint64_t last = transactions.expect_progress("a");
       const Description why = name(no_voter) + " does not have the expected value";
       for (const std::string& wrong_value :
@@ -84,6 +86,7 @@ GRADED_TEST(TwoPhase, OneVotesNo, 3,
       transactions.wait_until_decided();
       transactions.expect_committed(next, name(no_voter) + " has the expected value");
 
+      // The condition counts even if the write would change nothing.
       const std::uint64_t same =
           transactions.begin("a", {{no_voter, "a", Transactions::value_of(next), "old"}});
       transactions.wait_until_decided();
@@ -95,11 +98,12 @@ GRADED_TEST(TwoPhase, OneVotesNo, 3,
 GRADED_TEST(TwoPhase, NoDirtyReads, 3,
             "a write that awaits its decision is invisible and keeps its key locked (5e.3, 5e.4)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
-    Transactions transactions(world, 3);
+    Transactions transactions(world, /*participants=*/3);
     const std::uint64_t old = transactions.expect_progress("a");
     const NodeId silent = transactions.participants()[0];
     const std::vector<NodeId> others = transactions.others(silent);
 
+    // 1. One vote is lost, which leaves two transactions in doubt at the other participants.
     world.cut_one_way(silent, coordinator);
     const std::uint64_t in_doubt = transactions.write("a");
     transactions.write("b");
@@ -113,6 +117,7 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
           << name(silent) << " is missing (5e.4)";
     }
 
+    // 2. A rival for the same key is rejected without disturbing the lock.
     const std::uint64_t refused = transactions.write("a", {others[0]});
     world.run_for(100ms);  // the coordinator still waits for the missing vote
     EXPECT_TRUE(transactions.is_locked(others[0], "a"))
@@ -122,6 +127,7 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
     transactions.wait_until_decided();
     transactions.expect_aborted(refused, name(others[0]) + " had locked the key");
 
+    // 3. In the end, everyone who voted yes learns the outcome.
     world.heal();
     transactions.wait_until_decided();
     for (const NodeId id : others) {

@@ -22,7 +22,7 @@ void after_every_crash(
   for (Duration moment{}; moment < 50ms; moment += 4ms) {
     for (unsigned unreached = 0; unreached < 8; ++unreached) {
       simulate({.options = low_jitter}, [&](World& world) {
-        Transactions transactions(world, 3, /*three_phase=*/true);
+        Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
         transactions.expect_progress("a");
         const std::uint64_t transaction = transactions.write("b");
         world.run_for(moment);
@@ -48,7 +48,7 @@ GRADED_TEST(
 
 /// Crashes every node except one of five participants after all have voted.
 void leave_one_participant(World& world, Duration timeout, std::size_t survivor) {
-  Transactions transactions(world, 5, /*three_phase=*/true, timeout);
+  Transactions transactions(world, /*participants=*/5, /*three_phase=*/true, timeout);
   transactions.expect_progress("a");
   transactions.write("b");
   transactions.wait_until_locked("b", transactions.participants());
@@ -144,7 +144,7 @@ GRADED_TEST(ThreePhase, AParticipantRestarts, 1,
             "restart (5e.8)") {
   for (Duration moment{}; moment < 50ms; moment += 2ms) {
     simulate({.options = limited}, [=](World& world) {
-      Transactions transactions(world, 3, /*three_phase=*/true);
+      Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
       transactions.expect_progress("a");
       transactions.write("b");
       const NodeId down = transactions.participants()[1];
@@ -159,7 +159,7 @@ GRADED_TEST(ThreePhase, AParticipantRestarts, 1,
 }
 
 void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t down) {
-  Transactions transactions(world, 3, /*three_phase=*/true);
+  Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
   const NodeId ahead = transactions.participants()[which];
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
@@ -195,7 +195,7 @@ GRADED_TEST(ThreePhase, TheOnlyPrecommittedParticipantRestarts, 1,
 /// Crashes the coordinator after it commits but before any participant finds out, and
 /// simultaneously restarts all participants except one.
 void restart_after_the_commit(World& world, std::size_t survivor) {
-  Transactions transactions(world, 3, /*three_phase=*/true);
+  Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
   const std::vector<NodeId>& all = transactions.participants();
   const std::uint64_t transaction = transactions.write("a");
   world.run_until([&] { return transactions.is_committed(transaction); },
@@ -218,7 +218,7 @@ GRADED_TEST(
 /// Crashes the coordinator just after it commits the second of two transactions. By varying
 /// `earlier`, we make the first transaction finish during different phases of the second.
 void restart_with_two(World& world, Duration earlier, Duration down) {
-  Transactions transactions(world, 2, /*three_phase=*/true);
+  Transactions transactions(world, /*participants=*/2, /*three_phase=*/true);
   transactions.write("a");
   world.run_for(earlier);
   const std::uint64_t second = transactions.write("b");
@@ -247,7 +247,7 @@ GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
   for (const sim::WorldOptions& options : {limited, slow_network(1ms)})
     simulate({.options = options, .runs = 50}, crash_at_random, /*coordinator_restarts=*/true);
   simulate({.runs = 12}, [](World& world) {
-    Transactions transactions(world, 3, /*three_phase=*/true);
+    Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
     transactions.run_drawn_workload(crashing_nemesis(transactions));
   });
 }

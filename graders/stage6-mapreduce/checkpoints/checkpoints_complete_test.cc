@@ -102,7 +102,8 @@ GRADED_TEST(Checkpoints, LateConfirmations, 1,
             "late confirmations do not complete a checkpoint that is outdated or was canceled by a "
             "crash (6f.5)") {
   grading::Random random(grading::seed(), "confirmations");
-  for (std::size_t i = 0; i < 60; ++i) confirm_at_random(i == 59 ? 70 : 1 + i % 4, random);
+  for (std::size_t i = 0; i < 59; ++i) confirm_at_random(/*task_count=*/1 + i % 4, random);
+  confirm_at_random(/*task_count=*/70, random);  // too many for a 64-bit mask
 }
 
 }  // namespace

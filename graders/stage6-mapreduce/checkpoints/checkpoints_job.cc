@@ -43,6 +43,7 @@ Job::Job(std::uint64_t seed) : random_(seed, "job") {
 
 void Job::run_with_crashes(int events) {
   for (; events > 0; --events) {
+    // Most events are work, so that several checkpoints usually complete between two crashes.
     const std::uint64_t what = random_.below(300);
     if (what == 0) {
       crash();
@@ -156,6 +157,8 @@ void Job::check_latest() {
 /// Writes the sink's batches to the external system, sometimes crashing partway through.
 void Job::notify_sink() {
   const std::vector<Batch> batches = sink_->completed(latest_);
+
+  // In over half of the cases, this covers all batches and there is no crash.
   const std::size_t written = random_.below(2 * batches.size() + 2);
   for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) external_.write(batches[i]);
   if (written < batches.size()) crash();

@@ -81,7 +81,7 @@ GRADED_TEST(
   external.write(sink->completed(1));
 
   sink->write("b");
-  std::uint64_t checkpoint = 5'000'000'000;
+  std::uint64_t checkpoint = 5'000'000'000;  // exceeds 32 bits
   sink->barrier(checkpoint);
   for (int i = 1; i < grading::large_count; ++i) sink->barrier(checkpoint += 10);
   external.write(sink->completed(checkpoint));
@@ -100,7 +100,9 @@ void crash_each_time(CrashPoint point, const std::string& when) {
   std::vector<std::string> lines;
   for (std::uint64_t checkpoint = 10; checkpoint < 100; checkpoint += 10) {
     for (const std::uint64_t number : {checkpoint, checkpoint + 1}) {
-      for (int i = 0; i < (number == 91 ? grading::large_count : 1); ++i)
+      const bool is_last = number == 91;
+      const int line_count = is_last ? grading::large_count : 1;
+      for (int i = 0; i < line_count; ++i)
         sink->write(lines.emplace_back(fmt::format("line {}.{}", number, i)));
       sink->barrier(number);
     }

@@ -11,7 +11,7 @@ GRADED_TEST(Checkpoints, RandomCrashes, 3,
   grading::expect_marks({"a crash ends a later checkpoint"});
   for (std::uint64_t run = 0; run < 100; ++run) {
     Job job(grading::seed() + run);
-    job.run_with_crashes(3'000);
+    job.run_with_crashes(/*events=*/3'000);
     job.finish();
   }
 }

@@ -19,13 +19,13 @@ GRADED_TEST(Checkpoints, ConsistentCut, 3,
     TaskFixture trial(inputs);
     for (std::size_t input = 0; input < inputs; ++input) {  // the first input is far ahead
       trial.send(input, 2 + random.below(1 + input % 5));
-      trial.send_barrier(input, 1);
-      trial.send(input, 3);
+      trial.send_barrier(input, /*checkpoint=*/1);
+      trial.send(input, /*items=*/3);
       trial.run();
     }
 
     for (std::size_t input = inputs; input > 0; --input) {  // now the last input is ahead
-      trial.send_barrier(input - 1, 7);
+      trial.send_barrier(input - 1, /*checkpoint=*/7);
       trial.run();
       trial.send(input - 1, 1 + random.below(8));
     }
@@ -36,7 +36,7 @@ GRADED_TEST(Checkpoints, ConsistentCut, 3,
 
 GRADED_TEST(Checkpoints, BarriersOverlap, 1,
             "one input can deliver several barriers before another delivers its first (6f.1)") {
-  TaskFixture trial(3);
+  TaskFixture trial(/*inputs=*/3);
   for (const std::size_t input : {1U, 0U, 2U}) {
     for (const std::uint64_t checkpoint : {3ULL, 4ULL, 5ULL, 6ULL, 5'000'000'000ULL}) {
       trial.send_barrier(input, checkpoint);
@@ -49,17 +49,17 @@ GRADED_TEST(Checkpoints, BarriersOverlap, 1,
 
 GRADED_TEST(Checkpoints, AFastInput, 1,
             "a task keeps reading its slow inputs, no matter how much a fast one sends (6f.4)") {
-  TaskFixture trial(2);
+  TaskFixture trial(/*inputs=*/2);
   for (const std::uint64_t checkpoint : {1U, 2U}) {
-    trial.send_barrier(0, checkpoint);
-    trial.send(0, 10'000);
+    trial.send_barrier(/*input=*/0, checkpoint);
+    trial.send(/*input=*/0, /*items=*/10'000);
   }
   trial.run();
 
   for (const std::uint64_t checkpoint : {1U, 2U}) {
-    trial.send(1, 5);
+    trial.send(/*input=*/1, /*items=*/5);
     trial.run();
-    trial.send_barrier(1, checkpoint);
+    trial.send_barrier(/*input=*/1, checkpoint);
   }
   trial.run_to_completion();
 }

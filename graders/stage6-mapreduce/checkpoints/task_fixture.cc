@@ -13,6 +13,7 @@ namespace {
 
 using grading::fail;
 
+/// Names an item, such as "b3". After input "z", we continue with "aa", "bb" and so on.
 std::string item_of(std::size_t input, std::size_t number) {
   return std::string(1 + input / 26, static_cast<char>('a' + input % 26)) + std::to_string(number);
 }

@@ -31,12 +31,14 @@ Executors::Executors(sim::World& world, std::size_t count, FirstIds first)
   });
 
   for (std::size_t i = 0; i < count; ++i) {
+    // The ids are distinct, but neither contiguous nor sorted.
     ids_.push_back(first.executor + static_cast<ExecutorId>(37 * i % 101));
     join(ids_.back());
   }
 }
 
 DatasetId Executors::declare(Declare dataset) {
+  // We leave gaps, so that a driver can't assume consecutive ids.
   const DatasetId id = datasets_.empty() ? first_dataset_ : datasets_.rbegin()->first + 3;
   dataset.dataset = id;
   datasets_[id] = dataset;
@@ -130,7 +132,7 @@ void Executors::on_compute(const Compute& request) {
 
   if (!executor.is_up) return;  // the driver will soon receive Lost for this executor
   grading::Random random(world_.seed() + attempts_.size(), "time");
-  const Duration time = 10ms * (80 + random.below(41));
+  const Duration time = 800ms + 10ms * random.below(41);  // up to 1.2 s
   const Duration begins = std::max(world_.now(), executor.busy_until);
   executor.busy_until = begins + time;
   world_.at(begins, [=, this] { read_inputs(request.attempt, time); });

@@ -33,7 +33,7 @@ class Executors {
     DatasetId dataset;
   };
 
-  Executors(sim::World& world, std::size_t count, FirstIds first = {4, 7});
+  Executors(sim::World& world, std::size_t count, FirstIds first = {.executor = 4, .dataset = 7});
   Executors(const Executors&) = delete;
   Executors& operator=(const Executors&) = delete;
 
@@ -99,8 +99,10 @@ class Executors {
   void report_missing(std::uint64_t attempt, const Partition& input);
   void on_collected(DatasetId dataset);
 
+  // These two describe the rule that the driver's output violates, or return "".
   std::string check_compute(const Compute& request) const;
   std::string check_collected(DatasetId dataset);
+
   bool is_alive(const Attempt& attempt) const;
   bool is_loss_reported(const Attempt& attempt) const;
   bool exists(const Partition& partition) const;

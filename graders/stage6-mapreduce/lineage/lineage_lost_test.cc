@@ -10,6 +10,8 @@ namespace {
 using grading::one_in;
 using grading::one_of;
 
+constexpr std::uint32_t datasets_in_word_count = 4;
+
 /// Declares the chain file -> words -> counts -> sorted, in which only `counts` has a wide
 /// dependency, and returns the last dataset.
 DatasetId declare_word_count(Executors& executors, std::uint32_t partitions, bool checkpoint) {
@@ -25,8 +27,9 @@ GRADED_TEST(
     Lineage, OnlyWhatIsLostRunsAgain, 9,
     "after a loss, the driver recomputes exactly the lost partitions that are needed (6c.4)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
-    Executors executors(world, 4);
-    const DatasetId result = declare_word_count(executors, 8, /*checkpoint=*/false);
+    Executors executors(world, /*count=*/4);
+    constexpr std::uint32_t partitions = 8;
+    const DatasetId result = declare_word_count(executors, partitions, /*checkpoint=*/false);
     executors.collect(result);
     executors.expect_collected();
 
@@ -38,7 +41,8 @@ GRADED_TEST(
       executors.join(id);
     }
 
-    EXPECT_GT(executors.attempts(), 4U * 8) << "lost partitions must be computed again (6c.4)";
+    EXPECT_GT(executors.attempts(), datasets_in_word_count * partitions)
+        << "lost partitions must be computed again (6c.4)";
     executors.expect_all_used();
   });
 }
@@ -46,8 +50,9 @@ GRADED_TEST(
 GRADED_TEST(Lineage, CheckpointsSurvive, 4,
             "neither a checkpointed dataset nor its ancestors are recomputed (6c.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Executors executors(world, 3);
-    const DatasetId result = declare_word_count(executors, 6, /*checkpoint=*/true);
+    Executors executors(world, /*count=*/3);
+    constexpr std::uint32_t partitions = 6;
+    const DatasetId result = declare_word_count(executors, partitions, /*checkpoint=*/true);
     executors.collect(result);
     executors.expect_collected();
 
@@ -57,7 +62,7 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 4,
     executors.join(executors.ids()[0]);
     executors.expect_collected();
 
-    EXPECT_EQ(executors.attempts(), 4U * 6 + 6)
+    EXPECT_EQ(executors.attempts(), datasets_in_word_count * partitions + partitions)
         << "only the 6 partitions after the checkpoint must be computed a second time (6c.4)";
   });
 }
@@ -65,7 +70,7 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 4,
 GRADED_TEST(Lineage, ACheckpointNeedsNoExecutor, 1,
             "a checkpointed dataset can be collected while no executor is up (6c.2, 6c.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Executors executors(world, 1);
+    Executors executors(world, /*count=*/1);
     const DatasetId saved = executors.declare({.is_checkpointed = true});
     executors.collect(saved);
     executors.expect_collected();
@@ -80,7 +85,7 @@ GRADED_TEST(Lineage, ACheckpointNeedsNoExecutor, 1,
 GRADED_TEST(Lineage, LateResults, 2, "results from a lost executor are ignored (6c.6)") {
   for (Duration moment = 500ms; moment < 15s; moment += 500ms) {
     simulate({.options = limited}, [=](World& world) {
-      Executors executors(world, 3);
+      Executors executors(world, /*count=*/3);
       executors.allow_waste();
       executors.delay_results(2s);
 
@@ -91,7 +96,7 @@ GRADED_TEST(Lineage, LateResults, 2, "results from a lost executor are ignored (
       world.run_for(moment);
 
       const ExecutorId lost = executors.ids()[1];
-      executors.lose(lost, 1s);
+      executors.lose(lost, /*report_delay=*/1s);
       world.run_for(1s);
       executors.join(lost);
       executors.expect_collected();
@@ -118,6 +123,9 @@ enum class Focus : std::uint8_t { results, cost, nondeterminism };
 void run_random_program(World& world, Focus focus) {
   Random sizes(world.seed(), "program");
   Random ids(world.seed(), "ids");
+
+  // Some runs use the extreme ids. Dataset ids rise by 3, so the eighth can be the highest
+  // possible.
   const auto first_executor = one_of<ExecutorId>(ids, {4, 4, 0, ~0U});
   const auto first_dataset = one_of<DatasetId>(ids, {7, 7, 0, ~0U - 21});
   Executors executors(world, 1 + sizes.below(6), {first_executor, first_dataset});

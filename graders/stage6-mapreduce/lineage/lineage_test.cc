@@ -26,7 +26,7 @@ void collect_small_graph(Executors& executors) {
 
 GRADED_TEST(Lineage, ParentsFirst, 1, "each partition is computed after its inputs (6c.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Executors executors(world, 4);
+    Executors executors(world, /*count=*/4);
     executors.allow_waste();
     collect_small_graph(executors);
   });
@@ -36,7 +36,7 @@ GRADED_TEST(
     Lineage, AllExecutorsWork, 1,
     "the driver spreads partitions across all executors, including one that joins later (6c.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Executors executors(world, 4);
+    Executors executors(world, /*count=*/4);
     executors.allow_waste();
     collect_small_graph(executors);
 
@@ -59,7 +59,7 @@ GRADED_TEST(Lineage, LazyEvaluation, 1,
             "the driver computes nothing until a dataset is collected, and then only what that "
             "dataset needs (6c.1)") {
   simulate({.options = limited}, [](World& world) {
-    Executors executors(world, 3);
+    Executors executors(world, /*count=*/3);
     const DatasetId file = executors.declare({.partitions = 6});
     const DatasetId part = executors.declare({.partitions = 2, .parents = {{file}}});
     executors.declare({.partitions = 6, .parents = {{.parent = part, .is_wide = true}}});
@@ -82,7 +82,7 @@ GRADED_TEST(
     Lineage, Diamonds, 1,
     "a partition that several others depend on is computed once, even in a long lineage (6c.4)") {
   simulate({.options = limited}, [](World& world) {
-    Executors executors(world, 3);
+    Executors executors(world, /*count=*/3);
     DatasetId last = executors.declare({.partitions = 2});
     std::size_t partitions = 2;
     for (int level = 0; level < 40; ++level) {

@@ -37,7 +37,8 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
             "a function that cannot open a file throws an exception that names it (6a.8)") {
   const grading::SharedFolder folder;
   const std::string missing = folder.path() / "missing";
-  expect_error("make_splits() of a missing file", missing, [&] { make_splits(missing, 100); });
+  expect_error("make_splits() of a missing file", missing,
+               [&] { make_splits(missing, /*split_bytes=*/100); });
   expect_error("a map task without its input", missing,
                [&] { run_map("checksums", {missing, 0, 10}, {.folder = folder.path()}); });
 

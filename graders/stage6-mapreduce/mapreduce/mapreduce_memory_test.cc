@@ -23,7 +23,7 @@ constexpr std::size_t total_pair_bytes = 2 * memory_limit;
 void expect_bounded_memory(JobRun run) {
   const grading::SharedFolder folder;
   const std::string output = folder.path() / "output";
-  run.max_memory = memory_limit / 8;
+  run.max_memory = memory_limit / 8;  // the 4 MB of 6a.5
 
   const auto execute = [&] {
     const char* task = "make_splits() or a map task";
@@ -67,6 +67,8 @@ GRADED_TEST(MapReduce, MorePairsThanMemory, 6,
 GRADED_TEST(MapReduce, MoreOutputThanMemory, 4,
             "a reduce task handles input and output that do not fit in memory (6a.5)") {
   JobRun run{.job = "keys", .split_bytes = memory_limit / 8};
+
+  // With 1 kB per key, the keys exceed the memory limit by a quarter.
   for (std::size_t i = 0; i < memory_limit / 800; ++i) {
     const std::string key = fmt::format("{}{}", 10'000 + i, std::string(1'000, 'x'));
     run.input += key + " value 1\n";
@@ -79,12 +81,12 @@ GRADED_TEST(MapReduce, OneKeyHasMostValues, 4,
             "a single key can have more values than fit in memory (6a.5)") {
   JobRun run{.job = "checksums"};
   add_key(run, "first", {{"value", 3}});
-  add_key(run, "frequent", {{std::string(100, 'x'), memory_limit / 80}});
+  add_key(run, "frequent", {{std::string(100, 'x'), memory_limit / 80}});  // 125% of the limit
   add_key(run, "last", {{"value", 3}});
   expect_bounded_memory(std::move(run));
 
   const std::string value(10'000, 'x');  // this job's combiner and reducer emit every value
-  const std::size_t times = memory_limit / 9'000;
+  const std::size_t times = memory_limit / 9'000;  // a ninth more than fits
   expect_bounded_memory({.job = "copies",
                          .input = fmt::format("frequent {} {}\n", value, times),
                          .output = std::vector(times, "frequent\t" + value)});

@@ -48,6 +48,7 @@ JobRun random_run(const std::string& job, grading::Random& random) {
   std::vector<std::string> lines(random.below(8));  // blank lines
   const std::uint64_t keys = 1 + random.below(40);
 
+  // Two-digit keys sort the same way as numbers and as strings.
   for (std::uint64_t key = 10; key < 10 + keys; ++key) {
     ValueCounts values;
     for (std::uint64_t left = random.below(1 + 100 / keys); left > 0; --left) {

@@ -85,6 +85,7 @@ GRADED_TEST(WordCount, FindsWords, 2,
                  {"byte", 1},
                  {"\x7f", 1}});
 
+  // Words of many lengths that differ only in their last byte.
   std::string text;
   Counts counts;
   for (std::size_t length = 0; length < 39; ++length) {
@@ -99,6 +100,7 @@ GRADED_TEST(WordCount, FindsWords, 2,
   counts.insert({{longest, 1}, {"last", 1}});
   expect_counts(text + longest + " last", counts);
 
+  // Every byte either belongs to a word or separates two.
   for (int byte = 0; byte < 256; ++byte) {
     const std::string word = fmt::format("a{}b", static_cast<char>(byte));
     expect_counts(word, byte > 32 ? Counts{{word, 1}} : Counts{{"a", 1}, {"b", 1}});
@@ -107,6 +109,7 @@ GRADED_TEST(WordCount, FindsWords, 2,
   for (const char* const nothing : {"", "\n", " "}) expect_counts(nothing, {});
   for (const char* const small : {"x", " x", "x\n"}) expect_counts(small, {{"x", 1}});
 
+  // Thousands of distinct words, half of which occur twice.
   std::string many;
   Counts many_counts;
   for (int i = 0; i < 3'000; ++i) {

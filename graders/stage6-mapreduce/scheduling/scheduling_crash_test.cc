@@ -25,7 +25,7 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 3,
         cluster.start_job();
         world.run_for(moment);
         crash(world, cluster.workers()[1], downtime);
-        cluster.expect_done(1);
+        cluster.expect_done(/*faults=*/1);
       });
     }
   }
@@ -42,7 +42,7 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
         Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = reduces});
         cluster.start_job();
         world.at(75s, [&] { crash(world, cluster.workers()[1], downtime); });
-        cluster.expect_done(1);
+        cluster.expect_done(/*faults=*/1);
       });
     }
   }
@@ -79,7 +79,8 @@ void hang_in_small_job(World& world, Phase phase, std::uint32_t count) {
   Random random(world.seed(), "job");
   const std::uint32_t tasks = count + static_cast<std::uint32_t>(random.below(2));
   Cluster cluster(world, {.workers = 4, .maps = tasks, .reduces = tasks});
-  for (std::uint32_t number = 0; number < count; ++number) cluster.inject_hang({phase, number}, 1);
+  for (std::uint32_t number = 0; number < count; ++number)
+    cluster.inject_hang({phase, number}, /*attempt=*/1);
   cluster.start_job();
   cluster.expect_done(count);
 }
@@ -127,7 +128,7 @@ GRADED_TEST(Scheduling, Stragglers, 1,
       Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
       cluster.slow_down(cluster.workers()[1], factor);
       cluster.start_job();
-      cluster.expect_done(1);
+      cluster.expect_done(/*faults=*/1);
       world.run_for(1min);  // results can even arrive after the job is done
     });
   }

@@ -20,7 +20,7 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
         } else {
           cluster.inject_failures(task, Workload().max_failures - 1);
         }
-        cluster.inject_failures({Phase::map, 1}, 2);
+        cluster.inject_failures({Phase::map, 1}, /*times=*/2);
         cluster.start_job();
 
         if (always) {
@@ -58,7 +58,7 @@ GRADED_TEST(
   simulate({.options = limited}, [](World& world) {
     const Task task{Phase::map, 0};
     Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .task_time = 10s});
-    cluster.inject_failures(task, 4);
+    cluster.inject_failures(task, /*times=*/4);
     cluster.start_job();
 
     for (std::uint32_t failures = 1; failures < 4; ++failures) {
@@ -81,17 +81,20 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
 
     const NodeId late = cluster.wait_for_attempt({Phase::reduce, 4});
     world.crash(late);
-    cluster.expect_done(1);
+    cluster.expect_done(/*faults=*/1);
 
+    // 1. The first releases are lost, and one worker is down when the job ends.
     world.drop([](const sim::Envelope&) { return true; });
     world.run_for(3s);
     world.heal();
     world.restart(late);
     cluster.expect_released();
 
+    // 2. A worker appears only after the job is over.
     const NodeId last = cluster.add_worker();
     cluster.expect_released();
 
+    // 3. A released worker restarts much later, and must be released again.
     world.crash(last);
     world.run_for(2min);
     world.restart(last);

@@ -46,10 +46,10 @@ GRADED_TEST(Scheduling, LateReports, 1,
       }
       world.run_for(6s);
       world.crash(worker);
-      world.run_for(53s);
+      world.run_for(53s);  // until a second before the late messages can arrive
 
       cluster.forbid_fetch_failures();
-      cluster.expect_done(1);
+      cluster.expect_done(/*faults=*/1);
     });
   }
 }
@@ -88,7 +88,10 @@ void run_random_job(World& world) {
       for (const NodeId worker : healthy) world.crash(worker);
       cluster.add_worker();  // has to finish the job alone
     }
-    cluster.expect_done(std::ssize(world.faults()) + std::ssize(cluster.workers()) + 2L * failures);
+
+    // Besides the nemesis's faults, each worker may have been slow, and two tasks have failed.
+    const auto faults = std::ssize(world.faults()) + std::ssize(cluster.workers()) + 2L * failures;
+    cluster.expect_done(faults);
   };
 
   grading::run_nemesis(world, {.nodes = cluster.workers(),

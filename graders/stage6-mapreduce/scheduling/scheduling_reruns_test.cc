@@ -32,7 +32,7 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
                    "other map tasks were waiting (6b.10)",
                    map, reruns(map)));
     }
-    cluster.expect_done(1);
+    cluster.expect_done(/*faults=*/1);
   });
 }
 
@@ -44,7 +44,7 @@ GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
     cluster.start_job();
     cluster.wait_for_maps();
 
-    cluster.stall_failed_fetches(2);
+    cluster.stall_failed_fetches(/*count=*/2);
     world.run_for(10s);
     world.crash(cluster.workers()[1]);
     world.run_for(2 * cluster.recovery_time());
@@ -61,7 +61,7 @@ GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
                    "failed to fetch the old one (6b.10)",
                    map));
     }
-    cluster.expect_done(1);
+    cluster.expect_done(/*faults=*/1);
   });
 }
 

@@ -76,7 +76,8 @@ GRADED_TEST(Scheduling, DataLocality, 1,
     grading::Random random(world.seed(), "splits");
     std::vector<std::set<NodeId>> splits(maps);
     for (auto& holders : splits) {
-      while (holders.size() < 2) holders.insert(cluster.workers()[random.below(6)]);
+      while (holders.size() < 2)
+        holders.insert(cluster.workers()[random.below(cluster.workers().size())]);
       holders.insert({NodeId(1), NodeId(1'000)});  // workers that never appear
     }
 
@@ -132,12 +133,15 @@ GRADED_TEST(
     "a map task does not wait long if the workers that have its input are busy or down (6b.4)") {
   const std::uint32_t maps = 24;
   const Workload load{.workers = 6, .maps = maps, .reduces = 1};
+
+  // One worker has all the inputs.
   simulate({.options = limited}, [&](World& world) {
     Cluster cluster(world, load);
     cluster.start_job(std::vector<std::set<NodeId>>(maps, {cluster.workers()[2]}));
     cluster.expect_done();
   });
 
+  // That worker is down, and the other holder never appears.
   simulate({.options = limited}, [&](World& world) {
     Cluster cluster(world, load);
     world.crash(cluster.workers()[2]);

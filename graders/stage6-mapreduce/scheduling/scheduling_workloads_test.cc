@@ -90,7 +90,10 @@ void run_with_faults(World& world, Cluster& cluster, const Workload& load, Rando
 
   const std::size_t crashes = random.below(3);
   for (std::size_t i = 0; i < crashes; ++i) {
-    world.run_for(load.task_time * random.below(10 + 10 * cluster.tasks() / load.workers) / 10);
+    // Crash at any point of the job, whose length we measure in tenths of a task.
+    const std::size_t job_tenths = 10 + 10 * cluster.tasks() / load.workers;
+    world.run_for(load.task_time * random.below(job_tenths) / 10);
+
     const NodeId victim = one_of(random, cluster.workers());
     world.crash(victim);
     // After a restart, a stuck worker could get stuck again in a backup.
@@ -174,7 +177,7 @@ void run_long_job(World& world) {
   // The crash comes when at least half of the map tasks are done.
   const std::uint64_t tasks_done = load.maps / 2 + random.below(cluster.tasks() - load.maps / 2);
   world.at(load.task_time * tasks_done / load.workers, crash_a_worker);
-  cluster.expect_done(1);
+  cluster.expect_done(/*faults=*/1);
 }
 
 GRADED_TEST(Scheduling, RandomWorkloads, 1,

@@ -42,12 +42,12 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 2,
 GRADED_TEST(
     Groups, HandoversDoNotOverlap, 1,
     "a member is assigned a partition only after the previous owner has given it up (6d.10)") {
-  GroupChecker group(4);
+  GroupChecker group(/*partitions=*/4);
   group.expect_balanced({"ann", "bob"});
   group.run(Join{"cem"});
-  group.keep_alive({"bob", "cem"}, 5);  // ann is still busy with an old record
+  group.keep_alive({"bob", "cem"}, /*seconds=*/5);  // ann is still busy with an old record
   for (const std::uint32_t partition : group.partitions_of("ann")) {
-    group.commit("ann", partition, 7);
+    group.commit("ann", partition, /*position=*/7);
   }
   group.expect_balanced({"ann", "bob", "cem"});
   group.run(Join{"bob"});  // bob has restarted
@@ -58,14 +58,14 @@ GRADED_TEST(
 GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
             "a member that stays silent or fails to rejoin loses its partitions after "
             "`session_timeout` (6d.11)") {
-  GroupChecker group(5);
+  GroupChecker group(/*partitions=*/5);
   group.expect_balanced({"ann", "bob", "cem"});
 
   // 1. Sessions last exactly 10 s and are renewed by heartbeats, but not by commits.
   group.heartbeat("cem");
   group.advance(10s - 1ns);
   for (const char* const name : {"ann", "bob", "cem"}) {
-    group.commit(name, *group.partitions_of(name).begin(), 3);  // accepted
+    group.commit(name, *group.partitions_of(name).begin(), /*position=*/3);  // accepted
   }
   group.heartbeat("cem");
   group.advance(1ns);
@@ -76,7 +76,7 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   // 2. During a rebalance, cem keeps sending heartbeats but fails to rejoin.
   group.run(Join{"dora"});
   for (int second = 0; second < 20; ++second) {
-    group.keep_alive({"dora"}, 1);
+    group.keep_alive({"dora"}, /*seconds=*/1);
     group.heartbeat("cem");
   }
   group.expect_balanced({"dora"});
@@ -93,37 +93,38 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   group.heartbeat("eli");
   group.expect_balanced({"eli"});
   group.advance(10s);
-  group.commit("eli", 0, 4);
+  group.commit("eli", /*partition=*/0, /*position=*/4);
 }
 
 GRADED_TEST(
     Groups, OldGenerationsCannotCommit, 1,
     "only a partition's owner can commit the position at which the next owner starts (6d.12)") {
-  GroupChecker group(2);
+  GroupChecker group(/*partitions=*/2);
   group.expect_balanced({"ann", "bob"});
   const std::uint32_t partition = *group.partitions_of("ann").begin();
   const Commit old{"ann", group.generation_of("ann"), partition, 43};
 
-  group.commit("ann", partition, 40);
-  group.commit("bob", partition, 50);
-  group.commit("ann", partition, 41);
+  group.commit("ann", partition, /*position=*/40);
+  group.commit("bob", partition, /*position=*/50);
+  group.commit("ann", partition, /*position=*/41);
 
-  group.keep_alive({"bob"}, 10);  // ann pauses until her session expires
+  group.keep_alive({"bob"}, /*seconds=*/10);  // ann pauses until her session expires
   group.expect_balanced({"bob"});
-  group.commit("bob", partition, 60);
-  group.commit("ann", partition, 42);  // ann resumes with a stale generation
+  group.commit("bob", partition, /*position=*/60);
+  group.commit("ann", partition, /*position=*/42);  // ann resumes with a stale generation
   group.expect_balanced({"ann", "bob"});
 
   group.run(old);
   group.run(Heartbeat{"ann", old.generation});
-  group.commit("bob", 2, 61);  // there is no such partition
+  group.commit("bob", /*partition=*/2, /*position=*/61);  // there is no such partition
 
   group.run(Join{"ann"});
-  group.commit("ann", *group.partitions_of("ann").begin(), 70);  // she has just given it up
+  group.commit("ann", *group.partitions_of("ann").begin(),
+               /*position=*/70);  // she has just given it up
   group.run(Leave{"ann"});
   group.expect_balanced({"bob"});
 
-  group.commit("ann", partition, 44);
+  group.commit("ann", partition, /*position=*/44);
   group.run(Commit{"zoe", group.generation_of("bob"), partition, 45});
   group.run(Leave{"bob"});  // the positions outlive the last member
   group.expect_balanced({"cem"});
@@ -133,7 +134,7 @@ GRADED_TEST(
 void run_random_members(GroupChecker& group, grading::Random& random) {
   const std::array<std::string, 4> names = {"ann", "anna", "bob", "cem"};
   std::set<std::string> alive = {names.begin(), names.end()};
-  group.keep_alive(alive, 3);
+  group.keep_alive(alive, /*seconds=*/3);
 
   for (int i = 0; i < 100; ++i) {
     const std::string& name = names[random.below(names.size())];
@@ -144,11 +145,13 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
 
     const bool is_silent = i >= 60 && i < 63;  // two long silences evict every member
     group.advance(is_silent ? Duration(1000h) : Duration(random.below(1'500) * 1ms));
-    group.keep_alive(is_silent ? std::set<std::string>() : alive, 1);
+    group.keep_alive(is_silent ? std::set<std::string>() : alive, /*seconds=*/1);
 
     const auto partition = static_cast<std::uint32_t>(random.below(5));
-    const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
-    if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});
+    const std::uint64_t wrong_generation = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
+    if (random.below(4) == 0) group.run(Commit{name, wrong_generation, partition, 1});
+
+    // A third of the positions are 0, and many others exceed 32 bits.
     const std::uint64_t factor = random.below(3);
     group.commit(name, partition, factor * random.below(10'000'000'000));
     if (random.below(20) == 0) group.run(Join{name});  // the member has restarted

@@ -59,7 +59,10 @@ void Partition::elect(NodeId leader, const std::set<NodeId>& in_sync,
 }
 
 void Partition::restart(const std::vector<NodeId>& ids) {
-  for (const NodeId id : ids) world_.crash(id).restart(id);
+  for (const NodeId id : ids) {
+    world_.crash(id);
+    world_.restart(id);
+  }
   elect(leader_and_isr_.leader, leader_and_isr_.in_sync);
 }
 

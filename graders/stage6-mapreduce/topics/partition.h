@@ -91,6 +91,7 @@ class Partition {
   /// Waits for the response to an Append or a Read, which must be a rejection for this reason.
   void expect_refusal(std::uint64_t call, Reason reason, const std::string& why);
 
+  /// Sends a Read to a replica (by default the leader) and returns the call number.
   std::uint64_t read(Offset offset, std::size_t max_bytes = 1'000, std::optional<NodeId> at = {});
   /// Reads from the leader and requires a successful response, which can be empty.
   Records read_now(Offset offset, std::size_t max_bytes = 1'000);

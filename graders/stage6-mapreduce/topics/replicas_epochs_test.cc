@@ -35,7 +35,7 @@ GRADED_TEST(Replicas, ReplicasDiverge, 2,
             "the logs converge after several leaders have appended records in isolation (6d.5)") {
   for (const std::size_t begin : {0U, 1U, 2U}) {
     simulate({.options = limited}, [=](World& world) {
-      Partition partition(world, 3);
+      Partition partition(world, /*replicas=*/3);
       diverge_logs(world, partition);
       for (const std::size_t next : {0U, 1U, 2U}) {
         partition.elect(partition.replicas()[(begin + next) % 3]);
@@ -48,7 +48,7 @@ GRADED_TEST(Replicas, ReplicasDiverge, 2,
 GRADED_TEST(Replicas, ARestartBeforeAFailover, 2,
             "committed records survive when a follower restarts and then becomes leader (6d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
     for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
 
@@ -64,12 +64,13 @@ GRADED_TEST(Replicas, ARestartBeforeAFailover, 2,
 GRADED_TEST(Replicas, ATruncationSurvivesARestart, 1,
             "records that a follower has removed don't reappear when it restarts (6d.5)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 3);
+    Partition partition(world, /*replicas=*/3);
     diverge_logs(world, partition);
     partition.elect(second);
     const Offset last = partition.append_committed(partition.batch());
 
-    world.crash(first).restart(first);
+    world.crash(first);
+    world.restart(first);
     partition.elect(first);
     const Offset next = partition.append_committed(partition.batch());
     EXPECT_EQ(next, last + 1) << "a truncated log must have the same end after a restart (6d.5)";

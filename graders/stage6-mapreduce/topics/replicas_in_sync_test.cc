@@ -16,7 +16,7 @@ GRADED_TEST(
     Replicas, AcknowledgedRecordsSurvive, 2,
     "a record acknowledged with `Acks::all` is on the disk of every in-sync replica (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3);
+    Partition partition(world, /*replicas=*/3);
     partition.pause_controller();
     for (const NodeId id : partition.replicas()) world.slow_disk(id, 50ms);
     for (std::size_t i = 0; i < 6; ++i) {
@@ -24,7 +24,10 @@ GRADED_TEST(
       partition.append_committed(partition.batch());
       partition.append(partition.batch(), Acks::all);
       partition.append_committed(partition.batch());
-      for (const NodeId id : partition.replicas()) world.crash(id).restart(id);
+      for (const NodeId id : partition.replicas()) {
+        world.crash(id);
+        world.restart(id);
+      }
     }
     partition.elect(first);
     partition.expect_log();
@@ -34,7 +37,7 @@ GRADED_TEST(
 GRADED_TEST(Replicas, LeaderAcksAreDurable, 1,
             "a record acknowledged with `Acks::leader` is on the leader's disk (6d.4)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 1);
+    Partition partition(world, /*replicas=*/1);
     world.slow_disk(first, 50ms);
     partition.elect(first);
     for (int crashes = 0; crashes < 10; ++crashes) {
@@ -53,7 +56,7 @@ GRADED_TEST(Replicas, LeaderAcksAreDurable, 1,
 GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
             "consumers do not see a record that an in-sync follower lacks (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3);
+    Partition partition(world, /*replicas=*/3);
     partition.elect(first);
     const Offset end = partition.append_committed(partition.batch()) + 1;
 
@@ -83,7 +86,7 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
 GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
             "a lagging follower counts as in sync until the controller has removed it (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
     partition.append_committed(partition.batch());
 
@@ -107,7 +110,7 @@ GRADED_TEST(
     Replicas, FetchingIsNotCatchingUp, 1,
     "a follower that keeps fetching but receives nothing is removed from the in-sync set (6d.6)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
     partition.append_committed(partition.batch());
     world.cut_one_way(first, second);
@@ -119,7 +122,7 @@ GRADED_TEST(
 GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
             "a follower counts as in sync as soon as the leader asks to add it (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
 
     // 1. Remove the follower from the in-sync set.
@@ -150,7 +153,7 @@ GRADED_TEST(Replicas, AnUnansweredRequestStillCounts, 1,
             "a follower that the leader has asked to add still counts when the leader wants yet "
             "another in-sync set (6d.6)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 3);
+    Partition partition(world, /*replicas=*/3);
     partition.elect(first);
 
     // 1. Shrink the in-sync set to the leader.
@@ -177,7 +180,7 @@ GRADED_TEST(
     Replicas, ANewMemberHasEverything, 1,
     "a new leader adds a follower only when it has every record that might be committed (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3, {.max_bytes = 1});
+    Partition partition(world, /*replicas=*/3, {.max_bytes = 1});
     partition.elect(first);
 
     // 1. Commit ten records without `third`.
@@ -203,7 +206,7 @@ GRADED_TEST(
 GRADED_TEST(Replicas, MessagesHaveALimit, 1,
             "a message carries at most `max_bytes` of records (6d.5)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2, {.max_bytes = 50'000});
+    Partition partition(world, /*replicas=*/2, {.max_bytes = 50'000});
     world.isolate(second);
     const auto observation = world.observe([](const sim::Envelope& message) {
       // This leaves ample room for headers, but none for a second batch.
@@ -213,7 +216,8 @@ GRADED_TEST(Replicas, MessagesHaveALimit, 1,
     });
 
     partition.elect(first, {first});
-    for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch(1, 49'999));
+    for (int i = 0; i < 10; ++i)
+      partition.append_committed(partition.batch(/*count=*/1, /*bytes=*/49'999));
     world.heal();
     partition.wait_for_in_sync(partition.all());
   });
@@ -228,7 +232,7 @@ void expect_never_removed(const Partition& partition, NodeId id, const std::stri
 GRADED_TEST(Replicas, FollowersKeepUpUnderLoad, 1,
             "a healthy follower stays in sync, or catches up, under a steady load (6d.6)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 3, {.max_lag = 500ms});
+    Partition partition(world, /*replicas=*/3, {.max_lag = 500ms});
     partition.elect(first);
     const Duration end = 2 * partition.liveness_timeout();
 
@@ -252,7 +256,7 @@ GRADED_TEST(
     Replicas, AShortOutageIsTolerated, 1,
     "a follower that is unreachable for less than `max_lag` stays in the in-sync set (6d.6)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
     partition.append_committed(partition.batch());
     world.isolate(second);
@@ -268,19 +272,21 @@ GRADED_TEST(
 GRADED_TEST(Replicas, TooFewReplicas, 1,
             "no record is committed while fewer than `min_in_sync` replicas are in sync (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Partition partition(world, 3, {.min_in_sync = 2});
+    Partition partition(world, /*replicas=*/3, {.min_in_sync = 2});
     partition.elect(first);
-    const Offset end = partition.append_committed(sequenced_batch(9, 0)) + 1;
+    const Offset end =
+        partition.append_committed(sequenced_batch(/*producer=*/9, /*sequence=*/0)) + 1;
 
     world.isolate(first);
     const std::uint64_t early = partition.append(partition.batch(), Acks::all);
     partition.wait_for_in_sync({first});
 
     for (const std::uint64_t sequence : {0U, 1U}) {  // a retry, and a new batch
-      partition.expect_refusal(partition.append(sequenced_batch(9, sequence), Acks::all),
-                               Reason::not_enough_replicas, "only the leader is in sync (6d.4)");
+      partition.expect_refusal(
+          partition.append(sequenced_batch(/*producer=*/9, sequence), Acks::all),
+          Reason::not_enough_replicas, "only the leader is in sync (6d.4)");
     }
-    EXPECT_EQ(partition.read_now(0).high_watermark, end)
+    EXPECT_EQ(partition.read_now(/*offset=*/0).high_watermark, end)
         << "the high watermark must stay at the end of the committed records (6d.4)";
 
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
@@ -296,7 +302,7 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
 
     partition.resume_controller();
     partition.wait_for_in_sync(partition.all());
-    partition.append_committed(sequenced_batch(9, 1));
+    partition.append_committed(sequenced_batch(/*producer=*/9, /*sequence=*/1));
     partition.expect_log();
   });
 }
@@ -305,7 +311,7 @@ GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
             "a follower that falls silent just before it would be added blocks no append (6d.7)") {
   for (int messages = 1; messages <= 6; ++messages) {
     simulate({.options = limited}, [=](World& world) {
-      Partition partition(world, 2, {.max_bytes = 1});
+      Partition partition(world, /*replicas=*/2, {.max_bytes = 1});
       partition.elect(first, {first}, {first});
       for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch());
 
@@ -313,6 +319,7 @@ GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
       world.drop([&](const sim::Envelope& message) {
         return message.from == second && ++sent > messages;
       });
+
       world.input(second, Input(partition.leader_and_isr()));
       world.run_for(500ms);
       partition.append_committed(partition.batch());
@@ -323,7 +330,7 @@ GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
 GRADED_TEST(Replicas, ALeaderMissesAnEpoch, 1,
             "followers do not count as lagging for the time in which another replica led (6d.6)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
     partition.append_committed(partition.batch());
 
@@ -342,7 +349,7 @@ GRADED_TEST(Replicas, TrimmingCommitsNothing, 1,
             "when `Trim` deletes a deposed leader's uncommitted batch, that batch is not "
             "acknowledged (6d.4)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
 
     // 1. `first` misses both its reelection and its replacement by `second`.

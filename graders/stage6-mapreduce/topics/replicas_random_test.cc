@@ -100,7 +100,9 @@ class Swarm {
   void restart(NodeId at, Random& random) {
     if (one_in(random, 2)) append(at, random);
     const NodeId id = one_in(random, 2) ? at : one_of(random, partition_.replicas());
-    if (!world_.run_for(one_of<Duration>(random, {0ms, 1ms})).is_up(id)) return;
+    world_.run_for(one_of<Duration>(random, {0ms, 1ms}));
+    if (!world_.is_up(id)) return;
+
     world_.crash(id);
     world_.restart(id);
     world_.run_for(one_of<Duration>(random, {0ms, 12ms, 12ms}));
@@ -130,6 +132,7 @@ class Swarm {
     if (std::ranges::any_of(partition_.replicas(), has_restarted))
       partition_.elect(leader(), in_sync());
 
+    // Producer ids share their lower 32 bits, to catch truncation.
     const std::uint64_t id = 7 + (random.below(drawn_ ? drawn_->magnitudes().keys : 2) << 32);
     Producer& producer = producers_[id];
     if (retry(producer, at) == window) return;

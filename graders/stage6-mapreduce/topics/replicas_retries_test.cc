@@ -29,7 +29,7 @@ std::vector<BatchAtOffset> append_sequenced(Partition& partition) {
 void append_at_once(Partition& partition, int producers, std::vector<BatchAtOffset>& stored) {
   std::vector<std::pair<Batch, std::uint64_t>> calls;
   for (int i = 0; i < producers; ++i) {
-    const Batch batch = sequenced_batch(~static_cast<std::uint64_t>(i), 0);
+    const Batch batch = sequenced_batch(~static_cast<std::uint64_t>(i), /*sequence=*/0);
     calls.emplace_back(batch, partition.append(batch, Acks::all));
   }
   for (const auto& [batch, call] : calls)
@@ -45,16 +45,17 @@ void expect_deduplicated(Partition& partition, const std::vector<BatchAtOffset>&
     }
   }
   for (const std::uint64_t sequence : {9U, 9U, 20U}) {
-    partition.expect_refusal(partition.append(sequenced_batch(9, sequence), Acks::all),
+    partition.expect_refusal(partition.append(sequenced_batch(/*producer=*/9, sequence), Acks::all),
                              Reason::out_of_order, "record 8 of producer 9 is missing (6d.8)");
   }
 }
 
 void retry_at_each_leader(World& world, int more_producers) {
-  Partition partition(world, 2);
+  Partition partition(world, /*replicas=*/2);
   partition.elect(first);
-  partition.expect_refusal(partition.append(sequenced_batch(9, 1), Acks::all), Reason::out_of_order,
-                           "record 0 of producer 9 is missing (6d.8)");
+  partition.expect_refusal(
+      partition.append(sequenced_batch(/*producer=*/9, /*sequence=*/1), Acks::all),
+      Reason::out_of_order, "record 0 of producer 9 is missing (6d.8)");
   std::vector<BatchAtOffset> stored = append_sequenced(partition);
   append_at_once(partition, more_producers, stored);
 
@@ -64,6 +65,7 @@ void retry_at_each_leader(World& world, int more_producers) {
   partition.wait_for_in_sync(partition.all());
   expect_deduplicated(partition, stored);
 
+  // The follower must recognize the same retries, both after a failover and after a restart.
   world.crash(first);
   partition.elect(second, {second}, {second});
   expect_deduplicated(partition, stored);
@@ -71,10 +73,10 @@ void retry_at_each_leader(World& world, int more_producers) {
   partition.restart({second});
   expect_deduplicated(partition, stored);
 
-  partition.append_committed(sequenced_batch(9, 8, 1));
-  partition.append_committed(sequenced_batch(9, 9, 1));
+  partition.append_committed(sequenced_batch(/*producer=*/9, /*sequence=*/8, /*count=*/1));
+  partition.append_committed(sequenced_batch(/*producer=*/9, /*sequence=*/9, /*count=*/1));
   // This retry is so old that the leader is allowed to reject it.
-  partition.append(sequenced_batch(9, 0), Acks::all);
+  partition.append(sequenced_batch(/*producer=*/9, /*sequence=*/0), Acks::all);
   partition.expect_log();
 }
 

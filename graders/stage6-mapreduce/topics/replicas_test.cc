@@ -15,7 +15,7 @@ GRADED_TEST(Replicas, OffsetsAndReads, 2,
             "records have consecutive offsets, and consumers can start reading at any of them "
             "(6d.2, 6d.3)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 1);
+    Partition partition(world, /*replicas=*/1);
     partition.elect(first);
     expect_no_records(partition, 0, "the log is empty");
 
@@ -45,10 +45,12 @@ GRADED_TEST(Replicas, LeaderAcksBecomeReadable, 1,
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, replicas);
       partition.elect(first);
-      for (int i = 0; i < 3; ++i) partition.append(partition.batch(1, 20), Acks::leader);
+      for (int i = 0; i < 3; ++i)
+        partition.append(partition.batch(/*count=*/1, /*bytes=*/20), Acks::leader);
       world.run_for(partition.liveness_timeout());
       partition.expect_high_watermark(3);
-      for (const std::size_t max_bytes : {99U, 60U, 40U, 39U}) partition.read_now(0, max_bytes);
+      for (const std::size_t max_bytes : {99U, 60U, 40U, 39U})
+        partition.read_now(/*offset=*/0, max_bytes);
     });
   }
 }
@@ -56,11 +58,12 @@ GRADED_TEST(Replicas, LeaderAcksBecomeReadable, 1,
 GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
             "a replica that is not the leader rejects appends and reads (6d.5)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 3);
+    Partition partition(world, /*replicas=*/3);
     const std::string too_early = "the controller has appointed no leader yet (6d.5)";
     partition.expect_refusal(partition.append(partition.batch(), Acks::leader, first),
                              Reason::not_leader, too_early);
-    partition.expect_refusal(partition.read(0, 100, first), Reason::not_leader, too_early);
+    partition.expect_refusal(partition.read(/*offset=*/0, /*max_bytes=*/100, first),
+                             Reason::not_leader, too_early);
 
     for (const NodeId leader : partition.replicas()) {
       partition.elect(leader);
@@ -70,7 +73,8 @@ GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
         const std::string why = "replica " + std::to_string(leader.value) + " leads (6d.5)";
         const auto append = partition.append(partition.batch(), Acks::leader, id);
         partition.expect_refusal(append, Reason::not_leader, why);
-        partition.expect_refusal(partition.read(0, 100, id), Reason::not_leader, why);
+        partition.expect_refusal(partition.read(/*offset=*/0, /*max_bytes=*/100, id),
+                                 Reason::not_leader, why);
       }
     }
     partition.expect_log();
@@ -84,32 +88,37 @@ void trim(World& world, const std::vector<NodeId>& ids, Offset offset) {
 GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
             "deleting old records does not change the offsets of the others (6d.9)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 3);
+    Partition partition(world, /*replicas=*/3);
     partition.elect(first);
 
+    // 1. Commit ten records in five batches, without `third`.
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (auto i = 0UL; i < 5; ++i) partition.append_committed(sequenced_batch(7, 2 * i, 2));
+    for (auto i = 0UL; i < 5; ++i)
+      partition.append_committed(sequenced_batch(/*producer=*/7, 2 * i, /*count=*/2));
 
-    trim(world, {first, second}, 5);  // within a batch
-    partition.expect_refusal(partition.read(3), Reason::out_of_range,
+    // 2. Delete the first two batches.
+    trim(world, {first, second}, /*offset=*/5);  // within a batch
+    partition.expect_refusal(partition.read(/*offset=*/3), Reason::out_of_range,
                              "this record is deleted (6d.9)");
-    partition.expect_log(4);
+    partition.expect_log(/*start=*/4);
 
-    const Offset end = partition.read_now(10).high_watermark;
+    // 3. Delete everything, and restart all replicas.
+    const Offset end = partition.read_now(/*offset=*/10).high_watermark;
     trim(world, {first, second}, end);
     world.run_for(1s);  // let the trim reach the disks
     partition.restart(partition.replicas());
     expect_no_records(partition, end, "all records are deleted");
-    partition.expect_refusal(partition.read(3), Reason::out_of_range,
+    partition.expect_refusal(partition.read(/*offset=*/3), Reason::out_of_range,
                              "this record is deleted, even after a restart (6d.9)");
     const Offset next = partition.append_committed(partition.batch());
     EXPECT_EQ(next, end) << "no record may get the offset of a deleted one (6d.9)";
 
+    // 4. `third` catches up and takes over, without ever having seen the deleted records.
     world.heal();
     partition.wait_for_in_sync(partition.all());
     partition.elect(third);
-    partition.append_committed(sequenced_batch(7, 10));
+    partition.append_committed(sequenced_batch(/*producer=*/7, /*sequence=*/10));
     partition.expect_log(end);
   });
 }
@@ -118,20 +127,21 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
 GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
             "a follower catches up even if the leader has deleted records that it lacks (6d.9)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
-    partition.append_committed(sequenced_batch(7, 0));
+    partition.append_committed(sequenced_batch(/*producer=*/7, /*sequence=*/0));
 
     // 1. Stall the follower by dropping large messages.
     constexpr std::size_t large_batch = 2'000;
     world.drop([](const sim::Envelope& message) { return message.bytes.size() >= large_batch; });
     for (int i = 0; i < 4; ++i) {
-      partition.append_committed(i == 1 ? sequenced_batch(7, 1) : partition.batch(1, large_batch));
+      partition.append_committed(i == 1 ? sequenced_batch(/*producer=*/7, /*sequence=*/1)
+                                        : partition.batch(/*count=*/1, large_batch));
     }
     world.run_for(1s);
 
     // 2. Trim past the follower's position before letting it catch up.
-    trim(world, {first}, 3);
+    trim(world, {first}, /*offset=*/3);
     world.run_for(1s);
     world.heal();
     partition.pause_controller();
@@ -141,10 +151,10 @@ GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
     // 3. After a failover, sequence 2 must be accepted although the follower never saw sequence 1.
     world.crash(first);
     partition.elect(second, {second}, {second});
-    partition.expect_refusal(partition.read(2), Reason::out_of_range,
+    partition.expect_refusal(partition.read(/*offset=*/2), Reason::out_of_range,
                              "this record was deleted before the follower got it (6d.9)");
-    partition.append_committed(sequenced_batch(7, 2));
-    partition.expect_log(3);
+    partition.append_committed(sequenced_batch(/*producer=*/7, /*sequence=*/2));
+    partition.expect_log(/*start=*/3);
   });
 }
 
@@ -152,17 +162,21 @@ GRADED_TEST(
     Replicas, TheViewDescribesTheLog, 1,
     "the leader's view shows the start, the end and the high watermark of its log (6d.14)") {
   simulate({.options = limited}, [](World& world) {
-    Partition partition(world, 2);
+    Partition partition(world, /*replicas=*/2);
     partition.elect(first);
-    partition.append_committed(partition.batch(2));
-    partition.append_committed(partition.batch(3));
+    partition.append_committed(partition.batch(/*count=*/2));
+    partition.append_committed(partition.batch(/*count=*/3));
 
     partition.pause_controller();
     world.isolate(second);
-    partition.wait_for_acknowledgement(partition.append(partition.batch(4), Acks::leader));
-    trim(world, {first}, 2);
+    partition.wait_for_acknowledgement(
+        partition.append(partition.batch(/*count=*/4), Acks::leader));
+    trim(world, {first}, /*offset=*/2);
 
-    const auto view = world.run_for(1s).view<ReplicaView>(first);
+    world.run_for(1s);
+
+    // The batches cover [0, 2), [2, 5) and [5, 9). The first is deleted, and the last uncommitted.
+    const auto view = world.view<ReplicaView>(first);
     EXPECT_EQ(view.start, 2U) << "view() must show where the leader's log starts (6d.14)";
     EXPECT_EQ(view.end, 9U) << "view() must show where the leader's log ends (6d.14)";
     EXPECT_EQ(view.high_watermark, 5U) << "view() must show the leader's high watermark (6d.14)";

@@ -8,6 +8,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
+// A line reads receive(input, item, outputs). An event(time, value) is numbered by its value, so
+// on_time(begin, end, values) and late() list the events in a window.
+
 GRADED_TEST(Windows, LateEvents, 2,
             "a complete window accepts late events for `allowed_lateness`, and no longer (6e.5)") {
   for (const auto lateness : {1ms, 5'000ms, 60'000ms}) {

@@ -10,7 +10,7 @@
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
 /// These tests list a stream's items with their expected outputs, using values to number the
-/// events.
+/// events. A line reads receive(input, item, outputs), and windows are Sliding{size, slide}.
 namespace octet::streams::grader {
 namespace {
 
