@@ -24,6 +24,7 @@ add_library(octet_grading STATIC
   runner/runner.cc
   runner/shown_failure.cc
   runner/supervisor.cc
+  sandbox/blocked_watch.cc
   sandbox/diagnostics/crash_trace.cc
   sandbox/diagnostics/prints.cc
   sandbox/diagnostics/uncaught.cc

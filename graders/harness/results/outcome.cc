@@ -89,6 +89,8 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
         "returns",
         seconds_of(limits.sleep));
   }
+  if (result.was_blocked)
+    return "the solution keeps sleeping without doing any work: it probably waits forever";
   if (result.hit_output_limit) {
     return "printed more than " + megabytes(limits.output) + " and was stopped";
   }

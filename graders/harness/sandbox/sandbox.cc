@@ -19,6 +19,7 @@
 
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/kernel/process_tree.h"
+#include "graders/harness/sandbox/blocked_watch.h"
 #include "graders/harness/sandbox/handler_watch.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "runtime/descriptor.h"
@@ -123,6 +124,7 @@ class ChildMonitor {
         signals_(std::move(signals)),
         folder_(folder),
         handlers_(child, report),
+        blocked_(child, report),
         limits_(limits) {
     for (Pipe* const pipe : {&out_, &err_}) {
       pipe->write.close();
@@ -134,6 +136,7 @@ class ChildMonitor {
     while (!dead_) {
       const bool is_quiet = !poll_events();
       handlers_.sample(is_quiet);
+      blocked_.sample(is_quiet);
       drain(out_.read, result_.standard_output);
       drain(err_.read, result_.standard_error);
       stop_if_over_limits();
@@ -194,10 +197,12 @@ class ChildMonitor {
     result_.hit_handler_limit = handlers_.cpu_time() >= limits_.handler;
     result_.was_advancing = handlers_.is_advancing();
     result_.hit_sleep_limit = handlers_.asleep() >= limits_.sleep;
+    result_.was_blocked = blocked_.is_blocked(limits_);
     // Discount the time spent waiting for a CPU, which can be long on a busy machine.
     result_.hit_wall_limit =
         SteadyClock::now() >= deadline_ && SteadyClock::now() - waited_for_cpu(child_) >= deadline_;
-    is_stopping_ = result_.hit_handler_limit || result_.hit_sleep_limit || result_.hit_wall_limit;
+    is_stopping_ = result_.hit_handler_limit || result_.hit_sleep_limit || result_.was_blocked ||
+                   result_.hit_wall_limit;
     if (!is_stopping_) return;
 
     // Send SIGQUIT to record where the process hangs, followed by SIGKILL if necessary.
@@ -236,6 +241,7 @@ class ChildMonitor {
   Descriptor signals_;
   std::optional<TemporaryFolder>& folder_;
   HandlerWatch handlers_;
+  BlockedWatch blocked_;
   const Limits& limits_;
   SteadyClock::time_point start_ = SteadyClock::now();
   SteadyClock::time_point deadline_ = start_ + limits_.wall;
@@ -269,8 +275,8 @@ bool is_too_slow(const SandboxResult& result, const Limits& limits) {
 }
 
 bool has_timed_out(const SandboxResult& result, const Limits& limits) {
-  return result.hit_handler_limit || result.hit_sleep_limit || result.hit_wall_limit ||
-         is_out_of_cpu(result, limits);
+  return result.hit_handler_limit || result.hit_sleep_limit || result.was_blocked ||
+         result.hit_wall_limit || is_out_of_cpu(result, limits);
 }
 
 SandboxResult run_in_sandbox(const std::string& program, const std::vector<std::string>& arguments,

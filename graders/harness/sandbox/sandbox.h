@@ -15,6 +15,7 @@ struct SandboxResult {
   int status = 0;  // as from waitpid()
   bool hit_handler_limit = false;
   bool hit_sleep_limit = false;
+  bool was_blocked = false;  // see blocked_watch.h
   bool hit_wall_limit = false;
   bool hit_output_limit = false;
   bool was_advancing = false;  // handlers were still returning at the end

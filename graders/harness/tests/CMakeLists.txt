@@ -5,6 +5,7 @@ target_link_libraries(evil_grader_address PRIVATE octet_grading octet_strict)
 sanitize(evil_grader_address address)
 
 add_executable(harness_test
+  blocked_watch_test.cc
   command_line_test.cc
   evil_run.cc
   evil_test.cc

@@ -192,6 +192,7 @@ GRADED_TEST(Limits, SpinsAndIgnoresTheSignal, 2, "loops end although a signal is
 }
 
 GRADED_TEST(Waits, ForEver, 2, "waiting ends") {
+  octet::grading::depend_on(octet::grading::Need::sockets);  // so that only the backstop applies
   while (always) pause();
 }
 
